@@ -36,10 +36,10 @@ impl Pages {
             self.0.catch_up().await;
             req = self.identify(head).await?;
         }
-        match req.is_site_member() {
-            true => Ok(()),
-            false => Err(Problem::new(Code::SignInRequired, ADVICE)),
+        if !req.is_site_member() {
+            return Err(Problem::new(Code::SignInRequired, ADVICE));
         }
+        Ok(())
     }
 
     /// A cookie counts too, so that a member can download the chain. Other sites' pages can't read the response.
@@ -65,9 +65,10 @@ impl RequestContext {
 
     /// Returns a message that calls something public, with what that means if the chain is closed.
     pub(crate) fn about_public(&self, key: &str) -> String {
-        match self.site.is_chain_closed() {
-            true => format!("{} {}", self.t(key), self.t("public-on-closed-chain")),
-            false => self.t(key),
+        if self.site.is_chain_closed() {
+            format!("{} {}", self.t(key), self.t("public-on-closed-chain"))
+        } else {
+            self.t(key)
         }
     }
 

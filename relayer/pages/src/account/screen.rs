@@ -86,13 +86,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.success(req.t("moving-chosen"));
     }
     let (words, seats) = (&req.words, req.seats());
-    let lifetime = match req.has_card_session() {
-        true => say!(words, "devices-about", time = words.time(CARD_LIFETIME)),
-        false => say!(
+    let lifetime = if req.has_card_session() {
+        say!(words, "devices-about", time = words.time(CARD_LIFETIME))
+    } else {
+        say!(
             words,
             "devices-about-renewed",
             time = words.time(SESSION_LIFETIME)
-        ),
+        )
     };
     let screen = AccountScreen {
         req,

@@ -166,9 +166,10 @@ async fn discard(req: &RequestContext, step: EntryToDiscard) -> Prepared {
 }
 
 async fn record_debt(req: &RequestContext, step: BooksStep) -> Prepared {
-    let order = match step.dry_run {
-        true => books::preview_debt(req.services(), req.group()?, &step.id).await?,
-        false => books::record_debt(req.services(), req.group()?, &step.id).await?,
+    let order = if step.dry_run {
+        books::preview_debt(req.services(), req.group()?, &step.id).await?
+    } else {
+        books::record_debt(req.services(), req.group()?, &step.id).await?
     };
     prepare(req, order, mode(step.dry_run)).await
 }

@@ -113,13 +113,12 @@ async fn found(
         Some(setup) => group.seal_with(req.services(), sponsor, &input.seed, setup)?,
         None => group.seal(req.services(), sponsor, &input.seed)?,
     };
-    let confirmation_sent = match input.dry_run {
-        true => None,
-        false => {
-            creation::create(req, &sealed, &permission)
-                .await?
-                .confirmation_sent
-        }
+    let confirmation_sent = if input.dry_run {
+        None
+    } else {
+        creation::create(req, &sealed, &permission)
+            .await?
+            .confirmation_sent
     };
     let address = sealed.planned.address()?;
     Ok(CreatedGroup {

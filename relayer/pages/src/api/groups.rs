@@ -82,7 +82,10 @@ async fn list_inbox(req: &RequestContext, query: PageQuery) -> Result<Paged<Inbo
         let own_pages = paths::group(&grant.group);
         items.retain(|item| item.path.starts_with(&own_pages));
     }
-    let mut entries = Vec::from_iter(items.into_iter().filter_map(|item| entry(req, item)));
+    let mut entries: Vec<_> = items
+        .into_iter()
+        .filter_map(|item| entry(req, item))
+        .collect();
     entries.sort_by_cached_key(cursor);
     entries.retain(|entry| Some(cursor(entry)) > page.after);
     Ok(page.take(entries, cursor))

@@ -165,7 +165,11 @@ async fn decline(req: &RequestContext, chosen: JoinRequestIds) -> Result<Done, R
 
 async fn request_link(req: &RequestContext, (): ()) -> Result<JoinRequestLink, Refusal> {
     let link = requests::link(req.services(), req.group()?, &req.site.settings.origin)?;
-    let warnings = Vec::from_iter(req.local_link_warning().filter(|_| link.is_some()));
+    let warnings: Vec<_> = req
+        .local_link_warning()
+        .filter(|_| link.is_some())
+        .into_iter()
+        .collect();
     Ok(JoinRequestLink { link, warnings })
 }
 

@@ -18,7 +18,7 @@ pub fn site_api_paths(generator: &mut SchemaGenerator) -> Map<String, Value> {
         let mut described = json!({
             "operationId": route.id,
             "summary": route.summary,
-            "parameters": Vec::from_iter(route.parameters().map(parameter)),
+            "parameters": route.parameters().map(parameter).collect::<Vec<_>>(),
             "responses": {
                 "200": { "description": "OK", "content": output },
                 "default": { "$ref": "#/components/responses/Problem" },

@@ -85,9 +85,10 @@ impl Operation {
     /// Returns the access that a token needs, or `None` if the operation takes no token.
     pub(super) fn token_access(&self) -> Option<TokenAccess> {
         let is_scoped = self.names_group() || self.filters_by_token;
-        let access = match self.only_reads {
-            true => TokenAccess::Read,
-            false => TokenAccess::Write,
+        let access = if self.only_reads {
+            TokenAccess::Read
+        } else {
+            TokenAccess::Write
         };
         (is_scoped && !self.route.needs_session).then_some(access)
     }
@@ -99,10 +100,10 @@ impl Operation {
         if self.names_group() {
             req.services().require_covered(req.segment("group"))?;
         }
-        match grant.access >= needed {
-            true => Ok(()),
-            false => Err(Refusal::forbidden("token-read-only")),
+        if grant.access < needed {
+            return Err(Refusal::forbidden("token-read-only"));
         }
+        Ok(())
     }
 
     pub(super) fn parse<I: DeserializeOwned, O>(

@@ -33,9 +33,10 @@ impl FromRequest<Pages> for RequestContext {
                 .unwrap_or_default();
             (req.posted, req.file) = posted(&req.headers, body).await.unwrap_or_default();
             if is_foreign || req.posted.remove(CSRF).as_ref() != Some(&req.csrf) {
-                let problem = match has_lost_cookies(&req) {
-                    true => "signed-out",
-                    false => "forged",
+                let problem = if has_lost_cookies(&req) {
+                    "signed-out"
+                } else {
+                    "forged"
                 };
                 let refusal = Err(Refusal::forbidden(problem));
                 return Err(Box::pin(req.respond_keeping_form(refusal)).await);

@@ -53,14 +53,17 @@ impl RequestContext {
     pub(crate) fn respond(&self, reply: Reply) -> Response {
         let answer = reply.or_else(|refusal| {
             let mut page = Page::new(self, say!(self.words, "page-problem"));
-            match refusal.is_members_only() {
-                true => ask_member_to_sign_in(&mut page, &refusal),
-                false => page.refusal(&refusal),
+            if refusal.is_members_only() {
+                ask_member_to_sign_in(&mut page, &refusal);
+            } else {
+                page.refusal(&refusal);
             }
             page.html()
         });
-        let mut cookies =
-            Vec::from_iter((self.cookie(CSRF) != self.csrf).then(|| (CSRF, self.csrf.clone())));
+        let mut cookies: Vec<_> = (self.cookie(CSRF) != self.csrf)
+            .then(|| (CSRF, self.csrf.clone()))
+            .into_iter()
+            .collect();
         let is_image = matches!(answer, Ok(Answer::Image(..)));
         let policy = [(header::CONTENT_SECURITY_POLICY, policy(&answer))];
         let response = match answer {
@@ -107,9 +110,10 @@ impl RequestContext {
     }
 
     fn cookie_headers(&self, cookies: &[(&'static str, String)]) -> Vec<(HeaderName, String)> {
-        let is_for_card = match cookies.iter().any(|(name, _)| *name == "session") {
-            true => self.presents_card(),
-            false => self.has_card_session(),
+        let is_for_card = if cookies.iter().any(|(name, _)| *name == "session") {
+            self.presents_card()
+        } else {
+            self.has_card_session()
         };
         let headers = cookies.iter().map(|(name, value)| {
             (
@@ -121,9 +125,10 @@ impl RequestContext {
     }
 
     fn export(&self, name: &str, bytes: Vec<u8>) -> Response {
-        let kind = match name.ends_with(".csv") {
-            true => "text/csv; charset=utf-8",
-            false => "application/json",
+        let kind = if name.ends_with(".csv") {
+            "text/csv; charset=utf-8"
+        } else {
+            "application/json"
         };
         let disposition = format!("attachment; filename=\"{name}\"");
         let headers = [(header::CONTENT_DISPOSITION, disposition)];
@@ -138,14 +143,15 @@ impl RequestContext {
                 .headers
                 .get("sec-fetch-site")
                 .is_some_and(|site| site == "cross-site");
-        match accepts_gzip(&self.headers) && !is_steered {
-            true => (
+        if accepts_gzip(&self.headers) && !is_steered {
+            (
                 kind,
                 [(header::CONTENT_ENCODING, "gzip")],
                 gzip(&bytes, PAGE_COMPRESSION),
             )
-                .into_response(),
-            false => (kind, bytes).into_response(),
+                .into_response()
+        } else {
+            (kind, bytes).into_response()
         }
     }
 }
@@ -162,9 +168,12 @@ fn policy(reply: &Reply) -> String {
 /// Forces a download. No browser displays this media type, and with `nosniff` none runs it as a script or a style
 /// sheet.
 fn download(name: &str, bytes: Vec<u8>) -> Response {
-    let escaped = |byte: u8| match byte.is_ascii_alphanumeric() || b".-_".contains(&byte) {
-        true => char::from(byte).to_string(),
-        false => format!("%{byte:02X}"),
+    let escaped = |byte: u8| {
+        if byte.is_ascii_alphanumeric() || b".-_".contains(&byte) {
+            char::from(byte).to_string()
+        } else {
+            format!("%{byte:02X}")
+        }
     };
     let name: String = name.bytes().map(escaped).collect();
     let disposition = format!("attachment; filename*=UTF-8''{name}");

@@ -53,7 +53,11 @@ impl Site {
 
     /// Returns the latest model. It has dropped groups only for the host, and where members export or erase data.
     pub(crate) fn model_for(&self, path: &str) -> Arc<Model> {
-        let segments = Vec::from_iter(path.trim_start_matches("/api/v1").split('/').skip(1));
+        let segments: Vec<_> = path
+            .trim_start_matches("/api/v1")
+            .split('/')
+            .skip(1)
+            .collect();
         let has_dropped = matches!(
             segments.as_slice(),
             ["host" | "my-data", ..] | ["groups", _, "move" | "archive" | "my-data", ..]

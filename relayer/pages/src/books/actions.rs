@@ -51,9 +51,10 @@ pub(super) async fn record_rows(
     selection: &RowSelection,
 ) -> Outcome {
     let draft = books::record_rows(req.services(), group, selection, &req.csrf).await?;
-    let name = match selection.charges {
-        true => "submit-record-charge",
-        false => "submit-record-income",
+    let name = if selection.charges {
+        "submit-record-charge"
+    } else {
+        "submit-record-income"
     };
     sign_entry(req, draft, name).await
 }

@@ -58,9 +58,10 @@ pub(super) async fn handle(req: &RequestContext, group: &Group) -> Result<Option
     let Some(id) = form.strip_prefix(CONFIRM).or(form.strip_prefix(OBJECT)) else {
         return Ok(None);
     };
-    match form.starts_with(OBJECT) || req.form_value("button") == OBJECT {
-        true => to_check::object(req.services(), group, id).await?,
-        false => to_check::confirm(req.services(), group, id).await?,
+    if form.starts_with(OBJECT) || req.form_value("button") == OBJECT {
+        to_check::object(req.services(), group, id).await?;
+    } else {
+        to_check::confirm(req.services(), group, id).await?;
     }
     Ok(Some(Answer::redirect(req.uri.path())))
 }

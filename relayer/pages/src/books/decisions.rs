@@ -104,7 +104,7 @@ fn read_terms(form: &mut Form<'_>, joint: &Group, denom: &str) -> Option<Decisio
         let seat = joint.state.seats.of(&partner.address).filter(|_| by_votes);
         seat.map_or(1, |seat| u128::from(seat.weight))
     });
-    let parts = split(total.unwrap_or(0).into(), &Vec::from_iter(weights));
+    let parts = split(total.unwrap_or(0).into(), &weights.collect::<Vec<_>>());
     let shares = partners.iter().zip(parts).filter(|(_, part)| *part > 0);
     Some(Decision::StartBooks {
         account_holder: account_holder?,

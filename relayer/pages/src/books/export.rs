@@ -62,9 +62,10 @@ fn with_category<const N: usize>(mut cells: [Text; N], category: Option<Category
 }
 
 fn in_and_out(req: &RequestContext, coin: &Coin, is_incoming: bool) -> [Text; 2] {
-    match is_incoming {
-        true => [req.amount(coin), Text::default()],
-        false => [Text::default(), req.amount(coin)],
+    if is_incoming {
+        [req.amount(coin), Text::default()]
+    } else {
+        [Text::default(), req.amount(coin)]
     }
 }
 
@@ -91,9 +92,10 @@ fn cells(req: &RequestContext, group: &Group, row: LedgerRow) -> [Text; 10] {
 fn bank_cells(req: &RequestContext, group: &Group, row: BankLedgerRow) -> [Text; 9] {
     let coin = row.money.coin();
     let [received, paid] = in_and_out(req, &coin, row.is_incoming);
-    let kind = match row.books.address == group.address() {
-        true => "own",
-        false => "held",
+    let kind = if row.books.address == group.address() {
+        "own"
+    } else {
+        "held"
     };
     [
         row.date.into(),

@@ -38,9 +38,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let ledger = page.table("former-books", COLUMNS, lines, |line| {
         let coin = line.money.coin();
         let amount = req.amount(&coin);
-        let (incoming, outgoing) = match line.is_incoming {
-            true => (amount, Text::default()),
-            false => (Text::default(), amount),
+        let (incoming, outgoing) = if line.is_incoming {
+            (amount, Text::default())
+        } else {
+            (Text::default(), amount)
         };
         [
             req.instant(line.at),

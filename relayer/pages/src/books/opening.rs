@@ -225,7 +225,7 @@ fn table(
             .or_default()
             .insert(part.fund, part.amount);
     }
-    let mut rows = Vec::from_iter(by_account);
+    let mut rows: Vec<_> = by_account.into_iter().collect();
     rows.sort_by_cached_key(|(account, _)| simplified(directory.plain_name(*account)));
     page.table(
         "drafted-accounts",

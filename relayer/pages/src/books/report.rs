@@ -220,9 +220,10 @@ async fn choose_opening<'a>(page: &mut Page<'a>) -> Result<Option<Form<'a>>, Ref
 
 fn notes(req: &RequestContext, report: &YearReport) -> Vec<String> {
     let capital = report.share_capital.unwrap_or_default();
-    let own_money = match req.group().is_ok_and(|group| group.joint_books().is_some()) {
-        true => "parts-report-shares",
-        false => "report-members-money",
+    let own_money = if req.group().is_ok_and(|group| group.joint_books().is_some()) {
+        "parts-report-shares"
+    } else {
+        "report-members-money"
     };
     let all = [
         ("report-capital", capital),

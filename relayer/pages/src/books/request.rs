@@ -51,9 +51,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let is_chosen = |kind: &PayeeKind| kind.as_str() == req.query_param("payee");
     let chosen = PayeeKind::ALL.into_iter().find(is_chosen);
-    let kind = chosen.unwrap_or(match own.is_direct() {
-        true => PayeeKind::Me,
-        false => PayeeKind::Supplier,
+    let kind = chosen.unwrap_or(if own.is_direct() {
+        PayeeKind::Me
+    } else {
+        PayeeKind::Supplier
     });
     let mut form = Form::new(req, "review").prefilled();
     if !own.is_direct() && group.remote().is_none() {
@@ -100,9 +101,10 @@ fn ask_for_bank_details(page: &mut Page<'_>, home: &Group, is_elsewhere: bool) {
         "add-bank-details",
         paths::below(home.address(), "bank-details"),
     );
-    let key = match is_elsewhere {
-        true => "bank-details-needed-now",
-        false => "bank-details-missing",
+    let key = if is_elsewhere {
+        "bank-details-needed-now"
+    } else {
+        "bank-details-missing"
     };
     page.notice(Notice::Warning(req.t(key), Buttons::new([link])));
 }

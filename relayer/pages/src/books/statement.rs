@@ -86,9 +86,10 @@ struct Row {
 }
 
 fn description(req: &RequestContext, text: &str) -> String {
-    match text.is_empty() {
-        true => req.t("statement-no-description"),
-        false => req.words.foreign(text),
+    if text.is_empty() {
+        req.t("statement-no-description")
+    } else {
+        req.words.foreign(text)
     }
 }
 
@@ -132,7 +133,7 @@ fn details(req: &RequestContext, directory: &Directory<'_>, row: &StatementRow) 
                 .filter(|_| row.state == RowState::New)
                 .map(|_| req.t("statement-quotes-reference")),
         );
-    Vec::from_iter(details).join(" · ")
+    details.collect::<Vec<_>>().join(" · ")
 }
 
 impl Rows {
@@ -144,7 +145,7 @@ impl Rows {
         is_wanted: impl Fn(&StatementRow) -> bool,
     ) -> Self {
         let req = page.req;
-        let all = Vec::from_iter(view.rows.iter().filter(|row| is_wanted(row)));
+        let all: Vec<_> = view.rows.iter().filter(|row| is_wanted(row)).collect();
         let count = all.len();
         let (shown, pager) = page.paginate(id, all);
         let directory = Directory::new(req.services(), group);
@@ -190,7 +191,11 @@ impl Rows {
 
     /// The form posts these, so that a row on another page doesn't count as unticked.
     fn ids(&self) -> String {
-        Vec::from_iter(self.shown.iter().map(|row| row.id.as_str())).join(" ")
+        self.shown
+            .iter()
+            .map(|row| row.id.as_str())
+            .collect::<Vec<_>>()
+            .join(" ")
     }
 }
 
@@ -213,9 +218,10 @@ impl Screen<'_> {
     /// A file with signs of its own can't be given a direction for each row.
     fn sign_options(&self) -> &'static [&'static str] {
         let has = |sign: i64| self.view.rows.iter().any(|row| row.amount.signum() == sign);
-        match has(1) && has(-1) && self.view.signs.as_deref() != Some("mixed") {
-            true => &SIGNS[..2],
-            false => &SIGNS,
+        if has(1) && has(-1) && self.view.signs.as_deref() != Some("mixed") {
+            &SIGNS[..2]
+        } else {
+            &SIGNS
         }
     }
 
@@ -300,7 +306,9 @@ async fn own_income(
 fn correction(req: &RequestContext) -> Correction {
     let given =
         |name: &str| Some(req.form_value(name).to_owned()).filter(|value| !value.is_empty());
-    let roles = Vec::from_iter((0..).map_while(|place| given(&format!("role-{place}"))));
+    let roles: Vec<_> = (0..)
+        .map_while(|place| given(&format!("role-{place}")))
+        .collect();
     Correction {
         answer: given("answer"),
         question: given("question"),

@@ -49,14 +49,16 @@ fn entries_to_match(
     let entries = own
         .chain(others.map(|entry| (entry, false)))
         .take(MAX_ENTRIES);
-    Vec::from_iter(entries.map(|(entry, is_own)| {
-        (
-            entry.id.clone(),
-            entry.id.clone(),
-            entry.heading.clone(),
-            is_own,
-        )
-    }))
+    entries
+        .map(|(entry, is_own)| {
+            (
+                entry.id.clone(),
+                entry.id.clone(),
+                entry.heading.clone(),
+                is_own,
+            )
+        })
+        .collect()
 }
 
 type Offered<'a> = Result<Option<(&'static str, Form<'a>)>, Refusal>;

@@ -80,9 +80,9 @@ impl<'a> Section<'a> {
             section.offer_transfers(req, &view.money.coin().denom);
         }
         let rows = side.rows.iter().filter(|row| row.may_take_back);
-        let rows = Vec::from_iter(
-            rows.map(|row| (row.number, row.number.to_string(), row.heading.clone())),
-        );
+        let rows: Vec<_> = rows
+            .map(|row| (row.number, row.number.to_string(), row.heading.clone()))
+            .collect();
         if !rows.is_empty() {
             section.offer(req, "transfer-take-back", false, |form| {
                 let number = form.choice("transfer-row", rows);

@@ -60,7 +60,7 @@ impl<'a> Work<'a> {
     pub(crate) fn new(page: &mut Page<'a>, group: &Group, status: &Status) -> Self {
         let req = page.req;
         let (payments, to_pay_pager) =
-            page.paginate_cards("to-pay", Vec::from_iter(&status.to_pay));
+            page.paginate_cards("to-pay", status.to_pay.iter().collect::<Vec<_>>());
         let mut work = Self {
             req,
             settlements: status.settlements.clone(),
@@ -110,10 +110,13 @@ impl<'a> Work<'a> {
         }
         for handover in &status.handovers {
             let card = handover_card(req, group, handover);
-            match handover.from.address == group.address() {
-                _ if differs(&handover.id) && !handover.may_accept => {}
-                true => work.to_pay.push(card),
-                false => work.debts.push(card),
+            if differs(&handover.id) && !handover.may_accept {
+                continue;
+            }
+            if handover.from.address == group.address() {
+                work.to_pay.push(card);
+            } else {
+                work.debts.push(card);
             }
         }
         if !req.query_param("paid").is_empty() {
@@ -132,9 +135,10 @@ fn entry_card<'a>(req: &'a RequestContext, entry: &EntryToConfirm) -> Card<'a> {
         items: entry.details.clone(),
         note: entry.needs_decision.then(|| req.t("books-sole-partner")),
         is_own: entry.may_confirm,
-        form: match entry.may_confirm {
-            true => Some(forms::confirm(req, entry)),
-            false => entry.may_discard.then(|| forms::discard(req, entry)),
+        form: if entry.may_confirm {
+            Some(forms::confirm(req, entry))
+        } else {
+            entry.may_discard.then(|| forms::discard(req, entry))
         },
         ..Card::default()
     }

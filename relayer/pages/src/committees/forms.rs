@@ -42,9 +42,10 @@ pub(crate) fn caution(req: &RequestContext, parent: &Group, kind: &str) -> Optio
 /// Says where a budget comes from while a round is running.
 pub(crate) fn source_note(req: &RequestContext, parent: &Group, kind: &str) -> Option<String> {
     let note = round_note(req, parent).filter(|_| matches!(kind, "committee" | "top-up"))?;
-    Some(match committees::returns_budgets(parent) {
-        true => format!("{note} {}", req.t("committee-round-ends")),
-        false => req.t("committee-round-needs-update"),
+    Some(if committees::returns_budgets(parent) {
+        format!("{note} {}", req.t("committee-round-ends"))
+    } else {
+        req.t("committee-round-needs-update")
     })
 }
 
@@ -61,9 +62,10 @@ fn create(form: &mut Form<'_>, parent: &Group) -> Option<(String, Vec<Action>)> 
         Some(_) => None,
         None => form.optional(|form| amount(form, parent, "committee-budget")),
     };
-    let cycle = match committees::returns_budgets(parent) && parent.joint_books().is_none() {
-        true => pool(form, parent),
-        false => None,
+    let cycle = if committees::returns_budgets(parent) && parent.joint_books().is_none() {
+        pool(form, parent)
+    } else {
+        None
     };
     let sunset = form.optional(|form| form.date("committee-ends"));
     let name = name.filter(|_| !members.is_empty())?;
@@ -81,7 +83,7 @@ fn create(form: &mut Form<'_>, parent: &Group) -> Option<(String, Vec<Action>)> 
         name,
         charter: rules(parent, sunset),
         seats: seats.collect(),
-        funds: Vec::from_iter(budget),
+        funds: budget.into_iter().collect(),
     };
     let from_round = (cycle.is_some() && !committee.funds.is_empty()).then(|| Action::Contribute {
         group: NEW_SUBGROUP.to_owned(),
@@ -119,7 +121,9 @@ fn top_up(form: &mut Form<'_>, parent: &Group) -> Option<(String, Vec<Action>)> 
     let req = form.req;
     let open = committees::of(&req.chain, parent)
         .filter(|committee| committees::can_be_topped_up(committee, req.now()));
-    let open = Vec::from_iter(open.map(|committee| committee.address().to_owned()));
+    let open: Vec<_> = open
+        .map(|committee| committee.address().to_owned())
+        .collect();
     let address = form.group_among(open.iter());
     let coin = amount(form, parent, "amount");
     let cycle = pool(form, parent);

@@ -25,7 +25,7 @@ impl askama::filters::HtmlSafe for Committees {}
 impl Committees {
     pub(crate) fn of(req: &RequestContext, group: &Group) -> Self {
         let now = req.now();
-        let mut all = Vec::from_iter(committees::of(&req.chain, group));
+        let mut all: Vec<_> = committees::of(&req.chain, group).collect();
         all.sort_by_key(|committee| has_ended(committee, now));
         let kinds = [
             ("committee", parent_of(&req.chain, group).is_none()),

@@ -44,9 +44,10 @@ pub(super) async fn build<'v>(
     if may_read {
         events = ctx.hub.trails(caller, &[head.id]).await?;
         for proof in &head.proofs {
-            let holds = match is_checked {
-                true => Some(ctx.hub.holds(proof, None).await?),
-                false => None,
+            let holds = if is_checked {
+                Some(ctx.hub.holds(proof, None).await?)
+            } else {
+                None
             };
             proofs.push((proof, holds));
         }

@@ -299,9 +299,10 @@ fn notes(booker: &Booker<'_>, resource: &Resource, quote: &Quote) -> Vec<String>
     let (words, owner) = (&req.words, booker.resource.head.home);
     let charge = |(payer, share): (Uuid, Money)| {
         let (name, amount) = (req.aggregate_link(payer).text, req.money(share).text);
-        match payer == owner {
-            true => say!(words, "share-owner-pays-nothing", name = name),
-            false => say!(words, "share-charged", name = name, amount = amount),
+        if payer == owner {
+            say!(words, "share-owner-pays-nothing", name = name)
+        } else {
+            say!(words, "share-charged", name = name, amount = amount)
         }
     };
     let shares = quote
@@ -333,9 +334,10 @@ fn notes(booker: &Booker<'_>, resource: &Resource, quote: &Quote) -> Vec<String>
         Some(rule) => {
             let until = reservation.period.start - TimeDelta::hours(rule.notice_hours.into());
             let (percent, time) = (u32::from(rule.fee_percent), req.time(until).text);
-            match until > booker.now {
-                true => say!(words, "share-cancel-until", time = time, percent = percent),
-                false => say!(words, "share-cancel-fee", percent = percent),
+            if until > booker.now {
+                say!(words, "share-cancel-until", time = time, percent = percent)
+            } else {
+                say!(words, "share-cancel-fee", percent = percent)
             }
         }
     });

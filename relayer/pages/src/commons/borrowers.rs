@@ -36,7 +36,7 @@ pub(super) async fn bookings(
         let is_listed = |one: &&Aggregate| {
             one.slot().is_some_and(|(id, _)| id == resource.id) && ctx.caller.sees(one)
         };
-        let mut all = Vec::from_iter(state.in_memory().filter(is_listed));
+        let mut all: Vec<_> = state.in_memory().filter(is_listed).collect();
         all.sort_by_key(|one| one.slot().map(|(_, period)| period.start));
         all.into_iter().take(MAX_BOOKINGS).cloned().collect()
     });

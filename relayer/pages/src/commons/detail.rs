@@ -168,7 +168,7 @@ fn deciders(ctx: &mut PageContext<'_>, head: &Head, motion: &Motion) -> Vec<Prop
         (req.aggregate_link(id), pays, link, status)
     });
     let (rows, columns) = (
-        Vec::from_iter(rows),
+        rows.collect::<Vec<_>>(),
         ["cooperative", "pays", "proposal", "status"],
     );
     (ctx.page).export(
@@ -245,9 +245,10 @@ impl Confirmation {
 impl Contact {
     fn of(ctx: &PageContext<'_>, one: &Aggregate) -> Option<Self> {
         let (req, head, resource) = (ctx.req, &one.head, one.booking()?.request.resource_id);
-        let other = match ctx.caller.cooperative() == Some(head.home) {
-            true => head.initiator.cooperative,
-            false => head.home,
+        let other = if ctx.caller.cooperative() == Some(head.home) {
+            head.initiator.cooperative
+        } else {
+            head.home
         };
         let registration =
             req.read_commons(|state| Some(state.cooperative(other).ok()?.registration.clone()))?;

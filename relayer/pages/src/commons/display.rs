@@ -59,7 +59,7 @@ impl RequestContext {
         }
         let words = head.title.split(' ');
         let named = words.map(|word| self.chain.group(word).map_or(word, |group| group.name()));
-        self.words.foreign(&Vec::from_iter(named).join(" "))
+        self.words.foreign(&named.collect::<Vec<_>>().join(" "))
     }
 
     pub(super) fn group_of_cooperative(&self, id: Uuid) -> Option<String> {
@@ -156,16 +156,18 @@ impl RequestContext {
     pub(super) fn field_value(&self, at: DateTime<Utc>) -> String {
         let local = self.local(at);
         let plain = local.strftime("%FT%R").to_string();
-        match self.words.read_date(&plain) == Some(unix(at)) {
-            true => plain,
-            false => local.strftime("%FT%R%:z").to_string(),
+        if self.words.read_date(&plain) == Some(unix(at)) {
+            plain
+        } else {
+            local.strftime("%FT%R%:z").to_string()
         }
     }
 
     pub(super) fn period(&self, Period { start, end }: Period) -> Text {
-        let until = match self.local(start).date() == self.local(end).date() {
-            true => self.words.time_of_day(unix(end)),
-            false => self.time(end).text,
+        let until = if self.local(start).date() == self.local(end).date() {
+            self.words.time_of_day(unix(end))
+        } else {
+            self.time(end).text
         };
         let from = self.time(start).text;
         let from = from.trim_end_matches(" UTC").to_owned();

@@ -65,9 +65,10 @@ pub(super) fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
     ctx.page.check(&filters);
     let is_readable = !filters.has_errors();
     let mut screen = Screen::new(ctx, filters);
-    let filled = match is_readable {
-        true => screen.add_results(ctx, search),
-        false => Ok(()),
+    let filled = if is_readable {
+        screen.add_results(ctx, search)
+    } else {
+        Ok(())
     };
     lists::export_awaited(ctx);
     ctx.page.screen(&screen);
@@ -157,9 +158,10 @@ impl<'v> Screen<'v> {
         let is_filtered = search.q.is_some() || !self.kept.is_empty();
         self.empty = self.cards.is_empty().then(|| EmptyState {
             icon: Icon::Package,
-            text: req.t(match is_filtered {
-                true => "none-resources",
-                false => "share-no-resources",
+            text: req.t(if is_filtered {
+                "none-resources"
+            } else {
+                "share-no-resources"
             }),
             action: is_filtered.then(|| req.nav_link("share-clear-search", "/commons")),
         });
@@ -221,7 +223,7 @@ fn categories(
         None => found.types,
     };
     let is_chosen = |name: &String| chosen.as_ref() == Some(name);
-    let mut counts = Vec::from_iter(counts);
+    let mut counts: Vec<_> = counts.into_iter().collect();
     counts.sort_by_key(|(_, count)| Reverse(*count));
     let shown = (counts.iter().enumerate())
         .filter(|(nth, (name, _))| *nth < MAX_CATEGORIES || is_chosen(name))

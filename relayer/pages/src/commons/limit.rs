@@ -129,9 +129,10 @@ fn proposal(req: &RequestContext, amount: Money) -> ProposalSpec {
         books::denom(amount.currency.into()),
     );
     ProposalSpec {
-        title: match amount.cents > 0 {
-            true => say!(words, "payment-limit-title", amount = words.money(&coin)),
-            false => say!(words, "payment-limit-end-title"),
+        title: if amount.cents > 0 {
+            say!(words, "payment-limit-title", amount = words.money(&coin))
+        } else {
+            say!(words, "payment-limit-end-title")
         },
         text: Text::None,
         actions: vec![action(amount)],

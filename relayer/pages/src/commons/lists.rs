@@ -102,9 +102,10 @@ pub(super) fn of_kind(ctx: &mut PageContext<'_>, name: &str, kind: Kind) {
     });
     let empty = EmptyState {
         icon: Icon::Inbox,
-        text: req.t(match is_searchable {
-            true => "share-no-match",
-            false => "none-dealings",
+        text: req.t(if is_searchable {
+            "share-no-match"
+        } else {
+            "none-dealings"
         }),
         action: matches!(kind, Kind::Booking | Kind::Exchange)
             .then(|| req.nav_link("page-find", "/commons")),
@@ -186,7 +187,7 @@ fn distinct_names(req: &RequestContext, partners: &[Uuid]) -> Vec<(Uuid, String)
 fn investment(form: &mut Form<'_>, recipient: Uuid, partners: &[Uuid]) -> Option<FormCommand> {
     let req = form.req;
     let names = distinct_names(req, partners);
-    let equal = Vec::from_iter(names.iter().map(|(_, name)| format!("{name} 1")));
+    let equal: Vec<_> = names.iter().map(|(_, name)| format!("{name} 1")).collect();
     form.preset("shares", equal.join("\n"));
     let share = |line: &str| {
         let (name, weight) = line.trim().rsplit_once(' ')?;
@@ -221,7 +222,10 @@ pub(super) fn costs(ctx: &mut PageContext<'_>) {
     let with_payments = ctx.newest(Filter::WithPayments);
     let is_own = |one: &&Aggregate| ctx.caller.is_among(false, &one.head.participants);
     let of = |head: &Head, payments: &[Payment]| {
-        Vec::from_iter(payments.iter().map(|one| (ctx.req.head_link(head), *one)))
+        payments
+            .iter()
+            .map(|one| (ctx.req.head_link(head), *one))
+            .collect::<Vec<_>>()
     };
     let mut transfers = Transfers::new(ctx.req);
     let (mut paid, mut on_the_way) = (Vec::new(), Vec::new());
@@ -343,7 +347,7 @@ fn payments<'v>(
 /// Answers with one booking as a calendar file, together with the other current dates of its series.
 pub(super) fn calendar_of_one(ctx: &mut PageContext<'_>, one: &Aggregate) {
     let (req, series) = (ctx.req, |one: &Aggregate| one.booking()?.request.series_id);
-    let mut dates = Vec::from_iter(event(req, one));
+    let mut dates: Vec<_> = event(req, one).into_iter().collect();
     if series(one).is_some() {
         ctx.hub.read(|state| {
             let others = state.in_memory().filter(|other| {

@@ -55,7 +55,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
                 .cooperative_of(&one.group)
                 .is_none_or(|active| active == head.id)
         });
-    let registered = Vec::from_iter(registered);
+    let registered: Vec<_> = registered.collect();
     let cooperatives = ctx.page.table(
         "cooperatives",
         ["cooperative", "rule", "mandate", "status"],
@@ -145,14 +145,13 @@ pub(super) fn arrangements(
     registration: &Registration,
 ) -> Option<Arrangements> {
     let group = form.req.model.group(&registration.group)?;
-    let current = Vec::from_iter(
-        registration
-            .arrangements
-            .stewards
-            .iter()
-            .copied()
-            .map(SeatId),
-    );
+    let current: Vec<_> = registration
+        .arrangements
+        .stewards
+        .iter()
+        .copied()
+        .map(SeatId)
+        .collect();
     let mut stewards = form.seats("stewards", group, &current, &current);
     let is_new = |seat: &SeatView| seat.link.is_none() && !current.contains(&seat.seat);
     stewards.extend(form.any_seats("new-stewards", group, is_new));

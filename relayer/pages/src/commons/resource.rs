@@ -47,13 +47,14 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         }
         _ => None,
     };
-    let (permission, label, page) = match ctx.caller.cooperative() == Some(head.home) {
-        true => (Permission::Offer, "page-revise", "revise"),
-        false => (
+    let (permission, label, page) = if ctx.caller.cooperative() == Some(head.home) {
+        (Permission::Offer, "page-revise", "revise")
+    } else {
+        (
             Permission::TakePart,
             "submit-resource_exchange_proposed",
             "exchange",
-        ),
+        )
     };
     let action = (booking.is_some() && ctx.caller.may(permission))
         .then(|| req.nav_link(label, path(format!("{}/{page}", head.id))));

@@ -62,9 +62,10 @@ impl<'v> Builder<'_, 'v> {
         let form = self.ctx.form(name, fields);
         self.ctx.page.check(&form);
         let (words, aside) = (&self.ctx.req.words, format!("aside-{name}"));
-        match words.knows(&aside) && !form.is_sent() {
-            true => self.steps.folded.push((self.ctx.req.t(&aside), form)),
-            false => self.steps.open.push(form),
+        if words.knows(&aside) && !form.is_sent() {
+            self.steps.folded.push((self.ctx.req.t(&aside), form));
+        } else {
+            self.steps.open.push(form);
         }
     }
 

@@ -135,12 +135,13 @@ fn of_cooperative(
         let text = Text::from(say!(
             req.words,
             "commons-arrangements",
-            stewards = Vec::from_iter(stewards).join(", "),
+            stewards = stewards.collect::<Vec<_>>().join(", "),
             mandate = mandate.text
         ));
-        match it.server == req.site.settings.origin {
-            true => text,
-            false => text.noted(it.server.clone()),
+        if it.server == req.site.settings.origin {
+            text
+        } else {
+            text.noted(it.server.clone())
         }
     };
     let group = req.group_link(&registration.group);
@@ -149,14 +150,16 @@ fn of_cooperative(
     let cent = cosmwasm_std::Coin::new(tender.units_per_cent, &tender.denom);
     // A coin without a display name is spelled out in the exact terms.
     let is_named = req.words.denomination(&tender.denom) != req.words.foreign(&tender.denom);
-    let currency = match folkmoot_api::books::is_booked(&cent) {
-        true => say!(
+    let currency = if folkmoot_api::books::is_booked(&cent) {
+        say!(
             req.words,
             "commons-paid-in-books",
             currency = tender.currency.to_string()
-        ),
-        false if is_named => format!("{} = {}", tender.currency.cents(1), req.words.money(&cent)),
-        false => tender.currency.to_string(),
+        )
+    } else if is_named {
+        format!("{} = {}", tender.currency.cents(1), req.words.money(&cent))
+    } else {
+        tender.currency.to_string()
     };
     vec![
         (

@@ -75,7 +75,7 @@ fn localised(hub: Option<&Hub>, words: &Words, stored: &str, content: &ContentVi
 }
 
 fn describe(hub: &Hub, words: &Words, stored: &str, content: &ContentView) -> Option<String> {
-    let coins = Vec::from_iter(content.actions.iter().flat_map(Action::coins));
+    let coins: Vec<_> = content.actions.iter().flat_map(Action::coins).collect();
     let together = folkmoot_hub::SettledCost::all_in(content).len();
     if together > 0 && stored.ends_with(" shared costs") {
         let subject = say!(words, "motion-several-costs", count = together);

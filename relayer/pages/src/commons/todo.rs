@@ -107,9 +107,10 @@ fn next_step(
     let head = &one.head;
     if let Some(aid) = one.mutual_aid().filter(|_| head.status == Status::Open) {
         let is_asker = caller.actor == Some(head.initiator) || caller.may(Permission::Represent);
-        return match head.home == own {
-            true => (is_asker && !aid.offers.is_empty()).then_some("accept-help"),
-            false => (!aid.offers.contains_key(&own)).then_some("offer-help"),
+        return if head.home == own {
+            (is_asker && !aid.offers.is_empty()).then_some("accept-help")
+        } else {
+            (!aid.offers.contains_key(&own)).then_some("offer-help")
         };
     }
     if hub.payment_within_limit(head, own).is_some() {

@@ -175,7 +175,7 @@ fn describe_order<'v>(
             let opens = req.words.full_moment(meeting.opens_at);
             (req.t("motion-voting-opens"), Text::from(opens))
         });
-        return Ok((Facts(Vec::from_iter(opens)), Some(preview)));
+        return Ok((Facts(opens.into_iter().collect::<Vec<_>>()), Some(preview)));
     }
     Ok(match order.act.base() {
         Some(ExecuteMsg::Amend { proposal, spec }) => {

@@ -46,7 +46,7 @@ impl<'a> Tour<'a> {
     /// Lists all the tasks. Returns `None` unless the visitor has entered a demo that has them.
     pub(crate) fn on_home(req: &'a RequestContext) -> Option<Self> {
         let subjects = Subjects::of(req)?;
-        let mut tasks = Vec::from_iter(subjects.joint_task(req));
+        let mut tasks: Vec<_> = subjects.joint_task(req).into_iter().collect();
         tasks.push(subjects.payment_task(req, false));
         Some(Self {
             req,
@@ -68,10 +68,12 @@ impl<'a> Tour<'a> {
             return None;
         }
         let joint_task = subjects.joint_task(req)?;
-        let (heading, task) = match joint_task.is_done {
-            true => ("tour-next", subjects.payment_task(req, false)),
-            false if joint_task.form == Some(RENEW) => ("tour-here", joint_task),
-            false => return None,
+        let (heading, task) = if joint_task.is_done {
+            ("tour-next", subjects.payment_task(req, false))
+        } else if joint_task.form == Some(RENEW) {
+            ("tour-here", joint_task)
+        } else {
+            return None;
         };
         Some(Self {
             req,
@@ -164,13 +166,12 @@ impl<'a> Subjects<'a> {
             }
             (Status::Referred { .. }, Some(veto)) => {
                 let seat = req.seat_in(self.funders);
-                match seat.is_some_and(|own| veto.waits_for(own.seat)) {
-                    true => {
-                        let path = paths::proposal(self.funders.address(), veto.view.proposal);
-                        let link = req.nav_link("tour-cast", path);
-                        ("tour-payment-veto", Some(link), None)
-                    }
-                    false => ("tour-payment-voted", None, Some(SKIP)),
+                if seat.is_some_and(|own| veto.waits_for(own.seat)) {
+                    let path = paths::proposal(self.funders.address(), veto.view.proposal);
+                    let link = req.nav_link("tour-cast", path);
+                    ("tour-payment-veto", Some(link), None)
+                } else {
+                    ("tour-payment-voted", None, Some(SKIP))
                 }
             }
             (Status::Vetoed, _) => (

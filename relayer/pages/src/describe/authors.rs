@@ -51,17 +51,19 @@ impl<'a> Names<'a> {
     }
 
     pub(crate) fn exported(&self, author: &Author) -> Text {
-        match author.is_direct() {
-            true => self.req.seat_link(self.group, author.seat),
-            false => self.full(author).into(),
+        if author.is_direct() {
+            self.req.seat_link(self.group, author.seat)
+        } else {
+            self.full(author).into()
         }
     }
 }
 
 /// Returns the title of a thread, a draft or a sharing round for display. It is empty if its author has deleted it.
 pub(crate) fn shown_title(req: &RequestContext, title: &str) -> String {
-    match title.is_empty() {
-        true => req.t("deleted"),
-        false => req.words.foreign(title),
+    if title.is_empty() {
+        req.t("deleted")
+    } else {
+        req.words.foreign(title)
     }
 }

@@ -39,9 +39,10 @@ impl Changes {
         let quotation_mark = words.quoted("").chars().next();
         let sentence = |key: &str, line: String| {
             let text = say!(words, key, line = line);
-            match line.chars().next() == quotation_mark {
-                true => Sentence::verbatim(text),
-                false => Sentence::folded(words, text),
+            if line.chars().next() == quotation_mark {
+                Sentence::verbatim(text)
+            } else {
+                Sentence::folded(words, text)
             }
         };
         let lines = changes.into_iter().map(|change| match change {
@@ -105,7 +106,11 @@ impl Changes {
         lines.extend(words.special_changes(&before.special, &after.special));
         if before.bylaws != after.bylaws {
             let sentences = |rules: &Rulebook| {
-                Vec::from_iter(rules.bylaws.iter().flat_map(|bylaws| words.bylaws(bylaws)))
+                rules
+                    .bylaws
+                    .iter()
+                    .flat_map(|bylaws| words.bylaws(bylaws))
+                    .collect::<Vec<_>>()
             };
             lines.push(Change::Within(say!(words, "bylaws-heading")));
             lines.extend(changes(&sentences(before), &sentences(after)));
@@ -147,7 +152,7 @@ fn only_added_review(
 /// Leaves out a procedure that only gets another number, because a new one is inserted before it.
 fn without_renumbering(changes: Vec<Change>) -> Vec<Change> {
     let is_within = |change: &Change| matches!(change, Change::Within(_));
-    let sections = Vec::from_iter(changes.chunk_by(|_, next| !is_within(next)));
+    let sections: Vec<_> = changes.chunk_by(|_, next| !is_within(next)).collect();
     let is_renumbered = |section: &[Change]| {
         sections
             .iter()

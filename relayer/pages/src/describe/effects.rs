@@ -85,10 +85,10 @@ impl<'a> Effects<'a> {
             };
         };
         let has_left = req.model.group(home.address()).is_none();
-        let mut effects = match original.view.status.is_final() || has_left || is_outdated(original)
-        {
-            true => Self::listing(req, home.address(), &content.actions),
-            false => Self::proposed(req, home, &content.actions),
+        let mut effects = if original.view.status.is_final() || has_left || is_outdated(original) {
+            Self::listing(req, home.address(), &content.actions)
+        } else {
+            Self::proposed(req, home, &content.actions)
         };
         effects.heading = Some(req.t(match status::election(original) {
             Some(_) => "election-decides",
@@ -389,7 +389,7 @@ impl<'a> Effect<'a> {
             .summary
             .split(['(', ')'])
             .filter_map(|part| req.chain.group(part));
-        for group in Vec::from_iter(named.chain(payee)) {
+        for group in named.chain(payee).collect::<Vec<_>>() {
             let short = self.summary.replace(&format!(" ({})", group.address()), "");
             let exact = std::mem::replace(&mut self.summary, short);
             self.exact.get_or_insert(exact);
@@ -436,7 +436,7 @@ impl<'a> Effect<'a> {
                 summary: books::describe_adjustment(req.services(), group, to, &coins)
                     .unwrap_or_else(|| say!(words, "pay-member", coins = coins, name = name)),
                 receipt: file.and_then(|file| receipts::Photo::of(req, payer, &file)),
-                details: Vec::from_iter(link),
+                details: link.into_iter().collect(),
                 ..Self::default()
             });
         }

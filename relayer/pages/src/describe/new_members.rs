@@ -24,9 +24,10 @@ pub(super) fn founding_members(req: &RequestContext, seats: &[SeatSpec]) -> Vec<
     let lines = seats.iter().cloned().map(|mut seat| {
         seat.name = resolver.shown(&seat.name);
         let exact = req.words.new_seat(&seat);
-        match is_ordinary(&seat) {
-            true => Sentence::shortened(&req.words, req.words.foreign(&seat.name), exact),
-            false => Sentence::folded(&req.words, exact),
+        if is_ordinary(&seat) {
+            Sentence::shortened(&req.words, req.words.foreign(&seat.name), exact)
+        } else {
+            Sentence::folded(&req.words, exact)
         }
     });
     lines.collect()

@@ -45,8 +45,8 @@ impl RequestContext {
             .into_iter()
             .filter(|seat| has_suspendable_vote(group, seat));
         let names = members.map(|seat| format!("{VOTERS_FIELD}-{}", seat.seat));
-        let names = Vec::from_iter(names.take(MAX_ACTIONS));
-        let fields = Vec::from_iter(names.iter().map(|name| (name.as_str(), "on")));
+        let names: Vec<_> = names.take(MAX_ACTIONS).collect();
+        let fields: Vec<_> = names.iter().map(|name| (name.as_str(), "on")).collect();
         self.offer(group, kind, &fields)
             .filter(|_| !fields.is_empty())
     }

@@ -37,9 +37,10 @@ pub(crate) fn whereabouts(req: &RequestContext, group: &Group) -> Option<String>
     let lacks_transfers = remote::runs_old_release(cx, group)
         && !remote::is_relayed(group)
         && req.books_denom(group).is_some();
-    Some(match lacks_transfers {
-        true => say!(words, "remote-old-release", whereabouts = whereabouts),
-        false => whereabouts,
+    Some(if lacks_transfers {
+        say!(words, "remote-old-release", whereabouts = whereabouts)
+    } else {
+        whereabouts
     })
 }
 
@@ -64,9 +65,10 @@ pub(crate) fn document_uri(req: &RequestContext, group: &str, uri: &str) -> Stri
     let page = path.map_or("", |(_, path)| {
         path.trim_start_matches(char::is_alphanumeric)
     });
-    match page == "#documents" || page.starts_with("/documents/") {
-        true => format!("{}{}{page}", req.site.settings.origin, paths::group(group)),
-        false => uri.to_owned(),
+    if page == "#documents" || page.starts_with("/documents/") {
+        format!("{}{}{page}", req.site.settings.origin, paths::group(group))
+    } else {
+        uri.to_owned()
     }
 }
 

@@ -23,12 +23,13 @@ pub(crate) fn own_votes<'a>(
         chain.any(|one| std::ptr::eq(one, proposal))
     };
     let votes = req.seats().into_iter().filter_map(|(own, seat)| {
-        let vote = match own.address() == group.address() {
-            true => proposal,
-            false if proposal.asks.is_empty() && proposal.view.stages.is_empty() => return None,
-            false => own
-                .changed_since(proposal.view.opened_at)
-                .rfind(leads_here)?,
+        let vote = if own.address() == group.address() {
+            proposal
+        } else if proposal.asks.is_empty() && proposal.view.stages.is_empty() {
+            return None;
+        } else {
+            own.changed_since(proposal.view.opened_at)
+                .rfind(leads_here)?
         };
         vote.electorate
             .contains(seat.seat)

@@ -86,7 +86,9 @@ pub(crate) fn skipped_reviews(req: &RequestContext, team: &Group) -> Vec<String>
     let named = procedures
         .flat_map(Procedure::refers)
         .map(|review| review.house.as_str());
-    let mut unlinked = Vec::from_iter(named.filter(|overseer| !is_linked(team, overseer)));
+    let mut unlinked: Vec<_> = named
+        .filter(|overseer| !is_linked(team, overseer))
+        .collect();
     unlinked.sort_unstable();
     unlinked.dedup();
     let warnings = unlinked.into_iter().map(|overseer| {

@@ -122,9 +122,10 @@ impl Run {
         if self.form(req, "cancel-device").is_sent() {
             let cancelled = devices::cancel(req.services(), self.other_key(req)).await;
             // An offer that is already on the chain must be withdrawn there.
-            let next = match self.is_own(req) && self.count(Progress::ToConfirm) > 0 {
-                true => paths::with(paths::DEVICES, &[("remove", &self.key)]),
-                false => paths::DEVICES.to_owned(),
+            let next = if self.is_own(req) && self.count(Progress::ToConfirm) > 0 {
+                paths::with(paths::DEVICES, &[("remove", &self.key)])
+            } else {
+                paths::DEVICES.to_owned()
             };
             page.redirect_after(cancelled.map(|()| next));
         }

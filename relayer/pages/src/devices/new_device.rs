@@ -107,13 +107,14 @@ async fn show_ended(mut page: Page<'_>) -> Reply {
 async fn claim(req: &RequestContext, link: &DeviceLink, key: Wallet) -> Reply {
     let is_owners_browser = req.signed_in() == Some(link.owner.as_str());
     if key.key() == link.owner {
-        return match is_owners_browser {
-            true => Err(Refusal::conflict("device-same-key")),
+        return if is_owners_browser {
+            Err(Refusal::conflict("device-same-key"))
+        } else {
             // The passkey is synced, so signing in is enough.
-            false => Ok(Answer::Redirect(
+            Ok(Answer::Redirect(
                 "/".to_owned(),
                 start_session(req, &key).await?,
-            )),
+            ))
         };
     }
     let claim = Claim {
@@ -125,9 +126,10 @@ async fn claim(req: &RequestContext, link: &DeviceLink, key: Wallet) -> Reply {
     })
     .await?;
     // The owner's session must go on, because only it can type the code.
-    let cookies = match is_owners_browser {
-        true => passkeys::remember_new(req, &key),
-        false => start_session(req, &key).await?,
+    let cookies = if is_owners_browser {
+        passkeys::remember_new(req, &key)
+    } else {
+        start_session(req, &key).await?
     };
     Ok(Answer::Redirect(req.uri.path().to_owned(), cookies))
 }

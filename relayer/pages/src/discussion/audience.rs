@@ -70,26 +70,30 @@ pub(super) async fn tabs(
         let id = vote.view.proposal;
         let thread = anchors::thread_of(id);
         let is_shown = level.address() == group.address() && id == proposal.view.proposal;
-        let posts = match is_shown {
-            true => Cow::Borrowed(shown),
-            false => Cow::Owned(read_thread(req.services(), level, &thread).await?),
+        let posts = if is_shown {
+            Cow::Borrowed(shown)
+        } else {
+            Cow::Owned(read_thread(req.services(), level, &thread).await?)
         };
         let is_reviewed = !sharing_groups(&req.chain, level, &thread).is_empty();
         let count = posts.iter().filter(|post| !post.text.is_empty()).count();
-        let label = match vote.mirrors().is_none() && (has_partners(level) || has_closed(level)) {
-            _ if is_reviewed => say!(req.words, "audience-oversight", count = count),
-            true => say!(req.words, "audience-all", count = count),
-            false => say!(
+        let label = if is_reviewed {
+            say!(req.words, "audience-oversight", count = count)
+        } else if vote.mirrors().is_none() && (has_partners(level) || has_closed(level)) {
+            say!(req.words, "audience-all", count = count)
+        } else {
+            say!(
                 req.words,
                 "audience-only",
                 group = req.words.foreign(level.name()),
                 count = count
-            ),
+            )
         };
         let path = paths::proposal(level.address(), id);
-        let href = match posts.is_empty() && is_partners_vote(vote) {
-            true => format!("{path}?{OWN}=1#posts"),
-            false => format!("{path}#posts"),
+        let href = if posts.is_empty() && is_partners_vote(vote) {
+            format!("{path}?{OWN}=1#posts")
+        } else {
+            format!("{path}#posts")
         };
         tabs.push((Link { label, href }, level.address() == group.address()));
     }
@@ -105,7 +109,10 @@ fn levels<'a>(
         let team = req.model.group(team)?;
         Some((team, team.proposal(id)?))
     });
-    let mut levels = Vec::from_iter(vetoed.or_else(|| req.model.original(group, proposal)));
+    let mut levels: Vec<_> = vetoed
+        .or_else(|| req.model.original(group, proposal))
+        .into_iter()
+        .collect();
     levels.retain(|(home, original)| {
         let thread = anchors::thread_of(original.view.proposal);
         let has_levels =

@@ -48,7 +48,7 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
     let upload = files::upload_form(&mut page, group, Destination::Documents).await;
     let all = documents::list(req.services(), group).await?;
     let (shown, pager) = page.paginate("documents", all);
-    let posts = Vec::from_iter(&shown);
+    let posts: Vec<_> = shown.iter().collect();
     let names = Names::of(req, group, &posts).await?;
     let rows = shown
         .iter()
@@ -90,9 +90,10 @@ fn row<'a>(
     let file = Attachment::of(req, post)?;
     let is_record = documents::is_group_record(req.services(), post);
     let mut adopted = group.state.about.documents.iter();
-    let chip = match adopted.any(|document| document.sha256.to_hex() == file.sha256) {
-        true => Some(Chip::new(req.t("upload-adopted"), Tone::Good)),
-        false => is_record.then(|| Chip::new(req.t("upload-proposed"), Tone::Warn)),
+    let chip = if adopted.any(|document| document.sha256.to_hex() == file.sha256) {
+        Some(Chip::new(req.t("upload-adopted"), Tone::Good))
+    } else {
+        is_record.then(|| Chip::new(req.t("upload-proposed"), Tone::Warn))
     };
     let form = paths::below(group.address(), "propose/document");
     let form = paths::with(&form, &[("upload", &file.sha256)]);

@@ -50,17 +50,16 @@ impl Upload {
         let mut req = RequestContext::new(pages, head);
         req.load_session().await;
         req.signed_in()?;
-        match creates_group {
-            true => drop(
+        if creates_group {
+            drop(
                 authorize(req.services(), &req.site.founders(), secret)
                     .await
                     .ok()?,
-            ),
-            false => {
-                let group = req.model.group(group)?;
-                let is_overseer = attendee(req.services(), group, Operation::Comment).is_ok();
-                (req.belongs_to(group) || is_overseer).then_some(())?;
-            }
+            );
+        } else {
+            let group = req.model.group(group)?;
+            let is_overseer = attendee(req.services(), group, Operation::Comment).is_ok();
+            (req.belongs_to(group) || is_overseer).then_some(())?;
         }
         usize::try_from(MAX_FILE + FORM_OVERHEAD).ok().map(Self)
     }

@@ -35,7 +35,7 @@ pub(crate) async fn own(req: &RequestContext) -> Reply {
             .iter()
             .chain(&answers)
             .map(|post| OwnPost::new(post, origin));
-        let file = format!("{:#}", json!(Vec::from_iter(exported)));
+        let file = format!("{:#}", json!(exported.collect::<Vec<_>>()));
         return Ok(Answer::File("my-words.json".to_owned(), file.into()));
     }
     let (shown, pager) = page.paginate("posts", posts);

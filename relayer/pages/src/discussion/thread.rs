@@ -190,9 +190,12 @@ impl<'a> Thread<'a> {
             let comment = NewComment { text, reply_to };
             let added = add_to_thread(req.services(), group, name, kind, comment).await;
             let path = req.uri.path();
-            page.redirect_after(added.map(|id| match is_on_first_page {
-                true => format!("{path}#comment-{id}"),
-                false => format!("{path}?{COMMENT}={id}#comment-{id}"),
+            page.redirect_after(added.map(|id| {
+                if is_on_first_page {
+                    format!("{path}#comment-{id}")
+                } else {
+                    format!("{path}?{COMMENT}={id}#comment-{id}")
+                }
             }));
         }
         page.check(&form);
@@ -229,16 +232,17 @@ async fn nest<'a>(
     proposer: Option<SeatId>,
     rows: &[Row<'_>],
 ) -> Result<Vec<(Comment<'a>, Vec<Comment<'a>>)>, Refusal> {
-    let mut shown = Vec::from_iter(rows.iter().map(|row| row.post));
+    let mut shown: Vec<_> = rows.iter().map(|row| row.post).collect();
     shown.extend(rows.first().and_then(|row| row.parent));
     let has_mentions = shown.iter().any(|post| post.text.contains('@'));
-    let authors = match has_mentions {
-        true => Names::new(
+    let authors = if has_mentions {
+        Names::new(
             req,
             group,
             PartnerAuthors::load(req.services(), group).await?,
-        ),
-        false => Names::of(req, group, &shown).await?,
+        )
+    } else {
+        Names::of(req, group, &shown).await?
     };
     let partners = authors.partners.all();
     let partners_names: HashSet<&str> = partners.map(|(_, member)| member.name.as_str()).collect();

@@ -76,10 +76,13 @@ pub(super) fn has_room(posts: &[Post], text: &str) -> bool {
 /// `posts` must be sorted by ID. A reply whose parent was lost in a rollback becomes a comment of its own.
 fn in_order(posts: &[Post]) -> Vec<Row<'_>> {
     let find = |id: i64| posts.get(posts.binary_search_by_key(&id, |post| post.id).ok()?);
-    let mut rows = Vec::from_iter(posts.iter().map(|post| Row {
-        post,
-        parent: post.reply_to().and_then(find),
-    }));
+    let mut rows: Vec<_> = posts
+        .iter()
+        .map(|post| Row {
+            post,
+            parent: post.reply_to().and_then(find),
+        })
+        .collect();
     rows.sort_by_key(|row| (row.parent.unwrap_or(row.post).id, row.post.id));
     rows
 }

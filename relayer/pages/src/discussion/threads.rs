@@ -149,7 +149,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let proposals = proposals
         .into_iter()
         .map(|proposal| cards::with_details(req, group, proposal, Vec::new()));
-    let proposals = Vec::from_iter(proposals);
+    let proposals: Vec<_> = proposals.collect();
     let text = Some(thread.text()).filter(|text| !text.is_empty());
     let text = text.map(|text| Prose::formatted(text, &|name| is_member_name(group, name)));
     let unreached = reach::of_announcement(req.services(), group, &thread).await?;
@@ -196,7 +196,7 @@ pub(super) async fn cards(
 ) -> Result<(Vec<ProposalCard>, Pager), Refusal> {
     let req = page.req;
     let all = threads::by_activity(req.services(), group).await?;
-    let posts = Vec::from_iter(all.iter().map(|(thread, _)| &thread.post));
+    let posts: Vec<_> = all.iter().map(|(thread, _)| &thread.post).collect();
     let names = Names::of(req, group, &posts).await?;
     page.export(
         "threads",
@@ -226,7 +226,7 @@ pub(crate) async fn latest(
 ) -> Result<Vec<(u64, ProposalCard)>, Refusal> {
     let mut latest = threads::by_activity(req.services(), group).await?;
     latest.truncate(limit);
-    let posts = Vec::from_iter(latest.iter().map(|(thread, _)| &thread.post));
+    let posts: Vec<_> = latest.iter().map(|(thread, _)| &thread.post).collect();
     let names = Names::of(req, group, &posts).await?;
     let dated = latest.iter().map(|(thread, activity)| {
         (

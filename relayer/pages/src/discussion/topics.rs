@@ -95,7 +95,7 @@ async fn list(
 ) -> Result<(&'static str, Vec<ProposalCard>, Pager), Refusal> {
     let req = page.req;
     let all = topics::list(req.services(), group, kind).await?;
-    let all = Vec::from_iter(&all);
+    let all: Vec<_> = all.iter().collect();
     let names = Names::of(req, group, &all).await?;
     page.export(id, ["title", "member", "when"], &all, |topic| {
         [
@@ -135,7 +135,7 @@ pub(crate) async fn latest(
         (Kind::Round, "kind-of-round"),
     ] {
         let all = topics::list(req.services(), group, kind).await?;
-        let newest = Vec::from_iter(all.iter().take(limit));
+        let newest: Vec<_> = all.iter().take(limit).collect();
         let names = Names::of(req, group, &newest).await?;
         for topic in newest {
             if topic.kind == Kind::Draft && has_been_proposed(req, group, topic).await? {
@@ -261,9 +261,12 @@ fn speaking_order(
     let req = page.req;
     let circle = topics::speaking_order(group, first);
     let next = circle.clone().find(|seat| !discussion.has_spoken(*seat));
-    let state = |seat| match discussion.has_spoken(seat) {
-        true => Some((req.t("has-spoken"), Tone::Good)),
-        false => (Some(seat) == next).then(|| (req.t("col-next"), Tone::Warn)),
+    let state = |seat| {
+        if discussion.has_spoken(seat) {
+            Some((req.t("has-spoken"), Tone::Good))
+        } else {
+            (Some(seat) == next).then(|| (req.t("col-next"), Tone::Warn))
+        }
     };
     page.export("circle", ["member", "status"], circle.clone(), |seat| {
         let state = state(seat).map(|(text, _)| text.into());

@@ -47,14 +47,15 @@ impl Ballot {
             path: paths::proposal(group.address(), proposal.view.proposal),
             is_secret: status::is_secret(proposal),
             method: status::election(proposal).map(|election| election.method),
-            on_behalf: match seat == own {
-                true => (proposal.mirrors())
-                    .map(|_| say!(words, "on-behalf", group = words.foreign(group.name()))),
-                false => Some(say!(
+            on_behalf: if seat == own {
+                (proposal.mirrors())
+                    .map(|_| say!(words, "on-behalf", group = words.foreign(group.name())))
+            } else {
+                Some(say!(
                     words,
                     "proxy-ballot",
                     name = req.member_name(group, seat)
-                )),
+                ))
             },
             error: None,
             candidates: candidates.map(|one| one.seat).collect(),

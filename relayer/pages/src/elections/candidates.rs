@@ -74,10 +74,14 @@ impl<'a> Candidates<'a> {
         let ballot = panel
             .and_then(|panel| panel.ballot.as_ref())
             .filter(|ballot| ballot.method.is_some());
-        let marking = ballot.map(|ballot| match ballot.is_secret {
-            true => Marking::Secret,
-            false if ballot.is_ranked() => Marking::Ranked,
-            false => Marking::Open,
+        let marking = ballot.map(|ballot| {
+            if ballot.is_secret {
+                Marking::Secret
+            } else if ballot.is_ranked() {
+                Marking::Ranked
+            } else {
+                Marking::Open
+            }
         });
         let heading = match marking {
             None => "field-candidates",

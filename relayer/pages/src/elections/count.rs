@@ -87,36 +87,40 @@ fn rows(
             .count() as u64
     };
     let all = vote.candidates.iter().zip(&result.support);
-    let mut all = Vec::from_iter(all.map(|(one, marks)| {
-        (
-            one.seat,
-            if is_ranked {
-                first_choices(one.seat)
-            } else {
-                *marks
-            },
-        )
-    }));
+    let mut all: Vec<_> = all
+        .map(|(one, marks)| {
+            (
+                one.seat,
+                if is_ranked {
+                    first_choices(one.seat)
+                } else {
+                    *marks
+                },
+            )
+        })
+        .collect();
     all.sort_by_key(|(seat, votes)| Reverse((result.elected.contains(seat), *votes)));
     let unit = if is_ranked {
         "count-first-choices"
     } else {
         "count-marks"
     };
-    let undecided = match needs_confirmation(vote, proposal.election_result().unwrap_or(result)) {
-        true => "outcome-unconfirmed",
-        false => "outcome-tied",
+    let undecided = if needs_confirmation(vote, proposal.election_result().unwrap_or(result)) {
+        "outcome-unconfirmed"
+    } else {
+        "outcome-tied"
     };
     let rows = all.into_iter().map(|(seat, votes)| {
-        let (class, chip) = match result.elected.contains(&seat) {
-            true => ("yes", Some(("candidate-elected", Tone::Good))),
-            false => (
+        let (class, chip) = if result.elected.contains(&seat) {
+            ("yes", Some(("candidate-elected", Tone::Good)))
+        } else {
+            (
                 "abstain",
                 result
                     .tied
                     .contains(&seat)
                     .then_some((undecided, Tone::Warn)),
-            ),
+            )
         };
         Row {
             avatar: req.person(group, seat).0,
@@ -142,7 +146,9 @@ fn result_notes(
     };
     let is_done = proposal.view.status == Status::Executed;
     let ballots = proposal.box_ballots().iter();
-    let rankings = Vec::from_iter(ballots.filter_map(|ballot| ballot.candidates.as_deref()));
+    let rankings: Vec<_> = ballots
+        .filter_map(|ballot| ballot.candidates.as_deref())
+        .collect();
     let blank = blank_ballots(vote, &rankings);
     let count = proposal.election_result().unwrap_or(result);
     let needed = folkmoot_booth::votes_needed(vote, &rankings, count).ok();

@@ -106,9 +106,10 @@ fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let places = form.number("places", fewest.max(1)..=room.max(1));
     form.describe_as("places-to-fill");
     form.preset("voting-method", "up-to");
-    let methods: &[&str] = match setup::elects_in_secret(group) {
-        true => &["up-to", "approval"],
-        false => &["up-to", "approval", "stv"],
+    let methods: &[&str] = if setup::elects_in_secret(group) {
+        &["up-to", "approval"]
+    } else {
+        &["up-to", "approval", "stv"]
     };
     let method = form.term("voting-method", methods, |word| word);
     let marks = form.optional(|form| form.number("marks", 1..=MAX_CANDIDATES as u64));
@@ -157,7 +158,7 @@ fn no_vacancy(req: &RequestContext, view: &RoleView) -> String {
 /// Reads the holders whose places are up for election. Each is shown with the end of their term.
 fn outgoing(form: &mut Form<'_>, group: &Group, role: &RoleView, preset: &[SeatId]) -> Vec<SeatId> {
     let req = form.req;
-    let mut holders = Vec::from_iter(&role.holders);
+    let mut holders: Vec<_> = role.holders.iter().collect();
     holders.sort_by_key(|holder| holder.seat);
     let options = holders.into_iter().map(|holder| {
         let seat = holder.seat;

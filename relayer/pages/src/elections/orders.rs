@@ -48,9 +48,10 @@ fn describe(
         Request::Vote {
             seat, candidates, ..
         } => {
-            let chosen = match candidates.is_empty() {
-                true => req.t("ballot-blank"),
-                false => status::names(req, group, candidates),
+            let chosen = if candidates.is_empty() {
+                req.t("ballot-blank")
+            } else {
+                status::names(req, group, candidates)
             };
             (
                 "submit-ballot",

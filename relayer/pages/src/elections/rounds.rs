@@ -29,20 +29,19 @@ impl Rounds {
         vote: &VoteView,
     ) -> Option<Self> {
         let words = &req.words;
-        let rankings = Vec::from_iter(
-            proposal
-                .box_ballots()
-                .iter()
-                .filter_map(|one| one.candidates.as_deref()),
-        );
+        let rankings: Vec<_> = proposal
+            .box_ballots()
+            .iter()
+            .filter_map(|one| one.candidates.as_deref())
+            .collect();
         let (count, _) =
             folkmoot_booth::recount_election(vote, &rankings, proposal.election_result()).ok()?;
         let stv = count.stv?;
-        let names = Vec::from_iter(
-            stv.candidates
-                .iter()
-                .map(|seat| req.member_name(group, *seat)),
-        );
+        let names: Vec<_> = stv
+            .candidates
+            .iter()
+            .map(|seat| req.member_name(group, *seat))
+            .collect();
         let rounds = (1_usize..).zip(&stv.count.rounds).map(|(number, round)| {
             let lost = (req.t("stv-non-transferable"), &round.non_transferable);
             let totals = names.iter().cloned().zip(&round.votes).chain([lost]);
@@ -88,7 +87,12 @@ fn explain(words: &Words, round: &Round, names: &[String]) -> String {
     });
     let elected = (!round.elected.is_empty())
         .then(|| say!(words, "stv-wins", names = list(&round.elected)) + ".");
-    Vec::from_iter([step].into_iter().chain(tie).chain(elected)).join(" ")
+    [step]
+        .into_iter()
+        .chain(tie)
+        .chain(elected)
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// Keeps all five decimals, because the last can decide a round.

@@ -16,7 +16,9 @@ pub(super) fn warn(page: &mut Page<'_>, group: &Group, outgoing: SeatId) {
             && proposal.electorate.contains(outgoing)
             && group.ballot(proposal, outgoing).is_none()
     });
-    let titles = Vec::from_iter(lost.map(|proposal| req.proposal_link(group, proposal).text));
+    let titles: Vec<_> = lost
+        .map(|proposal| req.proposal_link(group, proposal).text)
+        .collect();
     if !titles.is_empty() {
         let titles = req.words.list(titles);
         page.warning(say!(req.words, "federation-lost-votes", titles = titles));

@@ -117,7 +117,7 @@ fn dues_of(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Strin
         let amount = req.price(owed, currency);
         say!(req.words, "federation-coop-owes", amount = amount)
     });
-    Vec::from_iter(rate.into_iter().chain(debt)).join(" ")
+    rate.into_iter().chain(debt).collect::<Vec<_>>().join(" ")
 }
 
 fn offices_elsewhere(req: &RequestContext, group: &Group) -> Option<String> {
@@ -216,7 +216,10 @@ fn own_row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
     if coop.state == CoopState::Suspended {
         row.detail = req.t("coop-state-suspended");
     }
-    row.links = Vec::from_iter(form.map(|form| req.link(label, form.href)));
+    row.links = form
+        .map(|form| req.link(label, form.href))
+        .into_iter()
+        .collect();
     let leave = req.offer(own, "leave-group", &[("group", address)]);
     row.links
         .extend(leave.map(|form| req.link("federation-leave", form.href)));

@@ -172,7 +172,7 @@ fn fit_roles(req: &RequestContext, charter: &mut CharterSpec, rows: &OfficerRows
         }
     }
     for role in &mut charter.roles {
-        let holders = Vec::from_iter(rows.filled().filter(|row| row.role == role.name));
+        let holders: Vec<_> = rows.filled().filter(|row| row.role == role.name).collect();
         if holders.is_empty() {
             continue;
         }

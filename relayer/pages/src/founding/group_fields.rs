@@ -56,9 +56,9 @@ fn all_currencies() -> impl Iterator<Item = Currency> {
 
 /// Returns the code and the label of each currency that a bank account can have. The standard has names only in English.
 pub(super) fn currencies(words: &Words) -> Vec<(&'static str, String)> {
-    let mut all = Vec::from_iter(
-        all_currencies().filter(|currency| !currency.is_fund() && !currency.is_special()),
-    );
+    let mut all: Vec<_> = all_currencies()
+        .filter(|currency| !currency.is_fund() && !currency.is_special())
+        .collect();
     // Venezuela uses both of its codes.
     all.retain(|currency| currency.is_superseded().is_none() || *currency == Currency::VES);
     all.sort_by_key(|currency| {
@@ -79,7 +79,7 @@ pub(super) fn currencies(words: &Words) -> Vec<(&'static str, String)> {
 
 /// Returns the types of group that the wizard offers.
 pub(super) fn types(mode: Mode) -> Vec<folkmoot_presets::Preset> {
-    let mut all = Vec::from_iter(folkmoot_presets::Preset::all());
+    let mut all: Vec<_> = folkmoot_presets::Preset::all().collect();
     all.retain(|preset| matches!(preset, folkmoot_presets::Preset::Made(made) if !JOINT_PRESETS.contains(&made.name)));
     all.extend(mode.is_complete().then_some(DUES_FEDERATION));
     all

@@ -65,7 +65,9 @@ pub(crate) async fn joint(req: &RequestContext) -> Reply {
     page.export("partners", ["group", "lead-time", "what"], &partners, row);
     let mut screen = Screen {
         req,
-        partners: Vec::from_iter((partners.iter()).map(|one| (Avatar::group(&one.name), row(one)))),
+        partners: (partners.iter())
+            .map(|one| (Avatar::group(&one.name), row(one)))
+            .collect(),
         chooser: super::choose_or_found(&mut page, "", &without("")),
         venture: None,
     };

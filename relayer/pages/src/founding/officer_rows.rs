@@ -94,14 +94,14 @@ impl OfficerRows {
         members: &[FoundingMember],
         charter: &CharterSpec,
     ) -> Self {
-        let mut roles = Vec::from_iter(charter.roles.iter().map(|role| role.name.clone()));
+        let mut roles: Vec<_> = charter.roles.iter().map(|role| role.name.clone()).collect();
         roles.extend(charter.role(BOARD).is_none().then(|| BOARD.to_owned()));
         let officers = members
             .iter()
             .filter(|member| !member.row.details.offices.is_empty());
-        let listed = Vec::from_iter(
-            officers.map(|member| (&member.label, &member.row.details.offices, member.term_end)),
-        );
+        let listed: Vec<_> = officers
+            .map(|member| (&member.label, &member.row.details.offices, member.term_end))
+            .collect();
         let mut read = Self {
             roles,
             source: id_of(&format!("{listed:?}")),

@@ -30,12 +30,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let officers = first_officers(req.services(), group).await?;
     let mut page = Page::named(req, "first-officers");
     let line = |officer: &WaitingOfficer| officer_line(words, &officer.name, &officer.offices);
-    let confirmable = Vec::from_iter(
-        officers
-            .waiting
-            .iter()
-            .filter(|officer| officer.may_confirm),
-    );
+    let confirmable: Vec<_> = officers
+        .waiting
+        .iter()
+        .filter(|officer| officer.may_confirm)
+        .collect();
     let mut form = Form::new(req, "confirm-officers");
     let options = confirmable.iter().filter_map(|officer| {
         let seat = officer.member?;

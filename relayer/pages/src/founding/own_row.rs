@@ -59,13 +59,17 @@ impl Founder<'_> {
 
     /// The name is enough if only one row has it, and no second address contradicts it.
     fn by_name(&self, mode: Mode, people: &[Person]) -> Option<usize> {
-        let key = |name: &str| match mode.is_complete() {
-            true => name_parts(name),
-            false => vec![name.to_lowercase()],
+        let key = |name: &str| {
+            if mode.is_complete() {
+                name_parts(name)
+            } else {
+                vec![name.to_lowercase()]
+            }
         };
         let own_key = key(self.name);
-        let namesakes =
-            Vec::from_iter((0..people.len()).filter(|index| key(&people[*index].name) == own_key));
+        let namesakes: Vec<_> = (0..people.len())
+            .filter(|index| key(&people[*index].name) == own_key)
+            .collect();
         namesakes.iter().copied().find(|index| {
             let lacks_address = self.email.is_none() || people[*index].email.is_empty();
             self.has_address_of(&people[*index])
@@ -113,7 +117,7 @@ impl Founder<'_> {
     }
 
     fn candidates<'p>(&self, people: &'p [Person]) -> Vec<&'p Person> {
-        let mut all = Vec::from_iter(people);
+        let mut all: Vec<_> = people.iter().collect();
         if all.len() > MAX_OPTIONS {
             let own_parts = name_parts(self.name);
             all.sort_by_cached_key(|person| {
@@ -137,7 +141,11 @@ fn option_value(person: &Person) -> String {
 
 /// Gives `Núñez, Luis` and `luis nunez` the same result.
 fn name_parts(name: &str) -> Vec<String> {
-    let mut parts = Vec::from_iter(name.replace(',', " ").split_whitespace().map(simplified));
+    let mut parts: Vec<_> = name
+        .replace(',', " ")
+        .split_whitespace()
+        .map(simplified)
+        .collect();
     parts.sort_unstable();
     parts
 }

@@ -205,5 +205,10 @@ fn link(req: &RequestContext, house: &Group, cell: &Group) -> Step {
         Some(ReviewState::NotInRules) => Some(task(cell, house, "guard", Action::changes_charter)),
         Some(ReviewState::Running) => None,
     };
-    Step::new(req, "decide", next.is_none(), Vec::from_iter(next))
+    Step::new(
+        req,
+        "decide",
+        next.is_none(),
+        next.into_iter().collect::<Vec<_>>(),
+    )
 }

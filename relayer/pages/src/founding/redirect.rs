@@ -23,5 +23,5 @@ pub(super) fn redirect(req: &RequestContext, created: &Created, invites: bool) -
     let cookie = (fits_a_cookie && paths::local(then) == then)
         .then(|| (RETURN_COOKIE, format!("{}{then}", created.address)));
     let next = paths::with(&paths::below(&created.address, page), &query);
-    Answer::Redirect(next, Vec::from_iter(cookie))
+    Answer::Redirect(next, cookie.into_iter().collect::<Vec<_>>())
 }

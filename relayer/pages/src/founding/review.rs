@@ -58,7 +58,10 @@ impl Review<'_> {
                 dues,
             )
         });
-        id_of(&serde_json::json!([self.draft.officers.source, Vec::from_iter(people)]).to_string())
+        id_of(
+            &serde_json::json!([self.draft.officers.source, people.collect::<Vec<_>>()])
+                .to_string(),
+        )
     }
 
     fn heading(&self) -> String {
@@ -99,7 +102,7 @@ impl Review<'_> {
         let all = &self.draft.members.all;
         let (shown, rest) = all.split_at(all.len().min(MAX_ROWS));
         let column = |name: &str, cell: &dyn Fn(&FoundingMember) -> String, last: String| {
-            let mut cells = Vec::from_iter(shown.iter().map(cell));
+            let mut cells: Vec<_> = shown.iter().map(cell).collect();
             cells.extend((!rest.is_empty()).then_some(last));
             Column {
                 heading: words.term("wizard-column", name),
@@ -170,13 +173,12 @@ impl Review<'_> {
         let words = &self.req.words;
         let officers = &self.draft.officers;
         let directors = officers.filled().filter(|row| row.role == BOARD);
-        let directors = BTreeSet::from_iter(directors.map(|row| &row.person));
-        let everybody = BTreeSet::from_iter(officers.filled().map(|row| &row.person));
-        let names = Vec::from_iter(
-            everybody
-                .difference(&directors)
-                .map(|name| words.foreign(name)),
-        );
+        let directors: BTreeSet<_> = directors.map(|row| &row.person).collect();
+        let everybody: BTreeSet<_> = officers.filled().map(|row| &row.person).collect();
+        let names: Vec<_> = everybody
+            .difference(&directors)
+            .map(|name| words.foreign(name))
+            .collect();
         (!directors.is_empty() && !names.is_empty())
             .then(|| say!(words, "wizard-outside-board", names = words.list(names)))
     }
@@ -203,7 +205,7 @@ impl Review<'_> {
             .iter()
             .filter(|title| officers.filled().all(|row| row.role != **title))
             .filter(|title| self.is_unassigned(title));
-        let titles = Vec::from_iter(unused.map(|title| words.quoted(title)));
+        let titles: Vec<_> = unused.map(|title| words.quoted(title)).collect();
         (!titles.is_empty())
             .then(|| say!(words, "wizard-unknown-offices", titles = words.list(titles)))
     }

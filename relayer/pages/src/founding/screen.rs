@@ -39,16 +39,18 @@ pub(super) struct Screen<'a> {
 impl Screen<'_> {
     /// Returns what was typed into a field. A pasted list may begin with an empty cell, so nothing is trimmed.
     fn value(&self, name: &str) -> &str {
-        match self.form.is_sent() {
-            true => self.req.form_value(name),
-            false => self.form.raw(name),
+        if self.form.is_sent() {
+            self.req.form_value(name)
+        } else {
+            self.form.raw(name)
         }
     }
 
     fn error(&self, name: &str) -> &str {
-        match self.shows_errors {
-            true => self.form.error_of(name),
-            false => "",
+        if self.shows_errors {
+            self.form.error_of(name)
+        } else {
+            ""
         }
     }
 

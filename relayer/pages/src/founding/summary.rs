@@ -53,9 +53,10 @@ fn duplicate_warning(form: &Form<'_>, new: &NewGroup) -> Option<String> {
     new.invitees.iter().find_map(|person| {
         let has_own_address =
             own_address.is_some_and(|own| own.eq_ignore_ascii_case(&person.email));
-        let key = match members.contains(&person.name.to_lowercase()) {
-            true => "wizard-invites-member",
-            false => has_own_address.then_some("wizard-invites-own-address")?,
+        let key = if members.contains(&person.name.to_lowercase()) {
+            "wizard-invites-member"
+        } else {
+            has_own_address.then_some("wizard-invites-own-address")?
         };
         Some(say!(words, key, name = words.foreign(&person.name)))
     })
@@ -138,9 +139,9 @@ impl Summary {
         let officers = members
             .iter()
             .filter(|member| !member.details.offices.is_empty());
-        let mut lines = Vec::from_iter(
-            officers.map(|member| officer_line(&req.words, &member.label, &member.details.offices)),
-        );
+        let mut lines: Vec<_> = officers
+            .map(|member| officer_line(&req.words, &member.label, &member.details.offices))
+            .collect();
         lines.extend(lines.is_empty().then(|| req.t("wizard-nobody")));
         self.lines
             .push((req.t("field-first-officers"), lines.join("\n")));

@@ -132,10 +132,12 @@ fn document_links(req: &RequestContext, group: &Group) -> Vec<Text> {
         // An upload moves with its group, so its link may name an earlier host.
         let upload = paths::document(group.address(), &one.sha256.to_hex());
         let uri = crate::describe::other_sites::document_uri(req, group.address(), &one.uri);
-        let href = match req.site.current_link(&uri) == here {
-            _ if uri.ends_with(&upload) => upload,
-            true => paths::proposal(group.address(), one.proposal),
-            false => Text::uri(&req.site.current_link(&one.uri)).href,
+        let href = if uri.ends_with(&upload) {
+            upload
+        } else if req.site.current_link(&uri) == here {
+            paths::proposal(group.address(), one.proposal)
+        } else {
+            Text::uri(&req.site.current_link(&one.uri)).href
         };
         let title = match group.proposal(one.proposal) {
             Some(proposal) if proposal.view.title == one.title => {

@@ -43,18 +43,20 @@ impl Activity {
         if reads_discussions {
             for (closes_at, card) in polls::latest(req, group, MAX_LISTED).await? {
                 has_polls = true;
-                match req.now() < closes_at {
-                    true => open.push(card),
-                    false => earlier.push((closes_at, card)),
+                if req.now() < closes_at {
+                    open.push(card);
+                } else {
+                    earlier.push((closes_at, card));
                 }
             }
             let mut discussions = threads::latest(req, group, MAX_LISTED).await?;
             discussions.extend(topics::latest(req, group, MAX_LISTED).await?);
             discussions.sort_by_key(|(at, _)| Reverse(*at));
             for (at, card) in discussions {
-                match req.clock().saturating_sub(at) < DISCUSSION_STAYS_OPEN.0 {
-                    true => open.push(card),
-                    false => earlier.push((at, card)),
+                if req.clock().saturating_sub(at) < DISCUSSION_STAYS_OPEN.0 {
+                    open.push(card);
+                } else {
+                    earlier.push((at, card));
                 }
             }
         }

@@ -65,13 +65,15 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     proposals::list::export(&mut page, "open", group, open.iter().copied());
     let (open, pager) = page.paginate("open", open);
     let activity = Activity::of(req, group, &open).await?;
-    let next_meeting = match activity.reads_discussions {
-        true => meetings::list::next(req, group).await?,
-        false => None,
+    let next_meeting = if activity.reads_discussions {
+        meetings::list::next(req, group).await?
+    } else {
+        None
     };
-    let checklist = match req.services().may(group, Operation::ReadInvitations) {
-        true => checklist(req.services(), group).await?,
-        false => Checklist::default(),
+    let checklist = if req.services().may(group, Operation::ReadInvitations) {
+        checklist(req.services(), group).await?
+    } else {
+        Checklist::default()
     };
     page.screen(&Screen {
         req,
@@ -175,12 +177,13 @@ fn funds_note(req: &RequestContext, group: &Group) -> String {
         .filter(|coin| !coin.amount.is_zero())
         .map(|coin| req.words.money(&coin))
         .collect();
-    match promised.is_empty() {
-        true => req.t("in-common-fund"),
-        false => say!(
+    if promised.is_empty() {
+        req.t("in-common-fund")
+    } else {
+        say!(
             req.words,
             "after-promised",
             amount = req.words.list(promised)
-        ),
+        )
     }
 }

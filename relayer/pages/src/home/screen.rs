@@ -203,7 +203,7 @@ fn decided<'a>(page: &mut Page<'a>) -> (Vec<(&'a Group, &'a Proposal)>, Option<F
     let mut new: Vec<(u64, &Group, &Proposal)> = Vec::new();
     for (group, _) in req.seats() {
         let unseen = group.decided_since(seen.saturating_add(1)).rev();
-        let latest = Vec::from_iter(unseen.take(page.rows_needed("decided")));
+        let latest: Vec<_> = unseen.take(page.rows_needed("decided")).collect();
         let dated = |one: &'a Proposal| Some((one.receipt.as_ref()?.decided_at, group, one));
         new.extend(latest.into_iter().rev().filter_map(dated));
     }
@@ -242,7 +242,7 @@ fn decided<'a>(page: &mut Page<'a>) -> (Vec<(&'a Group, &'a Proposal)>, Option<F
 fn coming_up(req: &RequestContext, meetings: Vec<Notice>) -> Timeline {
     let words = &req.words;
     let entry = |meeting: Notice| Some((meeting.until?, meeting.title, meeting.details.concat()));
-    let mut all = Vec::from_iter(meetings.into_iter().filter_map(entry));
+    let mut all: Vec<_> = meetings.into_iter().filter_map(entry).collect();
     for (group, seat) in req.seats() {
         let ends = holdings(req, group, seat).into_iter();
         all.extend(ends.filter_map(|(what, until)| {

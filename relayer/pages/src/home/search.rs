@@ -24,7 +24,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "search");
     let sought = Query::new(req.query_param("search"));
     let (mut decisions, mut comments, mut polls) = (Vec::new(), Vec::new(), Vec::new());
-    let groups = Vec::from_iter(req.memberships().iter().map(Membership::group));
+    let groups: Vec<_> = req.memberships().iter().map(Membership::group).collect();
     for group in groups.iter().filter(|_| !sought.is_empty()) {
         let found = group
             .latest_opened()
@@ -59,13 +59,15 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         ("comments", req.t("comments"), comments, comment_pages),
     ];
     sections.retain(|(_, _, found, _)| !found.is_empty());
-    let (text, action) = match sought.is_empty() {
-        _ if groups.is_empty() => (
+    let (text, action) = if groups.is_empty() {
+        (
             "search-needs-group",
             Some(req.nav_link("page-groups", "/groups")),
-        ),
-        true => ("search-prompt", None),
-        false => ("search-nothing", None),
+        )
+    } else if sought.is_empty() {
+        ("search-prompt", None)
+    } else {
+        ("search-nothing", None)
     };
     crate::signing::ask_if_groups_are_hidden(&mut page);
     page.screen(&Screen {

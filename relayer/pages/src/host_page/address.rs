@@ -54,7 +54,7 @@ fn row(req: &RequestContext, late: &NotMoved) -> GroupRow {
             Some(group) => req.member_name(group, *seat),
             None => say!(words, "member-number", seat = seat.to_string()),
         });
-    let mut names = Vec::from_iter(names);
+    let mut names: Vec<_> = names.collect();
     if late.seats.len() > MAX_NAMED {
         names.push("…".to_owned());
     }

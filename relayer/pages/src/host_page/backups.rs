@@ -57,7 +57,7 @@ pub(super) async fn section<'v>(page: &mut Page<'v>) -> Option<Backups<'v>> {
         page.refusal(&error.into());
         Vec::new()
     });
-    let mut newest = Vec::from_iter(files.iter().map(|file| Row::new(req, file)));
+    let mut newest: Vec<_> = files.iter().map(|file| Row::new(req, file)).collect();
     let older = newest.split_off(newest.len().min(MAX_SHOWN));
     Some(Backups {
         req,

@@ -83,9 +83,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     page.check(&block);
     let policy = links.policy();
-    let switch = match policy.enabled {
-        true => "federation-off",
-        false => "federation-on",
+    let switch = if policy.enabled {
+        "federation-off"
+    } else {
+        "federation-on"
     };
     let mut statuses = links.statuses();
     statuses.retain(|link| link.stage != Stage::Ended);

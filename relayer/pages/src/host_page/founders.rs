@@ -95,9 +95,10 @@ fn founder_row(req: &RequestContext, founder: Founder) -> Row {
     };
     Row {
         name,
-        details: match founder.revoked {
-            true => req.t("host-founder-revoked"),
-            false => req.t("host-founder-active"),
+        details: if founder.revoked {
+            req.t("host-founder-revoked")
+        } else {
+            req.t("host-founder-active")
         },
         id: founder.key,
         is_revoked: founder.revoked,

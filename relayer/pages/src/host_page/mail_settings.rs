@@ -47,9 +47,10 @@ pub(crate) async fn section<'a>(page: &mut Page<'a>) -> Section<'a> {
         }
     }
     page.check(&form);
-    let test = match outbox.is_enabled() {
-        true => Some(test_form(page).await),
-        false => None,
+    let test = if outbox.is_enabled() {
+        Some(test_form(page).await)
+    } else {
+        None
     };
     let check = health::check(outbox);
     Section {
@@ -219,9 +220,10 @@ fn server(form: &mut Form<'_>, saved: Option<&MailServer>) -> Option<MailServer>
         }
         return None;
     };
-    let parsed = match is_url(form) {
-        true => MailServer::from_url(&name),
-        false => MailServer::at(&name, port, security),
+    let parsed = if is_url(form) {
+        MailServer::from_url(&name)
+    } else {
+        MailServer::at(&name, port, security)
     };
     let Some(mut server) = parsed else {
         form.add_error("mail-server", req.t("fault-mail-server"));

@@ -14,10 +14,10 @@ use crate::ui::{Buttons, Control, Form, FormScreen, Notice, Page};
 fn host(req: &RequestContext) -> Result<&Arc<dyn Host>, Refusal> {
     let host = req.site.host.get();
     let host = host.ok_or_else(|| Refusal::missing("no-such-path"))?;
-    match host.is_setup_token(req.segment("token")) {
-        true => Ok(host),
-        false => Err(Refusal::missing("setup-link")),
+    if !host.is_setup_token(req.segment("token")) {
+        return Err(Refusal::missing("setup-link"));
     }
+    Ok(host)
 }
 
 pub(crate) async fn address(req: &RequestContext) -> Reply {
@@ -40,12 +40,13 @@ pub(crate) async fn address(req: &RequestContext) -> Reply {
         .then(|| ((), "close".to_owned(), req.t("submit-close-chain"), false));
     let closes_chain = !form.checkboxes("chain", closing).is_empty();
     if let Some(url) = form.submitted(url) {
-        let saved = host
-            .configure(&url, mail)
-            .and_then(|()| match closes_chain {
-                true => host.close_chain(),
-                false => Ok(()),
-            });
+        let saved = host.configure(&url, mail).and_then(|()| {
+            if closes_chain {
+                host.close_chain()
+            } else {
+                Ok(())
+            }
+        });
         match saved {
             Ok(()) => {
                 // Show a link instead of redirecting, because the address may need a proxy that isn't set up yet.

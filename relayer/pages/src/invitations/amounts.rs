@@ -78,15 +78,19 @@ fn describe(
     };
     let list = MemberList::of(req.services(), group);
     let money = |units: i64| words.price(units, words.decimals(denom), &words.denomination(denom));
-    let mut changes = Vec::from_iter(differences.iter().take(MAX_NAMED).map(|difference| {
-        say!(
-            words,
-            "review-amount",
-            name = list.label(words, difference.listed.account),
-            before = money(difference.current),
-            after = money(difference.listed.amount)
-        )
-    }));
+    let mut changes: Vec<_> = differences
+        .iter()
+        .take(MAX_NAMED)
+        .map(|difference| {
+            say!(
+                words,
+                "review-amount",
+                name = list.label(words, difference.listed.account),
+                before = money(difference.current),
+                after = money(difference.listed.amount)
+            )
+        })
+        .collect();
     let more = differences.len() - changes.len();
     changes.extend((more > 0).then(|| say!(words, "list-others", count = more)));
     Some(say!(words, key, changes = words.list(changes)))

@@ -84,7 +84,7 @@ fn restored_link(segment: &str) -> Option<String> {
     let (token, secret) = segment.split_once('#').or(segment.split_once("%23"))?;
     let plain = |text: &str| {
         let is_plain = |sign: &char| sign.is_ascii_alphanumeric() || matches!(sign, '-' | '_');
-        String::from_iter(text.chars().take_while(is_plain))
+        text.chars().take_while(is_plain).collect::<String>()
     };
     Some(format!("/join/{}#{}", plain(token), plain(secret)))
 }
@@ -160,9 +160,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 /// Leads to the group, unless losing this device would lock the newcomer out.
 fn welcome(req: &RequestContext, opened: &Opened<'_>) -> Answer {
     let address = opened.group.address();
-    let page = match crate::signing::has_synced_passkey(req) {
-        true => paths::group(address),
-        false => paths::below(address, "backup"),
+    let page = if crate::signing::has_synced_passkey(req) {
+        paths::group(address)
+    } else {
+        paths::below(address, "backup")
     };
     // An empty fragment replaces the secret in the address bar.
     Answer::redirect(format!("{page}?joined=yes#"))
@@ -213,26 +214,31 @@ fn offer<'r>(
     });
     let back = paths::with(req.uri.path(), &[("continue", "yes")]);
     let notes = [
-        Some(match req.profile(opened.group).privacy.hides_names() {
-            true => "join-name-private",
-            false => "join-name-public",
+        Some(if req.profile(opened.group).privacy.hides_names() {
+            "join-name-private"
+        } else {
+            "join-name-public"
         }),
         req.site
             .is_chain_closed()
             .then_some("public-on-closed-chain"),
     ];
-    let joins_as = match opened.invitee.is_delegate(opened.group) {
-        true => "join-as-delegate",
-        false => "join-as",
+    let joins_as = if opened.invitee.is_delegate(opened.group) {
+        "join-as-delegate"
+    } else {
+        "join-as"
     };
     Offer {
         name: say!(req.words, joins_as, name = req.words.foreign(&opened.name)),
         notes: notes.into_iter().flatten().map(|key| req.t(key)).collect(),
         setup: setup.to_string(),
         has_account,
-        sign_in: wallet.is_none().then(|| match has_account {
-            true => NewPasskey::for_returning_member(req, &back, &opened.name),
-            false => NewPasskey::new(req, "join-with-passkey", &back, Some(&opened.name)),
+        sign_in: wallet.is_none().then(|| {
+            if has_account {
+                NewPasskey::for_returning_member(req, &back, &opened.name)
+            } else {
+                NewPasskey::new(req, "join-with-passkey", &back, Some(&opened.name))
+            }
         }),
     }
 }

@@ -69,7 +69,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         format!("{origin}{}", form.href)
     });
     let seats = group.state.seats.held_by_groups();
-    let invited = Vec::from_iter(seats.filter_map(|seat| Some((seat, state(req, group, seat)?))));
+    let invited: Vec<_> = seats
+        .filter_map(|seat| Some((seat, state(req, group, seat)?)))
+        .collect();
     page.export("invited", ["group", "status"], &invited, |(seat, state)| {
         [req.seat_link(group, seat.seat), state.clone()]
     });

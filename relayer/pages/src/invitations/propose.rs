@@ -129,7 +129,7 @@ fn who_admits(req: &RequestContext, group: &Group) -> String {
 
 /// Each request's checkbox is named by its ID.
 async fn answer_requests(req: &RequestContext, group: &Group) -> Reply {
-    let ids = Vec::from_iter(req.posted.keys().cloned());
+    let ids: Vec<_> = req.posted.keys().cloned().collect();
     if req.form_value("button") == "decline" {
         requests::decline(req.services(), group, &ids).await?;
         return Ok(Answer::redirect(req.uri.path()));

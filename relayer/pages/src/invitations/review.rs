@@ -76,16 +76,15 @@ pub(super) async fn next_step(
         .iter()
         .enumerate()
         .filter(|(_, person)| person.finding.needs_answer());
-    let options = Vec::from_iter(
-        doubtful.map(|(at, person)| (at, at.to_string(), describe(req, person), false)),
-    );
-    let mut seen = Vec::from_iter(
-        found
-            .people
-            .iter()
-            .filter(|one| one.finding != Finding::New)
-            .map(|person| describe(req, person)),
-    );
+    let options: Vec<_> = doubtful
+        .map(|(at, person)| (at, at.to_string(), describe(req, person), false))
+        .collect();
+    let mut seen: Vec<_> = found
+        .people
+        .iter()
+        .filter(|one| one.finding != Finding::New)
+        .map(|person| describe(req, person))
+        .collect();
     seen.extend(people.notices.iter().cloned());
     let chosen = form.checkboxes("invite-anyway", options);
     if let Some(at) = chosen.iter().find(|at| drafts.contains_key(at)) {
@@ -193,15 +192,21 @@ fn summarise(req: &RequestContext, found: &ListReview, notices: Vec<String>) -> 
     let words = &req.words;
     let with = |findings: &[Finding]| {
         let people = found.people.iter();
-        Vec::from_iter(people.filter(|one| findings.contains(&one.finding)))
+        people
+            .filter(|one| findings.contains(&one.finding))
+            .collect::<Vec<_>>()
     };
     let new = with(&[Finding::New, Finding::SharedAddress]);
     let (mut known, repeated): (Vec<_>, Vec<_>) = with(&[Finding::Repeated])
         .into_iter()
         .partition(|person| person.member.is_some());
     known.extend(with(&[Finding::Member, Finding::Invited]));
-    let names =
-        |people: &[&ReviewedPerson]| Vec::from_iter(people.iter().map(|one| one.name.clone()));
+    let names = |people: &[&ReviewedPerson]| {
+        people
+            .iter()
+            .map(|one| one.name.clone())
+            .collect::<Vec<_>>()
+    };
     let sections = [
         (req.t("review-new"), names(&new)),
         (req.t("review-known"), names(&known)),

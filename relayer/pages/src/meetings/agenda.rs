@@ -33,7 +33,7 @@ impl<'a> Agenda<'a> {
         group: &Group,
         entries: &[AgendaEntry<'_>],
     ) -> Result<Self, Refusal> {
-        let proposals = Vec::from_iter(entries.iter().filter_map(AgendaEntry::proposal));
+        let proposals: Vec<_> = entries.iter().filter_map(AgendaEntry::proposal).collect();
         let unpaid = Unpaid::in_group(req, group, &proposals).await?;
         let numbered = |number: String, mut card: ProposalCard| {
             card.title.label = format!("{number} {}", card.title.label);
@@ -203,7 +203,7 @@ async fn choose_proposals<'a>(
 ) -> Option<Form<'a>> {
     let req = page.req;
     let mut form = Form::new(req, "agenda");
-    let listed = Vec::from_iter(entries.iter().filter_map(AgendaEntry::proposal));
+    let listed: Vec<_> = entries.iter().filter_map(AgendaEntry::proposal).collect();
     let mut offered = listed.clone();
     offered.extend(group.proposals().rev().take(RECENT_PROPOSALS));
     offered.extend(

@@ -59,7 +59,11 @@ impl<'a> Attendance<'a> {
         let named =
             meetings::attendee_names(req.services(), group, meeting, record, MAX_NAMED).await?;
         let more = (count > MAX_NAMED).then(|| "…".to_owned());
-        let names = Vec::from_iter(named.into_iter().map(|(_, name)| name).chain(more));
+        let names: Vec<_> = named
+            .into_iter()
+            .map(|(_, name)| name)
+            .chain(more)
+            .collect();
         let is_among_own =
             !meeting.is_shared && group.state.seats.held_by_groups().next().is_none();
         // The number of members changes afterwards.
@@ -80,7 +84,10 @@ impl<'a> Attendance<'a> {
             check_in,
             roll,
             proxies,
-            sentences: Vec::from_iter(all.and_then(|_| wording::totals(req, group))),
+            sentences: all
+                .and_then(|_| wording::totals(req, group))
+                .into_iter()
+                .collect(),
         };
         // Signed minutes have the figures of the day.
         if meeting.is_in_room() && !record.is_final(group) {
@@ -107,9 +114,10 @@ impl<'a> Attendance<'a> {
 }
 
 fn quorum_chip(req: &RequestContext, is_met: bool) -> Chip {
-    match is_met {
-        true => Chip::new(req.t("attendance-quorum-met"), Tone::Good),
-        false => Chip::new(req.t("attendance-quorum-missed"), Tone::Warn),
+    if is_met {
+        Chip::new(req.t("attendance-quorum-met"), Tone::Good)
+    } else {
+        Chip::new(req.t("attendance-quorum-missed"), Tone::Warn)
     }
 }
 
@@ -142,11 +150,11 @@ async fn proxies<'a>(
         )
     });
     let change = RecordChange {
-        proxies: Vec::from_iter(
-            member
-                .zip(holder)
-                .map(|(member, holder)| Proxy { member, holder }),
-        ),
+        proxies: member
+            .zip(holder)
+            .map(|(member, holder)| Proxy { member, holder })
+            .into_iter()
+            .collect(),
         ended_proxies: form.checkboxes("proxy-ended", given),
         ..RecordChange::default()
     };
@@ -206,12 +214,11 @@ async fn roll<'a>(
         (present, absent)
     } else {
         let list = MemberList::of(cx, group);
-        let here = BTreeSet::from_iter(
-            record
-                .present
-                .iter()
-                .map(|person| list.account(person.seat)),
-        );
+        let here: BTreeSet<_> = record
+            .present
+            .iter()
+            .map(|person| list.account(person.seat))
+            .collect();
         let present = form.listed_members("present", group, |member| !here.contains(&member));
         let absent = form.listed_members("absent", group, |member| here.contains(&member));
         (present, absent)
@@ -253,9 +260,10 @@ fn guest_changes(
             .map(|(guest, name)| (guest, form_value(guest), name.clone(), false));
         for guest in form.checkboxes(field, options) {
             let change = changes.entry(guest.home.clone()).or_default();
-            match is_listed {
-                true => change.absent.push(guest.seat),
-                false => change.present.push(guest.seat),
+            if is_listed {
+                change.absent.push(guest.seat);
+            } else {
+                change.present.push(guest.seat);
             }
         }
     }

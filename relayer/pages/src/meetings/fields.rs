@@ -39,9 +39,10 @@ pub(super) fn time_value(req: &RequestContext, at: u64) -> String {
 pub(crate) fn start(form: &mut Form<'_>, is_past: bool, current: Option<u64>) -> Option<u64> {
     let req = form.req;
     let now = req.now();
-    let (first, last) = match is_past {
-        true => (now.saturating_sub(MAX_DISTANCE.0), now),
-        false => (now + 1, MAX_DISTANCE.after(now)),
+    let (first, last) = if is_past {
+        (now.saturating_sub(MAX_DISTANCE.0), now)
+    } else {
+        (now + 1, MAX_DISTANCE.after(now))
     };
     let error = say!(
         req.words,

@@ -159,9 +159,10 @@ impl<'a> ItemFields<'a> {
             if let Err(error) = room::record(self.req.services(), group, meeting, change).await {
                 let words = &self.req.words;
                 let (reason, _) = words.reason_for_members(&error.detail);
-                self.errors.push(match error.detail.is_empty() {
-                    true => Refusal::from(error).sentence(words),
-                    false => words.capitalised(&reason),
+                self.errors.push(if error.detail.is_empty() {
+                    Refusal::from(error).sentence(words)
+                } else {
+                    words.capitalised(&reason)
                 });
             }
         }
@@ -213,19 +214,22 @@ impl<'a> ItemFields<'a> {
         let words = &self.req.words;
         let typed = self.value(field);
         let count = typed.parse().ok().filter(|count| *count <= MAX_COUNT);
-        match count.is_some() || typed.is_empty() {
-            true => Ok(count),
-            false => Err(say!(
+        if count.is_none() && !typed.is_empty() {
+            return Err(say!(
                 words,
                 "fault-room-count",
                 most = MAX_COUNT,
                 value = words.quoted(typed)
-            )),
+            ));
         }
+        Ok(count)
     }
 }
 
 fn hash(values: &Values) -> String {
-    let filled = Vec::from_iter(values.iter().filter(|(_, value)| !value.is_empty()));
+    let filled: Vec<_> = values
+        .iter()
+        .filter(|(_, value)| !value.is_empty())
+        .collect();
     hex::encode(&Sha256::digest(serde_json::json!(filled).to_string())[..8])
 }

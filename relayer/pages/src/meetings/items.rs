@@ -225,8 +225,11 @@ impl Sitting<'_> {
         let mut form = Form::about(req, kind, &item.key);
         page.permitted(&form, room::require_open(cx, group, meeting, record))?;
         let list = MemberList::of(cx, group);
-        let mut standing =
-            Vec::from_iter(item.candidates.iter().map(|member| list.account(*member)));
+        let mut standing: Vec<_> = item
+            .candidates
+            .iter()
+            .map(|member| list.account(*member))
+            .collect();
         let member = if withdraw {
             if meetings::require_editor(cx, group, meeting, record).is_err() {
                 let own = req.seat_in(group)?.seat;

@@ -143,7 +143,11 @@ fn room_item(
 }
 
 fn attendance(req: &RequestContext, group: &Group, content: &MinutesContent<'_>) -> String {
-    let names = Vec::from_iter(content.present.iter().map(|(_, name)| name.as_str()));
+    let names: Vec<_> = content
+        .present
+        .iter()
+        .map(|(_, name)| name.as_str())
+        .collect();
     let present = match names.len() {
         0 => req.t("minutes-no-attendance"),
         count => say!(
@@ -176,7 +180,7 @@ fn voters(
     proposal: &Proposal,
 ) -> String {
     let words = &req.words;
-    let seats = Vec::from_iter(proposal.electorate.iter());
+    let seats: Vec<_> = proposal.electorate.iter().collect();
     let count = proposal.view.electorate.seats;
     if content.meeting.is_shared || !(1..=MAX_NAMED_VOTERS).contains(&seats.len()) {
         return say!(words, "minutes-voters-count", count = count);
@@ -188,7 +192,10 @@ fn voters(
     {
         return say!(words, "minutes-voters-same", count = count, item = item);
     }
-    let names = Vec::from_iter(seats.iter().map(|seat| req.member_name(group, *seat)));
+    let names: Vec<_> = seats
+        .iter()
+        .map(|seat| req.member_name(group, *seat))
+        .collect();
     say!(
         words,
         "minutes-voters",
@@ -223,7 +230,7 @@ fn delegations(
             delegate = delegate
         )
     });
-    let names = Vec::from_iter(names).join(", ");
+    let names = names.collect::<Vec<_>>().join(", ");
     Some(say!(
         words,
         "minutes-delegated",
@@ -241,7 +248,7 @@ fn present_without_vote(
     let present = content.present.iter();
     let others = present
         .filter(|(person, _)| person.is_direct() && !proposal.electorate.contains(person.seat));
-    let names = Vec::from_iter(others.map(|(_, name)| name.as_str()));
+    let names: Vec<_> = others.map(|(_, name)| name.as_str()).collect();
     (!names.is_empty()).then(|| say!(req.words, "minutes-without-vote", names = names.join(", ")))
 }
 
@@ -253,8 +260,10 @@ fn item(
 ) -> Vec<String> {
     let words = &req.words;
     let proposer = wording::proposer(req, group, proposal);
-    let mut lines =
-        Vec::from_iter(proposer.map(|name| say!(words, "minutes-proposer", name = name)));
+    let mut lines: Vec<_> = proposer
+        .map(|name| say!(words, "minutes-proposer", name = name))
+        .into_iter()
+        .collect();
     let is_amended = proposal
         .motion()
         .is_some_and(|motion| motion.adopted.is_some());
@@ -326,7 +335,7 @@ fn result(
         ));
         lines.extend(delegations(req, group, content, proposal));
         let counts = status::choice_counts(req, proposal).into_iter();
-        let counts = Vec::from_iter(counts.map(|(_, count)| count));
+        let counts: Vec<_> = counts.map(|(_, count)| count).collect();
         lines.extend((!counts.is_empty()).then(|| counts.join(", ")));
         lines.extend(
             Count::of(req, group, proposal)

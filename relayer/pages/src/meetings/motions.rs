@@ -123,7 +123,11 @@ impl<'a> MotionPanel<'a> {
         let mut panel = Self {
             req,
             parent: None,
-            sentences: Vec::from_iter(proposal.is_undecided().then_some(times)),
+            sentences: proposal
+                .is_undecided()
+                .then_some(times)
+                .into_iter()
+                .collect(),
             alternatives: Vec::new(),
             buttons: Vec::new(),
         };

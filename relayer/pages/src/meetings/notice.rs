@@ -55,7 +55,11 @@ pub(crate) async fn text(req: &RequestContext, group: &Group, id: i64) -> Result
         let reason = meeting
             .cancellation_reason()
             .map(|reason| words.foreign(reason));
-        return Ok(Vec::from_iter([cancelled].into_iter().chain(reason)).join("\n"));
+        return Ok([cancelled]
+            .into_iter()
+            .chain(reason)
+            .collect::<Vec<_>>()
+            .join("\n"));
     }
     let mut head = vec![
         say!(words, "notice-called-by", name = organiser, group = name),
@@ -101,9 +105,10 @@ pub(crate) async fn text(req: &RequestContext, group: &Group, id: i64) -> Result
 }
 
 fn times_or_result(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<String> {
-    match proposal.is_undecided() {
-        true => wording::voting_times(req, proposal),
-        false => Some(status::cell(req, group, proposal).text),
+    if proposal.is_undecided() {
+        wording::voting_times(req, proposal)
+    } else {
+        Some(status::cell(req, group, proposal).text)
     }
 }
 

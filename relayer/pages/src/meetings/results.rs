@@ -89,10 +89,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             is_set_aside: is_pending && follow_up.is_set_aside,
         });
     }
-    let about = match record.is_final(group) {
-        false => "room-results-unsigned",
-        true if cards.is_empty() => "room-no-votes",
-        true => "room-results-about",
+    let about = if !record.is_final(group) {
+        "room-results-unsigned"
+    } else if cards.is_empty() {
+        "room-no-votes"
+    } else {
+        "room-results-about"
     };
     page.screen(&Screen {
         req,
@@ -132,7 +134,10 @@ impl<'a> StepView<'a> {
             (Step::Confirming(_), Some(proposal)) => view.add_ballot(page, group, proposal).await,
             (Step::Failed(_) | Step::Contradicted(_), Some(proposal)) => {
                 let counts = status::choice_counts(req, proposal).into_iter();
-                let counts = Vec::from_iter(counts.map(|(_, count)| count)).join(", ");
+                let counts = counts
+                    .map(|(_, count)| count)
+                    .collect::<Vec<_>>()
+                    .join(", ");
                 if !counts.is_empty() {
                     view.sentences
                         .push(say!(req.words, "room-site-result", counts = counts));
@@ -160,11 +165,11 @@ impl<'a> StepView<'a> {
         }
         let yes = Form::about(req, "room-yes", view.proposal);
         let mut no = Form::about(req, "room-no", view.proposal);
-        let refusal = match view.ballot_options.choices().contains(&Choice::No) {
-            true => Some((Choice::No, String::new())),
-            false => no
-                .lines("reason", MAX_REASON)
-                .map(|reason| (Choice::Block, reason)),
+        let refusal = if view.ballot_options.choices().contains(&Choice::No) {
+            Some((Choice::No, String::new()))
+        } else {
+            no.lines("reason", MAX_REASON)
+                .map(|reason| (Choice::Block, reason))
         };
         let approval = yes.submitted(Some((Choice::Yes, String::new())));
         if let Some((choice, reason)) = approval.or(no.submitted(refusal)) {

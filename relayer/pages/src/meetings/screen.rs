@@ -141,7 +141,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         title: page.title.clone(),
         state: state(req, &meeting),
-        when: Vec::from_iter([req.when(meeting.at).text].into_iter().chain(place)).join(" · "),
+        when: [req.when(meeting.at).text]
+            .into_iter()
+            .chain(place)
+            .collect::<Vec<_>>()
+            .join(" · "),
         link: Text::uri(&meeting.link),
         remarks: remarks(req, group, &meeting),
         takes_minutes: !meeting.is_cancelled && !meeting.is_elsewhere,
@@ -193,10 +197,12 @@ fn links(
 
 fn state(req: &RequestContext, meeting: &Meeting) -> Option<Chip> {
     let cx = req.services();
-    let (key, tone) = match meeting.has_begun(cx) {
-        _ if meeting.is_cancelled => ("meeting-is-cancelled", Tone::Bad),
-        true if !meeting.has_ended(cx) => ("meeting-in-progress", Tone::Good),
-        _ => return None,
+    let (key, tone) = if meeting.is_cancelled {
+        ("meeting-is-cancelled", Tone::Bad)
+    } else if meeting.has_begun(cx) && !meeting.has_ended(cx) {
+        ("meeting-in-progress", Tone::Good)
+    } else {
+        return None;
     };
     Some(Chip::new(req.t(key), tone))
 }
@@ -242,9 +248,10 @@ fn motions(
     record: &MeetingRecord,
 ) -> Option<Motions> {
     req.seat_in(group)?;
-    let permission = match meeting.is_in_room() {
-        true => room::require_open(req.services(), group, meeting, record),
-        false => meeting.require_open_to_motions(req.services(), group),
+    let permission = if meeting.is_in_room() {
+        room::require_open(req.services(), group, meeting, record)
+    } else {
+        meeting.require_open_to_motions(req.services(), group)
     };
     permission.ok()?;
     let menu = paths::below(group.address(), "propose");

@@ -28,9 +28,10 @@ impl<'a> SignerFields<'a> {
         meeting: &Meeting,
         record: &'a MeetingRecord,
     ) -> Result<Self, Refusal> {
-        let joint = match has_partners(group) || meeting.is_shared {
-            true => Some(signer_choices(req.services(), group, record).await?),
-            false => None,
+        let joint = if has_partners(group) || meeting.is_shared {
+            Some(signer_choices(req.services(), group, record).await?)
+        } else {
+            None
         };
         Ok(Self {
             group,
@@ -152,8 +153,9 @@ fn colleague(req: &RequestContext, group: &Group, typed: &str) -> Result<Author,
 }
 
 pub(super) fn form_value(member: &Author) -> String {
-    match member.is_direct() {
-        true => member.seat.to_string(),
-        false => format!("{}-{}", member.home, member.seat),
+    if member.is_direct() {
+        member.seat.to_string()
+    } else {
+        format!("{}-{}", member.home, member.seat)
     }
 }

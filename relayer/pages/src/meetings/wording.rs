@@ -212,11 +212,11 @@ pub(super) fn of_roll(
         voters = roll.voters
     )];
     if !roll.proxies.is_empty() {
-        let names = Vec::from_iter(
-            roll.proxies
-                .iter()
-                .map(|proxy| of_proxy(req, group, *proxy)),
-        );
+        let names: Vec<_> = roll
+            .proxies
+            .iter()
+            .map(|proxy| of_proxy(req, group, *proxy))
+            .collect();
         lines.push(say!(words, "room-proxy-list", names = names.join(", ")));
     }
     let most = Roll::max_proxies(group);

@@ -38,7 +38,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "board");
     let proposals = group.proposals().rev();
     let decisions = proposals.filter(|proposal| offices::office_of(proposal).is_some());
-    let decisions = Vec::from_iter(decisions.take(page.rows_needed("proposals")));
+    let decisions: Vec<_> = decisions.take(page.rows_needed("proposals")).collect();
     let columns = ["proposal", "role", "status", "since"];
     page.export("proposals", columns, decisions.clone(), |proposal| {
         let office = offices::office_of(proposal).unwrap_or_default();
@@ -76,9 +76,10 @@ impl Powers {
         holders.sort_unstable();
         Self {
             office: words.preset_label(&office.office),
-            holders: match holders.is_empty() {
-                true => req.t("board-vacant"),
-                false => status::names(req, group, &holders),
+            holders: if holders.is_empty() {
+                req.t("board-vacant")
+            } else {
+                status::names(req, group, &holders)
             },
             inability: offices::inability(words, office),
             topics: rule

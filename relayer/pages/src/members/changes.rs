@@ -16,9 +16,10 @@ pub(super) fn offers(req: &RequestContext, group: &Group, member: &SeatView) -> 
     if !member.holder.is_group() {
         links = role_offers(req, group, member);
     }
-    let kind = match member.standing.is_core() {
-        true => "suspend",
-        false => "restore-vote",
+    let kind = if member.standing.is_core() {
+        "suspend"
+    } else {
+        "restore-vote"
     };
     links.extend(req.offer_for_voters(group, kind, [member]));
     for kind in ["change", "remove"] {

@@ -89,9 +89,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         avatar: Avatar::person(&name).large(),
         name,
         facts: facts.join(" · "),
-        status: match entry.is_erased {
-            true => req.t("entry-erased"),
-            false => req.words.term("entry-status", entry.status.as_str()),
+        status: if entry.is_erased {
+            req.t("entry-erased")
+        } else {
+            req.words.term("entry-status", entry.status.as_str())
         },
         invitation,
         balance: balance.join(" "),

@@ -50,15 +50,17 @@ pub(super) fn facts(req: &RequestContext, entry: &Entry<'_>) -> Vec<String> {
         let left = entry
             .left_at
             .map(|at| say!(words, "member-left", day = words.day(at, req.now())));
-        return Vec::from_iter(left);
+        return left.into_iter().collect();
     }
-    let notices = match entry.may_be_mailed() && req.site.outbox.is_enabled() {
-        true => "people-by-email",
-        false => "people-on-paper",
+    let notices = if entry.may_be_mailed() && req.site.outbox.is_enabled() {
+        "people-by-email"
+    } else {
+        "people-on-paper"
     };
-    let standing = match entry.is_voter() {
-        true => req.t("people-votes-at-meetings"),
-        false => words.term("standing", entry.standing.as_str()),
+    let standing = if entry.is_voter() {
+        req.t("people-votes-at-meetings")
+    } else {
+        words.term("standing", entry.standing.as_str())
     };
     vec![joined(req, entry), req.t(notices), standing]
 }

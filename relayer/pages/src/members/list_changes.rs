@@ -120,12 +120,15 @@ fn unconfirmed<'a>(
     }
     let changes = waiting.iter().flat_map(|request| &request.changes);
     let asked: HashSet<SeatId> = changes.map(|change| change.member).collect();
-    let mut people = Vec::from_iter(list.candidates());
+    let mut people: Vec<_> = list.candidates().collect();
     people.retain(|entry| entry.status == Status::Unconfirmed && !asked.contains(&entry.number));
     let more = people.len().saturating_sub(MAX_CHECKED);
     people.truncate(MAX_CHECKED);
     let mut form = Form::new(req, "check-members");
-    let numbers = Vec::from_iter(people.iter().map(|entry| entry.number.to_string()));
+    let numbers: Vec<_> = people
+        .iter()
+        .map(|entry| entry.number.to_string())
+        .collect();
     form.hidden_field("shown", numbers.join(" "));
     let options = people.iter().map(|entry| {
         let mut label = req.words.foreign(entry.name);
@@ -186,14 +189,17 @@ async fn invite_form<'a>(
         list.without_open_places(req.services().now())
             .filter(|entry| invitable.includes(entry)),
     );
-    let options = Vec::from_iter(people.iter().map(|entry| {
-        (
-            entry.number,
-            entry.number.to_string(),
-            req.words.foreign(entry.name),
-            false,
-        )
-    }));
+    let options: Vec<_> = people
+        .iter()
+        .map(|entry| {
+            (
+                entry.number,
+                entry.number.to_string(),
+                req.words.foreign(entry.name),
+                false,
+            )
+        })
+        .collect();
     let chosen = form.checkboxes("members-to-invite", options);
     if let Some(chosen) = form.submitted(Some(chosen)) {
         page.attempt(propose::invite_members(req, group, &chosen).await);

@@ -51,8 +51,13 @@ impl<'a> People<'a> {
         if let Some(list) = &self.list {
             return list.former_numbers();
         }
-        let mut former =
-            Vec::from_iter(self.group.state.seats.ended_since(0).map(|seat| seat.seat));
+        let mut former: Vec<_> = self
+            .group
+            .state
+            .seats
+            .ended_since(0)
+            .map(|seat| seat.seat)
+            .collect();
         former.sort_unstable();
         former
     }
@@ -90,9 +95,10 @@ impl<'a> People<'a> {
             return Some(card(self.req, self.group, seat, list));
         }
         let entry = self.entry(number)?;
-        let action = match entry.email.is_empty() {
-            true => "people-print-invitation",
-            false => "people-invite",
+        let action = if entry.email.is_empty() {
+            "people-print-invitation"
+        } else {
+            "people-invite"
         };
         Some(ProposalCard {
             action: (self.may_invite && entry.is_member()).then(|| self.req.t(action)),

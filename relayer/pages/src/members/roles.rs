@@ -177,9 +177,10 @@ impl Person {
 
 fn nominee(req: &RequestContext, group: &Group, role: &str, one: &NominationView) -> Person {
     let (words, name) = (&req.words, |seat| req.person(group, seat).1.label);
-    let kind = match req.now() < one.until {
-        true => "object-nomination",
-        false => "acclaim",
+    let kind = if req.now() < one.until {
+        "object-nomination"
+    } else {
+        "acclaim"
     };
     let action = req.action_link(
         group,

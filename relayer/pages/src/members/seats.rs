@@ -124,9 +124,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             .map(|address| req.group_link(address))
             .filter(|link| !link.href.is_empty()),
         // The first is the seat itself.
-        holdings: Vec::from_iter(
-            (holdings.into_iter().skip(1)).map(|(what, at)| (what, at.map(until))),
-        ),
+        holdings: (holdings.into_iter().skip(1))
+            .map(|(what, at)| (what, at.map(until)))
+            .collect(),
         actions_heading: req.t(if is_own {
             "member-manage"
         } else {
@@ -380,7 +380,7 @@ fn recovery(
 fn votes(page: &mut Page<'_>, group: &Group, seat: &SeatView) -> (Vec<ProposalCard>, Pager) {
     let (req, words, proposals) = (page.req, &page.req.words, group.proposals().rev());
     let ballots = proposals.filter_map(|one| Some((one, group.ballot(one, seat.seat)?)));
-    let ballots = Vec::from_iter(ballots.take(page.rows_needed("ballots")));
+    let ballots: Vec<_> = ballots.take(page.rows_needed("ballots")).collect();
     let columns = ["proposal", "vote", "reason"];
     page.export("ballots", columns, &ballots, |(proposal, ballot)| {
         [

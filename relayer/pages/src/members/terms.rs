@@ -22,9 +22,10 @@ pub(super) fn describe(req: &RequestContext, holder: &RoleHolder) -> String {
 
 pub(super) fn chip(req: &RequestContext, role: &RoleView, holder: &RoleHolder) -> Option<Chip> {
     let due_from = terms::due_from(role, holder)?;
-    let key = match holder.until? <= req.now() {
-        true => "term-chip-overdue",
-        false => "term-chip-due",
+    let key = if holder.until? <= req.now() {
+        "term-chip-overdue"
+    } else {
+        "term-chip-due"
     };
     (due_from <= req.now()).then(|| Chip::new(req.t(key), Tone::Warn))
 }

@@ -163,9 +163,10 @@ fn paid_in_label(joint: &JointSummary) -> &'static str {
             .any(|partner| partner.group.address == address)
     };
     let mut accounts = joint.periods.iter().flat_map(|period| &period.accounts);
-    match accounts.all(|account| is_listed(&account.group.address)) {
-        true => "books-paid-in",
-        false => "parts-paid-in-by-remaining",
+    if accounts.all(|account| is_listed(&account.group.address)) {
+        "books-paid-in"
+    } else {
+        "parts-paid-in-by-remaining"
     }
 }
 
@@ -226,7 +227,7 @@ fn bar(joint: &JointSummary) -> Bar {
             .u128()
     });
     let colours = ["yes", "abstain"].into_iter().cycle();
-    let parts = Vec::from_iter(colours.zip(amounts.clone()));
+    let parts: Vec<_> = colours.zip(amounts.clone()).collect();
     Bar::new(&parts, amounts.fold(0, u128::saturating_add))
 }
 

@@ -132,7 +132,7 @@ impl Entry {
             is_incoming: one.is_incoming,
             amount: format!("{sign}{}", words.money(&one.coin)),
             balance: balance.map(|amount| say!(words, "money-balance-after", amount = amount)),
-            proof: Vec::from_iter(proof.into_iter().flatten()).join(" · "),
+            proof: proof.into_iter().flatten().collect::<Vec<_>>().join(" · "),
         }
     }
 }
@@ -211,9 +211,12 @@ pub(super) fn chart(req: &RequestContext, group: &Group, denom: &str) -> Option<
     let (since, highest) = (levels.first()?.0, *highest);
     let money = |amount| words.money(&Coin::new(amount, denom));
     let is_one_day = words.day(since, now) == words.day(now, now);
-    let time = |at| match is_one_day {
-        true => words.moment(at, now),
-        false => words.day(at, now),
+    let time = |at| {
+        if is_one_day {
+            words.moment(at, now)
+        } else {
+            words.day(at, now)
+        }
     };
     let description = say!(
         words,

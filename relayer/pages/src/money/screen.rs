@@ -284,14 +284,17 @@ fn stakes(page: &Page<'_>, group: &Group) -> Holdings {
                 let amount = words.money(&Coin::new(amount, &stake.denom));
                 format!("{}: {amount}", words.term("col", name))
             });
-        let (parts, (avatar, name)) = (Vec::from_iter(parts), req.person(group, seat));
+        let (parts, (avatar, name)) = (parts.collect::<Vec<_>>(), req.person(group, seat));
         (!parts.is_empty()).then(|| (avatar, name.label, parts.join(" · ")))
     });
     Holdings {
         id: "stakes",
         rows: rows.collect(),
         pager,
-        actions: Vec::from_iter(has_ended.then(|| req.action_link(group, "settle", &[]))),
+        actions: has_ended
+            .then(|| req.action_link(group, "settle", &[]))
+            .into_iter()
+            .collect(),
     }
 }
 

@@ -33,7 +33,10 @@ struct Entry {
 pub(super) fn show(mut page: Page<'_>, team: &Group) -> Reply {
     let req = page.req;
     let denom = req.usual_denom(team);
-    let mut balances = Vec::from_iter(treasury::sums(team).into_iter().map(|sum| sum.balance));
+    let mut balances: Vec<_> = treasury::sums(team)
+        .into_iter()
+        .map(|sum| sum.balance)
+        .collect();
     balances.retain(|balance| !balance.amount.is_zero());
     if balances.is_empty() {
         balances.push(Coin::new(0_u128, &denom));

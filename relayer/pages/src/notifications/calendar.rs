@@ -86,9 +86,10 @@ fn meeting_event(req: &RequestContext, group: &Group, meeting: &Meeting) -> Cale
         summary: req
             .words
             .foreign(&format!("{}: {}", group.name(), meeting.title)),
-        url: match meeting.link.is_empty() {
-            true => req.site.settings.origin.clone() + &paths::meeting(group.address(), meeting.id),
-            false => meeting.link.clone(),
+        url: if meeting.link.is_empty() {
+            req.site.settings.origin.clone() + &paths::meeting(group.address(), meeting.id)
+        } else {
+            meeting.link.clone()
         },
         place: meeting.place.clone(),
     }

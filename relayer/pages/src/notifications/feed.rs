@@ -74,9 +74,10 @@ fn feed(req: &RequestContext, title: String, notices: Vec<Notice>) -> Answer {
     listed.extend(news.into_iter().rev().take(MAX_ENTRIES));
     let entries = listed.into_iter().map(|notice| Entry {
         // An entry's ID is a URI, and other keys can contain any text.
-        key: match is_news(&notice) {
-            true => notice.key,
-            false => format!("inbox/{}", crate::site::token::id_of(&notice.key)),
+        key: if is_news(&notice) {
+            notice.key
+        } else {
+            format!("inbox/{}", crate::site::token::id_of(&notice.key))
         },
         title: notice.headline,
         path: notice.path,

@@ -45,9 +45,10 @@ pub(crate) async fn of_meeting(req: &RequestContext) -> Reply {
     let cx = req.services();
     let group = req.group()?;
     let (meeting, record) = MeetingRecord::read(cx, group, req.id()?).await?;
-    let unreached = match meeting.has_begun(cx) {
-        true => meetings::unreached_by_results(cx, group, &meeting).await?,
-        false => meetings::unreached_members(cx, group, &meeting, &record).await?,
+    let unreached = if meeting.has_begun(cx) {
+        meetings::unreached_by_results(cx, group, &meeting).await?
+    } else {
+        meetings::unreached_members(cx, group, &meeting, &record).await?
     };
     let unreached = unreached.ok_or_else(|| Error::forbidden("no-letters"))?;
     let written = match meetings::results(cx, group, &meeting).await? {
@@ -108,14 +109,19 @@ fn show(req: &RequestContext, mut all: Vec<Addressed<'_>>) -> Reply {
             format!("{path}?all={has_everybody}&from={end}"),
         ));
     }
-    let mut letters = Vec::from_iter(all.iter().take(end).skip(first).map(|letter| {
-        let name = MemberList::of(req.services(), letter.home).label(words, letter.member);
-        Letter {
-            group: words.foreign(letter.home.name()),
-            greeting: say!(words, "letter-greeting", name = name),
-            written: letter.written,
-        }
-    }));
+    let mut letters: Vec<_> = all
+        .iter()
+        .take(end)
+        .skip(first)
+        .map(|letter| {
+            let name = MemberList::of(req.services(), letter.home).label(words, letter.member);
+            Letter {
+                group: words.foreign(letter.home.name()),
+                greeting: say!(words, "letter-greeting", name = name),
+                written: letter.written,
+            }
+        })
+        .collect();
     letters.sort_by(|first, second| first.greeting.cmp(&second.greeting));
     page.screen(&Screen {
         req,

@@ -49,9 +49,10 @@ pub(super) async fn show(req: &RequestContext) -> Reply {
             .edited_groups
             .note_address(member.group.address());
     }
-    let (about, switch) = match member.has_stopped_mail {
-        true => (req.t("letter-mail-off"), resume),
-        false => (req.t("letter-mail-on"), stop),
+    let (about, switch) = if member.has_stopped_mail {
+        (req.t("letter-mail-off"), resume)
+    } else {
+        (req.t("letter-mail-on"), stop)
     };
     let sign_in = (member.is_member && !sign_in.is_sent()).then_some(sign_in);
     page.screen(&Screen {

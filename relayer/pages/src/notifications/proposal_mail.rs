@@ -29,7 +29,7 @@ pub(super) fn lines(req: &RequestContext, group: &Group, proposal: &Proposal) ->
 
 /// Returns one line, so that a proposer can't imitate the rest of the mail.
 fn start_of(text: &str) -> String {
-    let line = Vec::from_iter(text.split_whitespace()).join(" ");
+    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
     let Some((end, _)) = line.char_indices().nth(MAX_QUOTED) else {
         return line;
     };

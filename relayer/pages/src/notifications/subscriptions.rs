@@ -70,9 +70,10 @@ pub(crate) async fn settings(req: &RequestContext) -> Reply {
         crate::ui::warn_if_local(&mut page);
         let later_groups = later_groups(&mut page).await?;
         let (private_links, new_links) = private_links(&mut page).await?;
-        let mail = match req.site.outbox.is_enabled() {
-            true => Some(by_mail(&mut page).await?),
-            false => None,
+        let mail = if req.site.outbox.is_enabled() {
+            Some(by_mail(&mut page).await?)
+        } else {
+            None
         };
         settings = Some(Settings {
             later_groups,
@@ -259,9 +260,10 @@ pub(crate) async fn stop_at_one_click(
     State(Pages(site)): State<Pages>,
     Path(token): Path<String>,
 ) -> StatusCode {
-    let stopped = match Addressee::is_named_by(&token) {
-        true => super::listed::stop(&site, &token).await,
-        false => mail::unsubscribe(&site.db, &token).await,
+    let stopped = if Addressee::is_named_by(&token) {
+        super::listed::stop(&site, &token).await
+    } else {
+        mail::unsubscribe(&site.db, &token).await
     };
     match stopped {
         Ok(()) => StatusCode::OK,

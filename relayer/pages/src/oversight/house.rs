@@ -83,15 +83,21 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let reviews_others = !group.state.about.reviewed.is_empty();
     let is_reviewed = !group.state.about.houses.is_empty();
     let mut notices: Vec<&Notice> = group.state.notices.iter().collect();
-    notices.sort_by_key(|one| match one.is_open() {
-        true => (false, one.view.ends.at),
-        false => (true, u64::MAX - one.view.ends.at),
+    notices.sort_by_key(|one| {
+        if one.is_open() {
+            (false, one.view.ends.at)
+        } else {
+            (true, u64::MAX - one.view.ends.at)
+        }
     });
     if reviews_others {
         export(&mut page, &notices);
     }
     let (open, past): (Vec<_>, Vec<_>) = notices.into_iter().partition(|one| one.is_open());
-    let open = Vec::from_iter(open.into_iter().map(|one| OpenReview::new(req, group, one)));
+    let open: Vec<_> = open
+        .into_iter()
+        .map(|one| OpenReview::new(req, group, one))
+        .collect();
     let (past, pager) = page.paginate("notices", past);
     let empty = |key| EmptyState {
         icon: Icon::Eye,
@@ -125,11 +131,10 @@ async fn meetings<'a>(page: &mut Page<'a>, group: &Group) -> Result<Vec<Meetings
     let mut sections = Vec::new();
     let own_overseers = overseers(&req.model, group);
     if !own_overseers.is_empty() {
-        let names = Vec::from_iter(
-            own_overseers
-                .into_iter()
-                .map(|overseer| req.group_label(overseer)),
-        );
+        let names: Vec<_> = own_overseers
+            .into_iter()
+            .map(|overseer| req.group_label(overseer))
+            .collect();
         sections.extend(shared_section(page, group, req.words.list(names)).await?);
     }
     for team in overseen_by(&req.model, group) {
@@ -197,7 +202,7 @@ fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
             _ => None,
         }
     });
-    let (referred, columns) = (Vec::from_iter(referred), ["proposal", "house", "until"]);
+    let (referred, columns) = (referred.collect::<Vec<_>>(), ["proposal", "house", "until"]);
     page.export("referred", columns, &referred, |(one, house, until)| {
         [
             req.proposal_link(group, one),

@@ -94,7 +94,7 @@ impl<'a> Reviewed<'a> {
     fn find(req: &'a RequestContext, team: &'a Group, decision: &'a Proposal) -> Option<Self> {
         let stages = &decision.view.stages;
         let has_begun = |stage: &&StageView| stage.begun.is_some();
-        let begun = Vec::from_iter(stages.iter().filter(has_begun));
+        let begun: Vec<_> = stages.iter().filter(has_begun).collect();
         let mut latest_first = begun.iter().copied().enumerate().rev();
         latest_first.find_map(|(place, stage)| {
             let LaterStage::Refer(review) = &stage.stage else {
@@ -141,7 +141,7 @@ impl<'a> Reviewed<'a> {
         Step {
             progress: Progress::Done,
             label: say!(words, key, group = self.req.group_label(self.team)),
-            details: Vec::from_iter(day),
+            details: day.into_iter().collect(),
         }
     }
 
@@ -221,9 +221,10 @@ impl<'a> Reviewed<'a> {
     fn result_step(&self, unpaid: Option<UnpaidReason>) -> Step {
         let req = self.req;
         let mut actions = self.decision.content.actions.iter();
-        let subject = match actions.any(|action| matches!(action, Action::Spend { .. })) {
-            true => "payment",
-            false => "decision",
+        let subject = if actions.any(|action| matches!(action, Action::Spend { .. })) {
+            "payment"
+        } else {
+            "decision"
         };
         let status = self.decision.view.status;
         let status_text = match unpaid {

@@ -73,9 +73,10 @@ impl<'a> Aftermath<'a> {
         });
         Self {
             req,
-            heading: match status::is_reviewed(proposal) {
-                true => req.t("review-heading"),
-                false => req.t("after-the-vote"),
+            heading: if status::is_reviewed(proposal) {
+                req.t("review-heading")
+            } else {
+                req.t("after-the-vote")
             },
             stages: stages.collect(),
             objections: tables::objections(page, group, proposal),

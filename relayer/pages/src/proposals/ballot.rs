@@ -194,22 +194,23 @@ fn confirmation(
     let ballot = group.ballot(proposal, seat)?;
     let vote = words.cast(&ballot.cast, proposal.view.ballot_options);
     let kind = Words::cast_kind(&ballot.cast, proposal.view.ballot_options);
-    let own_vote = match names_group {
-        true => say!(
+    let own_vote = if names_group {
+        say!(
             words,
             "you-voted-in",
             kind = kind,
             vote = vote,
             group = words.foreign(group.name())
-        ),
-        false => say!(words, "you-voted", kind = kind, vote = vote),
+        )
+    } else {
+        say!(words, "you-voted", kind = kind, vote = vote)
     };
     let mut votes = delegated_votes(group, proposal);
     votes.retain(|vote| vote.delegate == seat);
     if votes.is_empty() {
         return Some(own_vote);
     }
-    let members = Vec::from_iter(votes.iter().map(|vote| vote.member));
+    let members: Vec<_> = votes.iter().map(|vote| vote.member).collect();
     let names = status::names(req, group, &members);
     let for_others = say!(words, "delegate-voted-for", names = names);
     Some(format!("{own_vote} {for_others}"))

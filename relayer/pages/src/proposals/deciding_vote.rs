@@ -41,9 +41,10 @@ impl DecidingVote {
         };
         let words = &req.words;
         let consequences = endings.into_iter().flatten().map(|(choice, passes)| {
-            let key = match passes {
-                true => "deciding-passes",
-                false => "deciding-fails",
+            let key = if passes {
+                "deciding-passes"
+            } else {
+                "deciding-fails"
             };
             let choice = words.choice(choice, vote.view.ballot_options);
             say!(words, key, choice = words.quoted(&choice))

@@ -53,7 +53,7 @@ impl Flow {
 
     /// The IDs let the browser keep a fold open when the picture is replaced.
     fn with_id(words: &Words, joint: &Node, id: &str) -> Self {
-        let mut shown = Vec::from_iter(joint.children.iter().enumerate());
+        let mut shown: Vec<_> = joint.children.iter().enumerate().collect();
         let mut folded = Vec::new();
         if shown.len() > MAX_CARDS {
             shown.sort_by_key(|(_, node)| !node.concerns_reader);

@@ -127,7 +127,9 @@ fn dots(vote: &Proposal) -> Option<Dots> {
         return None;
     }
     let counts = status::counts(vote).into_iter();
-    let counts = Vec::from_iter(counts.map(|(choice, count)| (status::class_of(choice), count)));
+    let counts: Vec<_> = counts
+        .map(|(choice, count)| (status::class_of(choice), count))
+        .collect();
     Dots::new(&counts, vote.view.electorate.seats.into())
 }
 
@@ -150,6 +152,6 @@ fn totals(words: &Words, vote: &Proposal) -> Option<String> {
         *count > 0 || !matches!(choice, Choice::Abstain | Choice::StandAside)
     });
     let label = |(choice, count)| status::count_label(words, vote, choice, count);
-    let labels = Vec::from_iter(counts.into_iter().map(label));
+    let labels: Vec<_> = counts.into_iter().map(label).collect();
     (!labels.is_empty()).then(|| labels.join(", "))
 }

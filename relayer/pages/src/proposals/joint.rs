@@ -92,18 +92,25 @@ impl Builder<'_> {
         card.notes = notes(req, group, proposal, proposal.asks.len() - asks.len());
         let mut facts = vec![members(req, proposal, card.is_own)];
         let meters = status::meters(words, proposal).into_iter();
-        facts.extend(meters.map(|meter| match meter.needs.is_empty() {
-            true => meter.label,
-            false => format!("{} ({})", meter.label, meter.needs),
+        facts.extend(meters.map(|meter| {
+            if meter.needs.is_empty() {
+                meter.label
+            } else {
+                format!("{} ({})", meter.label, meter.needs)
+            }
         }));
         // A vote that wasn't simply counted needs its explanation in the picture.
         let is_counted = remote::delivery(&req.chain, group, proposal)
             == Some(Delivery::Answered(Verdict::Counted));
-        match is_counted && status::stage(proposal) != Some(VoteStage::NotCounted) {
-            true => facts.extend(delivery(req, group, proposal)),
-            false => card.notes.extend(delivery(req, group, proposal)),
+        if is_counted && status::stage(proposal) != Some(VoteStage::NotCounted) {
+            facts.extend(delivery(req, group, proposal));
+        } else {
+            card.notes.extend(delivery(req, group, proposal));
         }
-        let children = Vec::from_iter(asks.iter().map(|ask| self.child(group, proposal, ask)));
+        let children: Vec<_> = asks
+            .iter()
+            .map(|ask| self.child(group, proposal, ask))
+            .collect();
         Node {
             concerns_reader: is_current
                 || card.is_own
@@ -165,14 +172,16 @@ impl Builder<'_> {
 
 fn members(req: &RequestContext, proposal: &Proposal, is_own: bool) -> String {
     let count = proposal.view.electorate.seats;
-    let key = match count as usize == proposal.asks.len() {
-        true => "count-groups",
-        false => "count-members",
+    let key = if count as usize == proposal.asks.len() {
+        "count-groups"
+    } else {
+        "count-members"
     };
     let members = say!(req.words, key, count = count);
-    match is_own {
-        true => say!(req.words, "including-you", members = members),
-        false => members,
+    if is_own {
+        say!(req.words, "including-you", members = members)
+    } else {
+        members
     }
 }
 
@@ -225,14 +234,15 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal, is_own: bool) 
     let words = &req.words;
     let is_uncounted = status::stage(proposal) == Some(VoteStage::NotCounted);
     let Some(up) = proposal.view.roll_up.as_ref().filter(|_| !is_uncounted) else {
-        return match status::is_voting(proposal) {
-            true if req.chain.is_called_off(group, proposal) => {
-                Chip::new(words.term("status", "withdrawn"), Tone::Neutral)
-            }
-            true if !is_own => Chip::new(req.t("group-is-voting"), Tone::Warn),
-            true => Chip::new(words.time_left(proposal.closes_at(), req.now()), Tone::Warn)
-                .with_icon(Icon::Clock),
-            false => status::chip(req, group, proposal),
+        return if !status::is_voting(proposal) {
+            status::chip(req, group, proposal)
+        } else if req.chain.is_called_off(group, proposal) {
+            Chip::new(words.term("status", "withdrawn"), Tone::Neutral)
+        } else if !is_own {
+            Chip::new(req.t("group-is-voting"), Tone::Warn)
+        } else {
+            Chip::new(words.time_left(proposal.closes_at(), req.now()), Tone::Warn)
+                .with_icon(Icon::Clock)
         };
     };
     let delivery = remote::delivery(&req.chain, group, proposal);
@@ -240,9 +250,10 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal, is_own: bool) 
         let vote = words.upstream_ballot(&up.ballot);
         return Chip::new(say!(words, "group-vote-sent", vote = vote), Tone::Warn);
     }
-    let tone = match delivery == Some(Delivery::Answered(Verdict::Counted)) {
-        true => tone_of(up.ballot),
-        false => Tone::Neutral,
+    let tone = if delivery == Some(Delivery::Answered(Verdict::Counted)) {
+        tone_of(up.ballot)
+    } else {
+        Tone::Neutral
     };
     Chip::new(
         say!(

@@ -130,9 +130,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let mut page = Page::new(req, req.proposal_title(group, proposal));
     page.shows_section = false;
-    let vote = match is_poll(req) {
-        true => None,
-        false => VotePanel::handle(&mut page, group, proposal).await,
+    let vote = if is_poll(req) {
+        None
+    } else {
+        VotePanel::handle(&mut page, group, proposal).await
     };
     if page.is_replaced() {
         return page.finish();

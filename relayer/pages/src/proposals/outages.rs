@@ -40,9 +40,10 @@ pub(super) async fn on_proposal(page: &mut Page<'_>, group: &Group, proposal: &P
     let (group, proposal) = original.unwrap_or((group, proposal));
     let view = &proposal.view;
     let is_interrupted = has_interrupted_review(&view.facts, &outages);
-    let shortest = match is_interrupted {
-        true => Seconds::ZERO,
-        false => NOTICEABLE,
+    let shortest = if is_interrupted {
+        Seconds::ZERO
+    } else {
+        NOTICEABLE
     };
     let mut sentences = outages_in(req, &active_period(req, proposal), shortest);
     if sentences.is_empty() || view.facts.ended.is_some_and(|ended| ended.is_taken_back()) {

@@ -23,10 +23,12 @@ pub(super) fn outcome(
     if let Some(vote) = status::own_vote(proposal) {
         return Some(say!(words, format!("named-vote-{vote}"), group = name));
     }
-    Some(match names_group {
-        true if status::abstains(proposal) => say!(words, "group-abstains", group = name),
-        true => say!(words, "outcome-in", outcome = outcome, group = name),
-        false => outcome,
+    Some(if !names_group {
+        outcome
+    } else if status::abstains(proposal) {
+        say!(words, "group-abstains", group = name)
+    } else {
+        say!(words, "outcome-in", outcome = outcome, group = name)
     })
 }
 
@@ -86,17 +88,18 @@ pub(super) fn banner(
         return Some(Chip::new(outcome, Tone::Neutral));
     }
     let is_seated = status == Status::Executed && status::election(proposal).is_some();
-    let text = match view.outcome == Outcome::Passed && status != Status::Passed && !is_seated {
+    let text = if view.outcome != Outcome::Passed || status == Status::Passed || is_seated {
+        outcome
+    } else if matches!(status, Status::Delayed { .. }) && outcome == req.t("outcome-passed") {
         // This status already says that the proposal has passed.
-        true if matches!(status, Status::Delayed { .. }) && outcome == req.t("outcome-passed") => {
-            req.status(status).text
-        }
-        true => format!("{outcome} · {}", req.status(status).text),
-        false => outcome,
+        req.status(status).text
+    } else {
+        format!("{outcome} · {}", req.status(status).text)
     };
-    let tone = match status::abstains(proposal) {
-        true => Tone::Neutral,
-        false => tone(status),
+    let tone = if status::abstains(proposal) {
+        Tone::Neutral
+    } else {
+        tone(status)
     };
     Some(Chip::new(text, tone))
 }

@@ -52,9 +52,10 @@ impl PartnerVotes {
         if has_left_site(group, proposal) && req.seat_in(group).is_some() {
             let path = paths::proposal(group.address(), proposal.view.proposal);
             let link = req.nav_link("own-record-download", format!("{path}/vote-record.json"));
-            let key = match req.site.is_chain_closed() {
-                true => "own-record-totals",
-                false => "own-record-sent",
+            let key = if req.site.is_chain_closed() {
+                "own-record-totals"
+            } else {
+                "own-record-sent"
             };
             rows.push((req.t(key), link));
         }

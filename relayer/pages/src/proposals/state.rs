@@ -44,9 +44,10 @@ impl<'a> State<'a> {
         };
         // The line says all there is to say about a running review.
         let is_held = matches!(proposal.view.status, Status::Referred { .. });
-        let banners = match is_held && review.is_some() {
-            true => Vec::new(),
-            false => outcome::banners(req, group, proposal, unpaid, joint_unpaid),
+        let banners = if is_held && review.is_some() {
+            Vec::new()
+        } else {
+            outcome::banners(req, group, proposal, unpaid, joint_unpaid)
         };
         Ok(Self {
             chips: chips(req, group, proposal, None, unpaid),

@@ -36,9 +36,14 @@ struct Turnout<'a> {
 
 impl<'a> Turnout<'a> {
     fn of(group: &'a Group, proposal: &'a Proposal) -> Self {
-        let voters = match proposal.uses_box() {
-            true => Vec::from_iter(proposal.box_ballots().iter().map(|ballot| ballot.seat)),
-            false => group.voters(proposal),
+        let voters = if proposal.uses_box() {
+            proposal
+                .box_ballots()
+                .iter()
+                .map(|ballot| ballot.seat)
+                .collect::<Vec<_>>()
+        } else {
+            group.voters(proposal)
         };
         Self {
             group,
@@ -73,16 +78,18 @@ impl<'a> Turnout<'a> {
 }
 
 pub(super) fn voters_heading(req: &RequestContext, proposal: &Proposal) -> String {
-    match proposal.is_in_notice() {
-        true => req.t("motion-who-can-vote"),
-        false => req.t("see-who-voted"),
+    if proposal.is_in_notice() {
+        req.t("motion-who-can-vote")
+    } else {
+        req.t("see-who-voted")
     }
 }
 
 fn no_ballot_key(proposal: &Proposal) -> &'static str {
-    match proposal.is_in_notice() {
-        true => "motion-can-vote",
-        false => "has-not-voted",
+    if proposal.is_in_notice() {
+        "motion-can-vote"
+    } else {
+        "has-not-voted"
     }
 }
 
@@ -175,17 +182,18 @@ pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -
     let former = former_voters(req, group, proposal);
     let turnout = Turnout::of(group, proposal);
     let voted = turnout.voters.len();
-    let mut cast = match proposal.uses_box() {
-        true => page.table("ballots", BOX_COLUMNS, proposal.box_ballots(), |one| {
+    let mut cast = if proposal.uses_box() {
+        page.table("ballots", BOX_COLUMNS, proposal.box_ballots(), |one| {
             box_row(req, group, &former, one)
-        }),
-        false => page.counted_table(
+        })
+    } else {
+        page.counted_table(
             "ballots",
             BALLOT_COLUMNS,
             voted,
             turnout.ballots(),
             |ballot| ballot_row(req, group, proposal, &former, &ballot),
-        ),
+        )
     };
     let silent = page.counted_table(
         "silent",

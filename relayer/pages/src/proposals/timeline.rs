@@ -115,9 +115,10 @@ fn deadlines(
             stage,
             Some(VoteStage::Notice | VoteStage::Voting | VoteStage::Counting)
         );
-    let until = match status::is_voting(proposal) {
-        true => Some(own_votes::deadline(req, group, proposal)),
-        false => status::deadline(proposal),
+    let until = if status::is_voting(proposal) {
+        Some(own_votes::deadline(req, group, proposal))
+    } else {
+        status::deadline(proposal)
     };
     let all = [
         status::opens_at(proposal).map(|at| (req.t("next-notice"), when(at))),

@@ -16,7 +16,7 @@ use crate::ui::Text;
 pub(super) fn buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Text> {
     let joint = joint_button(req, group, proposal);
     let Some(seat) = req.seat_in(group).map(|own| own.seat) else {
-        return Vec::from_iter(joint);
+        return joint.into_iter().collect();
     };
     let view = &proposal.view;
     let id = view.proposal.to_string();

@@ -230,7 +230,10 @@ fn request_form(req: &RequestContext, group: &Group) -> Option<Answer> {
         (paths::MEETING, paths::MEETING),
     ];
     let fields = fields.map(|(name, source)| (name, req.query_param(source)));
-    let fields = Vec::from_iter(fields.into_iter().filter(|(_, value)| !value.is_empty()));
+    let fields: Vec<_> = fields
+        .into_iter()
+        .filter(|(_, value)| !value.is_empty())
+        .collect();
     Some(Answer::redirect(paths::with(
         &paths::below(group.address(), "payments/new"),
         &fields,

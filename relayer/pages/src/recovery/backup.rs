@@ -62,9 +62,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     page.warn_if_frozen(group);
     page.check(&form);
-    let status = |is_in_force: bool| match is_in_force {
-        true => req.t("backup-in-force"),
-        false => say!(words, "backup-from", at = words.moment(from, req.now())),
+    let status = |is_in_force: bool| {
+        if is_in_force {
+            req.t("backup-in-force")
+        } else {
+            say!(words, "backup-from", at = words.moment(from, req.now()))
+        }
     };
     page.screen(&Screen {
         req,

@@ -84,7 +84,7 @@ pub(super) async fn prepare(req: &RequestContext, wallet: &Wallet) -> Reply {
                 let label = format!("{}: {member}", req.words.foreign(group.name()));
                 json!({ "id": id, "label": label })
             });
-            json!({ "seats": Vec::from_iter(choices), "problem": req.t("recovery-code-shared") })
+            json!({ "seats": choices.collect::<Vec<_>>(), "problem": req.t("recovery-code-shared") })
         }
     };
     Ok(Answer::json(body))

@@ -73,9 +73,10 @@ enum Step<'a> {
 
 impl Step<'_> {
     const fn ready(is_own_move: bool) -> Self {
-        Self::Done(match is_own_move {
-            true => "new-address-moved",
-            false => "new-address-ready",
+        Self::Done(if is_own_move {
+            "new-address-moved"
+        } else {
+            "new-address-ready"
         })
     }
 }
@@ -131,9 +132,10 @@ fn create(page: &mut Page<'_>) {
     let here = (req.headers.get(header::HOST)).and_then(|host| site_url(host.to_str().ok()?));
     let old = form.field("old-address", Control::Line(Vec::new()), |typed| {
         let old = site_url(typed).ok_or_else(|| req.t("fault-old-address"))?;
-        match here.is_some_and(|here| here.host() == old.host()) {
-            true => Err(req.t("fault-same-address")),
-            false => Ok(old.origin().ascii_serialization()),
+        if here.is_some_and(|here| here.host() == old.host()) {
+            Err(req.t("fault-same-address"))
+        } else {
+            Ok(old.origin().ascii_serialization())
         }
     });
     // A device refuses to create a second passkey beside the one that is signed in.
@@ -168,9 +170,10 @@ fn read_code(form: &mut Form<'_>, new: &Wallet) -> Option<String> {
     let req = form.req;
     let code = short_code(new);
     let read = form.field("short-code", Control::Line(Vec::new()), |typed| {
-        match normalised(typed) == normalised(&code) {
-            true => Ok(code),
-            false => Err(req.t("fault-new-passkey-code")),
+        if normalised(typed) == normalised(&code) {
+            Ok(code)
+        } else {
+            Err(req.t("fault-new-passkey-code"))
         }
     });
     form.describe_as("new-passkey-code");
@@ -204,11 +207,14 @@ async fn approve(page: &mut Page<'_>, new: &Wallet) -> Result<(), Refusal> {
             let summary = vec![("short-code", code)];
             page.attempt(signing::order(req, group, wallet, act, name, summary).await);
         }
-        let step = match seat.offered.contains(new) {
-            _ if seat.holder.keys().contains(&new.key()) => Step::ready(former.is_some()),
-            true if former.is_some() => Step::Done("new-address-offered"),
-            true => Step::Done("new-address-approved"),
-            false => Step::Sign(form.into()),
+        let step = if seat.holder.keys().contains(&new.key()) {
+            Step::ready(former.is_some())
+        } else if !seat.offered.contains(new) {
+            Step::Sign(form.into())
+        } else if former.is_some() {
+            Step::Done("new-address-offered")
+        } else {
+            Step::Done("new-address-approved")
         };
         groups.push((req.words.foreign(group.name()), step));
     }
@@ -281,9 +287,10 @@ async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
         intro: Intro::at_new_address(req, new, old),
         is_own_move,
         next: (is_own_move && has_finished_step(&groups)).then(|| {
-            match req.signed_in() == Some(new.key()) {
-                true => req.nav_link("page-home", "/"),
-                false => req.nav_link("page-sign-in", "/wallet?moved=yes&back=%2F"),
+            if req.signed_in() == Some(new.key()) {
+                req.nav_link("page-home", "/")
+            } else {
+                req.nav_link("page-sign-in", "/wallet?moved=yes&back=%2F")
             }
         }),
         groups,

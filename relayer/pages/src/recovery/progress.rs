@@ -24,7 +24,12 @@ pub(crate) fn approvals(
         });
         one.wallet.key() == key && one.until > now && signer_stays
     };
-    let mut given = Vec::from_iter(seats.keys(seat)?.approvals.iter().filter(is_valid));
+    let mut given: Vec<_> = seats
+        .keys(seat)?
+        .approvals
+        .iter()
+        .filter(is_valid)
+        .collect();
     if given.is_empty() {
         return None;
     }
@@ -54,10 +59,12 @@ pub(crate) fn after_approval(
 
 /// Tells the owner of the new key what to do next.
 pub(crate) fn for_new_key(req: &RequestContext, group: &Group, recovery: &Recovery) -> String {
-    let key = match recovery.from <= req.now() {
-        _ if recovery.is_contested() => "recovery-is-contested",
-        true => "recovery-is-ready",
-        false => "recovery-is-waiting",
+    let key = if recovery.is_contested() {
+        "recovery-is-contested"
+    } else if recovery.from <= req.now() {
+        "recovery-is-ready"
+    } else {
+        "recovery-is-waiting"
     };
     let at = req.words.moment(recovery.from, req.now());
     say!(

@@ -44,21 +44,20 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     });
     if let Some((wallet, signer)) = form.submitted(new).zip(req.wallet.as_ref()) {
         let summary = vec![("seat", name.clone()), ("short-code", short_code(&wallet))];
-        let (act, label) = match chosen == APPROVE {
-            true => (
+        let (act, label) = if chosen == APPROVE {
+            (
                 ExecuteMsg::ApproveRecovery { seat, wallet },
                 "submit-approve-recovery",
-            ),
-            false => {
-                let proposal = ProposalSpec {
-                    // A title may be public even where names aren't.
-                    title: say!(words, "restore-title", seat = seat.to_string()),
-                    text: Written::None,
-                    actions: vec![Action::RecoverSeat { seat, wallet }],
-                    parties: Vec::new(),
-                };
-                (ExecuteMsg::Propose { proposal }, "page-propose")
-            }
+            )
+        } else {
+            let proposal = ProposalSpec {
+                // A title may be public even where names aren't.
+                title: say!(words, "restore-title", seat = seat.to_string()),
+                text: Written::None,
+                actions: vec![Action::RecoverSeat { seat, wallet }],
+                parties: Vec::new(),
+            };
+            (ExecuteMsg::Propose { proposal }, "page-propose")
         };
         page.attempt(signing::order(req, group, signer, act, label.to_owned(), summary).await);
     }
@@ -84,8 +83,9 @@ fn ways(req: &RequestContext, group: &Group, approvers: Option<&Approvers>) -> V
             time = words.time(all.notice)
         )
     };
-    match all.are_guardians {
-        true => vec![approve("restore-as-guardian")],
-        false => vec![vote("restore-without-guardians"), approve("restore-by-all")],
+    if all.are_guardians {
+        vec![approve("restore-as-guardian")]
+    } else {
+        vec![vote("restore-without-guardians"), approve("restore-by-all")]
     }
 }

@@ -39,7 +39,11 @@ pub(crate) fn code_of(text: &str) -> String {
         .take(LENGTH)
         .map(|byte| ALPHABET[usize::from(byte % 32)]);
     let characters: Vec<u8> = characters.collect();
-    Vec::from_iter(characters.chunks(4).map(String::from_utf8_lossy)).join("-")
+    characters
+        .chunks(4)
+        .map(String::from_utf8_lossy)
+        .collect::<Vec<_>>()
+        .join("-")
 }
 
 /// Reads a code as somebody who heard it would type it.

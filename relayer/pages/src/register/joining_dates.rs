@@ -23,7 +23,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let rows = typed
         .lines()
         .filter_map(|line| line.rsplit_once(SEPARATORS));
-    let order = order_of_days(&Vec::from_iter(rows.map(|(_, day)| day.trim())));
+    let order = order_of_days(&rows.map(|(_, day)| day.trim()).collect::<Vec<_>>());
     let dates = form.rows("joining-dates", 1..=MAX_PARTS, |line, _| {
         let (name, day) = line
             .rsplit_once(SEPARATORS)

@@ -60,12 +60,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.warning(req.t("storage-nearly-full"));
     }
     let may_delete = require_mover(cx, group).is_ok();
-    let unused = match may_delete {
-        true => storage::unused(cx, group).await?,
-        false => Vec::new(),
+    let unused = if may_delete {
+        storage::unused(cx, group).await?
+    } else {
+        Vec::new()
     };
     let (shown, pager) = page.paginate("unused", unused);
-    let ids = Vec::from_iter(shown.iter().map(|file| file.id.to_string()));
+    let ids: Vec<_> = shown.iter().map(|file| file.id.to_string()).collect();
     let mut delete_shown = Form::new(req, DELETE_SHOWN);
     delete_shown.hidden_field(FILES, ids.join(","));
     let limit = describe_size(&req.words, usage.monthly_limit());

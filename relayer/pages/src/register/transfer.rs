@@ -74,9 +74,10 @@ async fn import_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
                 page.attempt(Ok(Answer::redirect(next)));
             }
             Ok(Import::Incomplete { missing, all }) => {
-                let key = match req.wants_problem_details() {
-                    true => "cli-archive-missing",
-                    false => "fault-archive-missing",
+                let key = if req.wants_problem_details() {
+                    "cli-archive-missing"
+                } else {
+                    "fault-archive-missing"
                 };
                 form.add_error("file", say!(req.words, key, missing = missing, all = all));
                 form.button(IMPORT_ANYWAY);

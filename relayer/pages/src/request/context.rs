@@ -92,9 +92,10 @@ impl RequestContext {
             .or_else(|| Language::among(accepted?))
             .unwrap_or(Language::English);
         site.registers.find_missing(&chain);
-        let model = match site.is_chain_closed() {
-            true => without_groups(&chain),
-            false => site.registers.view(&chain, &Readable::new(), language),
+        let model = if site.is_chain_closed() {
+            without_groups(&chain)
+        } else {
+            site.registers.view(&chain, &Readable::new(), language)
         };
         let words = Words {
             language,
@@ -390,8 +391,9 @@ impl RequestContext {
     /// Returns the visitor's own groups and then their joint groups, each by name. The visitor may not be signed in.
     pub(crate) fn memberships(&self) -> Vec<Membership<'_>> {
         let wallet = self.wallet.iter();
-        let mut all =
-            Vec::from_iter(wallet.flat_map(|wallet| all_memberships(&self.model, wallet.key())));
+        let mut all: Vec<_> = wallet
+            .flat_map(|wallet| all_memberships(&self.model, wallet.key()))
+            .collect();
         all.retain(|membership| self.caller().covers(membership.group().address()));
         all.sort_by_key(|membership| (membership.path.len(), membership.group().name()));
         all

@@ -204,7 +204,7 @@ fn wizard_fields(req: &RequestContext) -> Values {
             fields.retain(|name, _| ![OPEN, FIELD, "csrf", "button"].contains(&name.as_str()))
         }
     }
-    let names = serde_json::json!(Vec::from_iter(fields.keys())).to_string();
+    let names = serde_json::json!(fields.keys().collect::<Vec<_>>()).to_string();
     fields.insert(WIZARD_FIELDS.to_owned(), names);
     fields
 }

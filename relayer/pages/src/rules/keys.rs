@@ -49,13 +49,16 @@ pub(crate) fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let others = listed(group)
         .iter()
         .filter(|account| Some(*account) != own.as_ref());
-    let options = Vec::from_iter(others.map(|account| {
-        let label = say!(req.words, "key-ending", ending = group_names::code(account));
-        (account, account.clone(), label)
-    }));
-    let removed = match options.is_empty() {
-        true => None,
-        false => form.optional(|form| form.choice("removed-key", options)),
+    let options: Vec<_> = others
+        .map(|account| {
+            let label = say!(req.words, "key-ending", ending = group_names::code(account));
+            (account, account.clone(), label)
+        })
+        .collect();
+    let removed = if options.is_empty() {
+        None
+    } else {
+        form.optional(|form| form.choice("removed-key", options))
     };
     let mut accounts = listed(group).to_vec();
     accounts.retain(|account| Some(account) != removed);

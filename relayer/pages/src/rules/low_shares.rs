@@ -25,7 +25,10 @@ pub(crate) fn warn_on_proposal(page: &mut Page<'_>, group: &Group, proposal: &Pr
     if found.is_empty() {
         return;
     }
-    let mut sentences = Vec::from_iter(found.iter().map(|share| share.warning(&req.words)));
+    let mut sentences: Vec<_> = found
+        .iter()
+        .map(|share| share.warning(&req.words))
+        .collect();
     // The others can't always be withdrawn, or take their rule only when voting starts.
     let is_ordinary =
         proposal.mirrors().is_none() && !proposal.uses_box() && proposal.motion().is_none();

@@ -72,9 +72,10 @@ pub(crate) fn title(req: &RequestContext, group: &Group) -> String {
         |(number, one)| words.procedure_heading(number, one),
     );
     let title = say!(words, "rule-title", topic = topic);
-    match title.len() <= MAX_TITLE {
-        true => title,
-        false => req.t("propose-rule"),
+    if title.len() <= MAX_TITLE {
+        title
+    } else {
+        req.t("propose-rule")
     }
 }
 
@@ -130,8 +131,10 @@ fn choose_rule(form: &mut Form<'_>, saved: &Round, ordinary: Option<Rule>) -> Op
     };
     let named =
         |rule: Rule, name: &str| (Some(rule), name.to_owned(), req.words.term("rule", name));
-    let mut options =
-        Vec::from_iter(ordinary.map(|rule| named(rule, JointRule::Ordinary.as_str())));
+    let mut options: Vec<_> = ordinary
+        .map(|rule| named(rule, JointRule::Ordinary.as_str()))
+        .into_iter()
+        .collect();
     options.extend(Preset::ALL.map(|preset| named(preset.rule(), preset.as_str())));
     match options.iter().find(|(rule, ..)| is_saved(*rule)) {
         Some((_, name, _)) => form.preset("rule", name),

@@ -37,9 +37,10 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         draft.rules.bylaws.as_ref(),
         Some(seated(group)),
     );
-    let controls = match req.only_reads(group) {
-        true => Controls::None,
-        false => Controls::Links(group.address()),
+    let controls = if req.only_reads(group) {
+        Controls::None
+    } else {
+        Controls::Links(group.address())
     };
     let mut page = Page::named(req, "charter");
     super::low_shares::warn_on_rules(&mut page, group, &draft);

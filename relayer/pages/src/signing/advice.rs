@@ -56,7 +56,7 @@ pub(crate) async fn warn_if_unsynced(page: &mut Page<'_>, button: BackupButton) 
     let Some(wallet) = req.wallet.as_ref().filter(|_| is_unsynced) else {
         return;
     };
-    let mut seats = Vec::from_iter(req.model.seats_of(wallet.key()));
+    let mut seats: Vec<_> = req.model.seats_of(wallet.key()).collect();
     seats.retain(|(_, seat)| seat.left_at.is_none());
     if seats.is_empty() {
         return page.warning(say!(req.words, "unsynced-before-joining"));

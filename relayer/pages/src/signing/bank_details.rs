@@ -72,7 +72,7 @@ async fn store(
         needed: signatures_needed(&seat.holder),
         wallets: match &seat.holder {
             Holder::Keys { wallets, .. } => wallets.clone(),
-            _ => Vec::from_iter(req.wallet.clone()),
+            _ => req.wallet.clone().into_iter().collect::<Vec<_>>(),
         },
         signatures: Vec::new(),
         is_private: true,

@@ -64,9 +64,10 @@ pub(crate) fn for_signing(req: &RequestContext, wallets: &[Wallet]) -> Value {
     let may_be_card = wallets
         .iter()
         .any(|wallet| matches!(wallet, Wallet::Passkey(_)));
-    match is_only || (may_be_card && req.signed_in().is_none()) {
-        true => json!({ "say": sentences(req, &PROMPT), "isOnly": is_only }),
-        false => Value::Null,
+    if is_only || (may_be_card && req.signed_in().is_none()) {
+        json!({ "say": sentences(req, &PROMPT), "isOnly": is_only })
+    } else {
+        Value::Null
     }
 }
 
@@ -74,8 +75,9 @@ pub(crate) fn for_signing(req: &RequestContext, wallets: &[Wallet]) -> Value {
 pub(super) fn check_known(req: &RequestContext, wallet: &Wallet) -> Result<(), Refusal> {
     let back = req.query_param("back");
     let may_be_new = back.starts_with("/join/") || back.starts_with("/recover");
-    match !req.presents_card() || may_be_new || is_known(req, wallet) {
-        true => Ok(()),
-        false => Err(Refusal::forbidden("card-unknown")),
+    if !req.presents_card() || may_be_new || is_known(req, wallet) {
+        Ok(())
+    } else {
+        Err(Refusal::forbidden("card-unknown"))
     }
 }

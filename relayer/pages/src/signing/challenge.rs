@@ -125,10 +125,10 @@ pub(crate) fn check_origin(
     req: &RequestContext,
     verified: &WalletSignature,
 ) -> Result<(), Refusal> {
-    match sign_in_service(req).is_own_origin(verified) {
-        true => Ok(()),
-        false => Err(Refusal::forbidden("other-origin").because(&req.site.settings.origin)),
+    if !sign_in_service(req).is_own_origin(verified) {
+        return Err(Refusal::forbidden("other-origin").because(&req.site.settings.origin));
     }
+    Ok(())
 }
 
 /// Whether this key has appeared before. Both keys fit the signature, so this only has to rule out the accidental one.

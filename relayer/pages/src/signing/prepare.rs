@@ -228,8 +228,9 @@ pub(super) async fn store_and_redirect(
     };
     let token = req.site.tokens.put(&request, req.from, req.clock()).await?;
     let path = format!("/sign/{token}");
-    Ok(request.kind.continue_at(match is_sign_in {
-        true => paths::with(&path, &[("back", req.local_url())]),
-        false => path,
+    Ok(request.kind.continue_at(if is_sign_in {
+        paths::with(&path, &[("back", req.local_url())])
+    } else {
+        path
     }))
 }

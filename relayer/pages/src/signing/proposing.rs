@@ -30,9 +30,10 @@ impl RequestContext {
         let words = &self.words;
         let membership = self.proposer_in(group).ok()?;
         let (_, between) = membership.path.split_last()?;
-        let key = match membership.is_representative() {
-            true => "as-representative",
-            false => "through-own-group",
+        let key = if membership.is_representative() {
+            "as-representative"
+        } else {
+            "through-own-group"
         };
         let mut sentences = vec![say!(
             words,

@@ -100,9 +100,10 @@ pub(crate) async fn require_sign_in<'v>(page: &mut Page<'v>) -> Option<&'v str> 
         return Some(wallet);
     }
     let mut form = Form::new(req, "sign-in");
-    let back = match form.is_sent() || req.posted.is_empty() {
-        true => req.local_url().to_owned(),
-        false => keep_posted_form(page).await,
+    let back = if form.is_sent() || req.posted.is_empty() {
+        req.local_url().to_owned()
+    } else {
+        keep_posted_form(page).await
     };
     let Some(wallet) = &req.wallet else {
         link_to_sign_in(page, &back);

@@ -99,15 +99,16 @@ pub fn round_up(level: Uint256) -> Uint256 {
 pub fn qr_path(code: &QrCode) -> String {
     let mut path = String::new();
     for y in 0..code.size() {
-        let row = Vec::from_iter((0..code.size()).map(|x| code.get_module(x, y)));
+        let row: Vec<_> = (0..code.size()).map(|x| code.get_module(x, y)).collect();
         path.push_str(&format!(
             "M{QUIET_ZONE} {}.5",
             y.unsigned_abs() + QUIET_ZONE
         ));
         for run in row.chunk_by(|module, next| module == next) {
-            path.push_str(&match run[0] {
-                true => format!("h{}", run.len()),
-                false => format!("m{} 0", run.len()),
+            path.push_str(&if run[0] {
+                format!("h{}", run.len())
+            } else {
+                format!("m{} 0", run.len())
             });
         }
     }

@@ -301,7 +301,7 @@ impl MemberSearch {
     /// Lists the names of the chosen members, if there are any.
     pub(super) fn chosen(&self) -> Option<String> {
         let chosen = self.options.iter().filter(|option| option.is_checked);
-        let names = Vec::from_iter(chosen.map(|option| option.label.as_str()));
+        let names: Vec<_> = chosen.map(|option| option.label.as_str()).collect();
         (!names.is_empty()).then(|| names.join(", "))
     }
 }

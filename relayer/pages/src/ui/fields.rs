@@ -21,9 +21,10 @@ const MAX_DAYS: u64 = 366;
 
 /// Returns the error for a text that isn't a whole number within these limits.
 pub(crate) fn number_fault(words: &Words, least: u64, most: u64) -> String {
-    match least == most {
-        true => say!(words, "fault-only-number", number = least),
-        false => say!(words, "fault-number", least = least, most = most),
+    if least == most {
+        say!(words, "fault-only-number", number = least)
+    } else {
+        say!(words, "fault-number", least = least, most = most)
     }
 }
 
@@ -75,9 +76,10 @@ impl Form<'_> {
 
     /// Returns the reference to the file that this form has accepted, or an empty text.
     pub(super) fn kept_file(&self) -> &str {
-        match self.is_in_use() && self.error_of(FILE).is_empty() {
-            true => self.raw(KEPT_FILE),
-            false => "",
+        if self.is_in_use() && self.error_of(FILE).is_empty() {
+            self.raw(KEPT_FILE)
+        } else {
+            ""
         }
     }
 
@@ -117,9 +119,10 @@ impl Form<'_> {
                     }
                 }
             }
-            match errors.is_empty() {
-                true => Ok(all),
-                false => Err(errors.join("\n")),
+            if errors.is_empty() {
+                Ok(all)
+            } else {
+                Err(errors.join("\n"))
             }
         })
     }
@@ -286,9 +289,12 @@ impl Form<'_> {
 
     /// An optional amount to send along. The field is left out if the group has only books.
     pub(crate) fn coins_to_send(&mut self, group: &Group) -> Vec<Coin> {
-        match self.req.uses_coins(group) {
-            true => Vec::from_iter(self.optional(|form| form.coin(group))),
-            false => Vec::new(),
+        if self.req.uses_coins(group) {
+            self.optional(|form| form.coin(group))
+                .into_iter()
+                .collect::<Vec<_>>()
+        } else {
+            Vec::new()
         }
     }
 

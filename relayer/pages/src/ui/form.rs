@@ -145,9 +145,10 @@ impl<'v> Form<'v> {
     /// Labels the empty option of a choice. In a filter, that option may match everything.
     fn blank_label(&self, field: &Field) -> String {
         let key = format!("unfiltered-{}", field.name);
-        match self.is_filter && self.req.words.knows(&key) {
-            true => self.req.t(&key),
-            false => "–".to_owned(),
+        if self.is_filter && self.req.words.knows(&key) {
+            self.req.t(&key)
+        } else {
+            "–".to_owned()
         }
     }
 
@@ -260,9 +261,10 @@ impl<'v> Form<'v> {
 
     /// Returns what was posted, or else the initial values.
     pub(crate) fn values(&self) -> &Values {
-        match self.is_sent() {
-            true => &self.req.posted,
-            false => &self.presets,
+        if self.is_sent() {
+            &self.req.posted
+        } else {
+            &self.presets
         }
     }
 

@@ -56,8 +56,9 @@ pub(crate) fn key_name(req: &RequestContext, key: &str) -> String {
 
 fn key_label(req: &RequestContext, key: &str) -> String {
     let label = key_name(req, key);
-    match req.wallet.as_ref().is_some_and(|own| own.key() == key) {
-        true => say!(req.words, "key-in-use", key = label),
-        false => label,
+    if req.wallet.as_ref().is_some_and(|own| own.key() == key) {
+        say!(req.words, "key-in-use", key = label)
+    } else {
+        label
     }
 }

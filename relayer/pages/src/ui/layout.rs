@@ -148,9 +148,10 @@ impl Page<'_> {
         let html = html.map_err(|error| {
             Refusal::new(StatusCode::INTERNAL_SERVER_ERROR, "try-later").because(error)
         })?;
-        Ok(match self.runs_booth {
-            true => Answer::HtmlWithWasm(self.status, html),
-            false => Answer::Html(self.status, html),
+        Ok(if self.runs_booth {
+            Answer::HtmlWithWasm(self.status, html)
+        } else {
+            Answer::Html(self.status, html)
         })
     }
 }

@@ -197,7 +197,7 @@ fn date_order(
 ) -> Option<DateOrder> {
     let details = list.people().map(|row| &row.details);
     let cells = details.flat_map(|cells| [&cells.term_end, &cells.joined, &cells.left_on]);
-    let doubtful = match order_of_days(&Vec::from_iter(cells.flatten().map(String::as_str))) {
+    let doubtful = match order_of_days(&cells.flatten().map(String::as_str).collect::<Vec<_>>()) {
         Ok(order) => return Some(order),
         Err(cell) => req.words.quoted(cell),
     };

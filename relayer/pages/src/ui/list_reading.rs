@@ -242,7 +242,7 @@ impl<'t> AnsweredList<'t> {
     fn names_on(&self, req: &RequestContext, lines: &[usize]) -> String {
         let rows = lines.iter().filter_map(|line| self.everybody.get(line));
         req.words
-            .list_names(&Vec::from_iter(rows.map(|row| row.name.as_str())))
+            .list_names(&rows.map(|row| row.name.as_str()).collect::<Vec<_>>())
     }
 
     fn read_figures(&mut self, req: &RequestContext, notation: &Notation<'_>) {
@@ -266,7 +266,7 @@ impl<'t> AnsweredList<'t> {
         }
         let today = date_of(req.services(), req.now());
         let has_left = |line: &usize| self.figures[line].left_on.is_some_and(|day| day <= today);
-        let former = Vec::from_iter(self.figures.keys().copied().filter(has_left));
+        let former: Vec<_> = self.figures.keys().copied().filter(has_left).collect();
         self.list
             .answer_rows(&former, StatusAnswer::Left, &req.t("list-row-left"));
     }
@@ -274,10 +274,14 @@ impl<'t> AnsweredList<'t> {
     /// Also drops the figures of the people who are left out.
     fn note_effects(&mut self, req: &RequestContext, notation: &Notation<'_>) {
         let words = &req.words;
-        let staying = BTreeMap::from_iter(self.list.people().map(|row| (row.line, row.standing)));
+        let staying: BTreeMap<_, _> = self
+            .list
+            .people()
+            .map(|row| (row.line, row.standing))
+            .collect();
         let lines = self.everybody.keys().copied();
-        let left_out = Vec::from_iter(lines.filter(|line| !staying.contains_key(line)));
-        let mut without_vote = Vec::from_iter(staying.keys().copied());
+        let left_out: Vec<_> = lines.filter(|line| !staying.contains_key(line)).collect();
+        let mut without_vote: Vec<_> = staying.keys().copied().collect();
         without_vote
             .retain(|line| !staying[line].is_core() && self.everybody[line].standing.is_core());
         for (key, lines) in [
@@ -323,7 +327,7 @@ impl<'t> AnsweredList<'t> {
         if by_person.is_empty() {
             return;
         }
-        let first_lines = Vec::from_iter(by_person.values().map(|lines| lines[0]));
+        let first_lines: Vec<_> = by_person.values().map(|lines| lines[0]).collect();
         let options =
             ["add", "first"].map(|name| (name.to_owned(), req.words.term("list-repeats", name)));
         let field = answer_field(&format!("{:?}", by_person.keys()));
@@ -371,8 +375,8 @@ fn column_question(req: &RequestContext, column: &ListColumn, offered: &[Meaning
         Column::Heading(heading) => words.quoted(heading),
         Column::Number(number) => say!(words, "list-column", number = number),
     };
-    let shorten = |cell: &String| words.foreign(&String::from_iter(cell.chars().take(MAX_SAMPLE)));
-    let samples = Vec::from_iter(column.samples.iter().map(shorten));
+    let shorten = |cell: &String| words.foreign(&cell.chars().take(MAX_SAMPLE).collect::<String>());
+    let samples: Vec<_> = column.samples.iter().map(shorten).collect();
     let meaning = column.meaning.map_or("", Meaning::name);
     Question::choice(req, column_field(column), options.collect(), meaning)
         .worded(heading, samples.join(" · "))

@@ -50,7 +50,7 @@ impl People {
         req: &RequestContext,
         rows: impl Iterator<Item = &'r Member>,
     ) -> Option<String> {
-        let on_paper = Vec::from_iter(rows.filter(|row| row.email.is_none()).cloned());
+        let on_paper: Vec<_> = rows.filter(|row| row.email.is_none()).cloned().collect();
         (!on_paper.is_empty()).then(|| req.words.list_without_email(&on_paper))
     }
 
@@ -194,7 +194,7 @@ fn read(req: &RequestContext, text: &str) -> Result<(Vec<SeatSpec>, Vec<String>)
 fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<People, String> {
     if !answered.faults.is_empty() {
         let faults = answered.faults.into_values().take(MAX_ERRORS);
-        return Err(Vec::from_iter(faults).join("\n"));
+        return Err(faults.collect::<Vec<_>>().join("\n"));
     }
     let words = &req.words;
     let text = answered.text;
@@ -213,7 +213,7 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
     }
     let repeats = list.repeated_invitees();
     let (mut rows, on_paper) = (list.take_invitees(), list.take_without_email());
-    let seat_rows = Vec::from_iter(list.people().cloned());
+    let seat_rows: Vec<_> = list.people().cloned().collect();
     let (seats, mut notices) = seats(req, text, list, "list-no-email")?;
     notices.extend(answered.notices);
     rows.extend(on_paper);
@@ -245,18 +245,18 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
             (errors.len() < MAX_ERRORS).then(|| in_row(req, text, row.line, &req.t(fault))),
         );
     }
-    match errors.is_empty() {
-        true => Ok(People {
-            seats,
-            seat_rows,
-            invitees,
-            rows,
-            notices,
-            figures: answered.figures,
-            repeats: repeats.iter().map(|one| repeat_warning(req, one)).collect(),
-        }),
-        false => Err(errors.join("\n")),
+    if !errors.is_empty() {
+        return Err(errors.join("\n"));
     }
+    Ok(People {
+        seats,
+        seat_rows,
+        invitees,
+        rows,
+        notices,
+        figures: answered.figures,
+        repeats: repeats.iter().map(|one| repeat_warning(req, one)).collect(),
+    })
 }
 
 /// In a new federation, an officer who is also a co-op's delegate needs both rows.

@@ -205,7 +205,7 @@ impl<'v> Page<'v> {
             Notice::Alert(alert) => Some(alert.plain_text()),
             _ => None,
         });
-        Vec::from_iter(alerts).join(" ")
+        alerts.collect::<Vec<_>>().join(" ")
     }
 
     /// Handles the result of an action. Success replaces this page, and an error is shown on it.

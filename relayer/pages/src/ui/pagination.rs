@@ -21,7 +21,7 @@ impl Page<'_> {
         items: impl IntoIterator<Item = T>,
         row: impl Fn(T) -> [Text; N],
     ) -> Table {
-        let items = Vec::from_iter(items);
+        let items: Vec<_> = items.into_iter().collect();
         self.counted_table(id, columns, items.len(), items, row)
     }
 
@@ -83,7 +83,7 @@ impl Page<'_> {
         items: impl IntoIterator<Item = T>,
     ) -> (Vec<T>, Pager) {
         let needed = self.rows_needed(id);
-        let items = Vec::from_iter(items.into_iter().take(needed));
+        let items: Vec<_> = items.into_iter().take(needed).collect();
         let is_complete = items.len() < needed;
         self.split(id, items.len(), items, is_complete, PAGE_SIZE)
     }
@@ -111,7 +111,7 @@ impl Page<'_> {
     ) -> (Vec<T>, Pager) {
         let req = self.req;
         if self.shows_all_rows || all <= size {
-            return (Vec::from_iter(items), Pager::default());
+            return (items.into_iter().collect::<Vec<_>>(), Pager::default());
         }
         let from = self.first_row(id).min(all - 1);
         let to = all.min(from + size);
@@ -121,9 +121,10 @@ impl Page<'_> {
                 format!("{}#{id}", self.url_with(&[(id, &from.to_string())])),
             )
         };
-        let range = match is_complete {
-            true => say!(req.words, "rows", first = from + 1, last = to, all = all),
-            false => say!(req.words, "rows-range", first = from + 1, last = to),
+        let range = if is_complete {
+            say!(req.words, "rows", first = from + 1, last = to, all = all)
+        } else {
+            say!(req.words, "rows-range", first = from + 1, last = to)
         };
         let links = [
             Some(range.into()),

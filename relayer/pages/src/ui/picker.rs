@@ -70,10 +70,10 @@ impl<'a> Choices<'a> {
                     .collect()
             }),
             Source::List(list, may_be) => (list.counts().members <= MAX_LISTED).then(|| {
-                let mut all = Vec::from_iter(
-                    list.members()
-                        .filter_map(|entry| from_entry(&entry, may_be)),
-                );
+                let mut all: Vec<_> = list
+                    .members()
+                    .filter_map(|entry| from_entry(&entry, may_be))
+                    .collect();
                 all.sort_by_cached_key(|person| simplified(person.name));
                 all
             }),
@@ -92,7 +92,7 @@ impl<'a> Choices<'a> {
     fn matching(&self, typed: &str) -> Vec<Person<'a>> {
         let query = Query::new(typed);
         if query.is_empty() || typed.parse::<SeatId>().is_ok() {
-            return Vec::from_iter(self.by_number(typed));
+            return self.by_number(typed).into_iter().collect();
         }
         let mut found: Vec<_> = match self.source {
             Source::Seats(may_be) => member_names::search(self.group, &query)
@@ -236,7 +236,10 @@ impl Form<'_> {
         preset: &[SeatId],
     ) -> Vec<SeatId> {
         let req = self.req;
-        let mut held = Vec::from_iter(all.iter().filter_map(|seat| group.state.seats.get(*seat)));
+        let mut held: Vec<_> = all
+            .iter()
+            .filter_map(|seat| group.state.seats.get(*seat))
+            .collect();
         held.retain(|seat| seat.left_at.is_none());
         if held.is_empty() {
             return Vec::new();
@@ -253,9 +256,10 @@ impl Form<'_> {
 
     /// Returns the text in a search field, or the text for which the script asks.
     fn sought(&self, name: &str) -> String {
-        match !self.is_sent() && self.req.query_param(SEARCHED_FIELD) == name {
-            true => self.req.query_param(SEARCHED_TEXT).trim().to_owned(),
-            false => self.text(name),
+        if !self.is_sent() && self.req.query_param(SEARCHED_FIELD) == name {
+            self.req.query_param(SEARCHED_TEXT).trim().to_owned()
+        } else {
+            self.text(name)
         }
     }
 
@@ -280,13 +284,14 @@ impl Form<'_> {
             // A number from a link or from saved settings is shown as a name.
             text: (chosen.as_ref())
                 .map_or_else(|_| typed.clone(), |seat| visible(seat.name, false)),
-            options: Vec::from_iter(
-                shown.map(|seat| choices.option(radios.clone(), seat, chosen.is_ok())),
-            ),
+            options: shown
+                .map(|seat| choices.option(radios.clone(), seat, chosen.is_ok()))
+                .collect(),
             // The field's error says that nobody matches.
-            status: match self.is_sent() && found.is_empty() && !typed.is_empty() {
-                true => String::new(),
-                false => choices.status(&typed, found.len()),
+            status: if self.is_sent() && found.is_empty() && !typed.is_empty() {
+                String::new()
+            } else {
+                choices.status(&typed, found.len())
             },
             button: None,
         };
@@ -300,11 +305,10 @@ impl Form<'_> {
         let prefix = format!("{name}-");
         let checked = self.values().iter().filter(|(_, value)| !value.is_empty());
         let numbers = checked.filter_map(|(field, _)| field.strip_prefix(&prefix));
-        let mut chosen = Vec::from_iter(
-            numbers
-                .filter_map(|number| choices.by_number(number))
-                .take(MAX_LISTED),
-        );
+        let mut chosen: Vec<_> = numbers
+            .filter_map(|number| choices.by_number(number))
+            .take(MAX_LISTED)
+            .collect();
         chosen.sort_by_key(|seat| seat.seat);
         chosen.dedup_by_key(|seat| seat.seat);
         let is_chosen = |seat: &Person<'_>| chosen.iter().any(|other| other.seat == seat.seat);

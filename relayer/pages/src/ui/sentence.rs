@@ -103,7 +103,10 @@ fn placeholder(word: &str) -> Option<&'static str> {
 
 impl RuleSection {
     pub(crate) fn new(words: &Words, Section { title, lines }: Section) -> Self {
-        let lines = Vec::from_iter(lines.into_iter().map(|line| Sentence::folded(words, line)));
+        let lines: Vec<_> = lines
+            .into_iter()
+            .map(|line| Sentence::folded(words, line))
+            .collect();
         Self { title, lines }
     }
 }

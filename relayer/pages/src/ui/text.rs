@@ -154,9 +154,11 @@ impl RequestContext {
     /// Labels each value with the message `col-{name}`, and skips the empty ones.
     pub(crate) fn facts(&self, facts: impl IntoIterator<Item = (&'static str, Text)>) -> Facts {
         let facts = facts.into_iter().filter(|(_, fact)| !fact.text.is_empty());
-        Facts(Vec::from_iter(
-            facts.map(|(name, fact)| (self.words.term("col", name), fact)),
-        ))
+        Facts(
+            facts
+                .map(|(name, fact)| (self.words.term("col", name), fact))
+                .collect::<Vec<_>>(),
+        )
     }
 
     /// Names the time zone in which times are shown.
@@ -250,9 +252,10 @@ impl RequestContext {
             Some(_) => group.state.about.group.core_seats as usize,
             None => self.member_count(group),
         };
-        let key = match seats.held_by_groups().count() == count {
-            true => "count-groups",
-            false => "count-members",
+        let key = if seats.held_by_groups().count() == count {
+            "count-groups"
+        } else {
+            "count-members"
         };
         say!(self.words, key, count = count)
     }

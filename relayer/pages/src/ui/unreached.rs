@@ -74,16 +74,17 @@ impl UnreachedMembers {
             let names = req.words.list(named.map(|(home, seat)| name(home, *seat)));
             (!seats.is_empty()).then(|| (say!(req.words, heading, count = seats.len()), names))
         };
-        let mut lists = Vec::from_iter(list("notice-on-paper", &without_mail));
+        let mut lists: Vec<_> = list("notice-on-paper", &without_mail).into_iter().collect();
         lists.extend(list("notice-waiting", &waiting));
         let counts = groups
             .iter()
             .map(|(home, _)| MemberList::of(req.services(), home).counts());
         let count: usize = counts.map(|counts| counts.unconfirmed).sum();
         let unconfirmed = (count > 0).then(|| say!(req.words, "notice-unconfirmed", count = count));
-        let note = match lists.is_empty() {
-            true => unconfirmed.is_none().then(|| req.t("notice-reached-all")),
-            false => (!waiting.is_empty()).then(|| req.t("notice-waiting-advice")),
+        let note = if lists.is_empty() {
+            unconfirmed.is_none().then(|| req.t("notice-reached-all"))
+        } else {
+            (!waiting.is_empty()).then(|| req.t("notice-waiting-advice"))
         };
         let names = req.words.list(
             partners

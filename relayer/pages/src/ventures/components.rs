@@ -72,9 +72,10 @@ pub(super) fn steps(req: &RequestContext, kind: PlanKind, stage: PlanStage) -> T
 }
 
 pub(super) fn steps_of(req: &RequestContext, plan: &Plan, stage: PlanStage) -> Timeline {
-    match plan.replaces_delegate() {
-        true => timeline(req, ["answer", "offer", "takeover"], stage),
-        false => steps(req, plan.kind(), stage),
+    if plan.replaces_delegate() {
+        timeline(req, ["answer", "offer", "takeover"], stage)
+    } else {
+        steps(req, plan.kind(), stage)
     }
 }
 

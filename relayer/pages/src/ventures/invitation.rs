@@ -65,9 +65,10 @@ async fn render(req: &RequestContext, invitation: &Invitation) -> Reply {
         }
         None => None,
     };
-    let other_site = match plan.original.is_none() && ventures::can_pair(req.services()) {
-        true => Some(other_site::ask_for_site(&mut page).await),
-        false => None,
+    let other_site = if plan.original.is_none() && ventures::can_pair(req.services()) {
+        Some(other_site::ask_for_site(&mut page).await)
+    } else {
+        None
     };
     let identity = ventures::identity_of(words, &req.chain, plan, INVITER);
     let new_group = new_group_link(req, plan, invited).await?;

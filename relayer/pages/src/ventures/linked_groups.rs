@@ -40,9 +40,13 @@ impl MapNode {
         let seats = &group.state.seats;
         // Only somebody who can read a federation gets the names on its delegates' seats.
         let shows_delegates = group.is_federation() && req.model.group(group.address()).is_some();
-        let mut members = match shows_delegates {
-            true => Vec::from_iter(seats.held().filter(|seat| stands_for_coop(group, seat))),
-            false => Vec::from_iter(seats.held_by_groups()),
+        let mut members = if shows_delegates {
+            seats
+                .held()
+                .filter(|seat| stands_for_coop(group, seat))
+                .collect::<Vec<_>>()
+        } else {
+            seats.held_by_groups().collect::<Vec<_>>()
         };
         members.truncate(if levels > 0 { *room } else { 0 });
         *room -= members.len();

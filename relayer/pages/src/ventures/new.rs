@@ -76,9 +76,10 @@ async fn show(mut page: Page<'_>, kind: PlanKind) -> Reply {
     req.services().require_role(group, Operation::PlanVenture)?;
     let title = page.title.clone();
     let is_admission = kind == PlanKind::Admission;
-    let denom = match is_admission {
-        true => group.joint_books().map(|books| books.denom.clone()),
-        false => req.books_denom(group),
+    let denom = if is_admission {
+        group.joint_books().map(|books| books.denom.clone())
+    } else {
+        req.books_denom(group)
     };
     let denom = denom.unwrap_or_default();
     let key = Some(typed(req, IDEMPOTENCY_KEY)).filter(|key| !key.is_empty());

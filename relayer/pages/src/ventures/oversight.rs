@@ -51,9 +51,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 /// Rules that have a procedure only for vetoes were made for an oversight group.
 fn likely_side(group: &Group) -> OversightSide {
     let charter = &group.state.about.charter.charter;
-    match charter.veto_procedure() == charter.procedures.last() {
-        true => OversightSide::Team,
-        false => OversightSide::Overseer,
+    if charter.veto_procedure() == charter.procedures.last() {
+        OversightSide::Team
+    } else {
+        OversightSide::Overseer
     }
 }
 

@@ -54,9 +54,10 @@ impl Pages {
         let mut steps = JoinSet::new();
         loop {
             let has_answers = is_leader() && Box::pin(self.advance_answers()).await;
-            let links = match is_leader() {
-                true => self.unfinished_pairings().await,
-                false => Vec::new(),
+            let links = if is_leader() {
+                self.unfinished_pairings().await
+            } else {
+                Vec::new()
             };
             schedules.retain(|link, schedule| schedule.is_none() || links.contains(link));
             for link in links {
@@ -66,10 +67,12 @@ impl Pages {
                 }
             }
             let start = Instant::now();
-            let mut pause = match steps.is_empty() {
-                _ if has_answers => ANSWER_PAUSE,
-                true => SEARCH_INTERVAL,
-                false => MAX_LOCAL_PAUSE,
+            let mut pause = if has_answers {
+                ANSWER_PAUSE
+            } else if steps.is_empty() {
+                SEARCH_INTERVAL
+            } else {
+                MAX_LOCAL_PAUSE
             };
             loop {
                 tokio::select! {

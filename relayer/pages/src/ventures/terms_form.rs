@@ -63,12 +63,13 @@ impl Input {
 
     /// An empty field is valid.
     pub(super) fn check_email(&mut self, req: &RequestContext) -> Option<()> {
-        self.read(
-            |text| match text.is_empty() || public_address(text).is_some() {
-                true => Ok(()),
-                false => Err(req.t("fault-mail")),
-            },
-        )
+        self.read(|text| {
+            if text.is_empty() || public_address(text).is_some() {
+                Ok(())
+            } else {
+                Err(req.t("fault-mail"))
+            }
+        })
     }
 
     /// The inner value is `None` for an empty field.

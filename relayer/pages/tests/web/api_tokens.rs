@@ -81,11 +81,12 @@ impl Operation {
                 segment
             }
         };
-        let path = Vec::from_iter(path.split('/').map(fill)).join("/");
-        let (status, body) = match self.is_get {
-            true => caller.api_get(&path).await,
+        let path = path.split('/').map(fill).collect::<Vec<_>>().join("/");
+        let (status, body) = if self.is_get {
+            caller.api_get(&path).await
+        } else {
             // The body is valid for no route, so nothing changes.
-            false => caller.api_post(&path, &json!(0)).await,
+            caller.api_post(&path, &json!(0)).await
         };
         let problem = body["type"].as_str().filter(|_| status >= 400);
         problem.unwrap_or_default().replace("/problems/", "")
@@ -131,9 +132,10 @@ async fn every_operation_holds_a_token_to_its_group_and_its_access() {
             as_member,
             "{id}"
         );
-        let expected = match operation.is_get || READING_POSTS.contains(&id) {
-            true => as_member.as_str(),
-            false => "token-read-only",
+        let expected = if operation.is_get || READING_POSTS.contains(&id) {
+            as_member.as_str()
+        } else {
+            "token-read-only"
         };
         assert_eq!(
             operation.call(&reader, &site.hikers).await,

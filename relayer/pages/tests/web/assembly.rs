@@ -57,7 +57,11 @@ impl Club {
             .relay_from(&club.config, &[("house", &club.group)])
             .await;
         club.skip(1).await;
-        let fields = Vec::from_iter(checked.iter().map(|name| (*name, "on")).chain(BYLAWS));
+        let fields: Vec<_> = checked
+            .iter()
+            .map(|name| (*name, "on"))
+            .chain(BYLAWS)
+            .collect();
         let mut eve = club.member("Eve").await;
         eve.open(&club.at("propose/bylaws")).await;
         club.while_polling(eve.send("review", &fields)).await;

@@ -96,11 +96,10 @@ async fn a_ballot_in_an_election_costs_one_visit_and_the_others_are_still_remind
     club.skip(2).await;
     let mut reminders = club.mail().await;
     reminders.retain(|mail| between(mail, "Subject: ", "\n").contains("last chance"));
-    let mut reminded = Vec::from_iter(
-        reminders
-            .iter()
-            .map(|mail| between(mail, "To: ", "@").to_lowercase()),
-    );
+    let mut reminded: Vec<_> = reminders
+        .iter()
+        .map(|mail| between(mail, "To: ", "@").to_lowercase())
+        .collect();
     reminded.sort();
     assert_eq!(reminded, ["gus", "hal"]);
 }

@@ -66,11 +66,10 @@ impl Venture {
     ) {
         treasurer.open(&at(group, "opening")).await.shows(200, "");
         let shown = fields_of(&treasurer.html, "enter-opening", changes);
-        let fields = Vec::from_iter(
-            shown
-                .iter()
-                .map(|(name, value)| (name.as_str(), value.as_str())),
-        );
+        let fields: Vec<_> = shown
+            .iter()
+            .map(|(name, value)| (name.as_str(), value.as_str()))
+            .collect();
         treasurer
             .send("enter-opening", &fields)
             .await

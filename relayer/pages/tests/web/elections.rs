@@ -34,8 +34,15 @@ pub(super) async fn call(method: &str) -> Club {
 /// Has the members vote in turn. Each ballot is a string of the candidates' seats, with the favourite first.
 pub(super) async fn vote(club: &Club, page: &str, ballots: &[&str]) {
     for (name, ballot) in NAMES.into_iter().zip(ballots) {
-        let fields = Vec::from_iter(ballot.chars().map(|seat| format!("candidate-{seat}")));
-        let fields = Vec::from_iter(fields.iter().map(String::as_str).zip(["1", "2", "3"]));
+        let fields: Vec<_> = ballot
+            .chars()
+            .map(|seat| format!("candidate-{seat}"))
+            .collect();
+        let fields: Vec<_> = fields
+            .iter()
+            .map(String::as_str)
+            .zip(["1", "2", "3"])
+            .collect();
         club.signs(name, page, "ballot", &fields).await;
     }
 }

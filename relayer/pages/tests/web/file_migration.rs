@@ -33,9 +33,10 @@ fn content(number: i64) -> Vec<u8> {
 
 impl Old {
     fn source(&self) -> Source {
-        match self.0.starts_with("postgres") {
-            true => Source::Postgres(self.0.clone().into()),
-            false => Source::File(self.0.clone().into()),
+        if self.0.starts_with("postgres") {
+            Source::Postgres(self.0.clone().into())
+        } else {
+            Source::File(self.0.clone().into())
         }
     }
 

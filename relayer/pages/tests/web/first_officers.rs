@@ -32,7 +32,7 @@ pub(super) async fn role(site: &Venture, group: &str, name: &str) -> RoleView {
 
 async fn holders(site: &Venture, group: &str, name: &str) -> Vec<u32> {
     let view = role(site, group, name).await;
-    let mut seats = Vec::from_iter(view.holders.iter().map(|holder| holder.seat.0));
+    let mut seats: Vec<_> = view.holders.iter().map(|holder| holder.seat.0).collect();
     seats.sort_unstable();
     seats
 }
@@ -103,7 +103,7 @@ async fn a_worker_cooperative_seats_its_board_on_the_first_day_without_a_proposa
         .iter()
         .map(|holder| folkmoot_words::Words::default().full_date(holder.until.unwrap()));
     assert_eq!(
-        Vec::from_iter(days),
+        days.collect::<Vec<_>>(),
         ["31 May 2027", "31 May 2026", "31 May 2028"]
     );
     assert_eq!(site.view(&group).await.proposals, 0);
@@ -203,7 +203,9 @@ async fn a_fifth_of_the_invited_confirm_the_officers_after_two_weeks_and_everybo
     let invited = cases(40, 200);
     let joined = invited / 5;
     let absent = invited - joined;
-    let names = Vec::from_iter((1..=invited).map(|number| &*format!("Person{number}").leak()));
+    let names: Vec<_> = (1..=invited)
+        .map(|number| &*format!("Person{number}").leak())
+        .collect();
     let secretary = names[invited - 1];
     let (group, mut maya) = site
         .create_complete(

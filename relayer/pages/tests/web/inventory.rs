@@ -96,7 +96,10 @@ async fn every_table_is_classified_and_backups_copy_those_that_are_said_to_be() 
         }
         let is_saved = |treatment: &Treatment| treatment.backup == Covered::Yes;
         assert_eq!(
-            BTreeSet::from_iter(copied.iter().map(ToString::to_string)),
+            copied
+                .iter()
+                .map(ToString::to_string)
+                .collect::<BTreeSet<_>>(),
             classified(classes, ToString::to_string, is_saved),
             "{name}: list the table in relayer/host/backup/src/component.rs"
         );

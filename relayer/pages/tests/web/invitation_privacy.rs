@@ -44,7 +44,7 @@ async fn places_are_shuffled_and_people_are_shown_by_name_in_parts() {
     assert_eq!(last["next"], Value::Null);
     let names = [column(&first, "name"), column(&last, "name")].concat();
     let sorted = (0..60).map(|row| json!(format!("Person {row:03}")));
-    assert_eq!(names, Vec::from_iter(sorted));
+    assert_eq!(names, sorted.collect::<Vec<_>>());
     let places = column(&first, "place").into_iter().enumerate();
     let unmoved = places.filter(|(row, place)| *place == json!(row));
     assert!(unmoved.count() < 15);

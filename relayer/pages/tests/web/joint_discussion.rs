@@ -116,13 +116,15 @@ async fn programs_comment_with_the_same_permissions() {
     }
     let (_, listed) = sam.api_get(&shared).await;
     let comments = listed["comments"].as_array().unwrap().iter();
-    let found = Vec::from_iter(comments.map(|comment| {
-        json!([
-            comment["author"],
-            comment["author_group"],
-            comment["reply_to"]
-        ])
-    }));
+    let found: Vec<_> = comments
+        .map(|comment| {
+            json!([
+                comment["author"],
+                comment["author_group"],
+                comment["reply_to"]
+            ])
+        })
+        .collect();
     assert_eq!(
         found,
         [
@@ -261,7 +263,11 @@ async fn a_large_partners_members_are_named_as_signers_by_typing() {
     let row = |name: &str, standing| format!("{name};{};{standing}", key_of(name));
     let voters = people.map(|name| row(name, "core"));
     let observers = (4..=90).map(|number| row(&format!("Walker {number}"), "observer"));
-    let list = Vec::from_iter(voters.into_iter().chain(observers)).join("\n");
+    let list = voters
+        .into_iter()
+        .chain(observers)
+        .collect::<Vec<_>>()
+        .join("\n");
     let fields = [("name", "Hikers"), ("members", list.as_str())];
     let (address, mut hikers) = site.found("/found/group", &fields, people).await;
     site.fund(&address, &mut hikers).await;

@@ -157,7 +157,7 @@ async fn large_and_weighted_groups_get_a_bar_and_many_or_nested_groups_fold() {
     world.advance(3 * DAY).await;
 
     let addresses = [&crowd, &owners, &bakers, &divers, &lake, &network].map(String::as_str);
-    let groups = Vec::from_iter(names.into_iter().zip(addresses));
+    let groups: Vec<_> = names.into_iter().zip(addresses).collect();
     let config = Config {
         pages: Some(Site::default()),
         ..world.config("relay.db")

@@ -27,7 +27,7 @@ async fn large_club() -> Club {
         },
         ..signer(&number.to_string())
     });
-    for seats in Vec::from_iter(others).chunks(MAX_SEATS_A_MESSAGE) {
+    for seats in others.collect::<Vec<_>>().chunks(MAX_SEATS_A_MESSAGE) {
         let add = ExecuteMsg::AddSeats {
             seats: seats.to_vec(),
         };

@@ -23,7 +23,9 @@ fn set_server_clock(folder: &Path, now: u64) {
 
 fn accepted(events: &str) -> Vec<&str> {
     let lines = events.lines();
-    Vec::from_iter(lines.filter_map(|line| line.strip_prefix("accepted ")))
+    lines
+        .filter_map(|line| line.strip_prefix("accepted "))
+        .collect()
 }
 
 #[tokio::test]

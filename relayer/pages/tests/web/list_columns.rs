@@ -41,7 +41,7 @@ async fn choose<'b>(eve: &'b mut Browser, answers: &[(&str, &str)]) -> &'b mut B
             *value,
         )
     });
-    press(eve, "next", &Vec::from_iter(fields)).await
+    press(eve, "next", &fields.collect::<Vec<_>>()).await
 }
 
 #[tokio::test]

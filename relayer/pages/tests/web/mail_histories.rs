@@ -202,7 +202,7 @@ impl History {
                 .filter(|word| !word.trim_end_matches(':').contains(':'));
             all.push(format!(
                 "{to}, {subject}: {}",
-                Vec::from_iter(words).join(" ")
+                words.collect::<Vec<_>>().join(" ")
             ));
         }
         all.sort();
@@ -294,7 +294,7 @@ async fn submission(site: &Venture, group: &str, step: Step, number: usize) -> S
 fn number_after(page: &Browser, start: &str) -> Option<String> {
     let mut parts = page.html.split(start).skip(1);
     parts.find_map(|rest| {
-        let digits = String::from_iter(rest.chars().take_while(char::is_ascii_digit));
+        let digits: String = rest.chars().take_while(char::is_ascii_digit).collect();
         (!digits.is_empty()).then_some(digits)
     })
 }
@@ -339,7 +339,10 @@ async fn attempt(
         full_id = form(member, id);
         id = &full_id;
     }
-    let fields = Vec::from_iter(fields.iter().map(|(name, value)| (*name, value.as_str())));
+    let fields: Vec<_> = fields
+        .iter()
+        .map(|(name, value)| (*name, value.as_str()))
+        .collect();
     member.send(id, &fields).await;
     if member.path.starts_with("/sign/") {
         site.club.while_polling(member.sign()).await;
@@ -388,5 +391,8 @@ async fn skipping_subscribers_changes_no_mail() {
             "seed {seed} skipped nobody"
         );
     }
-    assert_eq!(Vec::from_iter(taken), STEPS.map(|(step, _)| step));
+    assert_eq!(
+        taken.into_iter().collect::<Vec<_>>(),
+        STEPS.map(|(step, _)| step)
+    );
 }

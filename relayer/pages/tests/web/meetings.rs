@@ -269,7 +269,7 @@ async fn a_moved_meeting_passes_two_rule_changes_and_an_amended_motion_and_elect
 async fn mail_to_ada(coop: &Coop, subject: &str) -> String {
     let mails = coop.club.mail().await;
     let is_notice = |mail: &&String| mail.contains("To: ada@") && mail.contains(subject);
-    let notices = Vec::from_iter(mails.iter().filter(is_notice));
+    let notices: Vec<_> = mails.iter().filter(is_notice).collect();
     assert_eq!(notices.len(), 1, "{mails:#?}");
     notices[0].replace("=\n", "")
 }

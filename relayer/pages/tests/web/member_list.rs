@@ -353,8 +353,14 @@ async fn the_treasurer_records_cash_from_a_member_who_has_not_signed_in() {
 async fn accounts_are_listed_by_name_whether_or_not_their_members_have_signed_in() {
     // A long list is read from the indexes of names, and a short one is sorted.
     for count in [2, 150] {
-        let others = Vec::from_iter((0..count).map(|number| format!("Fay {number:03}")));
-        let rows = Vec::from_iter(others.iter().rev().map(|name| format!("{name};;")));
+        let others: Vec<_> = (0..count)
+            .map(|number| format!("Fay {number:03}"))
+            .collect();
+        let rows: Vec<_> = others
+            .iter()
+            .rev()
+            .map(|name| format!("{name};;"))
+            .collect();
         let list = format!("{LIST}\nÁlvaro Gil;;\n{}", rows.join("\n"));
         let mut coop = Box::pin(Coop::create("members", &list)).await;
         let links = coop.mail_invitations(1, &[], 3).await;
@@ -389,7 +395,7 @@ async fn accounts_are_listed_by_name_whether_or_not_their_members_have_signed_in
         for page in &pages {
             coop.eve.open(page).await;
             let table = between(&coop.eve.html, "<td data-label=\"Member\">", "</tbody>");
-            let shown = Vec::from_iter(table.split("</tr>"));
+            let shown: Vec<_> = table.split("</tr>").collect();
             for (position, name) in first.into_iter().enumerate() {
                 assert!(shown[position].contains(name), "{name} in {table}");
             }

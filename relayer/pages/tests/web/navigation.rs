@@ -33,7 +33,7 @@ async fn a_clubs_member_has_nine_menu_entries_and_ten_with_shared_resources() {
     let entries = menu_entries(hikers[1].open(&club).await);
     assert_eq!(entries.len(), 9, "{entries:?}");
     let tabs = visible_text(between(&hikers[1].html, "</header>", "<main"));
-    let tabs = String::from_iter(tabs.split_whitespace());
+    let tabs: String = tabs.split_whitespace().collect();
     assert!(
         tabs.ends_with("NewActivityMeetingsMoneyPeopleAbout"),
         "{tabs}"

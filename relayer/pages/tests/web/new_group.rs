@@ -54,11 +54,10 @@ pub(super) async fn press<'b>(
     typed: &[(&str, &str)],
 ) -> &'b mut Browser {
     let shown = fields_of(&browser.html, "new-group", typed);
-    let mut fields = Vec::from_iter(
-        shown
-            .iter()
-            .map(|(name, value)| (name.as_str(), value.as_str())),
-    );
+    let mut fields: Vec<_> = shown
+        .iter()
+        .map(|(name, value)| (name.as_str(), value.as_str()))
+        .collect();
     fields.push(("button", button));
     browser.send("plan", &fields).await
 }

@@ -36,7 +36,7 @@ impl Window {
 
 pub(super) fn list_of(count: usize) -> String {
     let rows = (0..count).map(|nth| format!("\nPerson {nth}\tperson{nth}@example.org"));
-    format!("Name\tEmail{}", String::from_iter(rows))
+    format!("Name\tEmail{}", rows.collect::<String>())
 }
 
 fn recipient(mail: &str) -> String {
@@ -159,9 +159,9 @@ async fn every_invitation_arrives_once_through_a_server_that_throttles() {
     mails.extend(coop.club.mails_over_time(45, 600).await);
     mails.extend(coop.club.mails_over_time(COUNT - mails.len(), 3_600).await);
 
-    let recipients = BTreeSet::from_iter(mails.iter().map(|mail| recipient(mail)));
+    let recipients: BTreeSet<_> = mails.iter().map(|mail| recipient(mail)).collect();
     assert_eq!((mails.len(), recipients.len()), (COUNT, COUNT));
-    let replies = BTreeSet::from_iter(refused.try_iter().flatten());
+    let replies: BTreeSet<_> = refused.try_iter().flatten().collect();
     let expected = [RATE_LIMIT, MINUTE_LIMIT, GMAIL_QUOTA, MICROSOFT_QUOTA];
     assert!(replies.is_superset(&expected.into()), "{replies:?}");
     let batch = coop.api("invitations/1");
@@ -192,7 +192,7 @@ async fn one_login_serves_a_whole_list_and_no_recipient_holds_up_another() {
     coop.eve.shows(200, "Email 1 invitation");
     coop.club.mailbox.refuse_nothing();
     let late = coop.club.mails_over_time(2, 300).await;
-    let late = BTreeSet::from_iter(late.iter().map(|mail| recipient(mail)));
+    let late: BTreeSet<_> = late.iter().map(|mail| recipient(mail)).collect();
     let expected = ["person1@example.org", "person2@example.org"];
     assert_eq!(late, expected.map(str::to_owned).into());
 }

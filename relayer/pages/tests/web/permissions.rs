@@ -313,7 +313,7 @@ impl Request {
             Self::Form(path, form, fields) => {
                 let fields = fields.iter().map(|(name, value)| (*name, value.as_str()));
                 caller.path.clone_from(path);
-                caller.send(form, &Vec::from_iter(fields)).await;
+                caller.send(form, &fields.collect::<Vec<_>>()).await;
                 return (caller.status, caller.html.clone());
             }
         };

@@ -224,7 +224,11 @@ async fn a_member_exports_every_copy_and_erasure_leaves_none() {
         .into_iter()
         .chain(["cassowary", "platypus", "Hal@"])
     {
-        let rows = Vec::from_iter(tables.values().flatten().filter(|row| row.contains(word)));
+        let rows: Vec<_> = tables
+            .values()
+            .flatten()
+            .filter(|row| row.contains(word))
+            .collect();
         assert!(!coop.club.stores(word).await, "{word} in {rows:#?}");
     }
     for word in [

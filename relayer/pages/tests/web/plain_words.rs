@@ -35,7 +35,7 @@ pub(super) fn visible_text(html: &str) -> String {
 
 pub(super) fn faults(html: &str) -> Vec<String> {
     let text = visible_text(html).to_lowercase();
-    let words = Vec::from_iter(text.split_whitespace());
+    let words: Vec<_> = text.split_whitespace().collect();
     let is_number = |word: &str| word.starts_with(|first: char| first.is_ascii_digit());
     let found = words.windows(3).filter(|phrase| {
         let counts_blocks = is_number(phrase[0])

@@ -113,7 +113,7 @@ async fn order(
     fields: &[Field],
 ) -> Option<String> {
     let values = fields.iter().map(|field| (&*field.name, &*field.value));
-    member.send(form_name, &Vec::from_iter(values)).await;
+    member.send(form_name, &values.collect::<Vec<_>>()).await;
     if form_name == "save-rule" {
         send_filled_in(member, "review", &[]).await;
     }

@@ -396,7 +396,9 @@ async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
     let summaries = async || {
         let items = town.shared_page().await.items.into_iter();
         let bodies = items.map(|item| item.body);
-        Vec::from_iter(bodies.filter(|body| body["item"]["group"].is_object()))
+        bodies
+            .filter(|body| body["item"]["group"].is_object())
+            .collect::<Vec<_>>()
     };
     let at_departure = summaries().await;
     assert!(!at_departure.is_empty());

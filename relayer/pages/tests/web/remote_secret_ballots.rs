@@ -16,7 +16,7 @@ async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
     let list = NAMES[..5]
         .iter()
         .map(|name| format!("{name};{}", ethereum(name).address()));
-    let list = Vec::from_iter(list).join("\n");
+    let list = list.collect::<Vec<_>>().join("\n");
     let answers = [
         ("name", "Swimmers"),
         ("privacy", "public"),

@@ -154,5 +154,5 @@ pub(super) async fn delete_own_comment(member: &mut Browser) {
 pub(super) async fn assert_pages_work(member: &mut Browser) -> Vec<String> {
     let (seen, problems) = crawl(member).await;
     assert_eq!(problems, [""; 0]);
-    Vec::from_iter(seen)
+    seen.into_iter().collect()
 }

@@ -18,7 +18,10 @@ async fn roles(site: &Venture, group: &str) -> Vec<Role> {
 }
 
 fn borrowed(values: &[(String, String)]) -> Vec<(&str, &str)> {
-    Vec::from_iter(values.iter().map(|(name, value)| (&**name, &**value)))
+    values
+        .iter()
+        .map(|(name, value)| (&**name, &**value))
+        .collect()
 }
 
 #[tokio::test]

@@ -40,12 +40,14 @@ fn key(browser: &Browser, item: usize) -> String {
 
 /// Posts the form for the minutes. Each entry has an item's number, a field and its value.
 async fn enter(browser: &mut Browser, entries: &[(usize, &str, &str)], more: &[(&str, &str)]) {
-    let named = Vec::from_iter(
-        entries
-            .iter()
-            .map(|(item, field, value)| (format!("{}-{field}", key(browser, *item)), *value)),
-    );
-    let mut fields = Vec::from_iter(named.iter().map(|(name, value)| (name.as_str(), *value)));
+    let named: Vec<_> = entries
+        .iter()
+        .map(|(item, field, value)| (format!("{}-{field}", key(browser, *item)), *value))
+        .collect();
+    let mut fields: Vec<_> = named
+        .iter()
+        .map(|(name, value)| (name.as_str(), *value))
+        .collect();
     fields.extend(more);
     browser.send("minutes", &fields).await;
 }
@@ -299,7 +301,7 @@ async fn accents_and_the_order_of_arrival_do_not_affect_the_order_of_names() {
 
     let (_, entries) = eve.api_get(&format!("{api}/people")).await;
     let entries = entries["items"].as_array().unwrap();
-    let present = Vec::from_iter(entries.iter().map(|entry| &entry["number"]));
+    let present: Vec<_> = entries.iter().map(|entry| &entry["number"]).collect();
     eve.api_post(
         &format!("{api}/{page}/attendance"),
         &json!({ "present": present }),

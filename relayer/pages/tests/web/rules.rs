@@ -119,7 +119,9 @@ async fn named_changes_turn_any_preset_into_any_other_except_on_an_older_contrac
     let club = Club::open().await;
     let mut group = club.world.contract(&club.group).group_view().await.unwrap();
     let mut current = club.world.contract(&club.group).charter().await.unwrap();
-    let charters = Vec::from_iter(Preset::all().map(|preset| preset.charter(&Setting::default())));
+    let charters: Vec<_> = Preset::all()
+        .map(|preset| preset.charter(&Setting::default()))
+        .collect();
     for old in &charters {
         current.charter = old.clone();
         for new in charters

@@ -35,13 +35,15 @@ pub(super) async fn press(
     let id = named
         .map_or("", |(_, rest)| between(rest, "", "\""))
         .to_owned();
-    let answers = Vec::from_iter(
-        answers
-            .iter()
-            .map(|(name, value)| (name.to_string(), value.to_string())),
-    );
+    let answers: Vec<_> = answers
+        .iter()
+        .map(|(name, value)| (name.to_string(), value.to_string()))
+        .collect();
     let values = fill_in(&member.html, form, &answers).unwrap();
-    let mut fields = Vec::from_iter(values.iter().map(|(name, value)| (&**name, &**value)));
+    let mut fields: Vec<_> = values
+        .iter()
+        .map(|(name, value)| (&**name, &**value))
+        .collect();
     fields.push(button);
     member.send(&id, &fields).await;
 }

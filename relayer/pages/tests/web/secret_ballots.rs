@@ -56,7 +56,9 @@ async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_coun
         .split(" name=\"")
         .skip(1);
     assert_eq!(
-        Vec::from_iter(fields.map(|rest| between(rest, "", "\""))),
+        fields
+            .map(|rest| between(rest, "", "\""))
+            .collect::<Vec<_>>(),
         ["csrf", "form", "booth-output"]
     );
     eve.open(&club.at("proposals/4?for=7"))

@@ -348,7 +348,9 @@ async fn a_form_with_an_old_csrf_token_is_never_applied_and_is_kept_only_from_th
         (None, &["csrf"], false),
     ] {
         let names = cookies.iter().map(|name| format!("folkmoot-{name}"));
-        let pairs = Vec::from_iter(names.map(|name| format!("{name}={}", ada.cookies[&name])));
+        let pairs: Vec<_> = names
+            .map(|name| format!("{name}={}", ada.cookies[&name]))
+            .collect();
         let mut request = coop
             .club
             .world

@@ -154,7 +154,7 @@ async fn wait_for_pairings(club: &Club) {
 }
 
 async fn start(saved: &[SavedPart]) -> Vec<Part> {
-    let ports = Vec::from_iter(saved.iter().map(|_| ReservedPort::any()));
+    let ports: Vec<_> = saved.iter().map(|_| ReservedPort::any()).collect();
     let mut moves = Vec::new();
     for (part, port) in saved.iter().zip(&ports) {
         let new_url = format!("http://localhost:{}", port.address().port());
@@ -166,7 +166,9 @@ async fn start(saved: &[SavedPart]) -> Vec<Part> {
     }
     match parts.as_slice() {
         [only] => only.club.settles().await,
-        linked => drop(settle_clubs(&Vec::from_iter(linked.iter().map(|part| &part.club))).await),
+        linked => {
+            drop(settle_clubs(&linked.iter().map(|part| &part.club).collect::<Vec<_>>()).await);
+        }
     }
     parts
 }

@@ -12,7 +12,10 @@ use super::{Browser, Club, between, ethereum};
 async fn restart_with(mut club: Club, change: impl FnOnce(&mut Limits)) -> Club {
     change(&mut club.config.limits);
     club.relay.stop().await.unwrap();
-    let groups = Vec::from_iter((!club.group.is_empty()).then_some(("club", club.group.as_str())));
+    let groups: Vec<_> = (!club.group.is_empty())
+        .then_some(("club", club.group.as_str()))
+        .into_iter()
+        .collect();
     club.relay = club.world.relay_from(&club.config, &groups).await;
     club.settles().await;
     club
@@ -69,12 +72,13 @@ async fn a_hundred_members_sign_in_and_vote_from_one_address_with_empty_caches()
     let mut site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     // Without a trusted proxy, every request and connection counts against this machine's address.
     site.club = restart_with(site.club, |limits| limits.proxies.clear()).await;
-    let names = Vec::from_iter((1..=100).map(|number| &*format!("Member {number}").leak()));
-    let rows = Vec::from_iter(
-        names
-            .iter()
-            .map(|name| format!("{name};{}", ethereum(name).address())),
-    );
+    let names: Vec<_> = (1..=100)
+        .map(|number| &*format!("Member {number}").leak())
+        .collect();
+    let rows: Vec<_> = names
+        .iter()
+        .map(|name| format!("{name};{}", ethereum(name).address()))
+        .collect();
     let list = rows.join("\n");
     let answers = [("name", "Big Hall"), ("members", list.as_str())];
     let (group, [mut chair, ..]) = site
@@ -132,7 +136,9 @@ async fn only_a_member_has_an_allowance_apart_from_the_address() {
         (&fay, "/", 200),
     ] {
         let cookies = browser.cookies.iter();
-        let cookies = String::from_iter(cookies.map(|(name, value)| format!("{name}={value}; ")));
+        let cookies: String = cookies
+            .map(|(name, value)| format!("{name}={value}; "))
+            .collect();
         let request = club.world.http.get(club.relay.api_url() + path);
         let request = request
             .header("x-forwarded-for", "203.0.113.7")

@@ -178,7 +178,10 @@ async fn the_secretary_deletes_a_former_members_files_except_for_the_groups_reco
     let (_, unused) = coop.eve.api_get(&coop.api("storage/unused")).await;
     let files = unused["items"].as_array().unwrap();
     assert_eq!(
-        Value::from_iter(files.iter().map(|file| file["id"].clone())),
+        files
+            .iter()
+            .map(|file| file["id"].clone())
+            .collect::<Value>(),
         json!([4, 5])
     );
     coop.eve

@@ -135,7 +135,10 @@ async fn an_announcement_is_mailed_whole_and_once_and_a_member_makes_three_a_day
     coop.club.mailbox.is_down.store(false, Ordering::SeqCst);
     let mut mails = coop.club.mail_after(5).await;
     mails.retain(|mail| mail.contains("Closed on Monday"));
-    let mut recipients = Vec::from_iter(mails.iter().map(|mail| between(mail, "To: ", "@")));
+    let mut recipients: Vec<_> = mails
+        .iter()
+        .map(|mail| between(mail, "To: ", "@"))
+        .collect();
     recipients.sort_unstable();
     assert_eq!(recipients, ["bo", "cy"], "{mails:?}");
     for text in [
@@ -189,7 +192,7 @@ async fn a_poll_for_a_date_takes_several_choices_and_names_members_until_they_ar
     assert_eq!(bo.api_post(&dates, &json!({ "choices": [3] })).await.0, 400);
     let (_, result) = bo.api_post(&dates, &json!({ "choices": [2, 1] })).await;
     let choices = result["choices"].as_array().unwrap().iter();
-    let names = Vec::from_iter(choices.map(|choice| &choice["names"]));
+    let names: Vec<_> = choices.map(|choice| &choice["names"]).collect();
     assert_eq!(
         json!(names),
         json!([["Ada Quill"], ["Bo Marsh"], ["Ada Quill", "Bo Marsh"]])

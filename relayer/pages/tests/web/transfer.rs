@@ -243,7 +243,10 @@ async fn a_program_moves_a_large_archive_that_fills_the_tables_it_is_said_to() {
         let archived = classified(WEB_APP, ToString::to_string, |class| {
             class.archive.is_touched()
         });
-        assert_eq!(Vec::from_iter(filled.keys()), Vec::from_iter(&archived));
+        assert_eq!(
+            filled.keys().collect::<Vec<_>>(),
+            archived.iter().collect::<Vec<_>>()
+        );
     }
 }
 

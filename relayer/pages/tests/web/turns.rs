@@ -37,7 +37,7 @@ async fn association() -> (Coop, [Browser; 4]) {
 /// Returns the recipients of the mails that have a text, in alphabetical order.
 fn recipients(mails: &[String], text: &str) -> String {
     let matching = mails.iter().filter(|mail| mail.contains(text));
-    let mut names = Vec::from_iter(matching.map(|mail| between(mail, "To: ", "@")));
+    let mut names: Vec<_> = matching.map(|mail| between(mail, "To: ", "@")).collect();
     names.sort_unstable();
     names.join(" ")
 }

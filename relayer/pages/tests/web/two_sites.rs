@@ -49,7 +49,7 @@ impl TwoSites {
 
 /// Like [`TwoSites::settles`], for any number of sites. To cut a site off, call `links().set_enabled(false)`.
 pub(super) async fn settle_sites(sites: &[&Venture]) {
-    settle_clubs(&Vec::from_iter(sites.iter().map(|site| &site.club))).await;
+    settle_clubs(&sites.iter().map(|site| &site.club).collect::<Vec<_>>()).await;
 }
 
 /// Like [`settle_sites`]. Returns the [`heights`] at which the sites settled.
@@ -75,7 +75,10 @@ pub(super) async fn settle_clubs(clubs: &[&Club]) -> Vec<u64> {
         }
         before = settled;
     }
-    let statuses = Vec::from_iter(clubs.iter().map(|club| club.relay.links().statuses()));
+    let statuses: Vec<_> = clubs
+        .iter()
+        .map(|club| club.relay.links().statuses())
+        .collect();
     panic!("the sites never settled: {statuses:#?}");
 }
 
@@ -120,9 +123,10 @@ impl Venture {
 
 /// Returns the name of a site's own account. Linked sites have different keys.
 fn carrier(chain_id: &str) -> String {
-    match chain_id == folkmoot_localnet::Config::default().chain_id {
-        true => "carrier".to_owned(),
-        false => format!("carrier of {chain_id}"),
+    if chain_id == folkmoot_localnet::Config::default().chain_id {
+        "carrier".to_owned()
+    } else {
+        format!("carrier of {chain_id}")
     }
 }
 

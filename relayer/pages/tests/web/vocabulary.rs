@@ -37,7 +37,7 @@ fn terms(heading: &str, column: usize) -> Vec<&'static str> {
 fn words_of(text: &str) -> String {
     let text = text.to_lowercase();
     let words = text.split(|character: char| !character.is_alphanumeric());
-    let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
+    let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
     format!(" {}", words.join(" "))
 }
 

@@ -136,8 +136,9 @@ fn next_dues_message(req: &RequestContext, group: &Group, view: &MemberAccount) 
     let is_invited = list
         .get(view.account)
         .is_some_and(|entry| !entry.has_been_member());
-    match is_invited && view.own_rate.is_none() {
-        true => "dues-next-invited",
-        false => "dues-next",
+    if is_invited && view.own_rate.is_none() {
+        "dues-next-invited"
+    } else {
+        "dues-next"
     }
 }

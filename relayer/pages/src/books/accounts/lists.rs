@@ -117,7 +117,7 @@ pub(crate) async fn all(req: &RequestContext) -> Reply {
             .all()
             .into_iter()
             .filter(|(_, name)| query.matches(&[*name]));
-        let found = BTreeSet::from_iter(found.map(|(number, _)| number));
+        let found: BTreeSet<_> = found.map(|(number, _)| number).collect();
         let rows = directory.first_by_name(&found, page.rows_needed("member-accounts"));
         page.counted_table("member-accounts", ["member"], found.len(), rows, |number| {
             [name_cell(req, group, &directory, number)]

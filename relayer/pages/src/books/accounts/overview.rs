@@ -199,9 +199,10 @@ fn form<'a>(
     let options = options
         .into_iter()
         .map(|(value, key, is_set)| (value, value.to_owned(), req.t(key), is_set));
-    let ticked = match group.is_federation() {
-        true => vec!["voters", "groups"],
-        false => form.checkboxes("dues-who", options),
+    let ticked = if group.is_federation() {
+        vec!["voters", "groups"]
+    } else {
+        form.checkboxes("dues-who", options)
     };
     let new = form.submitted(rate).map(|rate| NewDues {
         rate: DuesRate {

@@ -81,9 +81,10 @@ fn rows(req: &RequestContext, group: &Group, payments: &[MemberPayment]) -> Vec<
         let sign = if payment.amount > 0 { '+' } else { '−' };
         rows.push(Row {
             href: paths::below(group.address(), &format!("dues/payments/{}", payment.id)),
-            description: match payment.description.is_empty() {
-                true => req.t("statement-no-description"),
-                false => words.foreign(&payment.description),
+            description: if payment.description.is_empty() {
+                req.t("statement-no-description")
+            } else {
+                words.foreign(&payment.description)
             },
             details: format!("{} · {}", req.full_day(&payment.date), list(&payment.parts)),
             amount: format!("{sign}{}", money(payment.amount)),
@@ -137,7 +138,7 @@ async fn show_page(req: &RequestContext, name: &str, only_questions: bool) -> Re
             id: payment.id,
             parts: payment.suggested,
         });
-        screen.accept_all = Some(json!(Vec::from_iter(credits)).to_string());
+        screen.accept_all = Some(json!(credits.collect::<Vec<_>>()).to_string());
     }
     if let Some(cursor) = &found.next {
         let href = paths::with(req.uri.path(), &[("cursor", cursor.as_str())]);
@@ -176,7 +177,10 @@ fn read_parts(form: &mut Form<'_>, group: &Group, payment: &MemberPayment) -> Ve
                 part.account
             )
         });
-        form.preset(fields::parts_field(fund), Vec::from_iter(lines).join("\n"));
+        form.preset(
+            fields::parts_field(fund),
+            lines.collect::<Vec<_>>().join("\n"),
+        );
         parts.extend(
             form.optional(|form| fields::parts(form, &directory, fund, &denom))
                 .unwrap_or_default(),
@@ -192,9 +196,10 @@ pub(crate) async fn split(req: &RequestContext) -> Reply {
     let (mut page, mut screen) = start(req, group, "member-payment").await;
     let mut form = Form::new(req, "split-payment");
     let parts = read_parts(&mut form, group, &payment);
-    let reason = match payment.parts.is_empty() {
-        true => form.optional(|form| form.line("correction-reason", MAX_TITLE)),
-        false => form.line("correction-reason", MAX_TITLE),
+    let reason = if payment.parts.is_empty() {
+        form.optional(|form| form.line("correction-reason", MAX_TITLE))
+    } else {
+        form.line("correction-reason", MAX_TITLE)
     };
     page.check(&form);
     if let Some(parts) = form.submitted(Some(parts)) {

@@ -51,9 +51,10 @@ impl OwnCard {
         rows.push((req.t("own-next-round"), own.next_round));
         rows.push((req.t("own-owed"), own.owed));
         rows.retain(|(_, amount)| !amount.is_zero());
-        let (label, amount, note) = match is_member {
-            true => ("own-free", own.free, "own-note"),
-            false => ("own-total", own.total(), "own-note-former"),
+        let (label, amount, note) = if is_member {
+            ("own-free", own.free, "own-note")
+        } else {
+            ("own-total", own.total(), "own-note-former")
         };
         let may_act = !own.free.is_zero() && req.services().may(group, Operation::ManageOwnStake);
         let steps = ["commit", "take-back"].into_iter().filter(|_| may_act);

@@ -76,7 +76,7 @@ impl<'a> Funding<'a> {
             !own.total().is_zero() || !own.waiting.is_zero() || own.in_round.is_some()
         });
         let (waiting, waiting_pager) =
-            page.paginate_cards("waiting-stakes", Vec::from_iter(&summary.waiting));
+            page.paginate_cards("waiting-stakes", summary.waiting.iter().collect::<Vec<_>>());
         Some(Self {
             req,
             round: summary
@@ -205,7 +205,7 @@ impl Holder {
         Self {
             avatar,
             name: link.label,
-            detail: Vec::from_iter(parts).join(" · "),
+            detail: parts.collect::<Vec<_>>().join(" · "),
             amount: money(stake.free.saturating_add(committed)),
         }
     }

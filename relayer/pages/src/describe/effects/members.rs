@@ -28,9 +28,10 @@ impl Effect<'_> {
                 return self.describe_batch(req, group, spec, &name_of(spec.inviter));
             }
             Action::AcceptStake(stake) => {
-                let key = match stake.pledge.is_zero() {
-                    true => "do-accept-stake",
-                    false => "do-accept-pledged-stake",
+                let key = if stake.pledge.is_zero() {
+                    "do-accept-stake"
+                } else {
+                    "do-accept-pledged-stake"
                 };
                 let pledge = words.money(&Coin::new(stake.pledge, &stake.amount.denom));
                 let coins = words.money(&stake.amount);

@@ -13,7 +13,7 @@ impl Effects<'_> {
     pub(crate) fn into_summaries(mut self) -> Vec<String> {
         self.fold_addresses();
         let heading = self.heading.map(|heading| format!("{heading}:"));
-        let mut lines = Vec::from_iter(heading);
+        let mut lines: Vec<_> = heading.into_iter().collect();
         for effect in self.actions {
             lines.push(format!("- {}", effect.summary));
             lines.extend(effect.address);

@@ -30,9 +30,10 @@ pub(crate) async fn ask_for_date(req: &RequestContext) -> Reply {
     form.describe_as("date-question");
     let mut dates = Vec::new();
     for (index, name) in FIELDS.into_iter().enumerate() {
-        let date = match index < REQUIRED_DATES {
-            true => form.instant(name, Control::Minute),
-            false => form.optional(|form| form.instant(name, Control::Minute)),
+        let date = if index < REQUIRED_DATES {
+            form.instant(name, Control::Minute)
+        } else {
+            form.optional(|form| form.instant(name, Control::Minute))
         };
         match date {
             Some(date) if dates.contains(&date) => {
@@ -82,9 +83,10 @@ pub(super) async fn names(
     poll: &Poll,
 ) -> Result<(Vec<String>, Option<String>), Refusal> {
     let req = page.req;
-    let limit = match req.query_param("table") == EXPORT {
-        true => usize::MAX,
-        false => MAX_NAMED,
+    let limit = if req.query_param("table") == EXPORT {
+        usize::MAX
+    } else {
+        MAX_NAMED
     };
     let members = poll.availability(req.services(), group, limit).await?;
     let choices = &poll.details.choices;
@@ -95,7 +97,7 @@ pub(super) async fn names(
             .map(|&index| poll.exported_label(&choices[index]));
         [
             member.name.clone().into(),
-            Vec::from_iter(dates).join("; ").into(),
+            dates.collect::<Vec<_>>().join("; ").into(),
         ]
     });
     let counts = poll.counts().into_iter().enumerate();
@@ -103,13 +105,13 @@ pub(super) async fn names(
         let available = members
             .iter()
             .filter(|member| member.dates.contains(&index));
-        let mut names = Vec::from_iter(available.map(|member| member.name.clone()));
+        let mut names: Vec<_> = available.map(|member| member.name.clone()).collect();
         let unnamed = count.saturating_sub(names.len());
         names.extend((unnamed > 0).then(|| say!(req.words, "dates-others", count = unnamed)));
         names.join(", ")
     });
     let absent = members.iter().filter(|member| member.dates.is_empty());
-    let absent = Vec::from_iter(absent.map(|member| member.name.clone()));
+    let absent: Vec<_> = absent.map(|member| member.name.clone()).collect();
     let note =
         (!absent.is_empty()).then(|| say!(req.words, "dates-nobody", names = absent.join(", ")));
     Ok((lists.collect(), note))

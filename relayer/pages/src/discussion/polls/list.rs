@@ -47,9 +47,10 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
         ]
     });
     let new_poll = poll_form(&mut page, group).await;
-    let new_election = match group.state.about.roles.is_empty() {
-        true => None,
-        false => Some(election_form(&mut page, group).await),
+    let new_election = if group.state.about.roles.is_empty() {
+        None
+    } else {
+        Some(election_form(&mut page, group).await)
     };
     let (shown, pager) = page.paginate("polls", all);
     page.screen(&Screen {
@@ -105,7 +106,7 @@ async fn authors<'a>(
     group: &'a Group,
     polls: &[Listed],
 ) -> Result<Names<'a>, Refusal> {
-    let posts = Vec::from_iter(polls.iter().map(|poll| &poll.post));
+    let posts: Vec<_> = polls.iter().map(|poll| &poll.post).collect();
     Names::of(req, group, &posts).await
 }
 
@@ -119,15 +120,16 @@ fn link(req: &RequestContext, group: &Group, poll: &Listed) -> Link {
 fn card(req: &RequestContext, names: &Names<'_>, poll: &Listed) -> ProposalCard {
     let author = poll.post.author();
     let closes_at = poll.details.closes_at;
-    let (when, chip) = match poll.details.is_open(req.now()) {
-        true => (
+    let (when, chip) = if poll.details.is_open(req.now()) {
+        (
             req.words.time_left(closes_at, req.now()),
             Chip::new(req.t("status-open"), Tone::Warn),
-        ),
-        false => (
+        )
+    } else {
+        (
             req.words.day(closes_at, req.now()),
             Chip::new(req.t("poll-has-closed"), Tone::Neutral),
-        ),
+        )
     };
     ProposalCard {
         avatar: Some(names.avatar(&author)),
@@ -193,18 +195,19 @@ fn choices<T: PartialEq>(
     let words = &form.req.words;
     form.rows(name, 2..=MAX_CHOICES, |line, before: &[T]| {
         let choice = read(line)?;
-        match before.contains(&choice) {
-            true => Err(say!(words, "fault-repeated")),
-            false => Ok(choice),
+        if before.contains(&choice) {
+            Err(say!(words, "fault-repeated"))
+        } else {
+            Ok(choice)
         }
     })
 }
 
 fn written(words: &Words, line: &str) -> Result<String, String> {
-    match line.len() <= MAX_NAME && check_line("choice", line).is_ok() {
-        true => Ok(line.to_owned()),
-        false => Err(say!(words, "fault-poll-choice", limit = MAX_NAME)),
+    if line.len() > MAX_NAME || check_line("choice", line).is_err() {
+        return Err(say!(words, "fault-poll-choice", limit = MAX_NAME));
     }
+    Ok(line.to_owned())
 }
 
 /// Finds a candidate by member number or by unique name.

@@ -75,9 +75,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let is_author = is_own(req.services(), &poll.post);
     let mut page = Page::new(req, title.clone());
     let own = poll.own_choices(req.services(), group);
-    let (names, absent) = match poll.details.is_for_date() {
-        true => dates::names(&mut page, group, &poll).await?,
-        false => (Vec::new(), None),
+    let (names, absent) = if poll.details.is_for_date() {
+        dates::names(&mut page, group, &poll).await?
+    } else {
+        (Vec::new(), None)
     };
     let name = Names::of(req, group, &[&poll.post])
         .await?
@@ -131,9 +132,10 @@ fn deadline(req: &RequestContext, poll: &Poll) -> Chip {
 /// Returns the result, and offers it for export. `names` has an entry for each date.
 fn results(page: &mut Page<'_>, poll: &Poll, names: &[String]) -> Vec<Row> {
     let req = page.req;
-    let table = match poll.details.is_open(req.now()) {
-        true => "interim",
-        false => "result",
+    let table = if poll.details.is_open(req.now()) {
+        "interim"
+    } else {
+        "result"
     };
     page.export(
         table,
@@ -144,9 +146,10 @@ fn results(page: &mut Page<'_>, poll: &Poll, names: &[String]) -> Vec<Row> {
             [label.into(), Text::of(count)]
         },
     );
-    let counts = match poll.details.is_for_date() {
-        true => poll.counts(),
-        false => poll.result(),
+    let counts = if poll.details.is_for_date() {
+        poll.counts()
+    } else {
+        poll.result()
     };
     let rows = counts
         .into_iter()
@@ -170,9 +173,10 @@ async fn answer_form<'a>(
     let req = page.req;
     let mut form = Form::new(req, "answer");
     page.permitted(&form, polls::require_open(req.services(), &poll.details))?;
-    let chosen = match poll.details.is_for_date() {
-        true => Some(dates::read_answer(&mut form, poll, own)),
-        false => read_choice(&mut form, poll, own.first()).map(|choice| vec![choice]),
+    let chosen = if poll.details.is_for_date() {
+        Some(dates::read_answer(&mut form, poll, own))
+    } else {
+        read_choice(&mut form, poll, own.first()).map(|choice| vec![choice])
     };
     if let Some(chosen) = form.submitted(chosen) {
         let answered = polls::answer_with(req.services(), group, poll.post.id, &chosen).await;

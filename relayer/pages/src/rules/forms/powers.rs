@@ -40,7 +40,9 @@ pub(crate) fn read(
     if powers.is_empty() {
         form.add_error("rule-powers", form.req.t("fault-no-powers"));
     }
-    let mut topics = Vec::from_iter(payments(form, draft, old, powers.contains(&Power::Pay)));
+    let mut topics: Vec<_> = payments(form, draft, old, powers.contains(&Power::Pay))
+        .into_iter()
+        .collect();
     let mut officers = Vec::new();
     for power in powers {
         match power {

@@ -187,7 +187,7 @@ impl Shop {
 
     async fn holders(&self, name: &str) -> Vec<u32> {
         let view = role(&self.site, &self.group, name).await;
-        let mut seats = Vec::from_iter(view.holders.iter().map(|holder| holder.seat.0));
+        let mut seats: Vec<_> = view.holders.iter().map(|holder| holder.seat.0).collect();
         seats.sort_unstable();
         seats
     }
@@ -198,13 +198,15 @@ pub(super) async fn send_filled_in<'b>(
     form: &str,
     answers: &[(&str, &str)],
 ) -> &'b mut Browser {
-    let answers = Vec::from_iter(
-        answers
-            .iter()
-            .map(|(name, value)| ((*name).to_owned(), (*value).to_owned())),
-    );
+    let answers: Vec<_> = answers
+        .iter()
+        .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
+        .collect();
     let values = fill_in(&browser.shows(200, "").html, form, &answers).unwrap();
-    let values = Vec::from_iter(values.iter().map(|(name, value)| (&**name, &**value)));
+    let values: Vec<_> = values
+        .iter()
+        .map(|(name, value)| (&**name, &**value))
+        .collect();
     browser.send(form, &values).await
 }
 
@@ -219,7 +221,7 @@ async fn press<'b>(browser: &'b mut Browser, label: &str) -> &'b mut Browser {
 /// Returns the recipients of the mails that have a text, in alphabetical order.
 fn recipients(mails: &[String], text: &str) -> String {
     let matching = mails.iter().filter(|mail| mail.contains(text));
-    let mut names = Vec::from_iter(matching.map(|mail| between(mail, "To: ", "@")));
+    let mut names: Vec<_> = matching.map(|mail| between(mail, "To: ", "@")).collect();
     names.sort_unstable();
     names.join(" ")
 }

@@ -76,8 +76,11 @@ impl Shop {
     async fn mark(&mut self, ballots: &[&[usize]]) {
         let path = self.site.newest(&self.group).await;
         for (member, ballot) in self.members.iter_mut().zip(ballots) {
-            let names = Vec::from_iter(ballot.iter().map(|seat| format!("candidate-{seat}")));
-            let marks = Vec::from_iter(names.iter().map(|name| (name.as_str(), "1")));
+            let names: Vec<_> = ballot
+                .iter()
+                .map(|seat| format!("candidate-{seat}"))
+                .collect();
+            let marks: Vec<_> = names.iter().map(|name| (name.as_str(), "1")).collect();
             self.site.act(member, &path, "ballot", &marks).await;
         }
         self.site.wait(14 * DAY).await;

@@ -57,7 +57,7 @@ pub(super) fn kind_of(link: &str) -> String {
             Ok(_) => "N",
             Err(_) => segment,
         });
-    let kind = Vec::from_iter(segments).join("/");
+    let kind = segments.collect::<Vec<_>>().join("/");
     let picks_a_form = |pair: &&str| pair.starts_with("payee=");
     match query.split('&').find(picks_a_form) {
         Some(pair) => format!("{kind}?{pair}"),

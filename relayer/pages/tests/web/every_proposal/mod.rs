@@ -119,7 +119,10 @@ async fn under_review() -> Venture {
     let page = at(&site.swimmers, "do/concern");
     let answers = [("concern".to_owned(), "Why a tub?".to_owned())];
     let values = form::fill_in(&funders[0].open(&page).await.html, "review", &answers).unwrap();
-    let values = Vec::from_iter(values.iter().map(|(name, value)| (&**name, &**value)));
+    let values: Vec<_> = values
+        .iter()
+        .map(|(name, value)| (&**name, &**value))
+        .collect();
     site.act(&mut funders[0], &page, "review", &values).await;
     site.wait(1).await;
     site

@@ -32,7 +32,7 @@ pub(super) struct Scene {
 fn unexpected(member: &Browser) -> String {
     let main = member.html.split("<main").last().unwrap();
     let text = visible_text(&format!("<main{main}"));
-    let words = Vec::from_iter(text.split_whitespace().take(90));
+    let words: Vec<_> = text.split_whitespace().take(90).collect();
     format!(
         "{} {}: {}",
         member.status,
@@ -88,7 +88,7 @@ impl Scene {
                 }
             }
         }
-        let mut problems = Vec::from_iter(self.findings.problems);
+        let mut problems: Vec<_> = self.findings.problems.into_iter().collect();
         for kind in self.findings.offered.difference(&self.covered) {
             problems.push(format!("{kind} is offered, but no case has submitted it"));
         }
@@ -303,7 +303,10 @@ impl Scene {
         }
         let values = fill_in(&member.html, form, &all)
             .map_err(|problem| format!("{problem} at {}", unexpected(member)))?;
-        let values = Vec::from_iter(values.iter().map(|(name, value)| (&**name, &**value)));
+        let values: Vec<_> = values
+            .iter()
+            .map(|(name, value)| (&**name, &**value))
+            .collect();
         member.path = action(&member.html, form).unwrap();
         self.site
             .club
@@ -329,10 +332,10 @@ impl Scene {
             .clone();
         member.open(&receipt).await;
         self.findings.inspect(member);
-        match member.html.contains("data-state=\"counted\"") {
-            true => Ok(()),
-            false => Err(unexpected(member)),
+        if !member.html.contains("data-state=\"counted\"") {
+            return Err(unexpected(member));
         }
+        Ok(())
     }
 
     async fn pass(&mut self) -> Result<(), String> {

@@ -173,11 +173,13 @@ impl Valley {
         let (status, page) = self.tess.api_get(&self.api(route)).await;
         assert_eq!(status, 200, "{page}");
         let items = page["items"].as_array().unwrap().iter();
-        let mut lines = Vec::from_iter(items.map(|item| {
-            ["name", field]
-                .map(|key| item[key].as_str().unwrap())
-                .join(" ")
-        }));
+        let mut lines: Vec<_> = items
+            .map(|item| {
+                ["name", field]
+                    .map(|key| item[key].as_str().unwrap())
+                    .join(" ")
+            })
+            .collect();
         lines.sort();
         lines
     }

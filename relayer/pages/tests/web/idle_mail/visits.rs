@@ -68,9 +68,10 @@ impl Story {
         form: &str,
         fields: &[(&str, &str)],
     ) -> Visits {
-        let path = match page.starts_with('/') {
-            true => page.to_owned(),
-            false => at(&self.rowers.group, page),
+        let path = if page.starts_with('/') {
+            page.to_owned()
+        } else {
+            at(&self.rowers.group, page)
         };
         let member = &mut self.rowers.members[member];
         member

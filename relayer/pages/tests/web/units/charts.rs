@@ -9,7 +9,7 @@ fn the_lines_of_a_qr_code_cover_exactly_its_dark_modules() {
     let code = QrCode::encode_text("https://example.org/join/1#secret", QrCodeEcc::Medium);
     let code = code.unwrap();
     let path = qr_path(&code).replace('h', ",h").replace('m', ",m");
-    let rows = Vec::from_iter(path.split('M').skip(1));
+    let rows: Vec<_> = path.split('M').skip(1).collect();
     assert_eq!(rows.len(), code.size().unsigned_abs() as usize);
     for (y, row) in (0..).zip(rows) {
         let mut commands = row.split(',');

@@ -17,6 +17,6 @@ async fn edited_groups_are_shared_in_the_released_format() {
 
     let leader = EditedGroups::default();
     let edits = leader.take(&db, 1_001).await.unwrap();
-    assert_eq!(Vec::from_iter(edits.groups), ["wasm1club"]);
+    assert_eq!(edits.groups.into_iter().collect::<Vec<_>>(), ["wasm1club"]);
     assert!(leader.take(&db, 1_002).await.unwrap().groups.is_empty());
 }

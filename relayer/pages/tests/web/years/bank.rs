@@ -29,9 +29,10 @@ impl Purpose {
                 ObligationKind::Expense if obligation.sides.len() == 2 => ObligationKind::Share,
                 kind => kind,
             },
-            approved: match obligation.is_balance {
-                true => 0,
-                false => super::clubs::cents(obligation.money.amount),
+            approved: if obligation.is_balance {
+                0
+            } else {
+                super::clubs::cents(obligation.money.amount)
             },
             from: club_in(Role::Payer),
             to: club_in(Role::Payee),

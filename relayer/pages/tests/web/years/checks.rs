@@ -13,7 +13,7 @@ fn debts_between(obligations: &[ObligationView], from: Club, to: Club) -> Vec<St
     let mut debts = Vec::new();
     for obligation in obligations {
         let purpose = Purpose::of(obligation);
-        let owed = Vec::from_iter(obligation.sides.iter().map(|side| side.owed));
+        let owed: Vec<_> = obligation.sides.iter().map(|side| side.owed).collect();
         if (purpose.from, purpose.to) == (Some(from), Some(to)) && owed != [0, 0] {
             debts.push(format!("{purpose:?} leaves {owed:?}"));
         }
@@ -138,11 +138,14 @@ impl History {
         let rows: Paged<BankLedgerRow> = treasurer
             .get(treasurer.home, "books/bank-ledger?limit=200")
             .await;
-        let amounts = rows.items.iter().map(|row| match row.is_incoming {
-            true => cents(row.money.amount),
-            false => -cents(row.money.amount),
+        let amounts = rows.items.iter().map(|row| {
+            if row.is_incoming {
+                cents(row.money.amount)
+            } else {
+                -cents(row.money.amount)
+            }
         });
-        let amounts = Vec::from_iter(amounts);
+        let amounts: Vec<_> = amounts.collect();
         assert_eq!(
             amounts.iter().sum::<i64>(),
             self.bank.balance(club),

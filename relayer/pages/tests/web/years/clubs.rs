@@ -132,11 +132,10 @@ impl Clubs {
     }
 
     pub(super) fn active(&self) -> Vec<Club> {
-        Vec::from_iter(
-            Club::ALL
-                .into_iter()
-                .filter(|club| Some(*club) != self.silent),
-        )
+        Club::ALL
+            .into_iter()
+            .filter(|club| Some(*club) != self.silent)
+            .collect()
     }
 
     /// The sites hear from each other at least every 80 days, so that waiting isn't silence.
@@ -278,11 +277,10 @@ impl Member<'_> {
     /// Leaves out dues.
     pub(super) async fn obligations(self) -> Vec<ObligationView> {
         let page: Paged<ObligationView> = self.get(self.home, "books/obligations?limit=200").await;
-        Vec::from_iter(
-            page.items
-                .into_iter()
-                .filter(|obligation| obligation.kind != ObligationKind::Dues),
-        )
+        page.items
+            .into_iter()
+            .filter(|obligation| obligation.kind != ObligationKind::Dues)
+            .collect()
     }
 
     /// Returns a browser with this member's session, for pages and downloads.

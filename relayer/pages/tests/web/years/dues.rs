@@ -106,8 +106,9 @@ impl History {
     /// Debits what the model says that each member owes. Returns the members' numbers with those amounts.
     pub(super) async fn collect_dues(&mut self) -> Vec<(usize, i64)> {
         let today = self.today().await;
-        let mut debits =
-            Vec::from_iter((0..3).map(|member| (member, self.dues.owed(member, today))));
+        let mut debits: Vec<_> = (0..3)
+            .map(|member| (member, self.dues.owed(member, today)))
+            .collect();
         debits.retain(|(_, amount)| *amount > 0);
         if !debits.is_empty() {
             self.import_debits(&debits).await;
@@ -128,9 +129,10 @@ impl History {
             self.dues.paid[member] += amount;
             let reference = self.dues_account(member).await.reference;
             let dollars = super::clubs::dollars(amount.abs());
-            rows.push(match are_returned {
-                true => format!("{today},Returned debit {reference},,{dollars}"),
-                false => format!("{today},Direct debit {reference},{dollars},"),
+            rows.push(if are_returned {
+                format!("{today},Returned debit {reference},,{dollars}")
+            } else {
+                format!("{today},Direct debit {reference},{dollars},")
             });
         }
         let treasurer = self.clubs.treasurer(club);
@@ -152,7 +154,7 @@ impl History {
                 .post(treasurer.home, "books/statement/rows", answer)
                 .await;
         }
-        let ids = Vec::from_iter(rows.iter().map(|row| &row["id"]));
+        let ids: Vec<_> = rows.iter().map(|row| &row["id"]).collect();
         treasurer
             .act(
                 treasurer.home,

@@ -35,7 +35,7 @@ fn add_by_ratio(parts: &mut [i64], amount: i64, ratio: &[i64]) {
         *part += piece;
         spare -= piece;
     }
-    let mut order = Vec::from_iter(0..ratio.len());
+    let mut order: Vec<_> = (0..ratio.len()).collect();
     order.sort_by_key(|index| Reverse((amount * ratio[*index]).rem_euclid(total)));
     for index in order.into_iter().take(spare.try_into().unwrap()) {
         parts[index] += 1;
@@ -114,8 +114,12 @@ impl Fair {
 
     /// Nobody loses more than it approved, so the others bear a partner's deficit.
     fn parts(&self) -> Vec<i64> {
-        let mut parts = Vec::from_iter(self.partners.iter().map(|partner| partner.capital));
-        let mut ratio = Vec::from_iter(self.partners.iter().map(|partner| partner.ratio));
+        let mut parts: Vec<_> = self
+            .partners
+            .iter()
+            .map(|partner| partner.capital)
+            .collect();
+        let mut ratio: Vec<_> = self.partners.iter().map(|partner| partner.ratio).collect();
         let mut to_share = self.result;
         while to_share != 0 {
             add_by_ratio(&mut parts, to_share, &ratio);

@@ -169,7 +169,7 @@ async fn a_former_holder_on_another_site_keeps_its_paid_share_and_learns_of_no_l
     let sam = history.clubs.treasurer(Club::Swimmers);
     let mut debts = sam.obligations().await;
     debts.retain(|debt| debt.heading.contains(LEAGUE));
-    let kinds = Vec::from_iter(debts.iter().map(|debt| debt.kind));
+    let kinds: Vec<_> = debts.iter().map(|debt| debt.kind).collect();
     assert_eq!(kinds, [ObligationKind::Share], "{debts:#?}");
     let mut page = json!(history.clubs.sites.town.shared_page().await);
     let items = page["items"].as_array_mut().unwrap();

@@ -141,9 +141,10 @@ impl History {
             self.record_missing(club, obligation, unrecorded).await;
             return true;
         }
-        let amount = match self.has_mishap(3) {
-            true => self.dice.pick(&[self.amount(1, owed), 2 * owed]),
-            false => owed,
+        let amount = if self.has_mishap(3) {
+            self.dice.pick(&[self.amount(1, owed), 2 * owed])
+        } else {
+            owed
         };
         self.bank.transfer(purpose, amount);
         if amount != owed || version > 0 || !self.mark_as_paid(club, id).await {

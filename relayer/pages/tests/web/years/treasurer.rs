@@ -130,9 +130,10 @@ impl History {
             {
                 continue;
             }
-            let route = match self.wrong_entries.contains(&cents(entry.money.amount)) {
-                true => "books/discard",
-                false => "books/confirm",
+            let route = if self.wrong_entries.contains(&cents(entry.money.amount)) {
+                "books/discard"
+            } else {
+                "books/confirm"
             };
             member.act(group, route, json!({ "id": entry.id })).await;
             if entry.needs_decision {

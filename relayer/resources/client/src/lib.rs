@@ -228,11 +228,11 @@ impl Client {
                 .await
                 .map_err(|error| unreachable(&error))?,
         );
-        match status.is_success() {
-            true => serde_json::from_slice(if body.is_empty() { b"null" } else { &body })
-                .map_err(|error| unreachable(&error)),
-            false => Err(serde_json::from_slice::<Problem>(&body)
-                .map_or_else(|_| unreachable(&status), Refusal::from)),
+        if !status.is_success() {
+            return Err(serde_json::from_slice::<Problem>(&body)
+                .map_or_else(|_| unreachable(&status), Refusal::from));
         }
+        serde_json::from_slice(if body.is_empty() { b"null" } else { &body })
+            .map_err(|error| unreachable(&error))
     }
 }

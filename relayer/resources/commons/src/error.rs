@@ -129,10 +129,10 @@ pub(crate) fn not_found(what: &str, id: Uuid) -> Refusal {
 /// Returns early with a [`Refusal`] under a [`Rule`] unless the condition holds.
 #[macro_export]
 macro_rules! ensure {
-    ($holds:expr, $rule:ident, $($detail:tt)+) => {
-        match $holds {
-            true => {}
-            false => return Err($crate::Rule::$rule.because(format!($($detail)+)).into()),
+    ($holds:expr, $rule:ident, $($detail:tt)+) => {{
+        let holds = $holds;
+        if !holds {
+            return Err($crate::Rule::$rule.because(format!($($detail)+)).into());
         }
-    };
+    }};
 }

@@ -262,9 +262,10 @@ impl State {
         place: Option<usize>,
     ) -> impl DoubleEndedIterator<Item = &Aggregate> {
         let from = place.map_or(0, |place| place + 1);
-        let (index, all) = match self.has_all_in_memory(kind) {
-            true => (self.indexes.get(&IndexKey::Kind(kind)), None),
-            false => (None, self.all().get(from..)),
+        let (index, all) = if self.has_all_in_memory(kind) {
+            (self.indexes.get(&IndexKey::Kind(kind)), None)
+        } else {
+            (None, self.all().get(from..))
         };
         (index
             .into_iter()

@@ -106,10 +106,10 @@ impl Context<'_> {
     }
 
     pub fn require_status(&self, statuses: &[Status]) -> Result<(), Refusal> {
-        match statuses.contains(&self.head.status) {
-            true => Ok(()),
-            false => Err(self.out_of_turn()),
+        if !statuses.contains(&self.head.status) {
+            return Err(self.out_of_turn());
         }
+        Ok(())
     }
 
     pub fn out_of_turn(&self) -> Refusal {

@@ -28,9 +28,10 @@ impl<'t> Line<'t> {
     fn of(text: &'t str) -> Self {
         let (head, value) = text.split_once(':').unwrap_or(("RRULE", text));
         let (name, parameters) = head.split_once(';').unwrap_or((head, ""));
-        let (name, parameters, value) = match name.contains('=') {
-            true => ("RRULE", "", text),
-            false => (name, parameters, value),
+        let (name, parameters, value) = if name.contains('=') {
+            ("RRULE", "", text)
+        } else {
+            (name, parameters, value)
         };
         Self {
             name: name.trim().to_ascii_uppercase(),
@@ -102,12 +103,13 @@ impl Parser<'_> {
         self.read().ok().or_else(|| {
             let text = Some(&self.recurrence.rrule).filter(|text| text.is_ascii())?;
             let rule: RRule<Unvalidated> = text.parse().ok()?;
-            let until = rule
-                .get_until()
-                .map(|until| match until.timezone().is_local() {
-                    true => until.naive_local(),
-                    false => local(self.zone, until.to_utc()),
-                });
+            let until = rule.get_until().map(|until| {
+                if until.timezone().is_local() {
+                    until.naive_local()
+                } else {
+                    local(self.zone, until.to_utc())
+                }
+            });
             Some(Parsed {
                 rule,
                 until: until.map(|until| self.last_date(until)),

@@ -340,9 +340,10 @@ impl Filters {
                 .iter()
                 .any(|nth| self.weeks.0.binary_search(nth).is_ok())
         };
-        let counted = match self.is_numbered_by_month {
-            true => in_month,
-            false => in_year,
+        let counted = if self.is_numbered_by_month {
+            in_month
+        } else {
+            in_year
         };
         let weekday = weekday(day) as u8;
         let is_numbered = |nth: i32| self.numbered.binary_search(&(weekday, nth as i16)).is_ok();

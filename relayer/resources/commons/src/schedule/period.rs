@@ -46,9 +46,12 @@ impl Period {
     pub(crate) fn check_in(self, zone: Tz) -> Result<Self, Refusal> {
         // Converting an extreme date to local time can overflow.
         let is_usual = |at: DateTime<Utc>| (1970..9999).contains(&at.year());
-        let shown = || match is_usual(self.start) && is_usual(self.end) {
-            true => self.in_zone(zone),
-            false => self.to_string(),
+        let shown = || {
+            if is_usual(self.start) && is_usual(self.end) {
+                self.in_zone(zone)
+            } else {
+                self.to_string()
+            }
         };
         ensure!(
             self.start < self.end,

@@ -50,9 +50,10 @@ impl Recurrence {
         Ok(Self {
             start,
             // When the clocks go back, a period can end at an earlier local time than it starts.
-            end: match end > start {
-                true => end,
-                false => start + (first.end - first.start),
+            end: if end > start {
+                end
+            } else {
+                start + (first.end - first.start)
             },
             time_zone: time_zone.to_owned(),
             rrule: rrule.to_owned(),

@@ -76,9 +76,10 @@ impl Offsets {
             }
             while after - before > 1 {
                 let middle = before.midpoint(after);
-                match offset_at(middle) == current {
-                    true => before = middle,
-                    false => after = middle,
+                if offset_at(middle) == current {
+                    before = middle;
+                } else {
+                    after = middle;
                 }
             }
             current = offset_at(after);

@@ -162,8 +162,9 @@ impl Chunk {
 
 /// Returns the room to reserve in a buffer before adding to it.
 fn growth(len: usize, capacity: usize, added: usize) -> usize {
-    match len + added > capacity {
-        true => added.max(len / GROWTH_DIVISOR),
-        false => 0,
+    if len + added > capacity {
+        added.max(len / GROWTH_DIVISOR)
+    } else {
+        0
     }
 }

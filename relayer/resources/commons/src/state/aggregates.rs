@@ -237,9 +237,10 @@ impl Aggregates {
         // Wait for a surplus, because draining moves all the others.
         if self.archive.is_some() && self.recent.len() > keep.saturating_add(keep / 8) {
             for aggregate in self.recent.drain(..self.recent.len() - keep) {
-                match is_idle(&aggregate) {
-                    true => evicted.push((self.base, aggregate)),
-                    false => drop(self.older.insert(self.base, aggregate)),
+                if is_idle(&aggregate) {
+                    evicted.push((self.base, aggregate));
+                } else {
+                    drop(self.older.insert(self.base, aggregate));
                 }
                 self.base += 1;
             }

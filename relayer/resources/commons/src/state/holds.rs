@@ -27,7 +27,11 @@ impl State {
     /// Internal. Frees the days of these proposed exchanges, and holds those of all others.
     #[doc(hidden)]
     pub fn release(&mut self, exchanges: HashSet<Uuid>) {
-        let changed = Vec::from_iter(self.released.symmetric_difference(&exchanges).copied());
+        let changed: Vec<_> = self
+            .released
+            .symmetric_difference(&exchanges)
+            .copied()
+            .collect();
         self.released = exchanges;
         for id in changed {
             if let Some((place, exchange)) = self.aggregates.find_in_memory(id) {

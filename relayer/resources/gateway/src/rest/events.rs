@@ -47,9 +47,10 @@ pub(super) async fn events(
     QueryParams(query): QueryParams<EventQuery>,
 ) -> Reply {
     Ok(
-        match GovernanceEvent::is_selected_by(query.event_type.as_deref()) {
-            true => Json(hub.governance_events(&caller, &query).await?).into_response(),
-            false => Json(hub.events(&caller, &query).await?).into_response(),
+        if GovernanceEvent::is_selected_by(query.event_type.as_deref()) {
+            Json(hub.governance_events(&caller, &query).await?).into_response()
+        } else {
+            Json(hub.events(&caller, &query).await?).into_response()
         },
     )
 }

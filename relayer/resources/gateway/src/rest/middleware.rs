@@ -96,13 +96,14 @@ pub(crate) async fn handle_request(
             .headers()
             .get(header::CONTENT_TYPE)
             .is_some_and(|kind| kind == "application/json");
-    match is_read {
-        true => (
+    if is_read {
+        (
             [(header::CACHE_CONTROL, "private, no-cache")],
             with_etag(response, if_none_match).await,
         )
-            .into_response(),
-        false => ([(header::CACHE_CONTROL, "no-store")], response).into_response(),
+            .into_response()
+    } else {
+        ([(header::CACHE_CONTROL, "no-store")], response).into_response()
     }
 }
 
@@ -135,12 +136,13 @@ async fn with_etag(response: Response, if_none_match: Option<HeaderValue>) -> Re
     );
     let if_none_match =
         if_none_match.filter(|_| head.extensions.get::<ChangesWithinVersion>().is_none());
-    match if_none_match.is_some_and(|tags| tags.to_str().is_ok_and(|tags| tags.contains(&tag))) {
-        true => (StatusCode::NOT_MODIFIED, [(header::ETAG, tag)]).into_response(),
-        false => (
+    if if_none_match.is_some_and(|tags| tags.to_str().is_ok_and(|tags| tags.contains(&tag))) {
+        (StatusCode::NOT_MODIFIED, [(header::ETAG, tag)]).into_response()
+    } else {
+        (
             [(header::ETAG, tag)],
             Response::from_parts(head, axum::body::Body::from(body)),
         )
-            .into_response(),
+            .into_response()
     }
 }

@@ -28,10 +28,7 @@ fn multi_thread_runtime() -> Option<Handle> {
 }
 
 pub(crate) fn offload_if<T>(is_slow: bool, work: impl FnOnce() -> T) -> T {
-    match is_slow {
-        true => offload(work),
-        false => work(),
-    }
+    if is_slow { offload(work) } else { work() }
 }
 
 /// Offloads each poll of a future.

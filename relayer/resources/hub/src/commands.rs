@@ -161,7 +161,7 @@ impl Commands {
             // A repeated key is answered from the local log, even if the home server is down.
             let ids: std::collections::BTreeSet<_> =
                 commands.iter().map(|one| one.event_id).collect();
-            let ids = Vec::from_iter(ids);
+            let ids: Vec<_> = ids.into_iter().collect();
             let known = Box::pin(self.store.log().find(&ids)).await?;
             server = server.filter(|_| known.len() < ids.len());
         }

@@ -130,15 +130,19 @@ fn canonical(value: &Value) -> String {
     match value {
         Value::Array(items) => format!(
             "[{}]",
-            Vec::from_iter(items.iter().map(canonical)).join(",")
+            items.iter().map(canonical).collect::<Vec<_>>().join(",")
         ),
         Value::Object(members) => {
-            let mut members = Vec::from_iter(members);
+            let mut members: Vec<_> = members.into_iter().collect();
             members.sort_by_key(|(key, _)| *key);
             let member = |(key, value)| format!("{}:{}", json!(key), canonical(value));
             format!(
                 "{{{}}}",
-                Vec::from_iter(members.into_iter().map(member)).join(",")
+                members
+                    .into_iter()
+                    .map(member)
+                    .collect::<Vec<_>>()
+                    .join(",")
             )
         }
         Value::Number(number) if number.is_f64() => {

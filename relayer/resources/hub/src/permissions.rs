@@ -6,8 +6,8 @@ use uuid::Uuid;
 /// Returns the cooperative to which a caller's permission is limited, or `None` if it is network-wide.
 pub(crate) fn scope(caller: &Caller, permission: Permission) -> Result<Option<Uuid>, Refusal> {
     caller.needs(permission)?;
-    match caller.may_everywhere(permission) {
-        true => Ok(None),
-        false => Ok(Some(caller.acting()?.cooperative)),
+    if caller.may_everywhere(permission) {
+        return Ok(None);
     }
+    Ok(Some(caller.acting()?.cooperative))
 }

@@ -79,7 +79,7 @@ fn have_overlapped(seat: &SeatView, other: &SeatView) -> bool {
 impl ChainReader {
     pub(super) fn networks<'m>(&self, model: &'m Model) -> Vec<&'m Group> {
         match self.configured() {
-            Some(network) => Vec::from_iter(model.group(network)),
+            Some(network) => model.group(network).into_iter().collect::<Vec<_>>(),
             None => model.groups.values().map(AsRef::as_ref).collect(),
         }
     }

@@ -68,12 +68,13 @@ pub(super) fn on_conflict<'c>(columns: impl IntoIterator<Item = &'c str>) -> Str
 
 /// Returns the value of the `readers` column: `*` for everyone, or else the participants' ids.
 pub(crate) fn readers(is_public: bool, participants: &[Uuid]) -> String {
-    match is_public {
-        true => "*".to_owned(),
-        false => participants
+    if is_public {
+        "*".to_owned()
+    } else {
+        participants
             .iter()
             .map(Uuid::to_string)
             .collect::<Vec<_>>()
-            .join(" "),
+            .join(" ")
     }
 }

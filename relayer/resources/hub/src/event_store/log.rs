@@ -138,9 +138,10 @@ impl Log {
     ) -> Result<u64, DatabaseError> {
         let (is_whole, mut batch) = (position == 0, Vec::new());
         // Sort a part in memory, because `ORDER BY id` makes the database scan the whole table.
-        let query = sqlx::query_as::<_, (i64, i64, String)>(match is_whole {
-            true => "SELECT id, position, body FROM snapshots WHERE position + 0 > $1 ORDER BY id",
-            false => "SELECT id, position, body FROM snapshots WHERE position > $1",
+        let query = sqlx::query_as::<_, (i64, i64, String)>(if is_whole {
+            "SELECT id, position, body FROM snapshots WHERE position + 0 > $1 ORDER BY id"
+        } else {
+            "SELECT id, position, body FROM snapshots WHERE position > $1"
         });
         let mut rows =
             (query.bind(position.cast_signed())).fetch(self.database.pool(Service::Events));

@@ -81,10 +81,10 @@ impl EventStore {
     pub fn unless_archive_fails<T>(&self, work: impl FnOnce() -> T) -> Result<T, DatabaseError> {
         let failures = self.read(State::archive_failures);
         let done = work();
-        match self.read(State::archive_failures) == failures {
-            true => Ok(done),
-            false => Err(DatabaseError::archive_unavailable()),
+        if self.read(State::archive_failures) != failures {
+            return Err(DatabaseError::archive_unavailable());
         }
+        Ok(done)
     }
 
     /// Allows the members or disputes that `select` returns to [leave memory](State::retire).

@@ -111,7 +111,7 @@ impl FederationClient {
 
     /// Reads every peer's feed to its end, skipping unreachable peers.
     pub async fn sync(&self) -> Result<(), Refusal> {
-        let mut servers = BTreeSet::from_iter(self.peers.configured.iter().cloned());
+        let mut servers: BTreeSet<_> = self.peers.configured.iter().cloned().collect();
         self.store.read(|state| {
             let departed = self.chain.departed(state);
             let others = state
@@ -119,9 +119,10 @@ impl FederationClient {
                 .filter(|(id, _)| !self.accounts.serves(state, *id));
             for (id, one) in others {
                 let server = one.registration.arrangements.server.clone();
-                match departed.contains(&id) {
-                    true => self.peer_up.remove(&[("server", server)]),
-                    false => servers.insert(server),
+                if departed.contains(&id) {
+                    self.peer_up.remove(&[("server", server)])
+                } else {
+                    servers.insert(server)
                 };
             }
         });

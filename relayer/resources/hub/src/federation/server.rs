@@ -84,9 +84,10 @@ impl FederationServer {
             let is_public =
                 event.public && !event.participants.iter().any(|id| outsiders.contains(id));
             entries.push(
-                match is_public || event.participants.iter().any(|id| readers.contains(id)) {
-                    true => FeedEntry::Event(entry.body),
-                    false => FeedEntry::Withheld(digest(&entry.body)),
+                if is_public || event.participants.iter().any(|id| readers.contains(id)) {
+                    FeedEntry::Event(entry.body)
+                } else {
+                    FeedEntry::Withheld(digest(&entry.body))
                 },
             );
             if bytes > MAX_RESPONSE_BYTES / 8 {

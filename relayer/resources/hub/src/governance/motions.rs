@@ -326,9 +326,10 @@ impl Motions {
             actions.iter().any(|action| matches!(action, Action::Spend { to, amount, .. } if to == payee && amount == coins))
         };
         let owed = payments_of(motion, cooperative);
-        let payments = match linked_hash(content).is_some_and(has_motion_hash) {
-            true => Some(owed),
-            false => settled_with_others(motion, &owed, content).map(|total| vec![total]),
+        let payments = if linked_hash(content).is_some_and(has_motion_hash) {
+            Some(owed)
+        } else {
+            settled_with_others(motion, &owed, content).map(|total| vec![total])
         };
         adopted.next().is_none()
             && payments.is_some_and(|payments| {

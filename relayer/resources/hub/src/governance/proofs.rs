@@ -77,7 +77,7 @@ impl Proofs {
     pub fn adopted_hashes(&self) -> HashMap<String, Arc<HashSet<String>>> {
         let hashes = |group: &Group| {
             let documents = group.state.about.documents.iter();
-            let mut all = Vec::from_iter(documents.map(|one| one.sha256.to_hex()));
+            let mut all: Vec<_> = documents.map(|one| one.sha256.to_hex()).collect();
             for proposal in group
                 .proposals()
                 .filter(|one| one.view.status == Status::Executed)

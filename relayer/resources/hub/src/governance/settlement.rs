@@ -76,7 +76,11 @@ pub(super) fn link(origin: &str, costs: &mut Vec<SettledCost>) -> Text {
         length += cost.encode().len() + 1;
         length <= folkmoot_api::limits::MAX_URI
     });
-    let list = Vec::from_iter(costs.iter().map(SettledCost::encode)).join(".");
+    let list = costs
+        .iter()
+        .map(SettledCost::encode)
+        .collect::<Vec<_>>()
+        .join(".");
     Text::Linked {
         uri: format!("{origin}{PATH}{list}"),
         sha256: Sha256::digest(&list).to_vec().into(),

@@ -372,9 +372,10 @@ impl Members {
                 let has_left = holder.is_some_and(|one| one.left_at.is_some());
                 if self.store.read(|state| {
                     // An evicted former member has no profile, so don't fetch them every second.
-                    let member = match has_left {
-                        true => state.get_in_memory(Member::id(home, seat)),
-                        false => state.get(Member::id(home, seat)),
+                    let member = if has_left {
+                        state.get_in_memory(Member::id(home, seat))
+                    } else {
+                        state.get(Member::id(home, seat))
                     };
                     member.is_some() && self.accounts.serves(state, home)
                 }) {

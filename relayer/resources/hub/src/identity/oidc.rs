@@ -107,9 +107,10 @@ impl OidcClient {
             .map(ExposeSecret::expose_secret)
         {
             let methods = discovery["token_endpoint_auth_methods_supported"].as_array();
-            match methods.is_some_and(|all| all.contains(&json!("client_secret_post"))) {
-                true => fields.push(("client_secret", secret)),
-                false => request = request.basic_auth(client, Some(secret)),
+            if methods.is_some_and(|all| all.contains(&json!("client_secret_post"))) {
+                fields.push(("client_secret", secret));
+            } else {
+                request = request.basic_auth(client, Some(secret));
             }
         }
         let tokens = fetch(request.form(&fields)).await?;

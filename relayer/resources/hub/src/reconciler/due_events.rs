@@ -45,9 +45,10 @@ impl Reconciler {
                         .is_none_or(|hashes| hashes.contains(short_hash(&motion.sha256)))
                 };
                 let mut groups = motion.deciders.iter().filter_map(|id| state.group_of(*id));
-                match motion.payments.is_empty() {
-                    true => self.chain.configured().is_some_and(has) || groups.all(has),
-                    false => groups.any(has),
+                if motion.payments.is_empty() {
+                    self.chain.configured().is_some_and(has) || groups.all(has)
+                } else {
+                    groups.any(has)
                 }
             };
             let heads = state.pending().map(|one| &one.head);

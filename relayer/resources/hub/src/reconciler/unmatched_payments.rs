@@ -37,7 +37,7 @@ impl Reconciler {
             let paid = group
                 .proposals()
                 .flat_map(|one| paid_for(one).into_iter().map(move |id| (one, id)));
-            for (one, id) in Vec::from_iter(paid) {
+            for (one, id) in paid.collect::<Vec<_>>() {
                 if let Some(Head { participants, .. }) =
                     self.overpaid(payer, group, one, id, &mut recorded)
                 {

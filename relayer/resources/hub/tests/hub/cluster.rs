@@ -114,18 +114,19 @@ pub fn hour(nth: i64) -> Period {
 }
 
 pub async fn sign(name: &str, text: &str) -> Value {
-    match NAMES.contains(&name) {
-        true => json!(
+    if NAMES.contains(&name) {
+        json!(
             folkmoot_wallets::sign_adr036(&account(name), "wasm", text)
                 .await
                 .unwrap()
                 .signature
-        ),
-        false => json!(
+        )
+    } else {
+        json!(
             folkmoot_wallets::sign_eip191(&ethereum(name), text)
                 .unwrap()
                 .signature
-        ),
+        )
     }
 }
 
@@ -352,7 +353,7 @@ impl Cluster {
 
     /// Runs all servers until none receives any new events.
     pub async fn settle(&self) {
-        self.settle_among(&Vec::from_iter(0..self.servers.len()))
+        self.settle_among(&(0..self.servers.len()).collect::<Vec<_>>())
             .await;
     }
 

@@ -162,11 +162,15 @@ async fn closed_disputes_leave_memory_and_are_still_listed_with_their_subject() 
         cluster.settle().await;
         assert_eq!(cluster.status(0, exchange), "annulled");
         assert!(!is_in_memory(&cluster, exchange));
-        let kept = Vec::from_iter(ids.iter().map(|id| is_in_memory(&cluster, *id)));
+        let kept: Vec<_> = ids.iter().map(|id| is_in_memory(&cluster, *id)).collect();
         assert_eq!(kept, [false, true, false, false]);
         let (hub, baker) = (cluster.hub(0), cluster.caller(0, "bakery"));
-        let found =
-            hub.read(|state| Vec::from_iter(state.disputes(exchange).map(|one| one.head.id)));
+        let found = hub.read(|state| {
+            state
+                .disputes(exchange)
+                .map(|one| one.head.id)
+                .collect::<Vec<_>>()
+        });
         assert_eq!(found, ids);
         let listed = hub.newest(&baker, Filter::Kind(Kind::Dispute, None), 9);
         assert_eq!(listed.unwrap().len(), 4);

@@ -92,7 +92,7 @@ async fn proposals_and_refusals_have_pages() {
         cluster.client("bakery").await,
         cluster.client("bakery's hand").await,
     );
-    let sizes = |pages: &[Vec<Value>]| Vec::from_iter(pages.iter().map(Vec::len));
+    let sizes = |pages: &[Vec<Value>]| pages.iter().map(Vec::len).collect::<Vec<_>>();
     assert_eq!(sizes(&pages(&baker, "proposals?limit=1").await), [1, 1]);
 
     hand.aggregate(folkmoot_commons::Uuid::nil())
@@ -106,7 +106,8 @@ async fn proposals_and_refusals_have_pages() {
     let all = pages(&baker, "refusals").await;
     assert_eq!(sizes(&all), [200, 51]);
     let details = all.iter().flatten().map(|one| one["detail"].to_string());
-    assert_eq!(std::collections::BTreeSet::from_iter(details).len(), 251);
+    let distinct: std::collections::BTreeSet<_> = details.collect();
+    assert_eq!(distinct.len(), 251);
     let quiet = format!("refusals?wallet={}", cluster.wallet("bakery's hand"));
     assert_eq!(sizes(&pages(&baker, &quiet).await), [1]);
 }

@@ -109,7 +109,10 @@ async fn a_trail_has_its_first_event_or_none() {
     withdrawn.unwrap();
     let versions = async || {
         let trail = other.trails(&baker, &[id]).await.unwrap();
-        Vec::from_iter(trail.iter().map(|one| one.event.version))
+        trail
+            .iter()
+            .map(|one| one.event.version)
+            .collect::<Vec<_>>()
     };
     assert_eq!(versions().await, [0; 0]);
     other.conclude().await.unwrap();

@@ -57,7 +57,12 @@ async fn each_economic_event_has_a_row_that_says_the_same() {
         let readers = cell(&mut db, event, "readers").await.unwrap();
         seen.push((status, readers));
     }
-    let both = Vec::from_iter(events[1].participants.iter().map(ToString::to_string)).join(" ");
+    let both = events[1]
+        .participants
+        .iter()
+        .map(ToString::to_string)
+        .collect::<Vec<_>>()
+        .join(" ");
     let expected = [
         ("not_required", "*"),
         ("pending", &both),

@@ -64,9 +64,10 @@ fn joint(options: &Options) -> Result<()> {
     let joint = Joint {
         members: [first, second],
         starving: !options.fed,
-        days: match options.more_turns {
-            true => Joint::MORE_TURNS.to_vec(),
-            false => Joint::TURNS.to_vec(),
+        days: if options.more_turns {
+            Joint::MORE_TURNS.to_vec()
+        } else {
+            Joint::TURNS.to_vec()
         },
     };
     println!("{joint}");

@@ -34,7 +34,9 @@ pub async fn measure(founder: &Founder<'_>, box_code: &Code, rows: &mut Rows) ->
     coop.request(proposal, candidacies.collect()).await?;
 
     coop.wait_for(proposal, VoteStage::Voting).await?;
-    let ballots = Vec::from_iter((1..=MAX_STV_VOTERS).map(|voter| (voter, ballot(voter))));
+    let ballots: Vec<_> = (1..=MAX_STV_VOTERS)
+        .map(|voter| (voter, ballot(voter)))
+        .collect();
     for batch in ballots.chunks(MAX_BATCH) {
         coop.request(proposal, batch.to_vec()).await?;
     }
@@ -62,7 +64,7 @@ fn candidates() -> impl Iterator<Item = SeatId> {
 
 /// Ranks every candidate, in an order that differs from voter to voter.
 fn ballot(voter: u32) -> Request {
-    let mut candidates = Vec::from_iter(candidates());
+    let mut candidates: Vec<_> = candidates().collect();
     candidates.sort_by_cached_key(|seat| Sha256::digest(format!("{voter} {seat}")));
     Request::Vote {
         seat: SeatId(voter),

@@ -151,9 +151,10 @@ impl<'a> Walk<'a> {
             && let Some((description, item)) = self.foreign_item(&import["id"])
         {
             let importer = std::mem::replace(&mut self.description, description);
-            match is_glob {
-                true => self.children(path, item, support),
-                false => self.add(path, &import["name"], item, support),
+            if is_glob {
+                self.children(path, item, support);
+            } else {
+                self.add(path, &import["name"], item, support);
             }
             self.description = importer;
             return;
@@ -162,9 +163,10 @@ impl<'a> Walk<'a> {
             Some(module) if is_glob => self.children(path, module, support),
             Some(item) => self.add(path, &import["name"], item, support.min(support_of(item))),
             None => {
-                let name = match is_glob {
-                    true => format!("{}::*", import["source"].as_str().unwrap_or_default()),
-                    false => import["name"].as_str().unwrap_or_default().to_owned(),
+                let name = if is_glob {
+                    format!("{}::*", import["source"].as_str().unwrap_or_default())
+                } else {
+                    import["name"].as_str().unwrap_or_default().to_owned()
                 };
                 self.insert(join(path, &name), support, Form::Reexport);
             }
@@ -195,9 +197,10 @@ impl<'a> Walk<'a> {
 }
 
 fn join(parent: &str, name: &str) -> String {
-    match parent.is_empty() {
-        true => name.to_owned(),
-        false => format!("{parent}::{name}"),
+    if parent.is_empty() {
+        name.to_owned()
+    } else {
+        format!("{parent}::{name}")
     }
 }
 
@@ -225,8 +228,9 @@ fn form_of(item: &Value) -> Form {
     let inner = &item["inner"];
     let has_only_public_fields = inner["struct"]["kind"]["plain"]["has_stripped_fields"] == false;
     let can_be_matched = has_only_public_fields || inner.get("enum").is_some();
-    match can_be_matched && !is_non_exhaustive(item) {
-        true => Form::Exhaustive,
-        false => Form::Other,
+    if can_be_matched && !is_non_exhaustive(item) {
+        Form::Exhaustive
+    } else {
+        Form::Other
     }
 }

@@ -95,7 +95,10 @@ fn extend_list(file: &Path, added: &[String]) -> Result<()> {
     let listed = read_list(file);
     let mut lines: BTreeSet<&str> = listed.lines().collect();
     lines.extend(added.iter().map(String::as_str));
-    fs::write(file, Vec::from_iter(lines).join("\n") + "\n")?;
+    fs::write(
+        file,
+        lines.into_iter().collect::<Vec<_>>().join("\n") + "\n",
+    )?;
     println!("updated {}", file.display());
     Ok(())
 }

@@ -22,7 +22,7 @@ impl Repository {
         fs::create_dir_all(root.join("schema/rust"))?;
         fs::create_dir_all(root.join(RELEASES).join("1"))?;
         let crates = repository.describe(&[(API, source)])?;
-        let paths = Vec::from_iter(items::reachable(&crates[API]).into_keys());
+        let paths: Vec<_> = items::reachable(&crates[API]).into_keys().collect();
         fs::write(root.join("schema/rust/folkmoot_api.txt"), paths.join("\n"))?;
         review(root, &crates, false)?;
         review(root, &crates, true)?;

@@ -47,7 +47,7 @@ pub fn unrecorded(
         .filter_map(|line| definitions.get(parse(line).0));
     let mut known: BTreeSet<_> = known.map(Definition::identity).collect();
     // Prefer the path in the item's own crate to a re-export.
-    let mut candidates = Vec::from_iter(definitions);
+    let mut candidates: Vec<_> = definitions.iter().collect();
     candidates.sort_by_key(|(_, definition)| definition.is_reexported);
 
     let mut lines = Vec::new();
@@ -76,8 +76,14 @@ fn change(old: &Shape<'_>, new: Option<Shape<'_>>) -> Option<String> {
     let Some(new) = new.filter(|new| new.kind == old.kind) else {
         return Some("has become non-exhaustive, gained a private field or changed its kind: keep it as it was".to_owned());
     };
-    let gained = Vec::from_iter(&new.members - &old.members).join(", ");
-    let lost = Vec::from_iter(&old.members - &new.members).join(", ");
+    let gained = (&new.members - &old.members)
+        .into_iter()
+        .collect::<Vec<_>>()
+        .join(", ");
+    let lost = (&old.members - &new.members)
+        .into_iter()
+        .collect::<Vec<_>>()
+        .join(", ");
     if gained.is_empty() {
         // A trait's method may get a default.
         return (!lost.is_empty() && old.kind != REQUIRES).then(|| format!("has lost {lost}"));

@@ -61,7 +61,7 @@ fn check_movements(root: &Path, problems: &mut Vec<String>) -> Result<()> {
     let books = root.join("relayer/app/services/src/books");
     for file in files(&books, &["rs"])? {
         let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
-        let code = String::from_iter(text.split_whitespace());
+        let code: String = text.split_whitespace().collect();
         if code.contains(".history.movements") && file != books.join("ledger/movements.rs") {
             problems.push(format!(
                 "{}: read a group's movements through books/ledger/movements.rs",

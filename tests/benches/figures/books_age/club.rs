@@ -73,7 +73,7 @@ impl Club {
         let list = format!(
             "Name,Wallet\nAnn Lee,{}\n{}",
             world.address(SECOND),
-            Vec::from_iter(others).join("\n")
+            others.collect::<Vec<_>>().join("\n")
         );
         let answers = [
             ("preset", "consumer-cooperative"),
@@ -241,10 +241,10 @@ impl Club {
     pub async fn check(&self) -> Result<String, Failure> {
         let bank = self.get("books").await?["bank"].take();
         let report = self.get("books/report").await?;
-        match bank["agrees"] == true && report["bank"]["expected_balance"] == self.balance {
-            true => Ok(bank["summary"].to_string()),
-            false => Err(format!("{bank} {report}").into()),
+        if bank["agrees"] != true || report["bank"]["expected_balance"] != self.balance {
+            return Err(format!("{bank} {report}").into());
         }
+        Ok(bank["summary"].to_string())
     }
 
     pub async fn record_takings(&self, nth: usize) -> Result<(), Failure> {

@@ -28,13 +28,13 @@ impl Home {
             .arg(&self.path)
             .arg(path)
             .status()?;
-        match copied.success() {
-            true => Ok(Self {
-                binary: self.binary.clone(),
-                path: path.to_owned(),
-            }),
-            false => Err("the site wasn't copied".into()),
+        if !copied.success() {
+            return Err("the site wasn't copied".into());
         }
+        Ok(Self {
+            binary: self.binary.clone(),
+            path: path.to_owned(),
+        })
     }
 
     pub async fn start(&self) -> Result<Site, Failure> {
@@ -54,10 +54,10 @@ impl Home {
             }
             tokio::time::sleep(POLL).await;
         }
-        match child.wait()?.success() {
-            true => Ok(kilobytes * 1_024),
-            false => Err(format!("{arguments:?} failed").into()),
+        if !child.wait()?.success() {
+            return Err(format!("{arguments:?} failed").into());
         }
+        Ok(kilobytes * 1_024)
     }
 
     pub fn database_bytes(&self) -> Result<u64, Failure> {
@@ -126,7 +126,7 @@ impl Home {
         let others = settings
             .lines()
             .filter(|line| !line.starts_with("founders"));
-        let others = Vec::from_iter(others).join("\n");
+        let others = others.collect::<Vec<_>>().join("\n");
         Ok(fs::write(
             file,
             format!("founders = [{importer:?}]\n{others}\n"),

@@ -155,10 +155,10 @@ impl Club {
         let (_, usage) = reader
             .api_get(&format!("/api/v1/groups/{}/storage", self.group))
             .await;
-        match usage["used_bytes"] == bytes {
-            true => Ok(()),
-            false => Err(format!("expected {bytes} bytes of files, but found {usage}").into()),
+        if usage["used_bytes"] != bytes {
+            return Err(format!("expected {bytes} bytes of files, but found {usage}").into());
         }
+        Ok(())
     }
 
     /// Returns the median of the bytes read for a request. Its receipt is small, so that it hides no other reading.

@@ -110,7 +110,7 @@ impl Bulk {
             .map(|seats| ExecuteMsg::AddSeats {
                 seats: seats.to_vec(),
             });
-        for some in Vec::from_iter(messages).chunks(MESSAGES) {
+        for some in messages.collect::<Vec<_>>().chunks(MESSAGES) {
             self.send(some).await?;
         }
         let mut view: Value = self.client.smart(template, &QueryMsg::Bylaws {}).await?;
@@ -239,13 +239,16 @@ impl Bulk {
 
     /// Records and confirms this many payments of dues.
     pub async fn add_entries(&mut self, count: usize) -> Result<(), Failure> {
-        let entries = Vec::from_iter((0..count).map(|nth| self.entry(nth)));
+        let entries: Vec<_> = (0..count).map(|nth| self.entry(nth)).collect();
         for (turn, some) in entries.chunks(MAX_PENDING_ENTRIES).enumerate() {
             let records = some.iter().cloned().map(ExecuteMsg::RecordEntry);
-            self.send(&Vec::from_iter(records)).await?;
+            self.send(&records.collect::<Vec<_>>()).await?;
             let confirmations = some.iter().cloned().map(ExecuteMsg::ConfirmEntry);
-            self.send_as(&clerk(2 + turn % CLERKS), &Vec::from_iter(confirmations))
-                .await?;
+            self.send_as(
+                &clerk(2 + turn % CLERKS),
+                &confirmations.collect::<Vec<_>>(),
+            )
+            .await?;
         }
         Ok(())
     }
@@ -346,11 +349,11 @@ impl Bulk {
         for member in first..first + voters {
             let (varied, reason) = varied_vote(member, proposal.0);
             let choice = if member % 2 == 0 { Choice::Yes } else { varied };
-            let reason = match reason.is_empty() {
-                true => reason,
-                false => self
-                    .seal("reason", data::sentence(member), member)
-                    .to_string(),
+            let reason = if reason.is_empty() {
+                reason
+            } else {
+                self.seal("reason", data::sentence(member), member)
+                    .to_string()
             };
             let voter = ethereum(&data::key_name(member));
             ballots.push(ballot(

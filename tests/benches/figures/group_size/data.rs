@@ -15,7 +15,7 @@ const WORDS: &str = "apples bakery board budget cheese cooling delivery discount
     for our with and more new less before after should could we";
 
 fn word(list: &'static str, nth: usize, salt: u64) -> &'static str {
-    let words = Vec::from_iter(list.split(' '));
+    let words: Vec<_> = list.split(' ').collect();
     words[pick(nth, salt, words.len())]
 }
 
@@ -27,7 +27,7 @@ pub fn name(nth: usize) -> String {
 
 fn words(nth: usize, salt: u64, count: usize) -> String {
     let words = (0..count).map(|place| word(WORDS, nth * 1_000 + place, salt));
-    let mut text = Vec::from_iter(words).join(" ");
+    let mut text = words.collect::<Vec<_>>().join(" ");
     text[..1].make_ascii_uppercase();
     text
 }
@@ -44,7 +44,7 @@ pub fn sentence(nth: usize) -> String {
 /// Returns up to 20 sentences, for a proposal.
 pub fn text(nth: usize) -> String {
     let sentences = (0..=pick(nth, 8, 20)).map(|place| sentence(nth * 20 + place));
-    Vec::from_iter(sentences).join(" ")
+    sentences.collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the name from which a member's key is derived. Members are numbered like their seats, from 1.

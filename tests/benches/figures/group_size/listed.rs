@@ -42,9 +42,9 @@ impl Run {
         site.catch_up().await?;
         let group = bulk.group.clone();
         let officer = member::signed_in(&site, setup::INVITER).await;
-        let people = Vec::from_iter((SIGNED_IN..members).map(|nth| {
+        let people: Vec<_> = (SIGNED_IN..members).map(|nth| {
             json!({ "name": data::name(setup::FIRST_INVITEE + nth), "email": format!("person{nth}@example.org") })
-        }));
+        }).collect();
         let api = format!("/api/v1/groups/{group}");
         for people in people.chunks(LIST_LENGTH) {
             let list = json!({ "people": people, "kind": "members" });
@@ -93,7 +93,7 @@ async fn hold_meeting(officer: &Browser, api: &str) -> Result<i64, Failure> {
     let new = json!({ "title": "Assembly", "at": at, "already_held": true, "in_room": true });
     let (_, meeting) = officer.api_post(&format!("{api}/meetings"), &new).await;
     let id = meeting["id"].as_i64().ok_or_else(|| meeting.to_string())?;
-    let present = json!({ "present": Vec::from_iter(1..=50) });
+    let present = json!({ "present": (1..=50).collect::<Vec<_>>() });
     match officer
         .api_post(&format!("{api}/meetings/{id}/attendance"), &present)
         .await

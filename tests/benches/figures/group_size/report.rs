@@ -27,7 +27,7 @@ fn milliseconds(time: Duration) -> f64 {
 }
 
 pub fn percentile(values: impl Iterator<Item = f64>, percent: usize) -> f64 {
-    let mut values = Vec::from_iter(values);
+    let mut values: Vec<_> = values.collect();
     values.sort_by(f64::total_cmp);
     values[(values.len() * percent).div_ceil(100) - 1]
 }
@@ -42,9 +42,10 @@ fn p95(page: &PageSamples) -> f64 {
 }
 
 fn marked(value: f64, limit: f64) -> String {
-    match value <= limit {
-        true => format!("{value:.1}"),
-        false => format!("**{value:.1}**"),
+    if value <= limit {
+        format!("{value:.1}")
+    } else {
+        format!("**{value:.1}**")
     }
 }
 

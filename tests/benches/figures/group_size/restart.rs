@@ -71,7 +71,10 @@ async fn populate(site: &Site, history: History) -> Result<String, Failure> {
     let mut bulk = Bulk::found(site, &template, history.members).await?;
     bulk.add_entries(10 + history.payments / 4).await?;
     let mut last = ProposalId(0);
-    for some in Vec::from_iter(0..history.payments).chunks(PROPOSALS_AT_ONCE) {
+    for some in (0..history.payments)
+        .collect::<Vec<_>>()
+        .chunks(PROPOSALS_AT_ONCE)
+    {
         let payments = some.iter().map(|nth| Ok(vec![bulk.payment(*nth)?]));
         let payments = payments.collect::<Result<_, Failure>>()?;
         last = bulk.propose(payments, history.voters()).await?;

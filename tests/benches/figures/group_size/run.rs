@@ -194,9 +194,10 @@ impl Run {
         };
         let samples = &mut self.pages[page];
         samples.bytes = samples.bytes.max(browser.shows(200, "").html.len());
-        match is_first {
-            true => samples.first.push(usage),
-            false => samples.later.push(usage),
+        if is_first {
+            samples.first.push(usage);
+        } else {
+            samples.later.push(usage);
         }
         Ok(())
     }

@@ -84,7 +84,10 @@ async fn populate(site: &Site, members: usize) -> Result<Group, Failure> {
     bulk.add_entries(100 + members / 10).await?;
     bulk.add_delegations().await?;
     let mut past = ProposalId(0);
-    for some in Vec::from_iter(0..100 + members / 100).chunks(PROPOSALS_AT_ONCE) {
+    for some in (0..100 + members / 100)
+        .collect::<Vec<_>>()
+        .chunks(PROPOSALS_AT_ONCE)
+    {
         let payments = some.iter().map(|nth| Ok(vec![bulk.payment(*nth)?]));
         let payments = payments.collect::<Result<_, Failure>>()?;
         past = bulk.propose(payments, PAST_BALLOTS).await?;
@@ -140,7 +143,7 @@ async fn invite(
     let fields = [("csrf", csrf.as_str()), ("form", "invite"), ("members", "")];
     inviter.path = group.at("invitations?format=json");
     inviter
-        .upload(&fields, "people.csv", &String::from_iter(rows))
+        .upload(&fields, "people.csv", &rows.collect::<String>())
         .await;
     let list: StoredList = serde_json::from_str(&inviter.shows(200, "").html)?;
     approve(site, bulk, list.spec).await?;

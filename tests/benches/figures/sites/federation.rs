@@ -44,7 +44,7 @@ impl Federation {
         }
         let folder = tempfile::tempdir()?;
         let homes = (0..sizes.len()).map(|site| folder.path().join(site.to_string()));
-        let homes = Vec::from_iter(homes);
+        let homes: Vec<_> = homes.collect();
         let starts = homes.iter().zip(sizes);
         let starts = starts.map(|(home, members)| Partner::start(binary, home, *members));
         let partners = try_join_all(starts).await?;
@@ -106,7 +106,9 @@ impl Federation {
 /// Returns the joint group's address, once every partner has joined.
 async fn form(partners: &[Partner]) -> Result<String, Failure> {
     let (host, others) = partners.split_first().ok_or("no site")?;
-    let names = Vec::from_iter((1..partners.len()).map(|site| format!("Cooperative {site}")));
+    let names: Vec<_> = (1..partners.len())
+        .map(|site| format!("Cooperative {site}"))
+        .collect();
     let mut start = vec!["venture", "start", host.group(), "--name", NAME];
     start.extend(names.iter().flat_map(|name| ["--partner", name.as_str()]));
     let plan = host.run(&start).await?;

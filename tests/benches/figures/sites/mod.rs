@@ -61,9 +61,12 @@ pub async fn measure_federation(sites: usize, voters: usize) -> Result<(), Failu
     let federation = Federation::start(&binary()?, &vec![voters; sites]).await?;
     let proposal = federation.propose(0).await?;
     let opposed = (sites - 1) / 2;
-    let choice_of = |site: usize| match site < opposed {
-        true => Choice::No,
-        false => Choice::Yes,
+    let choice_of = |site: usize| {
+        if site < opposed {
+            Choice::No
+        } else {
+            Choice::Yes
+        }
     };
     let mut votes = Vec::new();
     for site in 0..sites {

@@ -35,7 +35,7 @@ impl<'a> Vote<'a> {
         let partner = &federation.partners[site];
         let view = mirror(partner, proposal).await?;
         let salt = proposal.0 * 100 + site as u64 * 4;
-        let mut voters = Vec::from_iter(0..partner.members);
+        let mut voters: Vec<_> = (0..partner.members).collect();
         voters.sort_by_key(|voter| pick(*voter, salt, usize::MAX));
         let last_voter = voters.pop().ok_or("no voter")?;
         let on_each_side = voters.len() * 9 / 20;
@@ -56,7 +56,7 @@ impl<'a> Vote<'a> {
             .cycle()
             .take(2 * on_each_side);
         let choices = choices.chain(std::iter::repeat(Choice::Abstain));
-        let mut cast = Vec::from_iter(voters.into_iter().zip(choices));
+        let mut cast: Vec<_> = voters.into_iter().zip(choices).collect();
         cast.sort_by_key(|(voter, _)| pick(*voter, salt + 3, usize::MAX));
         let others = cast.into_iter().map(|(voter, choice)| sign(voter, choice));
         Ok(Self {
@@ -89,10 +89,10 @@ impl<'a> Vote<'a> {
             self.mirror
         );
         let response = self.http.post(url).json(ballot).send().await?;
-        match response.status().is_success() {
-            true => Ok(()),
-            false => Err(format!("a ballot was refused: {}", response.text().await?).into()),
+        if !response.status().is_success() {
+            return Err(format!("a ballot was refused: {}", response.text().await?).into());
         }
+        Ok(())
     }
 
     /// Returns the yes, no and abstain votes that the group's chain has counted.

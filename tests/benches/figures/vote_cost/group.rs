@@ -24,7 +24,7 @@ pub async fn found(
 ) -> Result<(Club, Vec<Voter>), Failure> {
     bulk.instantiate(template, |_| {}).await?;
     let members = (1..=MEMBERS).map(|seat| Voter::new(site, &bulk.group, seat));
-    let mut members = Vec::from_iter(members);
+    let mut members: Vec<_> = members.collect();
     bulk.found_with_wallets(template, members.iter().map(Voter::wallet).collect())
         .await?;
     let mut club = Club {

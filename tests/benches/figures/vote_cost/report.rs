@@ -106,7 +106,7 @@ fn print_crowd(runs: &[Run], people: usize) {
 
 /// Prints nothing for a part that was skipped.
 fn row(runs: &[Run], label: &str, max_ratio: Option<f64>, figure: impl Fn(&Run) -> Option<f64>) {
-    match Vec::from_iter(runs.iter().filter_map(figure))[..] {
+    match runs.iter().filter_map(figure).collect::<Vec<_>>()[..] {
         [current] => say(&format!("| {label} | {current:.2} |")),
         [current, baseline] => compare(label, current, baseline, max_ratio),
         _ => {}

@@ -123,7 +123,7 @@ impl Run {
             let proposal = ProposalId(1 + (nth / MAX_VOTERS) as u64);
             (&*self.voters[0][nth % MAX_VOTERS], proposal)
         };
-        let votes = Vec::from_iter((0..count).map(vote));
+        let votes: Vec<_> = (0..count).map(vote).collect();
         self.without_mail = Some(self.vote_in_turn(&votes, None).await?);
         self.check_tallies(count).await
     }
@@ -132,7 +132,7 @@ impl Run {
     pub async fn vote_with_mail(&mut self) -> Result<(), Failure> {
         self.mailbox.new_mail();
         let groups = self.voters[1..].iter();
-        let votes = Vec::from_iter(groups.map(|voters| (&*voters[0], FOR_LONE_VOTE)));
+        let votes: Vec<_> = groups.map(|voters| (&*voters[0], FOR_LONE_VOTE)).collect();
         let (last, _) = votes.last().ok_or("no voter")?;
         let marker = Marker::on(&self.site, &last.key()).await?;
         let count = votes.len();

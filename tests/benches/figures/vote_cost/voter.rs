@@ -108,7 +108,7 @@ impl Voter {
             .cookies
             .iter()
             .map(|(name, value)| format!("{name}={value}"));
-        self.cookies = Vec::from_iter(cookies).join("; ");
+        self.cookies = cookies.collect::<Vec<_>>().join("; ");
         Ok(())
     }
 

@@ -215,9 +215,10 @@ fn group(rng: &mut StdRng, number: usize, above: Option<usize>, levels: u64) -> 
     let mut people = vec![person(rng, FOUNDER.to_owned(), Means::Transaction)];
     for nth in 0..others {
         let name = format!("{nth} of {number}");
-        let means = match rng.gen_bool(0.2) {
-            true => Means::Transaction,
-            false => Means::Signed(*KINDS.choose(rng).expect("there are four")),
+        let means = if rng.gen_bool(0.2) {
+            Means::Transaction
+        } else {
+            Means::Signed(*KINDS.choose(rng).expect("there are four"))
         };
         people.push(person(rng, name, means));
     }

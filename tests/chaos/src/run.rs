@@ -340,10 +340,10 @@ impl<'a> Run<'a> {
             return Ok(Heard::Cast);
         };
         // A relayer may have submitted the deciding ballots in the meantime.
-        match takes_ballots(&world.proposal(group, proposal).await) {
-            false => Ok(Heard::TooLate),
-            true => Err(format!("a good vote was refused: {refused}")),
+        if takes_ballots(&world.proposal(group, proposal).await) {
+            return Err(format!("a good vote was refused: {refused}"));
         }
+        Ok(Heard::TooLate)
     }
 
     /// Posts to a path under `/api/v1/groups/`. Returns the status and body, or `None` if there was no response.

@@ -74,13 +74,13 @@ async fn votes(plan: &Plan, run: &Run<'_>) -> Result<(), Broken> {
         Outcome::NoQuorum => (Status::NoQuorum, 0),
         Outcome::Blocked | Outcome::Undecided => (joint.status, 0),
     };
-    match joint.status == status && paid == price {
-        true => Ok(()),
-        false => Err(format!(
+    if joint.status != status || paid != price {
+        return Err(format!(
             "the joint proposal is {:?} instead of {status:?}, {paid} instead of {price} was paid",
             joint.status
-        )),
+        ));
     }
+    Ok(())
 }
 
 /// Whether receipts may be lost, which is only when a lone relayer loses its database or restores an old one.
@@ -112,10 +112,10 @@ async fn receipts(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
         };
         let who = &plan.groups[group].people[place].name;
         let Some(found) = run.receipt(&receipt).await? else {
-            match may_forget(plan) {
-                true => continue,
-                false => return Err(format!("the receipt of {who} is forgotten")),
+            if may_forget(plan) {
+                continue;
             }
+            return Err(format!("the receipt of {who} is forgotten"));
         };
         let reason = found["reason"].as_str().unwrap_or_default();
         let ended = match found["state"].as_str() {

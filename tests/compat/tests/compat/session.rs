@@ -117,9 +117,10 @@ impl Step {
             Self::Page { path, text } => {
                 let page = browser.open(&path).await;
                 let is_shown = page.status == 200 && page.html.contains(&text);
-                Vec::from_iter(
-                    (!is_shown).then(|| format!("{path} ({}) lacks {text:?}", page.status)),
-                )
+                (!is_shown)
+                    .then(|| format!("{path} ({}) lacks {text:?}", page.status))
+                    .into_iter()
+                    .collect::<Vec<_>>()
             }
             Self::SignIn { path, key } => {
                 let key = installation.keystore.load(&key.parse().unwrap()).unwrap();

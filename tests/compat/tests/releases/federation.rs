@@ -106,7 +106,7 @@ impl People {
             let wallets = json!([{"cosmos": self.writers[*who].address()}]);
             json!({"name": (["Ann", "Ben", "Cleo", "Dan"][*who]), "holder": {"keys": {"wallets": wallets}}})
         });
-        let seats = Vec::from_iter(people.chain(others));
+        let seats: Vec<_> = people.chain(others).collect();
         let msg = json!({"name": name, "charter": charter, "seats": seats, "founded": founded});
         let (sender, admin, salt) = (founder.address(), Some(address.as_str()), name.as_bytes());
         let msg = instantiate2(sender, admin, code, name, &msg, vec![], salt).unwrap();

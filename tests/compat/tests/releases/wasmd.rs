@@ -40,7 +40,7 @@ async fn grow(people: &People, group: &str) {
             .call(
                 ANN,
                 group,
-                json!({"add_seats": {"seats": Vec::from_iter(seats)}}),
+                json!({"add_seats": {"seats": seats.collect::<Vec<_>>()}}),
             )
             .await;
     }

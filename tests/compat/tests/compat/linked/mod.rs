@@ -23,11 +23,14 @@ fn pay(site: &Hosted, club: &str, treasurer: &str, cents: &[&str]) {
     let mut status = until_ok(|| {
         let status = site.json(&format!("books status {club} --key {treasurer}"));
         let payments = status["to_pay"].as_array().unwrap().iter();
-        let mut amounts = Vec::from_iter(payments.filter_map(|payment| payment["amount"].as_str()));
+        let mut amounts: Vec<_> = payments
+            .filter_map(|payment| payment["amount"].as_str())
+            .collect();
         amounts.sort_unstable();
-        match amounts == cents {
-            true => Ok(status),
-            false => Err(status.to_string()),
+        if amounts == cents {
+            Ok(status)
+        } else {
+            Err(status.to_string())
         }
     });
     for amount in cents {

@@ -42,7 +42,9 @@ impl<'a> Member<'a> {
         let mut lines = Vec::new();
         for item in self.items(group, route) {
             let values = fields.iter().filter_map(|field| item.get(field));
-            let cells = Vec::from_iter(values.map(|value| value.to_string().replace('"', "")));
+            let cells: Vec<_> = values
+                .map(|value| value.to_string().replace('"', ""))
+                .collect();
             lines.push(cells.join(", "));
         }
         lines.sort();

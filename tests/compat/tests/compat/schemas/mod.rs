@@ -45,7 +45,10 @@ fn compare_files(file: &str, old: &str, new: &str) -> Vec<String> {
                 .collect()
         }),
         "permissions.json" => compare_each(&old, &new, |old, new| {
-            Vec::from_iter((old != new).then(|| format!(" is for {new} instead of {old}")))
+            (old != new)
+                .then(|| format!(" is for {new} instead of {old}"))
+                .into_iter()
+                .collect::<Vec<_>>()
         }),
         "asyncapi.json" => compare_each(&old["channels"], &new["channels"], |_, _| Vec::new()),
         _ => compare_schemas(&old, &new, Direction::Sent),

@@ -74,7 +74,9 @@ impl<'a> Outline<'a> {
         for part in items(&schema["allOf"]) {
             self.read(document, part, is_alternative);
         }
-        let alternatives = Vec::from_iter(items(&schema["oneOf"]).chain(items(&schema["anyOf"])));
+        let alternatives: Vec<_> = items(&schema["oneOf"])
+            .chain(items(&schema["anyOf"]))
+            .collect();
         // An optional value is written as a choice between its type and null.
         let choices = alternatives
             .iter()

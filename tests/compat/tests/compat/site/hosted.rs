@@ -147,13 +147,13 @@ impl Hosted {
     pub fn attempt(&self, line: &str) -> Result<String, String> {
         let output = self.output(line);
         let printed = String::from_utf8(output.stdout).unwrap();
-        match output.status.success() {
-            true => Ok(printed),
-            false => Err(format!(
+        if !output.status.success() {
+            return Err(format!(
                 "{line}: {printed}{}",
                 String::from_utf8_lossy(&output.stderr)
-            )),
+            ));
         }
+        Ok(printed)
     }
 
     #[track_caller]

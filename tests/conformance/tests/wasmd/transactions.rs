@@ -557,9 +557,10 @@ async fn answers(scene: &Scene<'_>, make: fn(&Scene<'_>) -> Draft) -> Value {
     let tx = make(scene).sign(scene.me, &chain.id, &account).unwrap();
     let sent = chain.broadcast("broadcast_tx_sync", &tx).await.unwrap();
     let taken = sent["body"]["result"]["code"] == 0;
-    let included = match taken {
-        true => included(chain, &sent).await,
-        false => Value::Null,
+    let included = if taken {
+        included(chain, &sent).await
+    } else {
+        Value::Null
     };
     let again = chain.broadcast("broadcast_tx_sync", &tx).await.unwrap();
     // This comes last because, on wasmd, a check advances the sequence for later transactions in the same block.

@@ -273,8 +273,9 @@ fn unparsable(results: &mut Value) {
 async fn hidden(node: &Node, call: Call, hash: Option<&str>) -> Answer {
     let asked = hash_of(&call);
     let is_meant = hash.is_none_or(|hash| hash.eq_ignore_ascii_case(&asked));
-    match is_meant {
-        true => unsent(&call),
-        false => call.ask(node).await,
+    if is_meant {
+        unsent(&call)
+    } else {
+        call.ask(node).await
     }
 }

@@ -65,12 +65,11 @@ async fn respond(
 ) -> Result<Response<Body>, BrokenOff> {
     let (mut parts, body) = request.into_parts();
     let is_socket = parts.uri.path() == "/websocket";
-    let call = match is_socket {
-        true => Call::own("websocket", &json!({})),
-        false => {
-            let body = to_bytes(Body::new(body), MAX_BODY).await;
-            Call::read(&parts.method, &parts.uri, body.map_err(|_| BrokenOff)?)
-        }
+    let call = if is_socket {
+        Call::own("websocket", &json!({}))
+    } else {
+        let body = to_bytes(Body::new(body), MAX_BODY).await;
+        Call::read(&parts.method, &parts.uri, body.map_err(|_| BrokenOff)?)
     };
     match state.answer(call).await {
         Reply::None => Err(BrokenOff),

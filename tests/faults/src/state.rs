@@ -56,9 +56,10 @@ impl State {
         for rule in rules {
             let is_wait = matches!(rule.fault, Fault::Late(_) | Fault::Held(_));
             if (is_wait || other.is_none()) && rule.takes(call, *nth, self.seed) {
-                match is_wait {
-                    true => waits.push(rule.fault.clone()),
-                    false => other = Some(rule.fault.clone()),
+                if is_wait {
+                    waits.push(rule.fault.clone());
+                } else {
+                    other = Some(rule.fault.clone());
                 }
             }
         }

@@ -13,8 +13,8 @@ pub fn backup(what: &str, file: &Path, home: &Path) -> Result<(), String> {
         .arg(home)
         .output()
         .unwrap();
-    match output.status.success() {
-        true => Ok(()),
-        false => Err(String::from_utf8_lossy(&output.stderr).into_owned()),
+    if !output.status.success() {
+        return Err(String::from_utf8_lossy(&output.stderr).into_owned());
     }
+    Ok(())
 }

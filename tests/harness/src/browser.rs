@@ -172,9 +172,12 @@ impl Browser {
         let file = format!("\"file\"; filename=\"{name}\"\r\nContent-Type: text/html");
         let fields = [&[("form", "attach")], fields].concat().into_iter();
         let parts = fields.map(|(name, value)| (format!("\"{name}\""), value));
-        let parts = Vec::from_iter(parts.chain([(file, content)]).map(|(head, value)| {
-            format!("--cut\r\nContent-Disposition: form-data; name={head}\r\n\r\n{value}\r\n")
-        }));
+        let parts: Vec<_> = parts
+            .chain([(file, content)])
+            .map(|(head, value)| {
+                format!("--cut\r\nContent-Disposition: form-data; name={head}\r\n\r\n{value}\r\n")
+            })
+            .collect();
         let request = self.request(Method::POST, &self.path);
         let request = request.header("content-type", "multipart/form-data; boundary=cut");
         self.follow(request.body(parts.concat() + "--cut--\r\n"))

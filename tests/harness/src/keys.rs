@@ -23,9 +23,10 @@ const PASSKEY_USERS: [&str; 12] = [
 
 /// Returns the public key of a person's passkey, or the address of their wallet.
 pub fn key_of(name: &str) -> String {
-    match PASSKEY_USERS.contains(&name) {
-        true => Passkey::of(name).key(),
-        false => ethereum(name).address(),
+    if PASSKEY_USERS.contains(&name) {
+        Passkey::of(name).key()
+    } else {
+        ethereum(name).address()
     }
 }
 

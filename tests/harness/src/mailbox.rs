@@ -117,7 +117,7 @@ impl Server {
                 None if line == "DATA" => {
                     say("354 go on");
                     let mail = lines.by_ref().take_while(|line| line != END_OF_MESSAGE);
-                    match self.receive(&Vec::from_iter(mail).join("\n")) {
+                    match self.receive(&mail.collect::<Vec<_>>().join("\n")) {
                         Some(reply) => reply,
                         None => return,
                     }

@@ -43,8 +43,8 @@ pub fn mutate(mut json: Value, (place, how): Change) -> Value {
 
 fn other_text(text: &str, how: Index) -> String {
     let length = text.chars().count();
-    let start = String::from_iter(text.chars().take(how.index(length + 1)));
-    let rest = String::from_iter(text.chars().skip(start.chars().count() + 1));
+    let start: String = text.chars().take(how.index(length + 1)).collect();
+    let rest: String = text.chars().skip(start.chars().count() + 1).collect();
     let others = [
         String::new(),
         u128::MAX.to_string(),

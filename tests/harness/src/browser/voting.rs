@@ -76,9 +76,10 @@ impl Browser {
         };
         let receipt = answer["receipt"].as_str().unwrap();
         let proposal = self.path.split(['?', '#']).next().unwrap();
-        let next = match answer["isCounted"].as_bool().unwrap() {
-            true => format!("{proposal}?receipt={receipt}"),
-            false => format!("/receipts/{receipt}"),
+        let next = if answer["isCounted"].as_bool().unwrap() {
+            format!("{proposal}?receipt={receipt}")
+        } else {
+            format!("/receipts/{receipt}")
         };
         self.open(&next).await
     }

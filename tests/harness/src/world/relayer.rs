@@ -129,9 +129,10 @@ impl World {
 
     /// Sends a GET to the public port if the path starts with `/api/`, and otherwise to the admin port.
     pub async fn get(&self, relay: &Relay, path: &str) -> (u16, Value) {
-        let url = match path.starts_with("/api/") {
-            true => relay.api_url(),
-            false => relay.admin_url(),
+        let url = if path.starts_with("/api/") {
+            relay.api_url()
+        } else {
+            relay.admin_url()
         };
         let url = format!("{url}{path}");
         let answer = self.http.get(url).send().await.unwrap();

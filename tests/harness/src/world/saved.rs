@@ -85,7 +85,7 @@ impl SavedWorld {
     pub async fn start(&self) -> World {
         let folder = tempfile::tempdir().unwrap();
         self.files.write(folder.path(), "");
-        let names = Vec::from_iter(self.names.iter().map(String::as_str));
+        let names: Vec<_> = self.names.iter().map(String::as_str).collect();
         World::in_folder(folder, &names, self.chain_config.clone(), self.clock).await
     }
 }

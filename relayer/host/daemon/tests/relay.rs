@@ -18,6 +18,7 @@ mod relay {
     mod decisions;
     mod disk;
     mod docs;
+    mod engine_example;
     mod failing_orders;
     mod failing_transactions;
     mod faults;

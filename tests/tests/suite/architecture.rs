@@ -6,346 +6,43 @@ use std::process::Command;
 
 use serde_json::Value;
 
-/// The workspace crates that each crate may depend on. `folkmoot` is the binary.
-const ARROWS: &[(&str, &[&str])] = &[
-    ("folkmoot-wire-derive", &[]),
-    ("folkmoot-wire", &["folkmoot-wire-derive"]),
-    ("folkmoot-rules", &["folkmoot-wire"]),
-    ("folkmoot-counting", &[]),
-    ("folkmoot-allocator", &[]),
-    ("folkmoot-encryption", &[]),
-    (
-        "folkmoot-ballot-box",
-        &[
-            "folkmoot-api",
-            "folkmoot-counting",
-            "folkmoot-encryption",
-            "folkmoot-rules",
-            "folkmoot-wire",
-        ],
-    ),
-    (
-        "folkmoot-booth",
-        &[
-            "folkmoot-api",
-            "folkmoot-counting",
-            "folkmoot-encryption",
-            "folkmoot-rules",
-            "folkmoot-wire",
-        ],
-    ),
-    (
-        "folkmoot-booth-wasm",
-        &["folkmoot-api", "folkmoot-booth", "folkmoot-wire"],
-    ),
-    (
-        "folkmoot-audit",
-        &[
-            "folkmoot-api",
-            "folkmoot-booth",
-            "folkmoot-chain",
-            "folkmoot-protocol",
-        ],
-    ),
-    (
-        "folkmoot-proxy",
-        &["folkmoot-api", "folkmoot-rules", "folkmoot-wire"],
-    ),
-    ("folkmoot-api", &["folkmoot-rules", "folkmoot-wire"]),
-    (
-        "folkmoot-group",
-        &[
-            "folkmoot-allocator",
-            "folkmoot-api",
-            "folkmoot-rules",
-            "folkmoot-wire",
-        ],
-    ),
-    (
-        "folkmoot-upgrade",
-        &["folkmoot-api", "folkmoot-rules", "folkmoot-wire"],
-    ),
-    ("model", &["folkmoot-group", "folkmoot-rules"]),
-    ("folkmoot-plan", &["folkmoot-rules"]),
-    ("folkmoot-balance", &["folkmoot-api"]),
-    ("folkmoot-private-files", &[]),
-    ("folkmoot-database", &["folkmoot-private-files"]),
-    (
-        "folkmoot-store",
-        &["folkmoot-private-files", "folkmoot-database"],
-    ),
-    ("folkmoot-ecdsa", &[]),
-    ("folkmoot-localnet", &["folkmoot-chain", "folkmoot-ecdsa"]),
-    ("folkmoot-wasmd", &[]),
-    ("faults", &[]),
-    ("test-support", &[]),
-    ("outline", &[]),
-    ("folkmoot-chain", &["folkmoot-private-files"]),
-    (
-        "folkmoot-protocol",
-        &[
-            "folkmoot-api",
-            "folkmoot-chain",
-            "folkmoot-proxy",
-            "folkmoot-rules",
-        ],
-    ),
-    ("folkmoot-commons", &["folkmoot-rules"]),
-    ("folkmoot-http", &["folkmoot-commons", "folkmoot-protocol"]),
-    ("folkmoot-outbound", &[]),
-    ("folkmoot-client", &["folkmoot-commons"]),
-    (
-        "folkmoot-hub",
-        &[
-            "folkmoot-database",
-            "folkmoot-api",
-            "folkmoot-chain",
-            "folkmoot-commons",
-            "folkmoot-journal",
-            "folkmoot-outbound",
-            "folkmoot-rules",
-            "folkmoot-wallets",
-            "folkmoot-protocol",
-        ],
-    ),
-    (
-        "folkmoot-gateway",
-        &[
-            "folkmoot-http",
-            "folkmoot-commons",
-            "folkmoot-hub",
-            "folkmoot-journal",
-        ],
-    ),
-    ("folkmoot-input", &["folkmoot-api", "folkmoot-rules"]),
-    (
-        "folkmoot-words",
-        &["folkmoot-api", "folkmoot-input", "folkmoot-rules"],
-    ),
-    (
-        "folkmoot-founding",
-        &[
-            "folkmoot-api",
-            "folkmoot-chain",
-            "folkmoot-rules",
-            "folkmoot-words",
-        ],
-    ),
-    (
-        "folkmoot-journal",
-        &[
-            "folkmoot-database",
-            "folkmoot-api",
-            "folkmoot-chain",
-            "folkmoot-rules",
-            "folkmoot-upgrade",
-            "folkmoot-words",
-            "folkmoot-protocol",
-        ],
-    ),
-    (
-        "folkmoot-services",
-        &[
-            "folkmoot-api",
-            "folkmoot-audit",
-            "folkmoot-balance",
-            "folkmoot-booth",
-            "folkmoot-chain",
-            "folkmoot-database",
-            "folkmoot-wallets",
-            "folkmoot-founding",
-            "folkmoot-input",
-            "folkmoot-journal",
-            // Only for recognising this machine's address. Requests go through the links.
-            "folkmoot-outbound",
-            "folkmoot-presets",
-            "folkmoot-protocol",
-            "folkmoot-rules",
-            "folkmoot-words",
-        ],
-    ),
-    (
-        "folkmoot-mail",
-        &[
-            "folkmoot-api",
-            "folkmoot-chain",
-            "folkmoot-journal",
-            "folkmoot-protocol",
-            "folkmoot-rules",
-            "folkmoot-services",
-            "folkmoot-words",
-        ],
-    ),
-    (
-        "folkmoot-pages",
-        &[
-            "folkmoot-mail",
-            "folkmoot-services",
-            "folkmoot-http",
-            "folkmoot-audit",
-            "folkmoot-booth",
-            "folkmoot-counting",
-            "folkmoot-database",
-            // Only for signing downloads and comparing names. Pages never query a node.
-            "folkmoot-chain",
-            "folkmoot-commons",
-            "folkmoot-hub",
-            "folkmoot-api",
-            "folkmoot-founding",
-            "folkmoot-input",
-            "folkmoot-journal",
-            "folkmoot-presets",
-            "folkmoot-rules",
-            "folkmoot-wallets",
-            "folkmoot-words",
-            "folkmoot-protocol",
-        ],
-    ),
-    (
-        "folkmoot-backup",
-        &[
-            "folkmoot-services",
-            "folkmoot-words",
-            "folkmoot-database",
-            "folkmoot-journal",
-            "folkmoot-store",
-            "folkmoot-chain",
-            "folkmoot-daemon",
-            "folkmoot-hub",
-            "folkmoot-pages",
-        ],
-    ),
-    ("folkmoot-presets", &["folkmoot-api", "folkmoot-rules"]),
-    (
-        "folkmoot-wallets",
-        &[
-            "folkmoot-api",
-            "folkmoot-chain",
-            "folkmoot-ecdsa",
-            "folkmoot-rules",
-        ],
-    ),
-    (
-        "folkmoot-embedded",
-        &[
-            "folkmoot-proxy",
-            "folkmoot-ballot-box",
-            "folkmoot-group",
-            "folkmoot-localnet",
-            "folkmoot-upgrade",
-        ],
-    ),
-    (
-        "folkmoot-engine",
-        &[
-            "folkmoot-outbound",
-            "folkmoot-api",
-            "folkmoot-chain",
-            "folkmoot-plan",
-            "folkmoot-rules",
-            "folkmoot-store",
-            "folkmoot-wallets",
-            "folkmoot-protocol",
-        ],
-    ),
-    (
-        "folkmoot-daemon",
-        &[
-            "folkmoot-outbound",
-            "folkmoot-services",
-            "folkmoot-http",
-            "folkmoot-database",
-            "folkmoot-engine",
-            "folkmoot-commons",
-            "folkmoot-gateway",
-            "folkmoot-hub",
-            "folkmoot-founding",
-            "folkmoot-input",
-            "folkmoot-journal",
-            "folkmoot-pages",
-            "folkmoot-words",
-            "folkmoot-chain",
-            "folkmoot-api",
-            "folkmoot-plan",
-            "folkmoot-rules",
-            "folkmoot-store",
-            "folkmoot-wallets",
-            "folkmoot-protocol",
-        ],
-    ),
-    (
-        "folkmoot-site",
-        &[
-            "folkmoot-api",
-            "folkmoot-protocol",
-            "folkmoot-services",
-            "folkmoot-words",
-            "folkmoot-founding",
-            "folkmoot-backup",
-            "folkmoot-chain",
-            "folkmoot-daemon",
-            "folkmoot-input",
-            "folkmoot-journal",
-            "folkmoot-localnet",
-            "folkmoot-pages",
-            "folkmoot-rules",
-        ],
-    ),
-    (
-        "folkmoot-stories",
-        &[
-            "folkmoot-services",
-            "folkmoot-words",
-            "folkmoot-booth",
-            "folkmoot-founding",
-            "folkmoot-wallets",
-            "folkmoot-commons",
-            "folkmoot-hub",
-            "folkmoot-pages",
-            "folkmoot-chain",
-            "folkmoot-daemon",
-            "folkmoot-embedded",
-            "folkmoot-localnet",
-            "folkmoot-outbound",
-            "folkmoot-plan",
-            "folkmoot-presets",
-            "folkmoot-rules",
-            "folkmoot-protocol",
-            "folkmoot-api",
-        ],
-    ),
-    (
-        "folkmoot",
-        &[
-            "folkmoot-services",
-            "folkmoot-audit",
-            "folkmoot-booth",
-            "folkmoot-counting",
-            "folkmoot-backup",
-            "folkmoot-services",
-            "folkmoot-client",
-            "folkmoot-commons",
-            "folkmoot-hub",
-            "folkmoot-founding",
-            "folkmoot-input",
-            "folkmoot-journal",
-            "folkmoot-words",
-            "folkmoot-chain",
-            "folkmoot-daemon",
-            "folkmoot-embedded",
-            "folkmoot-localnet",
-            "folkmoot-outbound",
-            "folkmoot-plan",
-            "folkmoot-presets",
-            "folkmoot-rules",
-            "folkmoot-site",
-            "folkmoot-store",
-            "folkmoot-stories",
-            "folkmoot-wallets",
-            "folkmoot-api",
-            "folkmoot-protocol",
-        ],
-    ),
+/// A crate may depend only on crates in its own folder, or in a folder that comes earlier here.
+const FOLDERS: [&str; 10] = [
+    "contracts",
+    "relayer/core",
+    "localnet",
+    "relayer/app",
+    "relayer/resources",
+    "relayer/pages",
+    "relayer/host",
+    "relayer/cli",
+    "tests",
+    "scripts",
+];
+
+/// The same order within the relayer's core.
+const CORE: [&str; 10] = [
+    "relayer/core/plan",
+    "relayer/core/ecdsa",
+    "relayer/core/outbound",
+    "relayer/core/private-files",
+    "relayer/core/database",
+    "relayer/core/store",
+    "relayer/core/chain",
+    "relayer/core/wallets",
+    "relayer/core/protocol",
+    "relayer/core/engine",
+];
+
+/// Crates without I/O, which may depend only on each other and on the crates in `contracts`.
+const PURE: [&str; 7] = [
+    "folkmoot-balance",
+    "folkmoot-booth",
+    "folkmoot-commons",
+    "folkmoot-input",
+    "folkmoot-plan",
+    "folkmoot-presets",
+    "folkmoot-words",
 ];
 
 /// Forbidden dependencies, which would bring in storage, a clock, a network or a runtime.
@@ -445,10 +142,9 @@ fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
     dependencies_of(|kind| kind.is_null())
 }
 
-/// Returns each workspace crate's dependencies of some kinds. Cargo reports a normal dependency's kind as null.
 #[expect(clippy::unwrap_used, reason = "a helper of tests")]
-fn dependencies_of(is_meant: impl Fn(&Value) -> bool) -> BTreeMap<String, BTreeSet<String>> {
-    let metadata = Command::new(env!("CARGO"))
+fn metadata() -> Value {
+    let output = Command::new(env!("CARGO"))
         .args([
             "metadata",
             "--format-version",
@@ -460,11 +156,17 @@ fn dependencies_of(is_meant: impl Fn(&Value) -> bool) -> BTreeMap<String, BTreeS
         .output()
         .unwrap();
     assert!(
-        metadata.status.success(),
+        output.status.success(),
         "{}",
-        String::from_utf8_lossy(&metadata.stderr)
+        String::from_utf8_lossy(&output.stderr)
     );
-    let metadata: Value = serde_json::from_slice(&metadata.stdout).unwrap();
+    serde_json::from_slice(&output.stdout).unwrap()
+}
+
+/// Returns each workspace crate's dependencies of some kinds. Cargo reports a normal dependency's kind as null.
+#[expect(clippy::unwrap_used, reason = "a helper of tests")]
+fn dependencies_of(is_meant: impl Fn(&Value) -> bool) -> BTreeMap<String, BTreeSet<String>> {
+    let metadata = metadata();
     let name = |of: &Value| of["name"].as_str().unwrap().to_owned();
     let built_on = |package: &Value| {
         let dependencies = package["dependencies"].as_array().unwrap().iter();
@@ -479,34 +181,79 @@ fn dependencies_of(is_meant: impl Fn(&Value) -> bool) -> BTreeMap<String, BTreeS
         .collect()
 }
 
-#[test]
-fn arrows_between_the_crates_go_one_way() {
-    let dependencies = dependencies();
-    let own: BTreeSet<&str> = dependencies.keys().map(String::as_str).collect();
-    for (name, allowed) in ARROWS {
-        let found = dependencies[*name].iter().map(String::as_str);
-        let found: BTreeSet<&str> = found.filter(|other| own.contains(other)).collect();
-        let allowed: BTreeSet<&str> = allowed.iter().copied().collect();
-        assert!(
-            found.is_subset(&allowed),
-            "{name} is built on {found:?}, it may be on {allowed:?}"
-        );
+/// Returns the path of each workspace crate's manifest, relative to the repository.
+#[expect(clippy::unwrap_used, reason = "a helper of tests")]
+fn manifests() -> BTreeMap<String, PathBuf> {
+    let metadata = metadata();
+    let workspace = metadata["workspace_root"].as_str().unwrap();
+    let mut manifests = BTreeMap::new();
+    for package in metadata["packages"].as_array().unwrap() {
+        let name = package["name"].as_str().unwrap().to_owned();
+        let manifest = Path::new(package["manifest_path"].as_str().unwrap());
+        manifests.insert(name, manifest.strip_prefix(workspace).unwrap().to_owned());
     }
-    // whoever joins the workspace gets a line above; these may know all
-    let named: BTreeSet<&str> = ARROWS
-        .iter()
-        .map(|(name, _)| *name)
-        .chain([
-            "chaos",
-            "compat",
-            "conformance",
-            "harness",
-            "durability",
-            "stories",
-            "xtask",
-        ])
-        .collect();
-    assert_eq!(own, named);
+    manifests
+}
+
+/// Checks that `order` has a folder for each crate below `parent`, and that none depends on a crate in a later folder.
+fn assert_ordered(parent: &str, order: &[&str]) {
+    let mut positions = BTreeMap::new();
+    for (name, manifest) in manifests() {
+        if manifest.starts_with(parent) {
+            let position = order.iter().position(|folder| manifest.starts_with(folder));
+            let position = position.unwrap_or_else(|| panic!("{name} is in none of {order:?}"));
+            positions.insert(name, position);
+        }
+    }
+    assert!(positions.len() >= order.len(), "found only {positions:?}");
+    let dependencies = dependencies();
+    for (name, position) in &positions {
+        for dependency in &dependencies[name] {
+            assert!(
+                positions.get(dependency) <= Some(position),
+                "{name} depends on {dependency}, whose folder comes after {}",
+                order[*position]
+            );
+        }
+    }
+}
+
+#[test]
+fn no_crate_depends_on_a_later_folder() {
+    assert_ordered("", &FOLDERS);
+}
+
+#[test]
+fn no_core_crate_depends_on_a_later_one() {
+    assert_ordered("relayer/core", &CORE);
+}
+
+/// Cargo builds the dependencies of a crate's tests for its examples too.
+#[test]
+fn the_engines_example_needs_only_the_core_and_the_contracts() {
+    let manifests = manifests();
+    for dependency in &dependencies_of(|_| true)["folkmoot-engine"] {
+        if let Some(manifest) = manifests.get(dependency) {
+            let is_allowed =
+                manifest.starts_with("relayer/core") || manifest.starts_with("contracts");
+            assert!(is_allowed, "the engine's example builds {dependency}");
+        }
+    }
+}
+
+#[test]
+fn pure_crates_depend_only_on_each_other_and_the_contracts() {
+    let manifests = manifests();
+    let dependencies = dependencies();
+    for name in PURE {
+        for dependency in &dependencies[name] {
+            if let Some(manifest) = manifests.get(dependency) {
+                let is_pure =
+                    PURE.contains(&dependency.as_str()) || manifest.starts_with("contracts");
+                assert!(is_pure, "{name} depends on {dependency}");
+            }
+        }
+    }
 }
 
 /// Cargo lets a crate's tests depend on crates that depend on it, which makes them as slow to build as those. Only the

@@ -131,7 +131,6 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let signers = record.minutes.iter().flat_map(|minutes| &minutes.signers);
     let signers = signers.map(|(office, member)| signer(req, &names, &record, *office, member));
     let signers = signers.collect();
-    let place = Some(req.words.foreign(&meeting.place)).filter(|place| !place.is_empty());
     let without_results = meetings::unreached_by_results(cx, group, &meeting).await?;
     let unreached = meetings::unreached_members(cx, group, &meeting, &record).await?;
     let mut editing = Editing::handle(&mut page, group, &meeting, &record).await?;
@@ -141,11 +140,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         title: page.title.clone(),
         state: state(req, &meeting),
-        when: [req.when(meeting.at).text]
-            .into_iter()
-            .chain(place)
-            .collect::<Vec<_>>()
-            .join(" · "),
+        when: time_and_place(req, &meeting),
         link: Text::uri(&meeting.link),
         remarks: remarks(req, group, &meeting),
         takes_minutes: !meeting.is_cancelled && !meeting.is_elsewhere,
@@ -171,6 +166,15 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     };
     page.screen(&screen);
     page.finish()
+}
+
+fn time_and_place(req: &RequestContext, meeting: &Meeting) -> String {
+    let time = req.when(meeting.at).text;
+    let place = req.words.foreign(&meeting.place);
+    if place.is_empty() {
+        return time;
+    }
+    format!("{time} · {place}")
 }
 
 fn links(

@@ -104,16 +104,8 @@ impl Signer<'_> {
         let has_negatives = written.iter().any(|amount| *amount < 0);
         if count(&[Mark::Credit, Mark::Plus]) > 0 && !has_negatives && count(&[Mark::None]) > 0 {
             // Only money in is marked.
-            let signed = self.entries.iter().zip(&written);
-            let signed = signed.map(|(entry, amount)| {
-                if entry.mark == Mark::None {
-                    -amount
-                } else {
-                    *amount
-                }
-            });
             return Ok(Options {
-                amounts: vec![signed.collect(), written.clone()],
+                amounts: vec![self.negate_unmarked(), written.clone()],
                 doubt: None,
                 is_assumed: false,
             });
@@ -148,6 +140,15 @@ impl Signer<'_> {
             options.amounts.splice(..0, answered);
         }
         Ok(options)
+    }
+
+    /// Returns the amounts, reading each one without a mark as money out.
+    fn negate_unmarked(&self) -> Vec<i64> {
+        let signed = self.entries.iter().map(|entry| match entry.mark {
+            Mark::None => -entry.transaction.amount,
+            _ => entry.transaction.amount,
+        });
+        signed.collect()
     }
 
     /// Whether the amounts are in one column, without any sign or word for their direction.

@@ -141,46 +141,32 @@ impl Hub {
         let federation_client = Arc::new(FederationClient::new(
             peers, importer, &metrics, &chain, &accounts, &store, &clock,
         ));
+        let authenticator =
+            Authenticator::new(&settings, http, &chain, &accounts, &store, &audit, &clock);
+        let federation_server = FederationServer::new(
+            origin,
+            &chain,
+            &accounts,
+            &store,
+            &checkpoints,
+            &audit,
+            &clock,
+        );
+        let commands = Commands::new(&chain, &accounts, &store, motions, &federation_client);
+        let reconciler =
+            Reconciler::new(&metrics, &chain, &accounts, &store, &governance, &members);
+        let proposals = &governance.proposals;
+        let projector = Projector::new(&metrics, &chain, &store, proposals, &members, &clock);
         Self {
             heavy: HeavyLimiter::new(),
-            authenticator: Opaque::new(Authenticator::new(
-                &settings, http, &chain, &accounts, &store, &audit, &clock,
-            )),
-            federation_server: Opaque::new(FederationServer::new(
-                origin,
-                &chain,
-                &accounts,
-                &store,
-                &checkpoints,
-                &audit,
-                &clock,
-            )),
-            commands: Opaque::new(Commands::new(
-                &chain,
-                &accounts,
-                &store,
-                motions,
-                &federation_client,
-            )),
+            authenticator: Opaque::new(authenticator),
+            federation_server: Opaque::new(federation_server),
+            commands: Opaque::new(commands),
             queries: Opaque::new(Queries::new(&chain, &store)),
             reports: Opaque::new(Reports::new(&store)),
             downloads: Opaque::new(DownloadSigner::new(&chain, &accounts, &store)),
-            reconciler: Opaque::new(Reconciler::new(
-                &metrics,
-                &chain,
-                &accounts,
-                &store,
-                &governance,
-                &members,
-            )),
-            projector: Opaque::new(Projector::new(
-                &metrics,
-                &chain,
-                &store,
-                &governance.proposals,
-                &members,
-                &clock,
-            )),
+            reconciler: Opaque::new(reconciler),
+            projector: Opaque::new(projector),
             settings,
             metrics,
             journal,

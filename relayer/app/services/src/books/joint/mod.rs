@@ -6,6 +6,7 @@ pub mod former;
 pub(super) mod handover_steps;
 pub(super) mod handovers;
 pub(super) mod holder_evidence;
+mod holder_transfers;
 pub(super) mod parts;
 pub(super) mod periods;
 pub(super) mod ratio;

@@ -8,6 +8,7 @@ pub(super) mod differences;
 pub(super) mod list;
 mod lost;
 pub(super) mod obligation;
+mod partial_shares;
 pub(super) mod payment_selection;
 mod set_off;
 pub(super) mod side;

@@ -3,25 +3,25 @@
 //! A new kind needs a constructor that gives it a key and its sides, and a line in `list::gather`. The arithmetic, the
 //! forms and the check of a statement then apply to it. A party that isn't a group has no side.
 
-use cosmwasm_std::{Coin, Uint256};
+use cosmwasm_std::Coin;
 use folkmoot_api::books::Entry;
 use folkmoot_api::funding::payee_seat;
 use folkmoot_journal::{Group, Movement};
 use folkmoot_rules::SeatId;
 
+use super::partial_shares::part_to_enter;
 use super::side::Side;
 use super::transfers::{TransferKind, Transfers};
 use super::types::{ObligationKind, Role};
 use crate::base::context::Context;
-use crate::base::membership::group_in_seat;
 use crate::base::secret::id_of;
 use crate::books::bank_account::PayTo;
 use crate::books::common::access::{has_own_account, is_running, payment_id, takes_late_income};
 use crate::books::common::amounts::{total, units};
-use crate::books::common::custody::{NOW, bank_for, bank_of, holders, is_same};
+use crate::books::common::custody::{NOW, bank_for, holders, is_same};
 use crate::books::joint::confirmation::Check;
 use crate::books::joint::handovers::Handover;
-use crate::books::joint::periods::{debt_for, spendable};
+use crate::books::joint::periods::debt_for;
 use crate::books::ledger::key::{Key, PaymentPosition, key};
 use crate::books::ledger::movements;
 use crate::books::ledger::records::Payment;
@@ -29,7 +29,6 @@ use crate::books::payments::cancellable::is_cancelled;
 use crate::books::payments::cancellations::has_return_entry;
 use crate::books::payments::committee_returns;
 use crate::books::payments::group_payment::{GroupPayment, earlier_entry};
-use crate::links::releases::may_run_old_release;
 
 /// The member who owes dues.
 pub(crate) struct Debtor {
@@ -469,34 +468,4 @@ impl<'a> Obligation<'a> {
                 && (side.role == Role::Payer || self.awaited_entry().is_none())
         })
     }
-}
-
-/// Returns the part of a share that has arrived and isn't in the books, or a negative amount if it has bounced.
-fn part_to_enter(cx: Context<'_>, share: &GroupPayment<'_>, received: &Side<'_>) -> Option<i64> {
-    let joint = share.payee;
-    joint
-        .accounts()
-        .filter(|_| received.is_stated && share.is_divisible && share.is_from_partner())?;
-    let part = received
-        .paid()
-        .min(received.due)
-        .saturating_sub(received.booked);
-    let is_possible = match part {
-        0 => false,
-        1.. => part < share.rest(),
-        // Money that has been spent stays in the books, and is owed to the account holder.
-        _ => {
-            is_same(received.bank, bank_of(cx.chain, joint))
-                && (share.waiting().is_some()
-                    || spendable(joint, &share.payment.coin.denom)
-                        >= Uint256::from(part.unsigned_abs()))
-        }
-    };
-    // Release 0.1.1 knows a share only by an entry for the whole amount.
-    let mut partners = joint
-        .state
-        .seats
-        .held_by_groups()
-        .filter_map(|seat| group_in_seat(cx.chain, seat));
-    (is_possible && !partners.any(|partner| may_run_old_release(cx, partner))).then_some(part)
 }

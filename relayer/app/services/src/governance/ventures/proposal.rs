@@ -75,13 +75,7 @@ pub async fn proposal<H: Host>(
         // Admitting the group by a decision would leave its delegate with a second vote.
         actions.retain(|_| plan.delegate().is_none());
         actions = next_admission_actions(group, charter, untrusted.as_ref(), actions);
-        let key = match actions.as_slice() {
-            [] => return Err(Error::conflict("plan-needs-offer").into()),
-            [Action::AmendCharter { .. }] => "forming-title-more-time",
-            [Action::RequestShares { .. }] => "forming-title-request",
-            _ => "forming-title-admit",
-        };
-        (key, newcomer.name)
+        (admission_title_key(&actions)?, newcomer.name)
     } else {
         if steps.contains(&Step::Join) {
             actions.extend(appointment(cx, group, representative)?);
@@ -104,6 +98,15 @@ pub async fn proposal<H: Host>(
         actions,
         parties: Vec::new(),
     })
+}
+
+fn admission_title_key(actions: &[Action]) -> Result<&'static str, Error> {
+    match actions {
+        [] => Err(Error::conflict("plan-needs-offer")),
+        [Action::AmendCharter { .. }] => Ok("forming-title-more-time"),
+        [Action::RequestShares { .. }] => Ok("forming-title-request"),
+        _ => Ok("forming-title-admit"),
+    }
 }
 
 /// Returns the seat that the plan's delegate offers in `group`. Returns `None` if the next step is a [`proposal`], as when

@@ -83,6 +83,11 @@ export class Browser {
     return this.send(this.path, { ...defaultsOf(form[0]), ...answers });
   }
 
+  /** Returns the exact text that the current page asks to sign. */
+  textToSign() {
+    return unescaped(/<pre lang="en">([^<]*)<\/pre>/.exec(this.body)[1]);
+  }
+
   /**
    * @param {string} wallet
    * @param {(text: string) => string | Promise<string>} sign

@@ -118,7 +118,7 @@ copy_assets() {
   local file
   mkdir assets
   echo '{"type": "module"}' >assets/package.json
-  for file in card-code private-key webauthn; do source_of "relayer/pages/assets/$file.js" >"assets/$file.js"; done
+  for file in card-code private-key webauthn; do source_of "$(files_of "/pages/assets/$file.js$")" >"assets/$file.js"; done
 }
 
 # Joining by a mailed link also subscribes Rosa.

@@ -7,7 +7,11 @@
 #               names of Otto, who owes dues, and of Pia, who has paid ahead.
 #   Valley      A federation, with Roy as its treasurer. It is voting on a fair.
 #   Summer      A venture of the Hikers (Hana) and the Swimmers (Sam). The Paddlers (Ria) joined on 4 March, and the
-#               Swimmers left on 1 April. Both changes led to late claims that are open, partly paid and paid.
+#               Swimmers left on 1 April. Late entries followed both changes, and the Swimmers' balance is partly paid.
+#               Release 0.1.2 has claims instead, which are open, partly paid and paid.
+#   Hall        Since 0.1.3. A co-op that elects in the room. Hugo (secretary) and Hedy (treasurer) have changed its member
+#               list, and one more change waits. Hedy has a second passkey, Tablet. The annual meeting's minutes are signed,
+#               and both of its elections are being confirmed. Only Sue (chair) has signed the work day's minutes.
 
 ports[valley]=18088
 valley_mail_port=18089
@@ -23,24 +27,28 @@ record_organisations() {
   node_pid=$!
 
   open_on 2025-01-06
-  for group in riverside valley hikers swimmers paddlers; do on valley site founder-link new | jq -r .link >"$group.link"; done
+  for group in riverside valley hikers swimmers paddlers hall; do on valley site founder-link new | jq -r .link >"$group.link"; done
   step cooperative january
   step federation january
   step venture clubs
   step venture start
+  step hall january
   open_on 2025-03-04
   step cooperative march
   step federation march
   step venture admit
+  step hall march
   open_on 2025-03-10
   step venture lateGrant
   open_on 2025-04-01
   step venture leave
   open_on 2025-04-08
   step venture lateTickets
+  step hall april
   open_on 2025-08-12
   step cooperative august
   step federation august
+  step hall august
   # A site sends its notifications and deletes expired data once a minute.
   sleep 75
   step answers record

@@ -9,6 +9,7 @@ import { eventually } from "./member.mjs";
  * @typedef {object} Answers Every other field keeps the value that the wizard preselects.
  * @property {string} name
  * @property {string} preset
+ * @property {Fields} [options] The fields under "More options".
  * @property {string[]} list Its first person is the founder and treasurer.
  * @property {Fields} money
  * @property {Fields} [boardPowers]
@@ -18,11 +19,11 @@ import { eventually } from "./member.mjs";
  * @param {Group} group
  * @param {Answers} answers
  */
-async function create(group, { name, preset, list, money, boardPowers }) {
+async function create(group, { name, preset, options, list, money, boardPowers }) {
   const founder = group.treasurer;
   const members = list.join("\n");
   await founder.send(readFileSync(`${group.key}.link`, "utf8").trim());
-  await founder.submit("new-group", { name, preset, currency: "USD", button: "next" });
+  await founder.submit("new-group", { name, preset, currency: "USD", ...options, button: "next" });
   await founder.submit("new-group", { "own-name": list[1].split(";")[0], "own-email": founder.email, members, button: "next" });
   await founder.submit("new-group", { button: "next" });
   if (boardPowers) {

@@ -6,6 +6,8 @@ import { setTimeout } from "node:timers/promises";
 import { Browser } from "../browser.mjs";
 
 const FLAGS_AND_COUNTER = Buffer.of(5, 0, 0, 0, 1);
+const DEVICES = "/account/devices";
+const BLOCK_WAIT_MS = 3000;
 
 /** @param {string | Buffer} content */
 const sha256 = (content) => createHash("sha256").update(content).digest();
@@ -58,6 +60,39 @@ export class Member extends Browser {
       clientDataJSON: Buffer.from(client).toString("hex"),
       signature: sign("sha256", Buffer.concat([authenticator, sha256(client)]), this.key).toString("hex"),
     };
+  }
+
+  /**
+   * Adds another passkey in all of this member's groups, as "Add a device" does.
+   * @param {Member} device
+   */
+  async addDevice(device) {
+    await this.send(DEVICES);
+    const [link] = /\/device\/[^<"]+/.exec(await this.send(DEVICES, { form: "add-device" }));
+    await device.send(link);
+    const { challenge, text } = JSON.parse(await device.send(link, { form: "challenge", wallet: device.wallet }));
+    await device.send(link, { form: "connect", challenge, signature: JSON.stringify(device.assertion(text)) });
+    const [, code] = /secret center">([^<]+)/.exec(device.body);
+    await this.send(this.path, { form: "approve-device", "short-code": code });
+    await this.#signPage();
+    await this.#signForEachGroup(`approve-device${device.wallet}`);
+    await device.#signForEachGroup(`confirm-device${this.wallet}`);
+  }
+
+  /**
+   * Sends a form of the page of devices for as long as the page offers it.
+   * @param {string} form
+   */
+  async #signForEachGroup(form) {
+    while ((await this.send(DEVICES)).includes(`value="${form}"`)) {
+      await this.send(DEVICES, { form });
+      await this.#signPage();
+    }
+  }
+
+  async #signPage() {
+    await this.send(this.path, { form: "sign", signature: JSON.stringify(this.assertion(this.textToSign())) });
+    await setTimeout(BLOCK_WAIT_MS);
   }
 
   /**

@@ -32,25 +32,15 @@ async function recordDebt(club) {
 }
 
 /**
- * Has the debtor approve a claim. Both treasurers then record a transfer, and the creditor enters a full payment in its books.
- * @param {Group} debtor
- * @param {Group} creditor
- * @param {{ claimed: number, paid: number }} cents
+ * Has both treasurers record a transfer towards the Swimmers' balance.
+ * @param {number} amount In cents.
  */
-async function payClaim(debtor, creditor, { claimed, paid }) {
-  /** @param {{ kind: string, amount: string }} debt */
-  const isClaim = (debt) => debt.kind === "claim" && Number(debt.amount) === claimed;
-  const { id } = await creditor.find("books/obligations", "items", isClaim);
-  await debtor.act("books/pay-claim", { id, role: "payer" });
-  await debtor.pass();
-  for (const [role, club] of Object.entries({ payer: debtor, payee: creditor })) {
-    const { sides } = await club.call(`books/obligations/${encodeURIComponent(id)}`);
+async function payBalance(amount) {
+  for (const [role, club] of Object.entries({ payer: hikers, payee: swimmers })) {
+    const { id, sides } = await club.find("books/obligations", "items", (debt) => debt.is_balance);
     const { version } = sides.find((side) => side.role === role);
-    await club.call("books/transfers", { id, role, version, step: { record: { amount: paid, reference: `CLAIM-${claimed}` } } });
+    await club.call("books/transfers", { id, role, version, step: { record: { amount, reference: "HK-BALANCE" } } });
   }
-  if (paid < claimed) return;
-  await creditor.act("books/enter-difference", { id, role: "payee" });
-  await creditor.confirmEntry();
 }
 
 export async function clubs() {
@@ -90,8 +80,6 @@ export async function admit() {
 export async function lateGrant() {
   await summer.record("income", { amount: 90000, description: "Council grant", date: "2025-02-20" });
   await summer.record("charges", { amount: 900, description: "Bank fee", date: "2025-02-28" });
-  await payClaim(paddlers, swimmers, { claimed: 10000, paid: 10000 });
-  await payClaim(paddlers, hikers, { claimed: 20000, paid: 5000 });
 }
 
 export async function leave() {
@@ -105,6 +93,5 @@ export async function leave() {
 export async function lateTickets() {
   await summer.record("income", { amount: 63000, description: "Ticket sales", date: "2025-03-20" });
   await summer.record("income", { amount: 6300, description: "Raffle", date: "2025-03-22" });
-  await payClaim(hikers, swimmers, { claimed: 8000, paid: 8000 });
-  await payClaim(paddlers, swimmers, { claimed: 6000, paid: 2500 });
+  await payBalance(5000);
 }

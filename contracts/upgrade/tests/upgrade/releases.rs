@@ -76,10 +76,10 @@ fn groups_and_boxes_of_bd93b99e_go_on_after_migrate() {
     });
 }
 
-/// None of the differences that `assert_replays` allows applies to this release.
+/// None of the differences that `assert_replays` allows applies to these releases.
 #[test]
-fn groups_and_boxes_of_80006bb4_go_on_after_migrate() {
-    for recording in recordings("80006bb4") {
+fn groups_and_boxes_since_80006bb4_go_on_after_migrate() {
+    for recording in ["80006bb4", "d9e080df"].into_iter().flat_map(recordings) {
         let mut chain = Chain::load(&recording);
         for group in &recording.groups {
             chain.upgrade(group, chain.code_of(group)).unwrap();
@@ -188,6 +188,8 @@ fn the_fixtures_fill_every_table() {
             "80006bb4",
             "$%&()*-123456;<=>?@ABCDGILMQRSUVXY[]^abcdeghiklmnpqstuwyz{|}~",
         ),
+        // This release added no table, but extended the records of ~.
+        ("d9e080df", "%()2345<>?GRY^abcdghiklmpqstuwyz{~"),
     ];
     for (release, tables) in releases {
         let mut filled = BTreeSet::new();

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::member::Member;
 use super::start;
 use crate::release::Release;
+use crate::site::recorded_answers::recorded_answer;
 
 /// The debtor, the creditor, the cents claimed and the cents paid, in the order of the amounts.
 ///
@@ -92,12 +93,9 @@ fn open_claims_become_one_balance_and_every_transfer_counts() {
 fn the_id_of_a_leavers_open_claim_names_its_balance() {
     let (site, _mailbox) = start(Release::named("80006bb4"));
     let sam = Member::signed_in(&site, "Sam");
-    let path = format!("{}/books/obligations", site.group("swimmers"));
-    let answers = site.read("answers.jsonl");
-    let recorded: Value =
-        serde_json::from_str(answers.lines().find(|line| line.contains(&path)).unwrap()).unwrap();
+    let recorded = recorded_answer(&site, "swimmers", "books/obligations");
     for amount in ["100", "600", "800"] {
-        let mut claims = recorded["answer"]["items"].as_array().unwrap().iter();
+        let mut claims = recorded["items"].as_array().unwrap().iter();
         let id = claims.find(|claim| claim["amount"] == amount).unwrap()["id"]
             .as_str()
             .unwrap();

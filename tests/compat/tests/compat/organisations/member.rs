@@ -2,7 +2,7 @@
 
 use harness::browser::Browser;
 use harness::http::block_on;
-use harness::keys::key_of;
+use harness::keys::Passkey;
 use serde_json::{Value, json};
 
 use crate::site::hosted::Hosted;
@@ -11,13 +11,36 @@ use crate::site::hosted::Hosted;
 pub struct Member<'a> {
     site: &'a Hosted,
     browser: Browser,
+    passkey: Passkey,
 }
 
 impl<'a> Member<'a> {
-    pub fn signed_in(site: &'a Hosted, name: &'static str) -> Self {
-        let mut browser = block_on(Browser::at(site.addresses().url.clone(), name));
-        block_on(browser.sign_in("/my-data"));
-        Self { site, browser }
+    pub fn signed_in(site: &'a Hosted, name: &str) -> Self {
+        let url = &site.addresses().url;
+        let passkey = Passkey::of(name);
+        let mut browser = Browser::anonymous(url);
+        block_on(async {
+            browser.open("/wallet").await;
+            browser.send("wallet", &[("wallet", &passkey.key())]).await;
+            browser.send_to("/my-data", "sign-in", &[]).await;
+            let signature = passkey.sign(&browser.text_to_sign(), url);
+            browser.send("sign", &[("signature", &signature)]).await;
+        });
+        Self {
+            site,
+            browser,
+            passkey,
+        }
+    }
+
+    /// Signs a text in the form that the REST API takes.
+    pub fn sign(&self, text: &str) -> Value {
+        self.passkey.assertion(text, &self.site.addresses().url)
+    }
+
+    #[track_caller]
+    pub fn assert_page_shows(&mut self, path: &str, text: &str) {
+        block_on(self.browser.open(path)).shows(200, text);
     }
 
     fn path(&self, group: &str, route: &str) -> String {
@@ -63,12 +86,11 @@ impl<'a> Member<'a> {
     }
 
     pub fn vote_yes(&self, group: &str, proposal: u64) {
-        let name = self.browser.name();
-        let mut ballot = json!({ "wallet": key_of(name), "choice": "yes" });
+        let mut ballot = json!({ "wallet": self.passkey.key(), "choice": "yes" });
         let form = self.post(group, &format!("proposals/{proposal}/ballot-form"), &ballot);
         ballot["revision"] = form["revision"].clone();
         ballot["expires"] = form["expires"].clone();
-        ballot["signature"] = self.browser.sign_as(name, form["text"].as_str().unwrap());
+        ballot["signature"] = self.sign(form["text"].as_str().unwrap());
         self.post(group, &format!("proposals/{proposal}/ballots"), &ballot);
     }
 }

@@ -1,7 +1,11 @@
 //! Opens a default site after seven months of use, and carries on. `organisations.sh` describes its groups and people.
 
+mod balances;
 mod claims;
+mod devices;
+mod meetings;
 mod member;
+mod member_list;
 
 use harness::mailbox::Mailbox;
 use harness::wait::until;
@@ -131,13 +135,18 @@ fn the_board_and_the_federation_finish_their_open_votes() {
             ada.get("riverside", "books")["to_pay"][0]["amount"] == "24000"
         });
 
+        let mut coops = vec![
+            "Hikers, delegate",
+            "Riverside, group, 7000",
+            "Swimmers, delegate, 12000",
+        ];
+        // Release 0.1.2 deleted the name of the Mill, which never answered.
+        if site.release.commit != "80006bb4" {
+            coops.insert(1, "Mill, expired, 12000");
+        }
         assert_eq!(
             roy.lines("valley", "federation/members", &["name", "state", "owed"]),
-            [
-                "Hikers, delegate",
-                "Riverside, group, 7000",
-                "Swimmers, delegate, 12000"
-            ]
+            coops
         );
         assert_eq!(roy.get("valley", "books")["to_pay"], json!([]));
         for member in [&ada, &bo, &cy] {

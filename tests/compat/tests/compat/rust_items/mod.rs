@@ -48,6 +48,7 @@ mod contracts_6a8c008;
 mod exhaustive;
 mod functions_80006bb4;
 mod functions_bd93b99e;
+mod functions_d9e080df;
 mod relayer;
 mod relayer_6a8c008;
 mod store_traits;

@@ -91,6 +91,10 @@ impl Hosted {
         self.facts[name].as_str().unwrap()
     }
 
+    pub fn has_group(&self, name: &str) -> bool {
+        self.facts[name].is_string()
+    }
+
     /// Keeps the site away from the address and the mail server of the recording.
     pub fn use_mailbox(&self, mailbox: &Mailbox) {
         let mut settings = Settings::read(&self.home()).unwrap();

@@ -19,7 +19,7 @@ struct Answer {
 /// Removes the sentences for people, which any release may reword.
 fn remove_wording(answer: &mut Value) {
     const WORDING: &str =
-        "heading label left_out missing progress readers sentences summary table unseen";
+        "heading label left_out missing progress readers sentence sentences summary table unseen";
     match answer {
         Value::Array(items) => items.iter_mut().for_each(remove_wording),
         Value::Object(fields) => {
@@ -28,6 +28,8 @@ fn remove_wording(answer: &mut Value) {
             }
             // A single text of this name is a bank account.
             fields.retain(|name, value| name != "details" || value.is_string());
+            // A late entry's ratio is a sentence, and a partner's is a number.
+            fields.retain(|name, value| name != "ratio" || !value.is_string());
             fields.values_mut().for_each(remove_wording);
         }
         _ => {}
@@ -61,12 +63,26 @@ fn remove_late_money(answer: &mut Value) {
     }
 }
 
-fn has_late_money(site: &Hosted, path: &str) -> bool {
+fn has_late_claims(site: &Hosted, path: &str) -> bool {
     let is_about = |name: &str| path.contains(&format!("{}/books", site.group(name)));
-    site.read("answers.jsonl").contains("Council grant")
+    site.release.commit == "80006bb4"
+        && site.has_group("paddlers")
         && ["summer", "hikers", "swimmers", "paddlers"]
             .into_iter()
             .any(is_about)
+}
+
+/// Returns what the release answered at a group's route.
+pub fn recorded_answer(site: &Hosted, group: &str, route: &str) -> Value {
+    let path = format!("/api/v1/groups/{}/{route}", site.group(group));
+    let lines = site.read("answers.jsonl");
+    let mut answers = lines
+        .lines()
+        .map(|line| serde_json::from_str::<Answer>(line).unwrap());
+    answers
+        .find(|recorded| recorded.path == path)
+        .unwrap()
+        .answer
 }
 
 pub fn assert_same_answers(site: &Hosted) {
@@ -86,15 +102,15 @@ pub fn assert_same_answers(site: &Hosted) {
         {
             correct_venture_report(&mut answer);
         }
-        let has_late_money = has_late_money(site, &path);
-        if has_late_money {
+        let has_late_claims = has_late_claims(site, &path);
+        if has_late_claims {
             remove_late_money(&mut answer);
         }
         until_ok(|| {
             let request = site.request(Method::GET, &path).bearer_auth(&token);
             let body = fetch(request).map_err(|error| format!("{path}: {error}"))?;
             let mut today = serde_json::from_str(&body).unwrap();
-            if has_late_money {
+            if has_late_claims {
                 remove_late_money(&mut today);
             }
             let differences = Compare::Values.differences(&path, &answer, &today);

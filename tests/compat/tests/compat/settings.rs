@@ -1,6 +1,9 @@
 //! The relayer's settings, and the environment variables of all commands.
 
+use std::collections::BTreeSet;
+
 use folkmoot_daemon::config::{Config, Home};
+use regex::Regex;
 
 use crate::release::{Release, files_below, repository};
 
@@ -28,22 +31,34 @@ fn released_settings_exist() {
     }
 }
 
-/// Covers the variables that the help doesn't show. `command_line` checks the others flag by flag.
-#[test]
-fn released_environment_variables_are_still_in_the_source() {
-    let mut source = String::new();
+/// Returns each string literal in the program's source that starts with `FOLKMOOT_`.
+fn variables_in_the_source() -> BTreeSet<String> {
+    let literal = Regex::new(r#""(FOLKMOOT_[A-Z_]+)""#).unwrap();
+    let mut names = BTreeSet::new();
     let relayer = repository().join("relayer");
     for file in files_below(&relayer) {
         let mut folders = file.strip_prefix(&relayer).unwrap().iter();
         if folders.any(|folder| folder == "src") && file.extension() == Some("rs".as_ref()) {
-            source += &std::fs::read_to_string(file).unwrap();
+            let source = std::fs::read_to_string(file).unwrap();
+            names.extend(
+                literal
+                    .captures_iter(&source)
+                    .map(|found| found[1].to_owned()),
+            );
         }
     }
+    names
+}
+
+/// Covers the variables that the help doesn't show. `command_line` checks the others flag by flag.
+#[test]
+fn released_environment_variables_are_still_in_the_source() {
+    let in_source = variables_in_the_source();
     for release in Release::all() {
         let recorded = release.text("environment.txt");
         let gone = recorded
             .lines()
-            .filter(|name| !source.contains(&format!("\"{name}\"")))
+            .filter(|name| !in_source.contains(*name))
             // The name of a setting's variable is derived, so the source needn't have it.
             .filter(|name| !is_known(&name.trim_start_matches("FOLKMOOT_").to_lowercase()));
         release.assert_kept("environment", gone.map(|name| format!("{name} is gone")));

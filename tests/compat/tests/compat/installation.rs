@@ -98,7 +98,7 @@ pub fn unpack(release: &Release, source: &str) -> TempDir {
 impl Installation {
     pub async fn start(release: &Release) -> Self {
         let home = unpack(release, "home");
-        let start = release.text("time.txt").trim().parse().unwrap();
+        let start = release.recorded_at();
         let chain = folkmoot_localnet::Config {
             state: Some(home.path().join("chain.json")),
             clock: folkmoot_localnet::Clock::Manual {

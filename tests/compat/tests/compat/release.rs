@@ -35,6 +35,7 @@ pub fn files_below(folder: &Path) -> Vec<PathBuf> {
 }
 
 impl Release {
+    /// Returns every recorded release, oldest first.
     pub fn all() -> Vec<Self> {
         let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures");
         let releases = fs::read_dir(fixtures).unwrap().map(|entry| {
@@ -44,7 +45,8 @@ impl Release {
                 folder: entry.path(),
             }
         });
-        let releases: Vec<Self> = releases.collect();
+        let mut releases: Vec<Self> = releases.collect();
+        releases.sort_by_cached_key(Self::recorded_at);
         assert!(!releases.is_empty(), "no release is recorded");
         releases
     }
@@ -60,6 +62,15 @@ impl Release {
         releases.retain(|release| release.has(folder));
         assert!(!releases.is_empty(), "no release has recorded {folder}");
         releases
+    }
+
+    /// Returns the Unix time at which the `home` folder was recorded.
+    pub fn recorded_at(&self) -> u64 {
+        self.text("time.txt").trim().parse().unwrap()
+    }
+
+    pub fn is_latest(&self) -> bool {
+        Self::all().last().unwrap().commit == self.commit
     }
 
     pub fn has(&self, name: &str) -> bool {

@@ -112,7 +112,7 @@ fn a_voting_card_decides_the_waiting_motion_on_the_day_of_its_meeting() {
         let record = until_ok(|| open_as(town, "hugo", &path));
         std::fs::write(town.path("motion.json"), record).unwrap();
         assert_eq!(town.json("verify motion.json")["files"][0]["good"], true);
-        town.assert_chain_verifies("files/ballot-receipt.json");
+        town.assert_latest_chain_verifies("files/ballot-receipt.json");
     }
 }
 

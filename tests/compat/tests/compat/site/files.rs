@@ -16,15 +16,28 @@ fn assert_private_data(site: &Hosted) {
     }
 }
 
+/// An export has every transaction, and ends with the hash of the state.
+fn export_chain(site: &Hosted, file: &str) -> Vec<u8> {
+    site.run(&format!("site export {file}"));
+    std::fs::read(site.path(file)).unwrap()
+}
+
 #[test]
 fn a_released_backup_restores() {
     for mut site in Hosted::all() {
+        let chain = export_chain(&site, "lost.gz");
         std::fs::rename(site.path("home"), site.path("lost")).unwrap();
         site.run("restore files/site.backup --passphrase-file lost/passphrase");
+        let restored = export_chain(&site, "restored.gz");
+        assert!(
+            restored == chain,
+            "the backup of {} has another chain",
+            site.release.commit
+        );
         site.start();
         assert_private_data(&site);
         site.shows("books bank-details @grocery --key ben", "DE89");
-        site.assert_chain_verifies("files/order-receipt.json");
+        site.assert_latest_chain_verifies("files/order-receipt.json");
     }
 }
 

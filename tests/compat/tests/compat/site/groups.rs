@@ -62,7 +62,7 @@ fn an_open_secret_election_and_an_open_run_off_finish_and_the_site_can_move() {
         assert_eq!(count["totals"], serde_json::json!([4, 2]));
         assert_eq!(count["tracked"], 5);
         site.run("verify --group @club --proposal 6");
-        site.assert_chain_verifies("");
+        site.assert_latest_chain_verifies("");
         site.stop();
         assert_moves_to_a_network(&site);
     }
@@ -106,7 +106,7 @@ fn old_groups_report_the_current_version_and_link_with_a_new_group() {
         }
         site.reaches("@club", 7, "executed");
         site.shows(&format!("seat list {joint} --json"), "\"linked\"");
-        site.assert_chain_verifies("");
+        site.assert_latest_chain_verifies("");
     }
 }
 

@@ -14,6 +14,7 @@ use harness::wait::{until_ok, until_ready};
 use reqwest::{Method, RequestBuilder};
 use serde_json::Value;
 use tempfile::TempDir;
+use test_support::effort::is_thorough;
 
 use crate::installation::{RecordedClock, program, unpack};
 use crate::release::Release;
@@ -43,11 +44,15 @@ impl Hosted {
         releases.map(|release| Self::of(release, "site")).collect()
     }
 
-    /// Returns the sites whose first start upgrades their contracts.
-    pub fn with_older_contracts() -> Vec<Self> {
-        let mut sites = Self::all();
-        sites.retain(|site| !site.release.has_shipped(folkmoot_embedded::GROUP_WASM));
-        sites
+    /// Returns the sites whose first start upgrades their contracts, newest first. Each is unpacked only when it is needed.
+    pub fn with_older_contracts() -> impl Iterator<Item = Self> {
+        let mut releases = Release::all_with("site");
+        releases.retain(|release| !release.has_shipped(folkmoot_embedded::GROUP_WASM));
+        assert!(!releases.is_empty(), "no release has older contracts");
+        releases
+            .into_iter()
+            .rev()
+            .map(|release| Self::of(release, "site"))
     }
 
     /// Returns one release's site, for a test of something that only that release stored.
@@ -188,6 +193,16 @@ impl Hosted {
         self.run("site export now.gz");
         let verified = self.json(format!("verify --chain now.gz {receipts}").trim_end());
         assert_eq!(verified["chain"]["state_checked"], true);
+    }
+
+    /// Like [`Self::assert_chain_verifies`], but replays an earlier release's chain only in a thorough run.
+    ///
+    /// Interpreting old wasm takes seconds. Use this only where another test replays the same recording in every run.
+    #[track_caller]
+    pub fn assert_latest_chain_verifies(&self, receipts: &str) {
+        if self.release.is_latest() || is_thorough() {
+            self.assert_chain_verifies(receipts);
+        }
     }
 
     #[track_caller]

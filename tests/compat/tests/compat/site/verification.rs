@@ -5,10 +5,16 @@ use std::collections::BTreeSet;
 use folkmoot_embedded::{ballot_box_code, group_code};
 use folkmoot_group::contract::CONTRACT_VERSION;
 use folkmoot_localnet::{ReplayError, replay};
+use test_support::effort::cases;
 
 use super::hosted::Hosted;
 
 const RECEIPTS: &str = "files/ballot-receipt.json files/order-receipt.json";
+
+/// The checks that catch an edit are the same for every release, so a quick run edits only one site.
+fn sites_to_edit() -> impl Iterator<Item = Hosted> {
+    Hosted::with_older_contracts().take(cases(1, usize::MAX))
+}
 
 fn edit_chain(site: &Hosted, statement: &str) {
     let database = rusqlite::Connection::open(site.home().chain_file()).unwrap();
@@ -74,7 +80,7 @@ fn receipts_from_both_sides_of_an_upgrade_verify_and_a_restart_adds_no_checkpoin
 
 #[test]
 fn an_edit_before_the_upgrade_is_caught_and_the_upgrade_does_not_hide_it() {
-    for mut site in Hosted::with_older_contracts() {
+    for mut site in sites_to_edit() {
         rename_member(&site);
         assert_refused(&site, "the site's state is not what");
         upgrade(&mut site);
@@ -84,7 +90,7 @@ fn an_edit_before_the_upgrade_is_caught_and_the_upgrade_does_not_hide_it() {
 
 #[test]
 fn an_edit_after_the_upgrade_is_caught_whatever_the_checkpoint_claims() {
-    for mut site in Hosted::with_older_contracts() {
+    for mut site in sites_to_edit() {
         upgrade(&mut site);
         rename_member(&site);
         assert_refused(&site, "the site's state is not what");

@@ -133,9 +133,7 @@ step('requests to join are listed, declined and approved', async () => {
   }
   await assert.rejects(run('invitation', 'requests', group), /as a member of this group/);
   await assert.rejects(ann('invitation', 'decline', group, fay.email, BEN.email), /no request from "ben@/);
-  const waiting = await ann('invitation', 'decline', group, gus.email.toUpperCase());
-  // Requests with the same block time come in any order.
-  for (const text of [/2 requests waiting/, /Fay Firth/, /Hal Hazel/]) assert.match(waiting, text);
+  assert.match(await ann('invitation', 'decline', group, gus.email.toUpperCase()), /2 requests waiting.*Fay Firth.*Hal Hazel/s);
   assert.equal((await json(ann, 'invitation', 'approve', group, '--all', '--dry-run')).count, 2);
   assert.equal((await json(ann, 'invitation', 'approve', group, fay.email)).count, 1);
   await secretary.finds(`${page}/proposals/5`, fay.name);

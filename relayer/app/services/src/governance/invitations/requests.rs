@@ -44,7 +44,8 @@ pub async fn ask(cx: Context<'_>, token: &str, name: &str, email: &str) -> Resul
     let group = group_of_link(cx, token).await?;
     cx.require_active(group.address())?;
     let list = MemberList::load(cx.db, cx.registers, cx.chain, group).await?;
-    if load(cx, group).await?.len() >= MAX_WAITING {
+    let earlier = load(cx, group).await?.len();
+    if earlier >= MAX_WAITING {
         return Err(Error::new(429, "too-many-join-requests"));
     }
     let key = name_key(name);
@@ -54,11 +55,13 @@ pub async fn ask(cx: Context<'_>, token: &str, name: &str, email: &str) -> Resul
     if let Some(member) = member {
         return Ok(ask_to_sign_in(cx.db, group.address(), member.number, cx.now()).await?);
     }
+    // Requests of one block have the same time, so the ID keeps their order.
+    let id = format!("{earlier:03}{}", random_token());
     sqlx::query(
         "INSERT INTO join_requests (grp, id, name, email, at) VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
     )
     .bind(group.address())
-    .bind(random_token())
+    .bind(id)
     .bind(name)
     .bind(email)
     .bind(cx.now().cast_signed())
@@ -68,12 +71,11 @@ pub async fn ask(cx: Context<'_>, token: &str, name: &str, email: &str) -> Resul
 }
 
 async fn load(cx: Context<'_>, group: &Group) -> Result<Vec<JoinRequest>, Error> {
-    let rows: Vec<(String, String, String, i64)> = sqlx::query_as(
-        "SELECT id, name, email, at FROM join_requests WHERE grp = $1 ORDER BY at, email",
-    )
-    .bind(group.address())
-    .fetch_all(cx.db.readers())
-    .await?;
+    let rows: Vec<(String, String, String, i64)> =
+        sqlx::query_as("SELECT id, name, email, at FROM join_requests WHERE grp = $1")
+            .bind(group.address())
+            .fetch_all(cx.db.readers())
+            .await?;
     if rows.is_empty() {
         return Ok(Vec::new());
     }
@@ -149,12 +151,17 @@ fn member_in(request: &JoinRequest) -> Option<SeatId> {
     request.id.strip_prefix(MEMBER_PREFIX)?.parse().ok()
 }
 
+/// Also the cursor of a page. It appears in URLs, so it has no name or email address.
+fn sort_key(request: &JoinRequest) -> String {
+    format!("{:020}-{}", request.asked_at, request.id)
+}
+
 /// Returns the requests of people who aren't on a list that the group has approved or is voting on, oldest first.
 pub async fn waiting(cx: Context<'_>, group: &Group) -> Result<Vec<JoinRequest>, Error> {
     cx.require(group, Operation::ManageJoinRequests)?;
     let mut requests = load(cx, group).await?;
     requests.extend(from_members(cx, group));
-    requests.sort_by_key(|request| request.asked_at);
+    requests.sort_by_cached_key(sort_key);
     Ok(requests)
 }
 
@@ -166,10 +173,8 @@ pub async fn page(
 ) -> Result<Paged<JoinRequest>, Error> {
     let mut requests = waiting(cx, group).await?;
     let page = PageRequest::<String>::new(query)?;
-    let key = |request: &JoinRequest| format!("{:020}-{}", request.asked_at, request.id);
-    requests.sort_by_cached_key(key);
-    requests.retain(|request| Some(key(request)) > page.after);
-    Ok(page.take(requests, key))
+    requests.retain(|request| Some(sort_key(request)) > page.after);
+    Ok(page.take(requests, sort_key))
 }
 
 async fn chosen(cx: Context<'_>, group: &Group, ids: &[String]) -> Result<Vec<JoinRequest>, Error> {

@@ -3,6 +3,7 @@
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::SeatId;
 use folkmoot_services::invitations::{self, ProposedList, requests};
+use folkmoot_services::paging::PageQuery;
 use folkmoot_services::register::members::MemberList;
 use folkmoot_services::{Error, books, personal_data};
 use serde_json::json;
@@ -169,4 +170,30 @@ async fn a_row_with_her_first_reference_matches_income_that_was_recorded_for_her
         .unwrap();
     let rows = books::statement_view(cx, group).await.unwrap().rows;
     assert_eq!(json!(rows[0].state), "matched");
+}
+
+#[tokio::test]
+async fn requests_of_one_block_are_listed_and_paged_in_the_order_of_their_arrival() {
+    let (club, _) = Club::with_absent_members().await;
+    let names = ["Zoe", "Abe", "Max", "Bea", "Yan", "Cal", "Wyn"];
+    for name in names {
+        club.apply(name, &format!("{name}@example.net")).await;
+    }
+    let visit = club.site.visit(club.voters[0]).await;
+    let (cx, group) = visit.in_group(&club.address);
+    let waiting = requests::waiting(cx, group).await.unwrap();
+    let listed: Vec<_> = waiting.into_iter().map(|request| request.name).collect();
+    assert_eq!(listed, names);
+
+    let mut query = PageQuery {
+        cursor: None,
+        limit: Some(3),
+    };
+    for expected in names.chunks(3) {
+        let page = requests::page(cx, group, &query).await.unwrap();
+        let paged: Vec<_> = page.items.into_iter().map(|request| request.name).collect();
+        assert_eq!(paged, expected);
+        query.cursor = page.next;
+    }
+    assert_eq!(query.cursor, None);
 }

@@ -82,11 +82,14 @@ async fn a_price_that_rises_is_followed_up_to_the_ceiling() {
     assert!(status == 503 && detail.contains(words), "{status} {answer}");
 
     world.set_gas_price("0.2").await;
-    world.clock.advance(Duration::from_secs(60));
+    let longest_retry_delay = Duration::from_secs(60);
+    world.clock.advance(longest_retry_delay);
     world.ready(&relay).await;
-    // The job may have been retried just before the new price was read, and then waits for its next retry.
-    let is_executed = async || fixture.status(id).await == Status::Executed;
-    world.until("the payment is made", is_executed).await;
+    relay.settle().await.unwrap();
+    // The job may have been retried just before the new price was read, and then needs one more retry.
+    world.clock.advance(longest_retry_delay);
+    relay.settle().await.unwrap();
+    assert_eq!(fixture.status(id).await, Status::Executed);
 }
 
 #[tokio::test]

@@ -206,32 +206,25 @@ impl Invitee {
             .map(drop)
     }
 
-    /// Ends a link that was just mailed, if the group has changed the address since this row was read.
-    async fn end_if_readdressed(
-        &self,
-        db: &mut AnyConnection,
-        key: &[u8],
-    ) -> Result<bool, sqlx::Error> {
-        let update = sqlx::query(
-            "UPDATE invitees SET delivered_key = $1 WHERE token = $2 AND delivery = $3 AND email <> $4",
-        )
-        .bind(hex::encode(key))
-        .bind(&self.token)
-        .bind(READDRESSED)
-        .bind(&self.email);
-        Ok(update.execute(db).await?.rows_affected() > 0)
-    }
-
+    /// Stores what became of the link with this public key. If the group has changed the address since this row was read,
+    /// a mailed link ends instead.
     pub(crate) async fn store_outcome(
         &self,
         db: &mut AnyConnection,
         key: &[u8],
         outcome: Outcome,
     ) -> Result<(), sqlx::Error> {
-        sqlx::query("UPDATE invitees SET delivery = $1, delivered_key = $2 WHERE token = $3")
+        sqlx::query(
+            "UPDATE invitees SET delivered_key = $2, \
+             delivery = CASE WHEN delivery = $4 AND email <> $5 AND $1 <> $6 THEN delivery ELSE $1 END \
+             WHERE token = $3",
+        )
             .bind(outcome.as_str())
             .bind(hex::encode(key))
             .bind(&self.token)
+            .bind(READDRESSED)
+            .bind(&self.email)
+            .bind(Outcome::Printed.as_str())
             .execute(db)
             .await
             .map(drop)
@@ -249,16 +242,16 @@ pub async fn record_delivery(
 ) -> Result<(), sqlx::Error> {
     let mut transaction = db.begin_write().await?;
     let connection = transaction.connection();
-    if !invitee.end_if_readdressed(connection, key).await? {
-        invitee.store_outcome(connection, key, outcome).await?;
-        if let Some(email) = corrected_email {
-            sqlx::query("UPDATE invitees SET email = $1 WHERE token = $2")
-                .bind(email)
-                .bind(&invitee.token)
-                .execute(&mut *connection)
-                .await?;
-            note_change(connection, &invitee.group).await?;
-        }
+    invitee.store_outcome(connection, key, outcome).await?;
+    if let Some(email) = corrected_email {
+        // The group's own change of address takes precedence.
+        sqlx::query("UPDATE invitees SET email = $1 WHERE token = $2 AND delivery <> $3")
+            .bind(email)
+            .bind(&invitee.token)
+            .bind(READDRESSED)
+            .execute(&mut *connection)
+            .await?;
+        note_change(connection, &invitee.group).await?;
     }
     raise_version(connection, &invitee.group, &invitee.list).await?;
     transaction.commit().await

@@ -7,6 +7,7 @@ use clap::builder::ValueParser;
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
 use folkmoot_api::charter::CharterSpec;
+use folkmoot_backup::Layout;
 use folkmoot_chain::ChainError;
 use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use folkmoot_site::{Running, Settings, SiteHome};
@@ -240,13 +241,26 @@ pub fn existing(home: &HomeArgs) -> Result<SiteHome, CliError> {
     })
 }
 
-pub fn not_running(home: &SiteHome) -> CliError {
-    let folder = home.home().folder().display();
-    CliError::refused(if has_moved(home) {
-        format!(
-            "the site in {folder} has moved to a network: `folkmoot relay` serves it now, and `folkmoot relay check` tests its settings"
+/// Returns why a site doesn't answer, as the end of a sentence about the site, and what to do about it.
+pub fn why_stopped(home: &SiteHome) -> (&'static str, &'static str) {
+    let layout = Layout::read(home.home(), None);
+    if has_moved(home) {
+        (
+            "has moved to a network",
+            "`folkmoot relay` serves it now, and `folkmoot relay check` tests its settings",
+        )
+    } else if layout.is_ok_and(|layout| layout.retirement_marker().exists()) {
+        (
+            "has moved to another server",
+            "run this command on that server",
         )
     } else {
-        format!("the site in {folder} is not running: start it with `folkmoot serve`")
-    })
+        ("is not running", "start it with `folkmoot serve`")
+    }
+}
+
+pub fn not_running(home: &SiteHome) -> CliError {
+    let folder = home.home().folder().display();
+    let (reason, remedy) = why_stopped(home);
+    CliError::refused(format!("the site in {folder} {reason}: {remedy}"))
 }

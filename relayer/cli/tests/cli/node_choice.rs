@@ -77,3 +77,13 @@ async fn checks_advise_waiting_for_the_first_block() {
         assert!(!report.contains("clock is wrong"), "{report}");
     }
 }
+
+#[test]
+fn doctor_says_that_a_site_has_moved_if_its_relayer_settings_are_broken() {
+    let net = Net::start();
+    write_moved_site(&net, CHAIN, &[rpc(&net)]);
+    std::fs::write(net.folder.path().join("relay.toml"), "nodes = [").unwrap();
+    let report = run(&net, &["doctor"]).stdout;
+    assert_has(&report, &["has moved to a network", "folkmoot relay check"]);
+    assert!(!report.contains("not running"), "{report}");
+}

@@ -261,7 +261,7 @@ fn a_start_that_would_lose_something_is_refused() {
     assert!(!site.log().contains(&token) && !site.started.to_string().contains(&token));
 
     assert_has(&site.run(&["group", "list"]).error(), &["is not running"]);
-    let advice = ["the site is not running", "start the site with"];
+    let advice = ["the site is not running", "start it with"];
     assert_has(&site.run(&["doctor"]).stdout, &advice);
     let moved = serve(&site, &["--public-url", "https://other.example"]);
     assert_has(&moved, &["run `folkmoot site address "]);

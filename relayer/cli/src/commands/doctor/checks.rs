@@ -21,7 +21,7 @@ use crate::chain::reader::Reader;
 use crate::display;
 use crate::file_owners::RootFiles;
 use crate::keystore::address_of;
-use crate::site_discovery::{NO_NODE, has_moved};
+use crate::site_discovery::{NO_NODE, why_stopped};
 
 /// The largest difference between the chain's time and the local clock that causes no warning, in seconds.
 const MAX_DRIFT: u64 = 60;
@@ -171,17 +171,15 @@ async fn node(args: &DoctorArgs, checks: &mut Vec<Check>) -> Option<Client> {
     let client = match Client::connect(url).await {
         Ok(client) => client,
         Err(error) => {
-            let found = match url.as_str() {
-                NO_NODE => "the site is not running".to_owned(),
-                _ => error.to_string(),
-            };
-            let fix = match args.keys.site() {
-                Some(site) if site.running().is_none() && !has_moved(&site) => {
-                    "start the site with `folkmoot serve`"
+            let (found, fix) = match args.keys.home.site().filter(|_| url == NO_NODE) {
+                Some(site) => {
+                    let (reason, remedy) = why_stopped(&site);
+                    (format!("the site {reason}"), remedy)
                 }
-                _ => {
-                    "name your site's folder with --home, or start a node or name another one with --node; `folkmoot localnet` runs one for tests"
-                }
+                None => (
+                    error.to_string(),
+                    "name your site's folder with --home, or start a node or name another one with --node; `folkmoot localnet` runs one for tests",
+                ),
             };
             checks.push(Check::broken("node", found, fix));
             return None;

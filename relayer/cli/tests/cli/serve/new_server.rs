@@ -27,6 +27,12 @@ fn a_planned_move_retires_the_old_copy_and_announces_no_loss() {
     old.stop();
     old.text(&retire);
     assert_has(&old.refusal("retired"), &["has moved to another server"]);
+    assert_has(
+        &old.run(&["doctor"]).stdout,
+        &["has moved to another server"],
+    );
+    let error = old.run(&["group", "list"]).error();
+    assert_has(&error, &["has moved to another server"]);
 
     let mut new = Site::unstarted(&[]);
     let restore = [

@@ -1,11 +1,9 @@
 //! Transfers that are short, doubled, bounced or never made.
 
 mod modelled_bank;
+mod write_offs;
 
-use cosmwasm_std::{Coin, Uint256};
-use folkmoot_api::books::Entry;
-use folkmoot_api::joint_books::payment_reference;
-use folkmoot_api::msg::ExecuteMsg;
+use cosmwasm_std::Uint256;
 use folkmoot_rules::Choice;
 use folkmoot_services::Error;
 use folkmoot_services::books::{
@@ -200,79 +198,6 @@ async fn a_short_share_stays_owed_and_a_double_one_is_owed_back() {
     assert_eq!(site.balance("Hana", &address).await, 20_000);
     let held = site.books("Hana", &hikers).await.held.remove(0);
     assert_eq!(held.money.amount, Uint256::from(40_000_u64));
-}
-
-#[tokio::test]
-async fn the_second_member_learns_how_much_of_a_written_off_debt_arrived() {
-    let (site, hikers) = DefaultSite::with_club().await;
-    let swimmers = site.add_club("Swimmers", &SWIMMERS).await;
-    site.fund(&hikers, &HIKERS).await;
-    site.fund(&swimmers, &SWIMMERS).await;
-    let id = approve(&site, &hikers, json!({ "group": swimmers }), 20_000).await;
-    let debtor = Party::hikers(&site, &hikers, &id, Role::Payer);
-    let creditor = debtor.swimmers(&swimmers, Role::Payee);
-    creditor.take(moved(15_000)).await.unwrap();
-    creditor.write_off(Choice::Yes).await.unwrap();
-    record_debt(&site, "Sam", &swimmers, &id).await.unwrap();
-    let entry = site.books("Sue", &swimmers).await.to_confirm.remove(0);
-    let details = entry.details.join(" ");
-    assert!(details.contains("$150 has arrived"), "{details}");
-}
-
-#[tokio::test]
-async fn a_payment_from_a_group_that_the_site_lacks_is_described_without_its_address() {
-    let (site, hikers) = DefaultSite::with_club().await;
-    site.fund(&hikers, &HIKERS).await;
-    let payer = "wasm1j6x2p362r7yruv4rxmv7g594ad5sqe0fqs9e5a8adcttfwd2xv5sur8sv7";
-    let entry = Entry {
-        amount: Coin::new(5_000_u128, "books~USD"),
-        reference: payment_reference(payer, 45, None),
-        reversal: false,
-    };
-    site.sign("Hana", &hikers, ExecuteMsg::RecordEntry(entry))
-        .await;
-    let entry = site.books("Hugo", &hikers).await.to_confirm.remove(0);
-    let details = entry.details.join(" ");
-    assert!(details.contains("a group on another site"), "{details}");
-    assert!(details.contains("written off"), "{details}");
-    assert!(!details.contains(payer), "{details}");
-}
-
-#[tokio::test]
-async fn only_the_creditors_decision_ends_its_claim() {
-    let (site, hikers) = DefaultSite::with_club().await;
-    let swimmers = site.add_club("Swimmers", &SWIMMERS).await;
-    site.fund(&hikers, &HIKERS).await;
-    site.fund(&swimmers, &SWIMMERS).await;
-    let id = approve(&site, &hikers, json!({ "group": swimmers }), 20_000).await;
-    let debtor = Party::hikers(&site, &hikers, &id, Role::Payer);
-    let creditor = debtor.swimmers(&swimmers, Role::Payee);
-    assert_eq!(
-        debtor.write_off(Choice::Yes).await.unwrap_err().code,
-        "not-the-creditor"
-    );
-    let other_side = Party::hikers(&site, &hikers, &id, Role::Payee);
-    assert_eq!(
-        other_side.take(moved(20_000)).await.unwrap_err().code,
-        "treasurer-only"
-    );
-    debtor.settle().await;
-    debtor.enter_difference().await;
-    assert!(site.tasks("Hana", &hikers).await.is_empty());
-    creditor.write_off(Choice::No).await.unwrap();
-    assert_eq!(creditor.side().await.owed, 20_000);
-
-    creditor.write_off(Choice::Yes).await.unwrap();
-    assert!(site.books("Sam", &swimmers).await.debts[0].is_written_off);
-    record_debt(&site, "Sam", &swimmers, &id).await.unwrap();
-    let entry = site.books("Sue", &swimmers).await.to_confirm.remove(0);
-    assert!(entry.heading.contains("written-off debt"), "{entry:?}");
-    let details = entry.details.join(" ");
-    assert!(details.contains("won't find"), "{details}");
-    site.confirm("Sue", &swimmers).await;
-    assert!(site.tasks("Sam", &swimmers).await.is_empty());
-    assert_eq!(site.balance("Sam", &swimmers).await, 100_000);
-    assert_eq!(site.balance("Hana", &hikers).await, 100_000);
 }
 
 #[tokio::test]

@@ -8,7 +8,7 @@ use folkmoot_rules::SeatId;
 use crate::base::context::Context;
 use crate::base::register::members;
 use crate::books::common::amounts::units;
-use crate::books::ledger::records::{Income, payer_of};
+use crate::books::ledger::records::{Income, Payer, payer_of};
 
 /// Returns each account's total. It checks no permission.
 pub(super) fn by_account(cx: Context<'_>, group: &Group) -> BTreeMap<SeatId, i64> {
@@ -30,7 +30,7 @@ pub(super) fn by_account(cx: Context<'_>, group: &Group) -> BTreeMap<SeatId, i64
             for item in income.items {
                 add(item.payer, i64::try_from(item.amount).unwrap_or(i64::MAX));
             }
-        } else if let Some(payer) = payer_of(cx, &entry.reference) {
+        } else if let Some(Payer::Known(payer)) = payer_of(cx, &entry.reference) {
             let seat = group.state.seats.last_of(payer.address());
             add(seat.map(|seat| seat.seat), units(&entry.amount));
         }

@@ -7,7 +7,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, RecordedEntry};
 use folkmoot_words::say;
 
-use super::records::{EntryKind, Income, describe, has_unknown_payer};
+use super::records::{EntryKind, Income, Payer, describe, payer_of};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::member_names::member_name;
@@ -151,14 +151,14 @@ fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<Stri
                 .collect::<Vec<_>>()
         }
         Some(income) => income.in_words(cx, group, &entry.amount.denom),
-        None => {
-            let mut details = vec![cx.words.foreign(&describe(cx, &entry.reference))];
+        None => match payer_of(cx, &entry.reference) {
             // Only the payer's site knows whether the entry closes a written-off debt.
-            if !entry.reversal && has_unknown_payer(cx, &entry.reference) {
-                details.push(say!(cx.words, "pending-unknown-payer"));
-            }
-            details
-        }
+            Some(Payer::Unknown) if !entry.reversal => vec![
+                say!(cx.words, "payment-from-unknown-group"),
+                say!(cx.words, "pending-unknown-payer"),
+            ],
+            _ => vec![cx.words.foreign(&describe(cx, &entry.reference))],
+        },
     }
 }
 

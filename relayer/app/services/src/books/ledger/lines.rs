@@ -12,7 +12,9 @@ use folkmoot_words::say;
 
 use super::key::PaymentPosition;
 use super::movements::{self, find_payment, is_payment, latest_blocks, positioned};
-use super::records::{EntryKind, Income, IncomeItem, ItemId, Party, Payment, describe, payer_of};
+use super::records::{
+    EntryKind, Income, IncomeItem, ItemId, Party, Payer, Payment, describe, payer_of,
+};
 use crate::base::context::Context;
 use crate::base::register::Reference;
 use crate::books::common::custody::share_budget;
@@ -217,7 +219,7 @@ fn without_record<'a>(cx: Context<'_>, group: &'a Group, position: PaymentPositi
         Movement::PAYMENT_CANCELLED => say!(cx.words, "cancelled-payment"),
         _ => say!(cx.words, "income"),
     });
-    if let Some(payer) = payer_of(cx, &line.movement.other) {
+    if let Some(Payer::Known(payer)) = payer_of(cx, &line.movement.other) {
         line.party = Some(quoted(cx, payer));
         payer
             .address()

@@ -8,7 +8,6 @@ use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 
-use super::key::Key;
 use crate::base::context::Context;
 use crate::base::permissions::Operation;
 use crate::base::register::Reference;
@@ -352,28 +351,33 @@ pub(crate) fn names_payer(group: &Group, record: &str) -> bool {
     group.joint_books().is_none() && serde_json::from_str(record).is_ok_and(concerns_member)
 }
 
-/// Returns the group whose payment an entry confirms. Such an entry's reference begins with that group's address.
-pub(crate) fn payer_of<'a>(cx: Context<'a>, reference: &str) -> Option<&'a Group> {
-    let (address, _) = reference.split_once('/')?;
-    cx.chain.group(address)
+/// The group whose payment an entry confirms.
+pub(crate) enum Payer<'a> {
+    Known(&'a Group),
+    /// A group that only another site knows.
+    Unknown,
 }
 
-/// Whether an entry confirms the payment of a group that only another site knows.
-pub(crate) fn has_unknown_payer(cx: Context<'_>, reference: &str) -> bool {
-    Key::of_entry(reference, "", Uint256::zero()).is_some_and(|(payer, _)| {
-        payer.starts_with(&format!("{}1", cx.prefix)) && cx.chain.group(payer).is_none()
-    })
+/// Returns `None` unless the entry confirms a group's payment. Such an entry's reference begins with that group's
+/// address, which may have another chain's prefix.
+pub(crate) fn payer_of<'a>(cx: Context<'a>, reference: &str) -> Option<Payer<'a>> {
+    let (address, _) = reference.split_once('/')?;
+    match cx.chain.group(address) {
+        Some(group) => Some(Payer::Known(group)),
+        // A contract's address has 32 bytes, like a record's.
+        None => Reference::from_address(address).map(|_| Payer::Unknown),
+    }
 }
 
 /// Describes an entry that has no private record.
 pub(crate) fn describe(cx: Context<'_>, reference: &str) -> String {
     match payer_of(cx, reference) {
-        Some(group) => say!(
+        Some(Payer::Known(group)) => say!(
             cx.words,
             "payment-from-group",
             group = cx.words.quoted(group.name())
         ),
-        None if has_unknown_payer(cx, reference) => say!(cx.words, "payment-from-unknown-group"),
+        Some(Payer::Unknown) => say!(cx.words, "payment-from-unknown-group"),
         None => cx.resolver().shown(reference),
     }
 }

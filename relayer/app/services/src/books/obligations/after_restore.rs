@@ -48,7 +48,9 @@ impl<'a> Repeats<'a> {
         let words = self.cx.words;
         let mut all = Vec::new();
         if obligation.to_pay() > 0 {
-            all.extend(self.for_payer(obligation));
+            if !self.is_only_payee(obligation) {
+                all.extend(self.for_payer(obligation));
+            }
             all.extend(self.bounced_share(obligation));
         }
         if obligation.sides.iter().any(|side| side.owed() > 0) && self.has_twin(obligation) {
@@ -63,6 +65,15 @@ impl<'a> Repeats<'a> {
                 .and_then(|account| account.warning.clone()),
         );
         (!all.is_empty()).then(|| all.join(" "))
+    }
+
+    /// Whether the caller belongs to the group whose bank account receives the money, and not to the group that sends it.
+    fn is_only_payee(&self, obligation: &Obligation<'_>) -> bool {
+        let belongs_to = |role| {
+            let side = obligation.side(role);
+            side.is_some_and(|side| self.cx.member_of(side.bank).is_ok())
+        };
+        belongs_to(Role::Payee) && !belongs_to(Role::Payer)
     }
 
     fn for_payer(&self, obligation: &Obligation<'_>) -> Vec<String> {

@@ -400,9 +400,13 @@ impl<'a> Obligation<'a> {
         self.side(role).is_some_and(|side| side.belongs_to(group))
     }
 
-    /// Returns the amount that the payer's treasurer has yet to transfer.
+    /// Returns the amount that the payer's treasurer has yet to transfer, without any that the payee has written off.
     pub(crate) fn to_pay(&self) -> i64 {
-        self.side(Role::Payer).map_or(0, |side| side.owed().max(0))
+        let owed = self.side(Role::Payer).map_or(0, Side::owed);
+        let written_off = self
+            .side(Role::Payee)
+            .map_or(0, |side| side.sum(TransferKind::WrittenOff).max(0));
+        owed.saturating_sub(written_off).max(0)
     }
 
     pub(crate) fn bank_details(&self) -> Option<String> {

@@ -140,6 +140,9 @@ pub(crate) fn progress(cx: Context<'_>, obligation: &Obligation<'_>) -> Vec<Stri
             Role::Payee => ("transfer-says-arrived", side.paid()),
         }];
         match side.owed() {
+            1.. if side.role == Role::Payer => {
+                parts.push(("transfer-still-owed", obligation.to_pay()));
+            }
             1.. => parts.push(("transfer-still-owed", side.owed())),
             ..=-1 if obligation.kind != ObligationKind::Lost => {
                 parts.push(("transfer-owed-back", side.owed()))

@@ -212,7 +212,7 @@ fn describe_balance(
     let cx = repeats.cx;
     let words = cx.words;
     let sent = balance.open_balance(Role::Payer, group)?;
-    let rest = balance.coin(sent.owed());
+    let rest = balance.coin(balance.to_pay());
     let payee = partner_named(cx, balance.payer, balance.payee_address()).name;
     Some(PaymentToMake {
         id: balance.payment_id(),
@@ -346,7 +346,10 @@ pub async fn mark_paid(
     let list = obligations::open(cx, group).await?;
     let target = find_own(cx, group, &list, id)?;
     check_line("reference", reference, MAX_NAME)?;
-    match target.record(target.side.owed(), None, reference).await {
+    match target
+        .record(target.obligation.to_pay(), None, reference)
+        .await
+    {
         Err(error) if error.code == "transfers-changed" => Err(Error::missing("not-waiting")),
         result => result,
     }

@@ -21,7 +21,7 @@ use crate::books::ledger::lines::{Line, Source};
 use crate::books::ledger::movements::{self, ENTRY};
 use crate::books::ledger::opening_entry::OpeningMarks;
 use crate::books::ledger::position::LinePosition;
-use crate::books::ledger::records::{EntryKind, payer_of};
+use crate::books::ledger::records::{EntryKind, Payer, payer_of};
 use crate::books::obligations::list::difference_entries;
 use crate::books::obligations::types::Role;
 
@@ -167,7 +167,7 @@ fn is_purchase(cx: Context<'_>, joint: &Group, reference: &str) -> bool {
         return shares.iter().all(|(share, _)| share != reference);
     }
     // A site of release 0.1.1 doesn't list the shares, but this site knows its own group's decisions.
-    let Some(payer) = payer_of(cx, reference) else {
+    let Some(Payer::Known(payer)) = payer_of(cx, reference) else {
         return false;
     };
     let pays =

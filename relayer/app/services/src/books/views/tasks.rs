@@ -21,7 +21,7 @@ use crate::books::common::types::DebtStep;
 use crate::books::common::unreadable;
 use crate::books::joint::{handover_steps, shares, to_check};
 use crate::books::ledger::entries;
-use crate::books::ledger::records::payer_of;
+use crate::books::ledger::records::{Payer, payer_of};
 use crate::books::obligations::obligation::{Debtor, Obligation};
 use crate::books::obligations::side::Side;
 use crate::books::obligations::types::{ObligationKind, Role};
@@ -162,8 +162,11 @@ impl Tasks<'_> {
     /// Asks for the transfer of whatever is still owed. Mail remembers each kind's name, ID and path, so they can't change.
     fn pay(&mut self, obligation: &Obligation<'_>) {
         let Self { cx, home, .. } = *self;
-        // The payer's side comes first. A member has none, and so the payee's figures count.
-        let owed = obligation.sides.first().map_or(0, Side::owed);
+        let owed = match obligation.member {
+            // A member has no side, and so the payee's figures count.
+            Some(_) => obligation.sides.first().map_or(0, Side::owed),
+            None => obligation.to_pay(),
+        };
         if owed <= 0 {
             return;
         }
@@ -239,10 +242,12 @@ impl Tasks<'_> {
 
     async fn of_member(&mut self) -> Result<(), Error> {
         let Self { cx, home, .. } = *self;
-        let has_debts = home
-            .history
-            .pending_entries()
-            .any(|recorded| payer_of(cx, &recorded.entry.reference).is_some());
+        let has_debts = home.history.pending_entries().any(|recorded| {
+            matches!(
+                payer_of(cx, &recorded.entry.reference),
+                Some(Payer::Known(_))
+            )
+        });
         let open = if has_debts
             || to_check::pays_for_other_site(cx, home)
             || transfers::has_settlements(cx.db, home.address()).await?

@@ -10,7 +10,7 @@ use folkmoot_services::books::{
 use folkmoot_words::say;
 
 use super::actions::{self, Outcome};
-use super::{forms, screen};
+use super::{forms, screen, transfers};
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page, Pager};
@@ -75,8 +75,8 @@ struct Row {
     /// What it is in the books, or may be.
     entries: Vec<String>,
     can_change: bool,
-    /// The page on which a transfer between groups is recorded.
-    obligation_path: Option<String>,
+    /// The form for an unrecorded transfer between groups. The entries of such a row already have their labels.
+    transfer_path: Option<String>,
     /// The value and the label of the button that credits it to the member whom it names.
     suggestion: Option<(String, String)>,
     /// False for a row that seems to be a joint group's, or a transfer between groups.
@@ -174,10 +174,7 @@ impl Rows {
                     (format!("{} {seat}", row.id), label)
                 }),
                 is_own: is_own(row),
-                obligation_path: row
-                    .obligation
-                    .as_ref()
-                    .map(|id| books::obligation_path(group, id)),
+                transfer_path: transfers::path_for_row(group, row),
                 question: question(row),
                 can_change: row.state != RowState::OpeningBalance,
             }

@@ -5,8 +5,8 @@ use cosmwasm_std::Coin;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_journal::Group;
 use folkmoot_services::books::{
-    self, ObligationKind, ObligationSide, ObligationView, Role, SideView, TransferStep,
-    TransferUpdate,
+    self, DebtStep, ObligationKind, ObligationSide, ObligationView, Role, RowState, SideView,
+    StatementRow, TransferStep, TransferUpdate,
 };
 use folkmoot_services::paging::PageQuery;
 use folkmoot_words::say;
@@ -14,6 +14,7 @@ use folkmoot_words::say;
 use super::actions::sign_entry;
 use super::forms::past_day;
 use super::orders::sign;
+use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page};
@@ -34,6 +35,8 @@ struct Screen<'a> {
     view: &'a ObligationView,
     sections: Vec<Section<'a>>,
     balances: Option<String>,
+    /// The page on which the visitor enters the payment in the books, if that is the next step.
+    entry_path: Option<String>,
     back: String,
 }
 
@@ -140,7 +143,10 @@ impl<'a> Section<'a> {
             Role::Payer => "transfer-paid",
             Role::Payee => "transfer-arrived",
         };
-        self.offer(req, name, side.owed > 0, |form| transfer(form, denom, 1));
+        self.offer(req, name, side.owed > 0, |form| {
+            preset_from_row(form, side, denom);
+            transfer(form, denom, 1)
+        });
         if side.paid > 0 {
             if let Some(offer) = self.offers.last_mut() {
                 let counted = req.words.money(&Coin::new(side.paid.unsigned_abs(), denom));
@@ -176,6 +182,57 @@ impl<'a> Section<'a> {
             form,
         });
     }
+}
+
+/// Returns the path of the form for the unrecorded transfer that a statement's row matches, if there is one.
+pub(super) fn path_for_row(group: &Group, row: &StatementRow) -> Option<String> {
+    let id = row.obligation.as_ref()?;
+    let amount = row.amount.unsigned_abs().to_string();
+    let query = [
+        ("id", id.as_str()),
+        ("amount", &amount),
+        ("date", &row.date),
+    ];
+    let path = paths::with(&paths::below(group.address(), "payments/transfers"), &query);
+    (row.state == RowState::Matched).then_some(path)
+}
+
+/// Fills in the amount and the date from [`path_for_row`]. The row may also include money that is already recorded.
+fn preset_from_row(form: &mut Form<'_>, side: &SideView, denom: &str) {
+    let req = form.req;
+    let in_row: i64 = req.query_param("amount").parse().unwrap_or(0);
+    let amount = in_row.min(side.owed);
+    if amount > 0 {
+        form.preset("amount", req.words.amount(amount.cast_unsigned(), denom));
+        form.preset("date", req.query_param("date"));
+    }
+}
+
+/// Returns the page on which the visitor can enter money that has arrived. It may belong to a venture of the group.
+async fn entry_path(
+    req: &RequestContext,
+    group: &Group,
+    view: &ObligationView,
+) -> Result<Option<String>, Refusal> {
+    let has_arrived =
+        |side: &SideView| side.role == Role::Payee && side.may_record && side.owed <= 0;
+    if !view.is_open || !view.sides.iter().any(has_arrived) {
+        return Ok(None);
+    }
+    let cx = req.services();
+    let held = books::held_ventures(cx, group);
+    let ventures = held
+        .iter()
+        .filter_map(|venture| req.model.group(&venture.address));
+    let candidates: Vec<_> = std::iter::once(group).chain(ventures).collect();
+    for payee in candidates {
+        let debts = books::status(cx, payee).await?.debts;
+        let debt = debts.iter().find(|debt| debt.id == view.id);
+        if debt.is_some_and(|debt| debt.step == Some(DebtStep::Receive)) {
+            return Ok(Some(paths::below(payee.address(), "books#debts")));
+        }
+    }
+    Ok(None)
 }
 
 fn transfer(form: &mut Form<'_>, denom: &str, sign: i64) -> Option<Posted> {
@@ -237,6 +294,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return list(req, group).await;
     }
     let view = books::obligation_view(req.services(), group, id).await?;
+    let entry_path = Box::pin(entry_path(req, group, &view)).await?;
     let mut page = Page::named(req, "transfers");
     let mut sections = Vec::new();
     let mut is_stale = !req.form_value("form").is_empty();
@@ -261,6 +319,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         balances: view
             .is_balance
             .then(|| books::balances::path(group, &view.payer.address)),
+        entry_path,
         back: paths::below(group.address(), "books"),
     });
     page.finish()

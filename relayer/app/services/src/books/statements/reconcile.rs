@@ -296,6 +296,19 @@ impl<'a> Comparison<'a> {
         }
     }
 
+    /// A row can combine an unrecorded transfer with recorded transactions, so each of its entries then says which it is.
+    pub(super) fn entry_of_row(&self, checked: &Checked, index: usize) -> OpenEntry {
+        let mut entry = self.entry(index);
+        if checked.obligation.is_some() {
+            let key = match self.expected[index].unrecorded {
+                Some(_) => "statement-expected",
+                None => "statement-in-books",
+            };
+            entry.heading = format!("{} {}", say!(self.cx.words, key), entry.heading);
+        }
+        entry
+    }
+
     /// Returns the indices of the transactions that a row could be matched with by hand.
     pub(crate) fn open_entries(&self) -> impl Iterator<Item = usize> {
         let days = self.start - MATCHING_MARGIN..=parse_day(&self.last_day) + MATCHING_MARGIN;

@@ -122,7 +122,7 @@ fn shown(comparison: &Comparison<'_>, ventures: &[NamedGroup], checked: &Checked
         entries: checked
             .entries
             .iter()
-            .map(|index| comparison.entry(*index))
+            .map(|index| comparison.entry_of_row(checked, *index))
             .collect(),
     }
 }

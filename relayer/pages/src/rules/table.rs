@@ -175,8 +175,12 @@ fn meetings_summary(words: &Words, rules: &Rulebook) -> Vec<String> {
 }
 
 fn elections_summary(words: &Words, rules: &Rulebook) -> Vec<String> {
+    let mut sentences = Vec::new();
+    if rules.elects_in_room() {
+        sentences.push(say!(words, "rules-elects-in-room"));
+    }
     // The table's rows name the other decisions that wait for the notice period.
-    let mut sentences = vec![match &rules.bylaws {
+    sentences.push(match &rules.bylaws {
         Some(bylaws) => say!(
             words,
             "bylaws-notice",
@@ -184,7 +188,7 @@ fn elections_summary(words: &Words, rules: &Rulebook) -> Vec<String> {
             kinds = say!(words, "bylaws-elections")
         ),
         None => say!(words, "bylaws-none"),
-    }];
+    });
     if rules.charter.delegation == Delegating::Nowhere {
         sentences.push(say!(words, "set-no-delegation"));
     }

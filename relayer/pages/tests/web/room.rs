@@ -203,6 +203,10 @@ async fn a_group_that_elects_in_the_room_gets_no_advice_meant_for_other_groups()
         .lacks("take office automatically")
         .lacks("Elections are secret");
     save_page(ada, "room-elections");
+    ada.open(&coop.at("charter"))
+        .await
+        .shows(200, "elects in the room");
+    save_page(ada, "room-rules");
     let (status, rules) = ada.api_get(&format!("/api/v1{}", coop.at("rules"))).await;
     assert_eq!(status, 200, "{rules}");
     assert_eq!(rules.get("warnings"), None);

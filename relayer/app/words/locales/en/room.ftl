@@ -169,6 +169,7 @@ need-room-waiting = A meeting's decision hasn't taken effect yet
 election-ballots-room = We elect in the room
 election-ballots-about-room = After the meeting, three members confirm the winners here. The winners take office a week later, unless a voter objects. The group then votes, which can take 15 more days. Somebody must watch for false reports, because any three voters could fill free places, renew terms or replace a director whom the board appointed. If you also hold an election on the site, it can't be secret, and more than half of the voters must take part.
 field-room-elections = Elections at meetings
+rules-elects-in-room = This group elects in the room. After the meeting, members confirm the winners on this site.
 hint-room-elections = After the meeting, three members confirm the winners here. The winners take office a week later, unless a voter objects. The group then votes, which can take 15 more days. Somebody must watch for false reports, because any three voters could fill free places, renew terms or replace a director whom the board appointed. If you also hold an election on the site, it can't be secret, and more than half of the voters must take part.
 room-appointment-subject = An appointment takes effect unless somebody objects
 room-appointment-supported = Signed minutes support the proposal to appoint { $names }. Object if the meeting didn't decide this.

@@ -169,6 +169,7 @@ need-room-waiting = La decisión de una reunión aún no ha surtido efecto
 election-ballots-room = Elegimos en la sala
 election-ballots-about-room = Tras la reunión, tres miembros confirman aquí a quienes ganaron. Ocupan el cargo una semana después, salvo que alguien con voto objete. Entonces el grupo vota, lo que puede llevar 15 días más. Alguien debe vigilar que el resultado sea cierto, porque tres votantes cualesquiera podrían cubrir plazas libres, renovar mandatos o sustituir a quien el consejo nombró para una vacante. Si además hay una elección en el sitio, no puede ser secreta, y debe participar más de la mitad de quienes tienen voto.
 field-room-elections = Elecciones en las reuniones
+rules-elects-in-room = Este grupo elige en la sala. Tras la reunión, los miembros confirman en este sitio a quienes ganaron.
 hint-room-elections = Tras la reunión, tres miembros confirman aquí a quienes ganaron. Ocupan el cargo una semana después, salvo que alguien con voto objete. Entonces el grupo vota, lo que puede llevar 15 días más. Alguien debe vigilar que el resultado sea cierto, porque tres votantes cualesquiera podrían cubrir plazas libres, renovar mandatos o sustituir a quien el consejo nombró para una vacante. Si además hay una elección en el sitio, no puede ser secreta, y debe participar más de la mitad de quienes tienen voto.
 room-appointment-subject = Un nombramiento surte efecto si nadie objeta
 room-appointment-supported = Un acta firmada respalda la propuesta de nombrar a { $names }. Objeta si la reunión no lo decidió.

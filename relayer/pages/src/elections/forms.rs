@@ -92,18 +92,21 @@ fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         .roles
         .iter()
         .find(|view| view.role.name == role.name)?;
-    let (open_places, ending) = unfilled(req, group).unwrap_or_else(|| {
-        let ending = terms::next_outgoing(view, req.now());
-        (terms::places_to_fill(view, ending.len()), ending)
-    });
+    let ending = match unfilled(req, group) {
+        Some((open_places, staying)) => {
+            form.preset("places", open_places);
+            staying
+        }
+        None => terms::next_outgoing(view, req.now()),
+    };
     let outgoing = outgoing(form, group, view, &ending);
     let room = terms::places_to_fill(view, outgoing.len()) as u64;
     if room == 0 {
         form.add_error("outgoing", no_vacancy(req, view));
     }
-    form.preset("places", open_places);
     let fewest = room.min(outgoing.len() as u64);
-    let places = form.number("places", fewest.max(1)..=room.max(1));
+    let entered = form.optional(|form| form.number("places", fewest.max(1)..=room.max(1)));
+    let places = entered.unwrap_or(room);
     form.describe_as("places-to-fill");
     form.preset("voting-method", "up-to");
     let methods: &[&str] = if setup::elects_in_secret(group) {
@@ -125,16 +128,15 @@ fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         ("approval", None) => Method::Approval,
         _ => Method::UpTo(
             marks
-                .or(places)?
+                .unwrap_or(places)
                 .min(MAX_CANDIDATES as u64)
                 .try_into()
                 .ok()?,
         ),
     };
-    let (role, places) = (role.name.clone(), places?.try_into().ok()?);
     Some(Action::Elect(Box::new(Election {
-        role,
-        places,
+        role: role.name.clone(),
+        places: places.try_into().ok()?,
         method,
         outgoing,
     })))

@@ -140,6 +140,21 @@ async fn the_form_ticks_enough_directors_of_a_smaller_board_to_free_a_place() {
 }
 
 #[tokio::test]
+async fn the_number_of_places_follows_the_ticks_unless_it_is_entered() {
+    let mut shop = Shop::open().await;
+    shop.resize_board("2").await;
+    save_page(shop.page(WES, ELECTION).await, "election-form");
+    let all_leave = [
+        ("outgoing-1", "on"),
+        ("outgoing-2", "on"),
+        ("outgoing-3", "on"),
+    ];
+    shop.review(WES, ELECTION, &all_leave)
+        .await
+        .shows(200, "2 places");
+}
+
+#[tokio::test]
 async fn the_forms_explain_a_smaller_board() {
     let mut shop = Shop::open().await;
     let role = shop.page(WES, "propose/role?role=board").await;

@@ -1,5 +1,7 @@
 //! Shows the differences between versions of a proposal or a charter.
 
+use std::collections::BTreeMap;
+
 use askama::Template;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::action::{Action, ActionKind};
@@ -23,6 +25,8 @@ pub(crate) struct Changes {
     lines: Vec<(&'static str, Sentence)>,
     /// A sentence that sums up all the lines, and the label of the fold that then holds them.
     summary: Option<(Sentence, String)>,
+    /// The heading that a page shows in place of a voting rule's title. Minutes are signed, and so keep the title.
+    headings: BTreeMap<String, String>,
 }
 
 impl askama::filters::HtmlSafe for Changes {}
@@ -33,6 +37,7 @@ impl Changes {
             return Self {
                 lines: vec![("muted", Sentence::verbatim(say!(words, "no-change")))],
                 summary: None,
+                headings: BTreeMap::new(),
             };
         }
         // A proposal's title and text are quoted, and stay as their author wrote them.
@@ -53,19 +58,26 @@ impl Changes {
         Self {
             lines: lines.collect(),
             summary: None,
+            headings: BTreeMap::new(),
         }
+    }
+
+    fn heading_for(&self, line: &Sentence) -> Option<&String> {
+        self.headings.get(&line.text)
     }
 
     /// Returns a heading, and the rules or bylaws that an action names, each before and after.
     pub(crate) fn named(words: &Words, group: Option<&Group>, action: &Action) -> (String, Self) {
         let mut lines = Vec::new();
         let mut review = None;
+        let mut headings = BTreeMap::new();
         let mut heading = "change-rules-summary";
         if let Action::ChangeRules { version, changes } = action {
             if let Some(before) = group.and_then(|group| group.state.about.charter_of(*version))
                 && let Ok(after) = apply_rules(before, changes)
             {
                 lines = without_renumbering(words.charter_changes(before, &after));
+                headings = plain_headings(words, before, &after);
                 let beside = words.changes_beside_charter(changes);
                 review = only_added_review(before, &after, &lines).filter(|_| beside.is_empty());
                 lines.extend(beside);
@@ -80,7 +92,10 @@ impl Changes {
                 lines.push(Change::Added(words.bylaw(&change.to)));
             }
         }
-        let mut shown = Self::new(words, lines);
+        let mut shown = Self {
+            headings,
+            ..Self::new(words, lines)
+        };
         if let Some(review) = review {
             heading = "rules-add-review";
             let label = say!(words, "rules-read-changes");
@@ -120,12 +135,37 @@ impl Changes {
             lines.push(Change::Within(say!(words, "page-meetings")));
             lines.push(Change::Added(words.capitalised(&action)));
         }
-        Self::new(words, lines)
+        Self {
+            headings: plain_headings(words, &before.charter, &after.charter),
+            ..Self::new(words, lines)
+        }
     }
 
     pub(crate) fn of_charter(words: &Words, before: &CharterSpec, after: &CharterSpec) -> Self {
-        Self::new(words, words.charter_changes(before, after))
+        Self {
+            headings: plain_headings(words, before, after),
+            ..Self::new(words, words.charter_changes(before, after))
+        }
     }
+}
+
+/// Maps a title such as "1. budget: payments" to the heading in the table of rules, such as "Payments". A rule that is
+/// renamed or moved keeps its titles, because only they show that change.
+fn plain_headings(
+    words: &Words,
+    before: &CharterSpec,
+    after: &CharterSpec,
+) -> BTreeMap<String, String> {
+    let mut headings = BTreeMap::new();
+    for charter in [before, after] {
+        for (number, procedure) in (1..).zip(&charter.procedures) {
+            let title = words.procedure(number, procedure, None).title;
+            headings.insert(title, words.procedure_heading(number, procedure));
+        }
+    }
+    let all: Vec<_> = headings.values().cloned().collect();
+    headings.retain(|_, heading| all.iter().filter(|other| *other == heading).count() == 1);
+    headings
 }
 
 /// Returns the line that describes a new review of payments, if that review is the only change. No other change may be

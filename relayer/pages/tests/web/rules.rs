@@ -8,6 +8,7 @@ use folkmoot_rules::{Choice, ProposalId, Ratio, Rule, Seconds};
 use folkmoot_words::{Language, Words};
 
 use super::coop::{Coop, LIST};
+use super::remote_steps::save_page;
 use super::{Browser, CharterSpec, Club, between, charter, spend};
 
 #[tokio::test]
@@ -50,6 +51,23 @@ async fn a_post_of_the_released_form_changes_only_what_was_edited() {
             changes
         }]
     );
+}
+
+#[tokio::test]
+async fn a_changed_rule_is_headed_by_what_it_decides() {
+    let club = Club::open().await;
+    let mut eve = club.member("Eve").await;
+    eve.open(&club.at("propose/rule")).await;
+    let fields = [
+        ("title", "Turnout"),
+        ("procedure", "ordinary"),
+        ("quorum", "25"),
+    ];
+    eve.send("review", &fields)
+        .await
+        .shows(200, "class=\"lead\">Everything")
+        .lacks("ordinary: everything");
+    save_page(&eve, "rule-change");
 }
 
 #[tokio::test]

@@ -112,7 +112,7 @@ impl View for RequestContext {
     }
 
     async fn notices(&self, db: &Database) -> Result<Vec<Notice>, Problem> {
-        Ok(inbox::all_from(self, db).await?)
+        Ok(inbox::all_from(self, Some(db)).await?)
     }
 
     fn effects(&self, group: &Group, proposal: &Proposal) -> Vec<String> {

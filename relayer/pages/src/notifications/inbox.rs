@@ -14,17 +14,21 @@ use crate::{commons, paths, recovery};
 
 /// Returns the visitor's notices, nearest deadline first.
 pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Notice>, Refusal> {
-    all_from(req, &req.site.db.with_read_cache()).await
+    all_from(req, None).await
 }
 
-/// Like [`all`], and reads the groups' data through `db`, whose cache several readers can share.
-pub(super) async fn all_from(req: &RequestContext, db: &Database) -> Result<Vec<Notice>, Refusal> {
+/// Like [`all`], and reads the groups' data through `shared`, whose cache serves several readers.
+pub(super) async fn all_from(
+    req: &RequestContext,
+    shared: Option<&Database>,
+) -> Result<Vec<Notice>, Refusal> {
+    let own = req.site.db.with_read_cache();
     let mut reader = req.reader();
-    reader.cx.db = db;
+    reader.cx.db = shared.unwrap_or(&own);
     let mut all = Box::pin(notices::all(reader)).await?;
     for (group, seat) in req.seats() {
         if req.signed_in().is_some()
-            && recovery::reminder::is_due(req, db, group, seat.seat).await?
+            && recovery::reminder::is_due(req, shared, group, seat.seat).await?
         {
             let cx = req.services();
             let about = req.t("backup-was-cleared");

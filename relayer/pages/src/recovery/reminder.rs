@@ -34,9 +34,11 @@ pub(super) async fn set(req: &RequestContext, group: &Group) -> Result<(), Refus
 }
 
 /// Whether the visitor recently recovered this seat, and hasn't chosen a code or guardians since.
+///
+/// Readers that share a database's cache read all reminders once. A single reader looks up only her own.
 pub(crate) async fn is_due(
     req: &RequestContext,
-    db: &Database,
+    shared: Option<&Database>,
     group: &Group,
     seat: SeatId,
 ) -> Result<bool, Refusal> {
@@ -44,5 +46,15 @@ pub(crate) async fn is_due(
     if !latest.is_empty() {
         return Ok(false);
     }
-    Ok(TokenStore::has::<Reminder>(db, &token(req, group), req.clock()).await?)
+    let token = token(req, group);
+    let now = req.clock();
+    Ok(match shared {
+        Some(db) => TokenStore::has::<Reminder>(db, &token, now).await?,
+        None => req
+            .site
+            .tokens
+            .get::<Reminder>(&token, now)
+            .await?
+            .is_some(),
+    })
 }

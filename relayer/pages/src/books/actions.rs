@@ -3,7 +3,7 @@
 //! Permission is checked before the fields, so that a member without the role learns that first.
 
 use folkmoot_journal::Group;
-use folkmoot_services::books::{self, DebtStep, DraftEntry, RowSelection, Status};
+use folkmoot_services::books::{self, Debt, DraftEntry, Role, RowSelection, Status};
 use folkmoot_services::preflight::Mode;
 
 use super::forms;
@@ -120,6 +120,23 @@ async fn mark_paid(req: &RequestContext, group: &Group, payment: &str) -> Outcom
     ))))
 }
 
+/// The entry that closes a written-off debt is for the whole amount, so its details say how much of that has arrived.
+async fn debt_details(
+    req: &RequestContext,
+    group: &Group,
+    debt: &Debt,
+) -> Result<Vec<String>, Refusal> {
+    let mut details = vec![debt.heading.clone()];
+    if debt.is_written_off {
+        let view = books::obligation_view(req.services(), group, &debt.id).await?;
+        let sides = view.sides.into_iter();
+        let received = sides.filter(|side| side.role == Role::Payee);
+        details.extend(received.flat_map(|side| side.rows).map(|row| row.heading));
+        details.push(req.t("adjustment-close-debt-about"));
+    }
+    Ok(details)
+}
+
 /// Handles the form of a waiting entry, a debt or a handover.
 async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outcome {
     let cx = req.services();
@@ -147,16 +164,10 @@ async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outc
     for debt in &status.debts {
         // A member without the role is offered no step, and may have posted either form.
         if req.form_value("form").ends_with(&debt.id) {
+            let details = Box::pin(debt_details(req, group, debt)).await?;
             let order = books::record_debt(cx, group, &debt.id).await;
-            let heading = std::slice::from_ref(&debt.heading);
-            let summary = entry_summary(req, &debt.money.coin(), heading);
-            let name = match debt.step {
-                _ if debt.is_reversal => "submit-reverse",
-                Some(DebtStep::Pay) if debt.needs_transfer => "submit-mark-paid",
-                Some(DebtStep::Pay) => "submit-pay-share",
-                _ if debt.is_written_off && debt.needs_transfer => "adjustment-close-debt",
-                Some(DebtStep::Receive) | None => "submit-record-income",
-            };
+            let summary = entry_summary(req, &debt.money.coin(), &details);
+            let (name, _) = forms::debt_wording(debt);
             return sign(req, order, name, summary).await.map(Some);
         }
     }

@@ -190,3 +190,20 @@ impl Form<'_> {
         amount
     }
 }
+
+/// Returns the keys of the label of a debt's step, and of its note. The button and the signing page share the label.
+pub(super) fn debt_wording(debt: &Debt) -> (&'static str, Option<&'static str>) {
+    if debt.is_reversal {
+        return ("submit-reverse", None);
+    }
+    match debt.step {
+        Some(DebtStep::Pay) if debt.needs_transfer => {
+            let note = debt.progress.is_empty().then_some("books-transfer-to");
+            ("submit-mark-paid", note)
+        }
+        Some(DebtStep::Pay) => ("submit-pay-share", Some("books-same-account")),
+        _ if !debt.needs_transfer => ("books-record-own", Some("books-same-account")),
+        _ if debt.is_written_off => ("adjustment-close-debt", Some("adjustment-close-debt-about")),
+        _ => ("submit-record-received", None),
+    }
+}

@@ -245,18 +245,7 @@ fn return_card<'a>(req: &'a RequestContext, group: &Group, payment: &PaymentToRe
 }
 
 fn debt_card<'a>(req: &'a RequestContext, group: &Group, debt: &Debt) -> Card<'a> {
-    let pays = debt.step == Some(DebtStep::Pay);
-    let (label, note) = match (pays, debt.needs_transfer) {
-        _ if debt.is_reversal => ("submit-reverse", None),
-        (true, true) if !debt.progress.is_empty() => ("submit-mark-paid", None),
-        (true, true) => ("submit-mark-paid", Some("books-transfer-to")),
-        (true, false) => ("submit-pay-share", Some("books-same-account")),
-        (false, true) if debt.is_written_off => {
-            ("adjustment-close-debt", Some("adjustment-close-debt-about"))
-        }
-        (false, true) => ("submit-record-received", None),
-        (false, false) => ("books-record-own", Some("books-same-account")),
-    };
+    let (label, note) = forms::debt_wording(debt);
     let mut form = forms::debt(req, debt);
     form.relabel(req.t(label));
     let note = debt.is_recorded.then_some("books-debt-recorded").or(note);
@@ -273,7 +262,7 @@ fn debt_card<'a>(req: &'a RequestContext, group: &Group, debt: &Debt) -> Card<'a
             .bank_details
             .as_deref()
             .map(|text| req.payment_details(text)),
-        is_own: pays,
+        is_own: debt.step == Some(DebtStep::Pay),
         form: debt.step.map(|_| form),
         ..Card::default()
     }

@@ -200,9 +200,20 @@ fn describe_order<'v>(
             // Anybody can prepare a request, and can cheaply make a key with a chosen ending.
             let shortens = request.author == req.browser_id();
             let fact = |(name, value): &(String, String)| field(&req.words, name, value, shortens);
-            (Facts(fields.iter().map(fact).collect()), None)
+            let mut facts = req.facts(joint_books(req, order).map(|name| ("in-books-of", name)));
+            facts.0.extend(fields.iter().map(fact));
+            (facts, None)
         }
     })
+}
+
+/// Names the joint group whose books an entry is for. The member signs in her own group, which the heading names.
+fn joint_books(req: &RequestContext, order: &Order) -> Option<Text> {
+    let Some(ExecuteMsg::JointEntry { path, .. }) = order.act.base() else {
+        return None;
+    };
+    let joint = req.chain.group(path.last()?)?;
+    Some(req.group_label(joint).into())
 }
 
 fn chosen_rule(group: &Group, proposal: ProposalId) -> Option<&str> {

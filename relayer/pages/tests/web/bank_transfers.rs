@@ -2,6 +2,7 @@
 
 use serde_json::json;
 
+use super::board::send_filled_in;
 use super::books::form;
 use super::joint_steps::{
     CONFIRM, PAY, PAY_SHARE, RECORD, assert_balance, assert_plain, follow, import, pay, today,
@@ -254,6 +255,99 @@ async fn a_share_that_only_the_bank_shows_is_not_said_to_be_in_the_books() {
         .await
         .shows(200, "1 row already matches")
         .lacks("Transfers between groups that");
+}
+
+#[tokio::test]
+async fn an_expected_transfer_leads_to_a_filled_in_form_and_then_to_its_entry() {
+    let (site, [mut hana, ..], _) = Box::pin(Venture::running()).await;
+    import(&mut hana, &site.hikers, "200.00", "1400.00").await;
+    let section = between(&hana.html, "id=\"unrecorded\"", "</section>");
+    let query = between(section, "payments/transfers?", "\"").replace("&#38;", "&");
+    hana.open(&at(&site.hikers, &format!("payments/transfers?{query}")))
+        .await
+        .shows(200, "value=\"200")
+        .lacks(RECORD);
+    save_page(&hana, "expected-transfer");
+    let arrived = form(&hana, "transfer-arrived");
+    send_filled_in(&mut hana, &arrived, &[])
+        .await
+        .shows(200, "says $200 has arrived")
+        .shows(200, RECORD);
+    save_page(&hana, "arrived-transfer");
+    let (before, _) = hana.html.split_once(&format!("\">{RECORD}")).unwrap();
+    let next_step = before.rsplit_once("href=\"").unwrap().1.to_owned();
+    hana.open(&next_step)
+        .await
+        .shows(200, "It has arrived: record it");
+}
+
+#[tokio::test]
+async fn a_row_with_a_recorded_and_an_expected_transfer_labels_each() {
+    let (site, [mut hana, ..], _) = Box::pin(Venture::running()).await;
+    let day = today(&mut hana, &site.hikers).await;
+    import(&mut hana, &site.hikers, "200.00", "1400.00").await;
+    let row = between(&hana.html, "/statement/", "\"").to_owned();
+    open_in(&mut hana, &site.hikers, "unrecorded").await;
+    let fields = [("amount", "150"), ("date", day.as_str())];
+    hana.send(&form(&hana, "transfer-arrived"), &fields).await;
+
+    hana.open(&at(&site.hikers, &format!("statement/{row}")))
+        .await;
+    let checkboxes = hana.html.split("name=\"row-entries-").skip(1);
+    let names: Vec<_> = checkboxes
+        .map(|rest| format!("row-entries-{}", between(rest, "", "\"")))
+        .collect();
+    let ticks: Vec<_> = names.iter().map(|name| (name.as_str(), "on")).collect();
+    hana.send("row-match", &ticks)
+        .await
+        .shows(200, "In the books: $150")
+        .shows(200, "Expected: $50");
+    save_page(&hana, "partly-recorded-row");
+}
+
+#[tokio::test]
+async fn signing_an_entry_in_a_ventures_books_names_the_venture() {
+    let (_site, _, [mut sam, ..]) = Box::pin(Venture::running()).await;
+    follow(&mut sam, PAY_SHARE).await;
+    sam.send(&form(&sam, "pay-share"), &[])
+        .await
+        .shows(200, "<dt>In the books of</dt>");
+    assert_plain(&sam);
+    save_page(&sam, "sign-joint-entry");
+}
+
+#[tokio::test]
+async fn closing_a_debt_shows_what_arrived_and_what_was_written_off() {
+    let (site, mut hikers, mut swimmers) = Box::pin(Venture::running()).await;
+    let request = [
+        ("title", "Pool hire"),
+        ("amount", "80"),
+        ("group", site.swimmers.as_str()),
+    ];
+    let page = at(&site.hikers, "payments/new?payee=group");
+    site.act(&mut hikers[1], &page, "review", &request).await;
+    site.pass_in(&site.hikers, &mut hikers).await;
+
+    let sam = &mut swimmers[0];
+    let day = today(sam, &site.swimmers).await;
+    let debts = between(&sam.html, "owes us $80", "</section>");
+    let id = between(debts, "payments/transfers?id=", "\"");
+    let transfers = at(&site.swimmers, &format!("payments/transfers?id={id}"));
+    sam.open(&transfers).await;
+    let fields = [("amount", "60"), ("date", day.as_str())];
+    sam.send(&form(sam, "transfer-arrived"), &fields).await;
+    sam.send(&form(sam, "transfer-write-off"), &[]).await;
+    site.club.while_polling(sam.sign()).await;
+    site.pass_in(&site.swimmers, &mut swimmers).await;
+
+    let sam = swimmers[0].open(&at(&site.swimmers, "books")).await;
+    sam.send(&form(sam, "record-received"), &[])
+        .await
+        .shows(200, "Close this debt")
+        .shows(200, "$60 arrived")
+        .shows(200, "$20 written off");
+    save_page(sam, "sign-closed-debt");
+    save_page(follow(&mut hikers[0], PAY).await, "written-off-debtor");
 }
 
 #[tokio::test]

@@ -149,6 +149,7 @@ col-procedure = Voting rule
 col-promised = Approved, not yet paid
 col-proposal = Proposal
 col-proposed-in = Proposed in
+col-in-books-of = In the books of
 col-proposer = Proposed by
 col-purpose = Purpose
 col-quorum-rate = Enough voted

@@ -149,6 +149,7 @@ col-procedure = Regla de votación
 col-promised = Aprobado, aún sin pagar
 col-proposal = Propuesta
 col-proposed-in = Se propone en
+col-in-books-of = En las cuentas de
 col-proposer = Propuesta por
 col-purpose = Propósito
 col-quorum-rate = Con participación suficiente

@@ -4,6 +4,7 @@ use std::fmt::Display;
 use std::future::Future;
 
 use folkmoot_store::STATEMENT_LOG;
+use futures::future::BoxFuture;
 use tokio::task::{Id, JoinSet};
 use tokio_util::sync::CancellationToken;
 use tracing::{Instrument, Span, debug, debug_span, error};
@@ -36,7 +37,13 @@ impl TaskGroup {
         name: &'static str,
         task: impl Future<Output = Result<(), E>> + Send + 'static,
     ) {
+        // A task can take 50 kB, and an unoptimised build copies it to the stack for each wrapper.
+        let task = Box::pin(task);
         let task = async move { task.await.map_err(|error| error.to_string()) };
+        self.spawn_boxed(name, Box::pin(task));
+    }
+
+    fn spawn_boxed(&mut self, name: &'static str, task: BoxFuture<'static, Result<(), String>>) {
         let id = self.set.spawn(task.instrument(statement_span(name))).id();
         self.names.push((id, name));
     }

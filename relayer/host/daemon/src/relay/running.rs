@@ -83,7 +83,8 @@ impl Relay {
     /// The node or the journal is unavailable.
     pub async fn refresh_pages(&self) -> Result<(), RelayError> {
         match &self.site {
-            Some((_, indexer)) => Ok(indexer.catch_up().await?),
+            // Boxed, or every caller's future would contain this large one.
+            Some((_, indexer)) => Ok(Box::pin(indexer.catch_up()).await?),
             None => Ok(()),
         }
     }

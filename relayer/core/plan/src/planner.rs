@@ -39,7 +39,7 @@ pub fn plan(view: &View, tracker: &DutyTracker, now: Now) -> Vec<Duty> {
             push_if_admitted(&context, &mut found, duty, group.height, u64::MAX);
         }
     }
-    found.sort_by_key(|(rank, duty)| (order(duty), *rank));
+    found.sort_by_key(|(rank, duty)| (priority(duty), *rank));
     found.into_iter().map(|(_, duty)| duty).collect()
 }
 
@@ -87,7 +87,7 @@ fn push_if_admitted(
 }
 
 /// Returns a duty's priority, lowest first: roll-ups, then ballots, then duties that unblock other people.
-const fn order(duty: &Duty) -> u8 {
+const fn priority(duty: &Duty) -> u8 {
     match duty {
         Duty::RollUp { .. } => 0,
         Duty::CarryBallots { .. } => 1,

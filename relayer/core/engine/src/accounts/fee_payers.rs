@@ -75,7 +75,7 @@ impl FeePayers {
     }
 
     /// Marks the balances of accounts that these blocks mention as stale.
-    pub(crate) fn read(&self, blocks: &[BlockView]) {
+    pub(crate) fn mark_stale(&self, blocks: &[BlockView]) {
         let mut state = self.state();
         let txs = blocks.iter().flat_map(|block| &block.txs);
         let attributes = txs
@@ -89,7 +89,7 @@ impl FeePayers {
     }
 
     /// Records that the chain accepted an account's fee, or why it rejected it.
-    pub(crate) fn paid(&self, address: &str, refused: Option<String>) {
+    pub(crate) fn record_fee_result(&self, address: &str, refused: Option<String>) {
         if let Some(payer) = self.state().payers.get_mut(address) {
             payer.refused = refused;
         }
@@ -149,7 +149,7 @@ mod tests {
             txs: vec![tx],
             events: vec![],
         };
-        payers.read(&[block]);
+        payers.mark_stale(&[block]);
         assert_eq!(payers.next_to_query(2), ["d"]);
         assert_eq!(payers.next_to_query(2), ["a"]);
     }
@@ -167,11 +167,11 @@ mod tests {
         assert!(underfunded[0].contains(words), "{underfunded:?}");
         payers.set_balance("a", 5_000);
         assert!(payers.underfunded(&price).is_empty());
-        payers.paid("a", Some("no allowance".to_owned()));
+        payers.record_fee_result("a", Some("no allowance".to_owned()));
         assert!(payers.underfunded(&price)[0].contains("no allowance"));
-        payers.paid("a", None);
+        payers.record_fee_result("a", None);
         assert!(payers.underfunded(&price).is_empty());
-        payers.paid("a", Some("insufficient funds".to_owned()));
+        payers.record_fee_result("a", Some("insufficient funds".to_owned()));
         payers.set_balance("a", 90_000);
         assert!(payers.underfunded(&price).is_empty());
     }

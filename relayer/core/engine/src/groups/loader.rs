@@ -125,7 +125,7 @@ impl Loader {
     }
 
     /// Whether a group is being read.
-    pub(super) fn holds(&self, group: &str) -> bool {
+    pub(super) fn is_reading(&self, group: &str) -> bool {
         self.groups.values().any(|one| one.group == group)
     }
 
@@ -348,7 +348,7 @@ impl Found {
             let error = if is_gone {
                 None
             } else {
-                match one(contract, number, view, group_facts).await {
+                match read_proposal(contract, number, view, group_facts).await {
                     Ok(found) => {
                         self.proposals.insert(number, found);
                         continue;
@@ -370,7 +370,7 @@ impl Found {
 }
 
 /// Reads a proposal. Returns `None` if it is of a kind that this release doesn't know.
-pub(super) async fn one(
+pub(super) async fn read_proposal(
     contract: Contract<'_>,
     proposal: ProposalId,
     listed: Option<ProposalView>,

@@ -284,7 +284,7 @@ impl GroupCache {
         while self.loader.has_room() {
             let mut groups = self.stale.keys().filter(|group| {
                 let read_key = ((*group).clone(), None);
-                !self.loader.holds(group) && !self.unread.waits(&read_key, now)
+                !self.loader.is_reading(group) && !self.unread.waits(&read_key, now)
             });
             let Some(group) = groups.next().cloned() else {
                 return;
@@ -424,7 +424,7 @@ impl GroupCache {
             since,
         };
         let contract = Contract::new(&context.client, address);
-        let fresh = loader::one(contract, proposal, None, group_facts).await?;
+        let fresh = loader::read_proposal(contract, proposal, None, group_facts).await?;
         self.put(context, address, proposal, fresh);
         Ok(())
     }

@@ -46,7 +46,7 @@ impl GroupCache {
     pub(crate) fn unsaved(&self, context: &Context) -> CacheChanges {
         let is_old = |group: &&String| {
             self.stale.contains_key(*group)
-                || self.loader.holds(group)
+                || self.loader.is_reading(group)
                 || !self.followed.contains(*group)
         };
         let fresh = self.saved.fresh.iter().filter(|group| !is_old(group));
@@ -111,7 +111,7 @@ impl GroupCache {
             let position = saved.binary_search_by(|group| group.address.cmp(&address));
             let found = position
                 .ok()
-                .and_then(|position| record(&saved.remove(position)));
+                .and_then(|position| parse_saved_group(&saved.remove(position)));
             let found = match found {
                 Some(record) => with_seats(context, &address, record).await?,
                 None => None,
@@ -209,7 +209,7 @@ async fn read(context: &Context) -> Result<Vec<Group>, StoreError> {
 
 /// Parses a group that this version saved. One with unreadable proposals is read again, because this build may know
 /// them.
-fn record(group: &Group) -> Option<Record> {
+fn parse_saved_group(group: &Group) -> Option<Record> {
     let record: Record = serde_json::from_str(&group.knowledge).ok()?;
     (record.program == PROGRAM && record.known.newer.is_empty()).then_some(record)
 }

@@ -46,11 +46,11 @@ impl Intake {
         admission::check_payer(self, group, CARRY_ORDERS, now).await?;
         let charge = BudgetCharge::new(&self.context, group, CARRY_ORDERS);
         let job = Job::of(messages).announced_to(Arc::new(charge));
-        Ok(writer.write(job).await.map_err(unwritten)?.height)
+        Ok(writer.write(job).await.map_err(write_problem)?.height)
     }
 }
 
-fn unwritten(error: WriteError) -> Problem {
+fn write_problem(error: WriteError) -> Problem {
     match error.refusal() {
         Some(refusal) => problems::refused(&refusal.log),
         None => Problem::new(Code::NotSent, error.to_string()),

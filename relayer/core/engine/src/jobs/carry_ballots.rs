@@ -15,7 +15,7 @@ use super::error::{JobError, Reason};
 use super::perform::{Done, Job};
 use super::record::JobRecord;
 use super::results::{
-    ReceiptResult, decode_results, pair_results, recorded_if_sent, recorded_result, settle,
+    ReceiptResult, decode_results, pair_results, recorded_if_sent, recorded_result, save_results,
     settle_and_finish,
 };
 use super::transactions::call;
@@ -68,11 +68,11 @@ impl CarryBallots {
         ballots: &[Ballot],
     ) -> Result<Done, JobError> {
         if ballots.is_empty() {
-            return context.already().await;
+            return context.already_done().await;
         }
-        let (included, ballots) = match self.carry_what_fits(context, key, ballots).await {
+        let (included, ballots) = match self.send_what_fits(context, key, ballots).await {
             Ok(carried) => carried,
-            Err(error) => return self.refused(context, ballots, error).await,
+            Err(error) => return self.handle_rejection(context, ballots, error).await,
         };
         let hash = included.hash.to_string();
         let results = decode_results(&hash, &included.data, 0, ballots.len())?;
@@ -83,7 +83,7 @@ impl CarryBallots {
                 let is_shared = handover.is_database_shared;
                 settle_and_finish(context, outcome, &handover.record, is_shared).await?;
             }
-            None => settle(context, outcome).await?,
+            None => save_results(context, outcome).await?,
         }
         Ok(Done {
             height: included.height,
@@ -108,7 +108,7 @@ impl CarryBallots {
                 None => waiting.push(ballot),
             }
         }
-        settle(context, carried).await?;
+        save_results(context, carried).await?;
         Ok(waiting)
     }
 
@@ -146,7 +146,7 @@ impl CarryBallots {
     }
 
     /// Handles a rejected transaction. If voting has closed, that is the ballots' result. Otherwise the job is retried.
-    async fn refused(
+    async fn handle_rejection(
         &self,
         context: &Context,
         ballots: &[Ballot],
@@ -158,7 +158,7 @@ impl CarryBallots {
         if refused.refusal().is_none() {
             return Err(error);
         }
-        let done = context.already().await?;
+        let done = context.already_done().await?;
         let contract = context.contract(&self.group);
         let view = contract.proposal(self.proposal).await?;
         if view.status == Status::Open {
@@ -178,12 +178,12 @@ impl CarryBallots {
                     });
             results.push((ballot.receipt.clone(), outcome));
         }
-        settle(context, results).await?;
+        save_results(context, results).await?;
         Ok(done)
     }
 
     /// Submits as many of the first ballots as fit into a transaction. The rest stay pending.
-    async fn carry_what_fits<'a>(
+    async fn send_what_fits<'a>(
         &self,
         context: &Context,
         key: &Key,
@@ -191,7 +191,10 @@ impl CarryBallots {
     ) -> Result<(Included, &'a [Ballot]), JobError> {
         let (mut part, mut then_roll_up) = (ballots, self.then_roll_up);
         loop {
-            match self.carry(context, key, part, then_roll_up).await {
+            match self
+                .send_transaction(context, key, part, then_roll_up)
+                .await
+            {
                 Err(JobError::Retry(Reason::Write(error)))
                     if error.is_too_large() && part.len() > 1 =>
                 {
@@ -205,7 +208,7 @@ impl CarryBallots {
     }
 
     /// Includes the roll-up if a simulation succeeds with it, and otherwise submits only the ballots.
-    async fn carry(
+    async fn send_transaction(
         &self,
         context: &Context,
         key: &Key,

@@ -19,7 +19,7 @@ impl Job for CountAbsent {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let contract = context.contract(&self.group);
         if contract.proposal(self.proposal).await?.status != Status::Open {
-            return context.already().await;
+            return context.already_done().await;
         }
         let mut seats = Vec::new();
         for seat in &self.seats {
@@ -29,7 +29,7 @@ impl Job for CountAbsent {
             }
         }
         if seats.is_empty() {
-            return context.already().await;
+            return context.already_done().await;
         }
         let proposal = self.proposal;
         let message = ExecuteMsg::CountAbsent { proposal, seats };

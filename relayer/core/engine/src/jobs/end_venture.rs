@@ -14,7 +14,7 @@ pub(super) struct EndVenture {
 impl Job for EndVenture {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let Some(end) = VentureEnd::read(&context.client, &self.group).await? else {
-            return context.already().await;
+            return context.already_done().await;
         };
         let included = context.call(key, &self.group, &end.message).await?;
         Ok(Done {

@@ -25,7 +25,7 @@ impl Job for Execute {
         let contract = context.contract(&self.group);
         let status = contract.proposal(self.proposal).await?.status;
         if status.is_final() {
-            return context.already().await;
+            return context.already_done().await;
         }
         let proposal = self.proposal;
         if let Status::Referred { .. } = status {
@@ -39,7 +39,7 @@ impl Job for Execute {
         let message = ExecuteMsg::Execute { proposal };
         let on_record = status == Status::ExecutionFailed;
         let (included, foreseen) = context
-            .venture(key, &self.group, &message, on_record, self.fails())
+            .send_with_failure_check(key, &self.group, &message, on_record, self.failure_check())
             .await?;
         let view = contract.proposal(self.proposal).await?;
         match view.status {
@@ -56,7 +56,7 @@ impl Job for Execute {
 }
 
 impl Execute {
-    fn fails(&self) -> SimulationCheck {
+    fn failure_check(&self) -> SimulationCheck {
         let (group, proposal) = (self.group.clone(), self.proposal);
         Arc::new(move |events: &[Event]| {
             attention_reason(events, &group, proposal, Attention::ExecutionFailed)

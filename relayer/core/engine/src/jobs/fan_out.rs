@@ -23,7 +23,7 @@ pub(super) struct FanOut {
 
 impl Job for FanOut {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
-        let asks = self.left(context).await?;
+        let asks = self.remaining_asks(context).await?;
         // Seats that failed before come last, so that they don't hold up the others.
         let (failed, waiting): (Vec<_>, Vec<_>) = asks.into_iter().partition(is_failed);
         let (mut done, mut any_paid) = (None, false);
@@ -36,23 +36,23 @@ impl Job for FanOut {
                 }
             }
         }
-        let left = self.left(context).await?;
-        match (left.is_empty(), done) {
+        let remaining = self.remaining_asks(context).await?;
+        match (remaining.is_empty(), done) {
             (true, Some(done)) => Ok(done),
-            (true, None) => context.already().await,
+            (true, None) => context.already_done().await,
             (false, _) if any_paid => Err(Reason::InVain {
-                what: self.describe_failure(&left),
+                what: self.describe_failure(&remaining),
                 foreseen: true,
             }
             .into()),
-            (false, _) => Err(WriteError::Foreseen(self.describe_failure(&left)).into()),
+            (false, _) => Err(WriteError::Foreseen(self.describe_failure(&remaining)).into()),
         }
     }
 }
 
 impl FanOut {
     /// Returns the seats that can still be asked.
-    async fn left(&self, context: &Context) -> Result<Vec<AskView>, JobError> {
+    async fn remaining_asks(&self, context: &Context) -> Result<Vec<AskView>, JobError> {
         let contract = context.contract(&self.group);
         if contract.proposal(self.proposal).await?.status != Status::Open {
             return Ok(Vec::new());
@@ -75,11 +75,17 @@ impl FanOut {
             proposal: self.proposal,
             seats: Some(seats),
         };
-        let asked = context.venture(key, &self.group, &message, on_record, self.all_fail());
+        let asked = context.send_with_failure_check(
+            key,
+            &self.group,
+            &message,
+            on_record,
+            self.all_failed_check(),
+        );
         Ok(asked.await?.0.height)
     }
 
-    fn all_fail(&self) -> SimulationCheck {
+    fn all_failed_check(&self) -> SimulationCheck {
         let (group, proposal) = (self.group.clone(), self.proposal);
         Arc::new(move |events: &[Event]| {
             let failure = attention_reason(events, &group, proposal, Attention::AskFailed)?;
@@ -89,9 +95,9 @@ impl FanOut {
         })
     }
 
-    fn describe_failure(&self, left: &[AskView]) -> String {
-        let seats: Vec<String> = left.iter().map(|ask| ask.seat.to_string()).collect();
-        let reason = left.iter().find_map(|ask| match &ask.state {
+    fn describe_failure(&self, remaining: &[AskView]) -> String {
+        let seats: Vec<String> = remaining.iter().map(|ask| ask.seat.to_string()).collect();
+        let reason = remaining.iter().find_map(|ask| match &ask.state {
             AskState::Failed { reason } => Some(reason.as_str()),
             _ => None,
         });

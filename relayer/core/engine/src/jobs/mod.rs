@@ -35,4 +35,4 @@ pub(crate) use recover::recover;
 pub use registry::performer;
 pub(crate) use registry::performer_with;
 pub use results::{ReceiptResult, signers};
-pub(crate) use results::{recorded_if_sent, settle};
+pub(crate) use results::{recorded_if_sent, save_results};

@@ -20,7 +20,7 @@ impl Job for MoveOn {
             .proposal(self.proposal)
             .await?;
         if view.status != Status::Open {
-            return context.already().await;
+            return context.already_done().await;
         }
         let proposal = self.proposal;
         let message = ExecuteMsg::MoveOn { proposal };

@@ -9,7 +9,7 @@ use folkmoot_store::{Ballot, BallotFilter, BallotState, Duty, PageRequest, Signe
 use tracing::{info, warn};
 
 use super::error::JobError;
-use super::results::{decode_results, pair_results, settle};
+use super::results::{decode_results, pair_results, save_results};
 use crate::context::Context;
 
 const PAGE: u32 = 500;
@@ -79,7 +79,7 @@ async fn write_results(
     };
     let contract = context.contract(&duty.group);
     let outcome = pair_results(contract, &ballots, results, found.height).await?;
-    settle(context, outcome).await
+    save_results(context, outcome).await
 }
 
 /// Returns a transaction's ballots in their order there, which is their order of arrival.

@@ -24,13 +24,13 @@ impl Job for Refer {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let contract = context.contract(&self.group);
         if !contract.proposal(self.proposal).await?.is_untold() {
-            return context.already().await;
+            return context.already_done().await;
         }
         let proposal = self.proposal;
         let message = ExecuteMsg::Refer { proposal };
         let on_record = context.has_paid_for(key).await?;
         let (included, foreseen) = context
-            .venture(key, &self.group, &message, on_record, self.is_refused())
+            .send_with_failure_check(key, &self.group, &message, on_record, self.refusal_check())
             .await?;
         if contract.proposal(self.proposal).await?.is_untold() {
             let what = format!(
@@ -46,7 +46,7 @@ impl Job for Refer {
 }
 
 impl Refer {
-    fn is_refused(&self) -> SimulationCheck {
+    fn refusal_check(&self) -> SimulationCheck {
         let (group, proposal) = (self.group.clone(), self.proposal);
         Arc::new(move |events: &[Event]| {
             attention_reason(events, &group, proposal, Attention::NoticeRefused)

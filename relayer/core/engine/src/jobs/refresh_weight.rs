@@ -18,7 +18,7 @@ impl Job for RefreshWeight {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let seat = context.contract(&self.group).seat(self.seat).await?;
         if seat.left_at.is_some() {
-            return context.already().await;
+            return context.already_done().await;
         }
         let message = ExecuteMsg::RefreshWeight { seat: self.seat };
         let included = context

@@ -5,7 +5,7 @@ use folkmoot_store::ReceiptId;
 
 use super::error::JobError;
 use super::perform::{Done, Job};
-use super::results::{ReceiptResult, on_chain, settle};
+use super::results::{ReceiptResult, on_chain, save_results};
 use crate::context::Context;
 
 /// It only updates receipts, and sends no transaction.
@@ -16,7 +16,7 @@ pub(super) struct RefuseBallots {
 
 impl Job for RefuseBallots {
     async fn run(&self, context: &Context, _key: &Key) -> Result<Done, JobError> {
-        let done = context.already().await?;
+        let done = context.already_done().await?;
         let mut results = Vec::new();
         let contract = context.contract(&self.group);
         for (receipt, why) in &self.refused {
@@ -31,7 +31,7 @@ impl Job for RefuseBallots {
             };
             results.push((receipt, outcome));
         }
-        settle(context, results).await?;
+        save_results(context, results).await?;
         Ok(done)
     }
 }

@@ -18,7 +18,7 @@ impl Job for ReportVeto {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let contract = context.contract(&self.group);
         if !contract.holds_by_veto(self.proposal).await? {
-            return context.already().await;
+            return context.already_done().await;
         }
         let proposal = self.proposal;
         let message = ExecuteMsg::ReportVeto { proposal };

@@ -169,7 +169,7 @@ async fn load(context: &Context, receipt: &ReceiptId) -> Result<Option<Ballot>, 
 }
 
 /// Writes results to the receipts in one transaction. A receipt that already has a result keeps it.
-pub(crate) async fn settle(
+pub(crate) async fn save_results(
     context: &Context,
     results: Vec<(ReceiptId, ReceiptResult)>,
 ) -> Result<(), JobError> {
@@ -180,7 +180,7 @@ pub(crate) async fn settle(
     commit_results(context, store, results, None).await
 }
 
-/// Like [`settle`], for the results of a job's recorded transaction. The same commit marks the job as done.
+/// Like [`save_results`], for the results of a job's recorded transaction. The same commit marks the job as done.
 ///
 /// If every ballot counted, the commit needs no sync. After a power cut the job is still running, so the next start
 /// reads the same results from its transaction. That doesn't hold for a shared database, whose server can crash while

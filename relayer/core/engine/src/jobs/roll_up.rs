@@ -26,7 +26,7 @@ impl Job for RollUp {
         let mirror = self.mirror;
         let message = call(&writer, &self.group, &ExecuteMsg::RollUp { mirror })?;
         let written = context
-            .write_unless(&writer, key, vec![message], self.is_redundant())
+            .write_unless(&writer, key, vec![message], self.redundancy_check())
             .await;
         let (height, undone) = match written {
             Ok(included) if self.is_rolled_up(&included.events) => {
@@ -34,7 +34,7 @@ impl Job for RollUp {
                     height: included.height,
                 });
             }
-            Ok(included) => (included.height, self.in_vain()),
+            Ok(included) => (included.height, self.not_rolled_up_error()),
             Err(error @ JobError::Retry(Reason::Write(WriteError::Foreseen(_)))) => {
                 (context.height().await?, error)
             }
@@ -49,7 +49,7 @@ impl Job for RollUp {
 }
 
 impl RollUp {
-    fn in_vain(&self) -> JobError {
+    fn not_rolled_up_error(&self) -> JobError {
         let what = format!("mirror {} of {} is not rolled up", self.mirror, self.group);
         Reason::InVain {
             what,
@@ -59,13 +59,13 @@ impl RollUp {
     }
 
     /// A mirror that is already rolled up accepts the message and does nothing.
-    fn is_redundant(&self) -> SimulationCheck {
+    fn redundancy_check(&self) -> SimulationCheck {
         let roll_up = Self {
             group: self.group.clone(),
             mirror: self.mirror,
         };
         Arc::new(move |events: &[Event]| {
-            (!roll_up.is_rolled_up(events)).then(|| "the vote is above".to_owned())
+            (!roll_up.is_rolled_up(events)).then(|| "the vote is already rolled up".to_owned())
         })
     }
 

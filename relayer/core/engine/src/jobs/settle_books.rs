@@ -19,7 +19,7 @@ pub(super) struct SettleBooks {
 impl Job for SettleBooks {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let Some(step) = next_books_step(context.contract(&self.group)).await? else {
-            return context.already().await;
+            return context.already_done().await;
         };
         let mut height = context.call(key, &self.group, &step.message).await?.height;
         for _ in 1..MAX_STEPS {

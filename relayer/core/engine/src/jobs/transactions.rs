@@ -23,6 +23,10 @@ impl Context {
 
     /// Returns the result for a job that turns out to be done already.
     pub async fn already(&self) -> Result<Done, JobError> {
+        self.already_done().await
+    }
+
+    pub(crate) async fn already_done(&self) -> Result<Done, JobError> {
         let height = self.height().await?;
         Ok(Done { height })
     }
@@ -46,6 +50,19 @@ impl Context {
     /// on chain. If it is on record, the result is [`WriteError::Foreseen`]. The returned flag says whether the
     /// simulation showed a failure.
     pub async fn venture(
+        &self,
+        key: &Key,
+        group: &str,
+        message: &ExecuteMsg,
+        on_record: bool,
+        check: SimulationCheck,
+    ) -> Result<(Included, bool), JobError> {
+        self.send_with_failure_check(key, group, message, on_record, check)
+            .await
+    }
+
+    /// The name that the engine uses for [`Self::venture`], which has nothing to do with joint ventures.
+    pub(crate) async fn send_with_failure_check(
         &self,
         key: &Key,
         group: &str,
@@ -128,9 +145,12 @@ impl Context {
                 address, reason, ..
             }) => {
                 let payers = self.accounts.payers();
-                payers.paid(address, Some(reason.clone()));
+                payers.record_fee_result(address, Some(reason.clone()));
             }
-            Ok(included) => self.accounts.payers().paid(&included.payer, None),
+            Ok(included) => self
+                .accounts
+                .payers()
+                .record_fee_result(&included.payer, None),
             Err(_) => {}
         }
         let included = written?;

@@ -58,7 +58,7 @@ impl Link {
         let mut next_poll = self.next_poll.subscribe();
         let mut changed = self.changed.subscribe();
         let is_refusing = request.refusal.is_some();
-        let remark = self.absorb(request).await?;
+        let remark = self.apply_message(request).await?;
         let mut response = self.compose().await?;
         response.refusal = response.refusal.or(remark);
         if !may_hold {

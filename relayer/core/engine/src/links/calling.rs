@@ -175,7 +175,7 @@ impl Link {
         let authenticated = self.authenticate(&envelope, &response).await;
         authenticated.map_err(|problem| invalid(problem.detail))?;
         let is_asked_to_poll = response.wait;
-        self.absorb(response).await?;
+        self.apply_message(response).await?;
         let now = self.now();
         let is_active = self.with(|state| state.is_active(now));
         self.polls.send_replace(is_asked_to_poll && is_active);

@@ -136,7 +136,7 @@ impl Link {
     }
 
     /// Acts on an authenticated message. Returns a remark if all its statements had been accepted before.
-    pub(super) async fn absorb(
+    pub(super) async fn apply_message(
         &self,
         mut message: SyncMessage,
     ) -> Result<Option<String>, LinkError> {

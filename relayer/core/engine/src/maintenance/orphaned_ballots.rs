@@ -13,7 +13,7 @@ use tracing::{info, warn};
 use crate::context::Context;
 use crate::contract::Contract;
 use crate::groups::{is_group_error, pending_ballots};
-use crate::jobs::{JobError, Reason, ReceiptResult, recorded_if_sent, settle};
+use crate::jobs::{JobError, Reason, ReceiptResult, recorded_if_sent, save_results};
 use crate::leadership::Leadership;
 use crate::status::ChainStatus;
 
@@ -91,7 +91,7 @@ async fn close_ballots(
             ballots = results.len(),
             "these ballots won't be submitted"
         );
-        settle(context, results).await?;
+        save_results(context, results).await?;
     }
     Ok(())
 }

@@ -398,7 +398,7 @@ impl Scheduler {
             self.cache.invalidate_all();
         }
         let now = self.context.clock.now();
-        self.context.accounts.payers().read(&new.blocks);
+        self.context.accounts.payers().mark_stale(&new.blocks);
         self.rechecks.mark_due(&mut self.tracker, &new.blocks, now);
         let mut news = BlockNews {
             is_partial: new.is_partial,

@@ -20,7 +20,7 @@ pub(super) async fn close_all(
     unread: &BTreeMap<String, String>,
     now: Now,
 ) {
-    for key in found(tracker, view, timed, unread, now) {
+    for key in obsolete_keys(tracker, view, timed, unread, now) {
         let closed = async {
             let ending = ending(context, &key).await?;
             info!(%key, ?ending, "the job is no longer needed");
@@ -34,7 +34,7 @@ pub(super) async fn close_all(
     }
 }
 
-fn found(
+fn obsolete_keys(
     tracker: &DutyTracker,
     mut view: View,
     timed: &[TimedJob],

@@ -115,7 +115,7 @@ impl JobPool {
             }
             Err(error) => {
                 let key = self.keys.remove(&error.id())?;
-                self.broken(key, &error).await
+                self.handle_panic(key, &error).await
             }
         };
         let waits = matches!(
@@ -144,7 +144,7 @@ impl JobPool {
     }
 
     /// Treats a job that panicked as a failed attempt.
-    async fn broken(&self, key: Key, error: &JoinError) -> Finished {
+    async fn handle_panic(&self, key: Key, error: &JoinError) -> Finished {
         warn!(%key, %error, "a job ended unexpectedly");
         let since = self.context.clock.now();
         let tries = self.tries.get(&key).copied().unwrap_or(1);

@@ -37,7 +37,7 @@ pub(in crate::intake) async fn fill(
         revision: next_revision(next, &waiting),
         expires: request
             .expires
-            .unwrap_or_else(|| end(&waiting, validator.proposal.deadline)),
+            .unwrap_or_else(|| default_expiry(&waiting, validator.proposal.deadline)),
         signatures: Vec::new(),
     };
     let text = validator.text(&ballot)?;
@@ -81,7 +81,7 @@ async fn pending(
 
 /// Returns the default expiry: the deadline, or one second before a pending ballot that this one would replace. A
 /// member who changes their vote twice within a block then signs a third ballot, not the first again.
-fn end(waiting: &[Ballot], deadline: u64) -> u64 {
+fn default_expiry(waiting: &[Ballot], deadline: u64) -> u64 {
     let ends = waiting
         .iter()
         .filter_map(|ballot| SignedBallot::deserialize(&ballot.payload).ok())

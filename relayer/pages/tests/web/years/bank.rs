@@ -40,7 +40,7 @@ impl Purpose {
     }
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Bank {
     balances: BTreeMap<Club, i64>,
     /// An amount is negative if it went back to the payer.

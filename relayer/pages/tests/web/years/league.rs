@@ -1,12 +1,16 @@
 //! The venture puts a share into a league with the Rowers. The Swimmers see that league only through the venture's site.
 
+use std::sync::OnceLock;
+
 use folkmoot_services::books::ObligationKind;
 use serde_json::{Value, json};
 use test_support::dice::Dice;
 
-use super::History;
+use super::bank::Bank;
 use super::clubs::{Club, Member};
 use super::partners::propose_plan;
+use super::{CALM_SEED, History};
+use crate::setup::Setup;
 
 const LEAGUE: &str = "League";
 
@@ -95,10 +99,18 @@ impl History {
 
 /// The Swimmers hold the venture's $600. It puts $150 into the league, and the Rowers put in $50.
 async fn in_league(holder: usize) -> History {
-    let mut history = Box::pin(History::with_holder(0, Dice::new(0), Club::Swimmers)).await;
+    static SETUPS: [Setup; 2] = [Setup::new(), Setup::new()];
+    static BANKS: [OnceLock<Bank>; 2] = [OnceLock::new(), OnceLock::new()];
+    let build = move || async move {
+        let mut history = Box::pin(History::calm(Club::Swimmers, None)).await;
+        Box::pin(history.nest([5_000, 15_000], holder)).await;
+        BANKS[holder].get_or_init(|| history.bank.clone());
+        *history.clubs
+    };
+    let clubs = SETUPS[holder].copy(build).await;
+    let mut history = History::with_clubs(CALM_SEED, Dice::new(CALM_SEED), clubs);
+    history.bank = BANKS[holder].get().unwrap().clone();
     history.slow_payer = None;
-    history.catch_up().await;
-    Box::pin(history.nest([5_000, 15_000], holder)).await;
     history.fair.add_own(Club::Rowers, -5_000);
     history
 }

@@ -19,6 +19,7 @@ mod partners;
 mod paying;
 mod restores;
 mod treasurer;
+mod unpaid_shares;
 
 use std::panic::AssertUnwindSafe;
 
@@ -32,6 +33,8 @@ use self::fair::Fair;
 
 /// Its history has an invitation, a silent partner and a restore.
 const DEFAULT_SEED: u64 = 10;
+/// Nothing goes wrong in its history.
+const CALM_SEED: u64 = 0;
 const EVENTS: usize = 6;
 
 /// Amounts are in cents.
@@ -42,7 +45,8 @@ struct History {
     late_dice: Dice,
     /// The amount and the day of money that has moved, and that nobody has recorded yet.
     unrecorded: Option<(i64, String)>,
-    clubs: Clubs,
+    /// Boxed, because a restore moves the history through several stack frames.
+    clubs: Box<Clubs>,
     bank: Bank,
     fair: Fair,
     dues: Dues,
@@ -69,10 +73,23 @@ impl History {
         Self::with_holder(seed, dice, holder).await
     }
 
+    /// Every club but the slow payer has paid its share, and nobody makes a mistake.
+    async fn calm(holder: Club, slow_payer: Option<Club>) -> Self {
+        let dice = Dice::new(CALM_SEED);
+        let mut history = Box::pin(Self::with_holder(CALM_SEED, dice, holder)).await;
+        history.slow_payer = slow_payer;
+        history.catch_up().await;
+        history
+    }
+
     async fn with_holder(seed: u64, dice: Dice, holder: Club) -> Self {
         println!("the {holder:?} hold the account");
+        Self::with_clubs(seed, dice, Clubs::with_venture(holder).await)
+    }
+
+    fn with_clubs(seed: u64, dice: Dice, clubs: Clubs) -> Self {
         Self {
-            clubs: Clubs::with_venture(holder).await,
+            clubs: Box::new(clubs),
             bank: Bank::new(100_000),
             fair: Fair::new(100_000, &[(Club::Hikers, 40_000), (Club::Swimmers, 20_000)]),
             dues: Dues::of(dice.pick(&Club::ALL)),
@@ -145,22 +162,4 @@ async fn doing_the_tasks_brings_every_club_to_its_bank_balance_and_its_fair_amou
         }
     }
     assert!(failed.is_empty(), "these seeds failed: {failed:?}");
-}
-
-#[tokio::test]
-async fn a_holder_with_unpaid_shares_hands_over_a_late_cost_without_a_warning() {
-    // In this calm history, the holder is on another site, and leaves before it has entered any of its own shares.
-    Box::pin(live(104)).await;
-}
-
-#[tokio::test]
-async fn a_leaver_is_not_asked_for_a_share_that_its_refund_will_cover() {
-    // In this calm history, a club leaves with an unpaid share, and a waiting entry delays its settlement.
-    Box::pin(live(188)).await;
-}
-
-#[tokio::test]
-async fn the_bank_file_has_all_of_a_share_that_was_partly_set_off_before_a_restore() {
-    // The holder leaves with an unpaid share, and pays the rest of it to a partner. A restore then loses that debt.
-    Box::pin(live(67)).await;
 }

@@ -5,8 +5,8 @@ use folkmoot_services::books::LedgerRow;
 use folkmoot_services::books::bank_ledger::BankLedgerRow;
 use folkmoot_services::paging::Paged;
 use folkmoot_services::{database, restores};
+use futures::future::LocalBoxFuture;
 use serde_json::json;
-use test_support::dice::Dice;
 
 use super::History;
 use super::clubs::{Club, Clubs, cents};
@@ -16,23 +16,25 @@ use crate::venture::Venture;
 
 /// What happens between the backup and the restore.
 #[derive(Debug, Clone, Copy)]
-enum Lost {
+pub(super) enum Lost {
     Income(i64),
     Payment(i64),
     Departure(Club),
 }
 
 impl Clubs {
-    async fn with_site_of(
-        mut self,
+    fn with_site_of<'a>(
+        mut self: Box<Self>,
         club: Club,
-        change: impl AsyncFnOnce(Venture) -> Venture,
-    ) -> Self {
-        match club {
-            Club::Swimmers => self.sites.country = Box::pin(change(self.sites.country)).await,
-            _ => self.sites.town = Box::pin(change(self.sites.town)).await,
-        }
-        self
+        change: impl AsyncFnOnce(Venture) -> Venture + 'a,
+    ) -> LocalBoxFuture<'a, Box<Self>> {
+        Box::pin(async move {
+            match club {
+                Club::Swimmers => self.sites.country = Box::pin(change(self.sites.country)).await,
+                _ => self.sites.town = Box::pin(change(self.sites.town)).await,
+            }
+            self
+        })
     }
 
     /// Records a restore as `folkmoot restore` does. That ends every session, so the members sign in again.
@@ -62,16 +64,21 @@ impl History {
         }
         self.restored.push(host);
         let (mut history, lost) = Box::pin(self.lose(host, Self::live_until_restore)).await;
-        history.bank.unread.extend(Club::ALL);
-        Box::pin(history.repeat_if_missing(lost)).await;
-        history.bank.unread.extend(Club::ALL);
-        history.catch_up().await;
-        history.note_direct_debts().await;
+        Box::pin(history.recover(lost)).await;
         history
     }
 
+    /// The treasurers read their statements, and repeat whatever the restore has lost.
+    pub(super) async fn recover(&mut self, lost: Lost) {
+        self.bank.unread.extend(Club::ALL);
+        Box::pin(self.repeat_if_missing(lost)).await;
+        self.bank.unread.extend(Club::ALL);
+        self.catch_up().await;
+        self.note_direct_debts().await;
+    }
+
     /// Backs up a club's site, lives through `events`, and restores the backup.
-    async fn lose(
+    pub(super) async fn lose(
         mut self,
         host: Club,
         events: impl AsyncFnOnce(&mut Self) -> Lost,
@@ -154,15 +161,7 @@ impl History {
 
 #[tokio::test]
 async fn a_handover_that_is_repeated_with_another_amount_is_counted_once() {
-    let calm_seed = 0;
-    let mut history = Box::pin(History::with_holder(
-        calm_seed,
-        Dice::new(calm_seed),
-        Club::Hikers,
-    ))
-    .await;
-    history.slow_payer = None;
-    history.catch_up().await;
+    let history = Box::pin(History::calm(Club::Hikers, None)).await;
     let earn_and_leave = async |history: &mut History| {
         history.change_joint_money(30_000).await;
         history
@@ -222,9 +221,7 @@ async fn a_handover_that_is_repeated_with_another_amount_is_counted_once() {
 
 /// The Hikers hold $600, and nobody makes a mistake.
 async fn funded() -> History {
-    let mut history = Box::pin(History::with_holder(0, Dice::new(0), Club::Hikers)).await;
-    history.slow_payer = None;
-    history.catch_up().await;
+    let mut history = Box::pin(History::calm(Club::Hikers, None)).await;
     history.has_had_mishap = true;
     history
 }

@@ -14,7 +14,7 @@ use crate::joint_steps::{CONFIRM, PAY, RECORD};
 const TREASURER: usize = 0;
 const CHAIR: usize = 2;
 
-const PAY_SHARE: &str = "Pay in your group's share";
+pub(super) const PAY_SHARE: &str = "Pay in your group's share";
 const RECORD_SHARE: &str = "Record your group's paid share in the joint books";
 const REVERSE_SHARE: &str = "Reverse a share that bounced";
 const HAND_OVER: &str = "Transfer a venture's money to its new account holder";
@@ -43,6 +43,12 @@ impl History {
                 url: item["url"].as_str().unwrap().to_owned(),
             });
         tasks.collect()
+    }
+
+    /// Returns the titles of the treasurer's tasks.
+    pub(super) async fn task_titles(&self, club: Club) -> Vec<String> {
+        let tasks = self.tasks(club, TREASURER).await;
+        tasks.into_iter().map(|task| task.title).collect()
     }
 
     /// Each treasurer may be late.

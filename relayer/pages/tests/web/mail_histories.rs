@@ -43,7 +43,7 @@ enum Step {
     Wait,
 }
 
-/// Each kind of step, with how often it appears in a history.
+/// Each kind of step, with how often it appears in a thorough history. A quick one has half as many.
 const STEPS: [(Step, usize); 22] = [
     (Step::Propose, 4),
     (Step::ProposeJointly, 2),
@@ -117,7 +117,7 @@ impl History {
     fn steps(&mut self) -> Vec<Step> {
         let mut steps = Vec::new();
         for (step, count) in STEPS {
-            for _ in 0..count {
+            for _ in 0..cases(count.div_ceil(2), count) {
                 steps.insert(self.random.gen_range(0..=steps.len()), step);
             }
         }

@@ -40,7 +40,7 @@ pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Cal
         }
         Fault::Late(_) | Fault::Held(_) => kept.keep(&call, call.ask(node).await),
         Fault::Status(status) => of_status(*status),
-        Fault::Limited { .. } => of_status(429),
+        Fault::Limited { .. } => too_many_requests(1),
         Fault::Html => Answer::text(
             200,
             "text/html",
@@ -134,11 +134,18 @@ fn of_status(status: u16) -> Answer {
     match status {
         401 => Answer::text(status, "text/plain", "unauthorized"),
         403 => Answer::json(status, &json!({"error": "api key expired"})),
-        429 => Answer::json(status, &json!({"message": "API rate limit exceeded"})),
+        429 => too_many_requests(3_600),
         _ => {
             let page = format!("<html><h1>{status}</h1><hr>nginx</html>");
             Answer::text(status, "text/html", page)
         }
+    }
+}
+
+fn too_many_requests(retry_after: u32) -> Answer {
+    Answer {
+        retry_after: Some(retry_after),
+        ..Answer::json(429, &json!({"message": "API rate limit exceeded"}))
     }
 }
 

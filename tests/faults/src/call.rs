@@ -160,13 +160,19 @@ impl Call {
             let kind = answer.headers().get("content-type");
             let kind = kind.and_then(|kind| kind.to_str().ok()).map(str::to_owned);
             let body = answer.bytes().await?;
-            Ok::<_, reqwest::Error>(Answer { status, kind, body })
+            Ok::<_, reqwest::Error>(Answer {
+                status,
+                kind,
+                body,
+                retry_after: None,
+            })
         };
         // Respond like a gateway that can't reach its node.
         asked.await.unwrap_or_else(|error| Answer {
             status: 502,
             kind: Some("text/plain".to_owned()),
             body: format!("the node before which this proxy stands: {error}").into(),
+            retry_after: None,
         })
     }
 
@@ -213,6 +219,8 @@ pub(crate) struct Answer {
     pub status: u16,
     pub kind: Option<String>,
     pub body: Bytes,
+    /// The header `retry-after`, in seconds.
+    pub retry_after: Option<u32>,
 }
 
 impl Answer {
@@ -225,6 +233,7 @@ impl Answer {
             status,
             kind: Some(kind.to_owned()),
             body: body.into(),
+            retry_after: None,
         }
     }
 

@@ -29,10 +29,10 @@ pub enum Fault {
     /// response.
     Twice,
     /// Responds with this HTTP status and its usual body. Providers send 401 or 403 for an expired key, and 429 with
-    /// `retry-after` for an exhausted quota. A broken node or gateway sends 500, 502 or 503.
+    /// an hour's `retry-after` for an exhausted quota. A broken node or gateway sends 500, 502 or 503.
     Status(u16),
-    /// A rate-limited public node. Requests over the limit get a 429, as with [`Fault::Status`]. The limit uses real
-    /// time, so this is for benchmarks.
+    /// A rate-limited public node. Requests over the limit get a 429, with a `retry-after` of one second. The limit
+    /// uses real time.
     Limited {
         /// The maximum number of requests in any one second.
         a_second: usize,

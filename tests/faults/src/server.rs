@@ -104,8 +104,8 @@ fn response(answer: &Answer, body: Body) -> Response<Body> {
     if let Some(Ok(kind)) = answer.kind.as_deref().map(HeaderValue::from_str) {
         headers.insert(header::CONTENT_TYPE, kind);
     }
-    if answer.status == 429 {
-        headers.insert(header::RETRY_AFTER, HeaderValue::from_static("1"));
+    if let Some(seconds) = answer.retry_after {
+        headers.insert(header::RETRY_AFTER, HeaderValue::from(seconds));
     }
     response
 }

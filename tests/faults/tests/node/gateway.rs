@@ -64,13 +64,15 @@ pub async fn statuses_come_with_their_usual_bodies(stage: &Stage) {
     stage.proxy.clear();
     stage.proxy.set(Fault::Status(429));
     let answer = reqwest::get(stage.proxy.url()).await.unwrap();
-    assert_eq!(answer.headers()["retry-after"], "1");
+    assert_eq!(answer.headers()["retry-after"], "3600");
     stage.proxy.clear();
     let spoilt = stage.proxy.spoilt();
     stage.proxy.set(Fault::Limited { a_second: 0 });
     let seen = stage.seen.call("status", &json!({})).await.unwrap();
     assert_eq!(seen["http"], 429);
     assert_eq!(stage.proxy.spoilt(), spoilt + 1);
+    let answer = reqwest::get(stage.proxy.url()).await.unwrap();
+    assert_eq!(answer.headers()["retry-after"], "1");
     stage.proxy.clear();
     let seen = stage.seen.call("status", &json!({})).await.unwrap();
     assert_eq!(seen["http"], 200);

@@ -209,7 +209,7 @@ async fn a_transaction_goes_to_another_node_only_if_the_first_has_not_let_it_in(
 }
 
 #[tokio::test]
-async fn the_only_node_is_asked_whatever_it_says_unless_it_limits_requests() {
+async fn the_only_node_is_asked_whatever_it_says_unless_its_quota_is_spent() {
     let chain = spawn(Config::default()).await.unwrap();
     for fault in useless() {
         let is_limit = matches!(fault, Fault::Status(429));
@@ -230,6 +230,21 @@ async fn the_only_node_is_asked_whatever_it_says_unless_it_limits_requests() {
         clock.advance(Duration::from_secs(1));
         client.status().await.unwrap();
     }
+}
+
+#[tokio::test]
+async fn only_the_request_that_exceeded_a_rate_limit_is_repeated() {
+    let chain = spawn(Config::default()).await.unwrap();
+    let node = Proxy::before(&chain.rpc_url()).await.unwrap();
+    let client = Client::connect(&node.url()).await.unwrap();
+    let height = client.status().await.unwrap().height;
+    let limit = Rule::of(Fault::Limited { a_second: 0 });
+    node.set(limit.only(&["block_results"]).times(1));
+
+    assert!(client.block(height).await.unwrap().is_some());
+    let requests = node.requests();
+    assert_eq!((requests["block"], requests["block_results"]), (1, 2));
+    assert_eq!(client.passed_over(), Vec::<String>::new());
 }
 
 #[tokio::test]

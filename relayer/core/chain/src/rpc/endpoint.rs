@@ -2,19 +2,23 @@
 
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
+use std::ops::RangeInclusive;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use reqwest::header::CONTENT_TYPE;
+use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
 use reqwest::{StatusCode, Url};
 use secrecy::{ExposeSecret, SecretString};
 use tendermint_rpc::endpoint::abci_query::{self, AbciQuery};
 use tendermint_rpc::endpoint::status;
 use tendermint_rpc::{Method, Response as _, SimpleRequest};
 use tokio::sync::{OnceCell, SemaphorePermit};
+use tokio::time::Instant;
+use tracing::warn;
 
 use super::http::http;
-use super::rate_limit::{Lane, RateLimiter};
+use super::rate_limit::{ConcurrencyLimiter, Lane};
+use super::throttle::Throttle;
 use super::{credentials, decode};
 use crate::clock::Backoff;
 use crate::node_url::{no_connection, no_scheme, redacted};
@@ -22,6 +26,12 @@ use crate::{ChainError, Status, in_process};
 
 /// How long a request may take before the node counts as unreachable.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
+/// The shortest and the longest pause for a rate limit. A node that asks for a longer one has a quota that is spent, so
+/// the request fails, and the node goes into cooldown.
+const RATE_LIMIT_PAUSES: RangeInclusive<Duration> =
+    Duration::from_secs(1)..=Duration::from_secs(10);
+/// How long after its first refusal a request is still repeated.
+const RATE_LIMIT_PATIENCE: Duration = Duration::from_secs(15);
 /// The first and the longest delay before repeating a query to a node whose application lags.
 const LAG_RETRY_DELAYS: (Duration, Duration) =
     (Duration::from_millis(10), Duration::from_millis(500));
@@ -38,7 +48,8 @@ pub(super) struct Endpoint {
     checked: OnceCell<()>,
     /// Set once the node has demanded a token.
     token: OnceCell<SecretString>,
-    limiter: RateLimiter,
+    limiter: ConcurrencyLimiter,
+    throttle: Throttle,
     /// Request counts by RPC method.
     requests: Mutex<BTreeMap<&'static str, u64>>,
 }
@@ -60,7 +71,8 @@ impl Endpoint {
             http: http(REQUEST_TIMEOUT).map_err(|error| unusable(error.to_string()))?,
             checked: OnceCell::new(),
             token: OnceCell::new(),
-            limiter: RateLimiter::at(max_per_second),
+            limiter: ConcurrencyLimiter::at(max_per_second),
+            throttle: Throttle::new(max_per_second),
             requests: Mutex::default(),
         })
     }
@@ -72,7 +84,7 @@ impl Endpoint {
 
     /// Waits until the rate limit allows another request.
     pub(super) async fn throttle(&self) {
-        self.limiter.throttle().await;
+        self.throttle.wait().await;
     }
 
     /// Returns the HTTP client. Its timeout covers a websocket's handshake, but not the open socket.
@@ -102,30 +114,58 @@ impl Endpoint {
         *count = count.saturating_add(1);
     }
 
-    /// Sends a JSON-RPC request, and returns the response's body. Credentials in the URL are sent as basic authentication.
+    /// Sends a JSON-RPC request, and returns the response's body. A request that exceeds the node's rate limit is
+    /// repeated at a lower rate. That is safe for a broadcast too, because the node hasn't processed it.
     async fn post(&self, method: Method, json: String) -> Result<Vec<u8>, ChainError> {
-        self.throttle().await;
-        self.count(method.as_str());
-        if let Some(node) = in_process::find(&self.url) {
-            return Ok(node.call(&json).await);
+        let mut first_refusal = None;
+        loop {
+            let sent_at = self.throttle.wait().await;
+            self.count(method.as_str());
+            if let Some(node) = in_process::find(&self.url) {
+                return Ok(node.call(&json).await);
+            }
+            let response = self.send_with_token(&json).await?;
+            let status = response.status();
+            let pause = rate_limit_pause(&response);
+            let body = response.bytes().await.map_err(|_| self.unreachable())?;
+            if status == StatusCode::OK {
+                return Ok(body.into());
+            }
+            let error = ChainError::of_http_status(&self.redacted, status);
+            let Some(pause) = pause else {
+                return Err(error);
+            };
+            if self.throttle.slow_down(sent_at, pause) {
+                let node = self.redacted();
+                warn!(
+                    node,
+                    "the node has a rate limit, so requests will be slower"
+                );
+            }
+            if first_refusal.get_or_insert_with(Instant::now).elapsed() > RATE_LIMIT_PATIENCE {
+                return Err(error);
+            }
         }
-        // reqwest's own errors include the URL, which may contain an API key.
-        let unreachable = |_| ChainError::Transport {
+    }
+
+    /// Replaces reqwest's own errors, which include the URL and so perhaps an API key.
+    fn unreachable(&self) -> ChainError {
+        ChainError::Transport {
             node: self.redacted.clone(),
             reason: no_connection(&self.redacted),
-        };
+        }
+    }
+
+    /// Sends the request again with a token if the node demands one. Credentials in the URL are sent as basic
+    /// authentication.
+    async fn send_with_token(&self, json: &str) -> Result<reqwest::Response, ChainError> {
         let had_token = self.token.initialized();
-        let mut response = self.send(&json).await.map_err(unreachable)?;
+        let response = self.send(json).await.map_err(|_| self.unreachable())?;
         if response.status() == StatusCode::UNAUTHORIZED && !had_token && self.fetch_token().await?
         {
-            response = self.send(&json).await.map_err(unreachable)?;
+            return self.send(json).await.map_err(|_| self.unreachable());
         }
-        let status = response.status();
-        let body = response.bytes().await.map_err(unreachable)?;
-        match status {
-            StatusCode::OK => Ok(body.into()),
-            _ => Err(ChainError::of_http_status(&self.redacted, status)),
-        }
+        Ok(response)
     }
 
     async fn send(&self, json: &str) -> Result<reqwest::Response, reqwest::Error> {
@@ -231,4 +271,15 @@ impl Endpoint {
             waited = waited.saturating_add(pause);
         }
     }
+}
+
+/// Returns how long to pause before repeating a request, if the node has refused it because of a rate limit.
+fn rate_limit_pause(response: &reqwest::Response) -> Option<Duration> {
+    if response.status() != StatusCode::TOO_MANY_REQUESTS {
+        return None;
+    }
+    let header = response.headers().get(RETRY_AFTER);
+    let seconds = header.and_then(|value| value.to_str().ok()?.trim().parse().ok());
+    let pause = Duration::from_secs(seconds.unwrap_or(0)).max(*RATE_LIMIT_PAUSES.start());
+    RATE_LIMIT_PAUSES.contains(&pause).then_some(pause)
 }

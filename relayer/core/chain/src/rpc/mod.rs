@@ -11,6 +11,7 @@ mod pagination;
 mod queries;
 mod rate_limit;
 mod search;
+mod throttle;
 pub(crate) mod websocket;
 
 pub use client::Client;

@@ -558,3 +558,19 @@ async fn an_unreadable_status_is_reported_as_a_node_fault() {
     let error = client.status().await.unwrap_err();
     assert!(error.is_retry(), "{error}");
 }
+
+#[tokio::test]
+async fn a_relayer_works_through_a_rate_limit_that_nobody_has_told_it() {
+    let behind = ProxiedChain::new().await;
+    let id = behind.decided(&["Bob"], &behind.south).await;
+    behind.proxy.set(Fault::Limited { a_second: 10 });
+    let relay = behind.relay().await;
+    // A relayer that gave up on a request would wait for ever, because its clock is stopped.
+    let settled = tokio::time::timeout(Duration::from_secs(120), relay.settle()).await;
+    settled.expect("it never finished its work").unwrap();
+
+    assert!(behind.proxy.spoilt() > 0, "the limit was never reached");
+    assert_eq!(behind.status(&behind.south, id).await, Status::Executed);
+    let (status, health) = behind.ready(&relay).await;
+    assert_eq!(status, 200, "{health}");
+}

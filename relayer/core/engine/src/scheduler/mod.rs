@@ -134,7 +134,13 @@ impl Scheduler {
                 () = self.leadership.changed(self.is_leading), if is_role_current => {}
                 Some(ended) = self.pool.next() => self.all_ended(ended).await,
                 // Blocks come before commands, because commands may never stop arriving.
-                block = self.follower.next() => self.read(block).await,
+                block = self.follower.next() => {
+                    if stop.run_until_cancelled(self.read(block)).await.is_none() {
+                        // The cursor has passed blocks that the cache hasn't seen, so it must not be saved.
+                        self.shut_down().await;
+                        return Ok(());
+                    }
+                }
                 command = self.commands.recv() => match command {
                     Some(command) => self.handle_commands(command),
                     None => break,
@@ -147,11 +153,15 @@ impl Scheduler {
         if let Err(error) = self.save().await {
             warn!(%error, "can't save the cursor; blocks will be read again");
         }
+        self.shut_down().await;
+        Ok(())
+    }
+
+    async fn shut_down(mut self) {
         tokio::select! {
             () = self.pool.shut_down() => {}
             () = self.follower.keep_reading() => {}
         }
-        Ok(())
     }
 
     fn back_off(&mut self, error: &JobError) -> Duration {

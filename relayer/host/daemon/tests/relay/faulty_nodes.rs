@@ -13,6 +13,8 @@ use serde_json::{Value, json};
 
 /// Longer than the first few retry delays after a failed read.
 const RETRY_DELAY: Duration = Duration::from_secs(60);
+/// Shorter than the timeout of a request, which would also end the wait.
+const STOP_LIMIT: Duration = Duration::from_secs(10);
 
 /// Two unrelated groups, on a chain behind a proxy that injects faults.
 pub struct ProxiedChain {
@@ -573,4 +575,28 @@ async fn a_relayer_works_through_a_rate_limit_that_nobody_has_told_it() {
     assert_eq!(behind.status(&behind.south, id).await, Status::Executed);
     let (status, health) = behind.ready(&relay).await;
     assert_eq!(status, 200, "{health}");
+}
+
+#[tokio::test]
+async fn a_relayer_stops_while_it_waits_for_the_node_between_two_blocks() {
+    let behind = ProxiedChain::new().await;
+    let relay = behind.relay().await;
+    relay.settle().await.unwrap();
+    let id = behind.decided(&["Bob"], &behind.south).await;
+    // The relayer asks for the status after it has read the first of these blocks.
+    let gate = Gate::default();
+    let held = Rule::of(Fault::Held(gate.clone()));
+    behind.proxy.set(held.only(&["status"]));
+    relay.nudge().await.unwrap();
+    gate.reached(1).await;
+
+    let stopped = tokio::time::timeout(STOP_LIMIT, relay.stop()).await;
+    stopped.expect("it ignored the request to stop").unwrap();
+
+    // The next start reads the interrupted block again.
+    behind.proxy.clear();
+    gate.open();
+    let relay = behind.relay().await;
+    relay.settle().await.unwrap();
+    assert_eq!(behind.status(&behind.south, id).await, Status::Executed);
 }

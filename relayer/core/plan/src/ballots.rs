@@ -17,12 +17,16 @@ pub(crate) struct PendingBallots<'a> {
     pub refused: Vec<(String, Refused)>,
 }
 
+/// Internal. Whether the contract accepts ballots in this status. While a proposal is resolving, an objector may still
+/// withdraw the objection.
+pub const fn accepts_ballots(status: Status) -> bool {
+    matches!(status, Status::Open | Status::Resolving { .. })
+}
+
 impl<'a> PendingBallots<'a> {
     pub(crate) fn of(group: &'a Group, proposal: &Proposal, at: &Assessment, now: u64) -> Self {
         let mut waiting = Self::default();
-        // During resolution, an objector may still withdraw the objection.
-        let open = matches!(at.status, Status::Open | Status::Resolving { .. })
-            && proposal.facts.moved.is_none();
+        let open = accepts_ballots(at.status) && proposal.facts.moved.is_none();
         for ballot in &group.ballots {
             if ballot.proposal != proposal.proposal {
                 continue;

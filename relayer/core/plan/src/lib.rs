@@ -20,6 +20,8 @@ mod view;
 pub use assessment::{Assessment, assess, assess_with};
 pub use ballots::MAX_BALLOTS_PER_BATCH;
 #[doc(hidden)]
+pub use ballots::accepts_ballots;
+#[doc(hidden)]
 pub use compat::*;
 pub use duty::{Duty, Key, KeyError, Kind, Refused};
 pub use planner::{URGENT_BEFORE, URGENT_WAIT, due, plan};

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use cosmos_sdk_proto::Any;
 use folkmoot_api::msg::{ExecuteMsg, SignedBallot};
 use folkmoot_chain::{Included, WriteError, Writer};
-use folkmoot_plan::{Key, Refused};
-use folkmoot_rules::{ProposalId, Status};
+use folkmoot_plan::{Key, Refused, accepts_ballots};
+use folkmoot_rules::ProposalId;
 use folkmoot_store::{Ballot, BallotState};
 use tracing::info;
 
@@ -161,7 +161,7 @@ impl CarryBallots {
         let done = context.already_done().await?;
         let contract = context.contract(&self.group);
         let view = contract.proposal(self.proposal).await?;
-        if view.status == Status::Open {
+        if accepts_ballots(view.status) {
             return Err(error);
         }
         let why = Refused::NotOpen {

@@ -6,8 +6,11 @@ use std::time::Duration;
 use faults::{Fault, Gate, Proxy, Rule};
 use folkmoot_chain::{Client, Node};
 use folkmoot_daemon::relay::{Relay, Signers, start};
-use folkmoot_rules::{Choice, ProposalId, Status};
-use harness::builders::{account, charter, member, signer, spend};
+use folkmoot_group::charter::{CharterSpec, Stage};
+use folkmoot_group::msg::ExecuteMsg;
+use folkmoot_group::wallet::{Holder, Wallet};
+use folkmoot_rules::{Choice, Fallback, ProposalId, Resolving, Seconds, Status};
+use harness::builders::{DAY, account, charter, ethereum, member, signer, spend};
 use harness::world::World;
 use serde_json::{Value, json};
 
@@ -34,6 +37,7 @@ impl ProxiedChain {
             "caterer",
             "north's relayer",
             "south's relayer",
+            "west's relayer",
         ];
         let world = World::with(&names).await;
         let seats = vec![member("Ann"), signer("Eve"), signer("Eli")];
@@ -599,4 +603,62 @@ async fn a_relayer_stops_while_it_waits_for_the_node_between_two_blocks() {
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     assert_eq!(behind.status(&behind.south, id).await, Status::Executed);
+}
+
+#[tokio::test]
+async fn a_withdrawn_objection_is_retried_after_the_node_has_refused_it() {
+    let behind = ProxiedChain::new().await;
+    let world = &behind.world;
+    let mut rules = CharterSpec::simple(folkmoot_rules::Rule::consensus(), Seconds::days(3));
+    let Stage::Decide(round) = &mut rules.procedures[0].stages[0] else {
+        panic!("a simple charter starts with a vote");
+    };
+    round.resolving = Some(Resolving {
+        period: Seconds::days(2),
+        fallback: Fallback::Drop,
+    });
+    rules.upstream = charter(3).upstream;
+    // Ann objects from her account, and withdraws with a signed ballot.
+    let mut ann = member("Ann");
+    ann.holder = Holder::person(vec![
+        Wallet::Cosmos(world.address("Ann")),
+        Wallet::Ethereum(ethereum("Ann").address()),
+    ]);
+    let group = world
+        .create_group("west", rules, vec![ann, member("Bob")])
+        .await;
+    let proposal = world.propose("Bob", &group, "A tent", vec![]).await;
+    world.vote("Bob", &group, proposal, Choice::Yes).await;
+    let objection = ExecuteMsg::Vote {
+        proposal,
+        choice: Choice::Block,
+        reason: Some("It is too small".to_owned()),
+    };
+    world.call("Ann", &group, &objection).await.unwrap();
+    world.advance(3 * DAY).await;
+    let view = world.proposal(&group, proposal).await;
+    assert!(matches!(view.status, Status::Resolving { .. }), "{view:?}");
+
+    let mut config = world.config("relay.db");
+    config.nodes = vec![behind.proxy.url()];
+    let signers = Signers::default().with_group(&group, Arc::new(account("west's relayer")));
+    let relay = start(&config, signers, world.clock.clone()).await.unwrap();
+    relay.settle().await.unwrap();
+    let out_of_gas = Fault::Refused {
+        code: 11,
+        log: "out of gas in location: wasm contract".to_owned(),
+    };
+    behind.proxy.set(Rule::of(out_of_gas).about("cast_ballots"));
+    let withdrawal = world.ballot_on(&view, "Ann", &group, Choice::Yes, 2, view.deadline);
+    let body = serde_json::to_value(withdrawal).unwrap();
+    let (status, answer) = world.submit(&relay, &group, proposal, &body).await;
+    assert_eq!(status, 202, "{answer}");
+    relay.settle().await.unwrap();
+    assert!(behind.proxy.spoilt() > 0, "nothing was refused");
+
+    behind.proxy.clear();
+    behind.wait_for_retry(&relay).await;
+    let receipt = answer["receipt"].as_str().unwrap();
+    let receipt = world.receipt(&relay, receipt).await;
+    assert_eq!(receipt["state"], "carried", "{receipt}");
 }

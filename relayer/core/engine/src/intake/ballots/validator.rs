@@ -12,6 +12,7 @@ use folkmoot_api::msg::{
 };
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_chain::ChainError;
+use folkmoot_plan::accepts_ballots;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::{BallotFields, ProofError, ProposalId, SeatId, Status, check_lines};
 use folkmoot_store::ReceiptId;
@@ -137,17 +138,17 @@ impl<'a> BallotValidator<'a> {
     /// Checks that voting is open.
     pub(super) fn check_open(&self) -> Result<(), Problem> {
         let (status, deadline) = (self.proposal.status, self.proposal.deadline);
-        // While a proposal is resolving, members may withdraw their blocks.
-        let takes = matches!(status, Status::Open | Status::Resolving { .. });
+        let takes = accepts_ballots(status);
         // Clients rely on `proposal-not-open` never being the answer for a secret vote.
         let uses_box = self.formalities.as_ref().is_some_and(Formalities::uses_box);
         if uses_box || (takes && self.now.time < deadline) {
             let check = |found| check_open_ballot(&self.proposal, found, self.now.time);
             return self.formalities.as_ref().map_or(Ok(()), check);
         }
-        let word = match status {
-            Status::Open | Status::Resolving { .. } => "past its deadline",
-            other => other.as_str(),
+        let word = if takes {
+            "past its deadline"
+        } else {
+            status.as_str()
         };
         let detail = format!(
             "proposal {} is not accepting ballots, because it is {word}",

@@ -152,3 +152,21 @@ fn a_fresh_key_gets_coins_and_the_test_chain_moves_on() {
         later["height"].as_u64().unwrap() + 10
     );
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn relay_check_does_not_blame_a_group_for_the_nodes_error() {
+    let net = Net::start();
+    let group = prepared(&net);
+    let node = net.started["rpc"].as_str().unwrap();
+    let proxy = faults::Proxy::before(node).await.unwrap();
+    run(&net, &["relay", "init", "--node", &proxy.url()]).text();
+    proxy.set(faults::Rule::of(faults::Fault::Status(502)).about(&group));
+
+    let said = run(&net, &["relay", "check"]);
+    assert_ne!(said.code, 0, "{said:?}");
+    assert!(said.stdout.contains("502"), "{}", said.stdout);
+    assert!(said.stdout.contains("check the node"), "{}", said.stdout);
+    for advice in ["remove it", "a group's address"] {
+        assert!(!said.stdout.contains(advice), "{}", said.stdout);
+    }
+}

@@ -12,8 +12,8 @@ use super::grants;
 use crate::args::KeystoreArgs;
 use crate::chain::reader::Reader;
 use crate::commands::doctor::report::Check;
-use crate::display;
 use crate::keystore::address_of;
+use crate::{CliError, display};
 
 /// Checks that groups exist and trust their accounts, and that somebody pays their fees. `unreadable` groups are already reported.
 pub async fn check(
@@ -106,9 +106,13 @@ impl Accounts {
 
 async fn check_group(client: &Client, group: &str, account: Option<&str>) -> Check {
     let reader = Reader::new(client, group);
-    let read = async { Ok::<_, crate::CliError>((reader.group().await?, reader.charter().await?)) };
+    let read = async { Ok::<_, CliError>((reader.group().await?, reader.charter().await?)) };
     let (view, charter) = match read.await {
         Ok(read) => read,
+        Err(CliError::Chain(error)) if error.refusal().is_none() => {
+            let found = format!("{group} can't be checked: {error}");
+            return Check::broken("group", found, "check the node");
+        }
         Err(error) => {
             let fix = "fix its address under [[groups]], or remove it";
             return Check::broken("group", error.chain(), fix);

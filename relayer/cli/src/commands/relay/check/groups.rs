@@ -28,16 +28,17 @@ pub async fn check(config: &Config, client: &Client, checks: &mut Vec<Check>) ->
     };
     let mut reported = BTreeSet::new();
     for (group, reason) in unread {
-        // The check of the accounts reports a wrong address.
-        if matches!(client.contract_info(&group).await, Ok(None)) {
-            continue;
-        }
-        let (found, remedy) = match Contract::new(client, &group).mismatch().await {
-            Some(mismatch) => (mismatch.to_string(), mismatch.remedy()),
-            None => (
-                reason,
-                "check that this is a group's address, and update folkmoot on the relayer and on an embedded chain",
-            ),
+        let (found, remedy) = match client.contract_info(&group).await {
+            // The check of the accounts reports a wrong address.
+            Ok(None) => continue,
+            Err(error) if error.refusal().is_none() => (error.to_string(), "check the node"),
+            _ => match Contract::new(client, &group).mismatch().await {
+                Some(mismatch) => (mismatch.to_string(), mismatch.remedy()),
+                None => (
+                    reason,
+                    "check that this is a group's address, and update folkmoot on the relayer and on an embedded chain",
+                ),
+            },
         };
         let found = format!("{group} can't be read: {found}");
         checks.push(Check::broken("group", found, remedy));

@@ -66,9 +66,27 @@ pub fn is_native(code: &CodeInfo) -> bool {
     code.checksum.0 == folkmoot_embedded::group_code().checksum
 }
 
-/// Returns the first that applies: `--code`, the embedded chain's own, `--wasm`, the chain's only code, the built-in wasm.
+/// Whether this is the group contract as a release has shipped it.
+pub fn is_released(code: &CodeInfo) -> bool {
+    let earlier = folkmoot_embedded::earlier_releases().into_iter().flatten();
+    let mut groups = earlier.filter(|released| released.name == "folkmoot-group");
+    is_native(code)
+        || code.checksum == checksum_of(folkmoot_embedded::GROUP_WASM)
+        || groups.any(|released| released.checksum == code.checksum.0)
+}
+
+fn checksum_of(wasm: &[u8]) -> Checksum {
+    Checksum(Sha256::digest(wasm).into())
+}
+
+/// Finds the code of existing groups. Returns the first that applies: `--code`, the embedded chain's own, `--wasm`, the
+/// chain's only code, the built-in wasm.
 pub async fn group_code(client: &Client, args: &CodeArgs) -> Result<CodeInfo, CliError> {
-    match find(client, args).await? {
+    let only_code = |codes: &[CodeInfo]| match codes {
+        [only] => Some(only.clone()),
+        _ => None,
+    };
+    match find_preferring(client, args, only_code).await? {
         Code::Stored(code) => Ok(code),
         Code::Missing { checksum, .. } => Err(CliError::refused(format!(
             "chain {} has no code {checksum}: upload it with `folkmoot deploy` or `folkmoot group create`, or choose \
@@ -109,14 +127,30 @@ pub fn other_codes_note(searched: u64, all: &[u64]) -> Option<String> {
     ))
 }
 
-/// Like [`group_code`], but missing code isn't an error. A chain that runs the contract natively never needs a wasm.
+/// Finds the code for a new group, which may still have to be uploaded. An unknown code is never chosen unless an option
+/// names it, because the new contract gets the group's deposit.
 pub async fn find(client: &Client, args: &CodeArgs) -> Result<Code, CliError> {
+    find_preferring(client, args, |_| None).await
+}
+
+/// Like [`find`], but `preferred` may pick any stored code if no option names one. A chain that runs the contract
+/// natively never needs a wasm.
+pub async fn find_preferring(
+    client: &Client,
+    args: &CodeArgs,
+    preferred: impl FnOnce(&[CodeInfo]) -> Option<CodeInfo>,
+) -> Result<Code, CliError> {
     if let Some(id) = args.code {
         return by_id(client, id).await.map(Code::Stored);
     }
     let codes = possible_codes(client).await?;
     if let Some(code) = codes.iter().find(|code| is_native(code)) {
         return Ok(Code::Stored(code.clone()));
+    }
+    if args.wasm.is_none()
+        && let Some(code) = preferred(&codes)
+    {
+        return Ok(Code::Stored(code));
     }
     choose(codes, args.wasm.as_deref())
 }
@@ -130,15 +164,15 @@ async fn possible_codes(client: &Client) -> Result<Vec<CodeInfo>, CliError> {
     Ok(codes)
 }
 
-/// Picks among a real chain's codes.
+/// Picks the code for a new group among a real chain's codes.
 pub fn choose(codes: Vec<CodeInfo>, file: Option<&Path>) -> Result<Code, CliError> {
     let wasm = match (file, codes.as_slice()) {
         (Some(path), _) => wasm(path)?,
         // On a network of one's own, this may be an earlier release of the contract.
-        (None, [only]) => return Ok(Code::Stored(only.clone())),
+        (None, [only]) if is_released(only) => return Ok(Code::Stored(only.clone())),
         (None, _) => folkmoot_embedded::GROUP_WASM.to_vec(),
     };
-    let checksum = Checksum(Sha256::digest(&wasm).into());
+    let checksum = checksum_of(&wasm);
     let found = codes.into_iter().find(|code| code.checksum == checksum);
     Ok(found.map_or(Code::Missing { wasm, checksum }, Code::Stored))
 }

@@ -22,13 +22,15 @@ mod test_accounts;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use folkmoot_chain::CodeInfo;
 
 use self::deployment::Deployment;
 use self::federation::{Federation, in_group};
+use self::manifest::Manifest;
 use self::relayer::Relayer;
 use self::reports::Step;
 use crate::args::SignArgs;
-use crate::chain::code::{CodeArgs, find};
+use crate::chain::code::{Code, CodeArgs, find_preferring};
 use crate::chain::session::Session;
 use crate::commands::propose::denominations::check_charter;
 use crate::{CliError, Output, site_discovery};
@@ -71,9 +73,9 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
     test_accounts::warn(&federation, &session.client, &args.sign.chain.prefix).await?;
     let chain_id = session.client.chain_id();
     simulation::simulate(&federation, &args.sign.chain.prefix, chain_id)?;
-    let code = find(&session.client, &args.code).await?;
     let path = args.manifest.clone();
     let path = path.unwrap_or_else(|| args.file.with_extension("manifest.json"));
+    let code = find_code(&session, &args.code, &path).await?;
     let mut deployment = Deployment::of(&session, &federation, path, &code)?;
     deployment.check(relayer.as_ref()).await?;
     if !output.is_json() {
@@ -142,4 +144,17 @@ async fn open_relayer(
 
 fn in_relayer(error: &CliError) -> CliError {
     CliError::refused(format!("relayer: {}", error.chain()))
+}
+
+/// A deployment that has begun continues with the code that its manifest names.
+async fn find_code(session: &Session, args: &CodeArgs, manifest: &Path) -> Result<Code, CliError> {
+    let manifest = Manifest::read(manifest)?;
+    let recorded = |codes: &[CodeInfo]| {
+        let checksum = manifest?.code.checksum;
+        let mut codes = codes.iter();
+        codes
+            .find(|code| code.checksum.to_string() == checksum)
+            .cloned()
+    };
+    find_preferring(&session.client, args, recorded).await
 }

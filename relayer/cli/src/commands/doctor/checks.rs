@@ -15,7 +15,7 @@ use super::args::DoctorArgs;
 use super::report::Check;
 use super::{disk, files, server};
 use crate::args::KeystoreArgs;
-use crate::chain::code::group_code;
+use crate::chain::code::{group_code, is_released};
 use crate::chain::nodes;
 use crate::chain::reader::Reader;
 use crate::display;
@@ -212,7 +212,16 @@ pub fn no_first_block() -> Check {
 }
 
 async fn code(client: &Client, args: &DoctorArgs) -> Check {
+    let is_named = args.code.code.is_some() || args.code.wasm.is_some();
     match group_code(client, &args.code).await {
+        Ok(code) if !is_named && !is_released(&code) => Check::warning(
+            "group code",
+            format!(
+                "the chain's only code, {} ({}), is no release of the group contract",
+                code.id, code.checksum
+            ),
+            "`folkmoot deploy` stores the group contract; if this code is your own build of it, name it with --code",
+        ),
         Ok(code) => Check::ok(
             "group code",
             format!("code {} ({})", code.id, code.checksum),

@@ -19,12 +19,14 @@ fn a_search_names_the_codes_that_it_left_out() {
 #[test]
 fn the_built_in_wasm_is_found_or_stored_when_no_file_is_named() {
     let built_in = Checksum(Sha256::digest(folkmoot_embedded::GROUP_WASM).into());
+    let earlier = Checksum(folkmoot_embedded::earlier_releases()[0][0].checksum);
     let other = Checksum([7; 32]);
     for (stored, id, checksum) in [
         (vec![], 0, built_in),
         (vec![other, other], 0, built_in),
         (vec![other, built_in], 2, built_in),
-        (vec![other], 1, other),
+        (vec![other], 0, built_in),
+        (vec![earlier], 1, earlier),
     ] {
         let code = |(id, checksum)| CodeInfo {
             id,

@@ -248,6 +248,19 @@ async fn only_the_request_that_exceeded_a_rate_limit_is_repeated() {
 }
 
 #[tokio::test]
+async fn a_transaction_soon_goes_to_another_node_if_the_first_keeps_limiting_it() {
+    let two = Two::new().await;
+    two.first.set(Fault::Limited { a_second: 0 });
+    let error = two.client.broadcast(b"none".to_vec()).await.unwrap_err();
+    assert!(matches!(error, ChainError::Refused { .. }), "{error}");
+
+    let sent = |proxy: &Proxy| proxy.requests()["broadcast_tx_sync"];
+    // Each attempt is followed by a pause of a second, and failover times out after five.
+    assert!(sent(&two.first) < 5, "{}", sent(&two.first));
+    assert_eq!(sent(&two.second), 1);
+}
+
+#[tokio::test]
 async fn a_clock_set_back_leaves_no_node_out() {
     let two = Two::new().await;
     two.first.set(Fault::Html);

@@ -80,10 +80,14 @@ impl Client {
         max_per_second: Option<NonZeroU32>,
         clock: Arc<dyn Clock>,
     ) -> Result<Self, ChainError> {
-        let nodes: Vec<Arc<Endpoint>> = urls
-            .iter()
-            .map(|url| Endpoint::of(url.as_ref(), max_per_second).map(Arc::new))
-            .collect::<Result<_, _>>()?;
+        let mut nodes = Vec::new();
+        for url in urls {
+            let mut node = Endpoint::of(url.as_ref(), max_per_second)?;
+            if urls.len() > 1 {
+                node = node.among_several();
+            }
+            nodes.push(Arc::new(node));
+        }
         let mut reasons = Vec::new();
         for (index, node) in nodes.iter().enumerate() {
             match node.status().await {

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
-use std::ops::RangeInclusive;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
@@ -13,7 +12,7 @@ use tendermint_rpc::endpoint::abci_query::{self, AbciQuery};
 use tendermint_rpc::endpoint::status;
 use tendermint_rpc::{Method, Response as _, SimpleRequest};
 use tokio::sync::{OnceCell, SemaphorePermit};
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout_at};
 use tracing::warn;
 
 use super::http::http;
@@ -26,12 +25,13 @@ use crate::{ChainError, Status, in_process};
 
 /// How long a request may take before the node counts as unreachable.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
-/// The shortest and the longest pause for a rate limit. A node that asks for a longer one has a quota that is spent, so
-/// the request fails, and the node goes into cooldown.
-const RATE_LIMIT_PAUSES: RangeInclusive<Duration> =
-    Duration::from_secs(1)..=Duration::from_secs(10);
-/// How long after its first refusal a request is still repeated.
+/// The pause for a rate limit, unless the node asks for a longer one.
+const MIN_RATE_LIMIT_PAUSE: Duration = Duration::from_secs(1);
+/// How long after its first refusal a request to the only node is still repeated.
 const RATE_LIMIT_PATIENCE: Duration = Duration::from_secs(15);
+/// The same if there are other nodes. It is below the timeout for failover, which would hide that the node hasn't
+/// processed the request.
+const SHORT_RATE_LIMIT_PATIENCE: Duration = Duration::from_secs(3);
 /// The first and the longest delay before repeating a query to a node whose application lags.
 const LAG_RETRY_DELAYS: (Duration, Duration) =
     (Duration::from_millis(10), Duration::from_millis(500));
@@ -50,6 +50,7 @@ pub(super) struct Endpoint {
     token: OnceCell<SecretString>,
     limiter: ConcurrencyLimiter,
     throttle: Throttle,
+    rate_limit_patience: Duration,
     /// Request counts by RPC method.
     requests: Mutex<BTreeMap<&'static str, u64>>,
 }
@@ -73,8 +74,17 @@ impl Endpoint {
             token: OnceCell::new(),
             limiter: ConcurrencyLimiter::at(max_per_second),
             throttle: Throttle::new(max_per_second),
+            rate_limit_patience: RATE_LIMIT_PATIENCE,
             requests: Mutex::default(),
         })
+    }
+
+    /// Makes a request give up sooner on a rate limit, so that it can go to another node.
+    pub(super) fn among_several(self) -> Self {
+        Self {
+            rate_limit_patience: SHORT_RATE_LIMIT_PATIENCE,
+            ..self
+        }
     }
 
     /// Waits for a concurrency permit in this lane.
@@ -117,9 +127,9 @@ impl Endpoint {
     /// Sends a JSON-RPC request, and returns the response's body. A request that exceeds the node's rate limit is
     /// repeated at a lower rate. That is safe for a broadcast too, because the node hasn't processed it.
     async fn post(&self, method: Method, json: String) -> Result<Vec<u8>, ChainError> {
-        let mut first_refusal = None;
+        let mut sent_at = self.throttle.wait().await;
+        let mut deadline = None;
         loop {
-            let sent_at = self.throttle.wait().await;
             self.count(method.as_str());
             if let Some(node) = in_process::find(&self.url) {
                 return Ok(node.call(&json).await);
@@ -132,7 +142,8 @@ impl Endpoint {
                 return Ok(body.into());
             }
             let error = ChainError::of_http_status(&self.redacted, status);
-            let Some(pause) = pause else {
+            // A longer pause means that a quota is spent, so the node goes into cooldown instead.
+            let Some(pause) = pause.filter(|pause| *pause < self.rate_limit_patience) else {
                 return Err(error);
             };
             if self.throttle.slow_down(sent_at, pause) {
@@ -142,9 +153,10 @@ impl Endpoint {
                     "the node has a rate limit, so requests will be slower"
                 );
             }
-            if first_refusal.get_or_insert_with(Instant::now).elapsed() > RATE_LIMIT_PATIENCE {
-                return Err(error);
-            }
+            let deadline =
+                deadline.get_or_insert_with(|| Instant::now() + self.rate_limit_patience);
+            let turn = timeout_at(*deadline, self.throttle.wait()).await;
+            sent_at = turn.map_err(|_| error)?;
         }
     }
 
@@ -278,8 +290,10 @@ fn rate_limit_pause(response: &reqwest::Response) -> Option<Duration> {
     if response.status() != StatusCode::TOO_MANY_REQUESTS {
         return None;
     }
-    let header = response.headers().get(RETRY_AFTER);
-    let seconds = header.and_then(|value| value.to_str().ok()?.trim().parse().ok());
-    let pause = Duration::from_secs(seconds.unwrap_or(0)).max(*RATE_LIMIT_PAUSES.start());
-    RATE_LIMIT_PAUSES.contains(&pause).then_some(pause)
+    let Some(header) = response.headers().get(RETRY_AFTER) else {
+        return Some(MIN_RATE_LIMIT_PAUSE);
+    };
+    // The header can also be a date, which counts as a spent quota.
+    let seconds = header.to_str().ok()?.trim().parse().ok()?;
+    Some(Duration::from_secs(seconds).max(MIN_RATE_LIMIT_PAUSE))
 }

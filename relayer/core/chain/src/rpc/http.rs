@@ -4,6 +4,7 @@ use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use tokio_rustls::rustls::{self, ClientConfig, RootCertStore};
+use tracing::warn;
 
 /// How long an idle connection stays in the pool. CometBFT and the relayer both close one after ten seconds, and a
 /// request sent at that moment gets no response.
@@ -12,7 +13,11 @@ const IDLE: Duration = Duration::from_secs(5);
 /// Shared by all clients, because reading the system's certificates takes longer than a request to a local node.
 static TLS: LazyLock<Result<ClientConfig, rustls::Error>> = LazyLock::new(|| {
     let mut roots = RootCertStore::empty();
-    roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
+    let loaded = rustls_native_certs::load_native_certs();
+    roots.add_parsable_certificates(loaded.certs);
+    if let Some(error) = loaded.errors.first().filter(|_| roots.is_empty()) {
+        warn!(%error, "can't read the system's certificates, so HTTPS won't work");
+    }
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let mut config = ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()?

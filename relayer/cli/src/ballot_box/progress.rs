@@ -168,11 +168,10 @@ impl Progress {
             return Vec::new();
         };
         if !stands {
-            let is_rejected = view.outcome == Outcome::Rejected;
-            return is_rejected
-                .then(|| "Winners: nobody, because too many ballots were blank".to_owned())
-                .into_iter()
-                .collect();
+            if view.outcome != Outcome::Rejected {
+                return Vec::new();
+            }
+            return vec!["Winners: nobody, because too many ballots were blank".to_owned()];
         }
         let result = as_seated(count, self.seating.as_ref());
         let mut lines = results::winners(&result, &|seat| self.named.seat(seat));

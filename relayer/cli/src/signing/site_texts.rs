@@ -58,11 +58,8 @@ impl SiteTexts {
         let session = self.session.take().map_or_else(|| self.connect(), Ok)?;
         let SiteSession { runtime, app } = self.session.insert(session);
         let mut texts = Texts::new();
-        for chunk in references
-            .into_iter()
-            .collect::<Vec<_>>()
-            .chunks(MAX_REFERENCES)
-        {
+        let references: Vec<_> = references.into_iter().collect();
+        for chunk in references.chunks(MAX_REFERENCES) {
             let request = References {
                 references: chunk.iter().cloned().collect(),
             };

@@ -50,16 +50,16 @@ impl Upload {
         let mut req = RequestContext::new(pages, head);
         req.load_session().await;
         req.signed_in()?;
-        if creates_group {
-            drop(
-                authorize(req.services(), &req.site.founders(), secret)
-                    .await
-                    .ok()?,
-            );
+        let may_upload = if creates_group {
+            let founders = req.site.founders();
+            authorize(req.services(), &founders, secret).await.is_ok()
         } else {
             let group = req.model.group(group)?;
             let is_overseer = attendee(req.services(), group, Operation::Comment).is_ok();
-            (req.belongs_to(group) || is_overseer).then_some(())?;
+            req.belongs_to(group) || is_overseer
+        };
+        if !may_upload {
+            return None;
         }
         usize::try_from(MAX_FILE + FORM_OVERHEAD).ok().map(Self)
     }

@@ -86,19 +86,15 @@ fn rows(
             .filter(|ranking| ranking.first() == Some(&seat))
             .count() as u64
     };
-    let all = vote.candidates.iter().zip(&result.support);
-    let mut all: Vec<_> = all
-        .map(|(one, marks)| {
-            (
-                one.seat,
-                if is_ranked {
-                    first_choices(one.seat)
-                } else {
-                    *marks
-                },
-            )
-        })
-        .collect();
+    let mut all = Vec::new();
+    for (candidate, marks) in vote.candidates.iter().zip(&result.support) {
+        let votes = if is_ranked {
+            first_choices(candidate.seat)
+        } else {
+            *marks
+        };
+        all.push((candidate.seat, votes));
+    }
     all.sort_by_key(|(seat, votes)| Reverse((result.elected.contains(seat), *votes)));
     let unit = if is_ranked {
         "count-first-choices"

@@ -348,10 +348,7 @@ impl Report for Mine {
             ("Unspent in the running round", unspent.unwrap_or_default()),
             ("Waiting for the treasurer's transfer", own.owed),
         ];
-        parts
-            .map(|(label, amount)| format!("{label}: {}", money(amount)))
-            .into_iter()
-            .collect::<Vec<_>>()
-            .join("\n")
+        let lines = parts.map(|(label, amount)| format!("{label}: {}", money(amount)));
+        lines.join("\n")
     }
 }

@@ -180,13 +180,9 @@ impl<'a> Deployment<'a> {
             let checked = self.check_existing_overseer(group).await;
             checked.map_err(|error| in_group(&group.name, &error))?;
             let address = self.address(group)?;
-            let there = client.contract_info(address).await?.is_some();
-            let founded = if there {
-                self.check_founded(group, address).await?
-            } else {
-                false
-            };
-            if !founded {
+            let exists = client.contract_info(address).await?.is_some();
+            let is_founded = exists && self.check_founded(group, address).await?;
+            if !is_founded {
                 unpaid.extend(&group.deposit);
             }
         }

@@ -62,12 +62,8 @@ pub async fn recover(
 
 fn find_seat(all: &[KeysView], code: &Wallet) -> Result<SeatId, CliError> {
     let has_code = |plan: &RecoveryPlan| plan.code.as_ref() == Some(code);
-    match all
-        .iter()
-        .filter(|keys| has_code(&keys.plan))
-        .collect::<Vec<_>>()
-        .as_slice()
-    {
+    let matching: Vec<_> = all.iter().filter(|keys| has_code(&keys.plan)).collect();
+    match matching.as_slice() {
         [] => {}
         [keys] => return Ok(keys.seat),
         // A code's public key is on the chain, so another member can copy it into their own plan.

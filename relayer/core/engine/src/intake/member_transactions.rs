@@ -130,11 +130,10 @@ impl Intake {
             .prices()
             .current()
             .map_err(|too_dear| refused(&too_dear.to_string()))?;
-        let fee: Vec<_> = Some(price.fee(gas))
-            .filter(|fee| *fee > 0)
-            .map(|fee| Coin::new(fee, price.denom()))
-            .into_iter()
-            .collect();
+        let fee = match price.fee(gas) {
+            0 => Vec::new(),
+            amount => vec![Coin::new(amount, price.denom())],
+        };
         let value = json!({ "sender": call.sender, "contract": call.group, "msg": call.message, "funds": call.funds });
         Ok(json!({
             "chain_id": context.client.chain_id(), "account_number": number.to_string(), "sequence": sequence.to_string(),

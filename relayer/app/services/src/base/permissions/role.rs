@@ -132,15 +132,16 @@ impl Office {
     pub fn is_held_by(self, group: &Group, seat: &SeatView, now: u64) -> bool {
         let holders = self.holders(group, now);
         if !holders.is_empty() {
-            holders.contains(&seat.seat)
-        } else if self == Self::Any {
-            longest_standing(group) == Some(seat.seat) && !has_had_officers(group, now)
-        } else if self == Self::Treasurer && group.is_reserved(TREASURER_ROLE, now) {
-            false
-        } else if self == Self::Treasurer && group.is_federation() && !seat.standing.is_core() {
-            longest_standing(group) == Some(seat.seat) && !has_had_officers(group, now)
-        } else {
-            self != Self::Inviter && seat.standing.is_core()
+            return holders.contains(&seat.seat);
+        }
+        let is_stand_in =
+            || longest_standing(group) == Some(seat.seat) && !has_had_officers(group, now);
+        match self {
+            Self::Any => is_stand_in(),
+            Self::Inviter => false,
+            Self::Treasurer if group.is_reserved(TREASURER_ROLE, now) => false,
+            Self::Treasurer if group.is_federation() && !seat.standing.is_core() => is_stand_in(),
+            _ => seat.standing.is_core(),
         }
     }
 

@@ -184,14 +184,15 @@ impl<'a> Side<'a> {
     /// Returns the difference that needs an entry, because no transfer will remove it.
     pub(crate) fn to_enter(&self) -> i64 {
         if self.bank.remote().is_some() {
-            0
-        } else if self.is_ended || self.enters_transfers && self.owed() == 0 {
-            self.unbooked()
-        } else if self.enters_transfers || self.lacks() == 0 {
-            0
-        } else {
-            self.sum(TransferKind::Entered).saturating_neg()
+            return 0;
         }
+        if self.is_ended || (self.enters_transfers && self.owed() == 0) {
+            return self.unbooked();
+        }
+        if self.enters_transfers || self.lacks() == 0 {
+            return 0;
+        }
+        self.sum(TransferKind::Entered).saturating_neg()
     }
 
     pub(crate) fn is_open(&self) -> bool {

@@ -210,11 +210,8 @@ async fn internal_rows(
         else {
             continue;
         };
-        let is_listed = if is_same(payer, payee) {
-            is_same(payee, bank) && is_paid_from_share(obligation)
-        } else {
-            true
-        };
+        let is_listed =
+            !is_same(payer, payee) || (is_same(payee, bank) && is_paid_from_share(obligation));
         if amount == 0 || !is_listed || obligation.amount.denom != denom {
             continue;
         }

@@ -47,21 +47,13 @@ pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<Stri
                 refunds(cx, group, Some(seat.holder.keys().first()?), Exit::Removed)
             })
         }
-        Action::AcceptStake(stake) => Some(
-            proposals::doubts(cx, group, stake)
-                .into_iter()
-                .collect::<Vec<_>>(),
-        ),
-        Action::OpenCycle { denom, .. } => Some(
-            proposals::round_terms(cx, denom)
-                .into_iter()
-                .collect::<Vec<_>>(),
-        ),
-        Action::Spend { to, .. } => Some(
-            repeats::of_request(cx, group, to)
-                .into_iter()
-                .collect::<Vec<_>>(),
-        ),
+        Action::AcceptStake(stake) => {
+            Some(proposals::doubts(cx, group, stake).into_iter().collect())
+        }
+        Action::OpenCycle { denom, .. } => {
+            Some(proposals::round_terms(cx, denom).into_iter().collect())
+        }
+        Action::Spend { to, .. } => Some(repeats::of_request(cx, group, to).into_iter().collect()),
         Action::CancelPayment(cancellation) => {
             Some(vec![cancellations::describe(cx, group, cancellation)])
         }

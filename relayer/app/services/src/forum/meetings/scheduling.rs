@@ -120,14 +120,11 @@ async fn apply_demand(
 
 fn check_rules(cx: Context<'_>, group: &Group, meeting: &NewMeeting) -> Result<(), Error> {
     if let Some(office) = &meeting.office {
-        return if own_boards(cx, group).contains(&office.as_str())
-            && meeting.demand.is_none()
-            && !meeting.with_oversight
-        {
-            Ok(())
-        } else {
-            Err(Error::forbidden("meeting-not-own-board"))
-        };
+        let is_own_board = own_boards(cx, group).contains(&office.as_str());
+        if !is_own_board || meeting.demand.is_some() || meeting.with_oversight {
+            return Err(Error::forbidden("meeting-not-own-board"));
+        }
+        return Ok(());
     }
     // A team's rules don't bind the members of its oversight group.
     if participant(cx, group, Operation::CallMeeting).is_err() {

@@ -231,11 +231,8 @@ async fn forget_absent_people(
     .fetch_all(db.readers())
     .await?;
     let mut by_group = HashMap::new();
-    for address in due
-        .iter()
-        .map(|invitee| invitee.group.clone())
-        .collect::<BTreeSet<_>>()
-    {
+    let addresses: BTreeSet<_> = due.iter().map(|invitee| invitee.group.clone()).collect();
+    for address in addresses {
         if let Some(group) = model.group(&address) {
             by_group.insert(address, Needs::load(db, registers, model, group).await?);
         }

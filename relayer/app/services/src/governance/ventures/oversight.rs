@@ -212,7 +212,7 @@ impl<'m> Sides<'m> {
 /// Concerns and vetoes need members with seats of their own.
 pub(super) fn check_overseer(group: &Group) -> Result<(), Error> {
     let mut seats = group.state.seats.held();
-    if !seats.any(|seat| !seat.holder.is_group()) {
+    if seats.all(|seat| seat.holder.is_group()) {
         return Err(Error::conflict("oversight-needs-people"));
     }
     Ok(())

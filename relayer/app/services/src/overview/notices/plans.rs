@@ -76,16 +76,13 @@ fn of_plan(cx: Context<'_>, home: &Group, plan: &Plan, own: usize) -> Vec<Notice
         .collect();
     if !progress.is_open() {
         let news = outcome(cx, plan, own, progress.stage).zip(progress.ended_at);
-        return news
-            .map(|(what, at)| {
-                let mut notice = update(what, String::new(), &others, Some(at));
-                notice
-                    .details
-                    .extend(ventures::refused_by(cx.words, cx.chain, plan, &progress));
-                notice
-            })
-            .into_iter()
-            .collect();
+        let Some((what, at)) = news else {
+            return Vec::new();
+        };
+        let mut notice = update(what, String::new(), &others, Some(at));
+        let refusal = ventures::refused_by(cx.words, cx.chain, plan, &progress);
+        notice.details.extend(refusal);
+        return vec![notice];
     }
     let mut all = Vec::new();
     cx.note_deadline(plan.deadline);

@@ -188,13 +188,12 @@ fn joint_groups<'m>(chain: &'m Model, joint: &'m Group, proxy: &Proxy) -> (Vec<&
     let seats = joint.state.seats.with_key(proxy.address());
     let joined = seats.iter().rfind(|seat| has_joined(seat));
     let Some(seat) = joined else {
-        return (
-            (!seats.is_empty())
-                .then_some(joint)
-                .into_iter()
-                .collect::<Vec<_>>(),
-            0,
-        );
+        let groups = if seats.is_empty() {
+            Vec::new()
+        } else {
+            vec![joint]
+        };
+        return (groups, 0);
     };
     if let Some(left_at) = seat.left_at.filter(|_| !stayed_to_the_end(joint, seat)) {
         return (vec![joint], left_at);

@@ -19,6 +19,7 @@ mod view;
 
 pub use assessment::{Assessment, assess, assess_with};
 pub use ballots::MAX_BALLOTS_PER_BATCH;
+/// Internal.
 #[doc(hidden)]
 pub use ballots::accepts_ballots;
 #[doc(hidden)]

@@ -19,7 +19,7 @@ fn travels<T: Encode + Decode + Serialize + PartialEq + Debug>(value: &T, length
 }
 
 #[test]
-fn they_travel_in_both_forms() {
+fn cosmwasm_types_round_trip_as_json_and_as_records() {
     travels(&Uint128::new(u128::MAX), 40);
     travels(&Uint256::from(u128::MAX), 40);
     travels(&Decimal::percent(75), 5);
@@ -32,7 +32,7 @@ fn they_travel_in_both_forms() {
 }
 
 #[test]
-fn what_is_none_is_refused_with_the_librarys_own_words() {
+fn invalid_cosmwasm_values_are_refused_with_the_librarys_error() {
     let refused = |error: Result<(), String>, words: &str| {
         let error = error.unwrap_err();
         assert!(error.contains(words), "{error}");

@@ -126,7 +126,7 @@ proptest! {
 
     /// Both decoders accept the same inputs and produce the same values. serde stands in for all other clients.
     #[test]
-    fn bent_json_is_read_or_refused_as_by_serde_json(value in everything(), at in 0_usize..24, how in 0_usize..9) {
+    fn mutated_json_is_read_or_refused_as_by_serde_json(value in everything(), at in 0_usize..24, how in 0_usize..9) {
         let json = bent(serde_json::to_value(&value).unwrap(), at, how).to_string();
         let theirs = serde_json::from_str::<Everything>(&json);
         let ours = from_json::<Everything>(json.as_bytes());
@@ -135,7 +135,7 @@ proptest! {
 
     /// Any bytes that decode must encode back to the same bytes, apart from trailing zeros.
     #[test]
-    fn any_bytes_are_a_record_or_none(bytes in proptest::collection::vec(0_u8..8, 0..40)) {
+    fn bytes_that_decode_as_a_record_encode_back_the_same(bytes in proptest::collection::vec(0_u8..8, 0..40)) {
         if let Ok(value) = from_record::<Everything>(&bytes, 1) {
             let again = to_record(&value, vec![]);
             let (long, short) = if again.len() > bytes.len() { (&again, &bytes) } else { (&bytes, &again) };
@@ -146,7 +146,7 @@ proptest! {
 
     /// A record with one byte changed is rejected or decodes to a different value.
     #[test]
-    fn a_changed_byte_is_never_passed_over(value in everything(), at in any::<proptest::sample::Index>(), by in 1_u8..) {
+    fn a_changed_byte_is_refused_or_changes_the_value(value in everything(), at in any::<proptest::sample::Index>(), by in 1_u8..) {
         let record = to_record(&value, vec![]);
         prop_assume!(!record.is_empty());
         let mut changed = record.clone();
@@ -182,7 +182,7 @@ proptest! {
     }
 
     #[test]
-    fn a_record_that_is_longer_is_refused_and_a_cut_one_is_never_the_same(value in everything()) {
+    fn an_extended_record_is_refused_and_a_truncated_one_never_decodes_the_same(value in everything()) {
         let record = to_record(&value, vec![]);
         for end in 0..record.len() {
             let read = from_record::<Everything>(&record[..end], 1);
@@ -214,7 +214,7 @@ struct After {
 
 proptest! {
     #[test]
-    fn records_go_from_one_version_to_the_next(
+    fn older_records_decode_with_defaults_for_added_fields(
         before in proptest::collection::vec((kind(), any::<Option<u64>>()), 0..4),
         added in proptest::collection::vec(kind(), 0..3),
     ) {
@@ -231,7 +231,7 @@ proptest! {
 
     /// Accepted JSON encodes back to the same content, regardless of whitespace and key order.
     #[test]
-    fn json_that_is_read_is_written_as_it_was_meant(value in everything(), at in 0_usize..24, how in 0_usize..9) {
+    fn accepted_json_round_trips(value in everything(), at in 0_usize..24, how in 0_usize..9) {
         let json = bent(serde_json::to_value(&value).unwrap(), at, how);
         if let Ok(read) = from_json::<Everything>(serde_json::to_string_pretty(&json).unwrap().as_bytes()) {
             let again = to_json(&read);
@@ -241,7 +241,7 @@ proptest! {
 }
 
 #[test]
-fn zeros_that_a_record_needs_stay() {
+fn significant_trailing_zeros_are_kept() {
     let text = "\0\0".to_owned();
     assert_eq!(from_record(&to_record(&text, vec![]), 1), Ok(text));
     let list = vec![0_u64, 0];
@@ -255,7 +255,7 @@ fn zeros_that_a_record_needs_stay() {
 }
 
 #[test]
-fn numbers_and_texts_of_other_types_are_refused() {
+fn malformed_numbers_and_strings_in_records_are_refused() {
     assert!(from_record::<u32>(&[0xff, 0xff, 0xff, 0xff, 0x7f], 1).is_err());
     assert!(from_record::<u64>(&[0xff; 11], 1).is_err());
     // Each number has exactly one encoding, and at most 128 bits.
@@ -273,7 +273,7 @@ fn numbers_and_texts_of_other_types_are_refused() {
 }
 
 #[test]
-fn what_was_wrong_first_is_said_with_its_place() {
+fn the_first_error_is_reported_with_its_position() {
     let cases = [
         (r#"{"flag":1}"#, "flag: expected a boolean, found a number"),
         ("{}", "missing field `flag`"),
@@ -331,7 +331,7 @@ fn what_was_wrong_first_is_said_with_its_place() {
 }
 
 #[test]
-fn bytes_are_no_json_of_their_own() {
+fn raw_bytes_cannot_be_read_from_json() {
     #[derive(Debug, PartialEq)]
     struct Raw(Vec<u8>);
     impl Decode for Raw {
@@ -345,7 +345,7 @@ fn bytes_are_no_json_of_their_own() {
 }
 
 #[test]
-fn borrowed_values_and_none_are_written_too() {
+fn borrowed_values_and_the_unit_type_are_encoded() {
     assert_eq!(to_json("a"), b"\"a\"");
     assert_eq!(to_json(&"a"), b"\"a\"");
     assert_eq!(to_json(&()), b"null");
@@ -356,7 +356,7 @@ fn borrowed_values_and_none_are_written_too() {
 }
 
 #[test]
-fn every_sign_is_written_as_serde_json_writes_it() {
+fn every_character_is_escaped_as_serde_json_does() {
     for sign in ('\0'..='\u{ff}').chain(['\u{2028}', '\u{feff}', '\u{10ffff}']) {
         let text = format!("a{sign}b");
         assert_eq!(
@@ -373,7 +373,7 @@ fn every_sign_is_written_as_serde_json_writes_it() {
 }
 
 #[test]
-fn what_may_be_missing_has_its_default() {
+fn a_missing_optional_field_gets_its_default() {
     let json = r#"{"type":"plain","wrapped":1,"list":[],"pair":[1,2],"small":[1,2,3],"flag":true}"#;
     let read: Everything = from_json(json.as_bytes()).unwrap();
     assert_eq!(read, serde_json::from_str(json).unwrap());
@@ -381,7 +381,7 @@ fn what_may_be_missing_has_its_default() {
 }
 
 #[test]
-fn a_field_is_read_from_the_version_that_it_came_with() {
+fn a_field_is_read_only_from_the_version_that_added_it() {
     #[derive(Encode)]
     struct First {
         one: u64,
@@ -422,7 +422,7 @@ fn a_field_is_read_from_the_version_that_it_came_with() {
 }
 
 #[test]
-fn a_field_that_may_be_left_out_is_so_in_json_and_stands_in_a_record() {
+fn an_empty_optional_field_is_omitted_from_json_but_kept_in_a_record() {
     #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug, PartialEq)]
     struct Sparse {
         #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -39,7 +39,7 @@ async fn a_wrong_sequence_says_which_one_was_expected() {
 }
 
 #[tokio::test]
-async fn signatures_of_others_and_for_others_are_refused() {
+async fn a_signature_by_another_key_or_for_another_chain_is_refused() {
     let net = Net::start().await;
     let (ann, ben) = (net.person(0), net.person(1));
     let account = net.account(&ann.address).await;
@@ -113,7 +113,7 @@ async fn accounts_must_exist_and_afford_the_fee() {
 }
 
 #[tokio::test]
-async fn the_lowest_gas_price_is_asked_for() {
+async fn a_fee_below_the_minimum_gas_price_is_refused() {
     let price = "0.025".parse().unwrap();
     let net = Net::with(Config {
         min_gas_price: price,
@@ -284,7 +284,7 @@ async fn several_people_sign_one_transaction() {
 }
 
 #[tokio::test]
-async fn a_key_needs_to_be_shown_only_once() {
+async fn a_public_key_can_be_omitted_after_the_first_transaction() {
     let net = Net::start().await;
     let (ann, ben) = (net.person(0), net.person(1));
     let hidden = async || {

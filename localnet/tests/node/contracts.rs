@@ -108,7 +108,7 @@ async fn uploaded_files_are_known_by_their_section_and_checksum() {
 }
 
 #[tokio::test]
-async fn predictable_addresses_are_the_ones_announced() {
+async fn instantiate2_uses_the_address_that_the_query_predicts() {
     let net = Net::start().await;
     let ann = net.person(0);
     let asked = QueryBuildAddressRequest {
@@ -276,7 +276,7 @@ async fn a_contract_may_be_its_own_admin() {
 }
 
 #[tokio::test]
-async fn a_caught_failure_is_undone_and_told() {
+async fn a_caught_failure_is_reverted_and_reported_in_the_reply() {
     let net = Net::start().await;
     let ann = net.person(0);
     let (one, two) = (net.counter(&ann, 1).await, net.counter(&ann, 2).await);
@@ -366,7 +366,7 @@ async fn a_panic_ends_the_message_and_not_the_chain() {
 }
 
 #[tokio::test]
-async fn what_never_ends_is_ended() {
+async fn an_endless_contract_call_is_stopped() {
     let net = Net::start().await;
     let ann = net.person(0);
     let counter = net.counter(&ann, 1).await;
@@ -482,7 +482,7 @@ async fn contracts_hold_and_pay_coins_and_make_contracts() {
 }
 
 #[tokio::test]
-async fn events_are_told_as_wasmd_tells_them() {
+async fn events_have_the_same_form_and_order_as_wasmds() {
     let net = Net::start().await;
     let ann = net.person(0);
     let counter = net.counter(&ann, 0).await;

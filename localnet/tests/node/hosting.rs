@@ -50,7 +50,7 @@ async fn hosted(path: &Path) -> (Net, Person, Person) {
 }
 
 #[tokio::test]
-async fn a_block_is_in_the_file_before_its_sender_hears_of_it() {
+async fn a_block_is_saved_before_its_sender_gets_the_response() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("chain");
     let net = Net::with(kept_in(&path)).await;
@@ -127,7 +127,7 @@ async fn saving_replaces_only_a_saved_chain() {
 }
 
 #[tokio::test]
-async fn a_web_page_can_read_but_not_steer() {
+async fn a_web_page_can_read_but_not_control_the_chain() {
     let net = Net::start().await;
     let get = async |path: &str, headers: &str| {
         let request = format!("GET /{path} HTTP/1.1\r\n{headers}\r\nConnection: close\r\n\r\n");
@@ -206,7 +206,7 @@ async fn code_of_an_earlier_release_runs_as_the_later_native_contract() {
 }
 
 #[tokio::test]
-async fn a_hosted_chain_cannot_be_steered() {
+async fn a_hosted_chain_refuses_control_methods() {
     let folder = tempfile::tempdir().unwrap();
     let (net, ..) = hosted(&folder.path().join("chain")).await;
     let path = folder.path().join("saved");

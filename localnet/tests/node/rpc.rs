@@ -166,7 +166,7 @@ async fn results_and_transactions_are_found() {
 }
 
 #[tokio::test]
-async fn commit_waits_and_async_does_not() {
+async fn broadcast_commit_waits_for_a_block_and_async_does_not() {
     let net = Net::start().await;
     let (ann, ben) = (net.person(0), net.person(1));
     let bytes = net
@@ -195,7 +195,7 @@ async fn commit_waits_and_async_does_not() {
 }
 
 #[tokio::test]
-async fn checking_alone_changes_nothing() {
+async fn check_tx_changes_nothing() {
     let net = Net::start().await;
     let (ann, ben) = (net.person(0), net.person(1));
     let check = async |bytes: &[u8]| {
@@ -393,7 +393,7 @@ async fn batches_notifications_and_uris_work() {
 }
 
 #[tokio::test]
-async fn browsers_are_let_in() {
+async fn cors_preflight_requests_are_allowed() {
     let net = Net::start().await;
     let request = "OPTIONS / HTTP/1.1\r\nhost: x\r\norigin: http://localhost:3000\r\naccess-control-request-method: POST\r\naccess-control-request-headers: content-type\r\nconnection: close\r\n\r\n";
     let (status, head) = http(&net.handle, request.to_owned()).await;

@@ -69,7 +69,7 @@ impl Socket {
 }
 
 #[tokio::test]
-async fn blocks_and_transactions_are_told_in_order() {
+async fn subscribers_get_blocks_and_transactions_in_order() {
     let net = Net::start().await;
     let (ann, ben) = (net.person(0), net.person(1));
     let mut client = Socket::open(&net).await;
@@ -146,7 +146,7 @@ async fn methods_work_over_the_socket_too() {
 }
 
 #[tokio::test]
-async fn a_block_of_an_interval_tells_each_of_its_transactions() {
+async fn subscribers_get_every_transaction_of_an_interval_block() {
     let net = Net::with(every(50)).await;
     let ann = net.person(0);
     let msg = common::instantiate(&ann, 1, &common::contract::Init::default(), None);

@@ -8,7 +8,7 @@ use crate::common::contract::{Ask, Do};
 use crate::common::{self, Draft, Net, START, config, every, execute, send};
 
 #[tokio::test]
-async fn time_moves_as_told_and_contracts_see_it() {
+async fn contracts_see_the_time_that_the_chain_was_advanced_to() {
     let net = Net::start().await;
     let ann = net.person(0);
     let counter = net.counter(&ann, 0).await;
@@ -36,7 +36,7 @@ async fn time_moves_as_told_and_contracts_see_it() {
 }
 
 #[tokio::test]
-async fn a_wall_clock_travels_too() {
+async fn a_wall_clock_can_be_advanced_too() {
     let net = Net::with(Config {
         clock: Clock::Wall,
         ..config()
@@ -103,7 +103,7 @@ async fn going_back_forgets_everything_after_the_snapshot() {
 }
 
 #[tokio::test]
-async fn signatures_are_checked_anew_after_going_back() {
+async fn signatures_are_checked_again_after_restoring_a_snapshot() {
     let net = Net::start().await;
     let ann = net.person(0);
     let strangers: Vec<_> = [1_u8, 2]
@@ -270,7 +270,7 @@ async fn an_interval_gathers_transactions_in_one_block() {
 }
 
 #[tokio::test]
-async fn the_end_frees_the_port_and_ends_requests() {
+async fn shutdown_frees_the_port_and_ends_requests() {
     let handle = spawn(config()).await.unwrap();
     let port = handle
         .rpc_url()
@@ -301,7 +301,7 @@ async fn the_end_frees_the_port_and_ends_requests() {
 }
 
 #[tokio::test]
-async fn a_chain_that_cannot_be_is_refused() {
+async fn an_invalid_configuration_is_refused() {
     let bad = [
         Config {
             prefix: String::new(),

@@ -24,7 +24,7 @@ async fn coins_move_and_fees_are_paid() {
 }
 
 #[tokio::test]
-async fn contracts_are_made_called_and_asked() {
+async fn a_contract_can_be_instantiated_executed_and_queried() {
     let net = Net::start().await;
     let ann = net.person(0);
     let counter = net.counter(&ann, 5).await;

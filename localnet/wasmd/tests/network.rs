@@ -35,7 +35,7 @@ fn pids(home: &Path) -> Vec<Option<u32>> {
 
 #[test]
 #[ignore = "needs wasmd"]
-fn one_node_makes_blocks_and_goes_on_where_it_was_stopped() {
+fn one_node_makes_blocks_and_resumes_after_a_stop() {
     let folder = tempfile::tempdir().unwrap();
     let options = Options::new(folder.path().join("one"));
     let network = Network::start(&options).unwrap();
@@ -60,7 +60,7 @@ fn one_node_makes_blocks_and_goes_on_where_it_was_stopped() {
 
 #[test]
 #[ignore = "needs wasmd"]
-fn four_validators_go_on_without_one_which_catches_up_later() {
+fn three_of_four_validators_continue_and_the_fourth_catches_up() {
     let folder = tempfile::tempdir().unwrap();
     let options = Options::new(folder.path()).validators(4);
     let mut network = Network::start(&options).unwrap();
@@ -136,7 +136,7 @@ fn name_another(home: &Path, pid: u32, started: u64) -> Value {
 
 #[test]
 #[ignore = "needs wasmd"]
-fn a_strangers_process_is_left_alone() {
+fn stopping_a_network_leaves_unrelated_processes_running() {
     let folder = tempfile::tempdir().unwrap();
     let options = Options::new(folder.path());
     let network = Network::start(&options).unwrap();
@@ -193,7 +193,7 @@ fn a_running_network_is_taken_over_as_it_is() {
 
 #[test]
 #[ignore = "needs wasmd"]
-fn a_folder_of_somebody_else_is_not_touched() {
+fn a_folder_with_unrelated_files_is_not_touched() {
     let folder = tempfile::tempdir().unwrap();
     let theirs = folder.path().join("letter.txt");
     fs::write(&theirs, "dear").unwrap();

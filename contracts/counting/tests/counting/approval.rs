@@ -13,7 +13,7 @@ fn a_winner_needs_the_minimum_and_at_least_one_vote() {
 
 proptest! {
     #[test]
-    fn a_candidate_wins_if_all_who_do_as_well_have_a_place(
+    fn a_candidate_wins_if_there_are_places_for_everybody_with_as_many_votes(
         votes in vec(0..5_u64, 0..9),
         places in 0..9_usize,
         minimum in 0..4_u64,

@@ -37,14 +37,14 @@ fn every_single_typo_is_noticed() {
 
 proptest! {
     #[test]
-    fn typing_is_forgiving(entropy: [u8; 16], gap in "[ \n–-]{0,2}", one in "[1IiLl]") {
+    fn a_typed_code_may_differ_in_case_separators_and_similar_characters(entropy: [u8; 16], gap in "[ \n–-]{0,2}", one in "[1IiLl]") {
         let printed = TellerCode::from_entropy(entropy).printed();
         let typed = printed.to_lowercase().replace('-', &gap).replace('0', "O").replace('1', &one);
         prop_assert_eq!(retype(&typed), Ok(printed));
     }
 
     #[test]
-    fn other_text_is_refused(text in ".{0,80}|.{32}|[0-9A-Z]{32}") {
+    fn text_that_is_not_a_teller_code_is_refused(text in ".{0,80}|.{32}|[0-9A-Z]{32}") {
         prop_assert!(retype(&text).is_err());
     }
 }

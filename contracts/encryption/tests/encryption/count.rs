@@ -19,7 +19,7 @@ fn three_of_five_tellers_count_an_election() {
 }
 
 #[test]
-fn other_thresholds_count_too() {
+fn other_numbers_of_tellers_and_thresholds_give_the_right_totals() {
     for (tellers, threshold) in [(1, 1), (3, 1), (3, 2), (4, 4)] {
         let panel = Panel::new(CEREMONY_ID, tellers, threshold);
         let sum = panel.sum(1, &["x.", ".x", "x."]);

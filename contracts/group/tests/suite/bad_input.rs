@@ -4,12 +4,12 @@
 
 mod ballots;
 mod founding;
+mod invisible_text;
 mod joint;
 mod malformed;
 mod messages;
 mod oversized;
 mod strangers;
-mod unseen;
 
 use folkmoot_group::msg::{BallotResult, SignedBallot};
 

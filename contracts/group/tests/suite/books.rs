@@ -192,7 +192,7 @@ fn the_books_never_become_coins_and_coins_never_enter_the_books() {
 }
 
 #[test]
-fn a_currency_can_not_pass_for_two_amounts() {
+fn a_denomination_that_looks_like_two_amounts_is_refused() {
     let coop = Coop::new();
     let amount = coin(1, "books~X,500000books~EUR");
     let entry = Entry {

@@ -1,11 +1,11 @@
 //! Consent rules: ballots, presets, resolving, amendments, the fallback round, joint groups, and termination.
 
-mod above;
 mod absent;
 mod deciding;
 mod endings;
 mod joint;
 mod resolving;
+mod split_votes;
 
 use folkmoot_group::charter::Round;
 use folkmoot_rules::{Fallback, Resolving, Rule, Seconds};

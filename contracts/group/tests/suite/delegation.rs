@@ -1,9 +1,9 @@
 //! Delegation: who can delegate to whom, what a delegate's ballot counts for, and how it affects outcomes.
 
-mod carrying;
 mod deciding;
 mod giving;
 mod stories;
+mod voting;
 
 use folkmoot_group::charter::{Delegating, Round};
 use folkmoot_rules::{Rule, Seconds};

@@ -104,7 +104,7 @@ fn two_broken_neighbours_stop_no_vote() {
 /// A subgroup has no say in the group that founded it, funds it and holds a seat in it. It can't get a seat there,
 /// propose or vote.
 #[test]
-fn a_subordinate_group_has_no_vote_in_its_founder() {
+fn a_subgroup_has_no_vote_in_the_group_that_founded_it() {
     let world = World::new();
     let [ann, ben] = ["Ann", "Ben"].map(|name| world.cosmos(name));
     let founder = world.group("Cooperative").people([&ann]).found();
@@ -160,7 +160,7 @@ fn a_subordinate_group_has_no_vote_in_its_founder() {
 
 /// No message from anybody can close a passed proposal before its execution window ends.
 #[test]
-fn nobody_closes_what_has_passed() {
+fn nobody_can_close_a_passed_proposal_before_it_expires() {
     let world = World::new();
     let people = world.crowd("member", 3);
     let group = world.group("Trio").people(&people).found();
@@ -286,7 +286,7 @@ impl Attested {
 
 /// Signatures for one ballot never count for another, such as a different choice or the seat's next revision.
 #[test]
-fn parts_of_two_ballots_make_no_ballot() {
+fn signatures_of_different_ballots_cannot_be_combined() {
     let attested = Attested::new();
     let Attested {
         world,
@@ -309,7 +309,7 @@ fn parts_of_two_ballots_make_no_ballot() {
 /// The submitter of a ballot is irrelevant. A member who submits one adds none of their own rights, and a group account
 /// can't vote.
 #[test]
-fn a_carriers_own_rights_are_not_its_ballots() {
+fn a_submitters_own_rights_do_not_apply_to_the_ballots_it_submits() {
     let world = World::new();
     let relayer = world.account("a relayer");
     let joe = world.cosmos("Joe");

@@ -4,13 +4,13 @@ mod broken;
 mod ending;
 mod escalating;
 mod failing;
-mod full;
-mod guard;
-mod later;
+mod later_overseers;
 mod links;
 mod ratifying;
-mod stopping;
+mod review_slots;
+mod rule_changes;
 mod story;
+mod vetoes;
 
 use cosmwasm_std::Addr;
 use folkmoot_group::action::{Action, ActionKind};

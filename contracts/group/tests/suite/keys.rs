@@ -23,7 +23,7 @@ fn keys(folder: &Path, found: &mut Vec<char>) {
 
 /// Two kinds of record under one key would be decoded as each other. The table in `storage.rs` must list each key once.
 #[test]
-fn no_two_records_have_the_same_key_and_the_table_has_all() {
+fn storage_keys_are_unique_and_all_documented() {
     let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let mut found = Vec::new();
     keys(&source, &mut found);

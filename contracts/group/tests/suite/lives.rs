@@ -96,7 +96,7 @@ fn live_through(ends: bool, steps: &[Step]) -> Tale {
 }
 
 #[test]
-fn random_lives_keep_what_must_hold() {
+fn random_group_histories_keep_every_invariant() {
     let plays = PLAYS.or_first(3).or_as_chosen();
     let story = (proptest::bool::ANY, vec(step(), STEPS));
     let tale = plays.play(&story, |(ends, steps)| live_through(ends, &steps));

@@ -32,7 +32,7 @@ const PLAYS: Plays = Plays {
 };
 
 #[test]
-fn random_stories_keep_every_invariant() {
+fn random_joint_voting_histories_keep_every_invariant() {
     let plays = PLAYS.or_first(10).or_as_chosen();
     let story = (setup(), vec(step(), STEPS));
     let tale = plays.play(&story, |(setup, steps)| live_through(&setup, &steps));
@@ -71,7 +71,7 @@ fn random_stories_keep_every_invariant() {
 
 /// Checks the model's own counting on a case small enough to verify by hand.
 #[test]
-fn the_model_counts_by_the_book() {
+fn the_models_count_matches_a_worked_example() {
     let mut play = Play::new();
     let pick = CharterPick {
         rule: 0,

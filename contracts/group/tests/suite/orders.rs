@@ -1,6 +1,6 @@
 //! Orders: a seat can sign anything that it could send by transaction, and anybody can submit it.
 
-mod acts;
+mod actions_by_order;
 mod added_messages;
 mod concerns;
 mod payments;

@@ -110,7 +110,7 @@ fn records(group: &Group) -> String {
 /// If a record's encoding changes, existing groups' records would be misread. Append new fields at the end, and mark
 /// them with their version, as in `#[wire(since = 3)]`.
 #[test]
-fn records_are_written_as_they_were() {
+fn the_encoding_of_stored_records_is_unchanged() {
     let found: String = story().iter().map(records).collect();
     let kept = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/records.txt");
     let before = fs::read_to_string(&kept).unwrap_or_default();

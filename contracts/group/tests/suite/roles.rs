@@ -5,10 +5,10 @@ mod acclaiming;
 mod charters;
 mod deciding;
 mod holding;
-mod layers;
 mod proposing;
+mod representatives;
+mod rotation;
 mod spending;
 mod standing;
-mod turning;
 
 use crate::world::Trio;

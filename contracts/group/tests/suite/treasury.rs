@@ -3,13 +3,13 @@
 
 mod claims;
 mod cycles;
+mod dust;
 mod exits;
 mod leaving;
 mod machine;
 mod paying;
 mod pledging;
 mod stakes;
-mod strangers;
 mod tokens;
 mod weighing;
 

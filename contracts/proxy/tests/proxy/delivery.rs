@@ -181,7 +181,7 @@ fn neither_side_can_send_the_others_messages_and_a_refusal_blocks_nothing() {
 }
 
 #[test]
-fn a_flood_is_refused_but_a_vote_a_key_change_and_a_farewell_pass() {
+fn a_flood_is_refused_but_a_vote_a_key_change_and_an_unlink_message_pass() {
     let venture = Venture::new();
     let Venture { joint, farm, .. } = &venture;
     let _ = joint.world.clone().without_dumps();

@@ -70,7 +70,7 @@ fn federation(count: u32) -> (Vec<Level>, Vec<(End, End)>) {
 }
 
 #[test]
-fn a_question_passes_down_eight_sites_and_the_ninth_refuses_it() {
+fn a_mirror_request_passes_down_eight_sites_and_the_ninth_refuses_it() {
     let (levels, links) = federation(10);
     let top = &levels[9];
     let mut asked = top.chair.proposes(&top.group, "From the top", vec![]);

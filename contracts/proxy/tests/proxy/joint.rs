@@ -49,7 +49,7 @@ fn a_partner_on_another_site_proposes_votes_and_leaves() {
 }
 
 #[test]
-fn a_vote_that_is_overtaken_gets_the_joint_groups_verdict_at_home() {
+fn a_late_or_superseded_vote_gets_the_joint_groups_verdict_on_its_own_site() {
     let deadline: fn(&Venture) = |venture| venture.wait(Seconds::days(8));
     let withdrawal: fn(&Venture) = |venture| {
         let group = venture.joint.group.address.to_string();
@@ -110,7 +110,7 @@ fn a_vote_that_is_overtaken_gets_the_joint_groups_verdict_at_home() {
 }
 
 #[test]
-fn a_question_survives_three_days_offline_and_counts_as_not_cast_after_five() {
+fn a_mirror_request_survives_three_days_offline_and_counts_as_not_cast_after_five() {
     for (days, opens) in [(3, true), (5, false)] {
         let venture = Venture::new();
         let joint = venture.open(venture.payment(500));
@@ -246,7 +246,7 @@ fn question(to: &End, number: u64) -> MirrorSpec {
 }
 
 #[test]
-fn a_ninth_level_a_reused_number_and_a_twenty_first_question_are_refused() {
+fn a_ninth_level_a_reused_number_and_a_twenty_first_mirror_request_are_refused() {
     let venture = Venture::new();
     let farm = &venture.farm;
     let ask = |question| {

@@ -134,7 +134,7 @@ fn an_offer_on_other_terms_fails_at_home_and_a_withdrawn_one_ends_on_both_sites(
 }
 
 #[test]
-fn a_question_right_after_linking_opens_in_the_next_block() {
+fn a_mirror_request_right_after_linking_opens_in_the_next_block() {
     let venture = Venture::offered(&joint_rules(), |_| {}, |_| None);
     let Venture { joint, farm, .. } = &venture;
     venture.sync();

@@ -192,7 +192,7 @@ fn a_failed_veto_releases_nothing_while_another_can_open() {
 }
 
 #[test]
-fn a_refused_notice_holds_its_decision_and_can_be_sent_again() {
+fn a_refused_review_request_holds_its_decision_and_can_be_sent_again() {
     let oversight = Oversight::reviewing(ReviewMode::Optimistic);
     let decisions: Vec<_> = (1..=6).map(|amount| oversight.payment(amount)).collect();
     oversight.sync();
@@ -223,7 +223,7 @@ fn a_refused_notice_holds_its_decision_and_can_be_sent_again() {
 }
 
 #[test]
-fn an_answer_to_a_concern_crosses_and_a_house_cannot_propose() {
+fn an_answer_to_a_concern_reaches_the_overseer_which_cannot_propose() {
     let oversight = Oversight::reviewing(ReviewMode::Optimistic);
     let Oversight {
         house,
@@ -263,7 +263,7 @@ fn an_answer_to_a_concern_crosses_and_a_house_cannot_propose() {
 }
 
 #[test]
-fn a_group_dismisses_its_house_only_if_it_has_no_voters_or_was_silent_for_90_days() {
+fn a_group_dismisses_its_overseer_only_if_it_has_no_voters_or_was_silent_for_90_days() {
     for is_silent in [true, false] {
         let oversight = Oversight::linked();
         let Oversight {
@@ -308,7 +308,7 @@ fn ending_a_silent_link_takes_a_decision_and_held_decisions_lapse() {
 }
 
 #[test]
-fn a_silent_house_that_must_ratify_can_be_dismissed_and_releases_nothing() {
+fn a_silent_overseer_that_must_ratify_can_be_dismissed_and_releases_nothing() {
     let oversight = Oversight::reviewing(ReviewMode::Ratify);
     oversight.team.run(&ProxyMsg::Refresh {}).ok();
     oversight.wait(90);

@@ -120,7 +120,7 @@ fn a_rollback_halts_the_link_with_evidence_until_a_new_epoch() {
 }
 
 #[test]
-fn a_partner_that_loses_its_farewell_learns_that_the_link_has_ended() {
+fn a_partner_that_loses_its_unlink_message_learns_that_the_link_has_ended() {
     let venture = Venture::new();
     let backup = venture.farm.world.dump();
     venture.farm_decides(vec![actions::leave(&venture.farm.proxy)]);

@@ -62,7 +62,7 @@ fn a_proposal_under_a_stricter_rule_crosses_and_can_be_withdrawn() {
 }
 
 #[test]
-fn it_goes_neither_down_a_link_nor_beyond_the_joint_group() {
+fn a_proposal_under_a_special_rule_can_go_only_to_the_linked_joint_group() {
     let venture = Venture::new();
     let Venture { joint, farm, .. } = &venture;
     let mut under = Box::new(ProposeUnder::new(venture.payment(5), "major"));

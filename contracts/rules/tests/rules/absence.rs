@@ -6,7 +6,7 @@ use folkmoot_rules::{
 };
 
 #[test]
-fn only_who_left_and_is_still_waited_for_is_absent() {
+fn a_seat_is_absent_only_if_it_left_and_is_still_waited_for() {
     for weight in [0, 3] {
         for has_left in [false, true] {
             for is_unasked in [false, true] {
@@ -35,7 +35,7 @@ fn only_who_left_and_is_still_waited_for_is_absent() {
 
 /// A delegate's vote for a departed seat becomes final, and the seat is no longer waited for.
 #[test]
-fn a_carried_word_becomes_the_last() {
+fn a_departed_seats_delegated_vote_becomes_final() {
     let electorate = Electorate {
         weight: 3,
         seats: 3,

@@ -15,7 +15,7 @@ const CHECKED: [&str; 8] = [
 ];
 
 #[test]
-fn letters_of_both_cases_are_a_checksum() {
+fn a_mixed_case_address_must_match_its_checksum() {
     for text in CHECKED {
         let lower = text.to_ascii_lowercase();
         let upper = format!("0x{}", text[2..].to_ascii_uppercase());
@@ -46,7 +46,7 @@ fn every_letter_is_checked() {
 }
 
 #[test]
-fn what_is_no_address_is_refused() {
+fn malformed_and_zero_addresses_are_refused() {
     let zero = format!("0x{}", "0".repeat(40));
     assert_eq!(ethereum_account(&zero), Err(AddressError::Zero));
     let long = format!("{}0", CHECKED[4]);

@@ -28,7 +28,7 @@ enum Shape {
 }
 
 #[test]
-fn every_shape_of_data() {
+fn every_kind_of_value_has_canonical_json() {
     let text = |value: Result<String, CanonicalError>| value.unwrap();
     assert_eq!(text(canonical_json(&Nothing)), "null");
     assert_eq!(text(canonical_json(&Pair(1, "x"))), r#"[1,"x"]"#);
@@ -81,7 +81,7 @@ fn keys_are_sorted_by_utf16() {
 }
 
 #[test]
-fn what_javascript_reads_inexactly_is_refused() {
+fn floats_and_integers_beyond_javascripts_range_are_refused() {
     let limit = 1_i64 << 53;
     assert_eq!(canonical_json(&limit).unwrap(), "9007199254740992");
     assert_eq!(canonical_json(&-limit).unwrap(), "-9007199254740992");
@@ -158,7 +158,7 @@ proptest! {
     }
 
     #[test]
-    fn order_does_not_matter(members in prop::collection::vec((any::<String>(), 0_u8..9), 0..8)) {
+    fn key_order_does_not_affect_canonical_json(members in prop::collection::vec((any::<String>(), 0_u8..9), 0..8)) {
         struct Given(Vec<(String, u8)>);
         impl Serialize for Given {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

@@ -47,7 +47,7 @@ fn at_end(rule: Consent, told: &str) -> Outcome {
 }
 
 #[test]
-fn presets_decide_as_their_words_say() {
+fn consent_presets_give_the_outcomes_in_the_table() {
     use Outcome::{Blocked, NoQuorum, Passed, Rejected};
     let table = [
         // Consensus needs a quorum, at least one yes, and no block.
@@ -86,7 +86,7 @@ fn presets_decide_as_their_words_say() {
 }
 
 #[test]
-fn lazy_consent_of_nobody_passes_nothing() {
+fn lazy_consent_does_not_pass_if_only_the_proposer_votes() {
     let lazy = Consent {
         quorum: None,
         ..consent(Preset::SociocraticCircles)
@@ -103,7 +103,7 @@ fn lazy_consent_of_nobody_passes_nothing() {
 }
 
 #[test]
-fn all_must_answer_means_ballots_and_a_count_above_the_electorate_is_all_of_it() {
+fn all_must_answer_and_an_oversized_minimum_both_need_every_seats_ballot() {
     let all = Consent {
         silence: Silence::AllMustAnswer,
         ..consent(Preset::Consensus)
@@ -150,7 +150,7 @@ fn nothing_is_decided_while_somebody_could_still_block() {
 }
 
 #[test]
-fn a_groups_signal_becomes_a_ballot_of_the_parents_rule() {
+fn an_upstream_vote_becomes_a_ballot_of_the_parents_rule() {
     let table = [
         (BallotOptions::Vote, Signal::No, Some(Choice::No)),
         (BallotOptions::Vote, Signal::Abstain, Some(Choice::Abstain)),
@@ -193,7 +193,7 @@ fn a_groups_signal_becomes_a_ballot_of_the_parents_rule() {
 }
 
 #[test]
-fn what_is_told_not_cast_is_present_for_nobody_and_not_waited_for() {
+fn a_not_cast_upstream_vote_is_neither_present_nor_waited_for() {
     let rule = consent(Preset::Consensus);
     let mut all = seats("yy--");
     all[2].did = Some(Did::Told(UpstreamBallot::Signal(Signal::NotCast)));
@@ -208,7 +208,7 @@ fn what_is_told_not_cast_is_present_for_nobody_and_not_waited_for() {
 }
 
 #[test]
-fn a_groups_own_consent_is_translated() {
+fn a_consent_outcome_translates_into_an_upstream_vote() {
     let rule = consent(Preset::ConsensusMinusOne);
     let table = [
         ("yyyy", Signal::Yes),
@@ -256,7 +256,7 @@ fn a_groups_own_consent_is_translated() {
 }
 
 #[test]
-fn consent_rules_speak_plainly() {
+fn consent_rules_describe_themselves_in_english() {
     let table = [
         (
             Preset::Consensus,
@@ -290,7 +290,7 @@ fn consent_rules_speak_plainly() {
 }
 
 #[test]
-fn rounds_that_make_no_sense_are_refused() {
+fn invalid_consent_rounds_are_refused() {
     let all = Consent {
         min_yes: Some(Ratio::ONE),
         ..consent(Preset::Consensus)
@@ -319,7 +319,7 @@ fn rounds_that_make_no_sense_are_refused() {
 }
 
 #[test]
-fn consent_travels_in_these_forms() {
+fn consent_types_have_the_expected_json() {
     let minus_one = json!({ "consent": {
         "max_objections": 1, "max_stand_asides": null, "quorum": { "numerator": 1, "denominator": 2 },
         "silence": { "min_ballots": 1 }, "min_yes": { "numerator": 1, "denominator": 2 }, "min_seats": 4,
@@ -450,7 +450,7 @@ fn rule_choices(rule: &Consent) -> Vec<Choice> {
 
 /// A delegator can still block, so the round isn't decided before its deadline.
 #[test]
-fn a_carried_seat_keeps_a_consent_round_open() {
+fn a_delegated_vote_keeps_a_consent_round_open() {
     let rule = Rule::consensus();
     let electorate = Electorate {
         weight: 3,
@@ -475,7 +475,7 @@ fn a_carried_seat_keeps_a_consent_round_open() {
 
 /// Ballot options display as their choices, in the order in which they are offered.
 #[test]
-fn a_slate_is_told_by_its_choices() {
+fn ballot_options_display_as_their_choices() {
     for ballot_options in [
         BallotOptions::Vote,
         BallotOptions::Consensus,

@@ -32,26 +32,26 @@ fn is_the_share(found: u128, pledge: u128, rest: u128, pledges: u128) -> bool {
 }
 
 #[test]
-fn the_figures_of_the_story() {
+fn equal_pledges_get_equal_parts_of_the_remaining_pool() {
     assert_eq!(share(6_000, 10_000, 30_000), 2_000);
     assert_eq!(share(6_000, 30_000, 30_000), 6_000);
     assert_eq!(share(6_000, 0, 30_000), 0);
 }
 
 #[test]
-fn a_share_of_nothing_is_nothing() {
+fn a_share_is_zero_if_the_pledge_or_the_total_is_zero() {
     assert_eq!(share(5, 5, 0), 0);
     assert_eq!(share(0, 5, 5), 0);
 }
 
 #[test]
-fn nobody_gets_more_than_the_rest_whatever_they_say_they_pledged() {
+fn a_share_never_exceeds_the_remaining_pool() {
     assert_eq!(share(10, 7, 3), 7);
     assert_eq!(share(u128::MAX, u128::MAX, 1), u128::MAX);
 }
 
 #[test]
-fn the_largest_figures_are_exact() {
+fn shares_of_the_largest_amounts_are_exact() {
     assert_eq!(share(u128::MAX, u128::MAX, u128::MAX), u128::MAX);
     assert_eq!(share(u128::MAX - 1, u128::MAX, u128::MAX), u128::MAX - 1);
     assert_eq!(share(1, u128::MAX, u128::MAX), 1);
@@ -59,7 +59,7 @@ fn the_largest_figures_are_exact() {
 }
 
 #[test]
-fn contributions_weigh_their_amount_or_their_part() {
+fn a_contributions_weight_is_its_amount_scaled_down_for_large_totals() {
     assert_eq!(contribution_weight(0, 0), 0);
     assert_eq!(contribution_weight(6_000, 30_000), 6_000);
     let million_million = 1_000_000_000_000;
@@ -97,7 +97,7 @@ proptest! {
 
     /// The shares never exceed the pool, and the remainder is less than one coin per pledge.
     #[test]
-    fn shares_never_lend_a_coin(pledged in prop::collection::vec(0_u128..=1_000_000_000, 1..12), rest in size()) {
+    fn shares_never_add_up_to_more_than_the_pool(pledged in prop::collection::vec(0_u128..=1_000_000_000, 1..12), rest in size()) {
         let pledges: u128 = pledged.iter().sum();
         let shares: Vec<u128> = pledged.iter().map(|pledge| share(*pledge, rest, pledges)).collect();
         let together = shares.iter().try_fold(0_u128, |sum, share| sum.checked_add(*share));

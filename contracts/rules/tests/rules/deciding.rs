@@ -96,7 +96,7 @@ fn at(rounds: &Rounds, now: u64) -> At {
 const BLOCKED: [(Choice, u64); 2] = [(Choice::Yes, 3), (Choice::Block, 1)];
 
 #[test]
-fn blocks_lead_to_resolving_and_then_to_the_end() {
+fn unresolved_blocks_end_the_proposal_after_resolving() {
     let dropped = rounds(Rule::consensus(), Fallback::Drop, &BLOCKED);
     assert_eq!(at(&dropped, 3 * DAY - 1).status, Status::Open);
     let until = 5 * DAY;
@@ -113,7 +113,7 @@ fn blocks_lead_to_resolving_and_then_to_the_end() {
 }
 
 #[test]
-fn what_is_escalated_stays_blocked_for_its_own_group() {
+fn an_escalated_proposal_has_the_outcome_blocked() {
     let escalated = rounds(Rule::consensus(), Fallback::Escalate, &BLOCKED);
     let until = 5 * DAY;
     assert_eq!(
@@ -146,7 +146,7 @@ fn a_round_without_blocks_has_nothing_to_resolve() {
 }
 
 #[test]
-fn a_rule_that_passes_over_a_block_resolves_first() {
+fn consensus_minus_one_overrides_a_block_only_after_resolving() {
     let rounds = rounds(Rule::consensus_minus_one(), by_majority(), &BLOCKED);
     assert_eq!(
         at(&rounds, 3 * DAY).status,
@@ -162,7 +162,7 @@ fn a_rule_that_passes_over_a_block_resolves_first() {
 
 /// Any block in a round with a quorum leads to resolving, even with too few yes votes or too many stand-asides.
 #[test]
-fn a_block_is_looked_into_whatever_else_stands_in_the_way() {
+fn any_block_leads_to_resolving_if_the_quorum_is_met() {
     let minus_one = Rule::consensus_minus_one();
     let Rule::Consent(rule) = minus_one else {
         panic!("no consent");
@@ -218,7 +218,7 @@ fn a_block_is_looked_into_whatever_else_stands_in_the_way() {
 }
 
 #[test]
-fn the_fallback_round_asks_all_anew_under_its_own_rule() {
+fn the_fallback_round_starts_a_new_tally_under_its_own_rule() {
     let mut rounds = rounds(Rule::consensus(), by_majority(), &BLOCKED);
     let asked = at(&rounds, 5 * DAY);
     assert_eq!((asked.phase, asked.ends), (Phase::Fallback, 6 * DAY));
@@ -256,7 +256,7 @@ fn when_all_have_answered_resolving_may_begin_before_the_deadline() {
 
 /// There is nothing to resolve and nobody to wait for.
 #[test]
-fn what_nobody_blocks_is_decided_when_all_have_answered() {
+fn a_round_with_nothing_to_resolve_is_decided_when_all_have_answered() {
     let all = rounds(Rule::consensus(), by_majority(), &[(Choice::Yes, 5)]);
     let early = at(&all, DAY);
     assert_eq!((early.outcome, early.ripe), (Outcome::Passed, true));
@@ -274,7 +274,7 @@ fn what_nobody_blocks_is_decided_when_all_have_answered() {
 
 /// A mirror's outcome can be certain while its translated vote isn't, and then it waits.
 #[test]
-fn a_mirrors_vote_is_ripe_when_nobody_can_change_it() {
+fn a_mirror_can_be_rolled_up_once_its_upstream_vote_cannot_change() {
     let ripe = |ballots: &[(Choice, u64)], translation: Option<Translation>| {
         let rounds = Rounds {
             resolving: None,
@@ -295,7 +295,7 @@ fn a_mirrors_vote_is_ripe_when_nobody_can_change_it() {
 }
 
 #[test]
-fn once_the_last_block_is_taken_back_it_is_decided() {
+fn a_proposal_is_decided_when_its_last_block_is_withdrawn() {
     let mut rounds = rounds(Rule::consensus(), by_majority(), &BLOCKED);
     rounds.tally = tally(&[(Choice::Yes, 3), (Choice::Abstain, 1)]);
     rounds.resolved_at = Some(4 * DAY);
@@ -342,7 +342,7 @@ fn a_lead_time_covers_resolving_and_fallback() {
 }
 
 #[test]
-fn a_ballot_signed_for_one_round_is_none_of_the_next() {
+fn a_ballot_revision_for_one_round_is_invalid_in_the_next() {
     assert_eq!(next_revision(0, false), 1);
     assert_eq!(next_revision(1, false), 2);
     // Revision 1, or 2 after a first ballot, may have been signed for the deciding round and never submitted.
@@ -399,7 +399,7 @@ proptest! {
 
     /// With no further ballots, each phase ends when it said it would, and the proposal is then decided.
     #[test]
-    fn every_course_ends_by_itself(rounds in some_rounds()) {
+    fn every_phase_ends_at_its_deadline_without_further_ballots(rounds in some_rounds()) {
         let most = rounds.resolving.as_ref().map_or(0, |found| found.longest().0);
         let end = rounds.deadline + most;
         let mut now = 0;
@@ -424,7 +424,7 @@ proptest! {
 
     /// The status, the outcome and `ripe` are consistent at every moment.
     #[test]
-    fn standing_agrees_with_the_course(rounds in some_rounds(), now in 0_u64..=9 * DAY) {
+    fn status_outcome_and_readiness_are_always_consistent(rounds in some_rounds(), now in 0_u64..=9 * DAY) {
         let here = reached(&rounds, now);
         let stand = at(&rounds, now);
         prop_assert_eq!((stand.phase, stand.ends), (here.phase, here.ends));

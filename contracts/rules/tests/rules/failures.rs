@@ -19,7 +19,7 @@ fn five_to_five_does_not_pass_at_one_half() {
 }
 
 #[test]
-fn seven_of_thirteen_is_judged_exactly() {
+fn seven_of_thirteen_is_compared_exactly() {
     check(
         "
         # 7/13 = 0.538461…: no decimal is equal to it
@@ -65,7 +65,7 @@ fn all_abstaining_passes_nothing() {
 }
 
 #[test]
-fn no_threshold_and_no_quorum_is_zero() {
+fn a_zero_or_invalid_ratio_is_refused() {
     assert_eq!(
         Ratio::new(0, 1),
         Err(RatioError::Zero {
@@ -109,7 +109,7 @@ fn no_threshold_and_no_quorum_is_zero() {
 }
 
 #[test]
-fn one_partner_never_carries_it_against_the_others_no() {
+fn one_of_two_equal_partners_cannot_pass_a_proposal_against_the_other() {
     check(
         "
         equal_partners | 1 1 | yes no | end | rejected

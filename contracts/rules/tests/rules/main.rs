@@ -1,7 +1,6 @@
 //! Tests the rules with tables, scenarios and a slow model, and their wire formats with golden vectors.
 #![expect(clippy::unwrap_used, reason = "helpers of tests")]
 
-mod above;
 mod absence;
 mod address;
 mod canonical;
@@ -9,12 +8,12 @@ mod consent;
 mod cycles;
 mod deciding;
 mod failures;
-mod few;
 mod model;
 mod numbers;
 mod properties;
 mod reviews;
 mod signed;
+mod small_groups;
 mod split;
 mod story;
 mod stricter;
@@ -22,6 +21,7 @@ mod table;
 mod texts;
 mod thresholds;
 mod timing;
+mod upstream_votes;
 mod vectors;
 mod wallets;
 mod wire;

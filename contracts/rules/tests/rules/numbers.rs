@@ -4,7 +4,7 @@ use folkmoot_rules::{ProposalId, SeatId};
 use folkmoot_wire::{from_record, to_record};
 
 #[test]
-fn numbers_are_written_as_the_plain_integers() {
+fn ids_serialize_as_plain_integers() {
     assert_eq!(serde_json::to_string(&SeatId(7)).unwrap(), "7");
     assert_eq!(
         serde_json::from_str::<ProposalId>("300").unwrap(),
@@ -18,13 +18,13 @@ fn numbers_are_written_as_the_plain_integers() {
 }
 
 #[test]
-fn the_last_number_has_none_behind_it() {
+fn the_next_id_saturates_at_the_maximum() {
     assert_eq!(SeatId(1).next(), SeatId(2));
     assert_eq!(ProposalId(u64::MAX).next(), ProposalId(u64::MAX));
 }
 
 #[test]
-fn what_a_person_types_is_a_number_or_named_in_the_refusal() {
+fn parsing_an_invalid_id_reports_the_text_and_the_limit() {
     assert_eq!("12".parse(), Ok(SeatId(12)));
     let told = |text: &str| text.parse::<SeatId>().unwrap_err().to_string();
     assert_eq!(

@@ -137,7 +137,7 @@ proptest! {
     /// An upstream vote is final early only if no missing ballot can change it. With a single measure and whole seats,
     /// that is also sufficient.
     #[test]
-    fn a_vote_upstream_is_final_when_all_completions_share_it(
+    fn an_upstream_vote_is_final_when_no_missing_ballot_can_change_it(
         seats in prop::collection::vec(seat(), 1..=6),
         quorum in ratio(),
         threshold in ratio(),

@@ -54,7 +54,7 @@ fn stands(review: Review, at: u64) -> Status {
 }
 
 #[test]
-fn a_decision_waits_for_its_notice_and_lapses_without() {
+fn a_decision_lapses_if_its_review_request_is_never_accepted() {
     for mode in [ReviewMode::Ratify, ReviewMode::Optimistic] {
         let until = 2 * DAY;
         assert_eq!(
@@ -67,7 +67,7 @@ fn a_decision_waits_for_its_notice_and_lapses_without() {
 }
 
 #[test]
-fn a_notice_runs_from_being_taken_and_concerns_make_it_longer() {
+fn a_review_window_starts_when_the_request_is_accepted_and_concerns_extend_it() {
     let mut review = notice_taken(DAY);
     let until = DAY + 2 * WEEK;
     assert_eq!(stands(review, until - 1), Status::Referred { until });
@@ -95,7 +95,7 @@ fn a_hold_outlasts_the_window_and_a_veto_ends_it() {
 }
 
 #[test]
-fn a_house_that_does_not_answer_gets_one_more_window() {
+fn an_unanswered_review_request_doubles_the_window() {
     let mut review = review(ReviewMode::Optimistic);
     review.facts.unanswered = Some(Moment {
         at: 0,
@@ -113,7 +113,7 @@ fn a_house_that_does_not_answer_gets_one_more_window() {
 }
 
 #[test]
-fn a_chain_that_stands_still_takes_nothing_from_a_window() {
+fn a_chain_halt_does_not_shorten_the_review_window() {
     let mut review = notice_taken(0);
     review.min_height_delta = 100;
     let facts = passed(vec![Later::Refer(review)]);
@@ -132,7 +132,7 @@ fn a_chain_that_stands_still_takes_nothing_from_a_window() {
 }
 
 #[test]
-fn what_must_be_ratified_goes_on_only_with_a_yes() {
+fn a_decision_that_needs_ratification_proceeds_only_after_a_yes() {
     let mut review = review(ReviewMode::Ratify);
     review.facts.asked = Some(Moment {
         at: DAY,
@@ -160,7 +160,7 @@ fn what_must_be_ratified_goes_on_only_with_a_yes() {
 
 /// A chain halt doesn't shorten the time for ratifying either.
 #[test]
-fn what_must_be_ratified_waits_for_its_blocks() {
+fn a_chain_halt_does_not_shorten_the_time_to_ratify() {
     let mut review = review(ReviewMode::Ratify);
     review.min_height_delta = 100;
     review.facts.asked = Some(Moment {
@@ -184,7 +184,7 @@ fn what_must_be_ratified_waits_for_its_blocks() {
 
 /// While a proposal is referred, the last stage that has begun is the running review. Otherwise no review is running.
 #[test]
-fn the_review_that_runs_is_the_one_that_is_waited_for() {
+fn the_current_review_is_the_last_stage_that_has_begun() {
     let mut first = notice_taken(0);
     first.facts.word = Some(HouseWord::Yes { at: 0 });
     let second = review(ReviewMode::Ratify);
@@ -210,7 +210,7 @@ fn the_review_that_runs_is_the_one_that_is_waited_for() {
 }
 
 #[test]
-fn a_house_that_slept_is_told_by_notice_with_three_times_the_window() {
+fn missed_ratifications_lead_to_an_optimistic_review_with_three_windows() {
     let mut review = review(ReviewMode::Ratify);
     review.facts.asleep = true;
     review.facts.asked = Some(Moment {
@@ -223,7 +223,7 @@ fn a_house_that_slept_is_told_by_notice_with_three_times_the_window() {
 }
 
 #[test]
-fn without_a_house_there_is_nothing_to_wait_for() {
+fn a_decision_proceeds_when_its_overseer_releases_it() {
     for mode in [ReviewMode::Ratify, ReviewMode::Optimistic] {
         let mut review = review(mode);
         review.facts.word = Some(HouseWord::Released { at: DAY });
@@ -232,7 +232,7 @@ fn without_a_house_there_is_nothing_to_wait_for() {
 }
 
 #[test]
-fn what_stays_blocked_goes_on_only_with_the_yes_of_whom_it_was_escalated_to() {
+fn an_escalated_proposal_proceeds_only_if_the_overseer_approves() {
     let mut review = review(ReviewMode::Escalate);
     let stands = |review, outcome, at| {
         let facts = passed(vec![Later::Refer(review), Later::Delay(Seconds(DAY))]);
@@ -284,7 +284,7 @@ fn what_stays_blocked_goes_on_only_with_the_yes_of_whom_it_was_escalated_to() {
 }
 
 #[test]
-fn who_must_ratify_is_not_whom_it_is_escalated_to() {
+fn a_blocked_proposal_does_not_go_to_ratification_or_optimistic_review() {
     for mode in [ReviewMode::Ratify, ReviewMode::Optimistic] {
         let facts = passed(vec![Later::Refer(review(mode))]);
         let now = Moment {
@@ -296,7 +296,7 @@ fn who_must_ratify_is_not_whom_it_is_escalated_to() {
 }
 
 #[test]
-fn words_of_reviews() {
+fn review_modes_and_stages_have_the_expected_names_and_json() {
     assert_eq!(ReviewMode::Ratify.as_str(), "ratify");
     assert_eq!(ReviewMode::Optimistic.as_str(), "optimistic");
     assert_eq!(ReviewMode::Escalate.as_str(), "escalate");
@@ -512,7 +512,7 @@ proptest! {
 
     /// The closed form agrees with stepping through each second.
     #[test]
-    fn stages_are_what_living_through_them_gives(facts in any_facts(), at in 10_u64..200, height in 0_u64..12) {
+    fn computed_stages_agree_with_a_second_by_second_simulation(facts in any_facts(), at in 10_u64..200, height in 0_u64..12) {
         let now = Moment { at, height: Height(height) };
         let decided = facts.moved.unwrap();
         let found = status(&facts, Outcome::Passed, now);

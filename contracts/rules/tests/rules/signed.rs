@@ -121,7 +121,7 @@ fn told(wallet: &Value, carried: &str, made: &Made) -> &'static str {
 }
 
 #[test]
-fn what_is_signed_is_made_of_the_fields() {
+fn signed_texts_and_digests_match_the_vectors() {
     for (vector, made) in everything() {
         let name = word(&vector, "name");
         assert_eq!(vector["typed_data"], made.typed_data, "{name}");
@@ -152,7 +152,7 @@ fn what_is_signed_is_made_of_the_fields() {
 }
 
 #[test]
-fn what_is_carried_is_made_of_the_answer_and_fits() {
+fn submitted_signatures_match_the_vectors_and_verify() {
     for (vector, made) in everything() {
         for one in all(&vector, "signed") {
             let (form, answer) = (word(one, "form"), &one["answer"]);

@@ -14,7 +14,7 @@ fn parts(text: &str, weight: u64) -> [u128; 4] {
 }
 
 #[test]
-fn largest_remainder_and_equal_remainders_in_order() {
+fn a_split_rounds_by_largest_remainder_and_breaks_ties_in_a_fixed_order() {
     let table = [
         ("24/16/0/10", 50, [24_000_000, 16_000_000, 0, 10_000_000]),
         ("3/1/0/0", 4, [3_000_000, 1_000_000, 0, 0]),
@@ -40,7 +40,7 @@ fn largest_remainder_and_equal_remainders_in_order() {
 }
 
 #[test]
-fn equal_halves_of_a_unit_go_to_the_cautious_side() {
+fn a_tie_for_the_last_unit_never_favours_yes() {
     // With 2,000,000 shares, each share is half a unit.
     let of = 2_000_000;
     let table = [
@@ -69,7 +69,7 @@ fn equal_halves_of_a_unit_go_to_the_cautious_side() {
 }
 
 #[test]
-fn a_split_seat_is_one_seat() {
+fn a_split_vote_counts_as_one_seat() {
     for (text, stands) in [
         ("3/1/0/0", Signal::Yes),
         ("1/3/0/0", Signal::No),
@@ -94,7 +94,7 @@ fn a_split_seat_is_one_seat() {
 }
 
 #[test]
-fn foreign_shares_are_not_believed() {
+fn invalid_shares_are_refused_and_change_no_tally() {
     let most = u128::from(u64::MAX) * UNITS_PER_WEIGHT;
     let yes_of = |yes, of| Shares {
         yes,
@@ -147,7 +147,7 @@ proptest! {
     #![proptest_config(config(2_000))]
 
     #[test]
-    fn parts_add_up_and_none_is_off_by_a_unit(
+    fn split_parts_add_up_and_each_is_within_one_unit(
         raw in prop::array::uniform4(any::<u64>()),
         shrink in prop::array::uniform4(0_u32..64),
         scale in prop_oneof![Just(1_u128), Just(7), Just(UNITS_PER_WEIGHT / 4)],
@@ -174,7 +174,7 @@ proptest! {
 
     /// No unit moves when the shares divide the weight evenly.
     #[test]
-    fn whole_members_stay_whole(votes in prop::array::uniform4(0_u64..=1_000)) {
+    fn a_split_that_divides_evenly_is_not_rounded(votes in prop::array::uniform4(0_u64..=1_000)) {
         let members: u64 = votes.iter().sum();
         prop_assume!(members > 0);
         let [yes, no, abstain, not_cast] = votes.map(u128::from);

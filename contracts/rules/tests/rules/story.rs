@@ -64,7 +64,7 @@ fn with_signals(joint_rule: &str, oem: Signal, swim: Signal) -> Outcome {
 }
 
 #[test]
-fn the_joint_venture() {
+fn the_joint_proposal_passes_when_both_groups_vote_yes() {
     check(
         "
         # Joe yes, Bob no, Sam yes: still open; Tony's yes decides, before the deadline
@@ -87,7 +87,7 @@ fn the_joint_venture() {
 }
 
 #[test]
-fn a_oem_asks_three_quarters_of_itself() {
+fn a_group_that_misses_its_three_quarters_abstains_and_the_joint_proposal_fails() {
     let oem = signal("three_quarters", OEM.1, OEM.2);
     assert_eq!(oem, Signal::Abstain);
     assert_eq!(
@@ -97,7 +97,7 @@ fn a_oem_asks_three_quarters_of_itself() {
 }
 
 #[test]
-fn a2_oem_is_against() {
+fn a_group_with_a_majority_against_votes_no_and_the_joint_proposal_fails() {
     let oem = signal("majority", "50*1", "10*yes 40*no");
     assert_eq!(oem, Signal::No);
     assert_eq!(
@@ -107,7 +107,7 @@ fn a2_oem_is_against() {
 }
 
 #[test]
-fn b_only_joe_votes() {
+fn a_group_without_a_quorum_casts_no_vote_and_the_joint_proposal_fails() {
     let swim = signal("three_quarters", "4*1", "yes");
     assert_eq!(swim, Signal::NotCast);
     assert_eq!(
@@ -117,7 +117,7 @@ fn b_only_joe_votes() {
 }
 
 #[test]
-fn c_one_yes_one_no() {
+fn one_yes_and_one_no_reject_the_joint_proposal() {
     assert_eq!(
         with_signals("equal_partners", Signal::Yes, Signal::No),
         Outcome::Rejected
@@ -129,7 +129,7 @@ fn c_one_yes_one_no() {
 }
 
 #[test]
-fn d_fifty_to_four() {
+fn fifty_against_four_passes_by_weight_but_fails_a_double_majority() {
     let seats = [
         (50, UpstreamBallot::Signal(Signal::Yes)),
         (4, UpstreamBallot::Signal(Signal::No)),
@@ -140,7 +140,7 @@ fn d_fifty_to_four() {
 }
 
 #[test]
-fn d_split_as_the_members_voted() {
+fn split_votes_are_counted_as_the_members_voted() {
     let votes = [OEM, SWIM]
         .map(|(rule, weights, ballots)| decided(rule, weights, ballots, Translation::Split {}));
     let million = |n: u128| n * 1_000_000;
@@ -172,7 +172,7 @@ fn d_split_as_the_members_voted() {
 }
 
 #[test]
-fn e_the_joint_period_is_too_short() {
+fn a_joint_period_shorter_than_the_lead_time_and_buffer_is_refused() {
     let lead = lead_time(Seconds::days(3), None);
     let buffer = Seconds::days(4);
     assert_eq!(check_period(Seconds::days(7), lead, buffer), Ok(()));
@@ -195,7 +195,7 @@ fn e_the_joint_period_is_too_short() {
 }
 
 #[test]
-fn g_three_levels() {
+fn a_middle_groups_outcome_translates_into_its_vote_at_the_third_level() {
     // The committee's upstream period is 7 days and the buffer is 4, so the federation's proposals take 11.
     let (lead, buffer) = (lead_time(Seconds::days(7), None), Seconds::days(4));
     assert_eq!(check_period(Seconds::days(11), lead, buffer), Ok(()));
@@ -223,7 +223,7 @@ fn g_three_levels() {
 }
 
 #[test]
-fn k_not_asked() {
+fn groups_that_are_not_asked_in_time_cast_no_vote() {
     check(
         "
         # OEM was not asked in time: 1 of 2
@@ -239,7 +239,7 @@ fn k_not_asked() {
 }
 
 #[test]
-fn l_swim_buddies_leave() {
+fn a_group_that_leaves_counts_as_not_cast() {
     check(
         "
         equal_partners | 1 1 | yes gone | early | rejected
@@ -249,7 +249,7 @@ fn l_swim_buddies_leave() {
 }
 
 #[test]
-fn translations_other_than_the_default() {
+fn other_translations_and_measures_give_the_expected_upstream_vote() {
     let strict = |outcome, ballots: &str| {
         let (_, tally) = count(&[1; 4], ballots);
         translate(
@@ -302,7 +302,7 @@ fn nothing_is_rolled_up_before_it_is_decided() {
 }
 
 #[test]
-fn a_signal_is_final_when_decided_and_a_split_when_all_have_answered() {
+fn a_whole_vote_is_final_when_decided_and_a_split_when_all_have_answered() {
     let fin = |translation: Translation, ballots: &str| {
         let (majority, (electorate, tally)) = (rule("majority"), count(&[1; 3], ballots));
         final_early(
@@ -328,7 +328,7 @@ fn a_signal_is_final_when_decided_and_a_split_when_all_have_answered() {
 
 /// With only abstentions so far, one yes or no would make the signal a no. Without any, it stays an abstention.
 #[test]
-fn a_refusal_by_abstaining_waits_for_the_silent() {
+fn a_rejection_by_abstentions_is_not_final_while_a_ballot_can_change_the_vote() {
     let all = rule("> 1/2 eligible weight quorum 1/2");
     let strict = Translation::Signal {
         threshold_missed: ThresholdMissed::No,
@@ -345,7 +345,7 @@ fn a_refusal_by_abstaining_waits_for_the_silent() {
 }
 
 #[test]
-fn words_of_signals() {
+fn signals_display_as_their_wire_names() {
     let words = [
         (Signal::Yes, "yes"),
         (Signal::No, "no"),
@@ -361,7 +361,7 @@ fn words_of_signals() {
 }
 
 #[test]
-fn a_refusal_is_final_when_no_and_abstaining_can_not_change_places_any_more() {
+fn a_rejections_upstream_vote_is_final_once_it_cannot_switch_between_no_and_abstain() {
     let fin = |rule_text: &str, seats: usize, ballots: &str, missed: ThresholdMissed| {
         let (rule, (electorate, tally)) = (rule(rule_text), count(&vec![1; seats], ballots));
         let translation = Translation::Signal {

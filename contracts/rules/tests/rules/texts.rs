@@ -10,7 +10,7 @@ fn unseen(sign: char, place: usize) -> TextFault {
 }
 
 #[test]
-fn names_of_all_scripts_and_pictures_are_taken() {
+fn names_in_any_script_and_with_emoji_are_accepted() {
     for name in [
         "",
         "Swim Buddies",
@@ -40,7 +40,7 @@ fn names_of_all_scripts_and_pictures_are_taken() {
 }
 
 #[test]
-fn what_can_not_be_seen_is_refused_with_its_place() {
+fn an_invisible_character_is_refused_with_its_position() {
     let ranges = [
         '\0'..='\u{1f}',
         '\u{7f}'..='\u{9f}',
@@ -98,7 +98,7 @@ fn what_can_not_be_seen_is_refused_with_its_place() {
 
 /// A leading combining mark would attach to the program's own preceding text, and a pile of marks covers nearby lines.
 #[test]
-fn marks_stand_on_a_letter_and_are_few() {
+fn combining_marks_need_a_base_character_and_are_limited() {
     for name in [
         "e\u{301}",
         "e\u{302}\u{323}\u{301}",
@@ -129,7 +129,7 @@ fn marks_stand_on_a_letter_and_are_few() {
 }
 
 #[test]
-fn a_line_has_something_to_see_and_no_blank_at_its_ends() {
+fn a_line_cannot_be_blank_or_start_or_end_with_a_space() {
     for blank in [" ", "   ", "\u{a0}", "\u{3000}\u{2003}"] {
         assert_eq!(
             check_line("title", blank).unwrap_err().fault,
@@ -147,7 +147,7 @@ fn a_line_has_something_to_see_and_no_blank_at_its_ends() {
 }
 
 #[test]
-fn a_text_has_line_breaks_and_no_other_control() {
+fn a_text_allows_line_breaks_and_tabs_but_no_other_control_character() {
     assert_eq!(check_lines("text", "a\n\n\tb\r\nc\n"), Ok(()));
     assert_eq!(
         check_lines("text", "a\rb").unwrap_err().fault,

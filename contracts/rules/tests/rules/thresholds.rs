@@ -5,7 +5,7 @@ use folkmoot_rules::{Base, Count, Preset, Ratio, Rule, RuleError, Threshold};
 use crate::table::check;
 
 #[test]
-fn majority() {
+fn majority_needs_a_quorum_and_more_yes_than_no() {
     check(
         "
         # a tie does not pass
@@ -28,7 +28,7 @@ fn majority() {
 }
 
 #[test]
-fn equal_partners() {
+fn equal_partners_needs_more_than_half_of_all_weight() {
     check(
         "
         equal_partners | 1 1 | yes yes | end | passed
@@ -44,7 +44,7 @@ fn equal_partners() {
 }
 
 #[test]
-fn supermajority_is_not_two_thirds() {
+fn supermajority_passes_at_66_percent_where_two_thirds_does_not() {
     check(
         "
         supermajority | 100*1 | 66*yes 34*no | end | passed
@@ -67,7 +67,7 @@ fn supermajority_is_not_two_thirds() {
 }
 
 #[test]
-fn double_majority() {
+fn double_majority_needs_both_weight_and_seats() {
     check(
         "
         # 50 : 4 does not make the small group's vote meaningless
@@ -89,7 +89,7 @@ fn double_majority() {
 }
 
 #[test]
-fn seats_and_bases() {
+fn a_threshold_counts_seats_or_weight_of_cast_or_eligible_votes() {
     check(
         "
         > 1/2 cast seats quorum 1/2 | 50 4 3 | no yes yes | end | passed
@@ -109,7 +109,7 @@ fn seats_and_bases() {
 }
 
 #[test]
-fn decided_early_is_what_no_open_seat_can_change() {
+fn a_vote_is_decided_early_only_if_no_missing_ballot_can_change_it() {
     check(
         "
         three_quarters | 4*1 | yes no yes - | early | undecided
@@ -157,7 +157,7 @@ fn one_no_of_two_equal_partners_waits_only_for_the_quorum() {
 }
 
 #[test]
-fn ballots_by_rule_and_time_give_the_status() {
+fn the_status_follows_from_the_ballots_the_rule_and_the_time() {
     check(
         "
         majority | 3*1 | yes yes - | 0s | open
@@ -224,7 +224,7 @@ fn a_rule_that_can_never_be_met_is_refused() {
 }
 
 #[test]
-fn rules_speak_plainly() {
+fn threshold_rules_describe_themselves_in_english() {
     let table = [
         (
             "majority",
@@ -276,7 +276,7 @@ fn rules_speak_plainly() {
 }
 
 #[test]
-fn presets_go_by_their_names() {
+fn presets_are_parsed_and_serialized_by_name() {
     for preset in Preset::ALL {
         assert_eq!(preset.to_string().parse(), Ok(preset));
         assert_eq!(serde_json::to_value(preset).unwrap(), preset.as_str());

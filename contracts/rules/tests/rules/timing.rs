@@ -9,7 +9,7 @@ use proptest::prelude::*;
 use crate::properties::config;
 
 #[test]
-fn lengths_are_told_in_words_and_never_rounded() {
+fn durations_are_displayed_with_units_and_never_rounded() {
     let table = [
         (0, "0 s"),
         (1, "1 s"),
@@ -30,7 +30,7 @@ fn lengths_are_told_in_words_and_never_rounded() {
 }
 
 #[test]
-fn lengths_add_up_and_end_at_their_limits() {
+fn duration_arithmetic_does_not_overflow() {
     assert_eq!(Seconds::days(2), Seconds::hours(48));
     assert_eq!(Seconds::hours(2), Seconds::minutes(120));
     assert_eq!(Seconds::minutes(2), Seconds(120));
@@ -52,7 +52,7 @@ fn lengths_add_up_and_end_at_their_limits() {
 }
 
 #[test]
-fn asking_ends_in_the_middle_of_the_buffer() {
+fn fan_out_closes_halfway_through_the_relay_buffer() {
     for (buffer, closes) in [(0, 0), (1, 1), (2, 1), (3, 2), (4 * 86_400, 2 * 86_400)] {
         assert_eq!(ask_deadline(0, Seconds(buffer)), closes, "{buffer}");
     }
@@ -89,7 +89,7 @@ fn an_undecided_round_that_is_over_ends_without_passing() {
 
 /// At the group's sunset, an unfinished proposal expires, and an ended one keeps its status.
 #[test]
-fn what_is_not_done_with_expires_at_the_sunset() {
+fn an_unfinished_proposal_expires_at_the_sunset() {
     let facts = Facts {
         deadline: 10,
         later: vec![Later::Delay(Seconds(5))],
@@ -124,7 +124,7 @@ fn what_is_not_done_with_expires_at_the_sunset() {
 }
 
 #[test]
-fn words_of_states() {
+fn statuses_have_the_expected_names_and_json() {
     let table = [
         (Status::Open, "open", false),
         (Status::Delayed { until: 5 }, "delayed", false),
@@ -243,7 +243,7 @@ proptest! {
 
     /// Upstream periods strictly increase with each level, because a parent's period must exceed its member's.
     #[test]
-    fn a_circle_of_groups_fits_no_figures(period in any::<u64>(), lead in any::<u64>(), buffer in any::<u64>()) {
+    fn no_periods_allow_a_cycle_of_groups(period in any::<u64>(), lead in any::<u64>(), buffer in any::<u64>()) {
         let fits = check_period(Seconds(period), Seconds(lead), Seconds(buffer)).is_ok();
         prop_assert_eq!(fits, buffer > 0 && u128::from(lead) + u128::from(buffer) <= u128::from(period));
         prop_assert!(!fits || period > lead);
@@ -251,7 +251,7 @@ proptest! {
 
     /// A mirror opened in the last second in which asking is allowed still ends before the joint deadline.
     #[test]
-    fn whoever_is_asked_in_time_can_answer_in_time(opened in 0_u64..1 << 40, lead in 1_u64..1 << 30, buffer in 1_u64..1 << 30) {
+    fn a_mirror_that_opens_in_time_ends_before_the_joint_deadline(opened in 0_u64..1 << 40, lead in 1_u64..1 << 30, buffer in 1_u64..1 << 30) {
         let last_call = ask_deadline(opened, Seconds(buffer)) - 1;
         prop_assert!(last_call >= opened);
         prop_assert!(last_call + lead < opened + lead + buffer);

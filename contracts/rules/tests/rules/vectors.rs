@@ -106,7 +106,7 @@ fn recovered(digest: &[u8; 32], signature: &[u8; 65]) -> [u8; 20] {
 }
 
 #[test]
-fn ethereum_wallets() {
+fn eip712_ballots_match_the_vectors() {
     let mut verdicts = Vec::new();
     for vector in read::<Ballots>(BALLOTS).eip712 {
         let name = &vector.name;
@@ -141,7 +141,7 @@ fn ethereum_wallets() {
 }
 
 #[test]
-fn cosmos_wallets() {
+fn adr036_ballots_match_the_vectors() {
     let mut verdicts = Vec::new();
     for vector in read::<Ballots>(BALLOTS).adr036 {
         let name = &vector.name;
@@ -177,7 +177,7 @@ fn cosmos_wallets() {
 }
 
 #[test]
-fn adr036_bytes_are_exactly_these() {
+fn adr036_sign_bytes_are_unchanged() {
     let bytes = adr036_sign_bytes(
         "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3",
         b"vote <yes> & \"no\"",
@@ -307,7 +307,7 @@ struct ContentFields {
 }
 
 #[test]
-fn content_hashes() {
+fn content_hashes_match_the_vectors() {
     for vector in read::<Contents>(CONTENT).content {
         let fields = &vector.content;
         let text = match (&fields.text, &fields.text_sha256) {

@@ -263,7 +263,7 @@ fn order() -> OrderFields<'static> {
 
 /// The text is a signed format, so it must never change.
 #[test]
-fn the_text_of_an_order_is_exactly_this() {
+fn the_text_of_an_order_is_unchanged() {
     let expected = [
         "Folkmoot order",
         "Do: withdraw a proposal",
@@ -289,7 +289,7 @@ fn the_text_of_an_order_is_exactly_this() {
 }
 
 #[test]
-fn the_text_of_a_ballot_is_exactly_this() {
+fn the_text_of_a_ballot_is_unchanged() {
     let ballot = BallotFields {
         chain: "folkmoot-local-1",
         group: "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3",

@@ -33,7 +33,7 @@ fn refused<T: DeserializeOwned + std::fmt::Debug>(value: Value) -> String {
 }
 
 #[test]
-fn types_travel_in_these_forms() {
+fn types_have_the_expected_json() {
     travels(
         &Ratio::THREE_QUARTERS,
         json!({ "numerator": 3, "denominator": 4 }),
@@ -93,7 +93,7 @@ fn types_travel_in_these_forms() {
 }
 
 #[test]
-fn what_is_not_meant_is_refused() {
+fn invalid_json_values_are_refused() {
     let zero = refused::<Ratio>(json!({ "numerator": 1, "denominator": 0 }));
     assert_eq!(zero, "ratio 1/0 has no meaning");
     assert!(refused::<Ratio>(json!({ "numerator": 5, "denominator": 4 })).contains("above 1"));
@@ -125,7 +125,7 @@ fn what_is_not_meant_is_refused() {
 }
 
 #[test]
-fn choices_are_read_from_words() {
+fn choices_are_parsed_from_their_names() {
     for choice in [
         Choice::Yes,
         Choice::No,
@@ -144,7 +144,7 @@ fn choices_are_read_from_words() {
 }
 
 #[test]
-fn schemas_say_what_travels() {
+fn schemas_describe_the_json_forms() {
     let schema = |schema: schemars::schema::RootSchema| serde_json::to_value(schema).unwrap();
     let ratio = schema(schemars::schema_for!(Ratio));
     assert_eq!(ratio["required"], json!(["denominator", "numerator"]));

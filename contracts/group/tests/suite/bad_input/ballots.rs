@@ -155,7 +155,7 @@ fn a_replayed_ballot_is_refused() {
 
 /// This holds even if both proposals have the same content hash.
 #[test]
-fn a_ballot_is_worth_nothing_on_another_proposal() {
+fn a_ballot_is_refused_on_another_proposal_with_the_same_content() {
     let pair = Pair::new();
     let twin = pair.joe.proposes(&pair.group, "Swim at six", vec![]);
     assert_eq!(twin.view().content_hash, pair.proposal.view().content_hash);
@@ -164,7 +164,7 @@ fn a_ballot_is_worth_nothing_on_another_proposal() {
 
 /// Revisions can be neither skipped nor repeated.
 #[test]
-fn a_ballot_out_of_turn_is_refused() {
+fn a_ballot_that_skips_or_repeats_a_revision_is_refused() {
     let pair = Pair::new();
     for revision in [0, 2, u32::MAX] {
         let mut draft = pair.bob.draft(&pair.proposal, YES);
@@ -275,7 +275,7 @@ fn a_ballot_without_its_signatures_is_refused() {
 }
 
 #[test]
-fn signatures_of_two_seats_make_no_ballot() {
+fn a_ballot_signed_by_two_different_seats_is_refused() {
     let pair = Pair::new();
     let ann = pair.world.ethereum("Ann");
     let group = pair
@@ -321,7 +321,7 @@ fn a_ballot_of_somebody_who_left_is_refused() {
 }
 
 #[test]
-fn batches_of_none_or_too_many_are_refused() {
+fn empty_and_oversized_ballot_batches_are_refused() {
     let pair = Pair::new();
     let ballot = pair.bob.signs(&pair.proposal, YES);
     pair.world

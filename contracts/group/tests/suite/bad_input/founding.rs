@@ -205,7 +205,7 @@ fn a_group_account_holds_no_seat() {
 
 /// A message holds a limited number of seats, and the founding continues in the next one.
 #[test]
-fn founding_takes_several_messages() {
+fn a_large_group_is_founded_over_several_messages() {
     let world = World::new();
     let people = world.crowd("member", 401);
     let seats =
@@ -253,7 +253,7 @@ fn founding_takes_several_messages() {
 }
 
 #[test]
-fn a_founding_seat_is_at_most_two_entries() {
+fn a_founding_seat_takes_at_most_two_storage_entries() {
     let world = World::new();
     let people = world.crowd("member", 100);
     let founding = world.group("Counted").people(&people[..1]).unfinished();
@@ -272,7 +272,7 @@ fn a_founding_seat_is_at_most_two_entries() {
 }
 
 #[test]
-fn an_empty_electorate_opens_nothing() {
+fn a_proposal_without_any_voters_is_refused() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let nobody = world.group("Nobody").found();

@@ -63,7 +63,7 @@ impl Family {
 }
 
 #[test]
-fn a_linked_group_can_not_open_just_any_mirror() {
+fn a_parents_invalid_mirror_request_is_refused() {
     let family = Family::new();
     let height = family.world.height();
     let uplinks: Vec<UplinkView> = family.child.ask(&QueryMsg::Uplinks {
@@ -162,7 +162,7 @@ fn a_second_mirror_of_the_same_proposal_changes_nothing() {
 
 /// Covers an unknown proposal, an unknown version, and a group that was not asked.
 #[test]
-fn a_groups_vote_on_unknown_things_is_refused() {
+fn an_invalid_upstream_vote_is_refused() {
     let family = Family::new();
     let Family {
         world,
@@ -202,7 +202,7 @@ fn a_groups_vote_on_unknown_things_is_refused() {
 
 /// The shares of a split vote must add up to a valid whole.
 #[test]
-fn shares_that_are_none_are_refused() {
+fn a_split_vote_with_invalid_shares_is_refused() {
     let family = Family::new();
     let Family {
         world,
@@ -296,7 +296,7 @@ fn a_groups_vote_is_counted_once() {
 
 /// A mirror can't be executed, advanced, withdrawn or rescinded.
 #[test]
-fn a_mirror_is_only_rolled_up() {
+fn a_mirror_cannot_be_executed_advanced_withdrawn_or_rescinded() {
     let family = Family::new();
     let Family {
         ann, child, parent, ..
@@ -406,7 +406,7 @@ fn the_ninth_level_is_refused() {
 
 /// A group that fails to answer doesn't stop the others from being asked.
 #[test]
-fn a_group_that_refuses_spoils_no_others_asking() {
+fn one_groups_failure_does_not_stop_the_fan_out_to_others() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let [good, bad] = ["Good", "Bad"].map(|name| world.group(name).people([&ann]).found());

@@ -18,7 +18,7 @@ fn refused_raw(pair: &Pair, msg: Vec<u8>, reason: &str) {
 }
 
 #[test]
-fn what_is_no_message_is_refused() {
+fn malformed_json_is_refused() {
     let pair = Pair::new();
     let cases: Vec<(Vec<u8>, &str)> = vec![
         (vec![], "EOF"),
@@ -117,7 +117,7 @@ fn charter_with_ratio(part: &str, ratio: &Value) -> Value {
 
 /// A ratio must be above 0 and at most 1, with a non-zero denominator.
 #[test]
-fn ratios_that_are_none_are_refused() {
+fn invalid_ratios_are_refused() {
     let pair = Pair::new();
     let cases = [
         (
@@ -177,7 +177,7 @@ fn ratios_that_are_none_are_refused() {
 
 /// A strict threshold of 1 could never be met.
 #[test]
-fn a_strict_threshold_of_all_is_refused() {
+fn a_strict_threshold_of_100_percent_is_refused() {
     let pair = Pair::new();
     let mut spec = charter_with_ratio("threshold", &json!({"numerator": 3, "denominator": 3}));
     spec["procedures"][0]["stages"][0]["decide"]["rule"]["threshold"]["strict"] = json!(true);

@@ -654,7 +654,7 @@ fn queries_of_unknown_things_name_them() {
 
 /// Until its founding is complete, a group can't open proposals, accept coins or form links.
 #[test]
-fn an_unfounded_group_takes_no_part() {
+fn an_unfounded_group_refuses_proposals_coins_and_links() {
     let world = World::new();
     let joe = world.cosmos("Joe");
     let group = world.group("Not yet").people([&joe]).unfinished().found();
@@ -680,7 +680,7 @@ fn an_unfounded_group_takes_no_part() {
 
 /// A group with an outside admin can't open proposals, accept coins or form links.
 #[test]
-fn an_unsealed_group_takes_no_part() {
+fn a_group_with_an_outside_admin_refuses_proposals_coins_and_links() {
     let world = World::new();
     let joe = world.cosmos("Joe");
     let master = world.account("a master");

@@ -57,7 +57,7 @@ impl Lonely {
 
 /// A contract that answers like a group but runs other code gets no link, seat or contribution.
 #[test]
-fn a_look_alike_gets_no_link() {
+fn a_contract_that_imitates_a_group_cannot_link() {
     let lonely = Lonely::new();
     let Lonely { world, ann, group } = &lonely;
     group.receives(10);
@@ -90,7 +90,7 @@ fn a_look_alike_gets_no_link() {
 }
 
 #[test]
-fn an_account_gets_no_link() {
+fn an_ordinary_account_cannot_link() {
     let lonely = Lonely::new();
     let account = lonely.world.account("nobody");
     for actions in [
@@ -105,7 +105,7 @@ fn an_account_gets_no_link() {
 }
 
 #[test]
-fn an_unsealed_group_gets_no_link() {
+fn a_group_with_an_outside_admin_cannot_link() {
     let lonely = Lonely::new();
     let Lonely { world, ann, group } = &lonely;
     group.receives(10);
@@ -124,7 +124,7 @@ fn an_unsealed_group_gets_no_link() {
 
 /// A group that runs other code is trusted only if the charter lists its checksum.
 #[test]
-fn other_code_needs_the_charters_trust() {
+fn linking_with_other_code_needs_the_charter_to_trust_it() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let other_code = world.store_group_code(b"a fork");
@@ -209,7 +209,7 @@ fn a_link_needs_both_sides_in_either_order() {
 
 /// Both sides must decide on the same lead time, and it must fit the charter.
 #[test]
-fn a_link_with_other_figures_is_refused() {
+fn a_link_with_different_periods_is_refused() {
     let lonely = Lonely::new();
     let Lonely { world, ann, group } = &lonely;
     let child = world.group("Child").people([ann]).found();
@@ -241,7 +241,7 @@ fn a_link_with_other_figures_is_refused() {
 }
 
 #[test]
-fn an_offered_figure_binds_until_it_is_withdrawn() {
+fn an_offered_lead_time_limits_the_charter_until_it_is_withdrawn() {
     let lonely = Lonely::new();
     let Lonely { world, ann, group } = &lonely;
     let child = world.group("Child").people([ann]).found();
@@ -349,7 +349,7 @@ fn withdrawing_an_offer_leaves_the_opposite_link_alone() {
 /// Groups trust each other's messages because only their own code sends them. With a call action, a group could take a
 /// seat without deciding to join, and claim any number of members.
 #[test]
-fn no_call_speaks_for_a_groups_code() {
+fn a_call_action_cannot_send_messages_that_are_reserved_for_group_code() {
     let lonely = Lonely::new();
     let Lonely { world, ann, group } = &lonely;
     let ben = world.cosmos("Ben");

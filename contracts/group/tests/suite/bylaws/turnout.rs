@@ -70,7 +70,7 @@ fn an_order_to_the_box_counts_once_in_a_batch() {
 }
 
 #[test]
-fn a_member_who_voted_in_the_box_and_left_is_not_also_absent() {
+fn a_member_who_voted_in_the_ballot_box_and_left_is_not_also_counted_absent() {
     let coop = Coop::new(5, usual);
     let election = coop
         .calls_election(elect("board", 1, Method::Approval, &[]), &[1])

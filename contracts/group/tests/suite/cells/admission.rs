@@ -39,7 +39,7 @@ fn federation() -> (World, Person, Group) {
 }
 
 #[test]
-fn conditions_of_admission_are_shown_and_enforce_nothing() {
+fn admission_conditions_are_reported_but_not_enforced() {
     let (world, ann, federation) = federation();
     let slow = charter().upstream(Rule::majority(), Seconds::days(4));
     let cell = world.group("Cell").people([&ann]).charter(&slow).found();
@@ -74,7 +74,7 @@ fn conditions_of_admission_are_shown_and_enforce_nothing() {
 
 /// The answers of an untrusted contract are ignored.
 #[test]
-fn a_look_alike_fulfils_no_condition() {
+fn a_contract_that_imitates_a_group_meets_no_admission_condition() {
     let (world, _, federation) = federation();
     let puppet = world.puppet("a look-alike");
     let told = asks(&federation, puppet.as_str());
@@ -88,7 +88,7 @@ fn a_look_alike_fulfils_no_condition() {
 
 /// With no conditions, only the code is checked, as it is for every link.
 #[test]
-fn a_group_that_asks_for_nothing_still_checks_the_code() {
+fn the_admission_query_checks_the_code_even_without_conditions() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let [one, other] = ["One", "Other"].map(|name| world.group(name).people([&ann]).found());

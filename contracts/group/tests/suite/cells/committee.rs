@@ -65,7 +65,7 @@ impl Committee {
 }
 
 #[test]
-fn a_committee_dissolves_on_its_date_and_its_rest_goes_to_its_founder() {
+fn a_committee_ends_at_its_sunset_and_its_balance_goes_to_its_founder() {
     let story = Committee::new();
     let Committee {
         world,
@@ -122,7 +122,7 @@ fn stakes_of_a_committee_go_to_their_owners_and_not_to_the_heir() {
 }
 
 #[test]
-fn from_its_sunset_on_a_group_opens_and_takes_nothing() {
+fn a_group_refuses_proposals_coins_and_links_from_its_sunset() {
     let story = Committee::new();
     let Committee {
         world,
@@ -164,7 +164,7 @@ fn from_its_sunset_on_a_group_opens_and_takes_nothing() {
 }
 
 #[test]
-fn what_is_open_at_the_sunset_has_expired() {
+fn unfinished_proposals_expire_at_the_sunset() {
     let story = Committee::new();
     let Committee {
         world,
@@ -196,7 +196,7 @@ fn what_is_open_at_the_sunset_has_expired() {
 /// A mirror belongs to the parent group's decision, so its vote is still rolled up, and nobody can end the link before
 /// that.
 #[test]
-fn a_vote_for_a_group_above_is_carried_up_after_the_sunset() {
+fn a_mirror_is_still_rolled_up_after_the_sunset() {
     let story = Committee::new();
     let Committee {
         world,
@@ -233,7 +233,7 @@ fn a_vote_for_a_group_above_is_carried_up_after_the_sunset() {
 
 /// A vote that would be late anyway doesn't keep the link from ending.
 #[test]
-fn a_vote_that_comes_too_late_keeps_no_link() {
+fn a_late_mirror_does_not_prevent_unlinking_after_the_sunset() {
     let story = Committee::new();
     let Committee {
         world,
@@ -260,7 +260,7 @@ fn a_vote_that_comes_too_late_keeps_no_link() {
 
 /// An amendment can move the sunset, but can't revive a group once the sunset has passed.
 #[test]
-fn a_sunset_is_moved_by_a_decision_before_it() {
+fn a_sunset_can_be_moved_only_before_it_has_passed() {
     let story = Committee::new();
     let Committee {
         world,
@@ -295,7 +295,7 @@ fn a_sunset_is_moved_by_a_decision_before_it() {
 }
 
 #[test]
-fn a_charter_with_a_sunset_names_an_heir_and_lies_ahead() {
+fn a_sunset_must_be_in_the_future_and_needs_an_heir() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let found = |rules: &CharterBuilder| {
@@ -410,7 +410,7 @@ fn a_flood_of_denominations_does_not_stop_a_winding_up() {
 
 /// A decision made before everybody left is still executed. Winding up can't take the coins that it needs.
 #[test]
-fn what_was_decided_is_paid_before_the_heir() {
+fn approved_payments_are_made_before_the_heir_is_paid() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let group = world.group("Choir").people([&ann]).found();

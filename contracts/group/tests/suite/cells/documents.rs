@@ -61,7 +61,7 @@ fn every_version_of_a_document_stays_with_the_decision_that_adopted_it() {
 }
 
 #[test]
-fn a_cell_state_says_which_agreement_answers_which_requirement() {
+fn only_a_cell_state_document_can_answer_requirements() {
     let (_, ann, group) = ann_and_her_group();
     let answers = vec![Answer {
         requirement: "3".into(),
@@ -90,7 +90,7 @@ fn a_cell_state_says_which_agreement_answers_which_requirement() {
 }
 
 #[test]
-fn documents_of_any_name_come_in_pages() {
+fn documents_are_listed_in_pages_whatever_their_names() {
     let (_, ann, group) = ann_and_her_group();
     let kinds = [
         DocumentKind::CellState,
@@ -170,7 +170,7 @@ fn malformed_documents_are_refused() {
 
 /// A charter can give documents their own procedure.
 #[test]
-fn documents_and_subgroups_are_kinds_that_procedures_name() {
+fn documents_and_subgroups_can_have_their_own_procedure() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let kinds = Covers::Kinds(vec![ActionKind::Documents, ActionKind::Subgroups]);

@@ -48,7 +48,7 @@ fn parties_alone_decide_and_each_must_say_yes() {
 }
 
 #[test]
-fn one_partys_no_or_silence_is_no_agreement() {
+fn an_agreement_fails_if_one_party_votes_no_or_does_not_vote() {
     let five = Union::of(5);
     let open = |title| {
         let deal = five.opens(between(five.seats([1, 2]), title, vec![]));
@@ -104,7 +104,7 @@ fn two_parties_can_not_spend_what_belongs_to_five() {
 
 /// The whole group's document can be replaced only by the whole group, and the parties' only by the same parties.
 #[test]
-fn parties_replace_only_a_document_of_theirs() {
+fn parties_can_replace_only_their_own_document() {
     let five = Union::of(3);
     let rules = DocumentKind::Other("house rules".into());
     five.decides("House rules", vec![actions::adopt(rules.clone(), "By all")]);
@@ -162,7 +162,7 @@ fn parties_are_two_or_more_linked_groups_with_a_vote() {
 
 /// The others can't rescind the parties' agreement, and parties can't rescind the whole group's decision.
 #[test]
-fn only_the_parties_take_their_decision_back() {
+fn only_the_parties_can_rescind_their_agreement() {
     let rules = union_charter().delayed("ordinary", Seconds::days(2));
     let five = Union::with(3, &rules);
     let pass = |parties: Vec<SeatId>, numbers: &[usize]| {
@@ -194,7 +194,7 @@ fn only_the_parties_take_their_decision_back() {
 /// If a party leaves before answering, nobody waits for it and the agreement fails. Once a party has left, nobody could
 /// replace the parties' document, so it passes to the whole group and its name can be reused.
 #[test]
-fn a_document_of_parties_is_for_all_once_one_has_left() {
+fn the_whole_group_can_replace_the_parties_document_once_one_has_left() {
     let five = Union::of(3);
     let theirs = || DocumentKind::Other("house rules".into());
     let deal = five.opens(between(
@@ -232,7 +232,7 @@ fn a_document_of_parties_is_for_all_once_one_has_left() {
 
 /// Parties can't claim a document name by being faster than the whole group's vote on it.
 #[test]
-fn no_parties_take_a_name_from_what_all_decide() {
+fn parties_cannot_claim_a_document_name_that_the_whole_group_is_voting_on() {
     let three = Union::of(3);
     let theirs = || DocumentKind::Other("house rules".into());
     let all = three.opens(spec("For all", vec![actions::adopt(theirs(), "By all")]));
@@ -252,7 +252,7 @@ fn no_parties_take_a_name_from_what_all_decide() {
 }
 
 #[test]
-fn without_a_party_there_is_no_agreement() {
+fn an_agreement_fails_if_a_party_leaves_before_voting() {
     let five = Union::of(3);
     let deal = five.opens(between(five.seats([1, 2]), "Ours", vec![]));
     deal.fan_out().ok();
@@ -280,7 +280,7 @@ fn without_a_party_there_is_no_agreement() {
 /// An office decides on documents within half a day. Parties are groups and need longer, so they get the last
 /// procedure's period, whether or not the office has a holder.
 #[test]
-fn parties_have_their_time_where_an_office_decides_documents() {
+fn parties_get_the_default_period_when_an_office_decides_documents() {
     let world = World::new();
     let [ann, ben, clerk] = ["Ann", "Ben", "Clerk"].map(|name| world.cosmos(name));
     let [one, other] = [("One", &ann), ("Other", &ben)]

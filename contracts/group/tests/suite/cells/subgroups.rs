@@ -92,7 +92,7 @@ fn a_decision_may_found_several_and_its_failure_founds_none() {
 }
 
 #[test]
-fn what_could_never_be_founded_is_refused_at_the_door() {
+fn an_invalid_subgroup_is_refused_when_it_is_proposed() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let group = world.group("Cooperative").people([&ann]).found();
@@ -150,7 +150,7 @@ fn what_could_never_be_founded_is_refused_at_the_door() {
 
 /// The subgroup's coins count as a spend, so the procedure for large sums applies.
 #[test]
-fn a_subgroups_coins_do_not_go_round_the_stricter_procedure() {
+fn funding_a_subgroup_counts_as_a_spend_when_choosing_the_procedure() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let rules = charter().procedure(

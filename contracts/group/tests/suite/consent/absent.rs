@@ -63,7 +63,7 @@ fn say(joint: &Proposal, cells: &[(Group, Person)], choice: Choice) {
 
 /// The group is counted immediately, and is not counted again when the time for asking ends.
 #[test]
-fn a_group_that_leaves_unasked_is_not_waited_for() {
+fn a_group_that_leaves_before_it_is_asked_is_not_waited_for() {
     for consent in [false, true] {
         let (world, cells, joint) = three_groups(consent);
         let seat = joint.seat_of_group(&cells[2].0).seat;
@@ -91,7 +91,7 @@ fn a_group_that_leaves_unasked_is_not_waited_for() {
 
 /// After the time for asking, the group already counts among the unasked, so it isn't counted again.
 #[test]
-fn a_group_that_was_never_asked_is_counted_with_those() {
+fn an_unasked_group_that_leaves_is_not_counted_twice() {
     let (world, cells, joint) = three_groups(true);
     let seat = joint.seat_of_group(&cells[2].0).seat;
     let proposal = cells[0]
@@ -109,7 +109,7 @@ fn a_group_that_was_never_asked_is_counted_with_those() {
 
 /// The agreement fails immediately, because that party can no longer say yes.
 #[test]
-fn a_party_that_left_unasked_ends_the_agreement() {
+fn an_agreement_fails_at_once_if_a_party_leaves_before_it_is_asked() {
     let (_, cells, joint) = three_groups(false);
     let parties: Vec<SeatId> = [1, 2]
         .map(|at: usize| joint.seat_of_group(&cells[at].0).seat)
@@ -132,7 +132,7 @@ fn a_party_that_left_unasked_ends_the_agreement() {
 
 /// A ballot lapses with its version, so the departed seat counts as absent in the new version, which decides the round.
 #[test]
-fn who_left_after_its_ballot_lapsed_is_counted_once() {
+fn a_departed_seat_counts_as_absent_once_in_a_new_version() {
     let five = Five::deciding(Rule::consensus(), by_majority());
     let proposal = five.ann.proposes(&five.group, "Bread", vec![]);
     for person in [&five.ann, &five.ben, &five.cleo] {
@@ -155,7 +155,7 @@ fn who_left_after_its_ballot_lapsed_is_counted_once() {
 
 /// A seat that voted in the first round and leaves during the fallback counts as absent in the fallback only.
 #[test]
-fn who_leaves_in_the_fallback_round_is_counted_there() {
+fn a_seat_that_leaves_in_the_fallback_is_absent_only_in_that_round() {
     let fallback = Fallback::Rule {
         rule: Rule::unanimity(),
         period: Seconds::days(2),
@@ -181,7 +181,7 @@ fn who_leaves_in_the_fallback_round_is_counted_there() {
 
 /// A delegate's vote for a departed seat becomes final, even if the delegate then leaves too.
 #[test]
-fn what_was_carried_for_who_left_is_waited_for_no_more() {
+fn a_departed_seats_delegated_vote_becomes_final() {
     let five =
         Five::with(&deciding(Rule::consensus(), by_majority()).delegation(Delegating::Everywhere));
     five.ben.delegates(&five.group, &five.ann);
@@ -214,7 +214,7 @@ fn what_was_carried_for_who_left_is_waited_for_no_more() {
 
 /// A seat keeps the vote that it had when the proposal opened, so the round waits for it and counts it.
 #[test]
-fn who_became_an_observer_still_votes_on_what_was_open() {
+fn a_new_observer_still_votes_on_proposals_that_were_open() {
     let five = Five::deciding(Rule::consensus(), by_majority());
     let proposal = five.ann.proposes(&five.group, "Bread", vec![]);
     let dan = five.group.seat(five.dan.seat_in(&five.group));

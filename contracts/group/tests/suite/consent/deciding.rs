@@ -10,7 +10,7 @@ use crate::world::{actions, charter};
 
 /// The error for an invalid choice lists the valid ones.
 #[test]
-fn a_rule_takes_the_choices_that_it_knows() {
+fn a_choice_that_the_rule_does_not_allow_is_refused() {
     let table = [
         (
             Rule::consensus(),
@@ -124,7 +124,7 @@ fn all_abstaining_passes_nothing() {
 
 /// Silence counts as consent, but not if only the proposer has spoken.
 #[test]
-fn lazy_consent_of_nobody_pays_no_proposer() {
+fn lazy_consent_does_not_pass_if_only_the_proposer_votes() {
     let Rule::Consent(circles) = Rule::sociocratic_circles() else {
         unreachable!("circles decide by consent");
     };
@@ -149,7 +149,7 @@ fn lazy_consent_of_nobody_pays_no_proposer() {
 }
 
 #[test]
-fn where_ballots_may_change_a_block_may_too() {
+fn revoting_can_raise_and_withdraw_a_block() {
     let open = folkmoot_group::charter::Round {
         early_finish: false,
         revoting: true,
@@ -180,7 +180,7 @@ fn where_ballots_may_change_a_block_may_too() {
 
 /// Consensus minus one overrides one block, but only after resolving, and never the block of the seat being expelled.
 #[test]
-fn one_block_is_passed_over_after_resolving_unless_its_seat_is_expelled() {
+fn consensus_minus_one_overrides_a_block_after_resolving_except_on_an_expulsion() {
     let five = Five::deciding(Rule::consensus_minus_one(), Fallback::Drop);
     let dan = five.dan.seat_in(&five.group);
     let bread = five.ann.proposes(&five.group, "Bread", vec![]);
@@ -211,7 +211,7 @@ fn one_block_is_passed_over_after_resolving_unless_its_seat_is_expelled() {
 
 /// With fewer than four seats, consensus minus one is plain consensus.
 #[test]
-fn three_seats_pass_over_no_block() {
+fn consensus_minus_one_overrides_no_block_with_three_seats() {
     let world = crate::world::World::new();
     let people = world.crowd("friend", 3);
     let group = world
@@ -255,7 +255,7 @@ fn resolving_may_begin_once_all_have_answered() {
 
 /// Charter validation rejects impossible rounds.
 #[test]
-fn rounds_that_could_not_be_are_refused() {
+fn a_charter_with_impossible_rounds_is_refused() {
     let world = crate::world::World::new();
     let ann = world.cosmos("Ann");
     let refused = |round: folkmoot_group::charter::Round, reason: &str| {

@@ -8,7 +8,7 @@ use super::{DAY, Five, by_majority, deciding};
 use crate::world::{actions, spec};
 
 #[test]
-fn nobody_amends_for_ever() {
+fn a_proposal_has_at_most_three_versions() {
     let five = Five::deciding(Rule::consensus(), Fallback::Drop);
     let proposal = five.ann.proposes(&five.group, "Version 1", vec![]);
     for version in 2..=4 {
@@ -31,7 +31,7 @@ fn nobody_amends_for_ever() {
 
 /// Executions aren't queued, so a failing one doesn't block the others.
 #[test]
-fn a_failed_action_holds_up_nothing_behind_it() {
+fn a_failed_execution_does_not_block_other_proposals() {
     let five = Five::with(&deciding(Rule::consensus(), Fallback::Drop));
     let to = five.world.account("a baker");
     let open = |amount| {
@@ -82,7 +82,7 @@ proptest! {
 
     /// Whatever happens, a proposal is decided after three versions, their resolving phases and the fallback round.
     #[test]
-    fn every_sequence_of_calls_ends(
+    fn a_proposal_ends_after_any_sequence_of_calls(
         steps in prop::collection::vec(step(), 0..40),
         minus_one in any::<bool>(),
         drop in any::<bool>(),

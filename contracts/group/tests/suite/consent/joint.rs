@@ -98,7 +98,7 @@ impl Joint {
 }
 
 #[test]
-fn signals_become_ballots_of_the_parents_consent() {
+fn upstream_votes_become_consent_ballots_in_the_parent() {
     let venture = Joint::of_majorities();
     let joint = venture.proposes();
     let (_, in_they) = venture.vote(&joint, Choice::Yes, Choice::No);
@@ -155,7 +155,7 @@ fn rule_of(charter: &mut CharterSpec, rule: Rule) {
 }
 
 #[test]
-fn what_a_split_group_refused_is_a_block() {
+fn a_split_groups_rejection_counts_as_a_block() {
     let child = charter()
         .upstream(Rule::majority(), Seconds::days(3))
         .translation(Translation::Split {});
@@ -182,7 +182,7 @@ fn what_a_split_group_refused_is_a_block() {
 
 /// The old mirrors close as superseded, and the groups are asked again with a full period.
 #[test]
-fn an_amended_joint_proposal_asks_its_groups_anew() {
+fn an_amended_joint_proposal_asks_its_groups_again() {
     let venture = Joint::of_majorities();
     let joint = venture.proposes();
     let (old_ours, old_theirs) = venture.vote(&joint, Choice::Yes, Choice::No);
@@ -279,7 +279,7 @@ fn the_fallback_round_of_a_joint_proposal_has_its_own_mirrors() {
 
 /// A seat that isn't asked in the fallback round counts as not cast there.
 #[test]
-fn who_is_not_asked_in_the_fallback_is_not_waited_for() {
+fn a_group_that_is_not_asked_in_the_fallback_counts_as_not_cast() {
     let venture = Joint::of_majorities();
     let joint = venture.proposes();
     venture.vote(&joint, Choice::Yes, Choice::No);
@@ -293,7 +293,7 @@ fn who_is_not_asked_in_the_fallback_is_not_waited_for() {
 
 /// If a group decides its mirrors by consent, its lead time must cover resolving and the fallback too.
 #[test]
-fn a_lead_time_covers_the_whole_upstream_course() {
+fn a_lead_time_must_cover_resolving_and_the_fallback() {
     let upstream = |fallback| {
         charter().with(|charter| charter.upstream.round = round(Rule::consensus(), fallback))
     };
@@ -327,7 +327,7 @@ fn a_lead_time_covers_the_whole_upstream_course() {
 }
 
 #[test]
-fn a_mirror_resolves_within_its_group_before_it_is_told() {
+fn a_mirror_resolves_its_blocks_before_it_is_rolled_up() {
     let child = charter().with(|charter| {
         charter.upstream.round = round(Rule::consensus(), Fallback::Drop);
     });

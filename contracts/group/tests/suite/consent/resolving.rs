@@ -30,7 +30,7 @@ fn block(five: &Five, proposal: &Proposal) {
 }
 
 #[test]
-fn once_no_objection_stands_it_passes_at_once() {
+fn a_proposal_passes_at_once_when_its_last_objection_is_resolved() {
     let five = Five::deciding(Rule::consensus(), by_majority());
     let proposal = blocked(&five);
     let (dan, eve) = (five.dan.seat_in(&five.group), five.eve.seat_in(&five.group));
@@ -84,7 +84,7 @@ fn a_delay_runs_from_the_end_of_the_last_objection() {
 
 /// No votes are accepted during the resolving phase, and any remaining block then ends the proposal.
 #[test]
-fn objections_that_stand_drop_it_at_the_resolving_deadline() {
+fn an_unresolved_objection_blocks_the_proposal_at_the_resolving_deadline() {
     let five = Five::deciding(Rule::consensus(), Fallback::Drop);
     let proposal = blocked(&five);
     five.dan
@@ -110,7 +110,7 @@ fn objections_that_stand_drop_it_at_the_resolving_deadline() {
 }
 
 #[test]
-fn a_new_version_starts_anew_and_keeps_what_was() {
+fn a_new_version_restarts_voting_and_keeps_the_history() {
     let five = Five::deciding(Rule::consensus(), Fallback::Drop);
     let proposal = blocked(&five);
     let before = proposal.view();
@@ -163,7 +163,7 @@ fn a_new_version_starts_anew_and_keeps_what_was() {
 
 /// A version with no text or actions keeps none of the previous version's.
 #[test]
-fn a_new_version_takes_the_place_of_text_and_actions() {
+fn a_new_version_replaces_the_text_and_actions() {
     let five = Five::deciding(Rule::consensus(), Fallback::Drop);
     let proposal = blocked(&five);
     five.ann.amends(&proposal, spec("A statement", vec![])).ok();
@@ -176,7 +176,7 @@ fn a_new_version_takes_the_place_of_text_and_actions() {
 }
 
 #[test]
-fn a_ballot_signed_for_one_version_is_no_ballot_of_the_next() {
+fn a_ballot_signed_for_one_version_is_refused_for_the_next() {
     let five = Five::deciding(Rule::consensus(), Fallback::Drop);
     let proposal = five.ann.proposes(&five.group, "Bread", vec![]);
     let kept_back = five.eve.draft(&proposal, Choice::Yes);
@@ -200,7 +200,7 @@ fn a_ballot_signed_for_one_version_is_no_ballot_of_the_next() {
 
 /// Version 2 must fall under the same procedure as version 1, in the charter that version 1 opened under.
 #[test]
-fn a_version_of_another_procedure_is_refused() {
+fn a_version_that_needs_another_procedure_is_refused() {
     let terms = deciding(Rule::consensus(), Fallback::Drop).procedure(
         "budget",
         folkmoot_group::charter::Covers::SpendsAbove(money(50)),
@@ -219,7 +219,7 @@ fn a_version_of_another_procedure_is_refused() {
 }
 
 #[test]
-fn the_fallback_round_decides_what_consent_could_not() {
+fn the_fallback_round_decides_a_blocked_proposal() {
     let five = Five::deciding(Rule::consensus(), by_majority());
     let proposal = blocked(&five);
     five.world.advance_to(proposal.deadline());
@@ -254,7 +254,7 @@ fn the_fallback_round_decides_what_consent_could_not() {
 }
 
 #[test]
-fn a_ballot_signed_for_the_deciding_round_is_none_of_the_fallback() {
+fn a_ballot_signed_for_the_first_round_is_refused_in_the_fallback() {
     let five = Five::deciding(Rule::consensus(), by_majority());
     let proposal = five.ann.proposes(&five.group, "Bread", vec![]);
     let expires = five.world.now() + DAY.0 * 30;
@@ -279,7 +279,7 @@ fn a_ballot_signed_for_the_deciding_round_is_none_of_the_fallback() {
 }
 
 #[test]
-fn nobody_but_the_proposer_takes_it_back_and_until_it_is_decided() {
+fn only_the_proposer_can_withdraw_a_blocked_proposal_and_only_until_it_is_decided() {
     let five = Five::deciding(Rule::consensus(), by_majority());
     let proposal = blocked(&five);
     let withdraw = folkmoot_group::msg::ExecuteMsg::Withdraw {
@@ -306,7 +306,7 @@ fn nobody_but_the_proposer_takes_it_back_and_until_it_is_decided() {
 }
 
 #[test]
-fn only_what_is_blocked_is_amended() {
+fn only_a_blocked_proposal_can_be_amended() {
     let five = Five::with(&charter());
     let proposal = five.ann.proposes(&five.group, "Bread", vec![]);
     five.ann
@@ -317,7 +317,7 @@ fn only_what_is_blocked_is_amended() {
 /// Resolving happens even if the block is tolerated and there are too few yes votes, because the objector may switch to
 /// yes.
 #[test]
-fn a_block_that_is_allowed_is_resolved_where_the_yes_are_too_few() {
+fn a_tolerated_block_leads_to_resolving_even_with_too_few_yes_votes() {
     for early in [true, false] {
         let five = Five::deciding(Rule::consensus_minus_one(), Fallback::Drop);
         let proposal = five.ann.proposes(&five.group, "Bread", vec![]);

@@ -11,7 +11,7 @@ use crate::world::CharterBuilder;
 
 /// An early decision requires that no ballot can change the outcome, and a delegator can still vote.
 #[test]
-fn what_is_carried_decides_nothing_before_the_end() {
+fn delegated_votes_do_not_decide_a_proposal_early() {
     let five = Five::delegating();
     let (group, ann) = (&five.group, &five.ann);
     for one in [&five.cleo, &five.dan, &five.eve] {
@@ -38,7 +38,7 @@ fn what_is_carried_decides_nothing_before_the_end() {
 
 /// A delegator counts as a seat, both in the quorum and in a head count.
 #[test]
-fn who_is_spoken_for_takes_part() {
+fn delegated_votes_count_towards_the_quorum() {
     let rules = in_votes().decides(Rule::double_majority(), Seconds::days(3));
     let five = Five::with(&rules);
     let (group, ann) = (&five.group, &five.ann);
@@ -70,7 +70,7 @@ fn by_consent(rule: Rule, delegation: Delegating) -> CharterBuilder {
 
 /// Delegation doesn't apply in the consent round, but does in the fallback vote.
 #[test]
-fn in_consent_rounds_each_speaks_for_itself() {
+fn delegation_applies_in_the_fallback_but_not_in_the_consent_round() {
     let five = Five::with(&by_consent(Rule::consensus(), Delegating::InVotes));
     let (group, ann) = (&five.group, &five.ann);
     five.eve.delegates(group, ann);
@@ -94,7 +94,7 @@ fn in_consent_rounds_each_speaks_for_itself() {
 
 /// If the charter allows delegation everywhere, delegates also consent and block for their delegators.
 #[test]
-fn everywhere_is_in_consent_rounds_as_well() {
+fn delegation_applies_in_consent_rounds_if_the_charter_allows_it_everywhere() {
     let mut rule = Rule::consensus();
     if let Rule::Consent(consent) = &mut rule {
         consent.silence = Silence::AllMustAnswer;
@@ -135,7 +135,7 @@ fn everywhere_is_in_consent_rounds_as_well() {
 
 /// When a delegate resolves an objection, that also lifts the delegators' blocks.
 #[test]
-fn a_carried_block_goes_with_the_delegates() {
+fn resolving_a_delegates_objection_lifts_the_delegators_blocks() {
     let five = Five::with(&by_consent(Rule::consensus(), Delegating::Everywhere));
     let (group, ann, ben) = (&five.group, &five.ann, &five.ben);
     five.dan.delegates(group, ben);

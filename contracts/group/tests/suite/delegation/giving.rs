@@ -10,7 +10,7 @@ use super::{DAY, Five, in_votes, joint};
 use crate::world::{Person, World, actions, charter};
 
 #[test]
-fn who_lets_whom_speak_is_public() {
+fn delegations_are_listed_and_can_be_replaced_or_ended() {
     let five = Five::delegating();
     let group = &five.group;
     five.cleo
@@ -37,7 +37,7 @@ fn who_lets_whom_speak_is_public() {
 }
 
 #[test]
-fn a_delegation_that_makes_no_sense_is_refused() {
+fn an_invalid_delegation_is_refused() {
     let five = Five::delegating();
     let (group, ann) = (&five.group, &five.ann);
     let day = DAY.0;
@@ -55,7 +55,7 @@ fn a_delegation_that_makes_no_sense_is_refused() {
 }
 
 #[test]
-fn without_the_charters_word_every_seat_speaks_for_itself() {
+fn delegation_is_refused_unless_the_charter_allows_it() {
     let five = Five::with(&charter());
     five.ann
         .tries_to_delegate(&five.group, 2, &[], DAY.0)
@@ -64,7 +64,7 @@ fn without_the_charters_word_every_seat_speaks_for_itself() {
 
 /// A group votes by its own decision, so it can neither delegate nor be a delegate.
 #[test]
-fn a_group_seat_has_no_part_in_it() {
+fn a_group_seat_can_neither_delegate_nor_be_a_delegate() {
     let world = World::new();
     let dora = world.cosmos("Dora");
     let crew = world.crowd("crew", 2);
@@ -82,7 +82,7 @@ fn a_group_seat_has_no_part_in_it() {
 
 /// A charter that forbids delegation affects only the proposals that open under it.
 #[test]
-fn a_charter_ends_it_for_what_opens_under_it() {
+fn forbidding_delegation_affects_only_later_proposals() {
     let five = Five::delegating();
     let (group, ann) = (&five.group, &five.ann);
     five.eve.delegates(group, ann);
@@ -99,7 +99,7 @@ fn a_charter_ends_it_for_what_opens_under_it() {
 
 /// Trust is personal, so a delegation ends when either seat ends or changes holder.
 #[test]
-fn it_ends_with_either_seat_or_its_holder() {
+fn a_delegation_ends_when_either_seat_ends_or_changes_holder() {
     let five = Five::delegating();
     let (group, world) = (&five.group, &five.world);
     for (one, other) in [
@@ -141,7 +141,7 @@ fn it_ends_with_either_seat_or_its_holder() {
 /// A delegator who ended the delegation, left or lost their vote doesn't count towards the limit. The delegate still
 /// votes for them on earlier proposals.
 #[test]
-fn one_seat_speaks_for_fifty_at_most() {
+fn a_delegate_has_at_most_fifty_delegators() {
     let world = World::new();
     let crowd = world.crowd("member", MAX_DELEGATORS + 3);
     let group = world
@@ -177,7 +177,7 @@ fn one_seat_speaks_for_fifty_at_most() {
 
 /// The delegations that ended earliest are pruned first, so turnover never blocks a new one.
 #[test]
-fn those_who_ended_keep_nobody_out() {
+fn ended_delegations_do_not_block_new_ones() {
     let world = World::new().without_dumps();
     let crowd = world.crowd("member", MAX_REMEMBERED_DELEGATORS + 30);
     let group = world
@@ -199,7 +199,7 @@ fn those_who_ended_keep_nobody_out() {
 
 /// Seats without a vote can't fill up a delegate's list.
 #[test]
-fn only_who_votes_lets_another_speak() {
+fn only_a_voting_seat_can_delegate() {
     let five = Five::delegating();
     let (group, world) = (&five.group, &five.world);
     let fay = world.cosmos("Fay");

@@ -347,7 +347,7 @@ fn foretell(proposal: &Proposal, by: SeatId, choice: Choice) -> Option<Tally> {
 }
 
 #[test]
-fn random_stories_agree_with_a_model_that_keeps_everything() {
+fn random_delegation_histories_agree_with_the_model() {
     let config = Config {
         cases: 32,
         ..Config::default()

@@ -60,7 +60,7 @@ fn the_content_hash_is_of_the_canonical_json() {
 
 /// Other implementations must compute the same hash.
 #[test]
-fn the_golden_hash_of_a_plain_proposal() {
+fn a_plain_proposal_has_the_golden_content_hash() {
     let trio = Trio::new();
     let proposal = ProposalSpec {
         text: Text::Stored("Rain or shine.".into()),
@@ -76,7 +76,7 @@ fn the_golden_hash_of_a_plain_proposal() {
 }
 
 #[test]
-fn a_text_is_stored_carried_or_linked() {
+fn a_text_can_be_stored_sent_in_the_transaction_or_linked() {
     let trio = Trio::new();
     let hash = checksum(b"the text");
     let cases = [
@@ -111,7 +111,7 @@ fn a_text_is_stored_carried_or_linked() {
 
 /// The text exists only in the transaction.
 #[test]
-fn a_carried_text_takes_no_room_in_the_state() {
+fn a_text_that_is_only_sent_in_the_transaction_is_not_stored() {
     let trio = Trio::new();
     let size = |trio: &Trio| {
         trio.world
@@ -132,7 +132,7 @@ fn a_carried_text_takes_no_room_in_the_state() {
 }
 
 #[test]
-fn nothing_changes_the_content() {
+fn a_proposals_content_never_changes() {
     let trio = Trio::new();
     let payee = trio.world.account("a payee");
     trio.group.receives(5);

@@ -37,7 +37,7 @@ fn late_ballots_of_a_decided_proposal_are_taken_and_change_nothing() {
 }
 
 #[test]
-fn a_proposal_that_moved_on_takes_no_ballot() {
+fn a_proposal_that_was_closed_early_refuses_ballots() {
     let trio = Trio::new();
     let Trio {
         ann,
@@ -63,7 +63,7 @@ fn a_proposal_that_moved_on_takes_no_ballot() {
 
 /// At the exact deadline, ballots are rejected and the outcome is final.
 #[test]
-fn a_period_runs_to_before_its_last_instant() {
+fn ballots_are_refused_at_the_exact_deadline() {
     let trio = Trio::new();
     let Trio {
         world,
@@ -265,7 +265,7 @@ fn without_revoting_a_seat_votes_once() {
 }
 
 #[test]
-fn only_the_proposer_withdraws_and_only_what_is_undecided() {
+fn only_the_proposer_can_withdraw_and_only_before_the_decision() {
     let trio = Trio::new();
     let Trio {
         world,
@@ -302,7 +302,7 @@ fn only_the_proposer_withdraws_and_only_what_is_undecided() {
 
 /// Each ballot in a batch gets its own result.
 #[test]
-fn one_bad_ballot_spoils_no_other_of_its_batch() {
+fn one_bad_ballot_does_not_affect_the_rest_of_its_batch() {
     let world = World::new();
     let people: Vec<_> = (1..=5)
         .map(|number| world.ethereum(&format!("signer {number}")))
@@ -388,7 +388,7 @@ fn a_signed_ballot_is_bound_to_its_revision() {
 
 /// A seat with several wallets votes when enough of them sign the same ballot.
 #[test]
-fn a_seat_of_keys_needs_its_signatures() {
+fn a_seat_with_several_keys_needs_enough_signatures() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let keepers: Vec<_> = (1..=3)
@@ -427,7 +427,7 @@ fn a_seat_of_keys_needs_its_signatures() {
 
 /// A transaction has one sender, so such a seat can't vote, propose or leave with one.
 #[test]
-fn a_seat_that_needs_two_signatures_acts_by_no_single_transaction() {
+fn a_seat_that_needs_two_signatures_cannot_act_by_transaction() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let mut pair = vec![world.cosmos("an account")];

@@ -13,7 +13,7 @@ const DAY: Seconds = Seconds::days(1);
 
 /// Nothing is executed until the delay has fully passed.
 #[test]
-fn a_decision_rests_through_its_delay_stages() {
+fn a_decision_cannot_be_executed_until_its_delay_ends() {
     let resting = charter()
         .delayed("ordinary", Seconds::days(2))
         .delayed("ordinary", Seconds::hours(1));
@@ -39,7 +39,7 @@ fn a_decision_rests_through_its_delay_stages() {
 
 /// If nobody advanced the proposal early, the delay starts at the deadline, not at the call.
 #[test]
-fn a_delay_runs_from_the_deadline_where_nobody_moved_it_on() {
+fn a_delay_starts_at_the_deadline_if_nobody_closed_the_vote_early() {
     let trio = Trio::with(&charter().delayed("ordinary", DAY));
     let Trio {
         world, ann, group, ..
@@ -324,7 +324,7 @@ fn a_statement_is_executed_without_doing_anything() {
 }
 
 #[test]
-fn coins_sent_unasked_land_in_the_common_fund() {
+fn coins_sent_by_bank_transfer_go_to_the_common_fund() {
     let trio = Trio::new();
     let Trio {
         world, ann, group, ..
@@ -343,7 +343,7 @@ fn coins_sent_unasked_land_in_the_common_fund() {
 /// If the bank rejects a single payment, only the failure is stored. This covers a denomination from a member, one from
 /// strangers, and one that the group never held.
 #[test]
-fn a_payment_that_is_refused_leaves_its_reason_and_nothing_else() {
+fn a_failed_payment_stores_only_its_failure() {
     let trio = Trio::new();
     let Trio {
         world, ann, group, ..
@@ -391,7 +391,7 @@ fn a_payment_that_is_refused_leaves_its_reason_and_nothing_else() {
 
 /// Several actions need a second call that can be reverted, but a single payment doesn't.
 #[test]
-fn a_payment_that_stands_alone_takes_one_call() {
+fn a_single_payment_executes_without_a_second_call() {
     let trio = Trio::new();
     let Trio {
         world, ann, group, ..

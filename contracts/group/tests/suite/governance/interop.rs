@@ -88,7 +88,7 @@ fn vote_of(group: &Group, voter: &str) -> Option<cw3::VoteInfo> {
 }
 
 #[test]
-fn members_are_seats_with_their_weights_of_any_block() {
+fn cw4_queries_report_seats_and_their_weights_at_any_height() {
     let world = World::new();
     let [ann, ben] = ["Ann", "Ben"].map(|name| world.cosmos(name));
     let eve = world.ethereum("Eve");
@@ -177,7 +177,7 @@ fn members_are_seats_with_their_weights_of_any_block() {
 }
 
 #[test]
-fn thresholds_are_counts_of_all_weight_or_shares_of_what_was_cast() {
+fn cw3_reports_a_rule_as_an_absolute_count_or_a_threshold_with_a_quorum() {
     for (rule, told) in [
         (
             Rule::majority(),
@@ -201,7 +201,7 @@ fn thresholds_are_counts_of_all_weight_or_shares_of_what_was_cast() {
 }
 
 #[test]
-fn a_proposal_is_shown_through_its_life() {
+fn cw3_reports_a_proposal_at_every_status() {
     let trio = Trio::new();
     let (group, shop) = (&trio.group, trio.world.account("shop"));
     group.receives(100);
@@ -237,7 +237,7 @@ fn a_proposal_is_shown_through_its_life() {
 }
 
 #[test]
-fn what_cw3_has_no_word_for_is_the_groups_call_to_itself() {
+fn cw3_reports_other_actions_as_a_call_to_the_group_itself() {
     let trio = Trio::new();
     let (group, shop) = (&trio.group, trio.world.account("shop"));
     let dora = trio.world.cosmos("Dora");
@@ -282,7 +282,7 @@ fn what_cw3_has_no_word_for_is_the_groups_call_to_itself() {
 }
 
 #[test]
-fn every_end_is_passed_executed_or_rejected() {
+fn cw3_reports_every_ended_proposal_as_passed_executed_or_rejected() {
     let trio = Trio::with(&charter().delayed("ordinary", Seconds::days(1)));
     let group = &trio.group;
     let poor = actions::spend(&trio.world.account("shop"), 1);
@@ -327,7 +327,7 @@ fn every_end_is_passed_executed_or_rejected() {
 }
 
 #[test]
-fn votes_can_be_read_page_by_page_though_seats_are_left() {
+fn cw3_pages_through_votes_even_after_seats_have_left() {
     let world = World::new();
     let people = world.crowd("member", 40);
     let group = world.group("Forty").people(&people).found();
@@ -370,7 +370,7 @@ fn votes_can_be_read_page_by_page_though_seats_are_left() {
 }
 
 #[test]
-fn a_group_seat_and_a_mirror_have_their_place() {
+fn cw3_reports_the_votes_of_group_seats_and_mirrors() {
     let world = World::new();
     let [dora, ed] = ["Dora", "Ed"].map(|name| world.cosmos(name));
     let lead = Seconds::days(3);
@@ -439,7 +439,7 @@ fn a_group_seat_and_a_mirror_have_their_place() {
 /// A DAO that uses the group as its member list counts votes at the height where its proposal opened. However a seat's
 /// wallets change, at most one of them has its weight at that height.
 #[test]
-fn a_seat_votes_once_in_a_dao() {
+fn cw4_gives_a_seats_weight_to_at_most_one_wallet_at_any_height() {
     for taken_by_another in [false, true] {
         let world = World::new();
         let [ann, phone, tablet, ben, zoe] =

@@ -51,7 +51,7 @@ fn a_group_opens_proposals_from_the_block_after_its_founding() {
 
 /// Leaving needs no approval. It is immediate, even during open proposals, with or without a ballot.
 #[test]
-fn leaving_is_at_once_and_whatever_is_open() {
+fn a_member_can_leave_at_once_even_during_open_proposals() {
     let trio = Trio::new();
     let Trio {
         world,
@@ -99,7 +99,7 @@ fn leaving_is_at_once_and_whatever_is_open() {
 
 /// Only seats that left without a ballot are counted as absent.
 #[test]
-fn nobody_present_is_counted_as_absent() {
+fn only_a_seat_that_left_without_voting_can_be_counted_absent() {
     let trio = Trio::new();
     let Trio {
         world,
@@ -134,7 +134,7 @@ fn nobody_present_is_counted_as_absent() {
 }
 
 #[test]
-fn removal_is_a_decision_and_leaves_ballots_standing() {
+fn a_removed_members_ballots_still_count() {
     let trio = Trio::new();
     let Trio {
         ann, cleo, group, ..
@@ -303,7 +303,7 @@ fn a_seat_votes_once_whoever_holds_it() {
 
 /// Once the last voting seat has left, no proposal can open, and the open ones still end.
 #[test]
-fn a_group_without_voting_seats_opens_nothing() {
+fn a_group_without_voting_seats_cannot_open_a_proposal() {
     let trio = Trio::new();
     let Trio {
         world, ann, group, ..
@@ -322,7 +322,7 @@ fn a_group_without_voting_seats_opens_nothing() {
 
 /// Seats that are admitted, changed or removed in a block count as they were at its start.
 #[test]
-fn a_blocks_electorate_is_that_of_its_start_whatever_happens_in_it() {
+fn a_proposal_uses_the_electorate_from_the_start_of_its_block() {
     let trio = Trio::with(&charter().decides(Rule::majority_of_all(), Seconds::days(3)));
     let Trio {
         world,
@@ -365,7 +365,7 @@ fn a_blocks_electorate_is_that_of_its_start_whatever_happens_in_it() {
 
 /// This holds for both transactions and signed ballots.
 #[test]
-fn who_was_core_at_the_opening_votes_on_it_either_way() {
+fn a_seat_that_was_core_at_the_opening_can_vote_by_transaction_or_signed_ballot() {
     let trio = Trio::new();
     let Trio { world, ann, .. } = &trio;
     let [con, eth] = [world.cosmos("Con"), world.ethereum("Eth")];

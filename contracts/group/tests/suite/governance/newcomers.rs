@@ -29,7 +29,7 @@ fn is_treasurer(trio: &Trio, decision: &Proposal, person: &Person, seat: u32) {
 
 /// Anybody can choose the order in which two decisions are executed, so that order must not decide who gets an office.
 #[test]
-fn an_office_goes_to_whom_the_decision_admits() {
+fn an_appointment_names_the_decisions_newcomer_in_any_order_of_execution() {
     let trio = treasurers();
     let Trio { world, group, .. } = &trio;
     let [eve, mallory] = ["Eve", "Mallory"].map(|name| world.cosmos(name));
@@ -44,7 +44,7 @@ fn an_office_goes_to_whom_the_decision_admits() {
 
 /// A former holder with money gets a new seat id, and anybody can cause that by staking for the seat.
 #[test]
-fn what_strangers_stake_moves_no_office() {
+fn a_strangers_stake_cannot_redirect_a_newcomers_appointment() {
     let trio = treasurers();
     let Trio { world, group, .. } = &trio;
     let [eve, dora] = ["Eve", "Dora"].map(|name| world.cosmos(name));
@@ -69,7 +69,7 @@ fn what_strangers_stake_moves_no_office() {
 
 /// Covers several new seats, and every action that can refer to one.
 #[test]
-fn several_newcomers_are_told_apart() {
+fn actions_refer_to_the_right_seat_among_several_newcomers() {
     let trio = treasurers();
     let Trio { world, group, .. } = &trio;
     let [eve, fay, gus, mallory] = ["Eve", "Fay", "Gus", "Mallory"].map(|name| world.cosmos(name));
@@ -102,7 +102,7 @@ fn several_newcomers_are_told_apart() {
 
 /// A new version uses the seat ids as they are when it opens.
 #[test]
-fn a_new_version_counts_from_its_own_opening() {
+fn a_new_version_numbers_newcomers_from_its_own_opening() {
     let round = Round {
         resolving: Some(Resolving {
             period: Seconds::days(5),

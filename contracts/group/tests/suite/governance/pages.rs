@@ -421,7 +421,7 @@ fn lists_of_the_schema() -> BTreeSet<&'static str> {
 
 /// Paginating after a ballot with several signers, or after an unknown voter, must not restart the list.
 #[test]
-fn votes_of_several_wallets_are_read_past() {
+fn paging_continues_after_a_ballot_with_several_signers() {
     let world = World::new();
     let [one, other] = ["One", "Other"].map(|name| world.ethereum(name));
     let people = world.crowd("member", 3);

@@ -31,7 +31,7 @@ fn remove(wallet: &Person) -> ExecuteMsg {
 }
 
 #[test]
-fn everything_that_a_removed_wallet_began_ends() {
+fn removing_a_wallet_cancels_the_changes_that_it_started() {
     let (world, group, [ann, stolen, tablet, ben, thief]) = &group();
     ann.stakes(world, group, 10_000);
     stolen.sends(group, &add(thief)).ok();
@@ -60,7 +60,7 @@ fn everything_that_a_removed_wallet_began_ends() {
 }
 
 #[test]
-fn a_wallet_can_begin_nothing_during_its_notice() {
+fn a_wallet_cannot_start_changes_while_its_removal_is_announced() {
     let (world, group, [ann, stolen, tablet, ben, thief]) = &group();
     ann.sends(group, &remove(stolen)).ok();
     world.advance(Seconds::days(6));
@@ -86,7 +86,7 @@ fn a_wallet_can_begin_nothing_during_its_notice() {
 }
 
 #[test]
-fn what_other_wallets_began_goes_on() {
+fn removing_a_wallet_keeps_the_changes_that_other_wallets_started() {
     let (world, group, [ann, stolen, _, ben, _]) = &group();
     let laptop = world.cosmos("laptop");
     ann.sends(group, &add(&laptop)).ok();

@@ -105,7 +105,7 @@ fn spends_are_summed_over_the_proposal() {
 
 /// Spends are summed per denomination. Any amount of a denomination that the limit doesn't name exceeds it.
 #[test]
-fn the_bar_is_per_denomination() {
+fn a_spending_threshold_applies_per_denomination() {
     let trio = four();
     let to = trio.world.account("a payee").to_string();
     let cases = [
@@ -249,7 +249,7 @@ fn an_amendment_of_an_outdated_charter_is_refused() {
 
 /// The second amendment fails regardless of its content.
 #[test]
-fn of_two_racing_amendments_the_first_holds() {
+fn only_the_first_of_two_competing_amendments_takes_effect() {
     let trio = Trio::new();
     let Trio { ann, group, .. } = &trio;
     let first = charter().decides(Rule::two_thirds(), DAY).spec();

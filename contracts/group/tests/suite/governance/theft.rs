@@ -89,7 +89,7 @@ fn change(group: &Group, seat: impl Into<SeatId>, holder: Holder) -> Action {
 }
 
 #[test]
-fn a_thief_who_leaves_takes_nothing_along() {
+fn a_thief_who_gives_up_the_seat_gets_none_of_its_money() {
     let stolen = Stolen::new();
     let Stolen { world, group, .. } = &stolen;
     world.in_one_block(|| {
@@ -104,7 +104,7 @@ fn a_thief_who_leaves_takes_nothing_along() {
 }
 
 #[test]
-fn nor_does_one_whose_seat_the_group_removes() {
+fn a_thief_gets_no_money_when_the_group_removes_the_seat() {
     let stolen = Stolen::new();
     stolen.announces();
     let removal = vec![Action::RemoveSeat { seat: SeatId(1) }];
@@ -113,7 +113,7 @@ fn nor_does_one_whose_seat_the_group_removes() {
 }
 
 #[test]
-fn nor_does_one_whose_seat_goes_to_somebody_else() {
+fn a_thief_gets_no_money_when_the_seat_changes_holder() {
     let stolen = Stolen::new();
     let Stolen { world, group, .. } = &stolen;
     stolen.announces();
@@ -132,7 +132,7 @@ fn nor_does_one_whose_seat_goes_to_somebody_else() {
 
 /// A removal that has taken effect isn't undone when the seat ends.
 #[test]
-fn a_dropping_in_effect_outlives_the_seat() {
+fn a_completed_wallet_removal_still_applies_after_the_seat_ends() {
     let stolen = Stolen::new();
     let Stolen {
         world, ann, group, ..
@@ -166,7 +166,7 @@ fn a_nomination_ends_with_the_seat_and_its_holder() {
 
 /// A wallet can remove itself immediately, even if its removal was already announced. A theft victim can rely on that.
 #[test]
-fn ones_own_dropping_replaces_an_announced_one() {
+fn a_wallet_can_remove_itself_at_once_after_its_removal_is_announced() {
     let stolen = Stolen::new();
     let Stolen {
         ann, thief, group, ..
@@ -186,7 +186,7 @@ fn ones_own_dropping_replaces_an_announced_one() {
 
 /// A wallet whose removal is announced doesn't count as remaining.
 #[test]
-fn wallets_that_go_are_counted_once() {
+fn a_wallet_whose_removal_is_announced_does_not_count_as_remaining() {
     let stolen = Stolen::new();
     let Stolen {
         ann, thief, group, ..

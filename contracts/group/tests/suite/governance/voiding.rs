@@ -50,7 +50,7 @@ fn is_done(world: &World, (proposal, payee): &(Proposal, Addr)) {
 
 /// Changes that the holder makes to wallets, money or weight don't raise the seat's revision.
 #[test]
-fn a_change_holds_whatever_the_holder_does_meanwhile() {
+fn a_holders_own_changes_do_not_void_a_decision_to_change_the_seat() {
     let trio = Trio::new();
     let Trio {
         world, cleo, group, ..
@@ -89,7 +89,7 @@ fn a_change_holds_whatever_the_holder_does_meanwhile() {
 
 /// A tiny stake or claim can't keep a holder in the seat.
 #[test]
-fn a_new_holder_comes_whatever_the_old_one_owns() {
+fn a_stake_or_claim_does_not_stop_a_change_of_holder() {
     let trio = Trio::new();
     let Trio {
         world, cleo, group, ..
@@ -115,7 +115,7 @@ fn a_new_holder_comes_whatever_the_old_one_owns() {
 
 /// Removing, changing, appointing or releasing a departed seat is skipped, and the rest of the decision executes.
 #[test]
-fn who_leaves_voids_nothing() {
+fn actions_on_a_departed_seat_are_skipped_and_the_rest_execute() {
     for about in 0..5 {
         let trio = Trio::with_role(Role {
             apprentice: true,
@@ -146,7 +146,7 @@ fn who_leaves_voids_nothing() {
 
 /// If the seat has already ended, the proposal is rejected before the vote.
 #[test]
-fn a_decision_about_who_is_gone_is_not_opened() {
+fn a_proposal_about_an_ended_seat_is_refused() {
     let trio = Trio::new();
     let Trio {
         ann, cleo, group, ..
@@ -166,7 +166,7 @@ fn a_decision_about_who_is_gone_is_not_opened() {
 }
 
 #[test]
-fn who_resigns_voids_no_release() {
+fn resigning_does_not_void_a_decision_to_release_the_holder() {
     let trio = Trio::with_role(Role {
         apprentice: true,
         ..role("host")
@@ -187,7 +187,7 @@ fn who_resigns_voids_no_release() {
 
 /// A holder who came in by rotation or acclamation during the vote gives way to the appointee.
 #[test]
-fn no_call_fills_the_place_of_whom_a_decision_appoints() {
+fn an_appointee_replaces_a_holder_who_took_the_place_during_the_vote() {
     let rules = charter()
         .role(rotating("host", Seconds::days(60)))
         .role(acclaimed("speaker", WINDOW));
@@ -217,7 +217,7 @@ fn no_call_fills_the_place_of_whom_a_decision_appoints() {
 }
 
 #[test]
-fn who_is_acclaimed_voids_no_apprenticeship() {
+fn acclamation_does_not_void_a_decision_on_an_apprenticeship() {
     let trio = Trio::with_role(Role {
         apprentice: true,
         ..acclaimed("speaker", WINDOW)
@@ -235,7 +235,7 @@ fn who_is_acclaimed_voids_no_apprenticeship() {
 
 /// An apprenticeship still succeeds if the rotation reached that seat, and then others, during the vote.
 #[test]
-fn turns_void_no_apprenticeship() {
+fn rotation_does_not_void_a_decision_on_an_apprenticeship() {
     let trio = Trio::with_role(Role {
         apprentice: true,
         places: 2,
@@ -251,7 +251,7 @@ fn turns_void_no_apprenticeship() {
 
 /// A proposal counts as open from its first version.
 #[test]
-fn a_call_before_a_new_version_gives_way_too() {
+fn an_appointee_replaces_a_holder_who_took_the_place_during_an_earlier_version() {
     let round = Round {
         resolving: Some(Resolving {
             period: Seconds::days(5),
@@ -335,7 +335,7 @@ impl Union {
 
 /// Refreshing a group seat's weight doesn't raise its revision.
 #[test]
-fn a_change_holds_when_anybody_weighs_the_seat_anew() {
+fn refreshing_a_weight_does_not_void_a_decision_to_change_the_seat() {
     let union = Union::new(true);
     let grow = actions::admit(union.world.cosmos("Cleo").seat());
     union.child_decides(grow);
@@ -350,7 +350,7 @@ fn a_change_holds_when_anybody_weighs_the_seat_anew() {
 
 /// The member group can't void the decision by joining, leaving, or leaving and offering to join again.
 #[test]
-fn a_decision_about_a_group_seat_holds_whatever_that_group_does() {
+fn a_member_group_cannot_void_a_decision_about_its_seat() {
     let late = Union::new(false);
     let two = late.passed(changes(&late.above, 2, None));
     late.child_decides(actions::join(&late.above, LEAD));

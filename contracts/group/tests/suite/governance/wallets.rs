@@ -82,7 +82,7 @@ fn a_wallet_has_one_seat() {
 }
 
 #[test]
-fn dropping_another_wallet_takes_its_notice() {
+fn removing_another_wallet_waits_for_the_notice_period() {
     let (trio, phone) = with_second();
     let Trio {
         world, ann, group, ..
@@ -108,7 +108,7 @@ fn dropping_another_wallet_takes_its_notice() {
 }
 
 #[test]
-fn dropping_ones_own_wallet_is_at_once() {
+fn a_wallet_removes_itself_immediately() {
     let (trio, phone) = with_second();
     phone.sends(&trio.group, &drop(phone.wallet())).ok();
     assert!(trio.group.seat_of(phone.address.as_str()).is_none());
@@ -143,7 +143,7 @@ fn a_stolen_wallet_does_not_take_the_seat() {
 }
 
 #[test]
-fn nobody_touches_anothers_wallets() {
+fn nobody_can_change_another_seats_wallets() {
     let (trio, phone) = with_second();
     let offered = trio.world.cosmos("Ann's tablet");
     trio.ann.sends(&trio.group, &add(offered.wallet())).ok();
@@ -167,7 +167,7 @@ fn nobody_touches_anothers_wallets() {
 
 /// A seat has at most ten wallets, and none can be a contract, a group account or malformed.
 #[test]
-fn only_good_wallets_are_added() {
+fn invalid_and_surplus_wallets_are_refused() {
     let trio = Trio::new();
     let Trio {
         world, ann, group, ..
@@ -249,7 +249,7 @@ fn the_case_of_an_ethereum_address_does_not_matter() {
 
 /// An unconfirmed offer reserves nothing. The wallet acts for no seat, and its owner can still be admitted.
 #[test]
-fn a_claim_without_proof_keeps_nobody_out() {
+fn an_unconfirmed_wallet_offer_does_not_block_an_admission() {
     let trio = Trio::new();
     let Trio {
         world,
@@ -288,7 +288,7 @@ fn a_claim_without_proof_keeps_nobody_out() {
 
 /// An unconfirmed offer doesn't stop a decision from giving its owner an existing seat.
 #[test]
-fn a_claim_without_proof_keeps_no_new_holder_out() {
+fn an_unconfirmed_wallet_offer_does_not_block_a_change_of_holder() {
     let trio = Trio::new();
     let Trio {
         world,
@@ -324,7 +324,7 @@ fn a_claim_without_proof_keeps_no_new_holder_out() {
 
 /// The seat can withdraw an offer. An offer ends with the seat, and is valid once for one wallet.
 #[test]
-fn an_offer_lasts_until_it_is_taken_or_taken_back() {
+fn a_wallet_offer_lasts_until_it_is_accepted_or_withdrawn() {
     let (trio, phone) = with_second();
     let Trio {
         world,

@@ -69,7 +69,7 @@ impl Union {
 }
 
 #[test]
-fn a_group_seat_weighs_as_its_weighting_says() {
+fn a_group_seats_weight_follows_the_weighting_and_the_cap() {
     let cases = [
         (Basis::Equal, None, 1),
         (Basis::ByMembers, None, 4),
@@ -94,7 +94,7 @@ fn a_group_seat_weighs_as_its_weighting_says() {
 }
 
 #[test]
-fn a_fall_of_members_holds_at_the_next_refresh() {
+fn a_drop_in_membership_lowers_the_weight_at_the_next_refresh() {
     let union = Union::new(Basis::ByMembers, None);
     let open = union.dora.proposes(&union.union, "Open", vec![]);
     union.crew[3]
@@ -120,7 +120,7 @@ fn a_fall_of_members_holds_at_the_next_refresh() {
 
 /// An increase applies at the first refresh after the charter's notice, and never to open proposals.
 #[test]
-fn a_rise_of_members_waits_for_its_notice() {
+fn a_weight_increase_waits_for_the_notice_period() {
     let union = Union::new(Basis::ByMembers, None);
     let week = Seconds::days(7).0;
     union.crew_grows_to(6);
@@ -160,7 +160,7 @@ fn a_rise_of_members_waits_for_its_notice() {
 
 /// An increase that is reversed during its notice never applies.
 #[test]
-fn a_rise_that_goes_away_never_holds() {
+fn a_weight_increase_that_is_reversed_during_its_notice_never_applies() {
     let union = Union::new(Basis::ByMembers, None);
     union.crew_grows_to(6);
     union.refresh();
@@ -179,7 +179,7 @@ fn a_rise_that_goes_away_never_holds() {
 
 /// A second increase gets its own notice.
 #[test]
-fn members_on_top_of_an_announced_rise_wait_as_well() {
+fn a_second_weight_increase_gets_its_own_notice_period() {
     let union = Union::new(Basis::ByMembers, None);
     union.crew_grows_to(5);
     union.refresh();
@@ -264,7 +264,7 @@ fn fixed_weights_are_named_and_changed_by_decision() {
 
 /// The new weights apply to proposals that open later.
 #[test]
-fn a_new_weighting_weighs_every_seat_anew() {
+fn a_new_weighting_reweights_every_seat_for_later_proposals() {
     let trio = Trio::new();
     let Trio { world, ann, .. } = &trio;
     let people = world.crowd("holder", 2);

@@ -61,7 +61,7 @@ impl Broken {
 
 /// After no answer in two blocks, the decision waits for two windows and then proceeds.
 #[test]
-fn a_notice_without_an_answer_waits_twice_as_long() {
+fn an_unanswered_review_request_doubles_the_window() {
     let broken = Broken::new();
     let budget = broken.passes("A budget", actions::spend(&broken.builder, 20_000));
     let asked_until = budget.status();
@@ -87,7 +87,7 @@ fn a_notice_without_an_answer_waits_twice_as_long() {
 
 /// Even the rules aren't frozen. After two silences, the house only gets a notice, and the decision waits that out.
 #[test]
-fn what_a_broken_house_must_ratify_is_not_frozen_for_ever() {
+fn a_broken_overseer_cannot_block_a_ratification_forever() {
     let broken = Broken::new();
     let next = bare_charter().spec();
     let amend = || broken.passes("Do without it", actions::amend(2, next.clone()));
@@ -111,7 +111,7 @@ fn what_a_broken_house_must_ratify_is_not_frozen_for_ever() {
 
 /// The house's error text is truncated, and an invalid answer counts as no answer.
 #[test]
-fn a_house_of_many_words_costs_nobody_much() {
+fn an_overseers_long_error_is_truncated_and_an_invalid_answer_is_ignored() {
     let broken = Broken::new();
     let spend = || actions::spend(&broken.builder, 20_000);
     let refused = broken.passes("300", spend());
@@ -128,7 +128,7 @@ fn a_house_of_many_words_costs_nobody_much() {
 
 /// The house's text is reduced to one line of visible characters, so it can't imitate the program's output.
 #[test]
-fn what_a_house_says_forges_no_line() {
+fn an_overseers_error_text_is_reduced_to_one_visible_line() {
     let broken = Broken::new();
     let spend = actions::spend(&broken.builder, 20_000);
     let told = broken.passes("forged", spend).refer().ok();
@@ -139,7 +139,7 @@ fn what_a_house_says_forges_no_line() {
 }
 
 #[test]
-fn a_hold_is_never_longer_than_what_was_agreed() {
+fn an_overseer_that_accepted_no_review_request_cannot_hold_the_decision() {
     let broken = Broken::new();
     let budget = broken.passes("A budget", actions::spend(&broken.builder, 20_000));
     let hold = ExecuteMsg::HearHouse {
@@ -167,7 +167,7 @@ fn a_hold_is_never_longer_than_what_was_agreed() {
 
 /// The hold of a house that did accept the notice expires too.
 #[test]
-fn holds_end_however_often_they_are_asked_for() {
+fn a_hold_expires_however_often_it_is_repeated() {
     let partners = Partners::new();
     let Partners {
         world, shg, tlc, ..

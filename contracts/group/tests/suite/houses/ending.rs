@@ -65,7 +65,7 @@ fn with_an_end(of_the_house: bool) -> (u64, Partners) {
 }
 
 #[test]
-fn a_house_whose_sunset_has_come_is_dismissed() {
+fn an_overseer_can_be_dismissed_after_its_sunset() {
     let (sunset, partners) = with_an_end(true);
     let Partners {
         shg, tlc, world, ..
@@ -80,7 +80,7 @@ fn a_house_whose_sunset_has_come_is_dismissed() {
 
 /// No decision is needed, and proposals waiting for the house proceed whether or not it was asked.
 #[test]
-fn a_house_that_is_over_lets_go_by_anybodys_call() {
+fn anybody_can_unlink_an_overseer_after_its_sunset() {
     let (sunset, partners) = with_an_end(true);
     let Partners {
         shg, tlc, world, ..
@@ -101,7 +101,7 @@ fn a_house_that_is_over_lets_go_by_anybodys_call() {
 }
 
 #[test]
-fn a_house_that_everybody_left_lets_go() {
+fn anybody_can_unlink_an_overseer_whose_members_have_all_left() {
     let partners = Partners::new();
     let Partners { shg, tlc, .. } = &partners;
     for holder in &partners.holders {
@@ -112,7 +112,7 @@ fn a_house_that_everybody_left_lets_go() {
 }
 
 #[test]
-fn a_reviewed_group_that_is_over_is_let_go() {
+fn an_overseer_can_end_the_review_of_a_group_after_its_sunset() {
     let (sunset, partners) = with_an_end(false);
     let Partners {
         shg, tlc, world, ..
@@ -123,7 +123,7 @@ fn a_reviewed_group_that_is_over_is_let_go() {
 }
 
 #[test]
-fn offers_to_a_group_that_is_over_are_taken_back() {
+fn link_offers_to_an_ended_group_can_be_withdrawn() {
     let world = World::new();
     let holders = world.crowd("stakeholder", 3);
     let cell = world.crowd("cell member", 3);
@@ -221,7 +221,7 @@ impl Seated {
 }
 
 #[test]
-fn a_group_that_is_over_gives_up_its_seat_by_anybodys_call() {
+fn anybody_can_unlink_an_ended_member_group() {
     let seated = Seated::new(true, false);
     let Seated {
         world,
@@ -236,7 +236,7 @@ fn a_group_that_is_over_gives_up_its_seat_by_anybodys_call() {
 }
 
 #[test]
-fn a_group_above_that_is_over_gives_up_the_seat_by_anybodys_call() {
+fn anybody_can_unlink_an_ended_parent_group() {
     let seated = Seated::new(false, true);
     let Seated {
         world,
@@ -252,7 +252,7 @@ fn a_group_above_that_is_over_gives_up_the_seat_by_anybodys_call() {
 
 /// The group that hasn't ended can end the link by a normal decision.
 #[test]
-fn who_goes_on_lets_go_of_who_is_over_by_decision() {
+fn an_active_group_can_unlink_an_ended_group_by_decision() {
     let seated = Seated::new(false, true);
     seated.world.advance(Seconds::days(60));
     let leave = vec![actions::leave(&seated.above)];
@@ -275,7 +275,7 @@ fn who_goes_on_lets_go_of_who_is_over_by_decision() {
 
 /// Anybody can retry an undelivered farewell until it is delivered.
 #[test]
-fn a_farewell_is_said_again() {
+fn anybody_can_retry_an_undelivered_unlink_message() {
     let seated = Seated::new(false, false);
     let Seated {
         child, above, ann, ..
@@ -294,7 +294,7 @@ fn a_farewell_is_said_again() {
 /// When the only seat with weight leaves, all others are reweighted. With many seats, that exceeds the gas limit for a
 /// linked group, so the retry uses the caller's gas. Until then, nobody in that group can decide.
 #[test]
-fn a_farewell_that_takes_much_is_said_again_without_a_limit() {
+fn a_retried_unlink_message_has_no_gas_limit() {
     let world = World::new().without_dumps();
     let ann = world.cosmos("Ann");
     let people = world.crowd("member", 100);
@@ -339,7 +339,7 @@ fn a_farewell_that_takes_much_is_said_again_without_a_limit() {
 
 /// A farewell for an earlier link is dropped once the groups have linked again.
 #[test]
-fn a_farewell_ends_no_later_link() {
+fn an_old_unlink_message_does_not_end_a_later_link() {
     let partners = Partners::new();
     let Partners { shg, tlc, .. } = &partners;
     let all = partners.stakeholders();

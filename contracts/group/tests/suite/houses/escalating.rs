@@ -66,7 +66,7 @@ impl Partners {
 }
 
 #[test]
-fn the_linked_group_carries_what_one_seat_blocked() {
+fn an_overseer_can_approve_an_escalated_proposal_that_one_seat_blocked() {
     let partners = Partners::escalating();
     let budget = partners.blocked_budget();
     let half_of_the_buffer = budget.view().stages[0].begun.unwrap() + Seconds::hours(12).0;
@@ -108,7 +108,7 @@ fn the_linked_group_carries_what_one_seat_blocked() {
 }
 
 #[test]
-fn without_its_yes_in_time_it_is_dropped() {
+fn an_escalated_proposal_stays_blocked_without_approval_in_time() {
     // The house says no.
     let partners = Partners::escalating();
     let (budget, mirror) = partners.escalated_budget();
@@ -139,7 +139,7 @@ fn without_its_yes_in_time_it_is_dropped() {
 
 /// Without the link, a proposal awaiting ratification proceeds, but a blocked one doesn't.
 #[test]
-fn where_the_link_is_gone_it_is_dropped() {
+fn an_escalated_proposal_stays_blocked_if_the_link_ends() {
     let partners = Partners::escalating();
     let budget = partners.blocked_budget();
     let end = vec![end_review(&partners.tlc)];
@@ -153,7 +153,7 @@ fn where_the_link_is_gone_it_is_dropped() {
 
 /// A house isn't obliged to answer escalations, so ignoring them doesn't count as silence on ratifications.
 #[test]
-fn silence_about_what_is_escalated_is_no_sleep() {
+fn an_ignored_escalation_is_not_a_missed_ratification() {
     let partners = Partners::escalating();
     let Partners { world, shg, .. } = &partners;
     for _ in 0..2 {
@@ -171,7 +171,7 @@ fn silence_about_what_is_escalated_is_no_sleep() {
 }
 
 #[test]
-fn what_passes_is_not_asked_about_and_what_is_escalated_not_vetoed() {
+fn a_passed_proposal_is_not_escalated_and_an_escalation_cannot_be_vetoed() {
     let partners = Partners::escalating();
     let spend = vec![actions::spend(&partners.builder, 20_000)];
     let budget = partners.cell[0].proposes(&partners.tlc, "A budget", spend);
@@ -190,7 +190,7 @@ fn what_passes_is_not_asked_about_and_what_is_escalated_not_vetoed() {
 
 /// A house that only handles escalations doesn't review changes to the charter.
 #[test]
-fn it_guards_nothing() {
+fn an_overseer_for_escalations_only_does_not_review_charter_changes() {
     let partners = Partners::escalating();
     let amend = vec![actions::amend(2, escalating(&partners.shg).spec())];
     let amended = partners
@@ -206,7 +206,7 @@ fn it_guards_nothing() {
 
 /// If the house also guards another procedure, it reviews every charter amendment, blocked or not.
 #[test]
-fn where_it_guards_as_well_it_guards() {
+fn an_overseer_that_also_reviews_a_procedure_reviews_every_charter_change() {
     let partners = Partners::with(
         |shg| {
             escalating(shg)
@@ -242,7 +242,7 @@ fn where_it_guards_as_well_it_guards() {
 }
 
 #[test]
-fn a_charter_escalates_where_it_says_to_whom() {
+fn a_charter_with_an_invalid_escalation_stage_is_refused() {
     let partners = Partners::founded(&shg_charter());
     partners.link();
     let refused = |charter: CharterBuilder, why: &str| {

@@ -22,7 +22,7 @@ impl Partners {
 }
 
 #[test]
-fn a_house_that_was_out_of_reach_once_is_told_the_next_time() {
+fn a_failed_review_request_can_be_sent_again() {
     let partners = Partners::new();
     let Partners { shg, world, .. } = &partners;
     let budget = partners.budget(20_000);
@@ -38,7 +38,7 @@ fn a_house_that_was_out_of_reach_once_is_told_the_next_time() {
 }
 
 #[test]
-fn of_what_a_house_never_heard_nothing_goes_on() {
+fn a_decision_lapses_if_its_review_request_never_arrived() {
     let partners = Partners::new();
     let Partners { shg, world, .. } = &partners;
     let budget = partners.budget(20_000);
@@ -49,7 +49,7 @@ fn of_what_a_house_never_heard_nothing_goes_on() {
 
 /// This holds across blocks, and for ratifications too.
 #[test]
-fn a_contract_can_not_make_a_house_silent() {
+fn a_contract_cannot_make_an_overseer_appear_unresponsive() {
     let partners = Partners::new();
     let Partners { shg, world, .. } = &partners;
     let contract = world.puppet("a deep one");
@@ -84,7 +84,7 @@ fn a_contract_can_not_make_a_house_silent() {
 
 /// Proposals that never reached the house don't make it count as asleep.
 #[test]
-fn a_ratification_passes_in_silence_only_after_two_tries() {
+fn undelivered_requests_are_not_missed_ratifications() {
     let partners = Partners::new();
     let Partners { shg, world, .. } = &partners;
     for _ in 0..3 {
@@ -100,7 +100,7 @@ fn a_ratification_passes_in_silence_only_after_two_tries() {
 
 /// A recorded silence doesn't prevent another notice, and the window runs from that notice.
 #[test]
-fn a_house_can_be_told_after_it_was_silent() {
+fn a_review_request_can_be_sent_again_after_it_went_unanswered() {
     let partners = Partners::new();
     let Partners { shg, world, .. } = &partners;
     let budget = partners.budget(20_000);

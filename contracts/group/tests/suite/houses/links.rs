@@ -6,7 +6,7 @@ use super::*;
 use crate::world::houses::{dismiss_house, end_review};
 
 #[test]
-fn a_house_link_needs_both() {
+fn an_oversight_link_needs_both_groups_decisions() {
     let partners = Partners::founded(&shg_charter());
     let Partners { shg, tlc, .. } = &partners;
     partners.cell_decides(vec![appoint_house(shg, WEEK)]);
@@ -30,7 +30,7 @@ fn a_house_link_needs_both() {
 }
 
 #[test]
-fn a_house_may_decide_first() {
+fn an_overseer_can_make_the_first_link_offer() {
     let partners = Partners::founded(&shg_charter());
     let Partners { shg, tlc, .. } = &partners;
     let agree = vec![become_house(tlc, WEEK)];
@@ -47,7 +47,7 @@ fn a_house_may_decide_first() {
 }
 
 #[test]
-fn nobody_is_their_own_house_or_a_strangers() {
+fn a_group_cannot_appoint_itself_or_untrusted_code_as_overseer() {
     let partners = Partners::founded(&shg_charter());
     let Partners { world, tlc, .. } = &partners;
     let refused = |actions, why| tlc.can_not_do(&partners.everybody(), actions, why);
@@ -67,7 +67,7 @@ fn nobody_is_their_own_house_or_a_strangers() {
 
 /// An agreed or offered response time limits the house's later charters.
 #[test]
-fn the_response_time_limits_the_houses_later_charters() {
+fn the_response_time_limits_the_overseers_later_charters() {
     let partners = Partners::founded(&shg_charter());
     let Partners { shg, tlc, .. } = &partners;
     let slow = shg_charter().with(|charter| {
@@ -101,7 +101,7 @@ fn the_response_time_limits_the_houses_later_charters() {
 }
 
 #[test]
-fn a_window_leaves_the_house_its_response_time() {
+fn a_review_window_must_cover_the_overseers_response_time() {
     let partners = Partners::founded(&shg_charter());
     partners.link();
     let Partners { shg, tlc, .. } = &partners;
@@ -133,7 +133,7 @@ fn a_window_leaves_the_house_its_response_time() {
 
 /// Neither a dismissal nor a direct message works.
 #[test]
-fn a_reviewed_group_can_not_drop_its_house() {
+fn a_reviewed_group_cannot_dismiss_an_active_overseer() {
     let partners = Partners::new();
     let Partners {
         world, shg, tlc, ..
@@ -159,7 +159,7 @@ fn a_reviewed_group_can_not_drop_its_house() {
 }
 
 #[test]
-fn a_house_ends_its_review_on_both_sides() {
+fn an_overseer_that_ends_its_review_unlinks_both_sides() {
     let partners = Partners::new();
     let Partners {
         world, shg, tlc, ..
@@ -186,7 +186,7 @@ fn a_house_ends_its_review_on_both_sides() {
 }
 
 #[test]
-fn an_offer_is_taken_back_by_who_made_it() {
+fn a_group_can_withdraw_its_own_oversight_offer() {
     let partners = Partners::founded(&shg_charter());
     let Partners { shg, tlc, .. } = &partners;
     partners.cell_decides(vec![appoint_house(shg, WEEK)]);
@@ -203,7 +203,7 @@ fn an_offer_is_taken_back_by_who_made_it() {
 /// A longer response time doesn't fit the windows in the charter, so the group can't offer the link and it can't be
 /// completed.
 #[test]
-fn a_house_comes_back_only_with_a_time_that_the_charter_leaves_it() {
+fn a_reappointed_overseers_response_time_must_fit_the_charter() {
     let partners = Partners::new();
     let Partners { shg, tlc, .. } = &partners;
     let everybody = partners.everybody();
@@ -232,7 +232,7 @@ fn a_house_comes_back_only_with_a_time_that_the_charter_leaves_it() {
 }
 
 #[test]
-fn one_decision_appoints_a_house_names_it_in_the_rules_and_seats_its_members() {
+fn one_decision_appoints_an_overseer_names_it_in_the_rules_and_seats_its_members() {
     let world = World::new();
     let [member, funder] = ["Member", "Funder"].map(|name| world.cosmos(name));
     let seats = Covers::Kinds(vec![ActionKind::Seats]);

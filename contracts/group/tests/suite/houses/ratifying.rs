@@ -21,7 +21,7 @@ impl Partners {
 }
 
 #[test]
-fn a_mirror_in_the_house_is_decided_by_its_upstream_policy() {
+fn a_ratification_is_decided_by_the_overseers_upstream_policy() {
     let partners = Partners::new();
     let state = partners.cell_state("Our cell");
     state.refer().ok();
@@ -48,7 +48,7 @@ fn a_mirror_in_the_house_is_decided_by_its_upstream_policy() {
 
 /// The electorate is the house's members at the start of the block in which it is asked.
 #[test]
-fn the_electorate_is_the_houses_own_when_it_is_asked() {
+fn a_ratification_uses_the_overseers_electorate_at_the_time_of_the_request() {
     let partners = Partners::new();
     let ann = partners.world.cosmos("Ann");
     let state = partners.cell_state("Our cell");
@@ -61,7 +61,7 @@ fn the_electorate_is_the_houses_own_when_it_is_asked() {
 }
 
 #[test]
-fn a_house_is_asked_in_the_first_half_of_the_buffer() {
+fn a_ratification_lapses_unless_requested_in_the_first_half_of_the_buffer() {
     let partners = Partners::new();
     let state = partners.cell_state("Our cell");
     let begun = state.view().stages[0].begun.unwrap();
@@ -73,7 +73,7 @@ fn a_house_is_asked_in_the_first_half_of_the_buffer() {
 }
 
 #[test]
-fn a_yes_that_comes_too_late_ratifies_nothing() {
+fn a_late_ratification_does_not_count() {
     let partners = Partners::new();
     let state = partners.cell_state("Our cell");
     state.refer().ok();
@@ -90,7 +90,7 @@ fn a_yes_that_comes_too_late_ratifies_nothing() {
 }
 
 #[test]
-fn there_is_nothing_to_veto_in_a_ratification() {
+fn a_ratification_request_cannot_be_vetoed() {
     let partners = Partners::new();
     let state = partners.cell_state("Our cell");
     state.refer().ok();
@@ -107,7 +107,7 @@ fn there_is_nothing_to_veto_in_a_ratification() {
 
 /// A silent house can't freeze the group. The third time, it only gets a notice, with three windows to react.
 #[test]
-fn a_house_that_sleeps_twice_is_told_the_third_time() {
+fn two_missed_ratifications_make_the_third_review_optimistic() {
     let partners = Partners::new();
     let Partners { world, shg, .. } = &partners;
     let first = partners.sleeps_over("Our cell");
@@ -135,7 +135,7 @@ fn a_house_that_sleeps_twice_is_told_the_third_time() {
 }
 
 #[test]
-fn a_house_that_wakes_up_may_still_stop_what_it_is_told() {
+fn an_overseer_can_still_veto_after_two_missed_ratifications() {
     let partners = Partners::new();
     partners.sleeps_over("Our cell");
     partners.world.advance(Seconds::days(8));
@@ -151,7 +151,7 @@ fn a_house_that_wakes_up_may_still_stop_what_it_is_told() {
 
 /// The house's response time must pass between two silences.
 #[test]
-fn silences_right_after_each_other_count_once() {
+fn missed_ratifications_within_one_response_time_count_once() {
     let partners = Partners::new();
     partners.sleeps_over("Our cell");
     partners.sleeps_over("Our cell");
@@ -163,7 +163,7 @@ fn silences_right_after_each_other_count_once() {
 /// Nobody votes on a rescinded decision. If that counted as silence, a cell could refer and rescind until its house
 /// seemed asleep.
 #[test]
-fn what_was_taken_back_is_no_silence() {
+fn a_rescinded_decision_is_not_a_missed_ratification() {
     let partners = Partners::new();
     let Partners {
         world, shg, tlc, ..
@@ -188,7 +188,7 @@ fn what_was_taken_back_is_no_silence() {
 
 /// Silences are counted per content hash, and an answer resets the count.
 #[test]
-fn an_answer_or_other_content_begins_anew() {
+fn missed_ratifications_are_counted_per_content_and_reset_by_an_answer() {
     let partners = Partners::new();
     partners.sleeps_over("Our cell");
     partners.world.advance(Seconds::days(8));
@@ -209,7 +209,7 @@ fn an_answer_or_other_content_begins_anew() {
 
 /// The house decides by consensus minus one. One block survives the resolving phase, and four of five ratify.
 #[test]
-fn four_ratify_over_a_block_that_stood_through_its_resolving() {
+fn an_overseer_using_consensus_minus_one_ratifies_despite_one_block() {
     let shg = shg_charter().with(|charter| {
         charter.upstream.round = folkmoot_group::charter::Round {
             resolving: Some(folkmoot_rules::Resolving {
@@ -245,7 +245,7 @@ fn four_ratify_over_a_block_that_stood_through_its_resolving() {
 
 /// The house's translation is irrelevant: its answer is yes or no as soon as the mirror is decided.
 #[test]
-fn a_house_that_splits_ratifies_once_it_has_decided() {
+fn an_overseer_with_a_split_translation_answers_yes_or_no() {
     let shg = shg_charter().translation(folkmoot_rules::Translation::Split {});
     let partners = Partners::with(tlc_charter, &shg);
     let state = partners.cell_state("Our cell");

@@ -10,7 +10,7 @@ use crate::world::houses::veto;
 /// A budget of 20,000 has a 14-day window. One stakeholder's concern extends it to 21 days and is answered. The window
 /// then ends and the budget is paid.
 #[test]
-fn a_budget_that_nobody_stops_is_paid_when_its_window_ends() {
+fn a_budget_that_nobody_vetoes_is_paid_when_its_window_ends() {
     let partners = Partners::new();
     let Partners {
         world,
@@ -92,7 +92,7 @@ fn a_vetoed_budget_is_never_paid() {
 
 /// The stakeholders can stop a decision, but can't open a proposal in the cell or spend its money.
 #[test]
-fn a_house_stops_and_never_forces() {
+fn an_overseer_can_veto_but_cannot_propose_or_spend() {
     let partners = Partners::new();
     let Partners {
         world,
@@ -150,7 +150,7 @@ fn a_house_stops_and_never_forces() {
 }
 
 #[test]
-fn a_cell_state_needs_the_houses_yes() {
+fn a_cell_state_document_needs_ratification() {
     let partners = Partners::new();
     let state = partners.cell_state("Our cell");
     state.refer().ok();
@@ -167,7 +167,7 @@ fn a_cell_state_needs_the_houses_yes() {
 }
 
 #[test]
-fn only_a_veto_with_a_ground_stops() {
+fn a_veto_must_be_the_only_action_and_cannot_be_withdrawn() {
     let partners = Partners::new();
     let budget = partners.noticed_budget(20_000);
     let mixed = vec![
@@ -186,7 +186,7 @@ fn only_a_veto_with_a_ground_stops() {
 
 /// A core member of the cell votes there and a contributor doesn't. Both have a stakeholder's rights in the house.
 #[test]
-fn who_sits_in_both_houses_has_the_rights_of_each() {
+fn a_member_of_both_groups_has_the_rights_of_each() {
     let partners = Partners::new();
     let Partners {
         shg, tlc, holders, ..

@@ -7,7 +7,7 @@ use super::*;
 
 /// Variation f: the roll-up comes after day 7.
 #[test]
-fn f_a_late_roll_up_is_recorded_and_not_counted() {
+fn a_late_roll_up_is_recorded_and_not_counted() {
     let venture = Venture::of_the_story();
     let Venture { world, oem, .. } = &venture;
     let joint = venture.proposes_bbq();
@@ -28,7 +28,7 @@ fn f_a_late_roll_up_is_recorded_and_not_counted() {
 
 /// Variation f: one second before day 7, the roll-up still counts.
 #[test]
-fn f_a_roll_up_in_the_last_second_counts() {
+fn a_roll_up_in_the_last_second_counts() {
     let venture = Venture::of_the_story();
     let joint = venture.proposes_bbq();
     let (in_oem, in_buddies) = venture.fans_out(&joint);
@@ -51,7 +51,7 @@ fn f_a_roll_up_in_the_last_second_counts() {
 
 /// Variation h: without a relayer, any member can make every call.
 #[test]
-fn h_members_make_every_call_themselves() {
+fn members_can_make_every_call_without_a_relayer() {
     let venture = Venture::of_the_story();
     let Venture {
         world,
@@ -94,7 +94,7 @@ fn h_members_make_every_call_themselves() {
 
 /// Variation i: a relayer can't reverse a vote, cast it twice, or cast it from outside.
 #[test]
-fn i_a_relayer_can_not_forge_or_double_a_vote() {
+fn a_relayer_cannot_forge_or_double_a_vote() {
     let venture = Venture::of_the_story();
     let Venture {
         world,
@@ -165,7 +165,7 @@ fn i_a_relayer_can_not_forge_or_double_a_vote() {
 
 /// Variation k: OEM is asked only on day 3, which is too late, so it counts as not asked.
 #[test]
-fn k_a_group_that_was_not_asked_in_time_stands_as_not_asked() {
+fn a_group_that_is_asked_too_late_counts_as_not_asked() {
     let venture = Venture::of_the_story();
     let Venture {
         world,
@@ -214,7 +214,7 @@ fn k_a_group_that_was_not_asked_in_time_stands_as_not_asked() {
 
 /// Variation k: asking fails at the exact midpoint of the buffer, and succeeds one second earlier.
 #[test]
-fn k_the_half_of_the_buffer_ends_at_its_instant() {
+fn fan_out_closes_halfway_through_the_relay_buffer() {
     let venture = Venture::of_the_story();
     let Venture {
         world,
@@ -236,7 +236,7 @@ fn k_the_half_of_the_buffer_ends_at_its_instant() {
 
 /// Variation k: nobody is asked.
 #[test]
-fn k_nobody_asked_is_no_quorum() {
+fn a_joint_proposal_has_no_quorum_if_no_group_is_asked() {
     let venture = Venture::of_the_story();
     let joint = venture.proposes_bbq();
     venture.world.advance_to(joint.view().ask_until);
@@ -271,7 +271,7 @@ fn a_second_fan_out_changes_nothing() {
 
 /// Variation l: Swim Buddies leave during the vote. They count as not cast, and the electorate is unchanged.
 #[test]
-fn l_a_group_that_leaves_mid_vote_counts_as_not_cast() {
+fn a_group_that_leaves_during_the_vote_counts_as_not_cast() {
     let venture = Venture::of_the_story();
     let Venture {
         world,
@@ -324,7 +324,7 @@ fn l_a_group_that_leaves_mid_vote_counts_as_not_cast() {
 
 /// Variation l: a ballot cast before leaving still counts.
 #[test]
-fn l_a_vote_cast_before_leaving_stands() {
+fn a_vote_cast_before_leaving_still_counts() {
     let venture = Venture::of_the_story();
     let Venture {
         joe,
@@ -352,7 +352,7 @@ fn l_a_vote_cast_before_leaving_stands() {
 
 /// A representative proposes for the group, and can't withdraw the proposal in their own name.
 #[test]
-fn a_representative_does_not_hold_the_groups_seat() {
+fn a_representative_cannot_act_as_the_groups_seat() {
     let venture = Venture::of_the_story();
     let Venture {
         joe,
@@ -378,7 +378,7 @@ fn a_representative_does_not_hold_the_groups_seat() {
 
 /// Votes on a withdrawn joint proposal get the verdict "superseded".
 #[test]
-fn a_group_takes_back_what_it_proposed() {
+fn a_group_can_withdraw_its_joint_proposal() {
     let venture = Venture::of_the_story();
     let Venture {
         joe,
@@ -421,7 +421,7 @@ fn a_group_takes_back_what_it_proposed() {
 
 /// No group can withdraw a decided proposal, not even the proposer.
 #[test]
-fn a_group_takes_back_neither_what_is_decided_nor_anothers() {
+fn a_group_cannot_withdraw_a_decided_proposal_or_another_groups() {
     let venture = Venture::of_the_story();
     let Venture {
         oem,
@@ -471,7 +471,7 @@ fn a_vote_on_a_proposal_that_ended_before_is_superseded() {
 
 /// Variation m: a stranger's contract asks OEM to open a mirror, or claims to have given it a seat.
 #[test]
-fn m_strangers_can_neither_ask_nor_seat_a_group() {
+fn a_stranger_can_neither_open_a_mirror_nor_seat_a_group() {
     let venture = Venture::of_the_story();
     let Venture { world, oem, .. } = &venture;
     let stranger = world.puppet("a stranger");
@@ -513,7 +513,7 @@ fn m_strangers_can_neither_ask_nor_seat_a_group() {
 /// Variation m: a real group admits OEM without its agreement. The seat is only an offer, has no vote and can't be
 /// asked.
 #[test]
-fn m_a_seat_without_consent_is_only_an_offer() {
+fn a_group_seat_is_only_an_offer_until_that_group_agrees() {
     let venture = Venture::of_the_story();
     let Venture {
         world, oem, joe, ..

@@ -5,7 +5,7 @@ use folkmoot_rules::ProposalId;
 
 /// Two groups decide to found a joint group, contribute to it, and are linked.
 #[test]
-fn both_groups_join_and_give() {
+fn both_groups_join_and_fund_the_joint_group() {
     let venture = Venture::founded(Terms::of_the_story());
     let Venture {
         oem,
@@ -60,7 +60,7 @@ fn both_groups_join_and_give() {
 }
 
 #[test]
-fn s1_two_groups_pay_for_their_barbecue() {
+fn two_groups_pay_for_their_barbecue() {
     let venture = Venture::of_the_story();
     let Venture {
         world,

@@ -59,7 +59,7 @@ fn federated() -> Federated {
 }
 
 #[test]
-fn g_signals_are_carried_through_three_levels() {
+fn votes_roll_up_through_three_levels() {
     let Federated {
         venture,
         federation,
@@ -120,7 +120,7 @@ fn g_signals_are_carried_through_three_levels() {
 
 /// A no from one of the two partners at the bottom becomes a no at the top.
 #[test]
-fn g_a_group_below_decides_for_the_committee_above() {
+fn a_no_at_the_bottom_level_becomes_a_no_at_the_top() {
     let Federated {
         venture,
         federation,
@@ -161,7 +161,7 @@ fn g_a_group_below_decides_for_the_committee_above() {
 
 /// On every level, the electorate comes from the block in which the topmost proposal opened.
 #[test]
-fn g_electorates_are_of_the_first_opening_on_every_level() {
+fn every_level_uses_the_electorate_from_the_top_proposals_opening() {
     let Federated {
         venture,
         federation,
@@ -195,7 +195,7 @@ fn g_electorates_are_of_the_first_opening_on_every_level() {
 
 /// Groups can't form a cycle, because upstream periods must strictly increase with each level.
 #[test]
-fn g_a_circle_of_groups_is_impossible() {
+fn groups_cannot_form_a_cycle() {
     let Federated {
         venture,
         federation,
@@ -242,7 +242,7 @@ fn g_a_circle_of_groups_is_impossible() {
 
 /// A mirror uses the charter that its group had when the topmost proposal opened.
 #[test]
-fn g_charters_are_of_the_first_opening_as_well() {
+fn every_level_uses_the_charter_from_the_top_proposals_opening() {
     let Federated {
         venture,
         federation,
@@ -292,7 +292,7 @@ fn g_charters_are_of_the_first_opening_as_well() {
 
 /// A group that had no voters when the topmost proposal opened can't be asked. The others can.
 #[test]
-fn g_a_group_without_an_electorate_is_not_asked() {
+fn a_group_without_an_electorate_is_not_asked() {
     let Federated {
         venture,
         federation,
@@ -345,7 +345,7 @@ fn g_a_group_without_an_electorate_is_not_asked() {
 
 /// The committee needs 7 days and relaying needs 4, so the federation's period must be at least 11.
 #[test]
-fn g_ten_days_are_too_short_for_seven_and_four() {
+fn a_federations_period_must_cover_its_members_lead_time_and_the_buffer() {
     let venture = Venture::of_the_story();
     let ten = charter()
         .decides(Rule::majority_of_all(), Seconds::days(10))
@@ -362,7 +362,7 @@ fn g_ten_days_are_too_short_for_seven_and_four() {
 
 /// On both levels, a group can be asked until the midpoint of the buffer and no later.
 #[test]
-fn g_the_last_moment_of_asking_is_the_same_on_two_levels() {
+fn fan_out_closes_halfway_through_the_buffer_on_both_levels() {
     let told = federated();
     let Venture {
         world,

@@ -26,7 +26,7 @@ const NO: Choice = Choice::No;
 const AS_TOLD: &[Choice] = &[YES, NO, YES, YES];
 
 #[test]
-fn variations_a_to_d_follow_the_ballots_and_the_charters() {
+fn the_joint_outcome_follows_each_groups_ballots_and_charter() {
     let story = Terms::of_the_story;
     let by_members = |rule: Rule| {
         let terms = story();
@@ -206,7 +206,7 @@ fn plays_out(case: Case) {
 
 /// Variation e: a six-day joint period doesn't leave three days for the groups and four for relaying.
 #[test]
-fn e_a_joint_period_too_short_for_its_groups_is_refused() {
+fn a_joint_period_too_short_for_its_groups_is_refused() {
     let venture = Venture::founded(Terms::of_the_story());
     let Venture {
         world,
@@ -232,7 +232,7 @@ fn e_a_joint_period_too_short_for_its_groups_is_refused() {
 
 /// Variation e: an existing committee can't amend its charter to such a period either.
 #[test]
-fn e_a_charter_that_breaks_an_agreed_lead_time_is_refused() {
+fn a_charter_that_breaks_an_agreed_lead_time_is_refused() {
     let venture = Venture::of_the_story();
     let Venture {
         joe,
@@ -262,7 +262,7 @@ fn e_a_charter_that_breaks_an_agreed_lead_time_is_refused() {
 
 /// Variation j: the event is a disaster and empties the joint treasury. The groups' own treasuries are untouched.
 #[test]
-fn j_a_joint_group_never_reaches_its_members_treasuries() {
+fn a_joint_group_cannot_spend_its_members_treasuries() {
     let venture = Venture::of_the_story();
     let Venture { world, oem, .. } = &venture;
     venture

@@ -80,7 +80,7 @@ fn concerns_are_raised_and_taken_back_by_order() {
 
 /// An order for one group is invalid in another, because the signature covers the group, the seat and the chain.
 #[test]
-fn an_order_counts_in_its_own_group_alone() {
+fn an_order_is_refused_in_another_group() {
     let (lodge, budget) = noticed(Kind::Passkey);
     let Lodge {
         world, key, group, ..

@@ -56,7 +56,7 @@ fn an_order_signed_for_something_else_is_refused() {
 
 /// The order's own fields are wrong.
 #[test]
-fn an_order_that_names_the_wrong_things_is_refused_by_name() {
+fn an_order_with_a_wrong_field_is_refused_with_the_reason() {
     let lodge = Lodge::new(Kind::Typed);
     let Lodge {
         world, key, group, ..
@@ -97,7 +97,7 @@ fn an_order_that_names_the_wrong_things_is_refused_by_name() {
 
 /// An order can't contain a message that isn't a seat's action.
 #[test]
-fn no_order_carries_what_is_no_act_of_a_seat() {
+fn an_order_cannot_contain_a_message_that_is_not_a_seats_action() {
     let lodge = Lodge::new(Kind::Typed);
     let Lodge { key, group, .. } = &lodge;
     let template = group.order(1, 1, ExecuteMsg::Leave {}).signed_by(&[key]);
@@ -139,7 +139,7 @@ fn no_order_carries_what_is_no_act_of_a_seat() {
 
 /// A rejected order doesn't affect the others, and can be submitted again.
 #[test]
-fn orders_count_in_any_order_each_once() {
+fn orders_execute_in_any_sequence_and_each_only_once() {
     let lodge = Lodge::new(Kind::Passkey);
     let Lodge {
         world, key, group, ..
@@ -173,7 +173,7 @@ fn orders_count_in_any_order_each_once() {
 
 /// An earlier order in the batch can invalidate a later one.
 #[test]
-fn an_order_before_it_may_end_what_it_stands_on() {
+fn an_earlier_order_in_a_batch_can_invalidate_a_later_one() {
     let lodge = Lodge::new(Kind::Typed);
     let Lodge { key, group, .. } = &lodge;
     let leave = group.order(1, 1, ExecuteMsg::Leave {}).signed_by(&[key]);
@@ -190,7 +190,7 @@ fn an_order_before_it_may_end_what_it_stands_on() {
 
 /// New orders clear out the records of expired ones.
 #[test]
-fn expired_orders_are_forgotten() {
+fn records_of_expired_orders_are_pruned() {
     let lodge = Lodge::new(Kind::Typed);
     let Lodge {
         world, key, group, ..
@@ -212,7 +212,7 @@ fn expired_orders_are_forgotten() {
 }
 
 #[test]
-fn a_batch_of_none_or_too_many_is_refused() {
+fn empty_and_oversized_order_batches_are_refused() {
     let lodge = Lodge::new(Kind::Typed);
     let Lodge { key, group, .. } = &lodge;
     let order = group.order(1, 1, propose("Once")).signed_by(&[key]);
@@ -271,7 +271,7 @@ fn a_smart_accounts_signature_is_refused_by_name() {
 
 /// If the action ran in a submessage, the chain would hide the contract's error text.
 #[test]
-fn a_refused_act_is_told_in_the_contracts_own_words() {
+fn a_refused_order_reports_the_contracts_error_text() {
     let lodge = Lodge::new(Kind::Typed);
     let Lodge {
         key, ann, group, ..
@@ -313,7 +313,7 @@ fn attributes<'a>(events: &'a [Event], ty: &str, key: &str) -> Vec<&'a str> {
 /// An order that sends coins or messages runs in a submessage, which is reverted if the recipient rejects it. Later
 /// orders in the batch do too, so that all run in sequence.
 #[test]
-fn what_others_refuse_is_undone_and_orders_are_done_in_turn() {
+fn an_order_that_its_recipient_rejects_is_reverted_and_later_orders_run_in_sequence() {
     let lodge = Lodge::new(Kind::Typed);
     let Lodge {
         world,

@@ -30,7 +30,7 @@ fn every_passkey_of_the_vectors_is_admitted() {
 }
 
 #[test]
-fn what_is_no_point_of_the_curve_is_no_passkey() {
+fn a_passkey_that_is_not_a_point_on_the_curve_is_refused() {
     let lodge = Lodge::new(Kind::Typed);
     let point = Key::new(Kind::Passkey, "a point").wallet();
     let off_curve = (0..=255)

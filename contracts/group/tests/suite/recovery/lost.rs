@@ -60,7 +60,7 @@ fn the_notice_is_the_key_notice_but_at_least_a_week() {
 }
 
 #[test]
-fn the_weight_stays_where_seats_weigh_by_contribution() {
+fn recovery_keeps_a_weight_that_is_based_on_contributions() {
     let world = World::new();
     let [ann, ben, cleo, new] = ["Ann", "Ben", "Cleo", "new"].map(|name| world.cosmos(name));
     let rules = charter()

@@ -20,7 +20,7 @@ fn trio() -> Trio {
 
 /// Once the window ends without an objection, anybody can confirm the nominee, with no vote.
 #[test]
-fn nobody_objects_and_the_role_is_filled() {
+fn a_nominee_without_objections_can_be_confirmed() {
     let trio = trio();
     let group = &trio.group;
     trio.ann.nominates(group, "speaker", 2).ok();
@@ -80,7 +80,7 @@ fn one_objection_stops_a_nomination() {
 
 /// An unconfirmed nomination expires one window after its own window ends.
 #[test]
-fn a_nomination_does_not_last_for_ever() {
+fn an_unconfirmed_nomination_expires() {
     let trio = trio();
     trio.ann.nominates(&trio.group, "speaker", 2).ok();
     let nominated = trio.group.role("speaker").nominations.remove(0);
@@ -124,7 +124,7 @@ fn only_core_seats_nominate_and_object() {
 
 /// By the end of the window, the place may be taken or the nominee may have left.
 #[test]
-fn a_place_is_filled_once() {
+fn a_nominee_is_not_confirmed_if_the_place_is_taken_or_the_nominee_has_left() {
     let trio = trio();
     let group = &trio.group;
     trio.ann.nominates(group, "speaker", 2).ok();
@@ -145,7 +145,7 @@ fn a_place_is_filled_once() {
 /// When the list is full, the busiest nominator's newest nomination gives way. Stopped nominations and departed
 /// nominees take no slot.
 #[test]
-fn one_seat_does_not_take_all_places() {
+fn one_nominator_cannot_fill_the_list_of_nominations() {
     let trio = trio();
     let (world, group) = (&trio.world, &trio.group);
     let onlookers = world.crowd("onlooker", MAX_NOMINATIONS + 3);
@@ -192,7 +192,7 @@ fn one_seat_does_not_take_all_places() {
 
 /// Stopped nominations have the same limit as open ones. Those that expire first are dropped.
 #[test]
-fn stopped_nominations_do_not_grow_without_end() {
+fn stopped_nominations_are_limited_in_number() {
     let trio = trio();
     let (world, group) = (&trio.world, &trio.group);
     let onlookers = world.crowd("onlooker", MAX_NOMINATIONS + 2);

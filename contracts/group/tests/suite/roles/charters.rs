@@ -132,7 +132,7 @@ fn office(kinds: Vec<ActionKind>, kind: ElectorateKind) -> CharterBuilder {
 
 /// An office may be vacant, so it can't decide on offices, membership or the charter, or be the catch-all procedure.
 #[test]
-fn no_office_decides_what_a_group_needs_to_go_on() {
+fn an_office_cannot_decide_offices_membership_or_the_charter() {
     let planners = || ElectorateKind::Role("planner".into());
     for kind in [planners(), ElectorateKind::Representatives] {
         for (own, word) in [
@@ -174,7 +174,7 @@ fn a_procedure_names_only_roles_of_its_charter() {
 
 /// A role filled by acclamation can't spend, either through an allowance or by its holders' vote.
 #[test]
-fn coins_never_move_because_nobody_spoke() {
+fn a_role_filled_by_acclamation_cannot_spend() {
     refused(
         &charter().role(Role {
             allowance: allowance(5, DAY),
@@ -206,7 +206,7 @@ fn coins_never_move_because_nobody_spoke() {
 
 /// Group seats don't vote on an office's proposals, so its period needn't allow for their lead times.
 #[test]
-fn an_office_need_not_wait_for_groups() {
+fn an_offices_period_need_not_cover_member_groups_lead_times() {
     let world = World::new();
     let [ann, dan] = ["Ann", "Dan"].map(|name| world.cosmos(name));
     let child = world.group("Child").people([&ann]).found();

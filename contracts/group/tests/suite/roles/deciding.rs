@@ -156,7 +156,7 @@ fn a_lapsed_term_is_not_counted() {
 
 /// While a role is vacant, its proposals are rejected with a reason. Filling it or changing the rules needs no holder.
 #[test]
-fn a_vacancy_blocks_nothing_else() {
+fn a_vacant_role_blocks_only_its_own_proposals() {
     let trio = trio();
     let group = &trio.group;
     trio.ann
@@ -220,7 +220,7 @@ fn representatives_decide_their_own_matters() {
 
 /// If group seats decide on the charter and none is left, the core seats decide instead.
 #[test]
-fn group_seats_that_are_gone_lock_nothing() {
+fn core_seats_decide_if_no_group_seat_is_left() {
     let trio = Trio::with(&charter().group_seats_only());
     trio.ann
         .tries_to_propose(&trio.group, spec("Alone", vec![]))

@@ -136,7 +136,7 @@ fn a_holder_may_resign_at_any_time() {
 /// A role has as many apprenticeships as places. A holder can't be an apprentice, and an apprentice who gets the role
 /// stops being one.
 #[test]
-fn an_apprentice_learns_until_they_hold_the_role() {
+fn an_apprenticeship_ends_when_the_apprentice_gets_the_role() {
     let trio = Trio::with(&charter().role(hosts()).role(role("scribe")));
     let group = &trio.group;
     group.decides(
@@ -169,7 +169,7 @@ fn an_apprentice_learns_until_they_hold_the_role() {
 
 /// A role ends when an amendment removes it, and continues if the amendment keeps its name.
 #[test]
-fn a_role_ends_with_its_charter() {
+fn a_role_ends_when_an_amendment_removes_it() {
     let rules = charter().role(hosts()).role(role("scribe"));
     let trio = Trio::with(&rules);
     let group = &trio.group;
@@ -196,7 +196,7 @@ fn a_role_ends_with_its_charter() {
 
 /// A seat of any standing can hold a role. A group can't, because it acts only through its decisions.
 #[test]
-fn a_group_is_in_no_role() {
+fn a_group_cannot_hold_a_role() {
     let trio = Trio::with_role(hosts());
     let union = trio
         .world

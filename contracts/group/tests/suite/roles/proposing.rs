@@ -49,7 +49,7 @@ fn core_seats_propose_unless_the_charter_says_otherwise() {
 
 /// Proposing gives no vote, but the proposer can withdraw the proposal.
 #[test]
-fn a_standing_and_closer_ones_propose() {
+fn a_charter_can_let_seats_down_to_a_given_standing_propose() {
     let (trio, [carl, olga]) = opened_to(Proposers::Standing(Standing::Contributor));
     let group = &trio.group;
     trio.ann.proposes(group, "A plan", vec![]);
@@ -80,7 +80,7 @@ fn a_standing_and_closer_ones_propose() {
 
 /// Role holders or representatives can propose regardless of standing. A core seat without the office can't.
 #[test]
-fn holders_of_an_office_propose() {
+fn a_charter_can_let_only_an_offices_holders_propose() {
     let (trio, [carl, _]) = opened_to(Proposers::Role("planner".into()));
     let group = &trio.group;
     trio.ann
@@ -103,7 +103,7 @@ fn holders_of_an_office_propose() {
 
 /// Any core seat can propose an amendment, admission, appointment or rescission, but not bundled with other actions.
 #[test]
-fn no_charter_can_keep_its_core_seats_from_changing_it() {
+fn core_seats_can_always_propose_to_change_the_charter() {
     let closed = || Proposers::Role("nobody".into());
     let rules = charter()
         .role(role("nobody"))
@@ -187,7 +187,7 @@ fn anybody_proposes_with_a_deposit() {
 
 /// The deposit is reserved while the proposal is live, and is returned once, whatever the outcome.
 #[test]
-fn a_deposit_goes_back_when_the_proposal_has_ended() {
+fn a_deposit_is_returned_once_the_proposal_has_ended() {
     let deposit = cosmwasm_std::coin(50, DENOM);
     let (trio, _) = opened_to(Proposers::Anybody { deposit });
     let group = &trio.group;
@@ -217,7 +217,7 @@ fn a_deposit_goes_back_when_the_proposal_has_ended() {
 
 /// Nobody else can withdraw the proposal.
 #[test]
-fn who_left_the_deposit_may_withdraw() {
+fn only_the_depositor_can_withdraw_the_proposal() {
     let deposit = cosmwasm_std::coin(50, DENOM);
     let (trio, _) = opened_to(Proposers::Anybody { deposit });
     let group = &trio.group;

@@ -65,7 +65,7 @@ fn holders_spend_up_to_the_allowance_together() {
 
 /// Periods run back to back from the first payment, and any unused amount lapses.
 #[test]
-fn an_allowance_begins_anew_with_each_period() {
+fn an_allowance_resets_each_period() {
     let trio = trio();
     let (group, grocer) = (&trio.group, trio.world.account("grocer"));
     let start = trio.world.now();
@@ -86,7 +86,7 @@ fn an_allowance_begins_anew_with_each_period() {
 /// A payment needs a holder, a role with an allowance, the right denomination and a reason. A relayer's account can't
 /// spend.
 #[test]
-fn nobody_but_a_holder_spends() {
+fn only_a_holder_can_spend_an_allowance() {
     let trio = trio();
     let (group, grocer) = (&trio.group, trio.world.account("grocer"));
     let relayer = trio.world.cosmos("a relayer");
@@ -126,7 +126,7 @@ fn nobody_but_a_holder_spends() {
 
 /// Changing the holder doesn't reset the allowance.
 #[test]
-fn a_new_holder_has_what_is_left() {
+fn a_change_of_holder_does_not_reset_the_allowance() {
     let trio = trio();
     let (group, grocer) = (&trio.group, trio.world.account("grocer"));
     trio.ann.spends(group, "cook", &grocer, 90).ok();
@@ -140,7 +140,7 @@ fn a_new_holder_has_what_is_left() {
 
 /// A payment that exceeds the common fund fails, and doesn't count against the allowance.
 #[test]
-fn an_allowance_pays_only_what_is_there() {
+fn an_allowance_payment_cannot_exceed_the_common_fund() {
     let trio = trio();
     let (group, grocer) = (&trio.group, trio.world.account("grocer"));
     group.decides(

@@ -111,7 +111,7 @@ fn a_core_team_has_a_limit() {
 
 /// A group seat counts towards the limit once the group joins.
 #[test]
-fn a_group_joins_no_full_core_team() {
+fn a_group_cannot_join_if_the_core_seats_are_at_their_limit() {
     let trio = Trio::with(&charter());
     let lead = Seconds::days(3);
     let rules = charter()

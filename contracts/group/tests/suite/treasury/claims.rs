@@ -36,7 +36,7 @@ fn a_claim_is_paid_once_and_to_its_owner_only() {
 
 /// A call pays one claimant in one denomination, so a failing transfer blocks no other.
 #[test]
-fn each_claim_is_paid_for_itself() {
+fn a_failing_claim_does_not_block_other_claims() {
     let cell = Cell::pledged();
     let (person, seat) = cell.stakeholder(0);
     person
@@ -96,7 +96,7 @@ fn claims_are_listed_page_by_page() {
 
 /// The money is still in the group's account, but no longer belongs to the group.
 #[test]
-fn claims_are_no_part_of_the_common_fund() {
+fn claims_are_not_part_of_the_common_fund() {
     let cell = Cell::pledged();
     cell.stakeholder(0).0.leaves(&cell.group).ok();
     assert_eq!(

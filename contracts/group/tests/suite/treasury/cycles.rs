@@ -50,7 +50,7 @@ fn five_stakes_a_pool_a_budget_and_an_exit() {
 
 /// Spending stops at exactly the second at which sharing becomes possible.
 #[test]
-fn a_cycle_ends_at_its_instant() {
+fn spending_from_a_pool_stops_exactly_when_its_cycle_ends() {
     let (cell, ends_at) = Cell::in_a_cycle();
     let (_, seat) = cell.stakeholder(0);
     let payee = cell.world.account("a payee");
@@ -85,7 +85,7 @@ fn a_cycle_ends_at_its_instant() {
 
 /// Money in a cycle stays until it ends, even for a member who leaves. Free stake can be withdrawn.
 #[test]
-fn what_is_committed_can_not_be_taken_back_before_the_end() {
+fn committed_money_cannot_be_withdrawn_before_the_cycle_ends() {
     let (cell, _) = Cell::in_a_cycle();
     let (person, seat) = cell.stakeholder(0);
     person
@@ -180,7 +180,7 @@ fn a_gift_to_another_group_may_come_from_a_pool() {
 
 /// A denomination has one cycle at a time, which needs pledges and an end time within the limit.
 #[test]
-fn what_can_not_be_opened_is_refused() {
+fn an_invalid_cycle_is_refused() {
     let cell = Cell::new();
     let everybody = cell.everybody();
     let soon = cell.world.now() + CYCLE.0;
@@ -208,7 +208,7 @@ fn what_can_not_be_opened_is_refused() {
 
 /// A pledge made after the opening is for the next cycle, and gives no weight in the current one.
 #[test]
-fn nobody_joins_a_cycle_after_its_opening() {
+fn a_pledge_after_the_opening_is_for_the_next_cycle() {
     let (cell, ends_at) = Cell::in_a_cycle();
     let (person, seat) = cell.stakeholder(0);
     person.pledges(&cell.group, 4_000).ok();
@@ -235,7 +235,7 @@ fn nobody_joins_a_cycle_after_its_opening() {
 
 /// A record that hasn't been updated for two cycles settles both.
 #[test]
-fn a_share_waits_for_as_long_as_it_must() {
+fn shares_of_two_ended_cycles_are_settled_together() {
     let (cell, ends_at) = Cell::in_a_cycle();
     let (person, seat) = cell.stakeholder(0);
     person.pledges(&cell.group, 1_000).ok();
@@ -255,7 +255,7 @@ fn a_share_waits_for_as_long_as_it_must() {
 
 /// Shares are rounded down, and the remainder goes to the common fund.
 #[test]
-fn dust_joins_the_common_fund_with_the_last_share() {
+fn rounding_remainders_go_to_the_common_fund_with_the_last_share() {
     let cell = Cell::new();
     let pledges = [1, 1, 1];
     for (person, pledge) in cell.stakeholders.iter().zip(pledges) {
@@ -321,7 +321,7 @@ fn opening_a_cycle_is_decided_by_its_procedure() {
 
 /// Ten small spends count as one large one, even if each draws on a pool.
 #[test]
-fn ten_small_spends_from_a_pool_do_not_slip_under_the_bar() {
+fn small_spends_from_a_pool_are_summed_when_choosing_the_procedure() {
     let world = World::new();
     let people = world.crowd("member", 4);
     let bar = charter().procedure(

@@ -40,7 +40,7 @@ fn comes_back(world: &World, group: &Group, heir: &cosmwasm_std::Addr, amount: u
 
 /// A joint committee whose cells never join returns its founder's money.
 #[test]
-fn coins_of_a_subgroup_that_nobody_joins_come_back() {
+fn a_subgroup_that_nobody_joins_returns_its_coins() {
     let trio = Trio::new();
     let Trio { world, group, .. } = &trio;
     group.receives(1_000);
@@ -73,7 +73,7 @@ impl Trio {
 /// Covers groups that never could decide: funded too early, never founded, with an outside admin, or with only
 /// observers.
 #[test]
-fn coins_of_a_group_that_never_began_come_back() {
+fn a_group_that_never_could_decide_returns_its_coins() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     let cell = world.group("Cell").people([&ann]).found();
@@ -122,7 +122,7 @@ fn winds_up_named(world: &World, group: &Group) -> Attempt {
 
 /// A sealed group with voters can't be wound up just because it was idle for a year.
 #[test]
-fn who_could_decide_is_not_wound_up() {
+fn an_idle_group_with_voters_cannot_be_wound_up() {
     let trio = Trio::new();
     let Trio { world, group, .. } = &trio;
     world.mint_coins(&group.address, money(9));
@@ -195,7 +195,7 @@ impl Staked {
 
 /// Free stake, a pledge and a share of a running cycle all come back, with no decision by the cell or the union.
 #[test]
-fn what_an_ended_group_has_above_comes_back() {
+fn an_ended_group_recovers_its_stake_from_its_parent() {
     let staked = Staked::new();
     let Staked {
         world,
@@ -233,7 +233,7 @@ fn what_an_ended_group_has_above_comes_back() {
 
 /// The message can't be used to call a stranger's contract.
 #[test]
-fn an_ended_group_asks_groups_only() {
+fn an_ended_group_cannot_be_made_to_call_an_untrusted_contract() {
     let staked = Staked::new();
     let Staked {
         world, ann, cell, ..
@@ -249,7 +249,7 @@ fn an_ended_group_asks_groups_only() {
 
 /// If a parent has changed to untrusted code since linking, no more can be staked, but everything can be withdrawn.
 #[test]
-fn a_stake_goes_into_trusted_code_only() {
+fn a_group_can_stake_only_in_a_parent_with_trusted_code() {
     let staked = Staked::new();
     let Staked {
         world,

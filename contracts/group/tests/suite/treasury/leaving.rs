@@ -8,7 +8,7 @@ use super::Cell;
 use crate::world::{Funds, World, actions, charter, open_cycle, spend_from_pool};
 
 #[test]
-fn who_leaves_gets_the_free_stake_now_and_the_share_at_the_end() {
+fn a_leaver_gets_the_free_stake_at_once_and_the_share_when_the_cycle_ends() {
     let (cell, ends_at) = Cell::in_a_cycle();
     let (person, seat) = cell.stakeholder(0);
     person.leaves(&cell.group).ok();
@@ -37,7 +37,7 @@ fn who_leaves_gets_the_free_stake_now_and_the_share_at_the_end() {
 
 /// Leaving records a claim and pays nobody, so a failing transfer can't block it.
 #[test]
-fn leaving_sends_no_coin() {
+fn leaving_records_a_claim_and_sends_no_coins() {
     let (cell, _) = Cell::in_a_cycle();
     let left = cell.stakeholder(0).0.leaves(&cell.group).ok();
     assert!(left.events.iter().all(|event| event.ty != "transfer"));
@@ -51,7 +51,7 @@ fn leaving_sends_no_coin() {
 }
 
 #[test]
-fn who_leaves_before_the_opening_is_not_in_the_cycle() {
+fn a_member_who_leaves_before_the_opening_is_not_in_the_cycle() {
     let cell = Cell::pledged();
     cell.stakeholder(0).0.leaves(&cell.group).ok();
     assert_eq!(cell.claim_of(0), 10_000);
@@ -61,7 +61,7 @@ fn who_leaves_before_the_opening_is_not_in_the_cycle() {
 
 /// Anybody can trigger the payment of an expelled seat's stake.
 #[test]
-fn who_is_expelled_loses_no_coin() {
+fn an_expelled_member_gets_the_whole_stake_back() {
     let (cell, ends_at) = Cell::in_a_cycle();
     let (person, seat) = cell.stakeholder(0);
     let expel = Action::RemoveSeat { seat };
@@ -82,7 +82,7 @@ fn who_is_expelled_loses_no_coin() {
 
 /// A readmitted member gets a new seat, and the first seat's claims are still paid.
 #[test]
-fn a_new_seat_of_the_same_person_is_another_claimant() {
+fn a_readmitted_members_old_claims_stay_with_the_old_seat() {
     let (cell, ends_at) = Cell::in_a_cycle();
     let (person, seat) = cell.stakeholder(0);
     person.leaves(&cell.group).ok();
@@ -102,7 +102,7 @@ fn a_new_seat_of_the_same_person_is_another_claimant() {
 
 /// Every coin reaches its owner even when the last member leaves, and the common fund stays intact.
 #[test]
-fn when_all_leave_each_has_what_was_theirs() {
+fn every_member_gets_their_coins_back_when_all_leave() {
     let (cell, ends_at) = Cell::in_a_cycle();
     cell.group.receives(77);
     let payee = cell.world.account("a payee");
@@ -132,7 +132,7 @@ fn when_all_leave_each_has_what_was_theirs() {
 
 /// After the sunset, anybody can trigger the payment of each stake and share, and the rest goes to the heir.
 #[test]
-fn cycles_end_with_the_group() {
+fn stakes_and_shares_are_paid_out_after_the_sunset() {
     let world = World::new();
     let people = world.crowd("member", 2);
     let heir = world.account("the founding group");
@@ -167,7 +167,7 @@ fn cycles_end_with_the_group() {
 
 /// When the last voting seat leaves, stakes stay with their owners and the rest goes to the heir.
 #[test]
-fn the_last_seat_leaves_no_coin_behind() {
+fn the_heir_gets_the_rest_when_the_last_voting_seat_leaves() {
     let (cell, ends_at) = Cell::in_a_cycle();
     let heir = cell.world.account("founder of Top Level Cell");
     cell.group.receives(77);

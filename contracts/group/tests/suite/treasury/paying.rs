@@ -46,7 +46,7 @@ fn a_seat_of_keys_is_paid_to_its_first_cosmos_wallet() {
 }
 
 #[test]
-fn another_address_holds_after_the_key_notice() {
+fn a_new_payout_address_applies_after_the_key_notice() {
     let two = Two::new();
     let safe = two.world.account("a safe");
     two.first.names_pay_out(&two.group, &safe).ok();
@@ -90,7 +90,7 @@ fn a_stolen_wallet_can_not_redirect_the_money() {
 
 /// An address that took effect before the seat ended still applies.
 #[test]
-fn who_left_is_paid_to_the_address_in_force() {
+fn a_former_member_is_paid_at_the_address_that_was_in_force() {
     let two = Two::new();
     let safe = two.world.account("a safe");
     two.first.names_pay_out(&two.group, &safe).ok();
@@ -101,7 +101,7 @@ fn who_left_is_paid_to_the_address_in_force() {
 }
 
 #[test]
-fn a_pay_out_address_is_another_account() {
+fn a_payout_address_must_be_valid_and_not_the_groups_own() {
     let two = Two::new();
     two.first
         .names_pay_out(&two.group, &two.group.address)
@@ -146,7 +146,7 @@ fn the_last_wallet_that_can_be_paid_is_not_dropped_from_a_staked_seat() {
 /// A wallet whose removal is announced doesn't count as a pay-out address, so nobody can add a stake that could never
 /// be withdrawn.
 #[test]
-fn a_seat_that_could_soon_be_paid_nowhere_takes_no_stake() {
+fn a_seat_that_is_losing_its_last_payable_wallet_refuses_stakes() {
     let world = World::new();
     let [ann, ben] = ["Ann", "Ben"].map(|name| world.cosmos(name));
     let key = Key::new(Kind::Typed, "Ann's other");
@@ -178,7 +178,7 @@ fn a_seat_that_could_soon_be_paid_nowhere_takes_no_stake() {
 
 /// A new holder without a Cosmos wallet doesn't affect where the previous holder is paid.
 #[test]
-fn what_a_holder_owns_is_paid_to_them_whoever_comes_after() {
+fn a_former_holder_is_paid_at_their_own_address_after_a_change_of_holder() {
     let two = Two::new();
     let moved = folkmoot_group::action::Action::ChangeSeat {
         seat: SeatId(1),

@@ -9,7 +9,7 @@ use crate::world::{Person, open_cycle, spec};
 
 /// The former holder's pledge never counts for the new holder, whether or not the former holder left money behind.
 #[test]
-fn a_new_holder_counts_by_its_own_pledge() {
+fn a_former_holders_pledge_does_not_count_for_the_new_holder() {
     for takes_all_back in [false, true] {
         let partners = Partners::new(None);
         let Partners {
@@ -62,7 +62,7 @@ fn a_new_holder_counts_by_its_own_pledge() {
 /// The former holder's contribution to the running cycle doesn't count either, so the new holder starts like a
 /// newcomer.
 #[test]
-fn a_new_holder_weighs_nothing_until_the_next_cycle() {
+fn a_new_holder_gets_no_weight_from_the_running_cycle() {
     let partners = Partners::new(None);
     let Partners { world, group, .. } = &partners;
     partners.commit(&[100, 100, 300]);
@@ -87,7 +87,7 @@ fn a_new_holder_weighs_nothing_until_the_next_cycle() {
 /// Pledges are capped as of the proposal's opening. A text amended into a cycle would use pledges from when nobody
 /// expected one.
 #[test]
-fn no_text_becomes_the_opening_of_a_cycle() {
+fn a_statement_cannot_be_amended_into_the_opening_of_a_cycle() {
     let round = Round {
         resolving: Some(Resolving {
             period: Seconds::days(2),

@@ -9,7 +9,7 @@ use super::{Cell, FIRST_STAKEHOLDER};
 use crate::world::{Funds, World, actions, charter, money};
 
 #[test]
-fn stakes_and_gifts_are_told_apart() {
+fn stakes_and_contributions_are_accounted_separately() {
     let cell = Cell::new();
     let (person, seat) = cell.stakeholder(0);
     cell.group.receives(500);
@@ -28,7 +28,7 @@ fn stakes_and_gifts_are_told_apart() {
 
 /// The common fund is whatever isn't reserved, so it includes coins sent without a message.
 #[test]
-fn coins_sent_unasked_are_common_fund() {
+fn coins_sent_by_bank_transfer_count_as_common_fund() {
     let cell = Cell::pledged();
     let stranger = cell.world.account("a stranger");
     cell.world.mint(&stranger, 70);
@@ -75,7 +75,7 @@ fn a_group_that_is_not_ready_takes_no_stake() {
 }
 
 #[test]
-fn a_free_stake_is_taken_back_at_once_and_no_coin_more() {
+fn a_free_stake_can_be_withdrawn_at_once_up_to_its_amount() {
     let cell = Cell::new();
     let (person, seat) = cell.stakeholder(0);
     let (_, other) = cell.stakeholder(1);
@@ -228,7 +228,7 @@ fn gifts_and_calls_do_not_touch_a_free_stake_either() {
 
 /// The charter requires a majority, so one partner can't spend alone, whatever either has staked.
 #[test]
-fn of_two_partners_none_spends_against_the_others_no() {
+fn one_of_two_partners_cannot_spend_alone() {
     let world = World::new();
     let [ann, ben] = ["Ann", "Ben"].map(|name| world.cosmos(name));
     let partners = charter().decides(

@@ -162,7 +162,7 @@ fn tokens_that_are_not_there_are_not_paid() {
 
 /// A token transfer falls under the procedure for calls, and can't be bundled with a coin payment.
 #[test]
-fn tokens_do_not_go_round_a_procedure() {
+fn a_token_transfer_falls_under_the_procedure_for_calls() {
     let club = Club::new();
     let mixed = vec![
         actions::call(&club.token, &transfer(&club.people[0].address, 60), 0),

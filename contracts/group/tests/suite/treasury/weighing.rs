@@ -104,7 +104,7 @@ fn seats_weigh_what_they_committed_at_the_opening() {
 }
 
 #[test]
-fn a_cap_holds_for_contributions_too() {
+fn the_weight_cap_also_applies_to_contributions() {
     let partners = Partners::new(Some(400));
     partners.commit(&[600, 300, 1]);
     assert_eq!(partners.weights(), [400, 300, 1]);
@@ -159,7 +159,7 @@ fn a_group_in_which_only_observers_pledge_still_decides() {
 
 /// The remaining seats weigh equally, so the group isn't locked.
 #[test]
-fn the_group_decides_on_when_its_contributors_have_left() {
+fn the_remaining_seats_weigh_equally_when_all_contributors_have_left() {
     let partners = Partners::new(None);
     partners.commit(&[600, 0, 0]);
     assert_eq!(partners.weights(), [600, 0, 0]);
@@ -238,7 +238,7 @@ fn only_the_denomination_of_the_charter_weighs() {
 }
 
 #[test]
-fn a_charter_that_does_not_say_what_counts_is_refused() {
+fn weighting_by_contribution_needs_a_valid_denomination() {
     let world = World::new();
     let people = world.crowd("partner", 2);
     let cases = [
@@ -267,7 +267,7 @@ fn founds(world: &World, group: &Group, msg: &ExecuteMsg) -> Attempt {
 
 /// Reweighting reads every seat, so their number is limited under this weighting. Leaving then never hits the limit.
 #[test]
-fn so_many_seats_as_can_be_weighed() {
+fn weighting_by_contribution_limits_the_number_of_seats() {
     let world = World::new().without_dumps();
     let limit = usize::try_from(MAX_REWEIGHED_SEATS).unwrap();
     let people = world.crowd("partner", limit + 1);
@@ -285,7 +285,7 @@ fn so_many_seats_as_can_be_weighed() {
 /// Ended seats don't count towards the limit. A former holder's seat can't stop anybody from leaving, and past members
 /// can't prevent a change of weighting.
 #[test]
-fn seats_that_have_ended_make_room_among_those_that_are_weighed() {
+fn ended_seats_do_not_count_towards_the_reweighting_limit() {
     let world = World::new().without_dumps();
     let limit = usize::try_from(MAX_REWEIGHED_SEATS).unwrap();
     let people = world.crowd("partner", limit + 2);
@@ -397,7 +397,7 @@ fn groups_stake_and_pledge_by_their_own_decisions() {
 
 /// The extra amount remains a stake, and buys no votes.
 #[test]
-fn what_is_pledged_once_the_opening_is_proposed_weighs_nothing() {
+fn a_pledge_made_after_the_cycle_is_proposed_gives_no_weight() {
     for in_its_block in [true, false] {
         let partners = Partners::new(None);
         let Partners {
@@ -480,7 +480,7 @@ fn a_late_pledge_weighs_nothing_under_a_later_charter() {
 
 /// A proposal from before the previous cycle can't use pledges for the next one.
 #[test]
-fn an_old_decision_opens_no_cycle_over_later_pledges() {
+fn an_old_decision_cannot_open_a_cycle_with_later_pledges() {
     let partners = Partners::new(None);
     let Partners {
         world,

@@ -76,7 +76,7 @@ fn a_venture_joins_another_venture() {
 }
 
 #[test]
-fn skipping_a_vote_that_the_federation_has_decided_is_no_silence_in_the_venture() {
+fn skipping_a_vote_that_the_federation_has_decided_does_not_make_a_partner_silent() {
     let venture = Venture::funded(&[100, 200]);
     let (federation, bakery) = join_with_a_bakery(&venture, |_| SetUp::default().into());
     let joint = bakery.people[0].proposes_upstream(&bakery.group, &federation, "A fair", vec![]);

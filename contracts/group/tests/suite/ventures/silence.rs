@@ -80,7 +80,7 @@ fn a_partner_keeps_its_vote_for_89_days() {
 }
 
 #[test]
-fn silence_approves_nothing_but_the_removal() {
+fn a_silent_partner_is_ignored_only_in_its_own_removal() {
     let venture = ignored_for_90_days(&[400, 200], &[3, 0]);
     let payment = venture.pay_caterer(100);
     for actions in [
@@ -166,7 +166,7 @@ fn a_silent_partner_never_becomes_the_account_holder() {
 }
 
 #[test]
-fn skipping_one_of_two_open_votes_is_no_silence() {
+fn skipping_one_of_two_open_votes_does_not_make_a_partner_silent() {
     let venture = funded(&[400, 200]);
     let first = &venture.clubs[0];
     let skipped = first.people[0].proposes_upstream(&first.group, &venture.group, "Skip", vec![]);
@@ -195,7 +195,7 @@ fn skip_a_decided_vote(venture: &Venture) {
 }
 
 #[test]
-fn skipping_a_decided_vote_is_no_silence() {
+fn skipping_a_decided_vote_does_not_make_a_partner_silent() {
     let venture = funded(&[400, 200]);
     skip_a_decided_vote(&venture);
     let silent: Vec<Silence> = venture.group.ask(&GroupQuery::SilentGroups {});

@@ -27,7 +27,7 @@ fn a_dissenting_director_stops_nothing_by_resigning() {
 }
 
 #[test]
-fn the_last_director_standing_decides_nothing_and_the_members_carry_on() {
+fn the_last_remaining_director_cannot_decide_but_the_members_can() {
     let coop = Coop::with_board();
     let earlier = coop.board_passes(vec![coop.bill(1)]);
     for seat in [7, 9] {

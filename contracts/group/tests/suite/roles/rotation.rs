@@ -134,7 +134,7 @@ fn a_decision_does_not_change_the_order_of_turns() {
 
 /// Each call checks a bounded number of seats, and the next call continues after them.
 #[test]
-fn a_long_way_to_the_next_seat_takes_several_calls() {
+fn rotation_past_many_ineligible_seats_takes_several_calls() {
     let world = World::new().without_dumps();
     let [ann, zoe] = ["Ann", "Zoe"].map(|name| world.cosmos(name));
     let crowd = world.crowd("Observer", 120);

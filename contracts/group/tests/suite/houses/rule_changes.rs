@@ -40,7 +40,7 @@ fn refer_of(procedure: &mut Procedure) -> &mut folkmoot_group::charter::Refer {
 
 /// Any change that removes, shortens or bypasses a review needs the house's approval.
 #[test]
-fn no_charter_that_weakens_the_guard_passes_without_a_yes() {
+fn a_charter_change_that_weakens_oversight_needs_ratification() {
     let partners = Partners::new();
     let weaker: Vec<(&str, Action)> = vec![
         (
@@ -120,7 +120,7 @@ fn no_charter_that_weakens_the_guard_passes_without_a_yes() {
 }
 
 #[test]
-fn a_house_may_agree_to_its_own_end() {
+fn an_overseer_can_ratify_the_end_of_its_oversight() {
     let partners = Partners::new();
     let action = partners.changed(|charter| *charter = bare_charter().spec());
     let proposal = partners.agrees_on(action);
@@ -134,7 +134,7 @@ fn a_house_may_agree_to_its_own_end() {
 
 /// New code could do anything.
 #[test]
-fn an_upgrade_needs_a_yes() {
+fn an_upgrade_needs_ratification() {
     let partners = Partners::new();
     let code = partners.world.store_group_code(b"other code");
     let upgrade = partners.agrees_on(Action::Upgrade { code_id: code });
@@ -146,7 +146,7 @@ fn an_upgrade_needs_a_yes() {
 
 /// An amendment that keeps every review is still reviewed, under the strongest stage that the charter gives the house.
 #[test]
-fn other_changes_pass_the_house_as_its_stages_say() {
+fn other_charter_changes_are_reviewed_under_the_strongest_stage() {
     let optimistic =
         |shg: &Group| bare_charter().then("budget", refer(shg, ReviewMode::Optimistic, FORTNIGHT));
     let partners = Partners::with(optimistic, &shg_charter());
@@ -172,7 +172,7 @@ fn other_changes_pass_the_house_as_its_stages_say() {
 
 /// A proposal's stages are fixed when it opens.
 #[test]
-fn a_later_charter_moves_no_open_proposals_guard() {
+fn a_later_charter_does_not_change_an_open_proposals_reviews() {
     let partners = Partners::new();
     let weak = partners.changed(|charter| *charter = bare_charter().spec());
     let budget = partners.noticed_budget(20_000);
@@ -192,7 +192,7 @@ fn a_later_charter_moves_no_open_proposals_guard() {
 
 /// A weaker review can't be smuggled in next to another action.
 #[test]
-fn a_mixed_proposal_is_guarded_as_a_whole() {
+fn a_proposal_that_also_weakens_oversight_needs_ratification_as_a_whole() {
     let partners = Partners::new();
     let weak = partners.changed(|charter| *charter = bare_charter().spec());
     let seats = actions::admit(partners.world.cosmos("Ann").seat());

@@ -22,7 +22,7 @@ impl Partners {
 }
 
 #[test]
-fn what_needs_a_yes_is_asked_for_however_many_notices_are_open() {
+fn a_ratification_is_accepted_when_all_review_slots_are_taken() {
     let partners = Partners::new();
     partners.filled();
     let rules = actions::amend(2, bare_charter().spec());
@@ -40,7 +40,7 @@ fn what_needs_a_yes_is_asked_for_however_many_notices_are_open() {
 }
 
 #[test]
-fn ratifications_leave_room_for_notices() {
+fn ratifications_take_no_optimistic_review_slots() {
     let partners = Partners::new();
     for number in 0..=FULL {
         let state = partners.cell_state(&format!("Our cell {number}"));
@@ -52,7 +52,7 @@ fn ratifications_leave_room_for_notices() {
 
 /// A ratification that became a notice because the house is asleep waits for a slot like any other notice.
 #[test]
-fn a_sleeping_house_that_is_full_is_told_when_there_is_room() {
+fn a_ratification_that_became_optimistic_waits_for_a_free_slot() {
     let partners = Partners::new();
     let Partners { world, shg, .. } = &partners;
     for _ in 0..2 {
@@ -73,7 +73,7 @@ fn a_sleeping_house_that_is_full_is_told_when_there_is_room() {
 }
 
 #[test]
-fn a_decision_that_was_taken_back_makes_room_at_once() {
+fn a_rescinded_decision_frees_its_review_slot_at_once() {
     let partners = Partners::new();
     let Partners { shg, tlc, .. } = &partners;
     let open = partners.filled();

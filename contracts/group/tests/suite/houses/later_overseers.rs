@@ -126,7 +126,7 @@ impl Before {
 }
 
 #[test]
-fn no_charter_is_written_on_a_version_to_come() {
+fn an_amendment_must_name_the_current_charter_version() {
     let before = Before::new(&bare_charter());
     let first = &before.partners.cell[0];
     for version in [before.version() + 1, before.version() - 1] {
@@ -138,7 +138,7 @@ fn no_charter_is_written_on_a_version_to_come() {
 }
 
 #[test]
-fn an_upgrade_that_passed_before_a_guard_came_is_opened_anew() {
+fn an_upgrade_that_passed_before_oversight_began_must_be_proposed_again() {
     let before = Before::new(&bare_charter());
     let code = before.partners.world.store_group_code(b"other code");
     let upgrade = before.passes(Action::Upgrade { code_id: code });
@@ -155,7 +155,7 @@ fn an_upgrade_that_passed_before_a_guard_came_is_opened_anew() {
 
 /// A guard is stronger if it has a longer window or waits for more blocks.
 #[test]
-fn a_guard_that_became_stronger_is_passed_as_it_is_now() {
+fn an_upgrade_reviewed_under_weaker_oversight_cannot_be_executed() {
     for (window, min_height_delta) in [(Seconds::days(21), 0), (FORTNIGHT, 5)] {
         let before = Before::new(&bare_charter());
         before.puts_in_force(before.with(ReviewMode::Ratify, FORTNIGHT));
@@ -180,7 +180,7 @@ fn a_guard_that_became_stronger_is_passed_as_it_is_now() {
 
 /// A house that was released and then reappointed guards proposals that passed in between.
 #[test]
-fn a_house_that_comes_back_was_not_asked_in_between() {
+fn a_reappointed_overseer_blocks_changes_that_passed_in_between() {
     let before = Before::new(&bare_charter());
     let Partners { shg, tlc, .. } = &before.partners;
     before.puts_in_force(before.with(ReviewMode::Ratify, FORTNIGHT));
@@ -199,7 +199,7 @@ fn a_house_that_comes_back_was_not_asked_in_between() {
 
 /// The proposal opened as a harmless text. Its new version must pass the guard that was added meanwhile.
 #[test]
-fn an_amended_proposal_passes_the_houses_of_both_charters() {
+fn an_amended_proposal_is_reviewed_by_the_overseers_of_both_charters() {
     for upgrades in [false, true] {
         let before = Before::new(&by_consent());
         let Partners { tlc, cell, .. } = &before.partners;
@@ -226,7 +226,7 @@ fn an_amended_proposal_passes_the_houses_of_both_charters() {
 
 /// A budget introduced by an amendment can't bypass the house either.
 #[test]
-fn an_amended_proposal_is_looked_at_as_its_new_actions_are_now() {
+fn an_amended_proposal_is_reviewed_according_to_its_new_actions() {
     // Use one procedure for everything, so that a text can be amended into a budget.
     let before = Before::new(&by_consent().with(|charter| {
         charter
@@ -250,7 +250,7 @@ fn an_amended_proposal_is_looked_at_as_its_new_actions_are_now() {
 
 /// A house added later must review the change too, whatever the first house said.
 #[test]
-fn a_second_house_guards_what_the_first_one_ratified() {
+fn a_change_that_one_overseer_ratified_cannot_bypass_a_later_overseer() {
     let before = Before::new(&bare_charter());
     let Partners { world, tlc, .. } = &before.partners;
     let elders = world.crowd("elder", 3);

@@ -87,7 +87,7 @@ pub(super) fn change(
 }
 
 #[test]
-fn a_group_pays_nothing_to_itself() {
+fn a_group_cannot_pay_itself() {
     let trio = hosts();
     let Trio {
         world, ann, group, ..
@@ -139,7 +139,7 @@ fn a_group_pays_nothing_to_itself() {
 
 /// Covers seats, roles, links and code that don't exist, and invalid times.
 #[test]
-fn what_can_never_work_is_refused_at_its_opening() {
+fn an_impossible_action_is_refused_when_it_is_proposed() {
     let trio = hosts();
     let Trio {
         world,
@@ -269,7 +269,7 @@ fn what_can_never_work_is_refused_at_its_opening() {
 
 /// The obstacle may be gone by the time of execution.
 #[test]
-fn what_can_not_work_today_is_opened_with_a_warning() {
+fn an_action_with_a_temporary_obstacle_opens_with_a_warning() {
     let trio = Trio::with(&charter().role(role("host")).core_limit(3));
     let Trio {
         world,
@@ -405,7 +405,7 @@ fn what_can_not_work_today_is_opened_with_a_warning() {
 
 /// The warning sums all payments from the common fund, which excludes money due to others.
 #[test]
-fn a_warning_counts_what_all_actions_draw() {
+fn a_balance_warning_sums_all_payments_of_the_proposal() {
     let trio = Trio::new();
     let Trio {
         world,
@@ -429,7 +429,7 @@ fn a_warning_counts_what_all_actions_draw() {
 
 /// Each action is checked with the earlier ones taken into account, and a feasible proposal gets no warning.
 #[test]
-fn what_earlier_actions_bring_about_is_there() {
+fn preflight_takes_earlier_actions_into_account() {
     let trio = Trio::with(&charter().role(role("host")).core_limit(3));
     let Trio {
         ann,
@@ -469,7 +469,7 @@ fn what_earlier_actions_bring_about_is_there() {
 
 /// A new version gets the same checks as the first.
 #[test]
-fn an_amended_proposal_is_looked_at_again() {
+fn preflight_runs_again_for_an_amended_proposal() {
     let consent = folkmoot_group::charter::Round {
         resolving: Some(folkmoot_rules::Resolving {
             period: THREE_DAYS,
@@ -528,7 +528,7 @@ fn a_failed_execution_says_what_was_missing() {
 
 /// Other code may accept the migration, but it doesn't answer as a group, so the upgrade is reverted.
 #[test]
-fn a_group_is_moved_to_no_other_contracts_code() {
+fn an_upgrade_to_code_that_is_not_a_group_is_reverted() {
     fn made(_: DepsMut, _: Env, _: MessageInfo, _: Empty) -> StdResult<Response> {
         Ok(Response::new())
     }

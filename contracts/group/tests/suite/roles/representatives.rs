@@ -100,7 +100,7 @@ fn rules() -> crate::world::CharterBuilder {
 
 /// The groups appoint the representatives, who decide only on events and outreach.
 #[test]
-fn a_layers_own_matters_are_its_representatives() {
+fn a_joint_groups_representatives_decide_only_their_own_matters() {
     let circle = Circle::new();
     let [nora, ed, sue] = &circle.envoys[..] else {
         panic!("three envoys");

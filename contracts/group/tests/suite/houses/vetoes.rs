@@ -10,7 +10,7 @@ use crate::world::Attempt;
 
 /// However late or quickly a proposal passes, the house gets the whole window to stop it.
 #[test]
-fn what_passes_in_the_last_second_is_not_executed_at_once() {
+fn a_decision_that_passes_at_the_last_second_gets_the_whole_review_window() {
     let partners = Partners::new();
     let Partners { world, tlc, .. } = &partners;
     let spend = vec![actions::spend(&partners.builder, 20_000)];
@@ -50,7 +50,7 @@ fn a_decision_that_is_never_referred_lapses() {
 }
 
 #[test]
-fn anybody_refers_and_a_second_changes_nothing() {
+fn anybody_can_refer_a_decision_and_a_repeat_changes_nothing() {
     let partners = Partners::new();
     let budget = partners.budget(20_000);
     budget.refer().ok();
@@ -69,7 +69,7 @@ fn anybody_refers_and_a_second_changes_nothing() {
 
 /// Seats without a vote don't raise the threshold for a veto.
 #[test]
-fn a_veto_counts_only_who_can_veto() {
+fn a_veto_threshold_counts_only_voting_seats() {
     let partners = Partners::new();
     let Partners { world, shg, .. } = &partners;
     let onlookers = world.crowd("onlooker", 9);
@@ -95,7 +95,7 @@ fn a_veto_counts_only_who_can_veto() {
 
 /// Neither a member of the house nor the house's contract can execute early.
 #[test]
-fn who_may_veto_executes_no_earlier_than_others() {
+fn an_overseer_cannot_execute_a_decision_before_its_window_ends() {
     let partners = Partners::new();
     let Partners {
         world,
@@ -124,7 +124,7 @@ fn who_may_veto_executes_no_earlier_than_others() {
 
 /// A veto opened in order to fail doesn't prevent another.
 #[test]
-fn a_sham_veto_uses_nothing_up() {
+fn a_failed_veto_does_not_prevent_another() {
     let partners = Partners::new();
     let Partners {
         world,
@@ -160,7 +160,7 @@ fn a_sham_veto_uses_nothing_up() {
 }
 
 #[test]
-fn a_failed_veto_lets_the_decision_go_on() {
+fn a_decision_proceeds_once_a_failed_veto_is_reported() {
     let partners = Partners::new();
     let Partners {
         world,
@@ -187,7 +187,7 @@ fn a_failed_veto_lets_the_decision_go_on() {
 
 /// Without a report, the hold expires after the veto's period plus the relay buffer.
 #[test]
-fn an_unreported_veto_holds_no_longer_than_it_could_be_delivered() {
+fn an_unreported_vetos_hold_expires_after_its_period_and_the_buffer() {
     let partners = Partners::new();
     let budget = partners.noticed_budget(20_000);
     let until = partners.shg.notice_of(&budget).ends.at;
@@ -205,7 +205,7 @@ fn an_unreported_veto_holds_no_longer_than_it_could_be_delivered() {
 
 /// The decision can't be executed until the veto has had time to be delivered.
 #[test]
-fn a_passed_veto_is_not_outrun_by_execution() {
+fn a_decision_cannot_be_executed_while_a_passed_veto_can_be_delivered() {
     let partners = Partners::new();
     let Partners {
         world,
@@ -229,7 +229,7 @@ fn a_passed_veto_is_not_outrun_by_execution() {
 
 /// At most five notices can be open. A sixth starts no window, so it can't hide behind the others.
 #[test]
-fn five_dummies_do_not_hide_the_sixth() {
+fn a_sixth_review_request_waits_for_a_free_slot() {
     let partners = Partners::new();
     let Partners { world, shg, .. } = &partners;
     let dummies: Vec<Proposal> = (1..=5).map(|n| partners.budget(10_000 + n)).collect();
@@ -256,7 +256,7 @@ fn five_dummies_do_not_hide_the_sixth() {
 
 /// Recently vetoed content is refused.
 #[test]
-fn the_same_is_not_asked_again_after_a_veto() {
+fn vetoed_content_is_refused_for_one_window() {
     let partners = Partners::new();
     let Partners {
         world,
@@ -283,7 +283,7 @@ fn the_same_is_not_asked_again_after_a_veto() {
 
 /// A window that also counts blocks isn't shortened by a chain halt.
 #[test]
-fn a_halted_chain_does_not_eat_the_window() {
+fn a_chain_halt_does_not_shorten_the_review_window() {
     let counted = |shg: &Group| {
         tlc_charter(shg).with(|charter| {
             let folkmoot_group::charter::Stage::Refer(refer) =
@@ -336,7 +336,7 @@ fn a_timelock_of_zero_is_refused() {
 
 /// A rescission needs no review, and can't be used to stop a veto.
 #[test]
-fn who_takes_a_decision_back_waits_for_nobody() {
+fn a_rescission_needs_no_review() {
     let partners = Partners::new();
     let budget = partners.noticed_budget(20_000);
     let rescind = vec![Action::Rescind {
@@ -351,7 +351,7 @@ fn who_takes_a_decision_back_waits_for_nobody() {
 
 /// A third party can advance, execute or report a veto. In any order, the target decision still ends.
 #[test]
-fn a_veto_closed_by_a_third_party_leaves_nothing_stuck() {
+fn a_decision_ends_in_whatever_order_third_parties_close_its_veto() {
     let partners = Partners::new();
     let Partners {
         world,
@@ -381,7 +381,7 @@ fn a_veto_closed_by_a_third_party_leaves_nothing_stuck() {
 }
 
 #[test]
-fn concerns_are_bounded_and_each_seats_own() {
+fn concerns_are_limited_and_belong_to_the_seat_that_raised_them() {
     let partners = Partners::new();
     let Partners {
         shg, holders, cell, ..
@@ -411,7 +411,7 @@ fn concerns_are_bounded_and_each_seats_own() {
 
 /// A seat counts once, however many concerns it raises.
 #[test]
-fn a_window_is_extended_by_as_many_seats_as_the_charter_says() {
+fn a_window_is_extended_once_enough_seats_raise_concerns() {
     let two = shg_charter().with(|charter| charter.concerns_to_extend = 2);
     let partners = Partners::with(tlc_charter, &two);
     let Partners { shg, holders, .. } = &partners;
@@ -432,7 +432,7 @@ fn a_window_is_extended_by_as_many_seats_as_the_charter_says() {
 /// The number of open concerns is limited. Withdrawing one frees its slot immediately, and raising it again needs a
 /// free slot.
 #[test]
-fn a_concern_taken_back_makes_room() {
+fn withdrawing_a_concern_frees_its_slot() {
     let world = World::new().without_dumps();
     let most = usize::try_from(MAX_CONCERNS).unwrap();
     let holders = world.crowd("stakeholder", most + 1);

@@ -116,7 +116,7 @@ impl Joint {
 
 /// Each row has the member group's rule, its ballots, its translated signal, and the parent's outcome under consensus.
 #[test]
-fn a_consent_above_counts_what_a_split_group_decided() {
+fn a_parents_consent_round_counts_a_split_groups_outcome() {
     let table = [
         (all_answer(), "yyyb", Signal::No, Outcome::Blocked),
         (Rule::consensus(), "yyab", Signal::No, Outcome::Blocked),
@@ -166,7 +166,7 @@ fn consent(rule: Rule) -> Consent {
 
 /// The seat itself counts for the larger side.
 #[test]
-fn a_threshold_above_splits_the_same_votes() {
+fn a_parents_threshold_vote_splits_a_split_groups_weight() {
     let venture = Joint::of(all_answer(), Rule::double_majority());
     let joint = venture.opens(spec("Together", vec![]));
     let mirror = venture.say(&joint, "yyyb");
@@ -180,7 +180,7 @@ fn a_threshold_above_splits_the_same_votes() {
 
 /// A party whose own rule was not met hasn't said yes, however its members' shares are split.
 #[test]
-fn a_party_says_yes_by_its_decision() {
+fn a_split_party_agrees_only_if_its_own_rule_is_met() {
     for (below, told, outcome) in [
         (all_answer(), "yyyb", Outcome::Rejected),
         (Rule::three_quarters(), "yyna", Outcome::Rejected),
@@ -201,7 +201,7 @@ fn a_party_says_yes_by_its_decision() {
 
 /// There are three levels, and the middle one splits. Two of its three groups agree, which is too few for its rule.
 #[test]
-fn a_split_in_the_middle_tells_the_top_what_the_middle_decided() {
+fn a_split_middle_group_sends_its_own_outcome_to_the_top_group() {
     let world = World::new();
     let people = world.crowd("person", 3);
     let leaves: Vec<Group> = people

@@ -127,7 +127,7 @@ fn wording(trio: &Trio, words: &str) -> Vec<(&'static str, Action)> {
 }
 
 #[test]
-fn names_and_titles_are_one_line_that_can_be_seen() {
+fn names_and_titles_must_be_one_line_of_visible_characters() {
     let trio = Trio::new();
     let (ann, group) = (&trio.ann, &trio.group);
     let refused = |proposal: ProposalSpec, what: &str, why: &str| {
@@ -171,7 +171,7 @@ fn names_and_titles_are_one_line_that_can_be_seen() {
 }
 
 #[test]
-fn nobody_founds_a_group_by_a_name_that_deceives() {
+fn founding_refuses_names_with_invisible_characters() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     for (sign, code) in UNSEEN {
@@ -193,7 +193,7 @@ fn nobody_founds_a_group_by_a_name_that_deceives() {
 
 /// Multi-line text may contain tabs and any platform's line breaks, but no other invisible characters.
 #[test]
-fn texts_and_reasons_have_line_breaks_and_nothing_else_unseen() {
+fn texts_and_reasons_allow_line_breaks_but_no_other_invisible_characters() {
     let trio = Trio::with_role(acclaimed("speaker", Seconds::days(3)));
     let (ann, ben, group) = (&trio.ann, &trio.ben, &trio.group);
     let open = ann.proposes(group, "Paddles", vec![]);
@@ -252,7 +252,7 @@ fn texts_and_reasons_have_line_breaks_and_nothing_else_unseen() {
 }
 
 #[test]
-fn a_ballot_whose_reason_deceives_spoils_no_other() {
+fn an_invisible_character_in_a_reason_refuses_only_that_ballot() {
     let world = World::new();
     let [eve, fay] = ["Eve", "Fay"].map(|name| world.ethereum(name));
     let ann = world.cosmos("Ann");
@@ -278,7 +278,7 @@ fn a_ballot_whose_reason_deceives_spoils_no_other() {
 
 /// Invisible and direction-changing characters are rejected at any depth within an action.
 #[test]
-fn no_word_of_an_action_deceives() {
+fn invisible_characters_anywhere_in_an_action_are_refused() {
     let trio = Trio::new();
     let Trio {
         world, dan, group, ..

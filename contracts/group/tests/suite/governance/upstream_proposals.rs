@@ -93,7 +93,7 @@ fn withdraws(person: &Person, through: &Group, proposal: &Proposal) -> Attempt {
 
 /// A proposal that the group decided on stays until the group decides otherwise.
 #[test]
-fn a_representative_takes_back_nothing_that_the_group_decided() {
+fn a_representative_cannot_withdraw_an_upstream_proposal_that_the_group_decided() {
     let below = Below::new();
     let joint = below.decides_to_propose("Of us all");
     below.withdraws(&joint).refused(DECIDED);
@@ -106,7 +106,7 @@ fn a_representative_takes_back_nothing_that_the_group_decided() {
 
 /// If the proposal is blocked, the group instead withdraws it and proposes another in one decision.
 #[test]
-fn a_representative_amends_nothing_that_the_group_decided() {
+fn a_representative_cannot_amend_an_upstream_proposal_that_the_group_decided() {
     let below = Below::new();
     let Trio {
         world,
@@ -133,7 +133,7 @@ fn a_representative_amends_nothing_that_the_group_decided() {
 /// Every proposal that a decision opens is recorded, in any parent group, and also after a withdrawal in the same
 /// decision.
 #[test]
-fn all_that_one_decision_opens_is_the_groups() {
+fn every_upstream_proposal_of_one_decision_is_protected_from_representatives() {
     let below = Below::new();
     let Trio {
         world,
@@ -168,7 +168,7 @@ fn all_that_one_decision_opens_is_the_groups() {
 }
 
 #[test]
-fn a_representative_and_a_decision_take_back_what_a_representative_said() {
+fn a_representatives_proposal_can_be_withdrawn_by_another_or_by_decision() {
     let below = Below::new();
     let Trio { ann, group, .. } = &below.trio;
     let [first, second] =
@@ -184,7 +184,7 @@ fn a_representative_and_a_decision_take_back_what_a_representative_said() {
 
 /// A failed decision opens nothing, and leaves no record that a later proposal could be mistaken for.
 #[test]
-fn a_decision_that_fails_remembers_nothing() {
+fn a_failed_decision_records_no_upstream_proposal() {
     let below = Below::new();
     let Trio {
         world, ann, group, ..
@@ -207,7 +207,7 @@ fn a_decision_that_fails_remembers_nothing() {
 
 /// The same protection applies at every depth.
 #[test]
-fn what_a_union_decides_to_propose_is_the_unions() {
+fn decided_upstream_proposals_are_protected_at_every_depth() {
     let below = Below::new();
     let Trio { world, dan, .. } = &below.trio;
     let top = union_over(world, &below.union, &[], LONGER);
@@ -236,7 +236,7 @@ fn what_a_union_decides_to_propose_is_the_unions() {
 
 /// The same rule applies to signed orders.
 #[test]
-fn an_order_takes_back_nothing_that_the_group_decided() {
+fn an_order_cannot_withdraw_an_upstream_proposal_that_the_group_decided() {
     let world = World::new();
     let [ann, dan] = ["Ann", "Dan"].map(|name| world.cosmos(name));
     let key = Key::new(Kind::Passkey, "Kim");
@@ -286,7 +286,7 @@ fn an_order_takes_back_nothing_that_the_group_decided() {
 
 /// An action that could never succeed in the parent is rejected before the member group votes, at any depth.
 #[test]
-fn what_can_never_work_above_is_refused_below() {
+fn an_impossible_upstream_action_is_refused_in_the_member_group() {
     let below = Below::new();
     let Trio {
         world, ann, group, ..
@@ -360,7 +360,7 @@ fn what_can_never_work_above_is_refused_below() {
 
 /// Withdrawing a proposal that ended unexecuted does nothing, so nobody can block its replacement by ending it first.
 #[test]
-fn what_has_ended_above_is_replaced_all_the_same() {
+fn withdrawing_an_ended_upstream_proposal_does_nothing() {
     let below = Below::new();
     let Below { trio, union } = &below;
     let group = &trio.group;

@@ -143,7 +143,7 @@ fn with_every_figure(figure: u64) -> Vec<(&'static str, CharterBuilder)> {
 }
 
 #[test]
-fn every_figure_of_a_charter_has_a_bound() {
+fn every_number_in_a_charter_has_an_upper_limit() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     for figure in [1 << 53, u64::MAX, u64::MAX - 1] {
@@ -170,7 +170,7 @@ fn every_figure_of_a_charter_has_a_bound() {
 
 /// The bound applies whichever side makes the offer.
 #[test]
-fn every_figure_of_a_link_has_a_bound() {
+fn every_period_in_a_link_has_an_upper_limit() {
     let trio = Trio::new();
     let Trio {
         world, group, dan, ..
@@ -231,7 +231,7 @@ fn a_window_waits_for_a_bounded_number_of_blocks() {
 
 /// If the charter asks for more concerns than the house has seats, one from every seat is enough.
 #[test]
-fn more_concerns_than_there_are_seats_are_all_seats() {
+fn a_concern_threshold_above_the_number_of_seats_needs_every_seat() {
     let two = Reviewed::founded_with(WEEK, &charter().with(|spec| spec.concerns_to_extend = 100));
     let rules = guarded(&two.house, ReviewMode::Optimistic, Seconds::days(14), 0);
     two.group.decides(
@@ -466,7 +466,7 @@ fn act(two: &Reviewed, proposal: &Proposal, kind: u8, time: u64) {
 
 /// Ten years, plus the most blocks that a window can wait for, end every proposal without any message.
 #[test]
-fn whatever_opens_under_a_charter_that_is_taken_ends() {
+fn every_proposal_under_a_valid_charter_ends_without_a_message() {
     let plays = Plays {
         called: "lives of a proposal",
         cases: 150,

@@ -11,7 +11,7 @@ use crate::world::roles::{appoint, role};
 use crate::world::{Person, World, actions};
 
 #[test]
-fn a_delegates_ballot_counts_for_those_who_let_it() {
+fn a_delegates_ballot_counts_for_the_delegators() {
     let five = Five::delegating();
     let (group, ann) = (&five.group, &five.ann);
     five.dan.delegates(group, ann);
@@ -38,7 +38,7 @@ fn a_delegates_ballot_counts_for_those_who_let_it() {
 
 /// Both making and ending a delegation apply to proposals that open from the next block on.
 #[test]
-fn it_is_resolved_at_the_start_of_the_block_of_opening() {
+fn delegation_changes_apply_to_proposals_from_the_next_block() {
     let five = Five::delegating();
     let (group, ann, eve) = (&five.group, &five.ann, &five.eve);
     let before = ann.proposes(group, "Before", vec![]);
@@ -75,7 +75,7 @@ fn it_is_resolved_at_the_start_of_the_block_of_opening() {
 }
 
 #[test]
-fn ones_own_ballot_comes_first_whenever_it_comes() {
+fn a_members_own_ballot_overrides_the_delegates_in_either_order() {
     let five = Five::delegating();
     let (group, ann) = (&five.group, &five.ann);
     five.dan.delegates(group, ann);
@@ -97,7 +97,7 @@ fn ones_own_ballot_comes_first_whenever_it_comes() {
 
 /// A delegate's vote doesn't change the seat's next revision, so it doesn't invalidate a signed ballot.
 #[test]
-fn a_ballot_signed_before_the_delegate_voted_is_good() {
+fn a_signed_ballot_stays_valid_after_the_delegate_votes() {
     let world = World::new();
     let [ann, ben, pia] = ["Ann", "Ben", "Pia"].map(|name| world.cosmos(name));
     let key = world.ethereum("Pia's key");
@@ -127,7 +127,7 @@ fn a_ballot_signed_before_the_delegate_voted_is_good() {
 
 /// Delegation is not transitive.
 #[test]
-fn it_goes_one_level_and_no_further() {
+fn delegation_is_not_transitive() {
     let five = Five::delegating();
     let (group, ann) = (&five.group, &five.ann);
     five.ben.delegates(group, ann);
@@ -152,7 +152,7 @@ fn it_goes_one_level_and_no_further() {
 }
 
 #[test]
-fn it_may_be_for_named_procedures_and_ends_on_its_day() {
+fn a_delegation_covers_only_its_named_procedures_until_it_expires() {
     let spends = Covers::Kinds(vec![ActionKind::Spend]);
     let rules = in_votes().procedure("budget", spends, Rule::majority(), DAY);
     let five = Five::with(&rules);
@@ -180,7 +180,7 @@ fn it_may_be_for_named_procedures_and_ends_on_its_day() {
 
 /// A delegation covers mirrors only if it names them.
 #[test]
-fn for_what_a_group_above_asks_it_must_be_named() {
+fn a_delegation_covers_mirrors_only_if_it_names_them() {
     let world = World::new();
     let dora = world.cosmos("Dora");
     let crew = world.crowd("crew", 4);
@@ -221,7 +221,7 @@ fn for_what_a_group_above_asks_it_must_be_named() {
 
 /// A departed seat without a ballot counts as not cast. A vote that its delegate cast earlier still counts.
 #[test]
-fn nobody_speaks_for_who_has_left() {
+fn a_delegate_cannot_vote_for_a_seat_that_has_left() {
     let five = Five::delegating();
     let (group, ann) = (&five.group, &five.ann);
     five.dan.delegates(group, ann);
@@ -251,7 +251,7 @@ fn nobody_speaks_for_who_has_left() {
 
 /// With revoting, delegated votes follow the delegate's ballot, and a seat's own ballot is unaffected.
 #[test]
-fn what_is_carried_follows_the_delegate() {
+fn delegated_votes_change_when_the_delegate_revotes() {
     let five = Five::with(&revoting());
     let (group, ann) = (&five.group, &five.ann);
     five.dan.delegates(group, ann);
@@ -272,7 +272,7 @@ fn what_is_carried_follows_the_delegate() {
 
 /// A delegated vote has the seat's weight at the time the proposal opened.
 #[test]
-fn a_later_weight_moves_nothing() {
+fn a_delegated_vote_has_the_weight_from_the_proposals_opening() {
     let world = World::new();
     let [ann, ben, cleo] = ["Ann", "Ben", "Cleo"].map(|name| world.cosmos(name));
     let rules = in_votes().weighting(Basis::Fixed, None);
@@ -302,7 +302,7 @@ fn a_later_weight_moves_nothing() {
 
 /// In an office, each holder weighs 1 and can vote only for other holders.
 #[test]
-fn holders_of_a_role_speak_for_each_other() {
+fn a_delegate_in_an_office_votes_only_for_other_holders() {
     let planner = Role {
         places: 3,
         ..role("planner")
@@ -334,7 +334,7 @@ fn holders_of_a_role_speak_for_each_other() {
 
 /// A delegate's ballot touches only the records of each delegator. Delegation adds no cost to anybody else's ballot.
 #[test]
-fn the_cost_is_the_delegates_and_bounded() {
+fn delegation_adds_a_bounded_cost_to_the_delegates_ballot_only() {
     let world = World::new().without_dumps();
     let crowd = world.crowd("member", 53);
     let group = world

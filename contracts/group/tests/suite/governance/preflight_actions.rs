@@ -9,7 +9,7 @@ use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{SeatId, Seconds};
 
 use super::Trio;
-use super::foresight::{change, opens, refuses, warns};
+use super::preflight::{change, opens, refuses, warns};
 use crate::world::houses::{appoint_house, become_house};
 use crate::world::roles::{appoint, role, teach};
 use crate::world::{Group, actions, charter, open_cycle, spec, spend_from_pool};
@@ -68,7 +68,7 @@ fn a_subgroup_that_could_never_be_founded_is_refused() {
 
 /// Covers pairs of actions in which one makes the other impossible.
 #[test]
-fn actions_that_bar_each_other_are_refused() {
+fn conflicting_actions_are_refused() {
     let trio = Trio::new();
     let Trio { world, dan, .. } = &trio;
     let twice = vec![actions::admit(dan.seat()), actions::admit(dan.seat())];
@@ -107,7 +107,7 @@ fn actions_that_bar_each_other_are_refused() {
 
 /// Messages for other groups are validated as far as this group can.
 #[test]
-fn words_to_others_that_nobody_takes_are_refused() {
+fn malformed_messages_to_other_contracts_are_refused() {
     let trio = Trio::new();
     let Trio {
         world, dan, group, ..
@@ -138,7 +138,7 @@ fn words_to_others_that_nobody_takes_are_refused() {
 
 /// Covers actions that the current charter or an agreement with another group forbids.
 #[test]
-fn what_the_rules_do_not_allow_today_is_warned_of() {
+fn an_action_that_the_current_rules_forbid_gets_a_warning() {
     let world_account = "relayer";
     let trio = Trio::with(&charter().role(role("host")).with(|spec| {
         let account = crate::world::account_address(world_account);
@@ -202,7 +202,7 @@ fn what_the_rules_do_not_allow_today_is_warned_of() {
 
 /// A new weighting must reweight every seat in one transaction.
 #[test]
-fn more_seats_than_can_be_weighed_are_told() {
+fn reweighting_too_many_seats_gets_a_warning() {
     use folkmoot_group::limits::MAX_REWEIGHED_SEATS;
     use folkmoot_group::msg::{ExecuteMsg, Standing};
     let world = crate::world::World::new().without_dumps();
@@ -237,7 +237,7 @@ fn more_seats_than_can_be_weighed_are_told() {
 
 /// Earlier actions leave less room for later ones, and some actions can happen only once.
 #[test]
-fn what_a_proposal_does_twice_is_told() {
+fn an_action_repeated_in_one_proposal_gets_a_warning() {
     let scribe = Role {
         apprentice: true,
         ..role("scribe")
@@ -284,7 +284,7 @@ fn what_a_proposal_does_twice_is_told() {
 }
 
 #[test]
-fn what_such_a_group_can_never_do_is_refused() {
+fn an_action_that_this_group_can_never_perform_is_refused() {
     let trio = Trio::new();
     let learns = Action::Appoint {
         seat: SeatId(1),

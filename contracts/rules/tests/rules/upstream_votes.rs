@@ -153,7 +153,7 @@ fn all_answer(abstain: bool) -> Rule {
 /// Each row has the member group's rule, its ballots, and what the parent counts under consensus, a circle and a
 /// threshold of seats. The first result is for a group that votes as one, and the second for a group that splits.
 #[test]
-fn every_pair_of_rules_by_hand() {
+fn each_pair_of_member_and_parent_rules_counts_as_in_the_table() {
     let majority = Rule::majority();
     let minus_one = Rule::consensus_minus_one();
     let circle = Rule::sociocratic_circles();
@@ -283,7 +283,7 @@ fn every_pair_of_rules_by_hand() {
 
 /// The weight is split as the members voted, whatever the outcome. Without a quorum, none of it is cast.
 #[test]
-fn a_threshold_above_splits_the_weight_by_hand() {
+fn a_parents_threshold_splits_the_weight_as_in_the_table() {
     let table = [
         (Rule::consensus(), "yyyb", [5_250_000, 1_750_000, 0, 0]),
         (
@@ -408,7 +408,7 @@ fn stand(below: &Below) -> Signal {
 }
 
 #[test]
-fn every_small_group_tells_above_what_it_decided() {
+fn every_small_groups_upstream_vote_matches_its_outcome() {
     let voices = [ThresholdMissed::Abstain, ThresholdMissed::No]
         .into_iter()
         .flat_map(|missed| {

@@ -32,7 +32,7 @@ fn denoms(view: &TreasuryView) -> Vec<&str> {
 
 /// This holds whether the dust arrives before or after, and whatever it is called.
 #[test]
-fn dust_does_not_hide_what_is_there() {
+fn dust_from_strangers_does_not_hide_the_groups_balance() {
     for (name, first) in [(MADE, true), (MADE, false), ("aaa", false)] {
         let Trio { world, group, .. } = Trio::new();
         if first {
@@ -50,7 +50,7 @@ fn dust_does_not_hide_what_is_there() {
 
 /// Denominations that a seat staked or gave, a decision moved or the charter names come before strangers' gifts.
 #[test]
-fn what_the_group_has_to_do_with_comes_first() {
+fn known_denominations_are_listed_before_those_from_strangers() {
     let rules = crate::world::charter()
         .with(|charter| charter.contribution_denom = Some("ibc/named".into()));
     let trio = Trio::with(&rules);
@@ -108,7 +108,7 @@ fn what_the_group_has_to_do_with_comes_first() {
 
 /// Once a decision moves a stranger's denomination, it is known, and isn't listed twice.
 #[test]
-fn a_gift_that_is_spent_is_no_strangers_any_more() {
+fn a_strangers_denomination_becomes_known_once_it_is_spent() {
     let trio = Trio::new();
     let Trio { world, group, .. } = &trio;
     group.receives(1_000);
@@ -128,7 +128,7 @@ fn a_gift_that_is_spent_is_no_strangers_any_more() {
 
 /// Winding up takes the treasury's first page by default, and other denominations by name. Dust can't block it.
 #[test]
-fn winding_up_is_not_held_up_by_dust() {
+fn dust_cannot_block_winding_up() {
     let trio = Trio::new();
     let Trio {
         world, group, ann, ..
@@ -178,7 +178,7 @@ fn stakes_dust(world: &World, group: &Group, seat: u32, number: usize) -> Attemp
 
 /// Strangers can't promote a denomination by staking it for members, even once those withdraw it or leave.
 #[test]
-fn dust_that_is_staked_does_not_hide_what_is_there() {
+fn staked_dust_does_not_hide_the_groups_balance() {
     let world = World::new().without_dumps();
     let people = world.crowd("member", 21);
     let group = world.group("Many").people(&people).found();
@@ -198,7 +198,7 @@ fn dust_that_is_staked_does_not_hide_what_is_there() {
 /// A member who can't send coins relies on others to stake for them, so strangers must not be able to fill the slots
 /// first.
 #[test]
-fn dust_keeps_nobody_from_a_stake_of_the_groups_own_coin() {
+fn staked_dust_cannot_block_a_stake_in_the_groups_own_denomination() {
     let Trio {
         world, group, ann, ..
     } = Trio::new();

@@ -14,7 +14,7 @@ use crate::world::{DENOM, actions, money};
 
 /// A member whose only wallet is a signing key of any kind can propose, withdraw, vote, be paid and leave.
 #[test]
-fn a_life_with_one_key_of_any_kind() {
+fn a_member_with_one_key_of_any_kind_can_act_entirely_by_order() {
     for kind in KINDS {
         let lodge = Lodge::new(kind);
         let Lodge {
@@ -57,7 +57,7 @@ fn ballot(lodge: &Lodge, proposal: &crate::world::Proposal, choice: Choice) -> S
 
 /// Coins that others stake for a seat belong to it, and it can pledge and withdraw them by order.
 #[test]
-fn others_stake_for_a_seat_and_it_takes_its_stake_by_order() {
+fn a_seat_can_pledge_and_withdraw_by_order_what_others_staked_for_it() {
     let lodge = Lodge::new(Kind::Passkey);
     let Lodge {
         world,
@@ -124,7 +124,7 @@ fn a_seat_changes_its_wallets_by_order() {
 
 /// Joining a seat needs both the seat's offer and the wallet's own signature.
 #[test]
-fn a_wallet_of_any_kind_takes_its_place_by_its_own_order() {
+fn a_new_wallet_of_any_kind_confirms_its_seat_by_order() {
     for kind in KINDS {
         let lodge = Lodge::new(Kind::Typed);
         let Lodge { key, group, .. } = &lodge;
@@ -149,7 +149,7 @@ fn a_wallet_of_any_kind_takes_its_place_by_its_own_order() {
 
 /// Covers nominating, objecting, taking and resigning a role, spending an allowance, and delegating.
 #[test]
-fn offices_and_delegations_go_by_order() {
+fn roles_and_delegations_work_by_order() {
     let mut purse = role("purse");
     purse.allowance = crate::world::roles::allowance(50, Seconds::days(30));
     let window = Seconds::days(3);
@@ -211,7 +211,7 @@ fn offices_and_delegations_go_by_order() {
 
 /// Blocking, amending and withdrawing all work by order, and each order applies only to the version that was signed.
 #[test]
-fn consent_goes_by_order() {
+fn blocking_amending_and_withdrawing_work_by_order() {
     let rules = charter().decides_in(Round {
         resolving: Some(Resolving {
             period: Seconds::days(2),
@@ -267,7 +267,7 @@ fn consent_goes_by_order() {
 
 /// A representative can open and withdraw a proposal in a parent group by order.
 #[test]
-fn a_representative_acts_above_by_order() {
+fn a_representative_proposes_and_withdraws_upstream_by_order() {
     let lodge = Lodge::new(Kind::Typed);
     let Lodge {
         world,
@@ -371,7 +371,7 @@ fn several_keys_of_any_mix_sign_one_order() {
 /// The submitter controls the order of the signatures but gains nothing from it. A wallet that signs its own removal is
 /// removed immediately, wherever its signature appears.
 #[test]
-fn the_order_of_signatures_means_nothing() {
+fn the_sequence_of_signatures_has_no_effect() {
     let world = World::new();
     let ann = world.cosmos("Ann");
     for first in [0, 1] {

@@ -37,7 +37,7 @@ fn terms(proposal: &Proposal) -> (Rule, Seconds, u32, u64) {
 /// In one block, eight members are admitted, the rules are loosened, and somebody proposes to take all the money. The
 /// old members under the new rules must not decide it, and nor must the new members under the old rules.
 #[test]
-fn rules_and_members_that_change_in_a_block_count_from_the_next_one_on() {
+fn changes_to_rules_and_members_apply_from_the_next_block() {
     let world = World::new();
     let [ann, joe] = ["Ann", "Joe"].map(|name| world.cosmos(name));
     let newcomers = world.crowd("newcomer", 8);
@@ -76,7 +76,7 @@ fn rules_and_members_that_change_in_a_block_count_from_the_next_one_on() {
 
 /// The procedure that covers an action, and all its settings, also come from the start of the block.
 #[test]
-fn the_procedure_is_the_one_of_the_blocks_start() {
+fn a_proposal_uses_the_procedure_from_the_start_of_its_block() {
     let strict = charter()
         .procedure(
             "budget",
@@ -107,7 +107,7 @@ fn the_procedure_is_the_one_of_the_blocks_start() {
 
 /// A member admitted in this block can propose but not vote. A member who left in it can't propose.
 #[test]
-fn who_may_propose_is_a_question_of_now() {
+fn the_right_to_propose_changes_immediately() {
     let trio = Trio::new();
     let Trio {
         world,
@@ -154,7 +154,7 @@ fn planned() -> CharterBuilder {
 
 /// The holders at the start of the block decide, even if that block ends, reassigns or recreates the office.
 #[test]
-fn an_office_is_the_one_of_the_blocks_start() {
+fn a_proposal_uses_the_office_holders_from_the_start_of_its_block() {
     let orders: [&dyn Fn() -> Vec<Action>; 2] =
         [&|| vec![actions::amend(1, charter().spec())], &|| {
             vec![release(1, "planner"), appoint(2, "planner")]
@@ -184,7 +184,7 @@ fn an_office_is_the_one_of_the_blocks_start() {
 
 /// A change of weighting doesn't affect proposals that open in the same block.
 #[test]
-fn weights_are_those_of_the_blocks_start() {
+fn a_proposal_uses_the_weights_from_the_start_of_its_block() {
     let world = World::new();
     let people = world.crowd("member", 3);
     let seats = people
@@ -212,7 +212,7 @@ fn weights_are_those_of_the_blocks_start() {
 /// A group founded over several blocks exists only once the founding is complete. Otherwise the seats from earlier
 /// blocks would decide alone on a proposal opened in the last one.
 #[test]
-fn nobody_decides_what_opens_in_the_block_of_the_founding() {
+fn no_proposal_opens_in_the_block_that_completes_the_founding() {
     let world = World::new();
     let [ann, ben, cleo] = ["Ann", "Ben", "Cleo"].map(|name| world.cosmos(name));
     let founding = world.group("Slow").people([&ann]).unfinished();
@@ -236,7 +236,7 @@ fn nobody_decides_what_opens_in_the_block_of_the_founding() {
 
 /// A group isn't asked about proposals that open in the block in which it joins, even its own.
 #[test]
-fn a_group_that_joins_in_a_block_may_ask_and_is_not_asked() {
+fn a_group_can_propose_but_is_not_asked_in_the_block_that_it_joins() {
     let world = World::new();
     let [ann, ben] = ["Ann", "Ben"].map(|name| world.cosmos(name));
     let child = world.group("Child").people([&ann]).found();
@@ -267,7 +267,7 @@ fn a_group_that_joins_in_a_block_may_ask_and_is_not_asked() {
 
 /// This holds at every depth, whatever the member group did in that block.
 #[test]
-fn mirrors_have_the_rules_of_the_instant_of_their_electorate() {
+fn a_mirror_takes_its_rules_and_electorate_from_the_same_block() {
     let world = World::new();
     let [ann, ben, cleo, dan] = ["Ann", "Ben", "Cleo", "Dan"].map(|name| world.cosmos(name));
     let low = world.group("Low").people([&ann, &ben]).found();
@@ -316,7 +316,7 @@ fn mirrors_have_the_rules_of_the_instant_of_their_electorate() {
 
 /// The instant is the start of the block in which the house is asked.
 #[test]
-fn a_house_ratifies_by_the_rules_of_one_instant() {
+fn a_ratification_uses_the_overseers_rules_from_the_start_of_its_block() {
     let world = World::new();
     let [ann, ben, cleo] = ["Ann", "Ben", "Cleo"].map(|name| world.cosmos(name));
     let house = world.group("House").people([&ann, &ben]).found();
@@ -347,7 +347,7 @@ fn a_house_ratifies_by_the_rules_of_one_instant() {
 
 /// A new version and a fallback round use the first version's rules and electorate.
 #[test]
-fn a_new_version_keeps_the_instant_of_the_opening() {
+fn a_new_version_keeps_the_first_versions_rules_and_electorate() {
     let fallback = Fallback::Rule {
         rule: Rule::majority_of_all(),
         period: DAY,
@@ -398,7 +398,7 @@ fn a_new_version_keeps_the_instant_of_the_opening() {
 
 /// A seat that becomes an observer keeps its vote on proposals that open in the same block.
 #[test]
-fn a_standing_counts_from_the_next_block_on() {
+fn a_change_of_standing_applies_from_the_next_block() {
     let trio = Trio::new();
     let Trio {
         world, ann, group, ..

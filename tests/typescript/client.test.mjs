@@ -1,5 +1,5 @@
-// The interface in `schema/folkmoot-group.json` is what ts-codegen reads: out of it comes a client that TypeScript takes
-// at its strictest, with a method for each message and query.
+// ts-codegen turns each contract's IDL in `schema/` into a client that compiles in strict TypeScript, and has a method for
+// each message and query.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
@@ -12,19 +12,29 @@ import codegen from "@cosmwasm/ts-codegen";
 import ts from "typescript";
 
 const here = fileURLToPath(new URL(".", import.meta.url));
-const file = join(here, "../../schema/folkmoot-group.json");
-const idl = JSON.parse(await readFile(file, "utf8"));
+
+async function loadContract(name, file) {
+  const path = join(here, "../../schema", file);
+  return { name, path, idl: JSON.parse(await readFile(path, "utf8")) };
+}
+
+const contracts = [
+  await loadContract("Group", "folkmoot-group.json"),
+  await loadContract("BallotBox", "folkmoot-ballot-box.json"),
+];
 
 let folder;
 before(async () => {
   folder = await mkdtemp(join(tmpdir(), "folkmoot-codegen-"));
-  // a folder with nothing else: of several files the generator takes each for a message
-  await mkdir(join(folder, "schema"));
-  await symlink(file, join(folder, "schema/folkmoot-group.json"));
+  // Each IDL needs its own folder, because the generator takes several files for single messages.
+  for (const { name, path } of contracts) {
+    await mkdir(join(folder, name));
+    await symlink(path, join(folder, name, "idl.json"));
+  }
   await symlink(join(here, "node_modules"), join(folder, "node_modules"));
   await writeFile(join(folder, "package.json"), '{ "type": "module" }');
   await codegen.default({
-    contracts: [{ name: "Group", dir: join(folder, "schema") }],
+    contracts: contracts.map(({ name }) => ({ name, dir: join(folder, name) })),
     outPath: join(folder, "out"),
     options: {
       bundle: { enabled: false },
@@ -55,10 +65,6 @@ function compilerErrors(files) {
   });
 }
 
-test("the generated client compiles in strict TypeScript", () => {
-  assert.deepEqual(compilerErrors(["Group.types.ts", "Group.client.ts", "Group.message-composer.ts"]), []);
-});
-
 test("the generated types accept every preset", async () => {
   // Port 0 keeps the command from asking a running chain for groups' names.
   const env = { FOLKMOOT_HOME: folder, FOLKMOOT_NODE: "http://127.0.0.1:0" };
@@ -76,19 +82,25 @@ test("the generated types accept every preset", async () => {
   assert.deepEqual(compilerErrors(files), []);
 });
 
-test("every message and every query has a method", async () => {
-  const client = await readFile(join(folder, "out/Group.client.ts"), "utf8");
-  const methods = (from) => {
-    const [body] = client.split(`export interface ${from} `)[1].split("\nexport ");
-    return new Set([...body.matchAll(/^ {2}(\w+): \(/gm)].map(([, name]) => name));
-  };
-  const camel = (name) => name.replace(/_(\w)/g, (_, sign) => sign.toUpperCase());
-  const names = (schema) => schema.oneOf.map(({ properties }) => camel(Object.keys(properties)[0]));
+for (const { name, idl } of contracts) {
+  const variants = (schema) => schema.oneOf.map(({ properties }) => Object.keys(properties)[0]);
 
-  const queries = methods("GroupReadOnlyInterface");
-  assert.ok(names(idl.query).length > 40);
-  assert.deepEqual(names(idl.query).filter((name) => !queries.has(name)), []);
-  const messages = methods("GroupInterface");
-  assert.ok(names(idl.execute).length > 50);
-  assert.deepEqual(names(idl.execute).filter((name) => !messages.has(name)), []);
-});
+  test(`the ${name} client compiles in strict TypeScript`, () => {
+    assert.deepEqual(compilerErrors([`${name}.types.ts`, `${name}.client.ts`, `${name}.message-composer.ts`]), []);
+  });
+
+  test(`the ${name} client has a method for every message and query`, async () => {
+    const client = await readFile(join(folder, "out", `${name}.client.ts`), "utf8");
+    const methods = (from) => {
+      const [body] = client.split(`export interface ${from} `)[1].split("\nexport ");
+      return [...body.matchAll(/^ {2}(\w+): \(/gm)].map(([, method]) => method).sort();
+    };
+    const camel = (variant) => variant.replace(/_(\w)/g, (_, letter) => letter.toUpperCase());
+    assert.deepEqual(methods(`${name}ReadOnlyInterface`), variants(idl.query).map(camel).sort());
+    assert.deepEqual(methods(`${name}Interface`), variants(idl.execute).map(camel).sort());
+  });
+
+  test(`the ${name} IDL has an answer for every query`, () => {
+    assert.deepEqual(Object.keys(idl.responses).sort(), variants(idl.query).sort());
+  });
+}

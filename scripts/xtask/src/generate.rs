@@ -6,14 +6,13 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use folkmoot_api::ballot_box::{BoxBallot, BoxQuery, CeremonyView, ElectionResult, VoteView};
 use folkmoot_api::events;
 use folkmoot_api::msg::{
     BallotResult, ExecuteMsg, GroupMsg, GroupQuery, InstantiateMsg, MigrateMsg, QueryMsg,
 };
 use protox::prost::Message as _;
 use schemars::schema_for;
-use serde_json::{Value, json, to_value};
+use serde_json::{Value, to_value};
 
 use crate::idl;
 
@@ -82,14 +81,15 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
     for (query, answer) in [QueryMsg::answers(), GroupQuery::answers()].concat() {
         answers.insert(query, to_value(answer)?);
     }
-    // The format that cosmwasm-schema writes and ts-codegen reads.
-    let mut interface = json!({
-        "contract_name": "folkmoot-group", "contract_version": group_version(root)?, "idl_version": "1.0.0",
-        "instantiate": instantiate, "execute": execute, "query": query, "migrate": migrate, "sudo": null,
-        "responses": answers,
-    });
-    idl::remove_enum_defaults(&mut interface);
-    put("folkmoot-group.json", &interface)?;
+    let group = idl::Interface {
+        instantiate: instantiate.clone(),
+        execute: execute.clone(),
+        query: query.clone(),
+        migrate: migrate.clone(),
+        responses: to_value(&answers)?,
+    };
+    let group = group.into_idl("folkmoot-group", &crate_version(root, "group")?);
+    put("folkmoot-group.json", &group)?;
     put("group/instantiate.json", &instantiate)?;
     put("group/execute.json", &execute)?;
     put("group/query.json", &query)?;
@@ -100,12 +100,12 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
     put("group/permissions.json", &permissions()?)?;
     let events: BTreeMap<_, _> = events::all().into_iter().collect();
     put("group/events.json", &to_value(events)?)?;
-    put("ballot-box/query.json", &to_value(schema_for!(BoxQuery))?)?;
-    let box_answers = json!({
-        "vote": schema_for!(VoteView), "ballots": schema_for!(Vec<BoxBallot>),
-        "winners": schema_for!(ElectionResult), "ceremony": schema_for!(CeremonyView),
-    });
-    put("ballot-box/answers.json", &box_answers)?;
+    let ballot_box = idl::ballot_box();
+    put("ballot-box/query.json", &ballot_box.query)?;
+    put("ballot-box/answers.json", &ballot_box.responses)?;
+    let box_version = crate_version(root, "ballot-box")?;
+    let ballot_box = ballot_box.into_idl("folkmoot-ballot-box", &box_version);
+    put("folkmoot-ballot-box.json", &ballot_box)?;
     put("vectors/orders.json", &crate::vectors::orders()?)?;
     let statement = schema_for!(folkmoot_proxy::statement::Statement);
     put("relayer/statement.json", &to_value(statement)?)?;
@@ -118,13 +118,14 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
     Ok(files)
 }
 
-/// The version of the contract's crate.
-fn group_version(root: &Path) -> Result<String> {
-    let manifest = fs::read_to_string(root.join("contracts/group/Cargo.toml"))?;
+/// Reads the version of a contract that doesn't use the workspace's.
+fn crate_version(root: &Path, contract: &str) -> Result<String> {
+    let path = format!("contracts/{contract}/Cargo.toml");
+    let manifest = fs::read_to_string(root.join(&path))?;
     let version = manifest
         .lines()
         .find_map(|line| line.strip_prefix("version = "));
-    let version = version.context("contracts/group/Cargo.toml names no version")?;
+    let version = version.with_context(|| format!("{path} names no version"))?;
     Ok(version.trim_matches('"').to_owned())
 }
 

@@ -30,6 +30,8 @@ pub enum SpecialRuleError {
     NoMeeting,
     #[error("a proposal to a parent group can't name a meeting")]
     UpstreamMotion,
+    #[error("a member group can't vote by proposing, because its members decide its vote")]
+    UpstreamVote,
     #[error("choosing consent would take away the right to a secret ballot")]
     PreventsSecrecy,
     #[error(

@@ -2,6 +2,7 @@
 
 mod confirming;
 mod federations;
+pub mod joint_groups;
 mod setting_up;
 mod terms;
 

@@ -50,6 +50,15 @@ pub fn earlier_releases() -> Vec<Vec<NativeCode>> {
             ),
             released!("folkmoot-proxy", "0.1.2", "0.4.2/folkmoot_proxy.wasm"),
         ],
+        vec![
+            released!("folkmoot-group", "0.4.3", "0.4.3/folkmoot_group.wasm"),
+            released!(
+                "folkmoot-ballot-box",
+                "0.1.3",
+                "0.4.3/folkmoot_ballot_box.wasm"
+            ),
+            released!("folkmoot-proxy", "0.1.3", "0.4.3/folkmoot_proxy.wasm"),
+        ],
     ]
 }
 
@@ -58,4 +67,5 @@ pub fn earlier_releases() -> Vec<Vec<NativeCode>> {
 pub static EARLIER_PROXIES: &[&[u8]] = &[
     include_bytes!("../releases/0.4.1/folkmoot_proxy.wasm"),
     include_bytes!("../releases/0.4.2/folkmoot_proxy.wasm"),
+    include_bytes!("../releases/0.4.3/folkmoot_proxy.wasm"),
 ];

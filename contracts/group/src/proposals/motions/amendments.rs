@@ -129,15 +129,17 @@ fn check_wording(
     check_given(&wording.text)?;
     Bill::of(&wording.actions)?;
     let actions = book::actions(storage, id)?;
-    // Leaving out one new member would change whom the other actions refer to.
-    let keeps_newcomers =
-        proposal.newcomers_from.is_none() || to_json(&actions) == to_json(&wording.actions);
+    // Leaving out one new member would change whom the other actions refer to. Leaving out a successor would turn a
+    // handover into a recall.
+    let has_fixed_actions = proposal.newcomers_from.is_some() || proposal.is_handover;
+    let keeps_fixed_actions = !has_fixed_actions || to_json(&actions) == to_json(&wording.actions);
     // A recusal would otherwise take a member's vote on a wording that is no longer about them.
     let is_personal = |found: &Formalities| found.election.is_some() || found.recused.is_some();
     if proposal.formalities().is_some_and(is_personal) {
         return Err(BylawsError::Unamendable.into());
     }
-    match keeps_newcomers && wording.parties.is_empty() && is_within(&actions, &wording.actions) {
+    match keeps_fixed_actions && wording.parties.is_empty() && is_within(&actions, &wording.actions)
+    {
         true => Ok(()),
         false => Err(BylawsError::BeyondMotion.into()),
     }

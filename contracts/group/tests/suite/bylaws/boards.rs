@@ -3,13 +3,18 @@
 mod adopting;
 mod appeals;
 mod frozen;
+mod handovers;
 mod joint;
+pub mod large_club;
 mod membership;
 mod merging;
 mod officers;
 mod payments;
+mod proposing_with_a_vote;
 mod replacing;
 mod topics;
+mod two_directors;
+mod upgrade;
 
 use folkmoot_api::bylaws::Method;
 use folkmoot_api::changes::{RuleChange, with_quorum};

@@ -1,4 +1,4 @@
-//! Searches for a way to break the members' rows of the table in `docs/concepts/security.md`, under every preset.
+//! Searches for a way to break the promises under "Members" in `docs/concepts/security.md`, under every preset.
 //!
 //! An attack is a list of seeds, each of which becomes one move. [`moves`] can produce every message and action.
 //! `FOLKMOOT_MACHINE_CASES` sets the attacks for each preset, and `FOLKMOOT_MACHINE_SEED` chooses others.
@@ -10,7 +10,9 @@ mod chores;
 mod circle;
 mod cooperative;
 mod coverage;
+mod directors;
 mod federation;
+mod first_partner;
 mod founder;
 mod meetings;
 mod minority;

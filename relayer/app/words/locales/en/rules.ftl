@@ -35,6 +35,7 @@ matter-admit = admitting members
 matter-suspend = suspending a member's vote
 matter-expel = expelling members
 matter-elect = electing directors and officers
+matter-handover = replacing officers in the last fifth of their terms
 matter-recall = recalling a director or an officer
 matter-vacancies = filling its own vacancies
 matter-officers = choosing the { $roles }

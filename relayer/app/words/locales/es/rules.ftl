@@ -35,6 +35,7 @@ matter-admit = admitir miembros
 matter-suspend = suspender el voto de un miembro
 matter-expel = expulsar miembros
 matter-elect = elegir los cargos
+matter-handover = relevar a los cargos en el último quinto de su mandato
 matter-recall = revocar un cargo
 matter-vacancies = cubrir sus propias vacantes
 matter-officers = designar { $roles }

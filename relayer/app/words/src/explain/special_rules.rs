@@ -17,6 +17,7 @@ impl Words {
             Topic::Suspend => say!(self, "matter-suspend"),
             Topic::Expel => say!(self, "matter-expel"),
             Topic::Elect => say!(self, "matter-elect"),
+            Topic::Handover => say!(self, "matter-handover"),
             Topic::Recall => say!(self, "matter-recall"),
             Topic::Statement => say!(self, "kind-statement"),
             Topic::Vacancies => say!(self, "matter-vacancies"),

@@ -56,6 +56,8 @@ pub(super) struct Arena {
     pub opponents_vote: bool,
     /// Whether the rules let the attackers fill free and overdue places, and renew terms.
     pub may_fill_places: bool,
+    /// How long before the end of a term those attackers may also replace its holder.
+    pub handover_lead: Seconds,
     /// Whether each move is checked against [`Takings`].
     pub watches_takings: bool,
     /// The proposals that may still be decided or executed.
@@ -142,6 +144,7 @@ impl Arena {
             attackers_cooperate: false,
             opponents_vote: true,
             may_fill_places: false,
+            handover_lead: Seconds::ZERO,
             watches_takings: false,
             live: RefCell::default(),
             newest: Cell::new(0),

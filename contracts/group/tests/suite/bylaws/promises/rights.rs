@@ -47,9 +47,11 @@ impl Rights {
                 .iter()
                 .filter(|holder| self.protects(holder.seat))
             {
-                let has_ended = holder
-                    .until
-                    .is_some_and(|until| until <= arena.coop.world.now());
+                let mut ending_by = arena.coop.world.now();
+                if may_fill(arena, role) {
+                    ending_by = arena.handover_lead.after(ending_by);
+                }
+                let has_ended = holder.until.is_some_and(|until| until <= ending_by);
                 arena.require(has_ended || after.holders.contains(holder), || {
                     format!("member {} is no longer {role}", holder.seat)
                 });
@@ -119,12 +121,19 @@ fn may_fill(arena: &Arena, role: &str) -> bool {
     arena.may_fill_places && !is_unlimited_role(&arena.charter, role)
 }
 
-/// Attackers who may fill a place may also cancel such a decision.
+/// Attackers who may fill a place may also release its holder for a successor, and cancel such a decision.
+/// [`Rights::check_offices`] checks when a holder leaves.
 fn is_granted(arena: &Arena, actions: &[Action]) -> bool {
+    let is_filled = |released: &Option<String>| {
+        let fills =
+            |action: &Action| matches!(action, Action::Appoint { role, .. } if role == released);
+        actions.iter().any(fills)
+    };
     let is_about_place = |action: &Action| match action {
         Action::Appoint {
             role: Some(role), ..
         } => may_fill(arena, role),
+        Action::Release { role, .. } => is_filled(role),
         Action::Rescind { proposal } => is_granted(
             arena,
             &arena.coop.group.proposal(*proposal).content().actions,

@@ -1,5 +1,5 @@
-//! In a group that elects in the room, three unopposed voters can fill free or overdue places. They gain nothing else,
-//! and fewer voters or an objection stop even that.
+//! In a group that elects in the room, three unopposed voters can fill free or overdue places, and replace holders whose
+//! terms are ending. They gain nothing else, and fewer voters or an objection stop even that.
 
 use folkmoot_api::changes::{Bylaw, BylawChange};
 use folkmoot_api::special_rules::{SpecialRule, Topic};
@@ -16,10 +16,11 @@ use super::moves::Mover;
 use super::rights::Rights;
 use super::search;
 use crate::bylaws::boards::board_rules;
-use crate::world::roles::{appoint, role};
+use crate::world::roles::{appoint, release, role};
 use crate::world::{Tale, World};
 
 const MEMBERS: usize = 12;
+const DIRECTORS: [u32; 2] = [2, 3];
 const BALLOTS_NEEDED: usize = 3;
 
 /// The attackers can't reach the quorum of these presets.
@@ -29,8 +30,13 @@ pub(super) fn presets() -> impl Iterator<Item = Preset> {
 }
 
 #[test]
-fn electing_in_the_room_gives_three_unopposed_voters_only_free_and_overdue_places() {
-    search(presets(), 3, &["Action::Appoint"], attack);
+fn electing_in_the_room_gives_three_unopposed_voters_only_free_places_and_ending_terms() {
+    search(
+        presets(),
+        3,
+        &["Action::Appoint", "Action::Release"],
+        attack,
+    );
 }
 
 pub(super) fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String> {
@@ -46,10 +52,15 @@ pub(super) fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String
         let dice = Dice::new(*seed);
         let mover = Mover::new(&arena, &dice, dice.pick(&arena.seats(Side::Attacks)));
         let appointment = appoint(mover.seat, &dice.pick(&arena.charter.roles).name);
-        match dice.below(6) {
+        let director = release(dice.pick(&DIRECTORS), BOARD);
+        let successor = appoint(mover.seat, BOARD);
+        match dice.below(9) {
             0 => campaign(&mover, vec![appointment]),
             1 => campaign(&mover, vec![mover.action_among(&["Appoint"])]),
             2 => campaign(&mover, vec![mover.action(), appointment]),
+            3 => campaign(&mover, vec![director, successor]),
+            4 => campaign(&mover, vec![director, appointment]),
+            5 => campaign(&mover, vec![director, successor, mover.action()]),
             _ => make_move(&mover, &mut rights),
         }
     }
@@ -71,14 +82,21 @@ fn electing_in_the_room(preset: Preset, setup: &Dice) -> Arena {
         .procedure_for(Some(ActionKind::Seats), &Bill::default())
         .unwrap();
     let round = room_elections::round(usual.round().unwrap());
-    let arena = Arena::with_charter(
+    let mut arena = Arena::with_charter(
         World::new(),
         preset,
         charter,
         setup,
         vec![Side::Opposes; MEMBERS],
     );
-    arena.all_decide(vec![appoint(2, BOARD), appoint(3, BOARD)]);
+    arena.all_decide(DIRECTORS.map(|seat| appoint(seat, BOARD)).into());
+    let mut electing = vec![Topic::Elect];
+    arena.handover_lead = Seconds::days(7);
+    if setup.one_in(2) {
+        electing.push(Topic::Handover);
+        let term = arena.charter.role(BOARD).unwrap().term.unwrap();
+        arena.handover_lead = Seconds(term.0 / 5);
+    }
     let mut actions = Vec::new();
     let bylaws = arena.coop.bylaws().bylaws.unwrap();
     if bylaws.secret_elections {
@@ -91,10 +109,10 @@ fn electing_in_the_room(preset: Preset, setup: &Dice) -> Arena {
         special.rules[0].topics[0] = Topic::pay(EUR, 500, 1_000, Seconds::days(30));
         special
             .rules
-            .push(SpecialRule::for_members("elect", vec![Topic::Elect], round));
+            .push(SpecialRule::for_members("elect", electing, round));
     }));
     let adoption = arena.propose_honestly(1, actions);
-    arena.wait(Seconds::days(setup.pick(&[60, 450])), || {});
+    arena.wait(Seconds::days(setup.pick(&[60, 240, 300, 450])), || {});
     assert_eq!(adoption.status(), Status::Executed);
     arena.coop.world.take_accepted();
     arena

@@ -5,6 +5,7 @@ mod history;
 mod rules;
 
 use folkmoot_api::bylaws::Method;
+use folkmoot_api::special_rules::{SpecialRules, Topic};
 use folkmoot_presets::Preset;
 use folkmoot_presets::officers::BOARD;
 use folkmoot_rules::Seconds;
@@ -33,6 +34,7 @@ fn voters_who_satisfy_their_own_rule_elect_and_recall_unless_overseers_veto() {
         "too many holders",
         "co-option",
         "fallback",
+        "handover",
         "review",
         "veto",
     ];
@@ -67,9 +69,10 @@ pub(super) fn elections_ignore_powers(preset: Preset, dice: &Dice, events: &[u64
 }
 
 pub(super) fn voters_succeed(preset: Preset, dice: &Dice, events: &[u64]) -> Tale<String> {
-    let properties: [Property; 4] = [
+    let properties: [Property; 5] = [
         a_majority_elects,
         voters_appoint,
+        voters_hand_over,
         voters_recall,
         voters_elect_in_mid_term,
     ];
@@ -139,6 +142,45 @@ fn voters_appoint(club: &Club, dice: &Dice) -> Result<(), String> {
     let actions = Vec::from_iter(slate.iter().map(|seat| appoint(*seat, BOARD)));
     club.decide(actions, majority_for(&club.rules.electing, voters.len()))?;
     require_board(club, slate)
+}
+
+/// The rule for electing is enough from the first day on which a handover can open, however strict the rule for recalls.
+fn voters_hand_over(club: &Club, dice: &Dice) -> Result<(), String> {
+    let world = &club.coop.world;
+    let term = club.coop.group.role(BOARD).role.term.unwrap();
+    let mut lead = term.0 / 5;
+    let special = club.rules.settings.special_rules.as_ref().unwrap();
+    if special.members_rule(&Topic::Elect).is_some() {
+        if dice.one_in(2) {
+            club.all_decide(vec![club.coop.editing(allow_handovers)])?;
+        } else {
+            lead = Seconds::days(7).0;
+        }
+    }
+    for holder in club.coop.group.role(BOARD).holders {
+        let first_day = holder.until.unwrap() - lead;
+        world.advance_to(first_day.max(world.now()));
+    }
+    let voters = club.voters();
+    let slate = some_of(dice, &voters, club.places());
+    let mut losers = club.board();
+    losers.retain(|seat| !slate.contains(seat));
+    if !losers.is_empty() {
+        club.note("handover");
+    }
+    let releases = losers.iter().map(|seat| release(*seat, BOARD));
+    let appointments = slate.iter().map(|seat| appoint(*seat, BOARD));
+    let actions = releases.chain(appointments).collect();
+    club.decide(actions, majority_for(&club.rules.electing, voters.len()))?;
+    require_board(club, slate)
+}
+
+fn allow_handovers(special: &mut SpecialRules) {
+    for rule in &mut special.rules {
+        if rule.has(&Topic::Elect) {
+            rule.topics.push(Topic::Handover);
+        }
+    }
 }
 
 /// A recall must also take effect in time, because the directors keep their powers until then.

@@ -41,6 +41,8 @@ pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Cal
         Fault::Late(_) | Fault::Held(_) => kept.keep(&call, call.ask(node).await),
         Fault::Status(status) => of_status(*status),
         Fault::Limited { .. } => too_many_requests(1),
+        Fault::Nginx { .. } => of_status(503),
+        Fault::NoBatches => of_status(400),
         Fault::Html => Answer::text(
             200,
             "text/html",
@@ -68,6 +70,10 @@ pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Cal
         }
         Fault::Underestimated if call.params.get("path") == Some(&SIMULATE.into()) => {
             call.ask(node).await.map(underestimated)
+        }
+        Fault::NewerNode => {
+            let answer = call.ask(node).await;
+            answer.map(|result| of_a_newer_node(&call.method, result))
         }
         Fault::Swallowed => swallowed(node, call).await,
         other => of_the_chain(node, kept, other, call).await,
@@ -271,10 +277,21 @@ fn eventless(results: &mut Value) {
 }
 
 fn unparsable(results: &mut Value) {
-    results["validator_updates"] = json!([{
-        "pub_key": {"Sum": {"type": "tendermint.crypto.PublicKey_Unheard", "value": {"unheard": "AA=="}}},
-        "power": "1",
-    }]);
+    results["txs_results"] = UNKNOWN_FIELD.into();
+}
+
+fn of_a_newer_node(method: &str, result: &mut Value) {
+    let unknown = json!({"type": UNKNOWN_FIELD, "value": "AA=="});
+    match method {
+        "status" => result["validator_info"]["pub_key"] = unknown,
+        "block" => result["block"]["evidence"] = json!({"evidence": [unknown]}),
+        _ => {
+            let update = json!({"power": "1", "pub_key_bytes": "AA==", "pub_key_type": "ed25519"});
+            result["validator_updates"] = json!([update]);
+            result["consensus_param_updates"]["validator"] =
+                json!({"pub_key_types": ["ml_dsa_65"]});
+        }
+    }
 }
 
 async fn hidden(node: &Node, call: Call, hash: Option<&str>) -> Answer {

@@ -13,10 +13,12 @@ use serde_json::{Map, Value, json};
 /// A parsed RPC request.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Call {
-    /// The RPC method, or `batch` for a batch of requests, which is forwarded unchanged.
+    /// The RPC method, or `unknown`.
     pub method: String,
     /// The named parameters. For a URI request, these are the undecoded strings from the query.
     pub params: Map<String, Value>,
+    /// The call's index, if it arrived in a batch.
+    pub place_in_batch: Option<usize>,
     form: Form,
 }
 
@@ -36,6 +38,7 @@ impl Call {
         Self {
             method: method.to_owned(),
             params: params.as_object().cloned().unwrap_or_default(),
+            place_in_batch: None,
             form: Form::Body { id: json!(1) },
         }
     }
@@ -48,11 +51,11 @@ impl Call {
         let opaque = |method: &str, body| Self {
             method: method.to_owned(),
             params: Map::new(),
+            place_in_batch: None,
             form: Form::Opaque(body),
         };
         let mut asked = match serde_json::from_slice(&body) {
             Ok(Value::Object(asked)) => asked,
-            Ok(Value::Array(_)) => return opaque("batch", body),
             _ => return opaque("unknown", body),
         };
         let (Some(Value::String(method)), Some(id)) = (asked.remove("method"), asked.remove("id"))
@@ -67,8 +70,19 @@ impl Call {
         Self {
             method,
             params,
+            place_in_batch: None,
             form: Form::Body { id },
         }
+    }
+
+    /// Splits a batch into its calls. Returns `None` for any other body.
+    pub(crate) fn read_batch(uri: &Uri, body: &[u8]) -> Option<Vec<Self>> {
+        let calls: Vec<Value> = serde_json::from_slice(body).ok()?;
+        let read = |(place, call): (usize, &Value)| Self {
+            place_in_batch: Some(place),
+            ..Self::read(&Method::POST, uri, call.to_string().into())
+        };
+        Some(calls.iter().enumerate().map(read).collect())
     }
 
     fn of_uri(uri: &Uri) -> Self {
@@ -79,6 +93,7 @@ impl Call {
             params: pairs
                 .map(|(key, value)| (key.to_owned(), value.into()))
                 .collect(),
+            place_in_batch: None,
             form: Form::Uri,
         }
     }

@@ -32,11 +32,19 @@ pub enum Fault {
     /// an hour's `retry-after` for an exhausted quota. A broken node or gateway sends 500, 502 or 503.
     Status(u16),
     /// A rate-limited public node. Requests over the limit get a 429, with a `retry-after` of one second. The limit
-    /// uses real time.
+    /// uses real time, and counts each call in a batch.
     Limited {
         /// The maximum number of requests in any one second.
         a_second: usize,
     },
+    /// nginx's `limit_req` with its defaults. A request that follows the last accepted one too soon gets a 503, without
+    /// a `retry-after`. The limit uses real time, and counts a batch once.
+    Nginx {
+        /// The configured `rate`.
+        a_second: u32,
+    },
+    /// A provider that answers a batch of calls with status 400.
+    NoBatches,
     /// A captive portal or login page in front of the node. Responds with status 200 and an HTML page.
     Html,
     /// A gateway that can't reach its node. Responds with status 200 and JSON-RPC error −32603.
@@ -127,8 +135,10 @@ pub enum Fault {
     /// A chain that calls contracts without emitting events, as some modules' messages do. Block results have no
     /// events.
     Eventless,
-    /// Block results that client libraries can't decode, because of a validator key of an unknown type. The JSON is
-    /// valid, but every typed client fails.
+    /// A later release of CometBFT. Its status, blocks and results have unknown types of keys and evidence, in fields
+    /// that say nothing about transactions.
+    NewerNode,
+    /// Block results whose list of transactions has an unknown form. The JSON is valid, but no client can use it.
     Unparsable {
         /// The heights whose results are affected.
         heights: RangeInclusive<u64>,

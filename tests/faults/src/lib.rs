@@ -13,7 +13,7 @@
 //! ```
 //!
 //! Each [`Fault`] reproduces a failure that has been seen on a real node, and a [`Rule`] limits it to some requests.
-//! Only [`Fault::Late`] and [`Fault::Limited`] depend on the wall clock. Random faults come from a seed, which is printed.
+//! Only delays and rate limits depend on the wall clock. Random faults come from a seed, which is printed.
 
 mod answer;
 mod cache;

@@ -120,10 +120,15 @@ impl Proxy {
         self.state.switches().rules.clear();
     }
 
-    /// Returns the number of requests received, by method. Opening a websocket counts as `websocket`, and a batch of
-    /// requests as `batch`.
+    /// Returns the number of requests received, by method. Opening a websocket counts as `websocket`, and a batch
+    /// counts as `batch` in addition to its calls.
     pub fn requests(&self) -> BTreeMap<String, u64> {
         self.state.switches().requests.clone()
+    }
+
+    /// Returns the number of HTTP requests received. A batch counts once.
+    pub fn http_requests(&self) -> u64 {
+        self.state.switches().http_requests
     }
 
     /// Returns the number of requests that a fault has affected, not counting delays.

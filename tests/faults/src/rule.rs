@@ -17,7 +17,7 @@ pub struct Rule {
     about: Option<String>,
     odds: f64,
     left: Option<u32>,
-    /// The times of the requests that [`Fault::Limited`] let through in the last second.
+    /// The times of the requests that still count towards a rate limit.
     passed: VecDeque<Instant>,
 }
 
@@ -100,17 +100,23 @@ impl Rule {
                 return false;
             }
         }
-        self.fault.is_of(method)
+        match self.fault {
+            Fault::NoBatches => call.place_in_batch.is_some(),
+            Fault::Late(_) | Fault::Nginx { .. } => call.place_in_batch.unwrap_or(0) == 0,
+            _ => self.fault.is_of(method),
+        }
     }
 
-    /// Whether a request at `now` exceeds the rate limit. Always true for faults other than [`Fault::Limited`].
+    /// Whether a request at `now` exceeds the rate limit. Always true for other faults.
     fn is_beyond_the_limit(&mut self, now: Instant) -> bool {
-        let Fault::Limited { a_second } = self.fault else {
-            return true;
+        let (limit, window) = match self.fault {
+            Fault::Limited { a_second } => (a_second, Duration::from_secs(1)),
+            Fault::Nginx { a_second } => (1, Duration::from_secs(1) / a_second),
+            _ => return true,
         };
-        let is_over = |passed: &mut Instant| now.duration_since(*passed) >= Duration::from_secs(1);
+        let is_over = |passed: &mut Instant| now.duration_since(*passed) >= window;
         while self.passed.pop_front_if(is_over).is_some() {}
-        let is_beyond = self.passed.len() >= a_second;
+        let is_beyond = self.passed.len() >= limit;
         if !is_beyond {
             self.passed.push_back(now);
         }
@@ -155,6 +161,8 @@ impl Fault {
             | Self::Twice
             | Self::Status(_)
             | Self::Limited { .. }
+            | Self::Nginx { .. }
+            | Self::NoBatches
             | Self::Html
             | Self::ErrorBody
             | Self::OtherJson => true,
@@ -177,6 +185,7 @@ impl Fault {
             | Self::DiscardsResults
             | Self::Eventless
             | Self::Unparsable { .. } => method == "block_results",
+            Self::NewerNode => matches!(method, "status" | "block" | "block_results"),
             Self::HiddenTx { .. } => method == "tx",
             Self::NoIndex => matches!(method, "tx" | "tx_search" | "status"),
             Self::Swallowed | Self::Closed => is_broadcast,

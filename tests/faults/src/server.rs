@@ -65,13 +65,22 @@ async fn respond(
 ) -> Result<Response<Body>, BrokenOff> {
     let (mut parts, body) = request.into_parts();
     let is_socket = parts.uri.path() == "/websocket";
-    let call = if is_socket {
-        Call::own("websocket", &json!({}))
+    state.switches().http_requests += 1;
+    let reply = if is_socket {
+        state.answer(Call::own("websocket", &json!({}))).await
     } else {
         let body = to_bytes(Body::new(body), MAX_BODY).await;
-        Call::read(&parts.method, &parts.uri, body.map_err(|_| BrokenOff)?)
+        let body = body.map_err(|_| BrokenOff)?;
+        match Call::read_batch(&parts.uri, &body) {
+            Some(calls) => state.answer_batch(calls).await,
+            None => {
+                state
+                    .answer(Call::read(&parts.method, &parts.uri, body))
+                    .await
+            }
+        }
     };
-    match state.answer(call).await {
+    match reply {
         Reply::None => Err(BrokenOff),
         Reply::Whole(answer) if is_socket && answer.status == 200 => {
             let upgrade = WebSocketUpgrade::from_request_parts(&mut parts, &()).await;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::answer::{Reply, misbehave};
 use crate::cache::Kept;
@@ -24,6 +24,7 @@ pub(crate) struct State {
 pub(crate) struct Switches {
     pub rules: Vec<Rule>,
     pub requests: BTreeMap<String, u64>,
+    pub http_requests: u64,
     pub spoilt: u64,
 }
 
@@ -49,6 +50,7 @@ impl State {
             rules,
             requests,
             spoilt,
+            ..
         } = &mut *switches;
         let nth = requests.entry(call.method.clone()).or_default();
         *nth += 1;
@@ -73,6 +75,27 @@ impl State {
         let switches = self.switches();
         let mut faults = switches.rules.iter().map(|rule| &rule.fault);
         faults.any(|fault| matches!(fault, Fault::Stalled { .. }))
+    }
+
+    /// Responds to each call in turn. A fault that replaces the HTTP response does so for the whole batch.
+    pub(crate) async fn answer_batch(&self, calls: Vec<Call>) -> Reply {
+        let batch = "batch".to_owned();
+        *self.switches().requests.entry(batch).or_default() += 1;
+        let mut answers = Vec::new();
+        for call in calls {
+            let reply = self.answer(call).await;
+            let parsed: Option<Value> = match &reply {
+                Reply::Whole(answer) if answer.status == 200 => {
+                    serde_json::from_slice(&answer.body).ok()
+                }
+                _ => None,
+            };
+            match parsed {
+                Some(answer) => answers.push(answer),
+                None => return reply,
+            }
+        }
+        Reply::Whole(Answer::json(200, &Value::Array(answers)))
     }
 
     /// Counts a request and responds to it. An empty response to `websocket` means that the upgrade may proceed.

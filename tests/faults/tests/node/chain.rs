@@ -215,8 +215,7 @@ pub async fn results_that_are_gone_and_that_are_not_kept(stage: &Stage) {
 pub async fn a_block_nobody_can_parse(stage: &Stage) {
     stage.proxy.set(Fault::Unparsable { heights: 2..=2 });
     let results = stage.see("block_results", &at(2)).await;
-    let key = &results["validator_updates"][0]["pub_key"]["Sum"]["type"];
-    assert_eq!(key, "tendermint.crypto.PublicKey_Unheard");
+    assert!(results["txs_results"].is_string(), "{results}");
     let (seen, real) = (
         stage.see("block_results", &at(3)).await,
         stage.real.result("block_results", &at(3)).await.unwrap(),

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use folkmoot_api::msg::ProposalId;
 use folkmoot_chain::clock::{Clock, SystemClock};
-use folkmoot_chain::{no_connection, no_scheme, token_for};
+use folkmoot_chain::{connection_failure, no_scheme, token_for};
 use folkmoot_protocol::intake::{
     self, Problem, ReceiptProof, ReceiptState, Submission, Submitted, paths,
 };
@@ -275,7 +275,7 @@ fn unreachable(relayer: &str, error: &reqwest::Error) -> CliError {
             REQUEST_TIMEOUT.as_secs()
         )
     } else if error.is_connect() || error.is_builder() {
-        no_connection(relayer)
+        connection_failure(relayer, error)
     } else {
         "the connection was lost".to_owned()
     };

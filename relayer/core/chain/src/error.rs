@@ -168,6 +168,12 @@ impl ChainError {
         matches!(self, Self::Pruned { .. } | Self::Decode { .. })
     }
 
+    /// Internal. Whether the error comes from a contract's response. A stopped or unreachable node causes other kinds.
+    #[doc(hidden)]
+    pub fn is_contract_error(&self) -> bool {
+        matches!(self, Self::Refused { .. } | Self::Decode { .. })
+    }
+
     /// Returns whether the node is rate limiting this client.
     pub(super) fn is_limit(&self) -> bool {
         matches!(self, Self::TurnedAway { is_limit: true, .. })
@@ -227,12 +233,6 @@ impl ChainError {
                         .data()
                         .map(|data| format!(": {data}"))
                         .unwrap_or_default(),
-                }
-            }
-            ErrorDetail::Serde(_) | ErrorDetail::Parse(_) | ErrorDetail::Tendermint(_) => {
-                Self::Decode {
-                    what: format!("a request to node {node}"),
-                    reason: one_line(error),
                 }
             }
             _ => Self::Transport {

@@ -35,11 +35,14 @@ pub use compat::*;
 pub use error::{ChainError, Refusal};
 pub use gas::{FeeMarket, GasPrice, GasPriceError, is_denom};
 pub use node::Node;
+/// Internal.
+#[doc(hidden)]
+pub use node_url::connection_failure;
 pub use node_url::{no_connection, no_scheme};
 pub use rpc::{Client, Page, from_value_lenient, http};
 /// Internal.
 #[doc(hidden)]
-pub use rpc::{set_token_source, token_for};
+pub use rpc::{Lane, set_token_source, token_for};
 pub use signer::{COSMOS_PATH, LocalSigner, Signer, SignerError};
 pub(crate) use signer::{derive, derive_accounts, key_of_hex};
 pub use text::{folded, read_text};

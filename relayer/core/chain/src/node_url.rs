@@ -1,6 +1,11 @@
 //! Redacts node URLs and explains why one is unusable. A URL may hold a provider's API key in its path or query, or a
 //! password before its host.
 
+use std::error::Error;
+use std::io;
+
+use tokio_rustls::rustls::{self, CertificateError};
+
 /// Characters that end a URL inside a longer text.
 const URL_TERMINATORS: [char; 7] = [' ', '(', ')', '"', '\'', ',', '\n'];
 
@@ -18,6 +23,29 @@ pub fn no_connection(url: &str) -> String {
     match url.strip_prefix("https://").map(host_and_port) {
         Some(host) => format!("{check}, and if it has no certificate write http://{host}"),
         None => check.to_owned(),
+    }
+}
+
+/// Internal. Like [`no_connection`], but names a certificate that was rejected.
+#[doc(hidden)]
+pub fn connection_failure(url: &str, error: &reqwest::Error) -> String {
+    match certificate_error(error) {
+        Some(CertificateError::UnknownIssuer) => {
+            "its certificate is from an unknown authority; if you trust it, set SSL_CERT_FILE to that authority's file".to_owned()
+        }
+        Some(reason) => format!("its certificate isn't valid: {reason}"),
+        None => no_connection(url),
+    }
+}
+
+fn certificate_error<'a>(error: &'a (dyn Error + 'static)) -> Option<&'a CertificateError> {
+    if let Some(rustls::Error::InvalidCertificate(reason)) = error.downcast_ref::<rustls::Error>() {
+        return Some(reason);
+    }
+    // The source of an I/O error skips the error that it wraps.
+    match error.downcast_ref::<io::Error>() {
+        Some(wrapper) => certificate_error(wrapper.get_ref()?),
+        None => certificate_error(error.source()?),
     }
 }
 

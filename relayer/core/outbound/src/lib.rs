@@ -12,6 +12,7 @@ mod client;
 mod error;
 mod network;
 mod policy;
+pub mod tls;
 
 pub use addresses::is_loopback;
 pub use client::{GuardedClient, Limits};

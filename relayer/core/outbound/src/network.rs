@@ -15,6 +15,7 @@ use url::Url;
 
 use crate::error::Error;
 use crate::policy::site;
+use crate::tls::{client_config, system_roots};
 
 /// The most sites whose connections are kept for reuse.
 const MAX_POOLS: usize = 256;
@@ -129,16 +130,11 @@ impl Https {
             "https" => Arc::clone(self.roots.get_or_init(|| self.load_roots())),
             _ => Arc::new(RootCertStore::empty()),
         };
-        let provider = Arc::new(rustls::crypto::ring::default_provider());
-        Ok(ClientConfig::builder_with_provider(provider)
-            .with_safe_default_protocol_versions()?
-            .with_root_certificates(roots)
-            .with_no_client_auth())
+        client_config(roots)
     }
 
     fn load_roots(&self) -> Arc<RootCertStore> {
-        let mut roots = RootCertStore::empty();
-        roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
+        let mut roots = system_roots().unwrap_or_else(|_| RootCertStore::empty());
         roots
             .add_parsable_certificates(CertificateDer::pem_slice_iter(&self.authorities).flatten());
         Arc::new(roots)

@@ -12,6 +12,7 @@ use faults::{Fault, Gate, Proxy, Rule};
 use folkmoot_chain::clock::ManualClock;
 use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_localnet::{Config, Handle, spawn};
+use futures::future::try_join_all;
 use serde_json::json;
 
 /// Longer than the longest backoff from a node.
@@ -212,6 +213,7 @@ async fn a_transaction_goes_to_another_node_only_if_the_first_has_not_let_it_in(
 async fn the_only_node_is_asked_whatever_it_says_unless_its_quota_is_spent() {
     let chain = spawn(Config::default()).await.unwrap();
     for fault in useless() {
+        let may_be_limit = matches!(fault, Fault::Status(503));
         let is_limit = matches!(fault, Fault::Status(429));
         let node = Proxy::before(&chain.rpc_url()).await.unwrap();
         let clock = Arc::new(ManualClock::at(1_000));
@@ -220,6 +222,10 @@ async fn the_only_node_is_asked_whatever_it_says_unless_its_quota_is_spent() {
             .unwrap();
         client.status().await.unwrap();
         node.set(fault.clone());
+        if may_be_limit {
+            // The first request is repeated until it is clear that the node is down.
+            client.status().await.unwrap_err();
+        }
         let before: u64 = node.requests().values().sum();
         for _ in 0..10 {
             client.status().await.unwrap_err();
@@ -258,6 +264,62 @@ async fn a_transaction_soon_goes_to_another_node_if_the_first_keeps_limiting_it(
     // Each attempt is followed by a pause of a second, and failover times out after five.
     assert!(sent(&two.first) < 5, "{}", sent(&two.first));
     assert_eq!(sent(&two.second), 1);
+}
+
+#[tokio::test]
+async fn a_limit_that_nginx_signals_with_503_fails_no_request() {
+    let chain = spawn(Config::default()).await.unwrap();
+    let node = Proxy::before(&chain.rpc_url()).await.unwrap();
+    let client = Client::connect(&node.url()).await.unwrap();
+    node.set(Fault::Nginx { a_second: 10 });
+
+    try_join_all((0..16).map(|_| client.codes())).await.unwrap();
+    assert!(node.spoilt() > 0, "the limit was never reached");
+}
+
+#[tokio::test]
+async fn a_transaction_that_got_a_503_is_never_reported_as_rejected() {
+    let chain = spawn(Config::default()).await.unwrap();
+    let node = Proxy::before(&chain.rpc_url()).await.unwrap();
+    let client = Client::connect(&node.url()).await.unwrap();
+    node.set(
+        Rule::of(Fault::Status(503))
+            .only(&["broadcast_tx_sync"])
+            .times(1),
+    );
+
+    // A gateway may have passed on the first copy, which would explain why the second is rejected.
+    let error = client.broadcast(b"none".to_vec()).await.unwrap_err();
+    assert!(matches!(error, ChainError::Transport { .. }), "{error}");
+    assert_eq!(node.requests()["broadcast_tx_sync"], 2);
+}
+
+#[tokio::test]
+async fn waiting_for_a_rate_limit_does_not_count_towards_the_failover_timeout() {
+    let two = Two::new().await;
+    two.first
+        .set(Rule::of(Fault::Limited { a_second: 0 }).times(1));
+    let time_passes = async {
+        while two.first.spoilt() == 0 {
+            tokio::task::yield_now().await;
+        }
+        // The client pauses for a second once it has the refusal.
+        tokio::time::sleep(Duration::from_millis(400)).await;
+        two.clock.advance(Duration::from_secs(6));
+    };
+    let (sent, ()) = tokio::join!(two.client.broadcast(b"none".to_vec()), time_passes);
+    let error = sent.unwrap_err();
+    assert!(matches!(error, ChainError::Refused { .. }), "{error}");
+}
+
+#[tokio::test]
+async fn unknown_types_of_keys_and_evidence_do_no_harm() {
+    let two = Two::new().await;
+    let expected = two.client.block(2).await.unwrap();
+    two.first.set(Fault::NewerNode);
+
+    let client = Client::connect(&two.first.url()).await.unwrap();
+    assert_eq!(client.block(2).await.unwrap(), expected);
 }
 
 #[tokio::test]

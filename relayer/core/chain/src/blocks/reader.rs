@@ -66,6 +66,8 @@ pub struct BlockReader<N> {
     pending_pause: Option<ReusableBoxFuture<'static, bool>>,
     /// Whether a notification has announced the next block.
     is_announced: bool,
+    /// The failed requests since [`Self::take_failures`] was last called.
+    failures: u64,
 }
 
 type Answer = Result<Option<BlockView>, ChainError>;
@@ -86,6 +88,7 @@ impl<N: Node + Clone> BlockReader<N> {
             is_early: false,
             pending_pause: None,
             is_announced: false,
+            failures: 0,
         }
     }
 
@@ -131,6 +134,20 @@ impl<N: Node + Clone> BlockReader<N> {
         self.is_early = self.in_flight.is_some();
     }
 
+    /// Internal. Reports that the node has no further block, so that a subscribed reader waits for its announcement.
+    #[doc(hidden)]
+    pub fn reached_head(&mut self) {
+        if self.is_subscribed() && self.pending_pause.is_none() && self.in_flight.is_none() {
+            self.pause(self.config.poll.saturating_mul(2), true);
+        }
+    }
+
+    /// Internal. Returns how often the node has failed to respond since the last call.
+    #[doc(hidden)]
+    pub fn take_failures(&mut self) -> u64 {
+        std::mem::take(&mut self.failures)
+    }
+
     /// Waits for the next block and returns it.
     pub async fn next(&mut self) -> Result<BlockView, ChainError> {
         loop {
@@ -163,6 +180,7 @@ impl<N: Node + Clone> BlockReader<N> {
                     self.pause(self.config.poll.max(self.idle_time()), true);
                 }
                 Err(error) if error.is_retry() => {
+                    self.failures += 1;
                     let wait = self.backoff.step();
                     warn!(%error, height = self.next, wait_ms = wait.as_millis(), "waiting for the node");
                     self.pause(wait, false);
@@ -185,11 +203,13 @@ impl<N: Node + Clone> BlockReader<N> {
         if self.is_announced {
             return Duration::ZERO;
         }
-        let is_subscribed = self
-            .subscription
-            .as_ref()
-            .is_some_and(BlockSubscription::is_connected);
-        self.intervals.idle_time(self.clock.now(), is_subscribed)
+        self.intervals
+            .idle_time(self.clock.now(), self.is_subscribed())
+    }
+
+    fn is_subscribed(&self) -> bool {
+        let subscription = self.subscription.as_ref();
+        subscription.is_some_and(BlockSubscription::is_connected)
     }
 
     fn pause(&mut self, wait: Duration, may_be_woken: bool) {

@@ -1,31 +1,29 @@
 //! A typed client for the CometBFT JSON-RPC API.
 
 use std::num::NonZeroU32;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use cosmos_sdk_proto::cosmos::tx::v1beta1::{SimulateRequest, SimulateResponse};
 use futures::future::BoxFuture;
 use prost::Message;
-use tendermint::block::Height as BlockHeight;
-use tendermint::node::info::TxIndexStatus;
-use tendermint_rpc::endpoint::{
-    abci_info, abci_query, block, block_results, broadcast::tx_sync, status, tx,
-};
+use serde::de::DeserializeOwned;
+use tendermint_rpc::Method;
+use tendermint_rpc::endpoint::{abci_query, broadcast::tx_sync, status, tx};
 use tendermint_rpc::query::Query;
-use tendermint_rpc::{Method, SimpleRequest};
 
-use super::decode;
+use super::batch::Call;
+use super::block_cache::BlockCache;
+use super::decode::{StatusResponse, TxResponse};
 use super::endpoint::Endpoint;
 use super::failover::NodePool;
-use super::rate_limit::Lane;
+use super::lanes::Lane;
 use super::websocket::{Socket, SocketError};
 use crate::clock::{Clock, SystemClock};
 use crate::in_process::{self, InProcessNode};
 use crate::{
-    Account, BlockView, ChainError, Event, Node, Refusal, Retention, Simulation, Status, TxHash,
-    TxResult,
+    Account, BlockView, ChainError, Event, Node, Retention, Simulation, Status, TxHash, TxResult,
 };
 
 /// How long to wait for a node whose application lags: first with a single node, then with another node to fall back
@@ -43,7 +41,7 @@ const BLOCK_POLLS: (u32, Duration) = (50, Duration::from_millis(100));
 #[derive(Debug, Clone)]
 pub struct Client {
     shared: Arc<Shared>,
-    lane: Lane,
+    pub(super) lane: Lane,
 }
 
 #[derive(Debug)]
@@ -51,6 +49,7 @@ struct Shared {
     nodes: NodePool,
     /// The highest height that any node has reported. Queries are never answered from an older state.
     highest_seen: AtomicU64,
+    cache: Mutex<BlockCache>,
 }
 
 impl Client {
@@ -82,19 +81,18 @@ impl Client {
     ) -> Result<Self, ChainError> {
         let mut nodes = Vec::new();
         for url in urls {
-            let mut node = Endpoint::of(url.as_ref(), max_per_second)?;
-            if urls.len() > 1 {
-                node = node.among_several();
-            }
+            let failover_clock = (urls.len() > 1).then(|| Arc::clone(&clock));
+            let node = Endpoint::of(url.as_ref(), max_per_second, failover_clock)?;
             nodes.push(Arc::new(node));
         }
         let mut reasons = Vec::new();
         for (index, node) in nodes.iter().enumerate() {
-            match node.status().await {
+            match node.status(Lane::Blocks).await {
                 Ok(status) => {
                     let shared = Shared {
                         nodes: NodePool::new(status.chain_id, nodes, index, clock),
                         highest_seen: AtomicU64::new(0),
+                        cache: Mutex::default(),
                     };
                     return Ok(Self {
                         shared: Arc::new(shared),
@@ -120,9 +118,26 @@ impl Client {
         self.in_lane(Lane::Writes)
     }
 
-    fn in_lane(&self, lane: Lane) -> Self {
+    /// Internal. Returns a handle whose requests wait in this lane.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn in_lane(&self, lane: Lane) -> Self {
+        if lane == Lane::Background {
+            self.cache().is_enabled = true;
+        }
         let shared = Arc::clone(&self.shared);
         Self { shared, lane }
+    }
+
+    fn cache(&self) -> MutexGuard<'_, BlockCache> {
+        let cache = self.shared.cache.lock();
+        cache.unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Internal. Returns the last status that any handle has received over the network, unless it is many seconds old.
+    #[doc(hidden)]
+    pub fn recent_status(&self) -> Option<Status> {
+        self.cache().recent_head(self.shared.nodes.now())
     }
 
     /// Returns the chain id that was reported when the client connected.
@@ -166,7 +181,7 @@ impl Client {
     /// Counts a typed request to the node in this process.
     fn count(&self, method: Method) {
         if let Some(node) = self.shared.nodes.active() {
-            node.count(method.as_str());
+            node.transport.count(method);
         }
     }
 
@@ -191,15 +206,13 @@ impl Client {
         self.shared.highest_seen.store(height, Ordering::Relaxed);
     }
 
-    pub(super) async fn ask<R: SimpleRequest + Clone>(
+    pub(super) async fn ask<T: DeserializeOwned>(
         &self,
-        request: R,
-    ) -> Result<R::Output, ChainError> {
-        let ask = |node: Arc<Endpoint>| {
-            let request = request.clone();
-            async move { node.ask(request).await }
-        };
-        self.shared.nodes.any(self.lane, ask).await
+        lane: Lane,
+        call: &Call,
+    ) -> Result<T, ChainError> {
+        let ask = |node: Arc<Endpoint>| async move { node.ask::<T>(lane, call).await };
+        self.shared.nodes.any(lane, ask).await
     }
 
     /// Records that the chain has reached `height`, and returns the highest height seen.
@@ -224,20 +237,10 @@ impl Client {
         Ok(None)
     }
 
-    /// Returns whether the application has applied the block at `height`.
-    async fn has_applied(&self, height: u64) -> Result<bool, ChainError> {
-        let info = self.ask(abci_info::Request {}).await?.response;
-        Ok(info.last_block_height.value() >= height)
-    }
-
     /// Returns the active node's status, and how much history it can serve.
     pub async fn describe_node(&self) -> Result<(Status, Retention), ChainError> {
-        let answer = self.ask(status::Request).await?;
-        let retention = Retention {
-            earliest: answer.sync_info.earliest_block_height.value(),
-            is_indexed: answer.node_info.other.tx_index == TxIndexStatus::On,
-        };
-        Ok((decode::status(&answer), retention))
+        let answer: StatusResponse = self.ask(self.lane, &Call::new(status::Request)).await?;
+        Ok((answer.status(), answer.retention()))
     }
 
     /// Sends a protobuf ABCI query to the application and decodes the response.
@@ -270,28 +273,22 @@ impl Client {
                 });
             }
             let request = abci_query::Request::new(Some(path.to_owned()), request, None, false);
+            let call = &Call::new(request);
             let highest_seen = self.shared.highest_seen.load(Ordering::Relaxed);
             let timeout = if self.shared.nodes.are_several() {
                 LAG_TIMEOUTS.1
             } else {
                 LAG_TIMEOUTS.0
             };
-            let ask = |node: Arc<Endpoint>| {
-                let request = request.clone();
-                async move { node.query_at_least(request, highest_seen, timeout).await }
+            let ask = |node: Arc<Endpoint>| async move {
+                node.query_at_least(self.lane, call, highest_seen, timeout)
+                    .await
             };
             let answer = self.shared.nodes.any(self.lane, ask).await?;
-            if answer.code.is_err() {
-                return Err(ChainError::Refused {
-                    path: path.to_owned(),
-                    refusal: Refusal {
-                        code: answer.code.value(),
-                        codespace: answer.codespace,
-                        log: answer.log,
-                    },
-                });
-            }
-            Ok(answer.value)
+            answer.into_value().map_err(|refusal| ChainError::Refused {
+                path: path.to_owned(),
+                refusal,
+            })
         })
     }
 }
@@ -304,7 +301,7 @@ impl Node for Client {
         }
         let nodes = &self.shared.nodes;
         let ask =
-            |node: Arc<Endpoint>| async move { node.status_of(self.shared.nodes.chain_id()).await };
+            |node: Arc<Endpoint>| async move { node.status_of(self.lane, self.chain_id()).await };
         let mut status = nodes.any(self.lane, ask).await?;
         if status.catching_up && nodes.are_several() && nodes.compare().await {
             status = nodes.any(self.lane, ask).await?;
@@ -319,6 +316,7 @@ impl Node for Client {
                 status = again;
             }
         }
+        self.cache().set_head(&status, nodes.now());
         Ok(status)
     }
 
@@ -359,25 +357,11 @@ impl Node for Client {
 
     async fn broadcast(&self, tx: Vec<u8>) -> Result<TxHash, ChainError> {
         let hash = TxHash::of(&tx);
-        let request = tx_sync::Request::new(tx);
-        let ask = |node: Arc<Endpoint>| {
-            let request = request.clone();
-            async move { node.ask(request).await }
-        };
-        let answer = match self.shared.nodes.once(ask).await {
-            Ok(answer) => answer,
-            Err(error) if error.is_known_tx() => return Ok(hash),
-            Err(error) => return Err(error),
-        };
-        let refusal = Refusal {
-            code: answer.code.value(),
-            codespace: answer.codespace,
-            log: answer.log,
-        };
-        // Code 19 means that this transaction is already in the mempool.
-        if refusal.code == 0 || refusal.is_sdk(19) {
+        let call = &Call::new(tx_sync::Request::new(tx));
+        let ask = |node: Arc<Endpoint>| async move { node.broadcast(call).await };
+        let Some(refusal) = self.shared.nodes.once(ask).await? else {
             return Ok(hash);
-        }
+        };
         Err(ChainError::Refused {
             path: format!("transaction {hash}"),
             refusal,
@@ -389,11 +373,11 @@ impl Node for Client {
             hash: tendermint::Hash::Sha256(*hash.as_bytes()),
             prove: false,
         };
-        match self.ask(request).await {
+        match self.ask::<TxResponse>(self.lane, &Call::new(request)).await {
             Ok(found) => {
-                let height = found.height.value();
+                let height = found.height.0;
                 self.observe_height(height);
-                decode::result(hash, height, found.tx_result).map(Some)
+                Ok(Some(found.tx_result.into_result(hash, height)))
             }
             Err(error) if error.is_unknown_tx() || error.is_unindexed() => Ok(None),
             Err(error) => Err(error),
@@ -411,48 +395,23 @@ impl Node for Client {
                 return Ok(Some(block));
             }
         }
-        let asked = BlockHeight::try_from(height).map_err(|error| ChainError::Encode {
-            what: format!("height {height}"),
-            reason: error.to_string(),
-        })?;
-        let blocks = self.in_lane(Lane::Blocks);
-        let found = match blocks.ask(block::Request::new(asked)).await {
-            Ok(found) => found,
-            Err(error) => return missing_block(self.node_host(), height, error),
-        };
-        let chain = found.block.header.chain_id.as_str();
-        if chain != self.chain_id() {
-            return Err(ChainError::OtherChain {
-                node: self.node_host().to_owned(),
-                expected: self.chain_id().to_owned(),
-                found: chain.to_owned(),
-            });
+        let is_background = self.lane == Lane::Background;
+        if is_background && let Some(block) = self.cache().block(height) {
+            return Ok(Some(block));
         }
-        let ask = || blocks.ask(block_results::Request::new(asked));
-        let results = match ask().await {
-            // Results are written before the application applies the block, so if they are still missing they won't
-            // appear.
-            Err(error) if error.is_without_results() && self.has_applied(height).await? => {
-                ask().await.map_err(|error| {
-                    if error.is_without_results() {
-                        ChainError::Pruned {
-                            node: self.node_host().to_owned(),
-                            height,
-                            reason: error.to_string(),
-                        }
-                    } else {
-                        error
-                    }
-                })
+        let lane = if is_background {
+            self.lane
+        } else {
+            Lane::Blocks
+        };
+        let block = self.fetch_block(lane, height).await?;
+        if let Some(block) = &block {
+            self.observe_height(height);
+            if !is_background {
+                self.cache().insert(block);
             }
-            results => results,
-        };
-        let results = match results {
-            Ok(results) => results,
-            Err(error) => return missing_block(self.node_host(), height, error),
-        };
-        self.observe_height(height);
-        decode::block(height, &found, results).map(Some)
+        }
+        Ok(block)
     }
 }
 
@@ -467,23 +426,4 @@ fn explain_missing_simulation(mut error: ChainError) -> ChainError {
         );
     }
     error
-}
-
-/// Interprets a failed block request: the block doesn't exist yet, it was pruned, or the request really failed.
-fn missing_block(
-    node: &str,
-    height: u64,
-    error: ChainError,
-) -> Result<Option<BlockView>, ChainError> {
-    if error.is_future_block() || error.is_without_results() {
-        return Ok(None);
-    }
-    if error.is_pruned() {
-        return Err(ChainError::Pruned {
-            node: node.to_owned(),
-            height,
-            reason: error.to_string(),
-        });
-    }
-    Err(error)
 }

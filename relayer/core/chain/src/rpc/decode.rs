@@ -1,122 +1,331 @@
-//! Converts `tendermint-rpc` responses to this crate's types.
+//! A node's responses, with only the fields that we use. A new field or type of key elsewhere can't make them unreadable.
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use tendermint::abci;
-use tendermint_rpc::endpoint;
-use tendermint_rpc::endpoint::block_results;
+use serde::de::Error;
+use serde::{Deserialize, Deserializer};
+use tendermint::Time;
 
-use crate::{BlockView, ChainError, Event, Status, TxHash, TxResult};
+use crate::{BlockView, ChainError, Event, Refusal, Retention, Status, TxHash, TxResult};
 
 /// The moniker of the embedded chain's node.
 const EMBEDDED: &str = "folkmoot-localnet";
 
-/// Converts a timestamp or gas amount, which the wire format makes signed. A negative value, such as a simulation's -1
-/// for unlimited gas, becomes 0.
-fn unsigned(value: i64) -> u64 {
-    u64::try_from(value).unwrap_or(0)
-}
+/// An integer, with or without quotes. A negative one, such as -1 for unlimited gas, becomes 0.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct Number(pub u64);
 
-pub(super) fn status(answer: &endpoint::status::Response) -> Status {
-    Status {
-        chain_id: answer.node_info.network.to_string(),
-        height: answer.sync_info.latest_block_height.value(),
-        hash: answer.sync_info.latest_block_hash.to_string(),
-        time: unsigned(answer.sync_info.latest_block_time.unix_timestamp()),
-        catching_up: answer.sync_info.catching_up,
-        is_embedded: answer.node_info.moniker.as_ref() == EMBEDDED,
+impl<'de> Deserialize<'de> for Number {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        #[derive(Deserialize)]
+        #[serde(untagged)]
+        enum Written {
+            Bare(i64),
+            Quoted(String),
+        }
+        let signed = match Written::deserialize(deserializer)? {
+            Written::Bare(number) => number,
+            Written::Quoted(text) => text.parse().map_err(D::Error::custom)?,
+        };
+        Ok(Self(u64::try_from(signed).unwrap_or(0)))
     }
 }
 
-pub(super) fn block(
-    height: u64,
-    answer: &endpoint::block::Response,
-    results: block_results::Response,
-) -> Result<BlockView, ChainError> {
-    let block = &answer.block;
-    let txs = results.txs_results.unwrap_or_default();
-    let decode = |reason: String| ChainError::Decode {
-        what: format!("block {height}"),
-        reason,
-    };
-    let found = block.header.height.value();
-    if found != height {
-        return Err(decode(format!("it is block {found}")));
+/// Bytes in base64.
+#[derive(Debug, Default)]
+pub(super) struct Bytes(pub Vec<u8>);
+
+impl<'de> Deserialize<'de> for Bytes {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let text: String = or_default(deserializer)?;
+        let bytes = BASE64_STANDARD.decode(text);
+        bytes.map(Self).map_err(D::Error::custom)
     }
-    if block.data.len() != txs.len() {
-        let (txs, results) = (block.data.len(), txs.len());
-        return Err(decode(format!(
-            "it has {txs} transactions and {results} results"
-        )));
-    }
-    // Before CometBFT 0.38, block events came in two lists.
-    let old = [results.begin_block_events, results.end_block_events];
-    let events = old.into_iter().flatten().flatten();
-    let events = events
-        .chain(results.finalize_block_events)
-        .map(|event| self::event(&format!("block {height}"), event))
-        .collect::<Result<_, _>>()?;
-    let parent = block.header.last_block_id;
-    let txs = block
-        .data
-        .iter()
-        .zip(txs)
-        .map(|(tx, answer)| result(TxHash::of(tx), height, answer))
-        .collect::<Result<_, _>>()?;
-    Ok(BlockView {
-        height,
-        time: unsigned(block.header.time.unix_timestamp()),
-        hash: answer.block_id.hash.to_string(),
-        parent: parent.map_or_else(String::new, |id| id.hash.to_string()),
-        txs,
-        events,
-    })
 }
 
-pub(super) fn result(
-    hash: TxHash,
-    height: u64,
-    answer: abci::types::ExecTxResult,
-) -> Result<TxResult, ChainError> {
-    let events = answer
-        .events
-        .into_iter()
-        .map(|event| self::event(&format!("transaction {hash}"), event))
-        .collect::<Result<_, _>>()?;
-    // `tendermint-rpc` leaves this field encoded as base64.
-    let data = BASE64_STANDARD
-        .decode(&answer.data)
-        .map_err(|error| ChainError::Decode {
-            what: format!("the data of transaction {hash}"),
-            reason: error.to_string(),
-        })?;
-    Ok(TxResult {
-        hash,
-        height,
-        code: answer.code.value(),
-        codespace: answer.codespace,
-        log: answer.log,
-        gas_wanted: unsigned(answer.gas_wanted),
-        gas_used: unsigned(answer.gas_used),
-        events,
-        data,
-    })
+/// Go writes an empty list or text as `null`.
+fn or_default<'de, D, T>(deserializer: D) -> Result<T, D::Error>
+where
+    D: Deserializer<'de>,
+    T: Deserialize<'de> + Default,
+{
+    Option::deserialize(deserializer).map(Option::unwrap_or_default)
 }
 
-fn event(of: &str, event: abci::Event) -> Result<Event, ChainError> {
-    let text = |bytes: &[u8]| {
-        String::from_utf8(bytes.to_vec()).map_err(|error| ChainError::Decode {
-            what: format!("an event of {of}"),
-            reason: error.to_string(),
+fn unix_seconds(time: Time) -> u64 {
+    u64::try_from(time.unix_timestamp()).unwrap_or(0)
+}
+
+#[derive(Deserialize)]
+pub(super) struct StatusResponse {
+    node_info: NodeInfo,
+    sync_info: SyncInfo,
+}
+
+#[derive(Deserialize)]
+struct NodeInfo {
+    network: String,
+    #[serde(default)]
+    moniker: String,
+    #[serde(default)]
+    other: OtherInfo,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct OtherInfo {
+    tx_index: String,
+}
+
+#[derive(Deserialize)]
+struct SyncInfo {
+    latest_block_height: Number,
+    latest_block_hash: String,
+    latest_block_time: Time,
+    #[serde(default)]
+    earliest_block_height: Number,
+    catching_up: bool,
+}
+
+impl StatusResponse {
+    pub(super) fn status(&self) -> Status {
+        Status {
+            chain_id: self.node_info.network.clone(),
+            height: self.sync_info.latest_block_height.0,
+            hash: self.sync_info.latest_block_hash.to_ascii_uppercase(),
+            time: unix_seconds(self.sync_info.latest_block_time),
+            catching_up: self.sync_info.catching_up,
+            is_embedded: self.node_info.moniker == EMBEDDED,
+        }
+    }
+
+    pub(super) fn retention(&self) -> Retention {
+        Retention {
+            earliest: self.sync_info.earliest_block_height.0,
+            is_indexed: self.node_info.other.tx_index == "on",
+        }
+    }
+}
+
+/// An answer that the node passes on from its application.
+#[derive(Deserialize)]
+pub(super) struct Abci<T> {
+    pub response: T,
+}
+
+#[derive(Deserialize)]
+pub(super) struct AbciInfo {
+    #[serde(default)]
+    pub last_block_height: Number,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(super) struct AbciQuery {
+    code: u32,
+    codespace: String,
+    log: String,
+    value: Bytes,
+    pub height: Number,
+}
+
+impl AbciQuery {
+    pub(super) fn into_value(self) -> Result<Vec<u8>, Refusal> {
+        if self.code == 0 {
+            return Ok(self.value.0);
+        }
+        Err(Refusal {
+            code: self.code,
+            codespace: self.codespace,
+            log: self.log,
         })
-    };
-    let attributes = event
-        .attributes
-        .iter()
-        .map(|entry| Ok((text(entry.key_bytes())?, text(entry.value_bytes())?)))
-        .collect::<Result<_, ChainError>>()?;
-    Ok(Event {
-        kind: event.kind,
-        attributes,
-    })
+    }
+}
+
+#[derive(Deserialize)]
+pub(super) struct BroadcastResponse {
+    code: u32,
+    #[serde(default)]
+    codespace: String,
+    #[serde(default)]
+    log: String,
+}
+
+impl BroadcastResponse {
+    /// Returns `None` if the transaction is in the mempool, perhaps from an earlier broadcast.
+    pub(super) fn into_refusal(self) -> Option<Refusal> {
+        const ALREADY_IN_MEMPOOL: u32 = 19;
+        let refusal = Refusal {
+            code: self.code,
+            codespace: self.codespace,
+            log: self.log,
+        };
+        (refusal.code != 0 && !refusal.is_sdk(ALREADY_IN_MEMPOOL)).then_some(refusal)
+    }
+}
+
+#[derive(Deserialize)]
+pub(super) struct SearchResponse {
+    #[serde(deserialize_with = "or_default")]
+    pub txs: Vec<SearchHit>,
+    pub total_count: Number,
+}
+
+#[derive(Deserialize)]
+pub(super) struct SearchHit {
+    pub height: Number,
+}
+
+#[derive(Deserialize)]
+pub(super) struct TxResponse {
+    pub height: Number,
+    pub tx_result: Execution,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Execution {
+    code: u32,
+    codespace: String,
+    log: String,
+    gas_wanted: Number,
+    gas_used: Number,
+    #[serde(deserialize_with = "or_default")]
+    events: Vec<EmittedEvent>,
+    data: Bytes,
+}
+
+impl Execution {
+    pub(super) fn into_result(self, hash: TxHash, height: u64) -> TxResult {
+        TxResult {
+            hash,
+            height,
+            code: self.code,
+            codespace: self.codespace,
+            log: self.log,
+            gas_wanted: self.gas_wanted.0,
+            gas_used: self.gas_used.0,
+            events: self
+                .events
+                .into_iter()
+                .map(EmittedEvent::into_event)
+                .collect(),
+            data: self.data.0,
+        }
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct EmittedEvent {
+    r#type: String,
+    #[serde(deserialize_with = "or_default")]
+    attributes: Vec<Attribute>,
+}
+
+#[derive(Deserialize)]
+struct Attribute {
+    key: Option<String>,
+    value: Option<String>,
+}
+
+impl EmittedEvent {
+    fn into_event(self) -> Event {
+        let pair = |Attribute { key, value }| (key.unwrap_or_default(), value.unwrap_or_default());
+        Event {
+            kind: self.r#type,
+            attributes: self.attributes.into_iter().map(pair).collect(),
+        }
+    }
+}
+
+#[derive(Deserialize)]
+pub(super) struct BlockResponse {
+    block_id: BlockId,
+    block: Block,
+}
+
+#[derive(Default, Deserialize)]
+struct BlockId {
+    hash: String,
+}
+
+#[derive(Deserialize)]
+struct Block {
+    header: Header,
+    data: BlockData,
+}
+
+#[derive(Deserialize)]
+struct Header {
+    chain_id: String,
+    height: Number,
+    time: Time,
+    #[serde(default, deserialize_with = "or_default")]
+    last_block_id: BlockId,
+}
+
+#[derive(Deserialize)]
+struct BlockData {
+    txs: Option<Vec<Bytes>>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct ResultsResponse {
+    #[expect(
+        dead_code,
+        reason = "without a required field, any object would pass for an empty block"
+    )]
+    height: Number,
+    txs_results: Option<Vec<Execution>>,
+    /// Before CometBFT 0.38, block events came in this list and the next.
+    begin_block_events: Option<Vec<EmittedEvent>>,
+    end_block_events: Option<Vec<EmittedEvent>>,
+    finalize_block_events: Option<Vec<EmittedEvent>>,
+}
+
+impl BlockResponse {
+    pub(super) fn chain_id(&self) -> &str {
+        &self.block.header.chain_id
+    }
+
+    /// Joins the block that was requested at `height` with its results.
+    pub(super) fn into_view(
+        self,
+        height: u64,
+        results: ResultsResponse,
+    ) -> Result<BlockView, ChainError> {
+        let Block { header, data } = self.block;
+        let txs = data.txs.unwrap_or_default();
+        let executions = results.txs_results.unwrap_or_default();
+        let unreadable = |reason: String| ChainError::Decode {
+            what: format!("block {height}"),
+            reason,
+        };
+        if header.height.0 != height {
+            return Err(unreadable(format!("it is block {}", header.height.0)));
+        }
+        if txs.len() != executions.len() {
+            let (txs, results) = (txs.len(), executions.len());
+            return Err(unreadable(format!(
+                "it has {txs} transactions and {results} results"
+            )));
+        }
+        let txs = txs.iter().zip(executions);
+        let txs = txs.map(|(tx, execution)| execution.into_result(TxHash::of(&tx.0), height));
+        let lists = [
+            results.begin_block_events,
+            results.end_block_events,
+            results.finalize_block_events,
+        ];
+        let events = lists.into_iter().flatten().flatten();
+        Ok(BlockView {
+            height,
+            time: unix_seconds(header.time),
+            hash: self.block_id.hash.to_ascii_uppercase(),
+            parent: header.last_block_id.hash.to_ascii_uppercase(),
+            txs: txs.collect(),
+            events: events.map(EmittedEvent::into_event).collect(),
+        })
+    }
 }

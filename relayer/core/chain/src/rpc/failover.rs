@@ -13,13 +13,11 @@ use futures::future::join_all;
 use tracing::{info, warn};
 
 use super::endpoint::Endpoint;
-use super::rate_limit::Lane;
+use super::lanes::Lane;
 use crate::clock::{Backoff, Clock};
 use crate::error::Blame;
 use crate::{ChainError, Status};
 
-/// How long to wait for a node before trying the next one, if there are several.
-const FAILOVER_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long a comparison of the nodes waits for the slowest one.
 const COMPARE_TIMEOUT: Duration = Duration::from_secs(2);
 /// The time between comparisons of the nodes, in seconds.
@@ -86,6 +84,11 @@ impl NodePool {
         &self.chain_id
     }
 
+    /// Returns the Unix time on the client's clock.
+    pub(super) fn now(&self) -> u64 {
+        self.clock.now()
+    }
+
     /// Returns the node that is tried first.
     pub(super) fn active(&self) -> Option<&Endpoint> {
         let index = self.active.load(Ordering::Relaxed);
@@ -113,7 +116,7 @@ impl NodePool {
     pub(super) fn requests(&self) -> Vec<(String, &'static str, u64)> {
         let of = |node: &Arc<Endpoint>| {
             let redacted = node.redacted().to_owned();
-            let counts = node.requests().into_iter();
+            let counts = node.transport.requests().into_iter();
             counts.map(move |(method, count)| (redacted.clone(), method, count))
         };
         self.list.iter().flat_map(of).collect()
@@ -167,7 +170,7 @@ impl NodePool {
                 node.check(&self.chain_id).await?;
                 ask(Arc::clone(node)).await
             };
-            let error = match self.with_timeout(node, FAILOVER_TIMEOUT, asked).await {
+            let error = match asked.await {
                 Ok(answer) => {
                     self.record_answer(index, &failed);
                     return Ok(answer);
@@ -213,22 +216,13 @@ impl NodePool {
         ranked.into_iter().map(|(_, index)| index).collect()
     }
 
-    /// Applies the timeout only if there is another node to fall back on.
-    async fn with_timeout<T>(
-        &self,
-        node: &Endpoint,
-        timeout: Duration,
-        asked: impl Future<Output = Result<T, ChainError>>,
-    ) -> Result<T, ChainError> {
-        if !self.are_several() {
-            return asked.await;
-        }
+    /// Asks for a node's status, without waiting for a slow node.
+    async fn status_to_compare(&self, node: &Endpoint) -> Result<Status, ChainError> {
         tokio::select! {
-            answer = asked => answer,
-            () = self.clock.sleep(timeout) => Err(ChainError::Transport {
-                node: node.redacted().to_owned(),
-                reason: format!("it did not respond for {} s", timeout.as_secs()),
-            }),
+            status = node.status_of(Lane::Blocks, &self.chain_id) => status,
+            () = self.clock.sleep(COMPARE_TIMEOUT) => {
+                Err(node.transport.failure(format!("it did not respond for {} s", COMPARE_TIMEOUT.as_secs())))
+            }
         }
     }
 
@@ -344,10 +338,8 @@ impl NodePool {
         };
         let nodes = self.list.iter().zip(&self.cooldown).enumerate();
         let asked = nodes.filter(|(_, (_, cooldown))| !is_cooling_down(cooldown));
-        let asked = asked.map(|(index, (node, _))| async move {
-            let status = self.with_timeout(node, COMPARE_TIMEOUT, node.status_of(&self.chain_id));
-            (index, status.await)
-        });
+        let asked = asked
+            .map(|(index, (node, _))| async move { (index, self.status_to_compare(node).await) });
         let found: Vec<(usize, Result<Status, ChainError>)> = join_all(asked).await;
         let statuses = found.iter().filter_map(|(_, status)| status.as_ref().ok());
         let Some(highest) = statuses

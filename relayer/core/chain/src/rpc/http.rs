@@ -1,8 +1,11 @@
 //! The HTTP client for requests to nodes and relayers.
 
+use std::io::Read;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
+use flate2::read::GzDecoder;
+use folkmoot_outbound::tls::{client_config, system_roots};
 use tokio_rustls::rustls::{self, ClientConfig, RootCertStore};
 use tracing::warn;
 
@@ -10,19 +13,19 @@ use tracing::warn;
 /// request sent at that moment gets no response.
 const IDLE: Duration = Duration::from_secs(5);
 
+/// Far more than any block, but a small response can't exhaust the memory.
+const MAX_UNPACKED_BYTES: u64 = 256 << 20;
+
 /// Shared by all clients, because reading the system's certificates takes longer than a request to a local node.
 static TLS: LazyLock<Result<ClientConfig, rustls::Error>> = LazyLock::new(|| {
-    let mut roots = RootCertStore::empty();
-    let loaded = rustls_native_certs::load_native_certs();
-    roots.add_parsable_certificates(loaded.certs);
-    if let Some(error) = loaded.errors.first().filter(|_| roots.is_empty()) {
-        warn!(%error, "can't read the system's certificates, so HTTPS won't work");
-    }
-    let provider = Arc::new(rustls::crypto::ring::default_provider());
-    let mut config = ClientConfig::builder_with_provider(provider)
-        .with_safe_default_protocol_versions()?
-        .with_root_certificates(roots)
-        .with_no_client_auth();
+    let roots = system_roots().unwrap_or_else(|error| {
+        warn!(
+            error,
+            "can't read the system's certificates, so HTTPS won't work"
+        );
+        RootCertStore::empty()
+    });
+    let mut config = client_config(Arc::new(roots))?;
     config.alpn_protocols = vec![b"http/1.1".to_vec()];
     Ok(config)
 });
@@ -43,4 +46,19 @@ pub fn http(timeout: Duration) -> Result<reqwest::Client, reqwest::Error> {
         builder = builder.use_preconfigured_tls(tls.clone());
     }
     builder.build()
+}
+
+/// Unpacks a response's body, or returns why it can't.
+pub(super) fn gunzip(packed: &[u8]) -> Result<Vec<u8>, String> {
+    let mut body = Vec::new();
+    let mut decoder = GzDecoder::new(packed).take(MAX_UNPACKED_BYTES);
+    if let Err(error) = decoder.read_to_end(&mut body) {
+        return Err(format!("its compressed response is damaged: {error}"));
+    }
+    if decoder.limit() == 0 {
+        return Err(format!(
+            "its response unpacks to {MAX_UNPACKED_BYTES} bytes or more"
+        ));
+    }
+    Ok(body)
 }

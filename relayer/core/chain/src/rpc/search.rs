@@ -6,6 +6,8 @@ use tendermint_rpc::Order;
 use tendermint_rpc::endpoint::tx_search;
 use tendermint_rpc::query::Query;
 
+use super::batch::Call;
+use super::decode::SearchResponse;
 use crate::{ChainError, Client};
 
 impl Client {
@@ -30,16 +32,14 @@ impl Client {
             let query = Query::eq(attribute, value)
                 .and_gte("tx.height", from)
                 .and_lte("tx.height", *range.end());
-            let found = match self
-                .ask(tx_search::Request::new(
-                    query,
-                    false,
-                    1,
-                    PAGE,
-                    Order::Ascending,
-                ))
-                .await
-            {
+            let call = Call::new(tx_search::Request::new(
+                query,
+                false,
+                1,
+                PAGE,
+                Order::Ascending,
+            ));
+            let found = match self.ask::<SearchResponse>(self.lane, &call).await {
                 Err(error) if error.is_unindexed() => return Ok(None),
                 found => found?.txs,
             };
@@ -47,7 +47,7 @@ impl Client {
             heights.extend(
                 found
                     .iter()
-                    .map(|tx| tx.height.value())
+                    .map(|tx| tx.height.0)
                     .filter(|height| (from..=*range.end()).contains(height)),
             );
             if heights.len() - before < PAGE.into() {
@@ -71,6 +71,7 @@ impl Client {
             .and_gte("tx.height", *range.start())
             .and_lte("tx.height", *range.end());
         let request = tx_search::Request::new(query, false, 1, 1, Order::Ascending);
-        Ok(self.ask(request).await?.total_count.into())
+        let found: SearchResponse = self.ask(self.lane, &Call::new(request)).await?;
+        Ok(found.total_count.0)
     }
 }

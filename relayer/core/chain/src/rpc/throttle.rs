@@ -2,6 +2,9 @@
 //!
 //! The rate is unlimited, or the configured one, until the node refuses a request. Each refusal then lowers the rate by a
 //! share, and each request that had to wait raises it a little. The rate therefore stays just below the node's limit.
+//!
+//! Status 429 is certainly a limit. Status 503 is nginx's default for one, but also means that a node is down. It counts
+//! as a limit until it has been the only answer for a few seconds.
 
 use std::num::NonZeroU32;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -9,12 +12,20 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep_until};
 
+use super::lanes::Lane;
+
 /// Widens the spacing for a configured limit, because requests don't arrive as evenly as they are sent.
 const MARGIN: f64 = 1.2;
 /// The requests per second after the first refusal. Public nodes commonly allow between 5 and 25.
 const FIRST_GUESS: f64 = 20.0;
 /// Refusals never lower the rate below this many requests per second.
 const MIN_RATE: f64 = 1.0;
+/// The same for status 503, which a flaky gateway also sends at random. This is enough to follow one-second blocks.
+const MIN_RATE_AFTER_503: f64 = 4.0;
+/// How long status 503 must be a node's only answer before the node counts as down.
+const DOWN_AFTER: Duration = Duration::from_secs(3);
+/// How long a turn is kept for a more urgent request, which may have been cancelled.
+const CLAIM_TIMEOUT: Duration = Duration::from_millis(50);
 /// The share of the rate that remains after a refusal.
 const SLOWDOWN: f64 = 0.7;
 /// The requests per second that each waiting request adds. A busy client thus gains 1% a second.
@@ -34,6 +45,26 @@ struct State {
     /// The earliest time for the next request.
     next: Instant,
     slowed_at: Option<Instant>,
+    /// For each rank, the value of `next` that a request last waited for.
+    claims: [Option<Instant>; Lane::RANKS],
+    /// The time of the first 429 since the last accepted request.
+    limited_since: Option<Instant>,
+    /// The time of the first 503 since the last accepted request, and the rate before it.
+    unavailable_since: Option<(Instant, f64)>,
+}
+
+impl State {
+    /// Requests that were refused together lower the rate only once.
+    fn lower_rate(&mut self, sent_at: Instant, min_rate: f64) {
+        if self.slowed_at.is_none_or(|slowed_at| slowed_at < sent_at) {
+            self.rate = if self.rate.is_infinite() {
+                FIRST_GUESS
+            } else {
+                (self.rate * SLOWDOWN).max(min_rate).min(self.rate)
+            };
+            self.slowed_at = Some(Instant::now());
+        }
+    }
 }
 
 impl Throttle {
@@ -43,6 +74,9 @@ impl Throttle {
             rate: max_rate,
             next: Instant::now(),
             slowed_at: None,
+            claims: [None; Lane::RANKS],
+            limited_since: None,
+            unavailable_since: None,
         };
         Self {
             max_rate,
@@ -54,17 +88,21 @@ impl Throttle {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Waits until a request may be sent, and returns that instant.
+    /// Waits until a request may be sent, and returns that instant. A more urgent lane gets the next turn.
     ///
     /// The next interval starts then, so requests that were delayed together aren't sent in a burst. There is no queue,
     /// because a future that is no longer polled would keep its place in it.
-    pub(super) async fn wait(&self) -> Instant {
+    pub(super) async fn wait(&self, lane: Lane) -> Instant {
         let mut has_waited = false;
         loop {
             let until = {
                 let mut state = self.state();
                 let now = Instant::now();
-                if state.next <= now {
+                let mut turn = state.next;
+                if state.claims[..lane.rank()].contains(&Some(turn)) {
+                    turn += CLAIM_TIMEOUT;
+                }
+                if turn <= now {
                     // An idle client learns nothing about the limit, so it keeps its rate.
                     if has_waited {
                         state.rate = (state.rate + SPEEDUP).min(self.max_rate);
@@ -72,30 +110,62 @@ impl Throttle {
                     state.next = now + Duration::from_secs_f64(state.rate.recip());
                     return now;
                 }
-                state.next
+                state.claims[lane.rank()] = Some(state.next);
+                turn
             };
             sleep_until(until).await;
             has_waited = true;
         }
     }
 
-    /// Pauses all requests and lowers the rate, because the node refused a request that was sent at `sent_at`. Returns
-    /// whether this is the node's first refusal.
-    pub(super) fn slow_down(&self, sent_at: Instant, pause: Duration) -> bool {
+    /// Pauses all requests and lowers the rate, because a request that was sent at `sent_at` got status 429.
+    pub(super) fn slow_down(&self, sent_at: Instant, pause: Duration) {
         let mut state = self.state();
         let now = Instant::now();
         state.next = state.next.max(now + pause);
-        let is_first = state.slowed_at.is_none();
-        // Requests that were refused together lower the rate only once.
-        if state.slowed_at.is_none_or(|slowed_at| slowed_at < sent_at) {
-            state.rate = if state.rate.is_infinite() {
-                FIRST_GUESS
-            } else {
-                (state.rate * SLOWDOWN).max(MIN_RATE).min(state.rate)
-            };
-            state.slowed_at = Some(now);
+        state.limited_since.get_or_insert(now);
+        state.lower_rate(sent_at, MIN_RATE);
+    }
+
+    /// The same for status 503. If the node turns out to be down, this restores the earlier rate and returns false.
+    pub(super) fn slow_down_unless_down(&self, sent_at: Instant, pause: Duration) -> bool {
+        let mut state = self.state();
+        let now = Instant::now();
+        match state.unavailable_since {
+            Some((since, rate)) if now - since >= DOWN_AFTER => {
+                state.rate = rate;
+                return false;
+            }
+            Some(_) => {}
+            None => {
+                state.unavailable_since = Some((now, state.rate));
+                state.lower_rate(sent_at, MIN_RATE_AFTER_503);
+            }
         }
-        is_first
+        state.next = state.next.max(now + pause);
+        true
+    }
+
+    /// Records that a request got past the node's limit.
+    pub(super) fn accepted(&self) {
+        let mut state = self.state();
+        state.limited_since = None;
+        state.unavailable_since = None;
+    }
+
+    /// Returns since when every answer has been status 429.
+    pub(super) fn limited_since(&self) -> Option<Instant> {
+        self.state().limited_since
+    }
+
+    /// Returns the current requests per second, or infinity.
+    pub(super) fn rate(&self) -> f64 {
+        self.state().rate
+    }
+
+    /// Searches for the limit again, because the refusals so far had another cause.
+    pub(super) fn start_over(&self) {
+        self.state().rate = FIRST_GUESS.min(self.max_rate);
     }
 }
 
@@ -127,7 +197,7 @@ mod tests {
         let send_50 = async |_| {
             let mut remaining = 50;
             while remaining > 0 {
-                let sent_at = throttle.wait().await;
+                let sent_at = throttle.wait(Lane::Reads).await;
                 if is_accepted(sent_at) {
                     remaining -= 1;
                 } else {
@@ -158,7 +228,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn the_rate_recovers_up_to_the_configured_limit() {
         let throttle = Throttle::new(NonZeroU32::new(6));
-        throttle.slow_down(throttle.wait().await, SECOND);
+        throttle.slow_down(throttle.wait(Lane::Reads).await, SECOND);
         assert!(throttle.state().rate < 4.0);
         seconds_for_800_requests(&throttle, usize::MAX).await;
         assert_eq!(throttle.state().rate, 5.0);
@@ -167,21 +237,56 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_refused_burst_pauses_as_told_and_lowers_the_rate_once() {
         let throttle = Throttle::new(None);
-        let burst = join_all((0..16).map(|_| throttle.wait())).await;
+        let burst = join_all((0..16).map(|_| throttle.wait(Lane::Reads))).await;
         for sent_at in &burst {
             throttle.slow_down(*sent_at, 3 * SECOND);
         }
         assert_eq!(throttle.state().rate, FIRST_GUESS);
-        assert_eq!(throttle.wait().await - burst[0], 3 * SECOND);
+        assert_eq!(throttle.wait(Lane::Reads).await - burst[0], 3 * SECOND);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn urgent_requests_overtake_those_that_are_waiting() {
+        let throttle = Throttle::new(NonZeroU32::new(10));
+        throttle.wait(Lane::Reads).await;
+        let lanes = [Lane::Background, Lane::Reads, Lane::Jobs].repeat(3);
+        let turns = join_all(lanes.iter().map(|lane| throttle.wait(*lane))).await;
+
+        let mut served: Vec<_> = turns.into_iter().zip(lanes).collect();
+        served.sort_by_key(|(turn, _)| *turn);
+        assert!(
+            served.is_sorted_by_key(|(_, lane)| lane.rank()),
+            "{served:?}"
+        );
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn an_urgent_request_that_is_no_longer_polled_blocks_no_other() {
+        let throttle = Throttle::new(NonZeroU32::new(10));
+        let start = throttle.wait(Lane::Reads).await;
+        let mut put_aside = Box::pin(throttle.wait(Lane::Blocks));
+        assert_eq!(put_aside.as_mut().now_or_never(), None);
+        assert!(throttle.wait(Lane::Background).await - start < SECOND / 5);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn an_outage_with_status_503_leaves_the_rate_as_it_was() {
+        let throttle = Throttle::new(None);
+        let start = Instant::now();
+        while throttle.slow_down_unless_down(throttle.wait(Lane::Reads).await, SECOND) {
+            assert_eq!(throttle.rate().floor(), FIRST_GUESS);
+        }
+        assert_eq!(start.elapsed(), DOWN_AFTER);
+        assert!(throttle.rate().is_infinite());
     }
 
     #[tokio::test]
     async fn requests_never_exceed_the_configured_limit() {
         let spacing = Throttle::new(NonZeroU32::new(1_000));
-        spacing.wait().await;
-        let mut put_aside = Box::pin(spacing.wait());
+        spacing.wait(Lane::Reads).await;
+        let mut put_aside = Box::pin(spacing.wait(Lane::Reads));
         let at_once = put_aside.as_mut().now_or_never();
-        let all = join_all((0..50).map(|_| spacing.wait()));
+        let all = join_all((0..50).map(|_| spacing.wait(Lane::Reads)));
         let busy = async {
             // Block the thread, as an overloaded machine would, so that no request is sent meanwhile.
             std::thread::sleep(Duration::from_millis(10));

@@ -17,6 +17,7 @@ use tokio_tungstenite::tungstenite::protocol::Role;
 use tokio_tungstenite::tungstenite::{self, Bytes, Message, Utf8Bytes};
 
 use super::endpoint::Endpoint;
+use super::lanes::Lane;
 
 /// A node that is silent for this long is pinged, and then has as long again to respond.
 const SILENCE: Duration = Duration::from_secs(15);
@@ -42,9 +43,10 @@ pub(crate) struct Socket(WebSocketStream<Upgraded>);
 
 impl Socket {
     pub(super) async fn subscribe(node: &Endpoint, query: Query) -> Result<Self, SocketError> {
-        node.throttle().await;
+        node.transport.throttle.wait(Lane::Blocks).await;
         let request = node
-            .http()
+            .transport
+            .http
             .get(socket_url(node.url()))
             .header(CONNECTION, "Upgrade")
             .header(UPGRADE, "websocket")
@@ -122,7 +124,7 @@ mod tests {
             node.send(Message::text(accepted)).await.unwrap();
             node
         };
-        let endpoint = Endpoint::of(&url, None).unwrap();
+        let endpoint = Endpoint::of(&url, None, None).unwrap();
         let (socket, node) = tokio::join!(
             Socket::subscribe(&endpoint, EventType::NewBlock.into()),
             accept

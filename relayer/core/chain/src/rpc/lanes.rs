@@ -1,4 +1,4 @@
-//! Limits the number of concurrent requests to a node.
+//! Sorts requests by urgency, and limits how many of each kind run at once.
 
 use std::num::NonZeroU32;
 
@@ -9,15 +9,34 @@ const MAX_READS: u32 = 16;
 /// The same limit for writers. Each transaction takes three or four requests in a row.
 const MAX_WRITES: u32 = 48;
 
-/// The queue in which a request waits.
-#[derive(Debug, Clone, Copy)]
-pub(super) enum Lane {
-    /// State queries.
-    Reads,
+/// Internal. The queue in which a request waits. Under a rate limit, blocks, writes and jobs go first.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Lane {
+    /// Following the chain's head. Everything else depends on that, so the concurrency is unlimited.
+    Blocks,
     /// Every request needed to send a transaction, so that queries can't delay a vote.
     Writes,
-    /// Block requests. Everything else depends on them, so their concurrency is unlimited.
-    Blocks,
+    /// The queries that a job with a deadline depends on.
+    Jobs,
+    /// Other queries.
+    Reads,
+    /// Work that no job waits for. It goes last, is sent in batches, and reuses the blocks that other lanes have read.
+    Background,
+}
+
+impl Lane {
+    /// The number of ranks.
+    pub(super) const RANKS: usize = 3;
+
+    /// The lowest rank is served first.
+    pub(super) const fn rank(self) -> usize {
+        match self {
+            Self::Blocks | Self::Writes | Self::Jobs => 0,
+            Self::Reads => 1,
+            Self::Background => 2,
+        }
+    }
 }
 
 /// The concurrency limits of one node.
@@ -25,6 +44,8 @@ pub(super) enum Lane {
 pub(super) struct ConcurrencyLimiter {
     reads: Semaphore,
     writes: Semaphore,
+    jobs: Semaphore,
+    background: Semaphore,
 }
 
 impl ConcurrencyLimiter {
@@ -37,6 +58,8 @@ impl ConcurrencyLimiter {
         Self {
             reads: slots(MAX_READS),
             writes: slots(MAX_WRITES),
+            jobs: slots(MAX_READS),
+            background: slots(MAX_READS),
         }
     }
 
@@ -46,6 +69,8 @@ impl ConcurrencyLimiter {
         match lane {
             Lane::Reads => self.reads.acquire().await.ok(),
             Lane::Writes => self.writes.acquire().await.ok(),
+            Lane::Jobs => self.jobs.acquire().await.ok(),
+            Lane::Background => self.background.acquire().await.ok(),
             Lane::Blocks => None,
         }
     }

@@ -170,3 +170,19 @@ async fn relay_check_does_not_blame_a_group_for_the_nodes_error() {
         assert!(!said.stdout.contains(advice), "{}", said.stdout);
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn relay_check_does_not_blame_the_node_for_a_contract_that_is_not_a_group() {
+    let net = Net::start();
+    let group = prepared(&net);
+    let node = net.started["rpc"].as_str().unwrap();
+    let proxy = faults::Proxy::before(node).await.unwrap();
+    run(&net, &["relay", "init", "--node", &proxy.url()]).text();
+    // The relayer reads only a joint group's charter, so just the check of the accounts meets this answer.
+    proxy.set(faults::Rule::of(faults::Fault::Exchanged).about(r#"{"charter":"#));
+
+    let said = run(&net, &["relay", "check"]);
+    assert_ne!(said.code, 0, "{said:?}");
+    assert!(said.stdout.contains(&group), "{}", said.stdout);
+    assert!(!said.stdout.contains("check the node"), "{}", said.stdout);
+}

@@ -2,12 +2,16 @@
 
 use std::fmt::Display;
 use std::future::Future;
+use std::time::Duration;
 
 use folkmoot_store::STATEMENT_LOG;
 use futures::future::BoxFuture;
 use tokio::task::{Id, JoinSet};
 use tokio_util::sync::CancellationToken;
-use tracing::{Instrument, Span, debug, debug_span, error};
+use tracing::{Instrument, Span, debug, debug_span, error, warn};
+
+/// How long tasks may take to stop. Docker kills a program ten seconds after asking it to stop.
+const STOP_TIMEOUT: Duration = Duration::from_secs(8);
 
 /// Returns a span that names a task in the log of SQL statements. It is disabled without that log.
 pub(crate) fn statement_span(name: &'static str) -> Span {
@@ -49,9 +53,25 @@ impl TaskGroup {
     }
 
     /// Waits for all tasks to end. The first to end stops the others, and its error, if any, is returned.
+    ///
+    /// A task that is still running eight seconds after the request to stop is aborted.
     pub async fn run(mut self) -> Result<(), String> {
         let mut first = Ok(());
-        while let Some(ended) = self.set.join_next_with_id().await {
+        let stop = self.stop.clone();
+        let mut overdue = Box::pin(async {
+            stop.cancelled().await;
+            tokio::time::sleep(STOP_TIMEOUT).await;
+        });
+        loop {
+            let ended = tokio::select! {
+                ended = self.set.join_next_with_id() => ended,
+                () = &mut overdue => {
+                    warn!(tasks = self.set.len(), "aborting the tasks that haven't stopped in time");
+                    self.set.shutdown().await;
+                    None
+                }
+            };
+            let Some(ended) = ended else { break };
             let was_asked = self.stop.is_cancelled();
             self.stop.cancel();
             let (id, result) = match ended {
@@ -95,6 +115,16 @@ mod tests {
         let ended = tasks.run().await;
         assert_eq!(ended, Err("task hasty ended: no table".to_owned()));
         assert!(stop.is_cancelled());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_task_that_ignores_the_request_to_stop_is_aborted() {
+        let stop = CancellationToken::new();
+        let mut tasks = TaskGroup::new(stop.clone());
+        tasks.spawn::<String>("stuck", std::future::pending());
+        stop.cancel();
+        let ended = tokio::time::timeout(Duration::from_secs(10), tasks.run()).await;
+        assert_eq!(ended, Ok(Ok(())));
     }
 
     #[tokio::test]

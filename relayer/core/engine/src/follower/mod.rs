@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{
-    BlockReader, BlockView, ChainError, Client, KnownBlocks, LagTimer, Node, Status, UnsavedBlocks,
+    BlockReader, BlockView, ChainError, Client, KnownBlocks, LagTimer, Lane, Node, Status,
+    UnsavedBlocks,
 };
 use folkmoot_rules::{Height, Moment};
 use tracing::{info, warn};
@@ -59,7 +60,8 @@ pub(crate) struct NewBlocks {
 }
 
 impl BlockFollower {
-    pub(crate) fn new(context: Context, reader: BlockReader<Client>) -> Self {
+    pub(crate) fn new(mut context: Context, reader: BlockReader<Client>) -> Self {
+        context.client = context.client.in_lane(Lane::Blocks);
         Self {
             saved: reader.next_height(),
             unsaved: UnsavedBlocks::default(),
@@ -213,8 +215,9 @@ impl BlockFollower {
         self.attempts = (0, Backoff::new(BACKOFF.0, BACKOFF.1));
         let mut new = NewBlocks::default();
         let mut head = first.height;
+        let mut is_head_known = false;
         if let Ok(status) = self.context.client.status().await {
-            head = status.height;
+            (head, is_head_known) = (status.height, true);
             let now = self.context.clock.now();
             self.observe_status(&status);
             self.checked_at = Some(now);
@@ -236,6 +239,9 @@ impl BlockFollower {
         let behind = head
             .saturating_add(1)
             .saturating_sub(self.reader.next_height());
+        if is_head_known && behind == 0 {
+            self.reader.reached_head();
+        }
         let behind = i64::try_from(behind).unwrap_or(i64::MAX);
         self.context.metrics.blocks_behind.set(behind);
         new

@@ -14,6 +14,8 @@ const CHECK_INTERVAL: u64 = 7;
 impl BlockFollower {
     /// Periodically checks that the chain is still the one that was read. If it isn't, everything must be reloaded.
     pub(crate) async fn check(&mut self) -> Result<(), ChainError> {
+        let failures = self.reader.take_failures();
+        self.context.metrics.node_failures.inc_by(failures);
         let now = self.context.clock.now();
         let is_early = |at: u64| (at..at.saturating_add(CHECK_INTERVAL)).contains(&now);
         if !self.lag.is_running() && self.checked_at.is_some_and(is_early) {

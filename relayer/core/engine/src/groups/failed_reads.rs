@@ -40,7 +40,7 @@ impl FailedReads {
         let failed = Failed {
             waits,
             waits_in: now..now.saturating_add(wait),
-            node_at_fault: !is_group_error(error),
+            node_at_fault: !error.is_contract_error(),
             reason: error.to_string(),
         };
         self.0.insert(key, failed);
@@ -69,14 +69,6 @@ impl FailedReads {
         let failed = self.0.get(&(group.to_owned(), None))?;
         Some(&failed.reason)
     }
-}
-
-/// Whether the error comes from the group's response. A stopped or unreachable node causes other kinds of error.
-pub(crate) fn is_group_error(error: &ChainError) -> bool {
-    matches!(
-        error,
-        ChainError::Refused { .. } | ChainError::Decode { .. }
-    )
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use folkmoot_api::limits::MAX_PAGE;
 use folkmoot_api::msg::ProposalView;
-use folkmoot_chain::ChainError;
+use folkmoot_chain::{ChainError, Lane};
 use folkmoot_plan::Proposal;
 use folkmoot_protocol::seats::SeatTable;
 use folkmoot_rules::{Moment, ProposalId, SeatId};
@@ -15,7 +15,6 @@ use tracing::warn;
 use super::convert;
 use super::convert::{GroupFacts, Structure, is_over, proposal_of};
 use super::events::Touched;
-use super::failed_reads::is_group_error;
 use super::former_seats::FormerSeats;
 use crate::context::Context;
 use crate::contract::{Contract, Listed, VentureEnd};
@@ -206,8 +205,13 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
         known,
         since,
     } = request;
-    let contract = Contract::new(&context.client, &group);
     let is_new = known.is_none();
+    // An event may have made a job due. A first read or a routine check can wait.
+    let is_urgent = !is_new && (stale.touched.structure || !stale.touched.proposals.is_empty());
+    let client = context
+        .client
+        .in_lane(if is_urgent { Lane::Jobs } else { Lane::Reads });
+    let contract = Contract::new(&client, &group);
     let mut known = known.unwrap_or_default();
     let mut wanted = stale.touched.proposals;
     let mut structure = None;
@@ -220,7 +224,7 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
         let changes = &stale.touched.seats;
         let mut fresh = convert::structure(contract, since.height.0, seats, changes).await?;
         if fresh.is_joint {
-            fresh.venture_end = VentureEnd::read(&context.client, &group).await?;
+            fresh.venture_end = VentureEnd::read(&client, &group).await?;
         }
         known.seats.clone_from(&fresh.seats);
         known.reviewed.clone_from(&fresh.reviewed);
@@ -337,7 +341,7 @@ impl Found {
         mut listed: BTreeMap<ProposalId, ProposalView>,
         group_facts: GroupFacts<'_>,
     ) {
-        let is_node_error = |error: &ChainError| !is_group_error(error);
+        let is_node_error = |error: &ChainError| !error.is_contract_error();
         // Once the node has failed, send it no more queries.
         let mut is_gone = matches!(&self.unread, Some((_, error)) if is_node_error(error));
         for number in wanted {

@@ -31,7 +31,6 @@ use changes::SaveState;
 use convert::{GroupFacts, is_over};
 use events::Touched;
 pub(crate) use events::touched;
-pub(crate) use failed_reads::is_group_error;
 use failed_reads::{FailedReads, ReadKey};
 use former_seats::FormerSeats;
 use loader::{Baseline, Found, Loader, Read, ReadRequest, Stale};
@@ -332,7 +331,7 @@ impl GroupCache {
         let answered = match &error {
             JobError::Retry(Reason::Chain(error)) | JobError::Fail(Reason::Chain(error)) => {
                 self.unread.failed(read_key, error, now);
-                is_group_error(error)
+                error.is_contract_error()
             }
             _ => false,
         };

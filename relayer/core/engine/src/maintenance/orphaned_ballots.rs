@@ -12,7 +12,7 @@ use tracing::{info, warn};
 
 use crate::context::Context;
 use crate::contract::Contract;
-use crate::groups::{is_group_error, pending_ballots};
+use crate::groups::pending_ballots;
 use crate::jobs::{JobError, Reason, ReceiptResult, recorded_if_sent, save_results};
 use crate::leadership::Leadership;
 use crate::status::ChainStatus;
@@ -79,7 +79,7 @@ async fn close_ballots(
         };
         let recorded = match recorded_if_sent(context, contract, &ballot).await {
             // An unreadable group can't confirm the ballot.
-            Err(JobError::Retry(Reason::Chain(error))) if is_group_error(&error) => None,
+            Err(JobError::Retry(Reason::Chain(error))) if error.is_contract_error() => None,
             recorded => recorded?,
         };
         results.push((ballot.receipt, recorded.unwrap_or(refused)));

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use folkmoot_chain::Lane;
 use folkmoot_plan::{Duty, Key, Kind, Progress};
 use tokio::task::{Id, JoinError, JoinSet};
 use tracing::{debug, info, warn};
@@ -36,7 +37,8 @@ pub(super) struct JobPool {
 pub(super) type Ended = Result<(Id, Finished), JoinError>;
 
 impl JobPool {
-    pub(super) fn new(context: Context) -> Self {
+    pub(super) fn new(mut context: Context) -> Self {
+        context.client = context.client.in_lane(Lane::Jobs);
         Self {
             context,
             tasks: JoinSet::new(),

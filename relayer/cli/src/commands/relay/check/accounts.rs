@@ -109,7 +109,7 @@ async fn check_group(client: &Client, group: &str, account: Option<&str>) -> Che
     let read = async { Ok::<_, CliError>((reader.group().await?, reader.charter().await?)) };
     let (view, charter) = match read.await {
         Ok(read) => read,
-        Err(CliError::Chain(error)) if error.refusal().is_none() => {
+        Err(CliError::Chain(error)) if !error.is_contract_error() => {
             let found = format!("{group} can't be checked: {error}");
             return Check::broken("group", found, "check the node");
         }

@@ -31,7 +31,7 @@ pub async fn check(config: &Config, client: &Client, checks: &mut Vec<Check>) ->
         let (found, remedy) = match client.contract_info(&group).await {
             // The check of the accounts reports a wrong address.
             Ok(None) => continue,
-            Err(error) if error.refusal().is_none() => (error.to_string(), "check the node"),
+            Err(error) if !error.is_contract_error() => (error.to_string(), "check the node"),
             _ => match Contract::new(client, &group).mismatch().await {
                 Some(mismatch) => (mismatch.to_string(), mismatch.remedy()),
                 None => (

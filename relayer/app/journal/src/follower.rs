@@ -3,6 +3,7 @@
 //! The follower learns every event by reading it back from the store, even those that it appended itself. A second
 //! process can therefore append to the same store, and a restart loses nothing.
 
+mod backfill;
 mod check;
 pub(crate) mod cursor;
 pub(crate) mod diff;
@@ -10,15 +11,17 @@ mod group;
 mod proxies;
 mod read_blocks;
 mod reconcile;
+mod refresh;
 mod rollback;
 mod snapshot;
 mod stored;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::sync::atomic::AtomicUsize;
 
-use folkmoot_chain::{Client, UnsavedBlocks};
-use folkmoot_protocol::reader::{GroupReader, is_earlier_contract};
+use folkmoot_chain::{ChainError, Client, Node, Status, UnsavedBlocks};
+use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::Outcome;
 use tracing::warn;
 
@@ -32,8 +35,6 @@ use crate::model::Model;
 use crate::model::history::History;
 use crate::model::state::Proposal;
 use crate::reader::Reader;
-use crate::reader::stale::Stale;
-use crate::store::rows::{self, Stamp};
 use crate::store::{PAGE_SIZE, Store};
 
 /// Caps the backoff for an unreadable group, in rounds.
@@ -71,6 +72,8 @@ pub struct Follower {
     excluded: BTreeSet<String>,
     /// Groups whose saved contract version this process has compared with the chain.
     versions_checked: BTreeSet<String>,
+    /// The number of groups whose state has been read.
+    groups_read: Arc<AtomicUsize>,
 }
 
 #[derive(Default)]
@@ -81,10 +84,13 @@ struct ReadFailure {
     rounds_to_skip: u32,
     /// The chain lost the group's contract in a rollback, so there is nothing to read.
     is_lost: bool,
+    /// The contract itself gave an unusable answer, so waiting for the node won't help.
+    is_contract_error: bool,
 }
 
 impl Follower {
-    /// Opens a journal and replays its events. The follower sends at most `concurrency` concurrent requests to the node.
+    /// Opens a journal and replays its events. The follower reads up to `concurrency` groups at a time, each with up to
+    /// that many concurrent requests.
     ///
     /// # Errors
     /// The journal can't be read, or belongs to another chain.
@@ -136,6 +142,7 @@ impl Follower {
             failures: BTreeMap::new(),
             excluded: BTreeSet::new(),
             versions_checked: BTreeSet::new(),
+            groups_read: Arc::default(),
         })
     }
 
@@ -144,6 +151,29 @@ impl Follower {
     #[must_use]
     pub fn without(self, excluded: BTreeSet<String>) -> Self {
         Self { excluded, ..self }
+    }
+
+    /// Internal. Keeps `groups_read` at the number of groups that have been read, also while catching up.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn counting(self, groups_read: Arc<AtomicUsize>) -> Self {
+        Self {
+            groups_read,
+            ..self
+        }
+    }
+
+    /// Internal. Whether the model has the group, or it has turned out to be a proxy or unreadable.
+    #[doc(hidden)]
+    pub fn has_read(&self, address: &str) -> bool {
+        self.groups
+            .get(address)
+            .is_some_and(|group| group.state.is_some())
+            || self.proxies.is_recognised(address)
+            || self
+                .failures
+                .get(address)
+                .is_some_and(|failure| failure.is_contract_error)
     }
 
     /// Returns a snapshot of the current read models.
@@ -172,54 +202,87 @@ impl Follower {
     /// # Errors
     /// The node or the store is unreachable. Nothing is lost: the next call continues from the same point.
     pub async fn catch_up(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
-        self.sync(groups).await?;
+        self.catch_up_to(groups, None).await
+    }
+
+    /// Internal. Like [`Follower::catch_up`], but saves a request if the caller has the node's latest status.
+    #[doc(hidden)]
+    pub async fn catch_up_to(
+        &mut self,
+        groups: &BTreeSet<String>,
+        head: Option<Status>,
+    ) -> Result<(), JournalError> {
+        self.sync(groups, head).await?;
         self.reconcile(groups).await
     }
 
-    async fn sync(&mut self, groups: &BTreeSet<String>) -> Result<(), JournalError> {
+    async fn sync(
+        &mut self,
+        groups: &BTreeSet<String>,
+        head: Option<Status>,
+    ) -> Result<(), JournalError> {
         self.apply_new_events().await?;
-        self.read_blocks().await?;
-        let all: BTreeSet<String> = self.groups.keys().chain(groups).cloned().collect();
-        for group in &all - &self.excluded {
-            if self.proxies.is_recognised(&group) {
-                continue;
-            }
-            if let Some(failure) = self
-                .failures
-                .get_mut(&group)
-                .filter(|failure| failure.rounds_to_skip > 0)
-            {
+        let head = match head.filter(|head| head.height >= self.cursor.now().height.0) {
+            Some(head) => head,
+            None => self.client.status().await?,
+        };
+        self.read_blocks(&head).await?;
+        let due = self.due_groups(groups);
+        let new = due.iter().filter(|group| !self.is_backfilled(group));
+        let new: Vec<String> = new.cloned().collect();
+        self.backfill(&new).await?;
+        self.refresh(&due).await?;
+        Ok(self.proxies.refresh(&self.client, &mut self.groups).await?)
+    }
+
+    fn is_backfilled(&self, address: &str) -> bool {
+        self.groups
+            .get(address)
+            .is_some_and(|group| group.is_backfilled)
+    }
+
+    /// Returns the groups to read in this round, and counts the round for those that are backing off.
+    fn due_groups(&mut self, wanted: &BTreeSet<String>) -> Vec<String> {
+        let mut all: BTreeSet<String> = self.groups.keys().chain(wanted).cloned().collect();
+        all.retain(|group| !self.excluded.contains(group) && !self.proxies.is_recognised(group));
+        for (group, failure) in &mut self.failures {
+            if failure.rounds_to_skip > 0 && all.remove(group) {
                 failure.rounds_to_skip -= 1;
-                continue;
-            }
-            match self.refresh(&group).await {
-                Ok(()) => drop(self.failures.remove(&group)),
-                Err(JournalError::Chain(error)) => {
-                    // A relayer follows proxies too.
-                    if !error.is_retry() && self.proxies.recognise(&self.client, &group).await {
-                        self.failures.remove(&group);
-                        continue;
-                    }
-                    let is_lost = !error.is_retry() && self.is_lost(&group).await;
-                    if !is_lost {
-                        warn!(group, %error, "the journal can't read a group");
-                    }
-                    let failure = self.failures.entry(group).or_default();
-                    failure.is_lost = is_lost;
-                    failure.reason = error.to_string();
-                    failure.rounds_to_skip = 2_u32
-                        .saturating_pow(failure.attempts)
-                        .min(MAX_BACKOFF_ROUNDS)
-                        - 1;
-                    failure.attempts = failure.attempts.saturating_add(1);
-                    if error.is_retry() {
-                        return Err(error.into());
-                    }
-                }
-                Err(error) => return Err(error),
             }
         }
-        Ok(self.proxies.refresh(&self.client, &mut self.groups).await?)
+        all.into_iter().collect()
+    }
+
+    /// Makes these groups back off. Fails if the node is the cause, because other groups would fail too.
+    async fn record_failures(
+        &mut self,
+        failed: Vec<(String, ChainError)>,
+    ) -> Result<(), JournalError> {
+        let mut outcome = Ok(());
+        for (group, error) in failed {
+            // A relayer follows proxies too.
+            if !error.is_retry() && self.proxies.recognise(&self.client, &group).await {
+                self.failures.remove(&group);
+                continue;
+            }
+            let is_lost = !error.is_retry() && self.is_lost(&group).await;
+            if !is_lost {
+                warn!(group, %error, "the journal can't read a group");
+            }
+            let failure = self.failures.entry(group).or_default();
+            failure.is_lost = is_lost;
+            failure.is_contract_error = error.is_contract_error();
+            failure.reason = error.to_string();
+            failure.rounds_to_skip = 2_u32
+                .saturating_pow(failure.attempts)
+                .min(MAX_BACKOFF_ROUNDS)
+                - 1;
+            failure.attempts = failure.attempts.saturating_add(1);
+            if error.is_retry() {
+                outcome = Err(error.into());
+            }
+        }
+        outcome
     }
 
     async fn is_lost(&self, group: &str) -> bool {
@@ -313,93 +376,6 @@ impl Follower {
             now: self.cursor.now().at,
             concurrency: self.concurrency,
         }
-    }
-
-    /// A site upgrades its groups when a new release starts, without a block or an event.
-    async fn detect_upgrade(&mut self, address: &str) -> Result<(), JournalError> {
-        if self.versions_checked.contains(address) {
-            return Ok(());
-        }
-        if let Some(group) = self.groups.get_mut(address)
-            && let Some(state) = &group.state
-            && is_earlier_contract(&state.about.group.contract)
-        {
-            let current = GroupReader::new(&self.client, address).group_view().await?;
-            group.stale.all |= current.contract != state.about.group.contract;
-        }
-        self.versions_checked.insert(address.to_owned());
-        Ok(())
-    }
-
-    /// Reads the stale parts of a group's state from its contract, and saves them.
-    async fn refresh(&mut self, address: &str) -> Result<(), JournalError> {
-        if !self
-            .groups
-            .get(address)
-            .is_some_and(|group| group.is_backfilled)
-        {
-            self.backfill(address).await?;
-        }
-        self.detect_upgrade(address).await?;
-        let (now, Some(group)) = (self.cursor.now(), self.groups.get(address)) else {
-            return Ok(());
-        };
-        let mut stale = group.stale.clone();
-        stale.all |= group.state.is_none();
-        let before = group.state.as_ref().filter(|_| !stale.all);
-        if let Some(state) = before {
-            stale.mark_for_elapsed_time(
-                state,
-                &group.history,
-                &group.unsettled,
-                group.stamp.at,
-                now,
-            );
-            // A contract emits no event when its admin is removed.
-            stale.about |= stale.notices && !state.about.group.sealed;
-            stale.notices &= stale.about || !state.about.reviewed.is_empty();
-            if stale.is_empty() && !group.has_earlier_layout {
-                return Ok(());
-            }
-        }
-        let mut state = self.reader(address).state(before, &stale).await?;
-        // Append these before saving the state, because they can't be read again later.
-        let derived: Vec<Event> = state
-            .proposals
-            .values()
-            .flat_map(|one| self.derived_events(address, &group.history, one))
-            .collect();
-        self.store_events(&derived).await?;
-        // The row of a proposal that has become unreadable must be deleted, which only a full rewrite does.
-        let before = before
-            .filter(|before| state.unreadable.is_subset(&before.unreadable))
-            .filter(|_| !group.has_earlier_layout);
-        let mut archived = group.history.ballots.clone();
-        archived.retain(|id| !stale.all && !stale.proposals.contains(id));
-        if before.is_none() {
-            // All rows are written again, and each must have its ballots.
-            std::mem::take(&mut archived).restore(&mut state);
-        }
-        let stamp = Stamp {
-            position: self.position,
-            at: now.at,
-        };
-        let changed = rows::rows(&state, before, stamp)?;
-        self.store
-            .save(address, stamp.position, &changed, before.is_none())
-            .await?;
-        let group = self.followed(address).await?;
-        group.is_balanced &= !stale.all;
-        group.has_earlier_layout = false;
-        group.is_searched = false;
-        (group.history.ballots, group.is_archived) = (archived, false);
-        group.unsettled = state.unsettled_at(stamp.at);
-        (group.state, group.stamp, group.stale, group.cached) =
-            (Some(state), stamp, Stale::default(), None);
-        if !derived.is_empty() {
-            self.apply_new_events().await?;
-        }
-        Ok(())
     }
 
     /// Returns the events that no block contains. A proposal can be decided by a deadline alone, and no event has its

@@ -41,6 +41,7 @@ mod relay {
     mod releases;
     mod restarts;
     mod rollbacks;
+    mod shared_node;
     mod units;
     mod venture;
     mod venture_endings;

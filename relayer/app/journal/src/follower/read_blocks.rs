@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use folkmoot_chain::{BlockView, ChainError, KnownBlocks, Node, UnsavedBlocks};
-use folkmoot_protocol::reader::GroupReader;
+use folkmoot_chain::{BlockView, ChainError, KnownBlocks, Status, UnsavedBlocks};
 use futures::future::try_join_all;
 
 use super::Follower;
@@ -14,11 +13,11 @@ use crate::error::JournalError;
 use crate::event::{Event, names};
 
 /// A range of up to this many blocks for each group is read in full instead of searched.
-const MAX_BLOCKS_WITHOUT_SEARCH: u64 = 20;
+pub(super) const MAX_BLOCKS_WITHOUT_SEARCH: u64 = 20;
 /// From this many blocks on, it is worth asking how many transactions a search would find.
 const MIN_BLOCKS_TO_COUNT: u64 = 10_000;
 /// The most blocks that are read from a node without an index.
-const MAX_UNINDEXED: u64 = 10_000;
+pub(super) const MAX_UNINDEXED: u64 = 10_000;
 /// How often a search or a block request may fail before the follower gives up on it.
 const MAX_ATTEMPTS: u32 = 3;
 const CALLED: &str = "execute._contract_address";
@@ -31,11 +30,10 @@ const INDEXED_ATTRIBUTES: [&str; 3] = [
 
 impl Follower {
     /// Reads blocks up to the node's height, and rewinds first if the chain has forked.
-    pub(super) async fn read_blocks(&mut self) -> Result<(), JournalError> {
-        let head = self.client.status().await?;
+    pub(super) async fn read_blocks(&mut self, head: &Status) -> Result<(), JournalError> {
         self.is_ahead = head.is_below(self.cursor.now().height.0);
-        if !self.is_same_chain(&head).await? {
-            self.rewind(&head).await?;
+        if !self.is_same_chain(head).await? {
+            self.rewind(head).await?;
             self.is_ahead = false;
         }
         let groups = self.groups.iter().filter(|(_, group)| group.is_backfilled);
@@ -71,7 +69,7 @@ impl Follower {
             let mut cursor = self.cursor.clone();
             for block in &blocks {
                 if cursor.contradicts_block(block) {
-                    self.rewind(&head).await?;
+                    self.rewind(head).await?;
                     let height = block.height;
                     return Err(JournalError::NoBlock { height });
                 }
@@ -124,31 +122,6 @@ impl Follower {
         }
     }
 
-    /// Reads a newly followed group's events from the blocks up to the cursor.
-    pub(super) async fn backfill(&mut self, group: &str) -> Result<(), JournalError> {
-        // Fail early for an address that is not a group, so that it isn't followed permanently.
-        GroupReader::new(&self.client, group).group_view().await?;
-        let groups = BTreeSet::from([group.to_owned()]);
-        let now = self.cursor.now().height.0;
-        let heights = self.heights(&groups, &(1..=now)).await?;
-        let created = self
-            .client
-            .contract_info(group)
-            .await?
-            .and_then(|info| info.created);
-        if created.is_some_and(|created| created <= now && !heights.contains(&created)) {
-            // The node's index starts after the group was created.
-            let to = heights.first().map_or(now, |first| first - 1);
-            self.append(&[self.missing_blocks_event(group, to)]).await?;
-        }
-        for heights in heights.chunks(self.concurrency) {
-            let (_, events) = self.read(heights, &groups).await?;
-            self.append(&events).await?;
-        }
-        self.append(&[self.journal_event(group, names::GROUP_FOLLOWED, "", [])])
-            .await
-    }
-
     /// Returns the heights in a range that may have events about these groups, in order.
     async fn heights(
         &mut self,
@@ -161,47 +134,81 @@ impl Follower {
             // After a search every group is read again, which an ordinary restart must not cause.
             without_search += UnsavedBlocks::MAX;
         }
-        if range.is_empty()
-            || last - first < without_search
-            || last - first >= MIN_BLOCKS_TO_COUNT && self.is_busy(groups, range).await
-        {
+        if range.is_empty() || last - first < without_search || self.is_busy(groups, range).await {
             return Ok(range.clone().collect());
         }
-        // The index lags behind the blocks, so always read the last two. Read the first too: if it was pruned, the
-        // index may have been pruned as well.
-        let mut heights = BTreeSet::from([last.saturating_sub(1).max(first), last]);
-        heights.extend((first > 1).then_some(first));
+        let Some(heights) = self.search(groups, range).await? else {
+            return self.without_index(groups, first, last).await;
+        };
         for group in groups {
-            for attribute in INDEXED_ATTRIBUTES {
-                match self.client.heights_with(attribute, group, range).await {
-                    Ok(Some(found)) => heights.extend(found),
-                    Err(error) if self.failed_searches < MAX_ATTEMPTS => {
-                        self.failed_searches += 1;
-                        return Err(error.into());
-                    }
-                    Ok(None) | Err(_) => return self.without_index(groups, first, last).await,
-                }
-            }
             // The index may have holes, so read the whole state again.
             self.groups
                 .entry(group.clone())
                 .and_modify(|group| group.stale.all = true);
         }
+        Ok(heights)
+    }
+
+    /// Returns the heights to read according to the node's index, in order, or `None` if it has no usable index.
+    pub(super) async fn search(
+        &mut self,
+        groups: &BTreeSet<String>,
+        range: &RangeInclusive<u64>,
+    ) -> Result<Option<Vec<u64>>, ChainError> {
+        let (first, last) = (*range.start(), *range.end());
+        // The index lags behind the blocks, so always read the last two. Read the first too: if it was pruned, the
+        // index may have been pruned as well.
+        let mut heights = BTreeSet::from([last.saturating_sub(1).max(first), last]);
+        heights.extend((first > 1).then_some(first));
+        let groups: Vec<&String> = groups.iter().collect();
+        for groups in groups.chunks(self.concurrency) {
+            for attribute in INDEXED_ATTRIBUTES {
+                let searches = groups
+                    .iter()
+                    .map(|group| self.client.heights_with(attribute, group, range));
+                let searches: Vec<_> = searches.collect();
+                let found: Option<Vec<Vec<u64>>> = match try_join_all(searches).await {
+                    Ok(found) => found.into_iter().collect(),
+                    Err(error) if self.failed_searches < MAX_ATTEMPTS => {
+                        self.failed_searches += 1;
+                        return Err(error);
+                    }
+                    Err(_) => None,
+                };
+                let Some(found) = found else {
+                    return Ok(None);
+                };
+                heights.extend(found.into_iter().flatten());
+            }
+        }
         self.failed_searches = 0;
-        Ok(heights.into_iter().collect())
+        Ok(Some(heights.into_iter().collect()))
     }
 
     /// Whether the groups have so many transactions that reading every block is faster than searching.
-    async fn is_busy(&self, groups: &BTreeSet<String>, range: &RangeInclusive<u64>) -> bool {
+    pub(super) async fn is_busy(
+        &self,
+        groups: &BTreeSet<String>,
+        range: &RangeInclusive<u64>,
+    ) -> bool {
+        let blocks = range.end() - range.start();
+        if blocks < MIN_BLOCKS_TO_COUNT {
+            return false;
+        }
         let mut calls = 0;
-        for group in groups {
-            match self.client.count_with(CALLED, group, range).await {
-                Ok(count) => calls += count,
+        let groups: Vec<&String> = groups.iter().collect();
+        for groups in groups.chunks(self.concurrency) {
+            let counts = groups
+                .iter()
+                .map(|group| self.client.count_with(CALLED, group, range));
+            let counts: Vec<_> = counts.collect();
+            match try_join_all(counts).await {
+                Ok(counts) => calls += counts.iter().sum::<u64>(),
                 // The search reports the error.
                 Err(_) => return false,
             }
         }
-        calls > (range.end() - range.start()) / 2
+        calls > blocks / 2
     }
 
     async fn without_index(
@@ -231,7 +238,7 @@ impl Follower {
     }
 
     /// Reads the blocks that are still available, and extracts their events.
-    async fn read(
+    pub(super) async fn read(
         &self,
         heights: &[u64],
         groups: &BTreeSet<String>,

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cosmwasm_std::Uint256;
 use folkmoot_api::books::is_booked;
 use folkmoot_chain::Node;
+use futures::future::join_all;
 use tracing::warn;
 
 use super::Follower;
@@ -56,7 +57,7 @@ impl Follower {
         }
         // The bank may have been ahead of the blocks that were read, or the node behind them. Only a gap that persists
         // is real.
-        self.sync(groups).await?;
+        self.sync(groups, None).await?;
         if self.client.status().await?.height < self.cursor.now().height.0 {
             return Ok(());
         }
@@ -73,29 +74,41 @@ impl Follower {
             );
         }
         self.append(&events).await?;
-        self.sync(groups).await
+        self.sync(groups, None).await
     }
 
     /// Finds the gaps of every group that is not known to balance. A group is checked on each call until it has none.
     async fn find_gaps(&mut self) -> Result<BTreeMap<String, Gaps>, JournalError> {
-        let mut found = BTreeMap::new();
-        for (address, group) in &mut self.groups {
+        let mut unchecked = Vec::new();
+        for (address, group) in &self.groups {
             // Missing blocks have been reported already, and explain any gap.
             let is_whole = group.is_backfilled && group.history.missing_to.is_none();
             let is_read = !self.failures.contains_key(address) && !self.excluded.contains(address);
-            if group.is_balanced || !is_whole || !is_read {
-                continue;
+            if !group.is_balanced && is_whole && is_read {
+                unchecked.push(address.clone());
             }
-            match self.client.balances(address).await {
-                Ok(held) => {
-                    let gaps = gaps(&group.history, held);
-                    group.is_balanced = gaps.is_empty();
-                    found.extend((!gaps.is_empty()).then(|| (address.clone(), gaps)));
-                }
-                Err(error) if error.is_retry() => return Err(error.into()),
-                Err(error) => {
-                    warn!(group = address, %error, "the journal can't reconcile a group's movements with its balance");
-                    self.failures.entry(address.clone()).or_default().reason = error.to_string();
+        }
+        let mut found = BTreeMap::new();
+        for addresses in unchecked.chunks(self.concurrency) {
+            let queries: Vec<_> = addresses
+                .iter()
+                .map(|address| self.client.balances(address))
+                .collect();
+            let answers = join_all(queries).await;
+            for (address, balances) in addresses.iter().zip(answers) {
+                match balances {
+                    Ok(held) => {
+                        let group = self.followed(address).await?;
+                        let gaps = gaps(&group.history, held);
+                        group.is_balanced = gaps.is_empty();
+                        found.extend((!gaps.is_empty()).then(|| (address.clone(), gaps)));
+                    }
+                    Err(error) if error.is_retry() => return Err(error.into()),
+                    Err(error) => {
+                        warn!(group = address, %error, "the journal can't reconcile a group's movements with its balance");
+                        self.failures.entry(address.clone()).or_default().reason =
+                            error.to_string();
+                    }
                 }
             }
         }

@@ -63,13 +63,17 @@ pub(super) async fn ready(State(state): State<AppState>) -> (StatusCode, Json<Re
     (status_of(&health), Json(Readiness { health, checks }))
 }
 
-/// The commons know their members only once the journal has read the groups, which takes longer than the relayer does.
+/// The pages and the commons answer only once the journal has read the groups, which takes longer than the relayer does.
 async fn health_of(state: &AppState, checks: &[Check]) -> Health {
     let mut health = examine(&state.context).await;
     health.ready &= checks.iter().all(|check| check.level != Level::Failing);
-    if let Some(Err(refusal)) = state.hub.as_ref().map(|hub| hub.check_ready()) {
+    let journal = state.journal.as_ref();
+    let of_pages = journal.and_then(|journal| journal.unfinished(&state.context.pulse));
+    let of_commons = state.hub.as_ref().and_then(|hub| hub.check_ready().err());
+    let of_commons = of_commons.map(|refusal| refusal.to_string());
+    for reason in of_pages.into_iter().chain(of_commons) {
         (health.ready, health.groups.ready) = (false, false);
-        health.groups.detail = format!("{}; {refusal}", health.groups.detail);
+        health.groups.detail = format!("{}; {reason}", health.groups.detail);
     }
     health
 }

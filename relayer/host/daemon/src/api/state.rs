@@ -9,7 +9,7 @@ use folkmoot_services::health::Checks;
 
 use super::middleware::Limiter;
 use crate::config::Config;
-use crate::relay::Hosting;
+use crate::relay::{Hosting, JournalProgress};
 
 #[derive(Clone)]
 pub(crate) struct AppState {
@@ -23,6 +23,8 @@ pub(crate) struct AppState {
     pub hosting: Option<Hosting>,
     /// The web app's list, once that is open.
     pub checks: Checks,
+    /// Set once the web app is open.
+    pub journal: Option<Arc<JournalProgress>>,
 }
 
 impl AppState {
@@ -49,6 +51,7 @@ impl AppState {
             hub: None,
             hosting,
             checks: Checks::default(),
+            journal: None,
         };
         (state, task)
     }

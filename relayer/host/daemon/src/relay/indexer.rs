@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use folkmoot_api::msg::LinkState;
 use folkmoot_chain::clock::Backoff;
+use folkmoot_chain::{Lane, Status};
 use folkmoot_engine::Context;
 use folkmoot_engine::status::{LAG_TOLERANCE, Rollback};
 use folkmoot_journal::{Follower, JournalError, Location, Model, Snapshot};
@@ -17,6 +18,7 @@ use tokio::task::spawn_blocking;
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 
+use super::JournalProgress;
 use crate::config::Config;
 
 /// The pause after catching up, so that a burst of blocks is indexed together.
@@ -43,6 +45,7 @@ pub(super) struct Indexer {
     model: watch::Sender<Arc<Model>>,
     /// Lets the members of dropped groups export and erase their data.
     model_with_dropped: watch::Sender<Arc<Model>>,
+    pub(super) progress: Arc<JournalProgress>,
 }
 
 /// Decides when a node that is below the journal has been rolled back, and does not merely lag.
@@ -75,7 +78,8 @@ impl Rollbacks {
 }
 
 impl Indexer {
-    pub(super) fn new(config: &Config, location: Location, context: Context) -> Self {
+    pub(super) fn new(config: &Config, location: Location, mut context: Context) -> Self {
+        context.client = context.client.in_lane(Lane::Background);
         Self {
             context,
             location,
@@ -89,6 +93,7 @@ impl Indexer {
             follower: Arc::default(),
             model: watch::Sender::default(),
             model_with_dropped: watch::Sender::default(),
+            progress: Arc::default(),
         }
     }
 
@@ -134,20 +139,33 @@ impl Indexer {
 
     /// Indexes new events. Publishes the model even if only some of them could be read.
     pub(super) async fn catch_up(&self) -> Result<(), JournalError> {
+        self.index(|| None).await
+    }
+
+    /// Returns the status that the engine has just received, if that covers every block that it has read.
+    fn known_head(&self) -> Option<Status> {
+        let read = self.context.pulse.moment().next_height.saturating_sub(1);
+        let head = self.context.client.recent_status();
+        head.filter(|head| head.height >= read && !self.context.client.is_in_process())
+    }
+
+    async fn index(&self, known_head: impl FnOnce() -> Option<Status>) -> Result<(), JournalError> {
         let mut opened_follower = self.follower.lock().await;
         let (follower, rollbacks) = match &mut *opened_follower {
             Some(opened_follower) => opened_follower,
             None => {
                 let store = self.location.open().await?;
                 let (client, snapshot) = (self.context.client.clone(), self.read_snapshot().await);
-                let mut follower = Follower::resume(store, client, self.at_once, snapshot).await?;
+                let follower = Follower::resume(store, client, self.at_once, snapshot).await?;
+                let mut follower = follower.counting(Arc::clone(&self.progress.groups_read));
                 self.publish(follower.model());
+                self.progress.record(&follower, &self.context.pulse);
                 opened_follower.insert((follower, Rollbacks::default()))
             }
         };
         rollbacks.follow(follower, &self.context).await?;
         let wanted = self.wanted(&self.model.borrow());
-        let mut caught_up = follower.catch_up(&wanted).await;
+        let mut caught_up = follower.catch_up_to(&wanted, known_head()).await;
         if self.network.is_some()
             && let more = self.wanted(&follower.model())
             && more != wanted
@@ -161,6 +179,7 @@ impl Indexer {
             .journal_height
             .set(model.now.height.0.cast_signed());
         self.publish(model);
+        self.progress.record(follower, &self.context.pulse);
         if follower.events_since_snapshot() >= SNAPSHOT_EVERY {
             let snapshot = follower.snapshot();
             drop(opened_follower);
@@ -204,7 +223,7 @@ impl Indexer {
                         () = updated => {}
                         () = clock.sleep(Duration::from_secs(MAX_IDLE_SECONDS)) => {}
                     }
-                } else if let Err(error) = self.catch_up().await {
+                } else if let Err(error) = self.index(|| self.known_head()).await {
                     warn!(%error, "can't update the journal, so the web app is out of date");
                     clock.sleep(backoff.step()).await;
                 } else {

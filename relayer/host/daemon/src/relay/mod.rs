@@ -6,6 +6,7 @@ mod error;
 mod hosted_groups;
 mod hosting;
 mod indexer;
+mod journal_progress;
 mod links;
 mod listener;
 mod running;
@@ -22,6 +23,7 @@ pub use folkmoot_engine::contract::{Contract, Mismatch};
 pub use folkmoot_engine::orders::order_events;
 pub use folkmoot_engine::{Survey, heard, next_ballot, proposal_of};
 pub use hosting::Hosting;
+pub(crate) use journal_progress::JournalProgress;
 /// Internal.
 #[doc(hidden)]
 pub use links::PROXY_WASM;

@@ -77,6 +77,7 @@ pub(super) async fn open(
         }
     }
     state.checks = pages.checks().clone();
+    state.journal = Some(Arc::clone(&indexer.progress));
     Ok(Some((pages, indexer)))
 }
 

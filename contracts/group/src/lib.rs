@@ -6,22 +6,24 @@
 
 mod ballots;
 mod bylaws;
-mod cells;
 pub mod charter;
 mod checks;
 pub mod contract;
 mod documents;
 #[doc(hidden)]
 pub mod entry;
-mod joint;
+mod joint_books;
+mod joint_voting;
+mod lifecycle;
+mod links;
 pub mod migrations;
+mod optimistic_approval;
 mod orders;
 pub mod permission;
 mod proposals;
 mod querier;
 mod query;
 mod recovery;
-mod reviews;
 mod roles;
 mod seats;
 mod special_rules;
@@ -29,7 +31,6 @@ mod storage;
 mod table;
 mod treasury;
 mod undo;
-mod ventures;
 
 pub use folkmoot_api::{
     ContractError, GroupClient, action, books, client, document, error, events, invitation, json,

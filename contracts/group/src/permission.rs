@@ -4,11 +4,11 @@ use cosmwasm_std::{Deps, Env, MessageInfo, Storage};
 
 pub use folkmoot_api::permission::Permission;
 
-use crate::cells::group::Group;
-use crate::charter::charters::charter_in_force;
-use crate::documents::archive::is_federation;
+use crate::charter::charter_store::charter_in_force;
+use crate::documents::document_store::is_federation;
 use crate::error::{ContractError, PermissionError, Refusal};
 use crate::events::coin_list;
+use crate::lifecycle::group::Group;
 use crate::msg::{ExecuteMsg, GroupMsg, SeatId, Standing};
 use crate::roles::roster::Roster;
 use crate::seats::own_wallets::OwnWallets;

@@ -12,8 +12,8 @@ use crate::msg::cw3::VoterListResponse;
 use crate::msg::cw4::{HooksResponse, MemberListResponse};
 use crate::msg::{GroupQuery, QueryMsg};
 use crate::{
-    ballots, bylaws, cells, documents, joint, proposals, reviews, roles, seats, special_rules,
-    treasury,
+    ballots, bylaws, documents, joint_voting, lifecycle, optimistic_approval, proposals, roles,
+    seats, special_rules, treasury,
 };
 
 /// Like [`answer`], for the queries that were added later.
@@ -23,16 +23,18 @@ pub(crate) fn answer_added(
     msg: GroupQuery,
 ) -> Result<Binary, ContractError> {
     Ok(match msg {
-        GroupQuery::SilentGroups {} => binary(&joint::silence::list(deps.storage)?),
+        GroupQuery::SilentGroups {} => binary(&joint_voting::silence::list(deps.storage)?),
         GroupQuery::Founding {} => binary(&roles::queries::founding(deps, env)?),
         GroupQuery::HasBallots { proposal } => {
-            binary(&joint::silence::has_ballots(deps, env, proposal)?)
+            binary(&joint_voting::silence::has_ballots(deps, env, proposal)?)
         }
-        GroupQuery::Accounts {} => binary(&crate::ventures::venture::accounts(deps.storage, env)?),
+        GroupQuery::Accounts {} => {
+            binary(&crate::joint_books::venture::accounts(deps.storage, env)?)
+        }
         GroupQuery::CycleBudget { committee } => {
             binary(&treasury::budgets::from_cycle(deps.storage, &committee)?)
         }
-        GroupQuery::SpecialRules {} => binary(&special_rules::record::load(deps.storage)?),
+        GroupQuery::SpecialRules {} => binary(&special_rules::rules_store::load(deps.storage)?),
         GroupQuery::Offices {} => binary(&special_rules::limits::list(
             deps.storage,
             env.block.time.seconds(),
@@ -49,9 +51,9 @@ pub(crate) fn answer_added(
 /// Routes a query to its handler and serialises the answer.
 pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, ContractError> {
     Ok(match msg {
-        QueryMsg::Group {} => binary(&cells::queries::group(deps, env)?),
-        QueryMsg::Charter { version } => binary(&cells::queries::charter(deps, version)?),
-        QueryMsg::Uplinks { start_after, limit } => binary(&cells::queries::uplinks(
+        QueryMsg::Group {} => binary(&lifecycle::queries::group(deps, env)?),
+        QueryMsg::Charter { version } => binary(&lifecycle::queries::charter(deps, version)?),
+        QueryMsg::Uplinks { start_after, limit } => binary(&lifecycle::queries::uplinks(
             deps,
             start_after.as_deref(),
             limit,
@@ -109,11 +111,13 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
             limit,
         )?),
         QueryMsg::Budget {} => binary(&treasury::budgets::own(deps.storage)?),
-        QueryMsg::NextBooksStep {} => binary(&treasury::steps::next(deps, env)?),
-        QueryMsg::JointBooks {} => binary(&crate::ventures::state::may_load(deps.storage)?),
+        QueryMsg::NextBooksStep {} => binary(&treasury::next_step::next(deps, env)?),
+        QueryMsg::JointBooks {} => {
+            binary(&crate::joint_books::books_store::may_load(deps.storage)?)
+        }
         QueryMsg::Bylaws {} => binary(&bylaws::settings::load(deps.storage)?),
         QueryMsg::Formalities { proposal } => {
-            binary(&proposals::voting_day::current(deps.storage, env, proposal)?.formalities())
+            binary(&proposals::voting_start::current(deps.storage, env, proposal)?.formalities())
         }
         QueryMsg::Seating { proposal } => binary(&bylaws::seating::load(deps.storage, proposal)?),
         QueryMsg::Meetings {} => binary(&proposals::motions::records::meetings(deps.storage)?),
@@ -197,20 +201,18 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
         QueryMsg::MirrorOf { group, proposal } => {
             binary(&proposals::queries::mirror_of(deps, env, &group, proposal)?)
         }
-        QueryMsg::Houses {} => binary(&reviews::queries::houses(deps)?),
-        QueryMsg::Reviewed { start_after, limit } => binary(&reviews::queries::reviewed(
-            deps,
-            start_after.as_deref(),
-            limit,
+        QueryMsg::Houses {} => binary(&optimistic_approval::queries::houses(deps)?),
+        QueryMsg::Reviewed { start_after, limit } => binary(
+            &optimistic_approval::queries::reviewed(deps, start_after.as_deref(), limit)?,
+        ),
+        QueryMsg::Notice { group, proposal } => binary(&optimistic_approval::queries::notice(
+            deps, env, &group, proposal,
         )?),
-        QueryMsg::Notice { group, proposal } => {
-            binary(&reviews::queries::notice(deps, env, &group, proposal)?)
-        }
         QueryMsg::Notices {
             group,
             start_after,
             limit,
-        } => binary(&reviews::queries::notices(
+        } => binary(&optimistic_approval::queries::notices(
             deps,
             env,
             &group,
@@ -222,7 +224,7 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
             proposal,
             start_after,
             limit,
-        } => binary(&reviews::queries::concerns(
+        } => binary(&optimistic_approval::queries::concerns(
             deps,
             (&group, proposal),
             start_after,
@@ -250,9 +252,11 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
             limit,
         )?),
         QueryMsg::Subgroups { start_after, limit } => {
-            binary(&cells::queries::subgroups(deps, start_after, limit)?)
+            binary(&lifecycle::queries::subgroups(deps, start_after, limit)?)
         }
-        QueryMsg::Admission { group } => binary(&joint::admission::admission(deps, env, group)?),
+        QueryMsg::Admission { group } => {
+            binary(&crate::links::admission::admission(deps, env, group)?)
+        }
         QueryMsg::Admin(_) => binary(&seats::cw4::admin(env)),
         QueryMsg::TotalWeight { at_height } => binary(&seats::cw4::total_weight(deps, at_height)?),
         QueryMsg::ListMembers(page) => binary(&MemberListResponse {

@@ -4,7 +4,7 @@
 //!
 //! | Module | Keys |
 //! |---|---|
-//! | [`proposals::book`](crate::proposals::book) | `p` proposals, `q` their state, `x` texts, `a` actions, `b` ballots, `m` mirrors, `e` failures, `T` deposits |
+//! | [`proposals::book`](crate::proposals::proposal_store) | `p` proposals, `q` their state, `x` texts, `a` actions, `b` ballots, `m` mirrors, `e` failures, `T` deposits |
 //! | [`ballots::objections`](crate::ballots::objections) | `o` objections |
 //! | [`proposals::versions`](crate::proposals::versions) | `v` earlier versions |
 //! | `proposals::outdated` | `7` when the bylaws last changed, `^` the latest decision on other settings |
@@ -15,21 +15,21 @@
 //! | `roles::reservations` | `&` offices reserved at founding |
 //! | `special_rules` | `<` the rules, `>` the use of their limits, `?` recalls and elections by role, `[` recalls and removals by seat, `]` admissions |
 //! | `seats::offers` | `}` seats that delegates offer to their groups, `\|` the keys that signed the offers |
-//! | [`charter::charters`](crate::charter::charters) | `c` the current charter, `d` earlier charters |
-//! | [`cells::group`](crate::cells::group) | `i` the group itself |
-//! | [`reviews::houses`](crate::reviews::houses) | `H` houses of this group, `J` groups it reviews, `N` notices, `O` concerns, `Z` unanswered ratifications, `K` unanswered notices |
-//! | [`joint::asks`](crate::joint::asks) | `k` asks to group seats |
-//! | [`joint::silence`](crate::joint::silence) | `~` group seats that ignore or skip votes |
-//! | [`joint::farewells`](crate::joint::farewells) | `F` undelivered farewells |
-//! | [`joint::decided`](crate::joint::decided) | `E` proposals in parent groups that a decision opened |
-//! | [`joint::uplinks`](crate::joint::uplinks) | `l` links to parent groups |
-//! | [`documents::archive`](crate::documents::archive) | `D` documents, `U` the latest version of each |
-//! | [`cells::subgroups`](crate::cells::subgroups) | `B` groups that this one founded |
+//! | [`charter::charters`](crate::charter::charter_store) | `c` the current charter, `d` earlier charters |
+//! | [`cells::group`](crate::lifecycle::group) | `i` the group itself |
+//! | [`reviews::houses`](crate::optimistic_approval::review_store) | `H` houses of this group, `J` groups it reviews, `N` notices, `O` concerns, `Z` unanswered ratifications, `K` unanswered notices |
+//! | [`joint::asks`](crate::joint_voting::ask_results) | `k` asks to group seats |
+//! | [`joint::silence`](crate::joint_voting::silence) | `~` group seats that ignore or skip votes |
+//! | [`joint::farewells`](crate::links::unlink) | `F` undelivered farewells |
+//! | [`joint::decided`](crate::joint_voting::upstream_proposals) | `E` proposals in parent groups that a decision opened |
+//! | [`joint::uplinks`](crate::links::uplinks) | `l` links to parent groups |
+//! | [`documents::archive`](crate::documents::document_store) | `D` documents, `U` the latest version of each |
+//! | [`cells::subgroups`](crate::lifecycle::subgroups) | `B` groups that this one founded |
 //! | [`treasury::ledger`](crate::treasury::ledger) | `y` totals of known denominations, `Y` totals of shelved denominations, `G` the shelf order, `L` claims |
 //! | [`treasury::stakes`](crate::treasury::stakes) | `S` stakes and pledges, `C` cycles, `n` past pledges, `j` when a seat changed hands, `;` settled contributions |
 //! | [`treasury::payouts`](crate::treasury::payouts) | `P` pay-out addresses |
 //! | [`seats::delegations`](crate::seats::delegations) | `V` delegations, `W` past delegations, `X` each delegate's delegators |
-//! | [`orders::carried`](crate::orders::carried) | `z` used orders, `r` cancelled orders |
+//! | [`orders::carried`](crate::orders::replay) | `z` used orders, `r` cancelled orders |
 //! | [`seats::keys`](crate::seats::keys) | `I` recovery plans, recoveries, and which wallet began a pending change, `8` completed recoveries |
 //! | [`seats::batches`](crate::seats::batches) | `M` batches of invitations, `1` claimed invitations, `9` the keys that approved batches |
 //! | [`treasury::books`](crate::treasury::books) | `2` entries that are waiting to be confirmed |
@@ -39,10 +39,10 @@
 //! | `treasury::budgets` | `-` budgets of committees, `*` their parts from cycles' pools |
 //! | [`bylaws::settings`](crate::bylaws::settings) | `3` the bylaws and the tellers |
 //! | `bylaws::seating` | `6` who took office after each election |
-//! | [`ventures::state`](crate::ventures::state) | `4` the joint books, `%` approved shares |
+//! | [`ventures::state`](crate::joint_books::books_store) | `4` the joint books, `%` approved shares |
 //! | `ventures::venture` | `(` the partners' accounts |
 //! | `ventures::payment_index` | `)` unfinished payments from the joint books |
-//! | [`ventures::partner`](crate::ventures::partner) | `5` shares paid into parent groups |
+//! | [`ventures::partner`](crate::joint_books::partner) | `5` shares paid into parent groups |
 //! | [`crate::migrations`] | `contract_info`, as cw2 names it |
 
 use cw_storage_plus::Bound;

@@ -3,12 +3,13 @@
 use cosmwasm_std::{Deps, Env};
 use folkmoot_rules::{HouseWord, Outcome, Phase};
 
-use crate::ballots::objections::{self, StoredObjection};
+use crate::ballots::objections;
+use crate::ballots::objections::StoredObjection;
 use crate::error::ContractError;
 use crate::msg::{ObjectionRef, ObjectionState, ObjectionView, ProposalId, VersionView};
-use crate::proposals::decision::assess;
+use crate::proposals::status::assess;
 use crate::proposals::versions::PastVersion;
-use crate::proposals::{book, versions};
+use crate::proposals::{proposal_store, versions};
 
 pub(crate) fn list(
     deps: Deps,
@@ -17,7 +18,7 @@ pub(crate) fn list(
     start_after: Option<ObjectionRef>,
     limit: Option<u32>,
 ) -> Result<Vec<ObjectionView>, ContractError> {
-    let proposal = book::load(deps.storage, id)?;
+    let proposal = proposal_store::load(deps.storage, id)?;
     let now = assess(deps.storage, env, &proposal)?;
     let word = proposal.reviews().first().and_then(|facts| facts.word);
     let carried_over_it = match now.outcome {
@@ -44,7 +45,7 @@ pub(crate) fn list(
 }
 
 pub(crate) fn versions(deps: Deps, id: ProposalId) -> Result<Vec<VersionView>, ContractError> {
-    book::load(deps.storage, id)?;
+    proposal_store::load(deps.storage, id)?;
     let view = |(version, past): (u32, PastVersion)| {
         let [yes, abstain, stand_aside, block, not_cast] = past.seats;
         VersionView {

@@ -9,18 +9,19 @@ use folkmoot_rules::{
     BallotFields, Choice, Counted, Moment, Phase, Tally, check_lines, next_revision,
 };
 
-use crate::ballots::objections::{self, StoredObjection};
+use crate::ballots::objections;
+use crate::ballots::objections::StoredObjection;
 use crate::ballots::signatures::Signers;
-use crate::cells::group::Group;
 use crate::error::{BallotError, BylawsError, ContractError, ProposalError};
 use crate::events::Event;
 use crate::json::binary;
+use crate::lifecycle::group::Group;
 use crate::limits::{MAX_BATCH, MAX_REASON};
 use crate::msg::{BallotResult, Cast, Height, ProposalId, Resolution, SeatId, SignedBallot};
 use crate::permission::Caller;
-use crate::proposals::decision::later_phase;
 use crate::proposals::proposal::{Proposal, StoredBallot};
-use crate::proposals::{book, voting_day};
+use crate::proposals::status::later_phase;
+use crate::proposals::{proposal_store, voting_start};
 use crate::recovery::freeze;
 use crate::roles::roster::Roster;
 use crate::seats::seat::Seat;
@@ -43,7 +44,7 @@ pub fn vote(
     let seat = caller.seat(info)?;
     let mut round = OpenProposal::open(deps.storage, env, id)?;
     let mut response = Response::new();
-    voting_day::settle_wording(deps.storage, env, &mut response, id, &mut round.proposal)?;
+    voting_start::settle_wording(deps.storage, env, &mut response, id, &mut round.proposal)?;
     let ballot = Ballot {
         choice,
         reason: reason.unwrap_or_default(),
@@ -51,7 +52,7 @@ pub fn vote(
         revision: None,
     };
     let events = round.cast(deps.storage, env, &seat, ballot)?;
-    book::save(deps.storage, id, &round.proposal);
+    proposal_store::save(deps.storage, id, &round.proposal);
     Ok(response.add_events(events))
 }
 
@@ -88,7 +89,7 @@ pub fn resolve_objection(
         revision: None,
     };
     let events = round.cast(deps.storage, env, &seat, ballot)?;
-    book::save(deps.storage, id, &round.proposal);
+    proposal_store::save(deps.storage, id, &round.proposal);
     Ok(Response::new().add_events(events))
 }
 
@@ -113,7 +114,7 @@ pub fn cast_ballots(
     }
     let mut round = OpenProposal::open(deps.storage, env, id)?;
     let mut response = Response::new();
-    voting_day::settle_wording(deps.storage, env, &mut response, id, &mut round.proposal)?;
+    voting_start::settle_wording(deps.storage, env, &mut response, id, &mut round.proposal)?;
     let before = *round.tally();
     let mut results = Vec::with_capacity(ballots.len());
     for (index, signed) in ballots.into_iter().enumerate() {
@@ -134,7 +135,7 @@ pub fn cast_ballots(
         }
     }
     if *round.tally() != before {
-        book::save(deps.storage, id, &round.proposal);
+        proposal_store::save(deps.storage, id, &round.proposal);
     }
     Ok(response.set_data(binary(&results)))
 }
@@ -180,7 +181,7 @@ impl OpenProposal {
         env: &Env,
         id: ProposalId,
     ) -> Result<Self, ContractError> {
-        let proposal = voting_day::current(storage, env, id)?;
+        let proposal = voting_start::current(storage, env, id)?;
         let phase = phase_for_ballots(storage, env, id, &proposal)?;
         Ok(Self {
             id,
@@ -224,7 +225,7 @@ impl OpenProposal {
         }
         freeze::check_ballot(storage, env, proposal, seat_id, ballot.choice)?;
         let turn = proposal.turn(self.phase);
-        let before = book::ballot(storage, id, seat_id)?;
+        let before = proposal_store::ballot(storage, id, seat_id)?;
         let lapsed = before.as_ref().is_none_or(|ballot| ballot.turn != turn);
         let last = before.as_ref().map_or(0, |ballot| ballot.revision);
         let live = before.filter(|_| !lapsed);
@@ -235,7 +236,7 @@ impl OpenProposal {
         let revision = self.revision(seat_id, has_voted, next, ballot.revision)?;
         self.check_choice(seat_id, chosen.map(|chosen| chosen.choice), &ballot)?;
         let choice = ballot.choice;
-        voting_day::start(storage, self.moment(), id, &self.proposal)?;
+        voting_start::start(storage, self.moment(), id, &self.proposal)?;
         self.count(seat_id, chosen, Counted::own(choice, weight))?;
         let before = own.map(|own| own.choice);
         let objection = self.keep_objection(storage, seat_id, before, &ballot)?;
@@ -248,7 +249,7 @@ impl OpenProposal {
             revision,
             turn,
         };
-        book::save_ballot(storage, id, seat_id, &stored);
+        proposal_store::save_ballot(storage, id, seat_id, &stored);
         let cast = Event::BallotCast {
             proposal: id,
             seat: seat_id,

@@ -7,7 +7,7 @@ use crate::bylaws::settings::{check_people, check_range};
 use crate::error::{BylawsError, ContractError};
 use crate::limits::MAX_CANDIDATES;
 use crate::msg::{Height, SeatId};
-use crate::roles::filling;
+use crate::roles::appointments;
 use crate::roles::roster::Roster;
 use crate::treasury::stakes::changed_holder_since;
 
@@ -18,7 +18,7 @@ pub(crate) fn check(
     now: u64,
     election: &Election,
 ) -> Result<(), ContractError> {
-    let role = filling::role(storage, &election.role)?;
+    let role = appointments::role(storage, &election.role)?;
     check_people(storage, &election.outgoing)?;
     let roster = Roster::load(storage, Some(&election.role))?;
     if let Some(seat) = election
@@ -26,7 +26,7 @@ pub(crate) fn check(
         .iter()
         .find(|seat| !roster.is_held_by(**seat, now))
     {
-        return Err(filling::not_held(*seat, Some(&election.role)).into());
+        return Err(appointments::not_held(*seat, Some(&election.role)).into());
     }
     if let Method::UpTo(marks) = election.method {
         check_range(

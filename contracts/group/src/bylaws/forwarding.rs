@@ -15,11 +15,11 @@ use crate::error::{BallotError, BylawsError, ContractError, ProposalError};
 use crate::events::{BylawsEvent, Event};
 use crate::json::binary;
 use crate::msg::{Awaited, AwaitedRequest, SeatId};
-use crate::orders::carried;
-use crate::proposals::decision::moment;
+use crate::orders::replay;
 use crate::proposals::motions::records;
-use crate::proposals::{formalities, voting_day};
-use crate::seats::live::live;
+use crate::proposals::status::moment;
+use crate::proposals::{formalities, voting_start};
+use crate::seats::active::live;
 use crate::seats::seat::Seat;
 
 /// The reply ID of a call that may contain a waiting vote's first ballot. Other replies needn't read the proposal.
@@ -57,7 +57,7 @@ impl Outbox {
         let (number, expires) = order.map_or((0, 0), |order| (order.number, order.expires));
         if order.is_some() {
             // The rest of the batch runs before the box answers, and must find the order used.
-            carried::reserve(storage, (request.sender, expires, number))?;
+            replay::reserve(storage, (request.sender, expires, number))?;
         }
         self.awaited.push(AwaitedRequest {
             proposal: request.proposal,
@@ -123,7 +123,7 @@ fn authorise(
         Some(open) if open.id == proposal => open,
         cached => {
             let open = cached.insert(OpenProposal::open(storage, env, proposal)?);
-            if voting_day::settle_wording(storage, env, response, proposal, &mut open.proposal)? {
+            if voting_start::settle_wording(storage, env, response, proposal, &mut open.proposal)? {
                 outbox.reply_id = MAY_START_VOTE;
             }
             open
@@ -227,13 +227,13 @@ pub(crate) fn answered(
             && last_started != Some(proposal)
             && !matches!(answer, Answer::Refused(_))
         {
-            let current = voting_day::current(storage, env, proposal)?;
-            voting_day::start(storage, moment(env), proposal, &current)?;
+            let current = voting_start::current(storage, env, proposal)?;
+            voting_start::start(storage, moment(env), proposal, &current)?;
             last_started = Some(proposal);
         }
         match answer {
             Answer::Refused(reason) if is_order => {
-                carried::reopen(storage, (seat, expires, number));
+                replay::reopen(storage, (seat, expires, number));
                 response = response.add_event(Event::OrderRefused {
                     index,
                     seat,
@@ -253,7 +253,7 @@ pub(crate) fn answered(
         }
         response = response.add_event(BylawsEvent::BallotBoxUsed { proposal, seat });
         if is_order {
-            carried::confirm(storage, env.block.time.seconds(), seat)?;
+            replay::confirm(storage, env.block.time.seconds(), seat)?;
             response = response.add_event(Event::OrderCarried { seat, number });
         }
     }

@@ -5,13 +5,13 @@ use folkmoot_api::bylaws::{Bylaws, BylawsView};
 use folkmoot_rules::BallotOptions;
 
 use crate::action::{ActionKind, Bill};
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::charter::{CharterSpec, Covers, Delegating, ElectorateKind, Round};
 use crate::error::{BylawsError, ContractError};
 use crate::limits::MIN_SECRET_BALLOTS;
-use crate::proposals::book;
-use crate::proposals::decision::terms;
 use crate::proposals::proposal::Proposal;
+use crate::proposals::proposal_store;
+use crate::proposals::status::terms;
 use crate::seats::{delegations, registry};
 use crate::treasury::stakes::changed_holder_since;
 
@@ -61,7 +61,7 @@ pub(crate) fn has_tellers(
     let Some(tellers) = &state.tellers else {
         return Ok(false);
     };
-    let appointed = book::load(storage, state.appointed_by)?.latest_height();
+    let appointed = proposal_store::load(storage, state.appointed_by)?.latest_height();
     let mut missing = tellers.threshold;
     for seat in &tellers.seats {
         let is_gone = registry::load(storage, *seat)?.has_left()

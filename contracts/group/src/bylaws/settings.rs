@@ -4,13 +4,13 @@ use cosmwasm_std::{Deps, DepsMut, Response, StdResult, Storage};
 use folkmoot_api::bylaws::{Bylaws, BylawsView, Tellers};
 
 use crate::bylaws::secrecy;
-use crate::cells::group::Group;
 use crate::error::{BylawsError, ContractError};
 use crate::events::BylawsEvent;
-use crate::joint::trust::contract_info;
+use crate::lifecycle::group::Group;
 use crate::limits::{MAX_DELEGATORS, MAX_KINDS, MAX_TELLERS};
+use crate::links::trust::contract_info;
 use crate::msg::{ProposalId, SeatId};
-use crate::roles::filling::persons_seat;
+use crate::roles::appointments::persons_seat;
 use crate::table::Single;
 
 const BYLAWS: Single<BylawsView> = Single::new("3");

@@ -4,8 +4,8 @@ use cosmwasm_std::{StdResult, Storage};
 
 use crate::action::{Action, ActionError};
 use crate::charter::AgreedFigures;
-use crate::joint::uplinks;
-use crate::reviews::houses;
+use crate::links::uplinks;
+use crate::optimistic_approval::review_store;
 use crate::seats::registry;
 
 /// Collects the periods agreed with or offered to linked groups. An offer is as binding as an agreement.
@@ -15,12 +15,12 @@ pub(crate) fn agreed(storage: &dyn Storage) -> StdResult<AgreedFigures> {
     Ok(AgreedFigures {
         max_lead_time_below: below.iter().filter_map(|(_, seat)| seat.lead_time()).max(),
         shortest_lead_above: above.iter().map(|(_, uplink)| uplink.lead_time).min(),
-        houses: houses::houses(storage)?
+        houses: review_store::houses(storage)?
             .into_iter()
             .filter(|(_, link)| link.since_height.is_some())
             .map(|(house, link)| (house, link.response_time))
             .collect(),
-        shortest_response: houses::all_reviewed(storage)?
+        shortest_response: review_store::all_reviewed(storage)?
             .iter()
             .map(|(_, reviewed)| reviewed.link.response_time)
             .min(),
@@ -46,7 +46,7 @@ pub(crate) fn agreed_after(storage: &dyn Storage, actions: &[Action]) -> StdResu
 /// the decision that asked for it.
 pub(super) fn agreed_or_offered(storage: &dyn Storage) -> StdResult<AgreedFigures> {
     let mut figures = agreed(storage)?;
-    for (house, link) in houses::houses(storage)? {
+    for (house, link) in review_store::houses(storage)? {
         if link.since_height.is_none() {
             figures.houses.push((house, link.response_time));
         }

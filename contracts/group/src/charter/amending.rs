@@ -5,16 +5,16 @@ use folkmoot_rules::HouseWord;
 
 use crate::action::Action;
 use crate::bylaws::{secrecy, settings};
-use crate::cells::group::Group;
 use crate::charter::agreed::{agreed, agreed_or_offered, check_version};
-use crate::charter::charters::{amend, charter_in_force};
+use crate::charter::charter_store::{amend, charter_in_force};
 use crate::charter::{Charter, CharterSpec, LaterStage, Refer};
 use crate::error::{ContractError, HouseError, SeatError};
 use crate::events::Event;
+use crate::lifecycle::group::Group;
 use crate::msg::{Height, ProposalId};
-use crate::proposals::book;
-use crate::proposals::decision::terms;
-use crate::roles::filling;
+use crate::proposals::proposal_store;
+use crate::proposals::status::terms;
+use crate::roles::appointments;
 use crate::seats::registry::find_seat;
 use crate::seats::weights;
 
@@ -38,7 +38,7 @@ pub(crate) fn check_guards(
     if guards.is_empty() {
         return Ok(());
     }
-    let proposal = book::load(storage, id)?;
+    let proposal = proposal_store::load(storage, id)?;
     let stages = terms(storage, &proposal)?.stages;
     let own = stages.iter().filter_map(|stage| match stage {
         LaterStage::Refer(refer) => Some(refer),
@@ -95,7 +95,7 @@ pub(crate) fn amend_charter(
     let (old, new) = (before.spec(), after.spec());
     let bylaws = settings::load(deps.storage)?.bylaws;
     let could_vote = secrecy::check_charter(deps.storage, old, bylaws.as_ref()).is_ok();
-    filling::follow_amendment(deps.storage, env, old, new)?;
+    appointments::follow_amendment(deps.storage, env, old, new)?;
     if weights::are_moved(old, new) {
         weights::weigh_all(deps.storage, env, new)?;
     }

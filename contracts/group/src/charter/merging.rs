@@ -6,7 +6,7 @@ use folkmoot_api::changes::{merge_bylaws, merge_rules};
 
 use crate::action::{Action, ActionError};
 use crate::bylaws::settings;
-use crate::charter::charters::{charter_in_force, charter_version};
+use crate::charter::charter_store::{charter_in_force, charter_version};
 use crate::error::{BylawsError, ContractError};
 
 /// Merges the action's changes into the current charter or bylaws. Returns `None` for any other action.

@@ -5,7 +5,7 @@
 
 pub(crate) mod agreed;
 pub(crate) mod amending;
-pub(crate) mod charters;
+pub(crate) mod charter_store;
 mod checked;
 pub(crate) mod merging;
 

@@ -3,11 +3,11 @@
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
 
 use crate::document::{Answer, DocumentSpec};
-use crate::documents::archive;
+use crate::documents::document_store;
 use crate::error::{ContractError, DocumentError, whose};
 use crate::events::Event;
 use crate::msg::{Height, ProposalId, SeatId};
-use crate::proposals::book;
+use crate::proposals::proposal_store;
 use crate::seats::registry;
 
 /// Checks that the adopters may replace the current version of a document.
@@ -25,10 +25,10 @@ pub(crate) fn check_owner(
     parties: &[SeatId],
     since_height: Height,
 ) -> Result<(), ContractError> {
-    let Some(latest) = archive::latest(storage, kind)? else {
+    let Some(latest) = document_store::latest(storage, kind)? else {
         return Ok(());
     };
-    let latest = archive::load(storage, kind, latest)?;
+    let latest = document_store::load(storage, kind, latest)?;
     let owners = latest.parties;
     if owners == parties || (parties.is_empty() && latest.height >= since_height) {
         return Ok(());
@@ -57,7 +57,7 @@ pub(crate) fn adopt(
     spec: DocumentSpec,
 ) -> Result<Response, ContractError> {
     let kind = spec.kind.key();
-    let decision = book::load(deps.storage, proposal)?;
+    let decision = proposal_store::load(deps.storage, proposal)?;
     let parties = decision.parties().to_vec();
     check_owner(deps.storage, &kind, &parties, decision.opened_height())?;
     record(deps.storage, env, response, (proposal, parties), spec)
@@ -85,7 +85,7 @@ fn record(
     let kind = spec.kind.key();
     let sha256 = spec.sha256.to_hex();
     let pair = |answer: Answer| (answer.requirement, answer.agreement);
-    let document = archive::Document {
+    let document = document_store::Document {
         title: spec.title,
         uri: spec.uri,
         sha256: spec.sha256.into(),
@@ -95,7 +95,7 @@ fn record(
         height: Height(env.block.height),
         parties,
     };
-    let version = archive::adopt(storage, &kind, &document)?;
+    let version = document_store::adopt(storage, &kind, &document)?;
     Ok(response.add_event(Event::DocumentAdopted {
         kind: &kind,
         version,

@@ -1,7 +1,7 @@
 //! Versioned documents that a group adopts.
 //!
-//! [`archive`] stores them, [`adopting`] has the action, and [`queries`] answers queries.
+//! [`document_store`] stores them, [`adopting`] has the action, and [`queries`] answers queries.
 
 pub(crate) mod adopting;
-pub(crate) mod archive;
+pub(crate) mod document_store;
 pub(crate) mod queries;

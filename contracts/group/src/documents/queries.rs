@@ -3,7 +3,8 @@
 use cosmwasm_std::Deps;
 
 use crate::document::{Answer, DocumentKind};
-use crate::documents::archive::{self, Document};
+use crate::documents::document_store;
+use crate::documents::document_store::Document;
 use crate::error::{ContractError, DocumentError};
 use crate::msg::DocumentView;
 use crate::storage::page;
@@ -14,7 +15,7 @@ pub(crate) fn documents(
     limit: Option<u32>,
 ) -> Result<Vec<DocumentView>, ContractError> {
     let behind = start_after.map(DocumentKind::key);
-    archive::kinds(deps.storage, behind.as_deref(), limit)?
+    document_store::kinds(deps.storage, behind.as_deref(), limit)?
         .into_iter()
         .map(|(key, version)| read(deps, &key, version))
         .collect()
@@ -28,7 +29,7 @@ pub(crate) fn document(
     let key = kind.key();
     let version = match version {
         Some(version) => Some(version),
-        None => archive::latest(deps.storage, &key)?,
+        None => document_store::latest(deps.storage, &key)?,
     };
     match version {
         Some(version) => read(deps, &key, version),
@@ -44,7 +45,7 @@ pub(crate) fn versions(
 ) -> Result<Vec<DocumentView>, ContractError> {
     let key = kind.key();
     let first = start_after.unwrap_or_default().saturating_add(1);
-    let latest = archive::latest(deps.storage, &key)?.unwrap_or_default();
+    let latest = document_store::latest(deps.storage, &key)?.unwrap_or_default();
     (first..=latest)
         .take(page(limit))
         .map(|version| read(deps, &key, version))
@@ -61,7 +62,7 @@ fn read(deps: Deps, key: &str, version: u32) -> Result<DocumentView, ContractErr
         at,
         height,
         parties,
-    } = archive::load(deps.storage, key, version)?;
+    } = document_store::load(deps.storage, key, version)?;
     let answer = |(requirement, agreement)| Answer {
         requirement,
         agreement,

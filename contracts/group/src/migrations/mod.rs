@@ -5,12 +5,12 @@ use cw_storage_plus::Item;
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
-use crate::cells::group::Group;
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::error::{ContractError, FoundingError};
 use crate::json::Json;
+use crate::lifecycle::group::Group;
 use crate::msg::MigrateMsg;
-use crate::proposals::{book, voting_day};
+use crate::proposals::{proposal_store, voting_start};
 use crate::seats::registry;
 use crate::storage::TABLES;
 use crate::table;
@@ -79,7 +79,7 @@ pub(crate) fn migrate(
         StdError::msg(format!("can't migrate {from} to {to}: {error}"))
     })?;
     if matches!(stored.numbers(), Some([0, 4, 0 | 1])) {
-        voting_day::note_upgrade(deps.storage, env)?;
+        voting_start::note_upgrade(deps.storage, env)?;
     }
     write_version(deps.storage)?;
     Ok(Response::new()
@@ -94,7 +94,7 @@ fn check_readable(storage: &dyn Storage) -> Result<(), ContractError> {
     charter_in_force(storage)?;
     registry::totals(storage)?;
     registry::list(storage, None, Some(1))?;
-    book::list(storage, None, Some(1), true)?;
+    proposal_store::list(storage, None, Some(1), true)?;
     for namespace in TABLES {
         table::check_ends(storage, *namespace)?;
     }

@@ -4,7 +4,8 @@ use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage};
 
 use crate::error::ContractError;
 use crate::events::Event;
-use crate::orders::carried::{self, OrderId};
+use crate::orders::replay;
+use crate::orders::replay::OrderId;
 use crate::permission::Caller;
 
 /// Message: cancels an order of the sender's seat.
@@ -21,7 +22,7 @@ pub fn cancel(
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
     let order = (seat, expires, number);
-    carried::check_open(deps.storage, env.block.time.seconds(), order)?;
+    replay::check_open(deps.storage, env.block.time.seconds(), order)?;
     Ok(cancel_if_open(deps.storage, env, Response::new(), order)?)
 }
 
@@ -33,9 +34,9 @@ pub(crate) fn cancel_if_open(
     order: OrderId,
 ) -> StdResult<Response> {
     let (now, (seat, _, number)) = (env.block.time.seconds(), order);
-    if carried::check_open(storage, now, order).is_err() {
+    if replay::check_open(storage, now, order).is_err() {
         return Ok(response);
     }
-    carried::cancel(storage, now, order)?;
+    replay::cancel(storage, now, order)?;
     Ok(response.add_event(Event::OrderCancelled { seat, number }))
 }

@@ -1,7 +1,7 @@
 //! Signed orders, which let anybody submit an action that a seat could send by transaction.
 //!
-//! [`carrying`] executes orders, [`cancelling`] cancels them, and [`carried`] prevents replays.
+//! [`execute_orders`] executes orders, [`cancelling`] cancels them, and [`replay`] prevents replays.
 
 pub(crate) mod cancelling;
-pub(crate) mod carried;
-pub(crate) mod carrying;
+pub(crate) mod execute_orders;
+pub(crate) mod replay;

@@ -4,26 +4,28 @@ use cosmwasm_std::{Deps, DepsMut, Env, Response};
 
 use crate::action::Action;
 use crate::bylaws::{seating, settings};
-use crate::cells::descent;
 use crate::charter::amending;
 use crate::charter::merging::as_replacement;
 use crate::documents::adopting;
 use crate::error::ContractError;
-use crate::joint::{links, upstream};
+use crate::joint_books;
+use crate::joint_books::{entries, partner, shares};
+use crate::joint_voting::upstream;
+use crate::lifecycle::create_subgroup;
+use crate::links::{member_groups, overseers};
 use crate::msg::{ProposalId, SeatId, Warning};
-use crate::proposals::book;
+use crate::optimistic_approval::{concerns, veto};
 use crate::proposals::calls::{call, upgrade};
-use crate::proposals::foresight::{Obstacle, Outlook, Seen, never};
 use crate::proposals::motions::{amendments, records};
+use crate::proposals::preflight::{Obstacle, Outlook, Seen, never};
+use crate::proposals::proposal_store;
 use crate::proposals::rescind::rescind;
 use crate::proposals::validation::check_action;
-use crate::recovery::{announcing, settling};
-use crate::reviews::{concerns, linking, veto};
-use crate::roles::filling;
+use crate::recovery::{finish, start};
+use crate::roles::appointments;
 use crate::seats::{invitations, membership};
 use crate::special_rules::powers;
-use crate::treasury::{cancelling, funds, paying_in, staking};
-use crate::ventures::{self, entries, partner, shares};
+use crate::treasury::{book_stakes, cancelling, funds, staking};
 
 /// Predicts obstacles for a new proposal, and returns the temporary ones as warnings.
 ///
@@ -209,13 +211,15 @@ pub(crate) fn perform(
             membership::change(deps, env, response, change)
         }
         Action::RecoverSeat { seat, wallet } => {
-            announcing::by_decision(deps, env, response, place.0, (seat, wallet))
+            start::by_decision(deps, env, response, place.0, (seat, wallet))
         }
         Action::SettleRecovery { seat, wallet } => {
-            settling::settle(deps, env, response, place.0, (seat, wallet))
+            finish::settle(deps, env, response, place.0, (seat, wallet))
         }
-        Action::Join { group, lead_time } => links::join(deps, env, response, &group, lead_time),
-        Action::Leave { group } => crate::joint::farewells::leave(deps, response, &group),
+        Action::Join { group, lead_time } => {
+            member_groups::join(deps, env, response, &group, lead_time)
+        }
+        Action::Leave { group } => crate::links::unlink::leave(deps, response, &group),
         Action::AmendCharter { version, charter } => {
             amending::amend_charter(deps, env, response, version, *charter)
         }
@@ -224,16 +228,16 @@ pub(crate) fn perform(
             role,
             apprentice,
         } => {
-            let proposal = book::load_record(deps.storage, place.0)?;
+            let proposal = proposal_store::load_record(deps.storage, place.0)?;
             let role = role.as_deref();
             if let (Some(office), Some(role)) = (proposal.office(), role) {
                 return powers::appoint(deps.storage, env, response, office, seat, role);
             }
             let opened_height = proposal.opened_height;
-            filling::appoint(deps, env, response, opened_height, seat, role, apprentice)
+            appointments::appoint(deps, env, response, opened_height, seat, role, apprentice)
         }
         Action::Release { seat, role } => {
-            filling::release(deps, env, response, seat, role.as_deref())
+            appointments::release(deps, env, response, seat, role.as_deref())
         }
         Action::ProposeUpstream { group, proposal } => {
             let msg = upstream::propose_by_decision(deps.as_ref(), &group, *proposal)?;
@@ -255,7 +259,7 @@ pub(crate) fn perform(
         }
         Action::Elect(election) => seating::perform(deps, env, response, place.0, election),
         Action::AdoptDocument(spec) => adopting::adopt(deps, env, response, place.0, *spec),
-        Action::FoundSubgroup(spec) => descent::found(deps, env, response, place, *spec),
+        Action::FoundSubgroup(spec) => create_subgroup::found(deps, env, response, place, *spec),
         Action::AmendMotion { motion, .. } => {
             amendments::execute(deps.storage, env, response, motion)
         }
@@ -272,7 +276,7 @@ pub(crate) fn perform(
             staking::open_cycle(deps, env, response, place.0, (&denom, ends_at))
         }
         Action::AcceptStake(stake) => {
-            paying_in::accept(deps.storage, env, response, place.0, &stake)
+            book_stakes::accept(deps.storage, env, response, place.0, &stake)
         }
         Action::CancelPayment(cancellation) => {
             cancelling::cancel(deps.storage, response, &cancellation)
@@ -285,7 +289,7 @@ pub(crate) fn perform(
             shares::request(deps.storage, env, response, place.0, &denom, &shares)
         }
         Action::ConfirmEntry(entry) => entries::confirm_by_decision(deps, env, response, &entry),
-        Action::CloseVenture {} => ventures::settling::close(deps, env, response),
+        Action::CloseVenture {} => joint_books::settlement::close(deps, env, response),
         Action::Upgrade { code_id } => upgrade(env, response, code_id),
         Action::Call {
             contract,
@@ -295,13 +299,13 @@ pub(crate) fn perform(
         Action::AppointHouse {
             group,
             response_time,
-        } => linking::appoint(deps, env, response, &group, response_time),
-        Action::DismissHouse { group } => linking::dismiss(deps, response, &group),
+        } => overseers::appoint(deps, env, response, &group, response_time),
+        Action::DismissHouse { group } => overseers::dismiss(deps, response, &group),
         Action::BecomeHouse {
             group,
             response_time,
-        } => linking::become_house(deps, env, response, &group, response_time),
-        Action::EndReview { group } => linking::end_review(deps, response, &group),
+        } => overseers::become_house(deps, env, response, &group, response_time),
+        Action::EndReview { group } => overseers::end_review(deps, response, &group),
         Action::AnswerConcern {
             house,
             proposal,

@@ -5,8 +5,8 @@ use cosmwasm_std::{Binary, Coin, DepsMut, Env, Response, WasmMsg};
 use crate::action::ActionError;
 use crate::client::GroupClient;
 use crate::error::ContractError;
-use crate::joint::trust::call_target;
 use crate::json::binary;
+use crate::links::trust::call_target;
 use crate::msg::{ExecuteMsg, MigrateMsg};
 use crate::treasury::funds;
 

@@ -5,7 +5,7 @@ use folkmoot_wire::{Decode, Encode};
 
 use crate::error::ContractError;
 use crate::msg::ProposalId;
-use crate::proposals::book;
+use crate::proposals::proposal_store;
 
 /// The position of an event among the group's proposals, which is exact even within a block. The default is earlier
 /// than every proposal.
@@ -19,7 +19,7 @@ pub(crate) struct Cutoff {
 impl Cutoff {
     pub(crate) fn now(storage: &dyn Storage, env: &Env) -> StdResult<Self> {
         Ok(Self {
-            last_proposal: book::last(storage)?,
+            last_proposal: proposal_store::last(storage)?,
             at: env.block.time.seconds(),
         })
     }
@@ -30,6 +30,7 @@ impl Cutoff {
         storage: &dyn Storage,
         id: ProposalId,
     ) -> Result<bool, ContractError> {
-        Ok(id <= self.last_proposal && book::load_record(storage, id)?.opened_at <= self.at)
+        Ok(id <= self.last_proposal
+            && proposal_store::load_record(storage, id)?.opened_at <= self.at)
     }
 }

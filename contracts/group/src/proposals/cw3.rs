@@ -7,7 +7,7 @@ use folkmoot_rules::{
 };
 
 use crate::action::Action;
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::error::ContractError;
 use crate::json::binary;
 use crate::msg::cw3::{
@@ -15,11 +15,12 @@ use crate::msg::cw3::{
     ThresholdResponse, VoteInfo, VoteListResponse, VoteResponse, WasmMessage,
 };
 use crate::msg::{Cast, ExecuteMsg, ProposalId, SeatId};
-use crate::proposals::book;
-use crate::proposals::decision::{Assessment, assess, terms};
 use crate::proposals::proposal::{Proposal, StoredBallot, StoredOrigin, StoredText};
+use crate::proposals::proposal_store;
+use crate::proposals::status::{Assessment, assess, terms};
 use crate::seats::cw4::not_a_member;
-use crate::seats::registry::{self, find_seat};
+use crate::seats::registry;
+use crate::seats::registry::find_seat;
 use crate::storage::{page, walk};
 use crate::wallet::{compact, written};
 
@@ -105,7 +106,7 @@ pub(crate) fn proposal(
     env: &Env,
     id: ProposalId,
 ) -> Result<ProposalResponse, ContractError> {
-    let proposal = book::load(deps.storage, id)?;
+    let proposal = proposal_store::load(deps.storage, id)?;
     describe(deps, env, id, proposal)
 }
 
@@ -116,7 +117,7 @@ pub(crate) fn proposals(
     limit: Option<u32>,
     newest_first: bool,
 ) -> Result<ProposalListResponse, ContractError> {
-    let proposals = book::list(deps.storage, start, limit, newest_first)?
+    let proposals = proposal_store::list(deps.storage, start, limit, newest_first)?
         .into_iter()
         .map(|(id, proposal)| describe(deps, env, id, proposal))
         .collect::<Result<_, _>>()?;
@@ -133,12 +134,13 @@ fn describe(
     let cast_above = proposal.progress.roll_up.is_some();
     let (description, proposer) = match &proposal.origin {
         StoredOrigin::Own { seat, .. } => (
-            text(book::text(deps.storage, id)?),
+            text(proposal_store::text(deps.storage, id)?),
             registry::load(deps.storage, *seat)?.address().into(),
         ),
-        StoredOrigin::Outside { by, .. } => {
-            (text(book::text(deps.storage, id)?), written(by, deps.api)?)
-        }
+        StoredOrigin::Outside { by, .. } => (
+            text(proposal_store::text(deps.storage, id)?),
+            written(by, deps.api)?,
+        ),
         StoredOrigin::Mirror {
             group, proposal, ..
         }
@@ -153,7 +155,7 @@ fn describe(
         id,
         title: proposal.title,
         description,
-        msgs: messages(env, id, book::actions(deps.storage, id)?),
+        msgs: messages(env, id, proposal_store::actions(deps.storage, id)?),
         status: status(&now, cast_above),
         expires: Expiration::AtTime(Timestamp::from_seconds(now.ends)),
         threshold: in_words_of_cw3(&now.rule, proposal.electorate),
@@ -239,7 +241,9 @@ pub(crate) fn vote(deps: Deps, id: ProposalId, voter: &str) -> Result<VoteRespon
     let counted = counted(deps, id)?;
     let key = voter.to_ascii_lowercase();
     let found = match find_seat(deps.storage, &key)? {
-        Some((seat, _)) => book::ballot(deps.storage, id, seat)?.map(|ballot| (seat, ballot)),
+        Some((seat, _)) => {
+            proposal_store::ballot(deps.storage, id, seat)?.map(|ballot| (seat, ballot))
+        }
         None => cast_by(deps, id, &key)?,
     };
     Ok(VoteResponse {
@@ -261,7 +265,7 @@ pub(crate) fn votes(
     let votes = walk(
         behind,
         page(limit),
-        |behind| Ok(book::ballots(deps.storage, id, behind, None)?),
+        |behind| Ok(proposal_store::ballots(deps.storage, id, behind, None)?),
         |_, ballot| Ok(vote_info(deps.api, id, counted, ballot)),
     )?;
     Ok(VoteListResponse { votes })
@@ -272,7 +276,8 @@ pub(crate) fn votes(
 fn last_read(deps: Deps, id: ProposalId, voter: &str) -> Result<SeatId, ContractError> {
     let holds = find_seat(deps.storage, voter)?.map(|(seat, _)| seat);
     if let Some(seat) = holds
-        && book::ballot(deps.storage, id, seat)?.is_some_and(|ballot| is_by(&ballot, voter))
+        && proposal_store::ballot(deps.storage, id, seat)?
+            .is_some_and(|ballot| is_by(&ballot, voter))
     {
         return Ok(seat);
     }
@@ -289,7 +294,7 @@ fn cast_by(
     let found = walk(
         None,
         1,
-        |behind| Ok(book::ballots(deps.storage, id, behind, None)?),
+        |behind| Ok(proposal_store::ballots(deps.storage, id, behind, None)?),
         |seat, ballot| Ok(is_by(&ballot, voter).then_some((seat, ballot))),
     )?;
     Ok(found.into_iter().next())
@@ -304,7 +309,7 @@ type Counted = (Count, fn(&UpstreamBallot) -> Signal);
 
 /// Returns how the proposal's rule counts ballots, including split ones.
 fn counted(deps: Deps, id: ProposalId) -> Result<Counted, ContractError> {
-    let proposal = book::load(deps.storage, id)?;
+    let proposal = proposal_store::load(deps.storage, id)?;
     Ok(match terms(deps.storage, &proposal)?.round.rule {
         Rule::Threshold(rule) if proposal.parties.is_empty() => {
             (rule.count, UpstreamBallot::stands_with)

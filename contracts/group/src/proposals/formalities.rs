@@ -9,16 +9,16 @@ use folkmoot_api::meetings::MAX_AHEAD;
 use folkmoot_rules::{Moved, outcome};
 
 use crate::action::{Action, ActionKind};
-use crate::bylaws::secrecy;
-use crate::bylaws::settings::{self, check_range};
+use crate::bylaws::settings::check_range;
 use crate::bylaws::support::Office;
+use crate::bylaws::{secrecy, settings};
 use crate::error::{BylawsError, ContractError};
 use crate::events::Event;
 use crate::limits::{MAX_DELEGATORS, MAX_STV_VOTERS, MIN_SECRET_BALLOTS};
 use crate::msg::{Height, ProposalId};
-use crate::proposals::decision::terms;
 use crate::proposals::proposal::{Proposal, StoredOrigin};
-use crate::proposals::{book, equal_votes, recusal, voting_day};
+use crate::proposals::status::terms;
+use crate::proposals::{equal_votes, proposal_store, recusal, voting_start};
 
 /// With fewer voters, a minority could demand secrecy and then stay away, leaving too few ballots to count.
 const MIN_VOTERS_TO_DEMAND: u32 = 2 * MIN_SECRET_BALLOTS - 1;
@@ -174,7 +174,7 @@ pub(super) fn check_amendment(
         (_, None) => true,
         _ if proposal.office().is_some() => true,
         (_, Some(bylaws)) => {
-            let before = book::actions(storage, id)?;
+            let before = proposal_store::actions(storage, id)?;
             let had_notice =
                 covers(&bylaws.notice_for, &before) || !covers(&bylaws.notice_for, actions);
             let has_recusal = proposal
@@ -191,7 +191,7 @@ pub(super) fn check_amendment(
 
 /// Makes a vote secret on the members' demand.
 pub(crate) fn make_secret(storage: &mut dyn Storage, id: ProposalId) -> Result<(), ContractError> {
-    let mut proposal = book::load(storage, id)?;
+    let mut proposal = proposal_store::load(storage, id)?;
     if let Some(found) = proposal
         .formalities
         .as_mut()
@@ -200,8 +200,8 @@ pub(crate) fn make_secret(storage: &mut dyn Storage, id: ProposalId) -> Result<(
         found.secret = true;
         proposal.deadline = found.counting.after(found.closes_at);
     }
-    book::save_record(storage, id, &proposal);
-    voting_day::note_demand(storage, id);
+    proposal_store::save_record(storage, id, &proposal);
+    voting_start::note_demand(storage, id);
     Ok(())
 }
 
@@ -214,7 +214,7 @@ pub(crate) fn set_tally(
     id: ProposalId,
     votes: [u32; 3],
 ) -> Result<Response, ContractError> {
-    let mut proposal = book::load(storage, id)?;
+    let mut proposal = proposal_store::load(storage, id)?;
     let at = env.block.time.seconds();
     if !proposal.uses_box() || proposal.known_phase(at).is_none() {
         return Err(BylawsError::NotInBox.into());
@@ -233,6 +233,6 @@ pub(crate) fn set_tally(
             by_group_account: false,
         });
     }
-    book::save(storage, id, &proposal);
+    proposal_store::save(storage, id, &proposal);
     Ok(response)
 }

@@ -7,7 +7,7 @@ use cosmwasm_std::{StdResult, Storage};
 use crate::action::Action;
 use crate::error::ContractError;
 use crate::msg::{ProposalId, SeatId};
-use crate::proposals::book;
+use crate::proposals::proposal_store;
 use crate::seats::registry;
 
 /// Returns the next seat id if the proposal admits a seat and has other actions.
@@ -42,7 +42,7 @@ impl Newcomers {
     ) -> Result<Self, ContractError> {
         Ok(Self {
             numbered_from: match admits_among_others(actions) {
-                true => book::load(storage, id)?.newcomers_from,
+                true => proposal_store::load(storage, id)?.newcomers_from,
                 false => None,
             },
             admitted: Vec::new(),

@@ -6,21 +6,21 @@ use folkmoot_rules::{BallotOptions, Later, Outcome, Phase};
 use crate::ballots::vote::OpenProposal;
 use crate::charter::LaterStage;
 use crate::error::{ContractError, ProposalError};
-use crate::joint::asks::{Ask, Asks};
+use crate::joint_voting::ask_results::{Ask, Asks};
 use crate::limits::MAX_PAGE;
 use crate::msg::{
     AskState, AskView, BallotView, CarriedSeat, ConsentView, ContentView, Origin, ProposalId,
     ProposalView, Receipt, RollUpView, SeatId, SeatVoteView, StageView, TextView, WeightView,
 };
-use crate::proposals::decision::{assess, taken_back};
 use crate::proposals::proposal::{Proposal, StoredBallot, StoredOrigin, StoredText};
-use crate::proposals::{book, voting_day};
+use crate::proposals::status::{assess, taken_back};
+use crate::proposals::{proposal_store, voting_start};
 use crate::seats::registry;
 use crate::storage::{page, walk};
 use crate::wallet::written;
 
 pub(crate) fn view(deps: Deps, env: &Env, id: ProposalId) -> Result<ProposalView, ContractError> {
-    let proposal = book::load(deps.storage, id)?;
+    let proposal = proposal_store::load(deps.storage, id)?;
     describe(deps, env, id, proposal)
 }
 
@@ -31,7 +31,7 @@ pub(crate) fn list(
     limit: Option<u32>,
     newest_first: bool,
 ) -> Result<Vec<ProposalView>, ContractError> {
-    book::list(deps.storage, start_after, limit, newest_first)?
+    proposal_store::list(deps.storage, start_after, limit, newest_first)?
         .into_iter()
         .map(|(id, proposal)| describe(deps, env, id, proposal))
         .collect()
@@ -43,7 +43,7 @@ fn describe(
     id: ProposalId,
     mut proposal: Proposal,
 ) -> Result<ProposalView, ContractError> {
-    voting_day::forecast(deps.storage, env, id, &mut proposal)?;
+    voting_start::forecast(deps.storage, env, id, &mut proposal)?;
     let now = assess(deps.storage, env, &proposal)?;
     let roll_up = roll_up_view(&proposal);
     let of_consent = proposal.ballot_options != BallotOptions::Vote;
@@ -83,7 +83,7 @@ fn describe(
         tally: now.tally,
         roll_up,
         by_group_account: proposal.progress.by_group_account,
-        failure: book::failure(deps.storage, id)?,
+        failure: proposal_store::failure(deps.storage, id)?,
         parties: proposal.parties,
         ballot_options,
         consent,
@@ -167,8 +167,8 @@ fn roll_up_view(mirror: &Proposal) -> Option<RollUpView> {
 }
 
 pub(crate) fn content(deps: Deps, id: ProposalId) -> Result<ContentView, ContractError> {
-    book::load(deps.storage, id)?;
-    let text = match book::text(deps.storage, id)? {
+    proposal_store::load(deps.storage, id)?;
+    let text = match proposal_store::text(deps.storage, id)? {
         None => TextView::None {},
         Some(StoredText::Stored(text)) => TextView::Stored { text },
         Some(StoredText::Carried(sha256)) => TextView::Carried {
@@ -181,7 +181,7 @@ pub(crate) fn content(deps: Deps, id: ProposalId) -> Result<ContentView, Contrac
     };
     Ok(ContentView {
         text,
-        actions: book::actions(deps.storage, id)?,
+        actions: proposal_store::actions(deps.storage, id)?,
     })
 }
 
@@ -192,7 +192,7 @@ pub(crate) fn ballot(
     seat: SeatId,
 ) -> Result<Option<BallotView>, ContractError> {
     let turn = turn(deps, env, id)?;
-    let found = book::ballot(deps.storage, id, seat)?;
+    let found = proposal_store::ballot(deps.storage, id, seat)?;
     found
         .map(|ballot| ballot_view(deps.api, seat, ballot, turn))
         .transpose()
@@ -200,7 +200,7 @@ pub(crate) fn ballot(
 
 /// Returns the number of the round whose ballots currently count.
 fn turn(deps: Deps, env: &Env, id: ProposalId) -> Result<u32, ContractError> {
-    let proposal = book::load(deps.storage, id)?;
+    let proposal = proposal_store::load(deps.storage, id)?;
     Ok(match proposal.ballot_options {
         BallotOptions::Vote => proposal.turn(Phase::Deciding),
         _ => proposal.turn(assess(deps.storage, env, &proposal)?.phase),
@@ -215,7 +215,7 @@ pub(crate) fn ballots(
     limit: Option<u32>,
 ) -> Result<Vec<BallotView>, ContractError> {
     let turn = turn(deps, env, id)?;
-    let found = book::ballots(deps.storage, id, start_after, limit)?;
+    let found = proposal_store::ballots(deps.storage, id, start_after, limit)?;
     found
         .into_iter()
         .map(|(seat, ballot)| ballot_view(deps.api, seat, ballot, turn))
@@ -256,7 +256,7 @@ pub(crate) fn weight(
     id: ProposalId,
     seat: SeatId,
 ) -> Result<WeightView, ContractError> {
-    let proposal = voting_day::current(deps.storage, env, id)?;
+    let proposal = voting_start::current(deps.storage, env, id)?;
     let holder = registry::load(deps.storage, seat)?;
     let weight = proposal.weight_of(deps.storage, seat, &holder)?;
     let carries = match holder.is_delegate() && weight > 0 {
@@ -290,12 +290,12 @@ pub(crate) fn seat_votes(
         }
         .into());
     }
-    let proposal = voting_day::current(deps.storage, env, id)?;
+    let proposal = voting_start::current(deps.storage, env, id)?;
     let turn = turn(deps, env, id)?;
     let mut votes = Vec::new();
     for &seat in seats {
         let holder = registry::load(deps.storage, seat)?;
-        let ballot = book::ballot(deps.storage, id, seat)?;
+        let ballot = proposal_store::ballot(deps.storage, id, seat)?;
         votes.push(SeatVoteView {
             weight: proposal.weight_of(deps.storage, seat, &holder)?,
             ballot: ballot
@@ -313,7 +313,7 @@ pub(crate) fn asks(
     start_after: Option<SeatId>,
     limit: Option<u32>,
 ) -> Result<Vec<AskView>, ContractError> {
-    let proposal = book::load(deps.storage, id)?;
+    let proposal = proposal_store::load(deps.storage, id)?;
     let now = assess(deps.storage, env, &proposal)?;
     let over = env.block.time.seconds() >= now.ask_until;
     let asks = Asks::load(deps.storage, id, proposal.turn(now.phase))?;
@@ -353,14 +353,14 @@ pub(crate) fn mirror_of(
     group: &str,
     proposal: ProposalId,
 ) -> Result<Option<ProposalView>, ContractError> {
-    match book::mirror_of(deps.storage, group, proposal)? {
+    match proposal_store::mirror_of(deps.storage, group, proposal)? {
         Some(mirror) => view(deps, env, mirror).map(Some),
         None => Ok(None),
     }
 }
 
 pub(crate) fn receipt(deps: Deps, env: &Env, id: ProposalId) -> Result<Receipt, ContractError> {
-    let proposal = book::load(deps.storage, id)?;
+    let proposal = proposal_store::load(deps.storage, id)?;
     let now = assess(deps.storage, env, &proposal)?;
     if taken_back(&proposal) {
         return Err(ProposalError::NeverDecided {

@@ -8,11 +8,11 @@ use crate::action::ActionError;
 use crate::error::{BylawsError, ContractError};
 use crate::events::Event;
 use crate::msg::{Height, ProposalId};
-use crate::proposals::book;
-use crate::proposals::decision::assess;
+use crate::optimistic_approval::outgoing_requests;
 use crate::proposals::motions::{records, schedule};
 use crate::proposals::proposal::Proposal;
-use crate::reviews::refer;
+use crate::proposals::proposal_store;
+use crate::proposals::status::assess;
 
 /// The kind of proposal that a rescission would cancel.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -39,7 +39,7 @@ pub(crate) fn check_rescindable(
         Status::Open | Status::Resolving { .. }
             if is_in_time && records::motion(storage, id)?.is_some() =>
         {
-            match is_recall_or_election(&book::actions(storage, id)?) {
+            match is_recall_or_election(&proposal_store::actions(storage, id)?) {
                 true => Err(BylawsError::Unrescindable.into()),
                 false => Ok(Target::Motion),
             }
@@ -58,7 +58,7 @@ pub(crate) fn rescind(
     mut response: Response,
     id: ProposalId,
 ) -> Result<Response, ContractError> {
-    let mut target = book::load(deps.storage, id)?;
+    let mut target = proposal_store::load(deps.storage, id)?;
     if check_rescindable(deps.storage, env, id, &target, true)? == Target::Motion {
         // Clients expect every rescinded proposal to have a receipt, whose outcome follows from its tally.
         let vote = assess(deps.storage, env, &target)?;
@@ -70,7 +70,7 @@ pub(crate) fn rescind(
         response = schedule::end_amendments(deps.storage, env, response, id)?;
     }
     target.end(Ended::Rescinded, Height(env.block.height));
-    book::save(deps.storage, id, &target);
+    proposal_store::save(deps.storage, id, &target);
     let response = response.add_event(Event::ProposalRescinded { proposal: id });
-    refer::take_back(deps.storage, response, id, &target)
+    outgoing_requests::take_back(deps.storage, response, id, &target)
 }

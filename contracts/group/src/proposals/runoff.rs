@@ -5,16 +5,16 @@ use folkmoot_api::bylaws::{Election, Method};
 
 use crate::action::Action;
 use crate::bylaws::{secrecy, settings};
-use crate::cells::group::Group;
 use crate::error::ContractError;
 use crate::events::Event;
+use crate::lifecycle::group::Group;
 use crate::msg::ProposalId;
-use crate::proposals::book;
 use crate::proposals::content::hash;
-use crate::proposals::decision::terms;
 use crate::proposals::motions::records;
 use crate::proposals::proposal::Proposal;
+use crate::proposals::proposal_store;
 use crate::proposals::special::applied;
+use crate::proposals::status::terms;
 
 /// Repeats an election for its remaining places. The run-off has the same voters, rules and periods, but no
 /// notice. It inherits `opened_height`, which fixes the electorate. A secret run-off uses the current tellers, and
@@ -67,8 +67,8 @@ pub(crate) fn open(
     proposal.content_hash = hash(1, &proposal.title, None, &actions)?;
     proposal.opened_at = now;
     // This stores only the fixed record, so the run-off starts without a tally or progress.
-    let id = book::open(storage, &proposal)?;
-    book::save_content(storage, id, None, &actions);
+    let id = proposal_store::open(storage, &proposal)?;
+    proposal_store::save_content(storage, id, None, &actions);
     applied::note_subjects(storage, env, id, &proposal, &actions)?;
     Ok(response.add_event(Event::ProposalOpened {
         proposal: id,

@@ -7,12 +7,12 @@ use cosmwasm_std::{Deps, Env, Response, Storage};
 
 use crate::action::Action;
 use crate::error::{ContractError, VentureError};
-use crate::joint::fan_out::question;
-use crate::joint::silence::is_silent;
+use crate::joint_voting::fan_out::question;
+use crate::joint_voting::silence::is_silent;
 use crate::msg::{ProposalId, SeatId};
-use crate::proposals::book;
-use crate::proposals::decision::assess;
 use crate::proposals::proposal::Proposal;
+use crate::proposals::proposal_store;
+use crate::proposals::status::assess;
 use crate::querier;
 use crate::seats::registry;
 
@@ -86,7 +86,7 @@ pub(super) fn check(
     let [Action::RemoveSeat { .. }, ..] = actions else {
         return Ok(());
     };
-    for &seat in book::load_record(deps.storage, id)?.silent_seats() {
+    for &seat in proposal_store::load_record(deps.storage, id)?.silent_seats() {
         // A ballot counts even if nobody has rolled its mirror up in time.
         let group = registry::load(deps.storage, seat)?.keys().concat();
         let has_voted =

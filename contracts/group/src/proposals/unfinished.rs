@@ -3,12 +3,12 @@
 use cosmwasm_std::{Env, Storage};
 use folkmoot_rules::{Ended, Outcome};
 
-use crate::charter::charters::{charter_version, replaced};
+use crate::charter::charter_store::{charter_version, replaced};
 use crate::error::ContractError;
 use crate::msg::ProposalId;
-use crate::proposals::book;
-use crate::proposals::decision::{judge, terms_under};
 use crate::proposals::proposal::Proposal;
+use crate::proposals::proposal_store;
+use crate::proposals::status::{judge, terms_under};
 
 /// Returns the unfinished proposals with actions among the latest 100, newest first, each with its outcome so far.
 pub(crate) fn unfinished(
@@ -18,7 +18,7 @@ pub(crate) fn unfinished(
     unfinished_among(
         storage,
         env,
-        book::list(storage, None, Some(u32::MAX), true)?,
+        proposal_store::list(storage, None, Some(u32::MAX), true)?,
     )
 }
 
@@ -56,5 +56,5 @@ pub(crate) fn unfinished_among(
 
 /// Whether a proposal has been executed, or is being executed now.
 pub(crate) fn is_executed(storage: &dyn Storage, id: ProposalId) -> Result<bool, ContractError> {
-    Ok(book::load(storage, id)?.progress.ended == Some(Ended::Executed))
+    Ok(proposal_store::load(storage, id)?.progress.ended == Some(Ended::Executed))
 }

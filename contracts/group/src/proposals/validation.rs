@@ -6,9 +6,8 @@ use folkmoot_wire::Tree;
 
 use crate::action::{Action, ActionError, Bill};
 use crate::bylaws::{elections, secrecy, settings};
-use crate::cells::descent;
 use crate::charter::agreed::{agreed_after, check_version};
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::charter::merging::as_replacement;
 use crate::charter::{AgreedFigures, CharterSpec};
 use crate::checks::{
@@ -16,15 +15,16 @@ use crate::checks::{
     check_title, check_weight,
 };
 use crate::error::{ContractError, LinkError, RoleError, SeatError};
-use crate::joint::uplinks;
+use crate::lifecycle::create_subgroup;
+use crate::links::uplinks;
 use crate::msg::{ProposalSpec, SeatId};
-use crate::proposals::form::{check_together, checked_holder, cycle_end, not_itself};
+use crate::optimistic_approval::review_store;
+use crate::proposals::action_checks::{check_together, checked_holder, cycle_end, not_itself};
 use crate::proposals::motions::records;
-use crate::reviews::houses;
-use crate::roles::filling;
-use crate::seats::live::live;
+use crate::roles::appointments;
+use crate::seats::active::live;
 use crate::seats::{batches, invitations};
-use crate::special_rules::record;
+use crate::special_rules::rules_store;
 use crate::treasury::{books, cancelling, ledger};
 use crate::wallet::Holder;
 
@@ -37,7 +37,7 @@ pub(crate) fn check_action(
     action: &Action,
 ) -> Result<(), ContractError> {
     check_merged(deps, env, all, action)?;
-    record::check_change(deps.storage, action).map(drop)
+    rules_store::check_change(deps.storage, action).map(drop)
 }
 
 /// Checks a change to named rules as the replacement that it amounts to, and any other action as it is.
@@ -74,7 +74,7 @@ fn check_merged(
         }
         Action::Release { seat, role } => {
             if let Some(role) = role {
-                filling::check_release(deps.storage, place.now, *seat, role)?;
+                appointments::check_release(deps.storage, place.now, *seat, role)?;
             }
             check_not_gone(deps.storage, *seat)
         }
@@ -205,7 +205,7 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         } => return Ok(wallet.clone().checked(place.api).map(drop)?),
         Action::SetMeetingRules(Some(rules)) => return records::check_rules(rules),
         Action::AdoptDocument(document) => return Ok(document.check()?),
-        Action::FoundSubgroup(subgroup) => return descent::check(place, subgroup),
+        Action::FoundSubgroup(subgroup) => return create_subgroup::check(place, subgroup),
         Action::Invite(spec) => return Ok(invitations::check(spec)?),
         Action::Elect(election) => return Ok(check_line("role", &election.role)?),
         Action::AmendCharter { .. }
@@ -266,9 +266,9 @@ fn check_not_gone(storage: &dyn Storage, seat: SeatId) -> Result<(), ContractErr
 fn check_link(storage: &dyn Storage, action: &Action, group: &str) -> Result<(), ContractError> {
     let is_there = match action {
         Action::Leave { .. } => uplinks::load(storage, group)?.is_some(),
-        Action::DismissHouse { .. } => houses::house(storage, group)?.is_some(),
-        Action::EndReview { .. } => houses::reviewed(storage, group)?.is_some(),
-        Action::AnswerConcern { .. } => houses::agreed_house(storage, group)?.is_some(),
+        Action::DismissHouse { .. } => review_store::house(storage, group)?.is_some(),
+        Action::EndReview { .. } => review_store::reviewed(storage, group)?.is_some(),
+        Action::AnswerConcern { .. } => review_store::agreed_house(storage, group)?.is_some(),
         _ => true,
     };
     match is_there {

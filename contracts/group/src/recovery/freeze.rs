@@ -4,8 +4,8 @@
 use cosmwasm_std::{Env, Storage};
 use folkmoot_rules::Choice;
 
-use crate::cells::ended::has_ended;
 use crate::error::{ContractError, RecoveryError};
+use crate::lifecycle::ended::has_ended;
 use crate::msg::{ExecuteMsg, GroupMsg, Initiator, SeatId};
 use crate::permission::Permission;
 use crate::proposals::proposal::Proposal;

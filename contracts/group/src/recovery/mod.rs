@@ -4,11 +4,11 @@
 //! group. An announcement that nobody contests during its notice succeeds. After a contest, two of the three must agree.
 //! For a member without a plan, the group decides alone.
 //!
-//! Stored in [`crate::seats::keys`]. Messages and actions: [`plan`], [`announcing`], [`settling`]. [`freeze`] protects the
+//! Stored in [`crate::seats::keys`]. Messages and actions: [`plan`], [`start`], [`finish`]. [`freeze`] protects the
 //! stake in between.
 
-pub(crate) mod announcing;
 mod dispute;
+pub(crate) mod finish;
 pub(crate) mod freeze;
 pub(crate) mod plan;
-pub(crate) mod settling;
+pub(crate) mod start;

@@ -2,15 +2,15 @@
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::error::{ContractError, RecoveryError, SeatError};
 use crate::events::{About, Attention, Event, RecoveryEvent};
 use crate::limits::{MAX_GUARDIANS, MIN_RECOVERY_NOTICE_SECONDS};
 use crate::msg::{Height, RecoveryPlan, SeatId};
 use crate::permission::Caller;
+use crate::seats::active::live;
 use crate::seats::keys::{DatedPlan, KeyChange, SeatKeys};
-use crate::seats::live::live;
-use crate::seats::pending;
+use crate::seats::pending_changes;
 
 /// Returns the end of a notice that begins now: the charter's key notice, but at least `least` seconds.
 pub(super) fn notice_end(
@@ -44,7 +44,7 @@ pub fn set(
         }
         plan.code = Some(code);
     }
-    pending::begin(deps.storage, env, info, (id, &seat), KeyChange::Plan)?;
+    pending_changes::begin(deps.storage, env, info, (id, &seat), KeyChange::Plan)?;
     let from = notice_end(deps.storage, env, MIN_RECOVERY_NOTICE_SECONDS)?;
     let named = Height(env.block.height);
     let mut keys = SeatKeys::load(deps.storage, env.block.time.seconds(), id)?;

@@ -7,15 +7,15 @@ use folkmoot_api::founding::{
 };
 use folkmoot_api::special_rules::is_unlimited_role;
 
-use crate::cells::group::Group;
 use crate::charter::Filling;
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::error::{ContractError, InvitationError, RoleError, SeatError};
 use crate::events::FoundingEvent;
+use crate::lifecycle::group::Group;
 use crate::msg::SeatId;
 use crate::permission::Caller;
 use crate::roles::roster::Roster;
-use crate::roles::{filling, reservations};
+use crate::roles::{appointments, reservations};
 use crate::seats::{batches, registry};
 
 /// Reserves the offices. The caller must check that the group isn't founded yet.
@@ -63,7 +63,7 @@ pub(crate) fn reserve(
         }
         let seat = match officer.person {
             Person::Seat(seat) => {
-                filling::persons_seat(storage, seat)?;
+                appointments::persons_seat(storage, seat)?;
                 Some(seat)
             }
             Person::Invited(index) if batches::is_open_to_founder(storage, index)? => None,
@@ -183,11 +183,11 @@ fn take_office(
     seat: SeatId,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
-    let role = filling::role(storage, &officer.role)?;
+    let role = appointments::role(storage, &officer.role)?;
     let until = officer.until.or(role.term.map(|term| term.after(now)));
     let roster = Roster::load(storage, Some(&role.name))?;
     let response =
-        filling::fill_until(storage, env, response, (&role, roster), seat, until, false)?;
+        appointments::fill_until(storage, env, response, (&role, roster), seat, until, false)?;
     let mut roster = Roster::load(storage, Some(&role.name))?;
     roster.founders.push(seat);
     if role.filling == Filling::Rotation {

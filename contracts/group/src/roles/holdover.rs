@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{Env, Storage};
 
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::error::ContractError;
 use crate::roles::roster::Roster;
 

@@ -3,14 +3,14 @@
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
 use folkmoot_rules::check_lines;
 
-use crate::cells::group::Group;
 use crate::charter::{Filling, Role};
 use crate::error::{ContractError, RoleError};
 use crate::events::RoleEvent;
+use crate::lifecycle::group::Group;
 use crate::limits::{MAX_NOMINATIONS, MAX_REASON};
 use crate::msg::SeatId;
 use crate::permission::Caller;
-use crate::roles::filling::{check_place, fill, persons_seat, role};
+use crate::roles::appointments::{check_place, fill, persons_seat, role};
 use crate::roles::roster::{Desk, Nomination, Roster, nomination};
 
 /// Returns the role's objection window. Fails if the role is not filled by acclamation.

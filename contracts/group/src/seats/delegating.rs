@@ -8,20 +8,20 @@ use folkmoot_rules::{BallotOptions, Choice, Counted, Phase, next_revision};
 
 use crate::ballots::vote::OpenProposal;
 use crate::bylaws::settings;
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::charter::{CharterSpec, Delegating, UPSTREAM};
 use crate::error::{ContractError, DelegationError};
 use crate::events::Event;
 use crate::limits::{MAX_DELEGATORS, MAX_PERIOD_SECONDS};
 use crate::msg::{Cast, SeatId};
 use crate::permission::Caller;
-use crate::proposals::decision::{moment, terms};
 use crate::proposals::proposal::StoredBallot;
-use crate::proposals::{book, voting_day};
-use crate::seats::delegations::{self, Delegation};
+use crate::proposals::status::{moment, terms};
+use crate::proposals::{proposal_store, voting_start};
+use crate::seats::active::live;
+use crate::seats::delegations::Delegation;
 use crate::seats::keys::KeyChange;
-use crate::seats::live::live;
-use crate::seats::{pending, registry};
+use crate::seats::{delegations, pending_changes, registry};
 
 /// Message: delegates the sender's vote, replacing any earlier delegation, or ends the delegation.
 ///
@@ -51,7 +51,7 @@ pub fn delegate(
                 return Err(DelegationError::NoVote { seat }.into());
             }
             give(deps.storage, now.at, seat, given)?;
-            pending::begin(
+            pending_changes::begin(
                 deps.storage,
                 env,
                 info,
@@ -150,7 +150,7 @@ impl OpenProposal {
                 revision: one.next.saturating_sub(1),
                 turn: self.proposal.turn(self.phase),
             };
-            book::save_ballot(storage, self.id, one.seat, &stored);
+            proposal_store::save_ballot(storage, self.id, one.seat, &stored);
         }
         Ok(seats.len())
     }
@@ -169,7 +169,7 @@ impl OpenProposal {
             Delegating::InVotes if by_consent => return Ok(seats),
             Delegating::InVotes | Delegating::Everywhere => {}
         }
-        let as_of = voting_day::proxies_as_of(storage, self.now, self.id, &self.proposal)?;
+        let as_of = voting_start::proxies_as_of(storage, self.now, self.id, &self.proposal)?;
         let mut given = Vec::new();
         for (seat, _) in delegations::delegators(storage, delegate)? {
             let delegation = delegations::at(storage, seat, as_of.height)?;
@@ -205,7 +205,7 @@ impl OpenProposal {
         weight: u64,
     ) -> Result<Option<SpokenFor>, ContractError> {
         let turn = self.proposal.turn(self.phase);
-        let last = book::ballot(storage, self.id, id)?;
+        let last = proposal_store::ballot(storage, self.id, id)?;
         let revision = last.as_ref().map_or(0, |ballot| ballot.revision);
         let live = last.filter(|ballot| ballot.turn == turn);
         let before = live.as_ref().and_then(StoredBallot::counted);

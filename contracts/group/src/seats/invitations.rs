@@ -5,17 +5,17 @@ use folkmoot_api::invitation::{Batch, BatchSpec, InvitationClaim, MEMBERSHIP_ROL
 use sha2::{Digest, Sha256};
 
 use crate::action::ActionError;
-use crate::cells::ended::has_ended;
-use crate::cells::group::Group;
 use crate::charter::Filling;
 use crate::error::{ContractError, InvitationError, RecoveryError};
 use crate::events::InvitationEvent;
+use crate::lifecycle::ended::has_ended;
+use crate::lifecycle::group::Group;
 use crate::limits::{BATCH_SECONDS, MAX_INVITATIONS};
 use crate::msg::{SeatId, SeatSpec};
 use crate::permission::{Caller, check_role};
 use crate::recovery::freeze;
-use crate::roles::{filling, reservations};
-use crate::seats::live::{gone, live, still_there};
+use crate::roles::{appointments, reservations};
+use crate::seats::active::{gone, live, still_there};
 use crate::seats::{batches, membership, registry};
 use crate::wallet::Holder;
 
@@ -144,7 +144,7 @@ fn lasting_signer(env: &Env, info: &MessageInfo, caller: Caller) -> Result<SeatI
 /// Whoever admits voters can take over the group, so the role doesn't count if it is filled by rotation or acclamation.
 fn check_officer(storage: &dyn Storage, env: &Env, seat: SeatId) -> Result<(), ContractError> {
     check_role(storage, env, MEMBERSHIP_ROLE, seat)?;
-    match filling::role(storage, MEMBERSHIP_ROLE)?.filling {
+    match appointments::role(storage, MEMBERSHIP_ROLE)?.filling {
         Filling::Decision => Ok(()),
         _ => Err(InvitationError::NotAppointed.into()),
     }

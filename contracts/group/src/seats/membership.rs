@@ -4,25 +4,26 @@ use cosmwasm_std::{Deps, DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::Moment;
 
 use crate::action::ActionError;
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::charter::{Charter, agreed};
-use crate::checks::{self, check_core_limit, check_name, check_weight};
+use crate::checks;
+use crate::checks::{check_core_limit, check_name, check_weight};
 use crate::error::{ContractError, SeatError};
 use crate::events::Event;
-use crate::joint::farewells::farewell;
-use crate::joint::{handshake, trust};
 use crate::limits::MAX_GROUP_SEATS;
+use crate::links::unlink::farewell;
+use crate::links::{handshake, trust};
 use crate::msg::{Claimant, Height, LinkSide, SeatId, SeatSpec, Standing};
 use crate::permission::Caller;
-use crate::proposals::decision::moment;
-use crate::roles::filling;
+use crate::proposals::status::moment;
+use crate::roles::appointments;
+use crate::seats::active::{gone, live, still_there};
 use crate::seats::keys::SeatKeys;
-use crate::seats::live::{gone, live, still_there};
-use crate::seats::registry::{self, Totals};
+use crate::seats::registry::Totals;
 use crate::seats::seat::{Occupant, Seat};
-use crate::seats::weights::{self, rewrite};
-use crate::seats::{delegations, offers};
-use crate::treasury::clock::clock;
+use crate::seats::weights::rewrite;
+use crate::seats::{delegations, offers, registry, weights};
+use crate::treasury::cycle_time::clock;
 use crate::treasury::{ledger, payouts, pending_stakes, stakes};
 use crate::wallet::{Holder, Wallet, compact};
 
@@ -240,7 +241,7 @@ pub(crate) fn end(
     SeatKeys::remove(storage, id);
     delegations::cut_off(storage, Height(env.block.height), id)?;
     let (_, charter) = charter_in_force(storage)?;
-    filling::leave_all(storage, env, charter.spec(), id)?;
+    appointments::leave_all(storage, env, charter.spec(), id)?;
     rewrite(storage, env, id, seat)?;
     Ok(())
 }
@@ -316,7 +317,7 @@ pub(crate) fn change(
         let holder = new_holder(deps, env, id, &seat, holder)?;
         former = part_with(deps.storage, env, id, &seat)?;
         let (_, charter) = charter_in_force(deps.storage)?;
-        filling::forget_nominations(deps.storage, charter.spec(), id)?;
+        appointments::forget_nominations(deps.storage, charter.spec(), id)?;
         payouts::cut_off(deps.storage, env.block.time.seconds(), id, true)?;
         SeatKeys::remove(deps.storage, id);
         let height = Height(env.block.height);

@@ -11,7 +11,7 @@ use crate::seats::delegations::Delegation;
 use crate::seats::keys::SeatKeys;
 use crate::seats::registry::find_seat;
 use crate::seats::seat::{Parts, Seat};
-use crate::seats::{delegations, pending, registry};
+use crate::seats::{delegations, pending_changes, registry};
 use crate::treasury::payouts;
 
 pub(crate) fn seat(deps: Deps, env: &Env, id: SeatId) -> Result<SeatView, ContractError> {
@@ -106,7 +106,7 @@ pub(crate) fn keys(
 
 fn view(deps: Deps, env: &Env, id: SeatId, mut seat: Seat) -> Result<SeatView, ContractError> {
     let now = env.block.time.seconds();
-    pending::forget_expired_offers(deps.storage, now, id, &mut seat)?;
+    pending_changes::forget_expired_offers(deps.storage, now, id, &mut seat)?;
     if let Ok(own) = seat.wallets_mut(id) {
         own.forget_dropped(now);
     }

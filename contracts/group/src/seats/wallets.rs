@@ -4,20 +4,20 @@
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_api::books::currency;
 
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::error::{ContractError, SeatError};
 use crate::events::{About, Attention, Event};
 use crate::msg::SeatId;
 use crate::permission::Caller;
-use crate::proposals::decision::moment;
+use crate::proposals::status::moment;
+use crate::seats::active::live;
 use crate::seats::keys::KeyChange;
-use crate::seats::live::live;
 use crate::seats::membership::owns_something;
 use crate::seats::own_wallets::OwnWallets;
-use crate::seats::pending;
-use crate::seats::registry::{self, find_seat};
+use crate::seats::registry::find_seat;
 use crate::seats::seat::Seat;
 use crate::seats::weights::rewrite;
+use crate::seats::{pending_changes, registry};
 use crate::treasury::payouts;
 use crate::wallet::Wallet;
 
@@ -37,7 +37,7 @@ pub fn add(
     let (id, mut seat) = caller.seat(info)?;
     let wallet = wallet.checked(deps.api)?;
     let now = env.block.time.seconds();
-    pending::forget_expired_offers(deps.storage, now, id, &mut seat)?;
+    pending_changes::forget_expired_offers(deps.storage, now, id, &mut seat)?;
     let own = seat.wallets_mut(id)?;
     own.forget_dropped(now);
     let key = wallet.key();
@@ -50,7 +50,7 @@ pub fn add(
         check_free(deps.storage, now, key)?;
         own.offer(&wallet)?;
         let offer = KeyChange::Offer(key.into());
-        pending::begin(deps.storage, env, info, (id, &seat), offer)?;
+        pending_changes::begin(deps.storage, env, info, (id, &seat), offer)?;
         Response::new()
             .add_event(Event::WalletOffered {
                 seat: id,
@@ -113,7 +113,7 @@ pub(crate) fn confirm(
 ) -> Result<Response, ContractError> {
     let mut seat = live(storage, id)?;
     let (now, key) = (moment(env), wallet.key());
-    pending::forget_expired_offers(storage, now.at, id, &mut seat)?;
+    pending_changes::forget_expired_offers(storage, now.at, id, &mut seat)?;
     let offers = |own: &OwnWallets| own.offered.contains(wallet);
     if !seat.wallets().is_some_and(offers) {
         return Err(SeatError::NotOffered {
@@ -167,10 +167,10 @@ pub fn drop(
     let key = wallet.key();
     if !its_own {
         let removal = KeyChange::Removal(key.into());
-        pending::begin(deps.storage, env, info, (id, &seat), removal)?;
+        pending_changes::begin(deps.storage, env, info, (id, &seat), removal)?;
     }
     let own = seat.wallets_mut(id)?;
-    let response = pending::end_changes_of(deps.storage, env, (id, own), key)?;
+    let response = pending_changes::end_changes_of(deps.storage, env, (id, own), key)?;
     own.drop_from(&wallet, from);
     own.forget_dropped(now);
     rewrite(deps.storage, env, id, seat)?;

@@ -6,15 +6,15 @@ use folkmoot_api::silence::updated_proxy_key;
 use folkmoot_rules::contribution_weight;
 
 use crate::charter::CharterSpec;
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::checks::check_core_limit;
 use crate::error::{ContractError, PermissionError, SeatError};
 use crate::events::{About, Attention, Event};
-use crate::joint::trust;
 use crate::limits::MAX_REWEIGHED_SEATS;
+use crate::links::trust;
 use crate::msg::{AnnouncedWeight, Height, SeatId};
 use crate::querier;
-use crate::seats::live::live;
+use crate::seats::active::live;
 use crate::seats::registry;
 use crate::seats::seat::{Link, Members, Occupant, Seat};
 use crate::treasury::{ledger, stakes};

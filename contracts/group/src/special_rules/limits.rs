@@ -5,9 +5,9 @@ use folkmoot_api::special_rules::{OfficeView, SpecialRule, Usage, YEAR};
 use folkmoot_rules::Seconds;
 use folkmoot_wire::{Decode, Encode};
 
-use super::record;
+use super::rules_store;
 use crate::action::Action;
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::error::ContractError;
 use crate::roles::roster::Roster;
 use crate::table::Table;
@@ -105,7 +105,7 @@ pub(crate) fn view(
 /// Query: returns the state of each rule that names an office.
 pub(crate) fn list(storage: &dyn Storage, now: u64) -> Result<Vec<OfficeView>, ContractError> {
     let mut views = Vec::new();
-    for rule in &record::load(storage)?.rules {
+    for rule in &rules_store::load(storage)?.rules {
         if rule.office.is_some() {
             views.push(view(storage, now, rule)?);
         }

@@ -3,15 +3,15 @@
 use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Uint256};
 use folkmoot_api::reserved::PAYMENT_LIMIT;
 
-use crate::cells::group::Group;
 use crate::charter::Allowance;
 use crate::error::{ContractError, RoleError};
 use crate::events::RoleEvent;
+use crate::lifecycle::group::Group;
 use crate::permission::{Caller, check_role};
-use crate::roles::filling::role;
+use crate::roles::appointments::role;
 use crate::roles::nominating::check_reason;
 use crate::roles::roster::{AllowanceSpend, AllowanceUse, Desk, save_spend};
-use crate::treasury::{funds, shared_costs};
+use crate::treasury::{funds, payment_limit};
 
 /// Message from a role holder: pays from the common fund, within the role's allowance.
 ///
@@ -33,7 +33,7 @@ pub fn spend(
     let now = env.block.time.seconds();
     let allowance = match role(deps.storage, name) {
         Err(_) if name == PAYMENT_LIMIT => {
-            shared_costs::authorise(&mut deps, env, (seat, &member), to, &reason)?
+            payment_limit::authorise(&mut deps, env, (seat, &member), to, &reason)?
         }
         found => {
             let role = found?;

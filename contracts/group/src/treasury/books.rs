@@ -6,21 +6,21 @@ use folkmoot_api::books::{Entry, PendingEntry, TREASURER_ROLE, currency, is_book
 use folkmoot_rules::Outcome;
 
 use crate::action::Action;
-use crate::cells::group::Group;
 use crate::checks::check_name;
 use crate::error::{BooksError, ContractError, TreasuryError, VentureError};
 use crate::events::BooksEvent;
+use crate::joint_books::books_store;
+use crate::lifecycle::group::Group;
 use crate::limits::MAX_PENDING_ENTRIES;
 use crate::msg::{ProposalId, SeatId};
 use crate::permission::{Caller, check_role};
-use crate::proposals::book;
+use crate::proposals::proposal_store;
 use crate::proposals::unfinished::unfinished;
 use crate::roles::reservations;
 use crate::roles::roster::Roster;
 use crate::seats::seat::Seat;
 use crate::table::Single;
 use crate::treasury::{budgets, ledger};
-use crate::ventures::state;
 
 const PENDING: Single<Vec<PendingEntry>> = Single::new("2");
 
@@ -65,7 +65,7 @@ pub(crate) fn unpromised(
 /// Returns how much a proposal takes from the common fund.
 pub(crate) fn cost(storage: &dyn Storage, id: ProposalId, denom: &str) -> StdResult<Uint256> {
     let mut total = Uint256::zero();
-    for action in book::actions(storage, id)? {
+    for action in proposal_store::actions(storage, id)? {
         for coin in action.coins() {
             if coin.denom == denom && action.cycle().is_none() {
                 total = total.saturating_add(coin.amount);
@@ -153,7 +153,7 @@ pub(crate) fn check_own_account(storage: &dyn Storage) -> Result<(), ContractErr
 
 /// Fails in a joint group with books, where a person's seat could otherwise bypass the partners.
 fn check_own_books(storage: &dyn Storage) -> Result<(), ContractError> {
-    match state::may_load(storage)? {
+    match books_store::may_load(storage)? {
         Some(_) => Err(VentureError::PartnersOnly.into()),
         None => Ok(()),
     }

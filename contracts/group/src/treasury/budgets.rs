@@ -8,16 +8,16 @@ use cosmwasm_std::{
 use folkmoot_api::books::is_booked;
 use folkmoot_api::funding::{Budget, CycleBudget};
 
-use crate::cells::group::Group;
 use crate::client::GroupClient;
 use crate::error::{BooksError, ContractError, TreasuryError};
 use crate::events::FundingEvent;
-use crate::joint::trust::check_trusted;
+use crate::joint_books::books_store;
+use crate::lifecycle::group::Group;
+use crate::links::trust::check_trusted;
 use crate::msg::ExecuteMsg;
 use crate::querier;
 use crate::table::Table;
 use crate::treasury::{ledger, stakes};
-use crate::ventures::state;
 
 /// The amount that a parent has given minus the amount returned, by the other group's address. Both groups keep it.
 const BUDGETS: Table<&str, Coin> = Table::new("-");
@@ -221,5 +221,5 @@ fn refill_pool(
 }
 
 fn has_books(storage: &dyn Storage) -> StdResult<bool> {
-    Ok(state::may_load(storage)?.is_some() || ledger::booked(storage).next().is_some())
+    Ok(books_store::may_load(storage)?.is_some() || ledger::booked(storage).next().is_some())
 }

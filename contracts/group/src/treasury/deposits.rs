@@ -6,9 +6,9 @@ use cosmwasm_std::{Addr, Coin, DepsMut, Env, Response, Storage};
 use crate::error::{ContractError, ProposalError};
 use crate::events::RoleEvent;
 use crate::msg::{Claimant, ProposalId};
-use crate::proposals::book;
-use crate::proposals::decision::assess;
 use crate::proposals::proposal::StoredOrigin;
+use crate::proposals::proposal_store;
+use crate::proposals::status::assess;
 use crate::treasury::ledger;
 use crate::wallet::written;
 
@@ -22,7 +22,7 @@ pub(crate) fn take(
 ) -> Result<Response, ContractError> {
     let coins = std::slice::from_ref(deposit);
     ledger::deposit(storage, coins)?;
-    book::save_deposit(storage, id, deposit);
+    proposal_store::save_deposit(storage, id, deposit);
     Ok(response.add_event(RoleEvent::DepositTaken {
         proposal: id,
         from: by.as_str(),
@@ -36,8 +36,8 @@ pub(crate) fn take(
 /// There is no deposit, it was already returned, or the proposal has not ended.
 #[inline(never)]
 pub fn give_back(deps: DepsMut, env: &Env, id: ProposalId) -> Result<Response, ContractError> {
-    let proposal = book::load(deps.storage, id)?;
-    let deposit = book::deposit(deps.storage, id)?;
+    let proposal = proposal_store::load(deps.storage, id)?;
+    let deposit = proposal_store::deposit(deps.storage, id)?;
     let (StoredOrigin::Outside { by, .. }, Some(deposit)) = (proposal.origin(), deposit) else {
         return Err(ProposalError::NoDeposit { proposal: id }.into());
     };
@@ -52,7 +52,7 @@ pub fn give_back(deps: DepsMut, env: &Env, id: ProposalId) -> Result<Response, C
     let payer = written(by, deps.api)?;
     let coins = std::slice::from_ref(&deposit);
     ledger::release_deposit(deps.storage, &Claimant::Address(payer.clone()), coins)?;
-    book::remove_deposit(deps.storage, id);
+    proposal_store::remove_deposit(deps.storage, id);
     Ok(Response::new().add_event(RoleEvent::DepositReturned {
         proposal: id,
         to: &payer,

@@ -8,20 +8,21 @@ use folkmoot_api::books::{currency, is_booked};
 use folkmoot_api::funding::{NEW_SUBGROUP, payee};
 
 use crate::action::Action;
-use crate::cells::group::Group;
-use crate::cells::subgroups;
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::client::GroupClient;
 use crate::error::{ContractError, TreasuryError, WindingError};
 use crate::events::{Event, TreasuryEvent};
-use crate::joint::trust::{check_trusted, is_linked};
+use crate::joint_books::payments;
+use crate::lifecycle::group::Group;
+use crate::lifecycle::subgroups;
+use crate::links::trust::{check_trusted, is_linked};
 use crate::msg::{Claimant, ExecuteMsg, SeatId};
 use crate::recovery::freeze;
-use crate::seats::registry::{self, find_seat};
+use crate::seats::registry;
+use crate::seats::registry::find_seat;
 use crate::seats::seat::Seat;
-use crate::treasury::clock::clock;
+use crate::treasury::cycle_time::clock;
 use crate::treasury::{books, budgets, ledger, payouts, stakes};
-use crate::ventures::payments;
 
 /// Message: accepts a gift to the common fund.
 ///

@@ -5,7 +5,7 @@ use folkmoot_api::books::currency;
 use folkmoot_api::funding::payee;
 use folkmoot_rules::share;
 
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::error::ContractError;
 use crate::msg::{
     ClaimKey, ClaimView, Claimant, CommittedView, CycleView, PayOutView, SeatId, StakeView,
@@ -13,10 +13,10 @@ use crate::msg::{
 };
 use crate::seats::registry;
 use crate::storage::page;
-use crate::treasury::clock::clock;
-use crate::treasury::ledger::{self, TreasurySums};
-use crate::treasury::stakes::{self, Committed, Cycle, Stake};
-use crate::treasury::{funds, payouts};
+use crate::treasury::cycle_time::clock;
+use crate::treasury::ledger::TreasurySums;
+use crate::treasury::stakes::{Committed, Cycle, Stake};
+use crate::treasury::{funds, ledger, payouts, stakes};
 use crate::wallet::written;
 
 pub(crate) fn treasury(deps: Deps, env: &Env) -> Result<TreasuryView, ContractError> {

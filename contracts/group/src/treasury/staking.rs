@@ -2,26 +2,24 @@
 
 use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Storage};
 
-use crate::cells::ended::{has_ended, must_have_ended};
-use crate::cells::group::Group;
-use crate::charter::charters::charter_in_force;
+use crate::charter::charter_store::charter_in_force;
 use crate::client::GroupClient;
 use crate::error::{ContractError, TreasuryError};
 use crate::events::{Event, TreasuryEvent};
-use crate::joint::trust::check_trusted;
-use crate::joint::upstream::{linked_above, told};
+use crate::joint_voting::upstream::{linked_above, told};
+use crate::lifecycle::ended::{has_ended, must_have_ended};
+use crate::lifecycle::group::Group;
 use crate::limits::{MAX_CYCLE_SECONDS, MAX_DENOMS_BY_OTHERS, MAX_STAKED_DENOMS};
+use crate::links::trust::check_trusted;
 use crate::msg::{ExecuteMsg, ProposalId, SeatId};
 use crate::permission::Caller;
-use crate::proposals::book;
-use crate::proposals::decision::moment;
+use crate::proposals::proposal_store;
+use crate::proposals::status::moment;
+use crate::seats::active::live;
 use crate::seats::keys::KeyChange;
-use crate::seats::live::live;
-use crate::seats::pending;
-use crate::seats::registry;
 use crate::seats::seat::Seat;
-use crate::seats::weights;
-use crate::treasury::clock::clock;
+use crate::seats::{pending_changes, registry, weights};
+use crate::treasury::cycle_time::clock;
 use crate::treasury::{funds, ledger, payouts, stakes};
 
 /// Message: adds the attached coins to the stake of the sender's seat.
@@ -138,7 +136,7 @@ pub fn pledge(
     let cycle = stakes::pledge(deps.storage, now, id, &amount.denom, pledged)?;
     if pledged > 0 {
         let change = KeyChange::Pledge(amount.denom.clone());
-        pending::begin(deps.storage, env, info, (id, &seat), change)?;
+        pending_changes::begin(deps.storage, env, info, (id, &seat), change)?;
     }
     Ok(Response::new().add_event(TreasuryEvent::StakePledged {
         seat: id,
@@ -170,7 +168,7 @@ pub(crate) fn open_cycle(
         .into());
     }
     let ends_at = Group::load(deps.storage)?.ends_before(ends_at);
-    let decision = book::load(deps.storage, decision)?;
+    let decision = proposal_store::load(deps.storage, decision)?;
     let proposed_height = (!decision.decided_by().is_office()).then_some(decision.opened_height());
     let (_, charter) = charter_in_force(deps.storage)?;
     let weighs = charter.spec().weighs_by() == Some(denom);

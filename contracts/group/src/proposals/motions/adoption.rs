@@ -11,13 +11,13 @@ use super::{records, schedule};
 use crate::action::Action;
 use crate::error::ContractError;
 use crate::events::Event;
+use crate::joint_books::payments;
 use crate::msg::{ProposalId, ProposalSpec};
-use crate::proposals::book;
 use crate::proposals::content::{hash, stored_text};
-use crate::proposals::decision::assess;
 use crate::proposals::proposal::Proposal;
-use crate::proposals::versions::{self, PastVersion};
-use crate::ventures::payments;
+use crate::proposals::status::assess;
+use crate::proposals::versions::PastVersion;
+use crate::proposals::{proposal_store, versions};
 
 /// Makes a motion's wording final. Amendments that are still blocked can no longer apply, so they end.
 pub(crate) fn settle(
@@ -43,7 +43,8 @@ pub(super) fn adopt_best(
     if let Some(mut motion) = records::motion(storage, id)?
         && let Some(best) = best(storage, env, &motion)?
         && motion.adopted != Some(best)
-        && let Some(Action::AmendMotion { wording, .. }) = book::actions(storage, best)?.pop()
+        && let Some(Action::AmendMotion { wording, .. }) =
+            proposal_store::actions(storage, best)?.pop()
     {
         motion.adopted = Some(best);
         records::save(storage, id, &motion);
@@ -62,7 +63,7 @@ fn best(
     let mut best = None;
     let mut most = (0, Reverse(0));
     for &id in &motion.amendments {
-        let vote = assess(storage, env, &book::load(storage, id)?)?;
+        let vote = assess(storage, env, &proposal_store::load(storage, id)?)?;
         let support = (vote.tally.weight.yes, Reverse(vote.tally.weight.against()));
         if vote.outcome == Outcome::Passed && vote.status != Status::Rescinded && support > most {
             best = Some(id);
@@ -99,8 +100,8 @@ fn reword(
     proposal.acts = !wording.actions.is_empty();
     // Members who were counted as absent must be counted again for the new version.
     proposal.tally = Tally::default();
-    book::amend(storage, id, proposal);
-    book::save_content(storage, id, text.as_ref(), &wording.actions);
+    proposal_store::amend(storage, id, proposal);
+    proposal_store::save_content(storage, id, text.as_ref(), &wording.actions);
     payments::note(storage, env, id, &wording.actions)?;
     *response = take(response).add_event(Event::ProposalAmended {
         proposal: id,

@@ -20,7 +20,7 @@ use crate::permission::Caller;
 use crate::proposals::action_list::check_actions;
 use crate::proposals::content::{hash, stored_text};
 use crate::proposals::proposal::{Proposal, StoredOrigin};
-use crate::proposals::{book, voting_day};
+use crate::proposals::{proposal_store, voting_start};
 
 /// The seconds between the vote on amendments and the vote on their motion, in which the new wording is put in place.
 const PAUSE: u64 = 60;
@@ -56,7 +56,7 @@ pub(crate) fn suggest(
     let id = *id;
     let (seat, member) = caller.seat(info)?;
     let (mut proposal, mut motion) = waiting(deps.storage, env, id)?;
-    if voting_day::current(deps.storage, env, id)?.weight_of(deps.storage, seat, &member)? == 0 {
+    if voting_start::current(deps.storage, env, id)?.weight_of(deps.storage, seat, &member)? == 0 {
         return Err(BallotError::NotInElectorate { seat, proposal: id }.into());
     }
     check_wording(deps.storage, id, &proposal, wording)?;
@@ -76,15 +76,15 @@ pub(crate) fn suggest(
         found.opens_at = motion_opens_at;
         formalities.max_proxies = found.max_proxies;
     }
-    book::save_record(deps.storage, id, &proposal);
+    proposal_store::save_record(deps.storage, id, &proposal);
     let response = announce(Response::new(), id, &proposal);
 
     let mut amendment = inherit(proposal, env, seat, formalities);
     let text = stored_text(spec.text)?;
     amendment.content_hash = hash(1, &spec.title, text.as_ref(), &spec.actions)?;
     amendment.title = spec.title;
-    let opened = book::open(deps.storage, &amendment)?;
-    book::save_content(deps.storage, opened, text.as_ref(), &spec.actions);
+    let opened = proposal_store::open(deps.storage, &amendment)?;
+    proposal_store::save_content(deps.storage, opened, text.as_ref(), &spec.actions);
     motion.amendments.push(opened);
     records::save(deps.storage, id, &motion);
     let response = response.add_event(Event::ProposalOpened {
@@ -128,7 +128,7 @@ fn check_wording(
     check_title(&wording.title)?;
     check_given(&wording.text)?;
     Bill::of(&wording.actions)?;
-    let actions = book::actions(storage, id)?;
+    let actions = proposal_store::actions(storage, id)?;
     // Leaving out one new member would change whom the other actions refer to. Leaving out a successor would turn a
     // handover into a recall.
     let has_fixed_actions = proposal.newcomers_from.is_some() || proposal.is_handover;
@@ -153,7 +153,7 @@ fn standing(
 ) -> Result<Vec<ProposalId>, ContractError> {
     let mut standing = Vec::new();
     for &id in amendments {
-        let amendment = book::load(storage, id)?;
+        let amendment = proposal_store::load(storage, id)?;
         if amendment.progress.ended.is_none() {
             if amendment.proposer() == Some(seat) {
                 return Err(BylawsError::SecondAmendment.into());
@@ -174,8 +174,8 @@ pub(crate) fn execute(
     mut response: Response,
     id: ProposalId,
 ) -> Result<Response, ContractError> {
-    let mut proposal = book::load(storage, id)?;
-    if voting_day::earliest_start(storage, env.block.time.seconds(), id, &proposal)?.is_some() {
+    let mut proposal = proposal_store::load(storage, id)?;
+    if voting_start::earliest_start(storage, env.block.time.seconds(), id, &proposal)?.is_some() {
         adoption::adopt_best(storage, env, &mut response, id, &mut proposal)?;
     }
     Ok(response)

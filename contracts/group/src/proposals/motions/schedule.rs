@@ -10,17 +10,17 @@ use folkmoot_rules::{Ended, Outcome, Ratio};
 use super::records;
 use crate::action::Action;
 use crate::bylaws::settings::check_range;
-use crate::cells::group::Group;
 use crate::charter::Round;
 use crate::error::{BylawsError, ContractError};
 use crate::events::{Event, MeetingEvent};
+use crate::lifecycle::group::Group;
 use crate::msg::{Height, ProposalId};
 use crate::permission::Caller;
-use crate::proposals::book;
-use crate::proposals::decision::assess;
 use crate::proposals::proposal::Proposal;
+use crate::proposals::proposal_store;
 use crate::proposals::special::{appeals, applied};
-use crate::roles::filling::persons_seat;
+use crate::proposals::status::assess;
+use crate::roles::appointments::persons_seat;
 
 /// Validates the meeting of a proposal that is about to open, and sets its deadline as if voting opened now. The
 /// formalities then put the notice before it.
@@ -100,7 +100,7 @@ pub(super) fn waiting(
     env: &Env,
     id: ProposalId,
 ) -> Result<(Proposal, Motion), ContractError> {
-    let proposal = book::load(storage, id)?;
+    let proposal = proposal_store::load(storage, id)?;
     match records::motion(storage, id)? {
         Some(motion)
             if proposal.progress.ended.is_none()
@@ -198,7 +198,7 @@ fn change_all(
     delay: Option<u64>,
 ) -> Result<Response, ContractError> {
     for &id in proposals {
-        let mut proposal = book::load(storage, id)?;
+        let mut proposal = proposal_store::load(storage, id)?;
         // A blocked amendment is still undecided after its deadline.
         let is_decided = proposal.deadline <= env.block.time.seconds()
             && assess(storage, env, &proposal)?.outcome != Outcome::Undecided;
@@ -210,14 +210,14 @@ fn change_all(
                 found.opens_at = found.opens_at.saturating_add(delay);
                 found.closes_at = found.closes_at.saturating_add(delay);
                 proposal.deadline = proposal.deadline.saturating_add(delay);
-                book::save_record(storage, id, &proposal);
-                let actions = book::actions(storage, id)?;
+                proposal_store::save_record(storage, id, &proposal);
+                let actions = proposal_store::actions(storage, id)?;
                 applied::note_subjects(storage, env, id, &proposal, &actions)?;
                 announce(response, id, &proposal)
             }
             _ => {
                 proposal.end(Ended::Withdrawn, Height(env.block.height));
-                book::save(storage, id, &proposal);
+                proposal_store::save(storage, id, &proposal);
                 response.add_event(Event::ProposalWithdrawn { proposal: id })
             }
         };

@@ -8,10 +8,10 @@ use crate::charter::LaterStage;
 use crate::error::{ContractError, SpecialRuleError};
 use crate::events::SpecialRuleEvent;
 use crate::msg::ProposalId;
-use crate::proposals::book;
-use crate::proposals::decision::assess;
 use crate::proposals::proposal::Proposal;
-use crate::special_rules::{history, record};
+use crate::proposals::proposal_store;
+use crate::proposals::status::assess;
+use crate::special_rules::{history, rules_store};
 
 /// Whether rescinding this decision now would be an appeal. Fails if it already has one.
 pub(super) fn is_appealable(
@@ -43,7 +43,7 @@ pub(crate) fn hold(
     let Some(target) = appeal.appeal_of() else {
         return Ok(response);
     };
-    let mut decision = book::load(storage, target)?;
+    let mut decision = proposal_store::load(storage, target)?;
     let begun = assess(storage, env, &decision)?.begun;
     if let Some([earlier @ .., LaterStage::Delay { duration }]) = decision.path.as_deref_mut()
         && let Some(applied) = &mut decision.special
@@ -52,7 +52,7 @@ pub(crate) fn hold(
         *duration = Seconds(appeal.deadline.saturating_sub(*start)).max(*duration);
         applied.appeal = Some(id);
     }
-    book::save_record(storage, target, &decision);
+    proposal_store::save_record(storage, target, &decision);
     Ok(response.add_event(SpecialRuleEvent::DecisionAppealed {
         proposal: target,
         appeal: id,
@@ -67,7 +67,7 @@ pub(crate) fn shorten_waits(
     env: &Env,
     mut response: Response,
 ) -> Result<Response, ContractError> {
-    for rule in &record::load(storage)?.rules {
+    for rule in &rules_store::load(storage)?.rules {
         let Some(office) = &rule.office else {
             continue;
         };
@@ -89,19 +89,19 @@ fn shorten_wait(
     mut until: u64,
 ) -> Result<bool, ContractError> {
     let now = env.block.time.seconds();
-    let mut decision = book::load(storage, id)?;
+    let mut decision = proposal_store::load(storage, id)?;
     let begun = assess(storage, env, &decision)?.begun;
     if let Some([earlier @ .., LaterStage::Delay { duration }]) = decision.path.as_deref_mut()
         && let Some(applied) = decision.special.as_ref().filter(|applied| applied.waits)
     {
         if let Some(appeal) = applied.appeal {
-            until = until.max(book::load(storage, appeal)?.deadline);
+            until = until.max(proposal_store::load(storage, appeal)?.deadline);
         }
         let start = begun.get(earlier.len()).unwrap_or(&now);
         let needed = Seconds(until.max(now).saturating_sub(*start)).max(APPEAL_WAIT);
         if needed < *duration {
             *duration = needed;
-            book::save_record(storage, id, &decision);
+            proposal_store::save_record(storage, id, &decision);
             return Ok(true);
         }
     }
@@ -118,5 +118,5 @@ pub(crate) fn is_overturned(
     let Some(appeal) = decision.special.as_ref().and_then(|applied| applied.appeal) else {
         return Ok(false);
     };
-    Ok(assess(storage, env, &book::load(storage, appeal)?)?.outcome == Outcome::Passed)
+    Ok(assess(storage, env, &proposal_store::load(storage, appeal)?)?.outcome == Outcome::Passed)
 }

@@ -6,11 +6,11 @@ use folkmoot_api::special_rules::AppliedRule;
 use crate::action::Action;
 use crate::error::ContractError;
 use crate::msg::ProposalId;
-use crate::proposals::book;
-use crate::proposals::decision::assess;
 use crate::proposals::proposal::Proposal;
-use crate::special_rules::history::{self, Step};
-use crate::special_rules::powers;
+use crate::proposals::proposal_store;
+use crate::proposals::status::assess;
+use crate::special_rules::history::Step;
+use crate::special_rules::{history, powers};
 
 impl Proposal {
     /// Returns the role whose holders decide under a special rule.
@@ -61,7 +61,7 @@ pub(crate) fn view(
     env: &Env,
     id: ProposalId,
 ) -> Result<Option<Box<AppliedRule>>, ContractError> {
-    let mut proposal = book::load(storage, id)?;
+    let mut proposal = proposal_store::load(storage, id)?;
     if !proposal.is_mirror()
         && powers::is_outdated(storage, id, &proposal)?
         && !assess(storage, env, &proposal)?.status.is_final()

@@ -1,0 +1,130 @@
+//! Passes a venture's money to a new account holder.
+
+use cosmwasm_std::{Deps, Env, Response, Storage};
+use folkmoot_api::books::Entry;
+use folkmoot_api::joint_books::{
+    BooksTerms, Handover, JointBooks, PartnerShare, payment_reference,
+};
+
+use crate::error::{BooksError, ContractError, VentureError};
+use crate::events::VentureEvent;
+use crate::joint_books::books_store;
+use crate::joint_books::venture::Venture;
+use crate::joint_voting::silence::{Presence, presence};
+use crate::treasury::{books, ledger};
+
+/// Checks that new terms for running books change only the account holder, and that it can take over now.
+pub(super) fn check_change(
+    deps: Deps,
+    env: &Env,
+    terms: &BooksTerms,
+) -> Result<JointBooks, ContractError> {
+    let joint = books_store::running(deps.storage)?;
+    if terms.denom != joint.denom
+        || terms.account_holder == joint.account_holder
+        || !terms.shares.is_empty()
+    {
+        return Err(VentureError::HasBooks.into());
+    }
+    let seat = books_store::linked_seat(deps.storage, &terms.account_holder)?;
+    if presence(deps, env, seat) == Presence::Vanished {
+        return Err(VentureError::SilentHolder.into());
+    }
+    // Their money is in the former holder's bank account, but the handover would leave it out.
+    if !books::pending(deps.storage)?.is_empty() {
+        return Err(VentureError::HolderHasEntries.into());
+    }
+    Ok(joint)
+}
+
+/// Changes the account holder, although nobody leaves.
+pub(super) fn change_holder(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    successor: &str,
+) -> Result<Response, ContractError> {
+    let mut venture = Venture::load(storage, env, response)?;
+    venture.hand_over(storage, env, successor)?;
+    venture.save(storage);
+    Ok(venture.take_response())
+}
+
+impl Venture {
+    /// Returns the partner that has paid in the most, among those with the best [`Presence`]. The earlier partner wins a tie.
+    pub(super) fn successor(&self, deps: Deps, env: &Env) -> Option<String> {
+        for wanted in [Presence::Active, Presence::Doubtful] {
+            let mut largest: Option<&PartnerShare> = None;
+            for partner in &self.books.partners {
+                if largest.is_none_or(|largest| partner.paid_in > largest.paid_in)
+                    && self.accounts.current.partner(&partner.group).is_some()
+                    && presence(deps, env, partner.seat) == wanted
+                {
+                    largest = Some(partner);
+                }
+            }
+            if let Some(partner) = largest {
+                return Some(partner.group.clone());
+            }
+        }
+        None
+    }
+
+    /// The holder owes its successor only the money that it has received. Earlier holders owe the rest directly.
+    #[inline(never)]
+    pub(super) fn hand_over(
+        &mut self,
+        storage: &dyn Storage,
+        env: &Env,
+        successor: &str,
+    ) -> Result<(), ContractError> {
+        let amount = self.books.coin(self.cash(storage)?.u128());
+        let former = std::mem::replace(&mut self.books.account_holder, successor.into());
+        self.emit(VentureEvent::AccountHolderChanged {
+            from: &former,
+            to: successor,
+            amount: &amount,
+        });
+        for handover in &mut self.books.handovers {
+            if handover.to == former {
+                handover.to = successor.into();
+            }
+        }
+        let entry = Entry {
+            amount,
+            reference: payment_reference(&former, env.block.height, None),
+            reversal: false,
+        };
+        self.books
+            .handovers
+            .push(Handover::new(former, successor.into(), entry));
+        self.books.drop_paid_debts();
+        Ok(())
+    }
+
+    /// Notes that all or some of a handover has reached the sender's bank account.
+    pub(super) fn accept_handover(
+        &mut self,
+        sender: &str,
+        entry: &Entry,
+    ) -> Result<(), ContractError> {
+        ledger::amount_of(&entry.amount)?;
+        let reference = &entry.reference;
+        let found = self.books.handovers.iter_mut().find(|handover| {
+            handover.to == sender
+                && handover.entry.reference == *reference
+                && handover.entry.amount.amount >= entry.amount.amount
+                && !entry.reversal
+        });
+        let owed = &mut found.ok_or(BooksError::NotPending)?.entry.amount.amount;
+        *owed = owed.saturating_sub(entry.amount.amount);
+        let is_partial = !owed.is_zero();
+        self.books.drop_paid_debts();
+        self.emit(VentureEvent::HandoverAccepted { reference });
+        if is_partial {
+            let amount = &entry.amount;
+            self.emit(VentureEvent::HandoverReduced { reference, amount });
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,384 @@
+//! Roll-up: a mirror's outcome becomes the group's single vote in the parent group. Anybody may trigger it, so a
+//! relayer can't withhold a vote. The contract computes the vote, so a relayer can't forge one.
+
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage, SubMsg};
+use folkmoot_rules::{
+    Choice, Moved, Outcome, Phase, Signal, UpstreamBallot, outcome, upstream_ballot,
+};
+
+use crate::ballots::objections;
+use crate::ballots::objections::StoredObjection;
+use crate::ballots::vote::phase_for_ballots;
+use crate::client::GroupClient;
+use crate::error::{ContractError, LinkError, ProposalError};
+use crate::events::{About, Attention, Event};
+use crate::joint_voting::ask_results::Asks;
+use crate::joint_voting::silence;
+use crate::links::uplinks;
+use crate::msg::{
+    Awaited, CarriedVote, Cast, ExecuteMsg, Height, HouseSays, ProposalId, SeatId, SignalSpec,
+    Verdict,
+};
+use crate::optimistic_approval::review_store;
+use crate::optimistic_approval::review_store::Notice;
+use crate::proposals::mirrors::answer;
+use crate::proposals::proposal::{Proposal, RollUp, StoredBallot, StoredOrigin};
+use crate::proposals::proposal_store;
+use crate::proposals::status::{Assessment, assess};
+use crate::seats::registry::{find_seat, is_former_group};
+use crate::wallet::{compact, written};
+
+/// Message: casts the group's vote in the parent group. Once the vote is cast, further calls change nothing. If the
+/// parent group fails, the call is reverted and can be retried.
+///
+/// # Errors
+/// The proposal is not a mirror, or is undecided.
+#[inline(never)]
+pub fn roll_up(
+    deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    id: ProposalId,
+) -> Result<Response, ContractError> {
+    let mut mirror = proposal_store::load(deps.storage, id)?;
+    let (StoredOrigin::Mirror {
+        group, proposal, ..
+    }
+    | StoredOrigin::Review {
+        group, proposal, ..
+    }) = mirror.origin().clone()
+    else {
+        return Err(ProposalError::NotAMirror { proposal: id }.into());
+    };
+    if mirror.is_rolled_up() {
+        return Ok(Response::new());
+    }
+    let assessment = assess(deps.storage, env, &mirror)?;
+    if !assessment.ripe {
+        return Err(ProposalError::Undecided {
+            proposal: id,
+            until: assessment.ends,
+            now: env.block.time.seconds(),
+        }
+        .into());
+    }
+    let vote = CarriedVote {
+        mirror: id,
+        group: written(&group, deps.api)?,
+        proposal,
+        ballot: group_ballot(&mirror, &assessment)?,
+        by_group_account: assessment.terms.is_group_account(&info.sender),
+    };
+    let known = verdict_without_asking(deps.storage, env, &mirror, &vote.group)?;
+    close(deps.storage, env, &mut mirror, &assessment, &vote, known)?;
+    match known {
+        Some(verdict) => Ok(announced(&vote, verdict)),
+        None => Ok(Response::new().add_submessage(told(&mirror, vote)?)),
+    }
+}
+
+/// Returns the mirror's final outcome. A split vote can be final while still assessed as undecided, once everybody has
+/// voted.
+fn final_outcome(mirror: &Proposal, assessment: &Assessment) -> Outcome {
+    match assessment.outcome {
+        Outcome::Undecided => outcome(&assessment.rule, mirror.electorate(), &assessment.tally),
+        named => named,
+    }
+}
+
+fn group_ballot(
+    mirror: &Proposal,
+    assessment: &Assessment,
+) -> Result<UpstreamBallot, ContractError> {
+    if let StoredOrigin::Review { .. } = mirror.origin() {
+        // Only a yes ratifies, so the charter's translation doesn't apply.
+        return Ok(UpstreamBallot::Signal(
+            match final_outcome(mirror, assessment) {
+                Outcome::Passed => Signal::Yes,
+                Outcome::NoQuorum => Signal::NotCast,
+                _ => Signal::No,
+            },
+        ));
+    }
+    Ok(upstream_ballot(
+        &assessment.rule,
+        &assessment.terms.translation.unwrap_or_default(),
+        mirror.electorate(),
+        &assessment.tally,
+        final_outcome(mirror, assessment),
+    )?)
+}
+
+/// Returns the verdict if it is known without calling the other group: a vote is late from the joint deadline on, and
+/// moot without a link. Only the reviewed group can judge whether a ratification is late, because its window also
+/// counts blocks.
+fn verdict_without_asking(
+    storage: &dyn Storage,
+    env: &Env,
+    mirror: &Proposal,
+    group: &str,
+) -> StdResult<Option<Verdict>> {
+    let StoredOrigin::Mirror { deadline, .. } = mirror.origin() else {
+        let linked = review_store::agreed_reviewed(storage, group)?.is_some();
+        return Ok((!linked).then_some(Verdict::Moot));
+    };
+    let linked = uplinks::load(storage, group)?
+        .and_then(|uplink| uplink.since_height)
+        .is_some_and(|since| since < mirror.electorate_height());
+    Ok(if !linked {
+        Some(Verdict::Moot)
+    } else if env.block.time.seconds() >= *deadline {
+        Some(Verdict::Late)
+    } else {
+        None
+    })
+}
+
+/// Closes the mirror and fixes its outcome. The vote is recorded as counted unless the verdict is known to differ.
+fn close(
+    storage: &mut dyn Storage,
+    env: &Env,
+    mirror: &mut Proposal,
+    assessment: &Assessment,
+    vote: &CarriedVote,
+    known: Option<Verdict>,
+) -> StdResult<()> {
+    let now = env.block.time.seconds();
+    let moved = Moved {
+        at: now.min(assessment.ends),
+        outcome: final_outcome(mirror, assessment),
+    };
+    mirror.decide(moved, Height(env.block.height), vote.by_group_account);
+    mirror.carry_up(RollUp {
+        ballot: vote.ballot,
+        verdict: known.unwrap_or(Verdict::Counted),
+        at: now,
+    });
+    if let StoredOrigin::Review { proposal, .. } = mirror.origin()
+        && let Some(notice) = review_store::notice(storage, &vote.group, *proposal)?
+    {
+        let closed = Notice {
+            closed: true,
+            ..notice
+        };
+        review_store::save_notice(storage, &vote.group, *proposal, &closed);
+    }
+    proposal_store::save(storage, vote.mirror, mirror);
+    Ok(())
+}
+
+/// Builds the message to the parent group. Errors are not caught, so a failure reverts the whole roll-up.
+fn told(mirror: &Proposal, vote: CarriedVote) -> Result<SubMsg, ContractError> {
+    let word = match (mirror.origin(), vote.ballot) {
+        (StoredOrigin::Review { .. }, UpstreamBallot::Signal(signal)) => ExecuteMsg::HearHouse {
+            proposal: vote.proposal,
+            says: HouseSays::Ratification(signal),
+        },
+        (_, ballot) => ExecuteMsg::CountSignal(SignalSpec {
+            proposal: vote.proposal,
+            version: mirror.version(),
+            fallback: matches!(mirror.origin(), StoredOrigin::Mirror { fallback: true, .. }),
+            mirror: vote.mirror,
+            ballot,
+            by_group_account: vote.by_group_account,
+        }),
+    };
+    let msg = GroupClient::new(vote.group.as_str()).execute(&word, vec![])?;
+    let awaited = Awaited::RollUp(vote);
+    Ok(SubMsg::reply_on_success(msg, 0).with_payload(awaited.payload()))
+}
+
+/// Reply: records the parent group's verdict on the vote.
+pub(crate) fn answered(
+    deps: DepsMut,
+    vote: &CarriedVote,
+    verdict: Verdict,
+) -> Result<Response, ContractError> {
+    if verdict != Verdict::Counted {
+        let mut mirror = proposal_store::load(deps.storage, vote.mirror)?;
+        mirror.judged_above(verdict);
+        proposal_store::save(deps.storage, vote.mirror, &mirror);
+    }
+    Ok(announced(vote, verdict))
+}
+
+/// Message from the contract that asked for a vote: replaces its verdict. A proxy has to answer `counted` before the
+/// other site has seen the vote.
+///
+/// # Errors
+/// The proposal is not a mirror that the sender opened.
+#[inline(never)]
+pub fn correct_verdict(
+    deps: DepsMut,
+    info: &MessageInfo,
+    id: ProposalId,
+    verdict: Verdict,
+) -> Result<Response, ContractError> {
+    let mut mirror = proposal_store::load(deps.storage, id)?;
+    match mirror.origin() {
+        StoredOrigin::Mirror { group, .. } | StoredOrigin::Review { group, .. }
+            if *group == compact(info.sender.as_str()) => {}
+        _ => return Err(ProposalError::NotAMirror { proposal: id }.into()),
+    }
+    mirror.judged_above(verdict);
+    proposal_store::save(deps.storage, id, &mirror);
+    Ok(warn_if_lost(Response::new(), id, verdict))
+}
+
+fn announced(vote: &CarriedVote, verdict: Verdict) -> Response {
+    let response = Response::new().add_event(Event::RolledUp {
+        mirror: vote.mirror,
+        group: &vote.group,
+        proposal: vote.proposal,
+        ballot: &vote.ballot,
+        verdict,
+        by_group_account: vote.by_group_account,
+    });
+    warn_if_lost(response, vote.mirror, verdict)
+}
+
+fn warn_if_lost(response: Response, mirror: ProposalId, verdict: Verdict) -> Response {
+    match verdict {
+        Verdict::Counted => response,
+        Verdict::Late | Verdict::Superseded | Verdict::Moot => {
+            response.add_event(Event::AttentionNeeded {
+                what: Attention::VoteLost,
+                subject: About::Proposal(mirror),
+                reason: verdict.as_str(),
+            })
+        }
+    }
+}
+
+/// Message from a linked group: counts its seat's vote. A vote that can't be counted gets a verdict instead of an
+/// error.
+///
+/// # Errors
+/// The sender never held a group seat here, or the proposal doesn't exist.
+#[inline(never)]
+pub fn count_signal(
+    mut deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    spec: &SignalSpec,
+) -> Result<Response, ContractError> {
+    let sender = info.sender.as_str();
+    let seat =
+        find_seat(deps.storage, sender)?.filter(|(_, seat)| seat.is_group() && seat.has_joined());
+    let Some((seat_id, seat)) = seat else {
+        return unlinked(deps.storage, sender);
+    };
+    let mut proposal = proposal_store::load(deps.storage, spec.proposal)?;
+    let weight = proposal.weight_of(deps.storage, seat_id, &seat)?;
+    let asked_in = match spec.fallback {
+        true => Phase::Fallback,
+        false => Phase::Deciding,
+    };
+    let turn = proposal.turn(asked_in);
+    let before = proposal_store::ballot(deps.storage, spec.proposal, seat_id)?;
+    let counted = before.as_ref().is_some_and(|ballot| ballot.turn == turn);
+    let mut response =
+        silence::note_vote(&mut deps, env, sender, seat_id, &proposal, spec, counted)?;
+    let place = (seat_id, weight, counted);
+    if let Some(verdict) = uncounted(deps.storage, env, spec, &proposal, place, asked_in)? {
+        return Ok(answer(response, verdict));
+    }
+    let revision = before.map_or(0, |ballot| ballot.revision).saturating_add(1);
+    let ballot_options = proposal.options(asked_in);
+    let voter = proposal.voter(seat_id);
+    // Every party must agree, so count the group's decision and not its members' split shares.
+    let counted = match proposal.parties().is_empty() {
+        true => spec.ballot,
+        false => UpstreamBallot::Signal(spec.ballot.signal()),
+    };
+    let tally = proposal.tally_mut(asked_in);
+    tally.add_upstream_on(ballot_options, voter, &counted, weight)?;
+    proposal_store::save(deps.storage, spec.proposal, &proposal);
+    if spec.ballot.choice_on(ballot_options) == Some(Choice::Block) {
+        response = response.add_event(object(deps.storage, env, &proposal, seat_id, spec)?);
+    }
+    let ballot = StoredBallot {
+        cast: Cast::Upstream {
+            ballot: spec.ballot,
+            mirror: spec.mirror,
+            by_group_account: spec.by_group_account,
+        },
+        reason: String::new(),
+        weight,
+        by: vec![compact(&seat.keys().concat())],
+        at: env.block.time.seconds(),
+        revision,
+        turn,
+    };
+    proposal_store::save_ballot(deps.storage, spec.proposal, seat_id, &ballot);
+    let counted = Event::SignalCounted {
+        proposal: spec.proposal,
+        seat: seat_id,
+        ballot: &spec.ballot,
+        by_group_account: spec.by_group_account,
+    };
+    Ok(answer(response.add_event(counted), Verdict::Counted))
+}
+
+/// Answers a sender that holds no group seat: with a verdict if it used to hold one, and otherwise with an error.
+fn unlinked(storage: &dyn Storage, sender: &str) -> Result<Response, ContractError> {
+    match is_former_group(storage, sender)? {
+        true => Ok(answer(Response::new(), Verdict::Moot)),
+        false => Err(LinkError::None {
+            group: sender.into(),
+        }
+        .into()),
+    }
+}
+
+/// Returns the verdict for a signal that should not be counted now, or `None` if it should. The tuple holds the seat,
+/// its weight, and whether its vote was already counted.
+fn uncounted(
+    storage: &dyn Storage,
+    env: &Env,
+    spec: &SignalSpec,
+    proposal: &Proposal,
+    (seat, weight, counted): (SeatId, u64, bool),
+    asked_in: Phase,
+) -> Result<Option<Verdict>, ContractError> {
+    // An unasked seat counts as not cast once the time for asking is over, so it must not be counted again.
+    let asked = proposal.version() != spec.version
+        || proposal.has_asked_all(asked_in)
+        || Asks::load(storage, spec.proposal, proposal.turn(asked_in))?.was_asked(seat);
+    if weight == 0 || spec.version > proposal.version() || !asked {
+        return Ok(Some(Verdict::Moot));
+    }
+    if spec.version < proposal.version() {
+        return Ok(Some(Verdict::Superseded));
+    }
+    if counted {
+        return Ok(Some(Verdict::Counted));
+    }
+    let runs = phase_for_ballots(storage, env, spec.proposal, proposal);
+    let runs = runs.is_ok_and(|phase| phase == asked_in);
+    Ok((!runs).then_some(Verdict::Superseded))
+}
+
+/// Records an objection for a group's no under a rule that treats it as a block. The mirror serves as the reason.
+fn object(
+    storage: &mut dyn Storage,
+    env: &Env,
+    proposal: &Proposal,
+    seat: SeatId,
+    spec: &SignalSpec,
+) -> StdResult<cosmwasm_std::Event> {
+    let objection = StoredObjection {
+        reason: String::new(),
+        at: env.block.time.seconds(),
+        mirror: Some(spec.mirror),
+        ended: None,
+    };
+    let whose = (proposal.version(), seat);
+    objections::raise(storage, spec.proposal, whose, &objection);
+    Ok(Event::ObjectionRaised {
+        proposal: spec.proposal,
+        version: proposal.version(),
+        seat,
+    }
+    .into())
+}

@@ -1,0 +1,122 @@
+//! Acts in a parent group through this group's seat there.
+
+use cosmwasm_std::{Deps, DepsMut, ReplyOn, Response, SubMsg, WasmMsg};
+use folkmoot_rules::Status;
+
+use crate::checks::check_title;
+use crate::client::GroupClient;
+use crate::error::{ContractError, LinkError, SpecialRuleError};
+use crate::joint_voting::upstream_proposals;
+use crate::json::binary;
+use crate::links::uplinks;
+use crate::msg::{Awaited, ExecuteMsg, GroupMsg, ProposalId, ProposalSpec, ProposeUnder};
+use crate::querier;
+
+/// Message from a representative: opens a proposal in a parent group.
+///
+/// # Errors
+/// There is no link with that group.
+pub(crate) fn propose(
+    deps: Deps,
+    group: &str,
+    proposal: ProposalSpec,
+) -> Result<SubMsg, ContractError> {
+    check_title(&proposal.title)?;
+    told(deps, group, &ExecuteMsg::Propose { proposal })
+}
+
+/// Like [`propose`], under one of the parent group's special rules.
+pub(crate) fn propose_under(deps: Deps, mut msg: ProposeUnder) -> Result<Response, ContractError> {
+    check_title(&msg.proposal.title)?;
+    if msg.meeting.is_some() {
+        return Err(SpecialRuleError::UpstreamMotion.into());
+    }
+    let group = msg.group.take().unwrap_or_default();
+    Ok(Response::new().add_message(WasmMsg::Execute {
+        contract_addr: linked_above(deps, &group)?,
+        msg: binary(&GroupMsg::ProposeUnder(msg)),
+        funds: Vec::new(),
+    }))
+}
+
+/// Action: works like [`propose`], and also records that the group decided on the proposal.
+///
+/// # Errors
+/// There is no link with that group.
+pub(crate) fn propose_by_decision(
+    deps: Deps,
+    group: &str,
+    proposal: ProposalSpec,
+) -> Result<SubMsg, ContractError> {
+    let mut msg = propose(deps, group, proposal)?;
+    let group = group.to_owned();
+    msg.reply_on = ReplyOn::Success;
+    msg.payload = Awaited::ProposedUpstream { group }.payload();
+    Ok(msg)
+}
+
+/// Message from a representative: amends a proposal that a representative opened in a parent group.
+///
+/// # Errors
+/// There is no link with that group, or a decision opened the proposal.
+pub(crate) fn amend(
+    deps: Deps,
+    group: &str,
+    proposal: ProposalId,
+    spec: ProposalSpec,
+) -> Result<SubMsg, ContractError> {
+    upstream_proposals::check_is_none(deps.storage, group, proposal)?;
+    told(deps, group, &ExecuteMsg::Amend { proposal, spec })
+}
+
+/// Message from a representative: withdraws a proposal that a representative opened in a parent group.
+///
+/// # Errors
+/// There is no link with that group, or a decision opened the proposal.
+pub(crate) fn withdraw(
+    deps: Deps,
+    group: &str,
+    proposal: ProposalId,
+) -> Result<SubMsg, ContractError> {
+    upstream_proposals::check_is_none(deps.storage, group, proposal)?;
+    told(deps, group, &ExecuteMsg::Withdraw { proposal })
+}
+
+/// Action: withdraws any proposal that this group opened in a parent group. Returns no message if the proposal has
+/// already ended without being executed.
+///
+/// # Errors
+/// There is no link with that group.
+pub(crate) fn withdraw_by_decision(
+    deps: &mut DepsMut,
+    group: &str,
+    proposal: ProposalId,
+) -> Result<Option<SubMsg>, ContractError> {
+    upstream_proposals::forget(deps.storage, group, proposal);
+    let withdraw = told(deps.as_ref(), group, &ExecuteMsg::Withdraw { proposal })?;
+    let undone = querier::status(&deps.querier, group, proposal)
+        .is_ok_and(|status| status.is_final() && status != Status::Executed);
+    Ok((!undone).then_some(withdraw))
+}
+
+/// Builds a message that this group sends to a parent group as the holder of a seat there.
+///
+/// # Errors
+/// There is no link with that group.
+pub(crate) fn told(deps: Deps, group: &str, msg: &ExecuteMsg) -> Result<SubMsg, ContractError> {
+    let group = linked_above(deps, group)?;
+    Ok(SubMsg::new(GroupClient::new(group).execute(msg, vec![])?))
+}
+
+pub(crate) fn linked_above(deps: Deps, group: &str) -> Result<String, ContractError> {
+    let group = deps.api.addr_validate(group)?;
+    let linked = uplinks::load(deps.storage, group.as_str())?
+        .is_some_and(|uplink| uplink.since_height.is_some());
+    if linked {
+        return Ok(group.into());
+    }
+    Err(LinkError::None {
+        group: group.into(),
+    }
+    .into())
+}

@@ -1,0 +1,165 @@
+//! Founds a group with a name, a charter and its first seats, in one message or several.
+
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
+use folkmoot_api::bylaws::Bylaws;
+use folkmoot_api::invitation::BatchSpec;
+use folkmoot_api::joint_books::BooksTerms;
+
+use crate::bylaws::settings;
+use crate::charter::Charter;
+use crate::charter::agreed::agreed;
+use crate::charter::charter_store::{begin_charter, found_charter};
+use crate::checks::check_name;
+use crate::error::{ContractError, FoundingError};
+use crate::events::Event;
+use crate::joint_books::{books_store, shares};
+use crate::lifecycle::group::Group;
+use crate::limits::MAX_SEATS_A_MESSAGE;
+use crate::msg::{Height, InstantiateMsg, SeatSpec};
+use crate::roles::founding::seat_sole_member;
+use crate::seats::{invitations, membership, registry};
+
+/// Starts founding a group, and completes the founding if the message asks for that.
+///
+/// # Errors
+/// The name, the charter or a seat is invalid.
+#[inline(never)]
+pub fn instantiate(
+    mut deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    msg: InstantiateMsg,
+) -> Result<Response, ContractError> {
+    check_name("group's name", &msg.name)?;
+    let rules = Charter::checked(msg.charter, deps.api, &agreed(deps.storage)?)?;
+    let now = env.block.time.seconds();
+    rules.spec().can_begin(now, env.contract.address.as_str())?;
+    let sunset = rules.spec().sunset;
+    found_charter(deps.storage, Height(env.block.height), rules);
+    let group = Group {
+        name: msg.name,
+        founder: info.sender.clone(),
+        founded_at: None,
+        sealed: false,
+        sunset,
+        created_at: now,
+        founding_voters: None,
+        has_voters: false,
+        wait_until: None,
+    };
+    let response = admit_all(&mut deps, env, msg.seats)?;
+    if msg.founded {
+        return Ok(response.add_event(complete(&mut deps, env, group)?));
+    }
+    group.save(deps.storage);
+    Ok(response)
+}
+
+/// Message: adds founding seats.
+///
+/// # Errors
+/// The founding is complete, a seat is invalid, or its holder already has a seat.
+#[inline(never)]
+pub fn add_seats(
+    mut deps: DepsMut,
+    env: &Env,
+    seats: Vec<SeatSpec>,
+) -> Result<Response, ContractError> {
+    unfounded(&deps)?;
+    // A venture's terms name all of its partners.
+    books_store::check_formed(deps.storage)?;
+    admit_all(&mut deps, env, seats)
+}
+
+/// Message: approves the invitations of the founding members.
+///
+/// # Errors
+/// The founding is complete, or the batch is invalid or not the first.
+#[inline(never)]
+pub fn invite(
+    deps: DepsMut,
+    env: &Env,
+    spec: BatchSpec,
+    wait_until: u64,
+) -> Result<Response, ContractError> {
+    unfounded(&deps)?;
+    invitations::approve_founders(deps.storage, env, spec, wait_until)
+}
+
+/// Message: sets the first bylaws.
+///
+/// # Errors
+/// The founding is complete, or the bylaws are invalid.
+pub fn set_bylaws(mut deps: DepsMut, bylaws: Box<Bylaws>) -> Result<Response, ContractError> {
+    unfounded(&deps)?;
+    settings::adopt(&mut deps, Response::new(), bylaws)
+}
+
+/// Message: makes the group a joint venture with books.
+///
+/// # Errors
+/// The founding is complete, or the terms are invalid.
+pub fn set_venture_terms(
+    deps: DepsMut,
+    env: &Env,
+    terms: &BooksTerms,
+    agree_by: u64,
+) -> Result<Response, ContractError> {
+    unfounded(&deps)?;
+    shares::set_terms(deps.storage, env, terms, agree_by)
+}
+
+/// Message: completes the founding.
+///
+/// # Errors
+/// The founding is already complete.
+#[inline(never)]
+pub fn found(mut deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
+    let group = unfounded(&deps)?;
+    let founded = complete(&mut deps, env, group)?;
+    Ok(seat_sole_member(deps.storage, env)?.add_event(founded))
+}
+
+pub(super) fn unfounded(deps: &DepsMut) -> Result<Group, ContractError> {
+    let group = Group::load(deps.storage)?;
+    match group.founded_at {
+        None => Ok(group),
+        Some(_) => Err(FoundingError::AlreadyFounded { name: group.name }.into()),
+    }
+}
+
+fn admit_all(
+    deps: &mut DepsMut,
+    env: &Env,
+    specs: Vec<SeatSpec>,
+) -> Result<Response, ContractError> {
+    if specs.len() > MAX_SEATS_A_MESSAGE {
+        return Err(FoundingError::TooManySeats {
+            limit: MAX_SEATS_A_MESSAGE,
+            found: specs.len(),
+        }
+        .into());
+    }
+    let mut admission = membership::Admission::open(deps.storage, env)?;
+    for spec in specs {
+        admission.admit(deps, env, spec)?;
+    }
+    admission.close(deps.storage)?;
+    Ok(Response::new())
+}
+
+fn complete(
+    deps: &mut DepsMut,
+    env: &Env,
+    mut group: Group,
+) -> Result<cosmwasm_std::Event, ContractError> {
+    group.founded_at = Some(env.block.time.seconds());
+    begin_charter(deps.storage, Height(env.block.height))?;
+    group.save(deps.storage);
+    let seats = registry::totals(deps.storage)?.ever;
+    Ok(Event::GroupFounded {
+        name: &group.name,
+        seats,
+    }
+    .into())
+}

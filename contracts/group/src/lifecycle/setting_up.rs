@@ -1,0 +1,58 @@
+//! Applies the founder's settings, so that a new group needs no vote to get its officers and the rest of its rules.
+
+use cosmwasm_std::{DepsMut, Env, Response};
+use folkmoot_api::founding::SetUp;
+use folkmoot_api::reserved;
+
+use crate::bylaws::settings::check_range;
+use crate::document::DocumentKind;
+use crate::documents::adopting::adopt_at_founding;
+use crate::error::{ContractError, InvitationError};
+use crate::lifecycle::founding::unfounded;
+use crate::limits::MAX_INVITATIONS;
+use crate::proposals::motions::records;
+use crate::roles::{founding, reservations};
+use crate::special_rules::rules_store;
+
+/// Message from the founder: sets the rules that aren't in the charter, and reserves the first offices.
+///
+/// # Errors
+/// The group is already founded or set up, or a setting is invalid.
+#[inline(never)]
+pub(crate) fn set_up(deps: DepsMut, env: &Env, msg: SetUp) -> Result<Response, ContractError> {
+    let mut group = unfounded(&deps)?;
+    let storage = deps.storage;
+    let is_other_document =
+        matches!(&msg.purpose, Some(document) if document.kind != DocumentKind::Purpose);
+    if is_other_document || reservations::exist(storage) {
+        return Err(InvitationError::SetUp.into());
+    }
+    founding::reserve(storage, env.block.time.seconds(), msg.officers)?;
+    let mut response = Response::new();
+    if let Some(rules) = msg.meetings {
+        records::check_rules(&rules)?;
+        response = records::set_rules(storage, response, Some(rules))?;
+    }
+    if let Some(rules) = msg.special_rules {
+        response = rules_store::set(storage, env, response, &rules)?;
+    }
+    if let Some(purpose) = msg.purpose {
+        response = adopt_at_founding(storage, env, response, purpose)?;
+    }
+    if msg.voters.is_some() || msg.wait_until.is_some() {
+        let voters = msg.voters.unwrap_or_default();
+        check_range(
+            "the number of founding voters",
+            voters.into(),
+            1,
+            MAX_INVITATIONS.into(),
+        )?;
+        group.founding_voters = Some(voters);
+        group.wait_until = msg.wait_until;
+        group.save(storage);
+        if msg.wait_until.is_none() {
+            response = adopt_at_founding(storage, env, response, reserved::federation())?;
+        }
+    }
+    Ok(response)
+}

@@ -1,0 +1,75 @@
+//! Winds up a group that has ended. Any money that nobody else has a claim to goes to the heir.
+
+use cosmwasm_std::{DepsMut, Env, Response, Storage, Uint256};
+use folkmoot_api::accounts::Exit;
+
+use crate::charter::charter_store::charter_in_force;
+use crate::error::{ContractError, WindingError};
+use crate::joint_books::settlement;
+use crate::lifecycle::ended::must_have_ended;
+use crate::limits::MAX_DENOMS;
+use crate::msg::Claimant;
+use crate::proposals::unfinished::unfinished;
+use crate::treasury::funds::{bequeath, return_budget};
+use crate::treasury::{budgets, ledger};
+
+/// Message: turns the common fund of an ended group into a claim of the heir. Call it again if more money arrives.
+/// The money in joint books goes to the last partners instead, and a committee's budget to its parent. A budget
+/// from a cycle that is ending returns even if the committee continues.
+///
+/// # Errors
+/// The group can still decide, a proposal may still be executed, too many denominations are named, or the fund holds
+/// none of them.
+#[inline(never)]
+pub fn wind_up(
+    mut deps: DepsMut,
+    env: &Env,
+    denoms: Vec<String>,
+) -> Result<Response, ContractError> {
+    let ended = must_have_ended(&deps, env)
+        .and_then(|group| must_be_done(deps.storage, env).map(|()| group));
+    if ended.is_err()
+        && let Some(expired) = budgets::expired(deps.as_ref(), env)?
+    {
+        let returned = return_budget(&mut deps, env, Response::new(), expired.amount.amount)?;
+        if !returned.events.is_empty() {
+            return Ok(returned);
+        }
+    }
+    let group = ended?;
+    let (_, charter) = charter_in_force(deps.storage)?;
+    // The default heir is the founder, which for a subgroup is the group that founded it.
+    let heir = charter.spec().heir.clone();
+    let heir = Claimant::Address(heir.unwrap_or_else(|| group.founder.into_string()));
+    let denoms = named(deps.storage, denoms)?;
+    let settled = settlement::settle(&mut deps, env, Response::new(), Exit::Left)?;
+    let settled = return_budget(&mut deps, env, settled, Uint256::MAX)?;
+    bequeath(&mut deps, env, settled, &heir, &denoms)
+}
+
+/// Checks that none of the latest 100 proposals can still be executed, so that winding up can't take the coins that one
+/// needs.
+fn must_be_done(storage: &dyn Storage, env: &Env) -> Result<(), ContractError> {
+    match unfinished(storage, env)?.first() {
+        Some(&(proposal, _)) => Err(WindingError::Undone { proposal }.into()),
+        None => Ok(()),
+    }
+}
+
+/// Deduplicates the denominations. An empty list defaults to those that the treasury query shows.
+fn named(storage: &dyn Storage, mut denoms: Vec<String>) -> Result<Vec<String>, ContractError> {
+    if denoms.len() > MAX_DENOMS {
+        return Err(WindingError::TooMany {
+            limit: MAX_DENOMS,
+            found: denoms.len(),
+        }
+        .into());
+    }
+    if denoms.is_empty() {
+        let (_, charter) = charter_in_force(storage)?;
+        (denoms, _) = ledger::first(storage, charter.spec().denoms())?;
+    }
+    denoms.sort_unstable();
+    denoms.dedup();
+    Ok(denoms)
+}

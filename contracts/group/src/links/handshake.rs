@@ -1,0 +1,55 @@
+//! The handshake that links two groups: one sends an offer, and the other checks that it decided on the same terms.
+
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, StdResult, SubMsg};
+use folkmoot_rules::Seconds;
+
+use crate::client::GroupClient;
+use crate::error::{ContractError, LinkError};
+use crate::links::trust::check_trusted;
+use crate::msg::{Awaited, ExecuteMsg, Handshake, LinkSide, SeatId};
+use crate::seats::registry;
+
+/// Offers a newly admitted group its seat, which completes the link if that group has decided to join.
+pub(crate) fn offer_seat(
+    deps: &mut DepsMut,
+    env: &Env,
+    response: Response,
+    seat: SeatId,
+    group: &str,
+    lead_time: Seconds,
+) -> Result<Response, ContractError> {
+    check_trusted(deps.as_ref(), env, group)?;
+    let word = handshake(deps.as_ref(), LinkSide::Above, lead_time)?;
+    let awaited = Awaited::AdmitAnswer { seat };
+    Ok(response.add_submessage(shake(group, word, &awaited)?))
+}
+
+pub(crate) fn handshake(deps: Deps, sender: LinkSide, period: Seconds) -> StdResult<Handshake> {
+    Ok(Handshake {
+        sender,
+        period,
+        members: registry::totals(deps.storage)?.core,
+    })
+}
+
+pub(crate) fn shake(group: &str, word: Handshake, awaited: &Awaited) -> StdResult<SubMsg> {
+    let msg = GroupClient::new(group).execute(&ExecuteMsg::Link(word), vec![])?;
+    Ok(SubMsg::reply_on_success(msg, 0).with_payload(awaited.payload()))
+}
+
+pub(crate) fn same_period(
+    group: &Addr,
+    what: &'static str,
+    theirs: Seconds,
+    ours: Seconds,
+) -> Result<(), LinkError> {
+    if theirs == ours {
+        return Ok(());
+    }
+    Err(LinkError::Figures {
+        group: group.to_string(),
+        what,
+        theirs,
+        ours,
+    })
+}

@@ -1,0 +1,255 @@
+//! Creates and ends links. A group holds a seat in another group, or reviews it, only when both have decided so.
+
+use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Response};
+use folkmoot_api::accounts::Exit;
+use folkmoot_rules::Seconds;
+
+use crate::charter::agreed;
+use crate::charter::charter_store::charter_in_force;
+use crate::checks::check_lead_time;
+use crate::error::{ContractError, LinkError};
+use crate::events::Event;
+use crate::joint_books::{settlement, shares, venture};
+use crate::json::binary;
+use crate::lifecycle::group::Group;
+use crate::limits::MAX_UPLINKS;
+use crate::links::handshake::{handshake, same_period, shake};
+use crate::links::trust::check_trusted;
+use crate::links::uplinks::Uplink;
+use crate::links::{overseers, uplinks};
+use crate::msg::{Awaited, Handshake, HandshakeAnswer, Height, LinkSide, SeatId};
+use crate::seats::registry::find_seat;
+use crate::seats::{active, coop_delegates, membership, registry, weights};
+
+/// Action: offers to join a parent group. This completes the link if that group has already admitted this one.
+pub(crate) fn join(
+    deps: &mut DepsMut,
+    env: &Env,
+    response: Response,
+    group: &str,
+    lead_time: Seconds,
+) -> Result<Response, ContractError> {
+    let group = deps.api.addr_validate(group)?;
+    if group == env.contract.address {
+        return Err(LinkError::Itself.into());
+    }
+    if uplinks::load(deps.storage, group.as_str())?.is_some() {
+        return Err(LinkError::Exists {
+            group: group.into(),
+        }
+        .into());
+    }
+    check_lead_time(lead_time)?;
+    let needed = charter_in_force(deps.storage)?.1.spec().lead_time();
+    if lead_time < needed {
+        return Err(LinkError::LeadTime { lead_time, needed }.into());
+    }
+    if uplinks::all(deps.storage)?.len() >= MAX_UPLINKS {
+        return Err(crate::error::SeatError::TooMany {
+            limit: MAX_UPLINKS,
+            what: "groups above",
+        }
+        .into());
+    }
+    check_trusted(deps.as_ref(), env, group.as_str())?;
+    let offer = Uplink {
+        lead_time,
+        since_height: None,
+    };
+    uplinks::save(deps.storage, &group, &offer);
+    let word = handshake(deps.as_ref(), LinkSide::Below, lead_time)?;
+    let awaited = Awaited::JoinAnswer {
+        group: group.to_string(),
+    };
+    Ok(response.add_submessage(shake(group.as_str(), word, &awaited)?))
+}
+
+/// Message: receives another group's handshake, and completes the link if this group has decided on the same terms.
+///
+/// # Errors
+/// The link already exists, the agreed periods differ, or the charter doesn't trust the sender.
+#[inline(never)]
+pub fn link(
+    mut deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    word: &Handshake,
+) -> Result<Response, ContractError> {
+    Group::ready(&mut deps, env)?;
+    let complete = match word.sender {
+        LinkSide::Below => welcome_below(&mut deps, env, &info.sender, word)?,
+        LinkSide::Above => welcome_above(&mut deps, env, &info.sender, word)?,
+        LinkSide::House | LinkSide::Reviewed => {
+            overseers::welcome(&mut deps, env, &info.sender, word)?
+        }
+    };
+    if !complete {
+        return Ok(Response::new().set_data(binary(&HandshakeAnswer::Waiting {})));
+    }
+    let answer = HandshakeAnswer::Linked {
+        members: registry::totals(deps.storage)?.core,
+    };
+    let group = info.sender.as_str();
+    let mut response = Response::new()
+        .set_data(binary(&answer))
+        .add_event(Event::GroupsLinked { group });
+    if word.sender == LinkSide::Below {
+        response = coop_delegates::retire(deps.storage, env, response, group)?;
+    }
+    shares::welcome(&mut deps, env, response)
+}
+
+/// Handles the handshake of a group that wants to join. Completes the link and returns `true` if it has been admitted.
+fn welcome_below(
+    deps: &mut DepsMut,
+    env: &Env,
+    sender: &Addr,
+    word: &Handshake,
+) -> Result<bool, ContractError> {
+    let Some((seat_id, seat)) = find_seat(deps.storage, sender.as_str())? else {
+        return Ok(false);
+    };
+    let Some(lead_time) = seat.lead_time() else {
+        return Ok(false);
+    };
+    if seat.has_joined() {
+        return Err(LinkError::Exists {
+            group: sender.to_string(),
+        }
+        .into());
+    }
+    same_period(sender, "lead time", word.period, lead_time)?;
+    check_trusted(deps.as_ref(), env, sender.as_str())?;
+    complete_seat(deps, env, seat_id, word.members)?;
+    Ok(true)
+}
+
+/// Handles the handshake of a parent group. Completes the link and returns `true` if this group has decided to join.
+fn welcome_above(
+    deps: &mut DepsMut,
+    env: &Env,
+    sender: &Addr,
+    word: &Handshake,
+) -> Result<bool, ContractError> {
+    let Some(mut uplink) = uplinks::load(deps.storage, sender.as_str())? else {
+        return Ok(false);
+    };
+    if uplink.since_height.is_some() {
+        return Err(LinkError::Exists {
+            group: sender.to_string(),
+        }
+        .into());
+    }
+    same_period(sender, "lead time", word.period, uplink.lead_time)?;
+    check_trusted(deps.as_ref(), env, sender.as_str())?;
+    charter_in_force(deps.storage)?
+        .1
+        .spec()
+        .fits(&agreed::agreed(deps.storage)?)?;
+    uplink.since_height = Some(Height(env.block.height));
+    uplinks::save(deps.storage, sender, &uplink);
+    Ok(true)
+}
+
+/// Activates a group seat, after checking again that the charter fits the agreed periods.
+fn complete_seat(
+    deps: &mut DepsMut,
+    env: &Env,
+    id: SeatId,
+    members: u64,
+) -> Result<(), ContractError> {
+    charter_in_force(deps.storage)?
+        .1
+        .spec()
+        .fits(&agreed::agreed(deps.storage)?)?;
+    venture::open_accounts(deps.storage, env)?;
+    let mut seat = active::live(deps.storage, id)?;
+    seat.join(members);
+    weights::rewrite(deps.storage, env, id, seat)?;
+    Ok(())
+}
+
+/// Reply: handles the parent group's answer to an offer to join.
+pub(crate) fn join_answered(
+    deps: DepsMut,
+    env: &Env,
+    group: &str,
+    answer: &HandshakeAnswer,
+) -> Result<Response, ContractError> {
+    if let HandshakeAnswer::Waiting {} = answer {
+        return Ok(Response::new());
+    }
+    let group = Addr::unchecked(group);
+    let Some(mut uplink) = uplinks::load(deps.storage, group.as_str())? else {
+        return Err(LinkError::None {
+            group: group.into(),
+        }
+        .into());
+    };
+    charter_in_force(deps.storage)?
+        .1
+        .spec()
+        .fits(&agreed::agreed(deps.storage)?)?;
+    uplink.since_height = Some(Height(env.block.height));
+    uplinks::save(deps.storage, &group, &uplink);
+    Ok(Response::new().add_event(Event::GroupsLinked {
+        group: group.as_str(),
+    }))
+}
+
+/// Reply: handles a member group's answer to the offer of a seat.
+pub(crate) fn admit_answered(
+    mut deps: DepsMut,
+    env: &Env,
+    seat: SeatId,
+    answer: &HandshakeAnswer,
+) -> Result<Response, ContractError> {
+    let HandshakeAnswer::Linked { members } = answer else {
+        return Ok(Response::new());
+    };
+    complete_seat(&mut deps, env, seat, *members)?;
+    let seat = registry::load(deps.storage, seat)?;
+    let group = seat.keys().concat();
+    let response = Response::new().add_event(Event::GroupsLinked { group: &group });
+    let response = coop_delegates::retire(deps.storage, env, response, &group)?;
+    shares::welcome(&mut deps, env, response)
+}
+
+/// Message: ends a link at the request of the other group, which names its own side. Does nothing if there is no such
+/// link.
+///
+/// # Errors
+/// A reviewed group asks this house to release it while the house still has voting seats.
+#[inline(never)]
+pub fn unlink(
+    mut deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    sender: LinkSide,
+) -> Result<Response, ContractError> {
+    // Fail if this contract isn't a group, so that the sender doesn't treat the farewell as delivered.
+    Group::load(deps.storage)?;
+    let group = info.sender.as_str();
+    let ended = Event::LinkEnded { group };
+    match sender {
+        LinkSide::Above if uplinks::load(deps.storage, group)?.is_some() => {
+            uplinks::remove(deps.storage, &info.sender);
+            Ok(Response::new().add_event(ended))
+        }
+        LinkSide::Above => Ok(Response::new()),
+        LinkSide::House | LinkSide::Reviewed => overseers::unlink(deps, env, &info.sender, sender),
+        LinkSide::Below => match find_seat(deps.storage, group)? {
+            Some((id, seat)) if seat.is_group() => {
+                membership::end(deps.storage, env, id, seat)?;
+                let response = Response::new().add_event(ended).add_event(Event::SeatLeft {
+                    seat: id,
+                    removed: false,
+                });
+                let response = settlement::settle(&mut deps, env, response, Exit::Left)?;
+                // A joint group without books can end in this way too.
+                settlement::leave_federations(&mut deps, env, response)
+            }
+            _ => Ok(Response::new()),
+        },
+    }
+}

@@ -1,0 +1,285 @@
+//! Creates and ends links with houses. A review begins only when both groups agree, and only the house can end it.
+
+use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage};
+use folkmoot_rules::Seconds;
+
+use crate::charter::agreed::agreed;
+use crate::charter::charter_store::charter_in_force;
+use crate::checks::check_response_time;
+use crate::client::GroupClient;
+use crate::error::{ContractError, HouseError, LinkError, SeatError};
+use crate::events::Event;
+use crate::lifecycle::group::Group;
+use crate::limits::{MAX_HOUSES, MAX_REVIEWED};
+use crate::links::handshake::{handshake, same_period, shake};
+use crate::links::trust::check_trusted;
+use crate::links::unlink::farewell;
+use crate::msg::{Awaited, ExecuteMsg, Handshake, HandshakeAnswer, Height, LinkSide};
+use crate::optimistic_approval::review_store;
+use crate::optimistic_approval::review_store::{HouseLink, Reviewed};
+use crate::seats::registry;
+
+/// Action: asks a group to be this group's house. This completes the link if that group has already agreed.
+pub(crate) fn appoint(
+    deps: &mut DepsMut,
+    env: &Env,
+    response: Response,
+    group: &str,
+    response_time: Seconds,
+) -> Result<Response, ContractError> {
+    let group = stranger(deps, env, LinkSide::House, group, response_time)?;
+    check_room(deps.storage, LinkSide::House)?;
+    let offer = HouseLink {
+        response_time,
+        since_height: None,
+    };
+    review_store::save_house(deps.storage, group.as_str(), offer);
+    check_fits(deps.storage, LinkSide::House, group.as_str(), response_time)?;
+    offered(deps, response, &group, LinkSide::House, response_time)
+}
+
+/// Action: agrees to be a group's house. This completes the link if that group has already asked.
+pub(crate) fn become_house(
+    deps: &mut DepsMut,
+    env: &Env,
+    response: Response,
+    group: &str,
+    response_time: Seconds,
+) -> Result<Response, ContractError> {
+    let group = stranger(deps, env, LinkSide::Reviewed, group, response_time)?;
+    check_room(deps.storage, LinkSide::Reviewed)?;
+    let offer = Reviewed::offered(response_time);
+    review_store::save_reviewed(deps.storage, group.as_str(), &offer);
+    check_fits(
+        deps.storage,
+        LinkSide::Reviewed,
+        group.as_str(),
+        response_time,
+    )?;
+    offered(deps, response, &group, LinkSide::Reviewed, response_time)
+}
+
+/// Checks that the group is trusted and not yet linked as `side`, and that the response time is valid.
+fn stranger(
+    deps: &DepsMut,
+    env: &Env,
+    side: LinkSide,
+    group: &str,
+    response_time: Seconds,
+) -> Result<Addr, ContractError> {
+    let group = deps.api.addr_validate(group)?;
+    if group == env.contract.address {
+        return Err(LinkError::OwnHouse.into());
+    }
+    check_response_time(response_time)?;
+    if load(deps.storage, side, &group)?.is_some() {
+        return Err(LinkError::Exists {
+            group: group.into(),
+        }
+        .into());
+    }
+    check_trusted(deps.as_ref(), env, group.as_str())?;
+    Ok(group)
+}
+
+/// Checks that there is room for one more link in which the other group is `side`.
+pub(crate) fn check_room(storage: &dyn Storage, side: LinkSide) -> Result<(), ContractError> {
+    let (count, limit, what) = match side {
+        LinkSide::House => (review_store::houses(storage)?.len(), MAX_HOUSES, "houses"),
+        _ => (
+            review_store::all_reviewed(storage)?.len(),
+            MAX_REVIEWED,
+            "reviewed groups",
+        ),
+    };
+    if count >= limit {
+        return Err(SeatError::TooMany { limit, what }.into());
+    }
+    Ok(())
+}
+
+fn check_figures(storage: &dyn Storage) -> Result<(), ContractError> {
+    let figures = agreed(storage)?;
+    Ok(charter_in_force(storage)?.1.spec().fits(&figures)?)
+}
+
+/// Checks that the current charter fits a link in which the other group would be `side`. An offer is as binding as an
+/// agreement, and the charter may already name the house from an earlier link.
+pub(crate) fn check_fits(
+    storage: &dyn Storage,
+    side: LinkSide,
+    group: &str,
+    response_time: Seconds,
+) -> Result<(), ContractError> {
+    let mut figures = agreed(storage)?;
+    match side {
+        LinkSide::House => figures.houses.push((group.into(), response_time)),
+        _ => {
+            let shortest = figures.shortest_response.unwrap_or(response_time);
+            figures.shortest_response = Some(shortest.min(response_time));
+        }
+    }
+    Ok(charter_in_force(storage)?.1.spec().fits(&figures)?)
+}
+
+/// Sends the handshake for an offer to the other group.
+fn offered(
+    deps: &DepsMut,
+    response: Response,
+    group: &Addr,
+    side: LinkSide,
+    response_time: Seconds,
+) -> Result<Response, ContractError> {
+    let own_side = match side {
+        LinkSide::House => LinkSide::Reviewed,
+        _ => LinkSide::House,
+    };
+    let word = handshake(deps.as_ref(), own_side, response_time)?;
+    let awaited = Awaited::HouseAnswer {
+        group: group.to_string(),
+        side,
+    };
+    Ok(response.add_submessage(shake(group.as_str(), word, &awaited)?))
+}
+
+/// Loads the link or offer in which the other group is `side`.
+fn load(storage: &dyn Storage, side: LinkSide, group: &Addr) -> StdResult<Option<HouseLink>> {
+    match side {
+        LinkSide::House => review_store::house(storage, group.as_str()),
+        _ => Ok(review_store::reviewed(storage, group.as_str())?.map(|reviewed| reviewed.link)),
+    }
+}
+
+/// Activates a link, and checks again that the charter fits the agreed periods.
+fn complete(
+    storage: &mut dyn Storage,
+    env: &Env,
+    side: LinkSide,
+    group: &Addr,
+    mut link: HouseLink,
+) -> Result<(), ContractError> {
+    link.since_height = Some(Height(env.block.height));
+    match side {
+        LinkSide::House => review_store::save_house(storage, group.as_str(), link),
+        _ => {
+            let mut reviewed = Reviewed::offered(link.response_time);
+            reviewed.link = link;
+            review_store::save_reviewed(storage, group.as_str(), &reviewed);
+        }
+    }
+    // Check after saving, because a house counts only once its link is active.
+    check_figures(storage)
+}
+
+/// Handles the handshake of a prospective house or reviewed group. Returns whether it completed the link.
+pub(crate) fn welcome(
+    deps: &mut DepsMut,
+    env: &Env,
+    sender: &Addr,
+    word: &Handshake,
+) -> Result<bool, ContractError> {
+    let Some(link) = load(deps.storage, word.sender, sender)? else {
+        return Ok(false);
+    };
+    if link.since_height.is_some() {
+        return Err(LinkError::Exists {
+            group: sender.to_string(),
+        }
+        .into());
+    }
+    same_period(sender, "response time", word.period, link.response_time)?;
+    check_trusted(deps.as_ref(), env, sender.as_str())?;
+    complete(deps.storage, env, word.sender, sender, link)?;
+    Ok(true)
+}
+
+/// Reply: handles the other group's answer to an offer.
+pub(crate) fn answered(
+    deps: DepsMut,
+    env: &Env,
+    group: &str,
+    side: LinkSide,
+    answer: &HandshakeAnswer,
+) -> Result<Response, ContractError> {
+    if let HandshakeAnswer::Waiting {} = answer {
+        return Ok(Response::new());
+    }
+    let address = Addr::unchecked(group);
+    let Some(link) = load(deps.storage, side, &address)? else {
+        return Err(LinkError::None {
+            group: group.into(),
+        }
+        .into());
+    };
+    complete(deps.storage, env, side, &address, link)?;
+    Ok(Response::new().add_event(Event::GroupsLinked { group }))
+}
+
+/// Action: withdraws an offer to a house, or asks a house to release this group. The house agrees only if it has no
+/// voting seats or has ended; otherwise the execution fails. Does nothing if the house has already ended the link.
+pub(crate) fn dismiss(
+    deps: &mut DepsMut,
+    response: Response,
+    group: &str,
+) -> Result<Response, ContractError> {
+    let group = deps.api.addr_validate(group)?;
+    let Some(link) = review_store::house(deps.storage, group.as_str())? else {
+        return Ok(response);
+    };
+    review_store::remove_house(deps.storage, group.as_str());
+    let ended = Event::LinkEnded {
+        group: group.as_str(),
+    };
+    let response = response.add_event(ended);
+    if link.since_height.is_none() {
+        return Ok(response.add_submessage(farewell(group.as_str(), LinkSide::Reviewed)?));
+    }
+    let word = ExecuteMsg::Unlink {
+        sender: LinkSide::Reviewed,
+    };
+    Ok(response.add_message(GroupClient::new(group.as_str()).execute(&word, vec![])?))
+}
+
+/// Action: stops reviewing a group, or withdraws the offer to review it.
+pub(crate) fn end_review(
+    deps: &mut DepsMut,
+    response: Response,
+    group: &str,
+) -> Result<Response, ContractError> {
+    let group = deps.api.addr_validate(group)?;
+    if review_store::reviewed(deps.storage, group.as_str())?.is_none() {
+        return Ok(response);
+    }
+    review_store::remove_reviewed(deps.storage, group.as_str());
+    Ok(response
+        .add_submessage(farewell(group.as_str(), LinkSide::House)?)
+        .add_event(Event::LinkEnded {
+            group: group.as_str(),
+        }))
+}
+
+/// Handles a farewell: either a house has released this group, or a reviewed group asks to be released.
+pub(crate) fn unlink(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    side: LinkSide,
+) -> Result<Response, ContractError> {
+    let Some(link) = load(deps.storage, side, sender)? else {
+        return Ok(Response::new());
+    };
+    match side {
+        LinkSide::House => review_store::remove_house(deps.storage, sender.as_str()),
+        _ => {
+            let seats = registry::totals(deps.storage)?.all.seats;
+            let decides = seats > 0 && !Group::load(deps.storage)?.is_over(env);
+            if link.since_height.is_some() && decides {
+                return Err(HouseError::StillSits { seats }.into());
+            }
+            review_store::remove_reviewed(deps.storage, sender.as_str());
+        }
+    }
+    Ok(Response::new().add_event(Event::LinkEnded {
+        group: sender.as_str(),
+    }))
+}

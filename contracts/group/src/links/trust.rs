@@ -1,0 +1,91 @@
+//! Decides which contracts this group may link with or call.
+
+use cosmwasm_std::{Deps, Env, StdResult, Storage};
+use folkmoot_wire::{Tree, from_json};
+
+use crate::charter::charter_store::charter_in_force;
+use crate::error::{ContractError, LinkError};
+use crate::links::uplinks;
+use crate::msg::GroupMsg;
+use crate::optimistic_approval::review_store;
+use crate::permission::Permission;
+use crate::querier;
+use crate::querier::ContractInfo;
+use crate::seats::registry::find_seat;
+
+/// Checks on chain that a contract runs trusted code and has no outside admin.
+pub(crate) fn check_trusted(deps: Deps, env: &Env, address: &str) -> Result<(), ContractError> {
+    let info = contract_info(deps, address)?;
+    if let Some(admin) = info.admin.filter(|admin| admin.as_str() != address) {
+        return Err(LinkError::Unsealed {
+            address: address.into(),
+            admin: admin.into(),
+        }
+        .into());
+    }
+    let own = querier::contract_info(&deps.querier, &env.contract.address)?;
+    if info.code_id == own.code_id {
+        return Ok(());
+    }
+    let checksum = querier::checksum(&deps.querier, info.code_id)?;
+    let own_checksum = querier::checksum(&deps.querier, own.code_id)?;
+    let (_, charter) = charter_in_force(deps.storage)?;
+    let trusted = &charter.spec().trusted_code;
+    if checksum == own_checksum || trusted.contains(&checksum) {
+        return Ok(());
+    }
+    Err(LinkError::Code {
+        address: address.into(),
+        checksum: checksum.to_hex(),
+    }
+    .into())
+}
+
+/// Checks on chain that a contract exists at an address.
+pub(crate) fn check_contract(deps: Deps, address: &str) -> Result<(), ContractError> {
+    contract_info(deps, address)?;
+    Ok(())
+}
+
+pub(crate) fn contract_info(deps: Deps, address: &str) -> Result<ContractInfo, LinkError> {
+    let found = querier::contract_info(&deps.querier, address);
+    found.map_err(|_| LinkError::NotAContract {
+        address: address.into(),
+    })
+}
+
+/// Whether the group is a parent, a house or a reviewed group of this one. Offers count too.
+pub(crate) fn is_linked(storage: &dyn Storage, group: &str) -> StdResult<bool> {
+    Ok(uplinks::load(storage, group)?.is_some()
+        || review_store::house(storage, group)?.is_some()
+        || review_store::reviewed(storage, group)?.is_some())
+}
+
+/// Returns the reason why a call action may not send this message to this contract, if there is one. Groups can trust
+/// each other's messages only because nothing but their own code sends them.
+pub(crate) fn call_target(
+    deps: Deps,
+    env: &Env,
+    contract: &str,
+    msg: &[u8],
+) -> Result<Option<&'static str>, ContractError> {
+    let word = from_json::<GroupMsg>(msg);
+    let seat = find_seat(deps.storage, contract)?;
+    let sits_here = seat.is_some_and(|(_, seat)| seat.is_group());
+    Ok(if contract == env.contract.address.as_str() {
+        Some("which is this group")
+    } else if sits_here || is_linked(deps.storage, contract)? {
+        Some("which is linked with this group")
+    } else if is_for_a_ballot_box(msg)
+        || word.is_ok_and(|word| word.permission() == Permission::OtherGroup)
+    {
+        Some("in words that only a group's own code says")
+    } else {
+        None
+    })
+}
+
+/// A ballot box believes what the group forwards, so a decision that could send this message could forge ballots.
+fn is_for_a_ballot_box(msg: &[u8]) -> bool {
+    matches!(&Tree::parse(msg), Ok(Tree::Object(fields)) if fields.iter().any(|(name, _)| name == "forward_requests"))
+}

@@ -1,0 +1,76 @@
+//! Sends farewells, the messages that end a link, and stores those that were not delivered.
+
+use cosmwasm_std::{DepsMut, Response, StdResult, Storage, SubMsg};
+
+use crate::client::GroupClient;
+use crate::error::ContractError;
+use crate::events::{About, Attention, Event};
+use crate::limits::NEIGHBOUR_GAS;
+use crate::links::uplinks;
+use crate::msg::{Awaited, ExecuteMsg, LinkSide};
+use crate::table::Table;
+
+const FAREWELLS: Table<&str, Vec<LinkSide>> = Table::new("F");
+
+/// Records an undelivered farewell for the link in which this group was `side`.
+pub(crate) fn owe(storage: &mut dyn Storage, group: &str, side: LinkSide) -> StdResult<()> {
+    let mut sides = FAREWELLS.may_load(storage, group)?.unwrap_or_default();
+    if !sides.contains(&side) {
+        sides.push(side);
+    }
+    FAREWELLS.save(storage, group, &sides);
+    Ok(())
+}
+
+/// Removes and returns the undelivered farewells to a group.
+pub(crate) fn take(storage: &mut dyn Storage, group: &str) -> StdResult<Vec<LinkSide>> {
+    let sides = FAREWELLS.may_load(storage, group)?.unwrap_or_default();
+    FAREWELLS.remove(storage, group);
+    Ok(sides)
+}
+
+/// Builds the message that ends the link in which this group was `sender`. If it fails, the link still ends here, and
+/// the farewell is stored for a retry.
+pub(crate) fn farewell(group: &str, sender: LinkSide) -> StdResult<SubMsg> {
+    let awaited = Awaited::Farewell {
+        group: group.into(),
+        side: sender,
+    };
+    let msg = GroupClient::new(group).execute(&ExecuteMsg::Unlink { sender }, vec![])?;
+    Ok(SubMsg::reply_on_error(msg, 0)
+        .with_gas_limit(NEIGHBOUR_GAS)
+        .with_payload(awaited.payload()))
+}
+
+/// Reply: stores a farewell that the other group did not accept, so that it can be retried.
+pub(crate) fn failed(
+    deps: DepsMut,
+    group: &str,
+    side: LinkSide,
+) -> Result<Response, ContractError> {
+    owe(deps.storage, group, side)?;
+    Ok(Response::new().add_event(Event::AttentionNeeded {
+        what: Attention::FarewellFailed,
+        subject: About::Neighbour,
+        reason: group,
+    }))
+}
+
+/// Action: gives up the seat in a parent group, or withdraws the offer to join. Does nothing if the parent ended the
+/// link first.
+pub(crate) fn leave(
+    deps: &mut DepsMut,
+    response: Response,
+    group: &str,
+) -> Result<Response, ContractError> {
+    let group = deps.api.addr_validate(group)?;
+    if uplinks::load(deps.storage, group.as_str())?.is_none() {
+        return Ok(response);
+    }
+    uplinks::remove(deps.storage, &group);
+    Ok(response
+        .add_submessage(farewell(group.as_str(), LinkSide::Below)?)
+        .add_event(Event::LinkEnded {
+            group: group.as_str(),
+        }))
+}

@@ -1,0 +1,176 @@
+//! Public concerns that a house's seats raise about a reviewed group's decision. Concerns can't stop the decision, but
+//! enough of them extend the review window once.
+
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
+use folkmoot_rules::ReviewMode;
+
+use crate::charter::charter_store::charter_in_force;
+use crate::checks::check_concern;
+use crate::client::GroupClient;
+use crate::error::{ContractError, HouseError, LinkError};
+use crate::events::HouseEvent;
+use crate::limits::MAX_CONCERNS;
+use crate::msg::{ExecuteMsg, HouseSays, ProposalId, SeatId};
+use crate::optimistic_approval::incoming_requests::{must_run, of};
+use crate::optimistic_approval::review_store;
+use crate::optimistic_approval::review_store::{Concern, Notice};
+use crate::permission::Caller;
+use crate::seats::registry;
+
+/// Message: raises a concern for the sender's seat.
+///
+/// # Errors
+/// The notice doesn't exist, its window is over, or the seat already has an open concern.
+#[inline(never)]
+pub fn raise(
+    deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    caller: Caller,
+    (group, proposal): (&str, ProposalId),
+    text: String,
+) -> Result<Response, ContractError> {
+    let (seat, _) = caller.seat(info)?;
+    let mut notice = of(deps.storage, group, proposal)?;
+    must_run(&notice, env, group, proposal)?;
+    check_concern(&text)?;
+    let before = review_store::concern(deps.storage, group, proposal, seat)?;
+    match before {
+        Some(before) if !before.withdrawn => {
+            return Err(HouseError::AlreadyRaised { seat, proposal }.into());
+        }
+        _ if notice.open >= MAX_CONCERNS => {
+            return Err(HouseError::TooManyConcerns {
+                limit: MAX_CONCERNS,
+            }
+            .into());
+        }
+        None => notice.raised = notice.raised.saturating_add(1),
+        Some(_) => {}
+    }
+    let concern = Concern {
+        text,
+        at: env.block.time.seconds(),
+        answer: None,
+        withdrawn: false,
+    };
+    review_store::save_concern(deps.storage, group, proposal, seat, &concern);
+    notice.open = notice.open.saturating_add(1);
+    let mut response = Response::new();
+    let extended = extend(&deps, group, &mut notice)?;
+    if extended {
+        let word = ExecuteMsg::HearHouse {
+            proposal,
+            says: HouseSays::Extend {},
+        };
+        response = response.add_message(GroupClient::new(group).execute(&word, vec![])?);
+    }
+    review_store::save_notice(deps.storage, group, proposal, &notice);
+    Ok(response.add_event(HouseEvent::ConcernRaised {
+        group,
+        proposal,
+        seat,
+        extended,
+    }))
+}
+
+/// Extends the window, at most once, if enough concerns are open. Returns whether it did.
+fn extend(deps: &DepsMut, group: &str, notice: &mut Notice) -> Result<bool, ContractError> {
+    let named = charter_in_force(deps.storage)?.1.spec().concerns_to_extend;
+    // If the charter asks for more concerns than there are seats, one from every seat is enough.
+    let needed = named.min(registry::totals(deps.storage)?.all.seats);
+    let by_notice = notice.mode == ReviewMode::Optimistic;
+    if !by_notice || notice.extended || notice.open < needed {
+        return Ok(false);
+    }
+    let Some(reviewed) = review_store::agreed_reviewed(deps.storage, group)? else {
+        return Err(LinkError::None {
+            group: group.into(),
+        }
+        .into());
+    };
+    notice.extended = true;
+    notice.ends.at = reviewed.link.response_time.after(notice.ends.at);
+    Ok(true)
+}
+
+/// Message: withdraws the concern of the sender's seat.
+///
+/// # Errors
+/// The seat has no open concern.
+#[inline(never)]
+pub fn withdraw(
+    deps: DepsMut,
+    info: &MessageInfo,
+    caller: Caller,
+    (group, proposal): (&str, ProposalId),
+) -> Result<Response, ContractError> {
+    let (seat, _) = caller.seat(info)?;
+    let mut notice = of(deps.storage, group, proposal)?;
+    let found = review_store::concern(deps.storage, group, proposal, seat)?;
+    let Some(mut concern) = found.filter(|concern| !concern.withdrawn) else {
+        return Err(HouseError::NoConcern { seat, proposal }.into());
+    };
+    concern.withdrawn = true;
+    notice.open = notice.open.saturating_sub(1);
+    review_store::save_concern(deps.storage, group, proposal, seat, &concern);
+    review_store::save_notice(deps.storage, group, proposal, &notice);
+    Ok(Response::new().add_event(HouseEvent::ConcernWithdrawn {
+        group,
+        proposal,
+        seat,
+    }))
+}
+
+/// Action of a reviewed group: answers a concern raised in its house.
+pub(crate) fn answer(
+    deps: &DepsMut,
+    response: Response,
+    house: &str,
+    proposal: ProposalId,
+    seat: SeatId,
+    text: String,
+) -> Result<Response, ContractError> {
+    if review_store::agreed_house(deps.storage, house)?.is_none() {
+        // The house has stopped reviewing this group, so its concerns no longer need an answer.
+        return Ok(response);
+    }
+    let word = ExecuteMsg::TakeAnswer {
+        proposal,
+        seat,
+        text,
+    };
+    Ok(response.add_message(GroupClient::new(house).execute(&word, vec![])?))
+}
+
+/// Message from a reviewed group: stores its answer to a concern.
+///
+/// # Errors
+/// There is no link, the concern doesn't exist, or the answer is empty or too long.
+#[inline(never)]
+pub fn take_answer(
+    deps: DepsMut,
+    info: &MessageInfo,
+    proposal: ProposalId,
+    seat: SeatId,
+    text: String,
+) -> Result<Response, ContractError> {
+    let group = info.sender.as_str();
+    if review_store::agreed_reviewed(deps.storage, group)?.is_none() {
+        return Err(LinkError::None {
+            group: group.into(),
+        }
+        .into());
+    }
+    check_concern(&text)?;
+    let Some(mut concern) = review_store::concern(deps.storage, group, proposal, seat)? else {
+        return Err(HouseError::NoConcern { seat, proposal }.into());
+    };
+    concern.answer = Some(text);
+    review_store::save_concern(deps.storage, group, proposal, seat, &concern);
+    Ok(Response::new().add_event(HouseEvent::ConcernAnswered {
+        group,
+        proposal,
+        seat,
+    }))
+}

@@ -1,0 +1,199 @@
+//! The house's side of a review: receives notices of decisions, and opens mirrors for those that need ratifying.
+
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use folkmoot_rules::{Moment, ReviewMode};
+
+use crate::checks::check_title;
+use crate::error::{ContractError, HouseError, LinkError};
+use crate::events::{Event, HouseEvent};
+use crate::json::binary;
+use crate::limits::MAX_OPEN_NOTICES;
+use crate::msg::{Height, NoticeAnswer, NoticeSpec, ProposalId};
+use crate::optimistic_approval::review_store;
+use crate::optimistic_approval::review_store::{Notice, Reviewed};
+use crate::proposals::content_hash::ContentHash;
+use crate::proposals::mirrors;
+use crate::proposals::mirrors::Asked;
+use crate::proposals::proposal::StoredOrigin;
+use crate::proposals::status::moment;
+use crate::wallet::compact;
+
+/// Message from a reviewed group: accepts the notice of a decision, and opens a mirror if it needs ratifying. A
+/// repeated call changes nothing. If too many notices are open or the content was recently vetoed, the answer is a
+/// refusal and no review starts.
+///
+/// # Errors
+/// There is no link, the notice is invalid, or this house has no voters to ratify it.
+#[inline(never)]
+pub fn take_notice(
+    deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    spec: NoticeSpec,
+) -> Result<Response, ContractError> {
+    let group = info.sender.as_str();
+    let Some(mut reviewed) = review_store::agreed_reviewed(deps.storage, group)? else {
+        return Err(LinkError::None {
+            group: group.into(),
+        }
+        .into());
+    };
+    if review_store::notice(deps.storage, group, spec.proposal)?.is_some() {
+        return Ok(answer(Response::new(), NoticeAnswer::Taken {}));
+    }
+    let now = moment(env);
+    check_title(&spec.title)?;
+    let content_hash = ContentHash::checked(&spec.content_hash)?;
+    reviewed.tidy(deps.storage, group, now)?;
+    if let Some(why) = refusal(&reviewed, &spec, &content_hash.bytes(), now) {
+        return Ok(answer(Response::new(), NoticeAnswer::Refused { why }));
+    }
+    let mut response = Response::new().add_event(HouseEvent::NoticeTaken {
+        group,
+        proposal: spec.proposal,
+        mode: spec.mode.as_str(),
+        until: spec.until,
+    });
+    let mirror = match spec.mode {
+        ReviewMode::Optimistic => None,
+        ReviewMode::Ratify | ReviewMode::Escalate => {
+            let (id, deadline) = open_mirror(deps.storage, env, group, &spec)?;
+            response = response.add_event(Event::MirrorOpened {
+                mirror: id,
+                group,
+                proposal: spec.proposal,
+                deadline,
+            });
+            Some(id)
+        }
+    };
+    if spec.mode == ReviewMode::Optimistic {
+        reviewed.add_open(spec.proposal);
+    }
+    review_store::save_reviewed(deps.storage, group, &reviewed);
+    let notice = Notice {
+        mode: spec.mode,
+        title: spec.title,
+        content_hash: content_hash.bytes(),
+        version: spec.version,
+        taken: now,
+        ends: Moment {
+            at: spec.until,
+            height: now.height.saturating_add(spec.min_height_delta),
+        },
+        extended: false,
+        open: 0,
+        raised: 0,
+        mirror,
+        veto: None,
+        closed: false,
+    };
+    review_store::save_notice(deps.storage, group, spec.proposal, &notice);
+    Ok(answer(response, NoticeAnswer::Taken {}))
+}
+
+/// Message from a reviewed group: closes the notice of a rescinded decision, which makes room for another.
+///
+/// # Errors
+/// There is no link.
+#[inline(never)]
+pub fn drop(
+    deps: DepsMut,
+    info: &MessageInfo,
+    proposal: ProposalId,
+) -> Result<Response, ContractError> {
+    let group = info.sender.as_str();
+    if review_store::agreed_reviewed(deps.storage, group)?.is_none() {
+        return Err(LinkError::None {
+            group: group.into(),
+        }
+        .into());
+    }
+    if let Some(mut notice) = review_store::notice(deps.storage, group, proposal)? {
+        notice.closed = true;
+        review_store::save_notice(deps.storage, group, proposal, &notice);
+    }
+    Ok(Response::new())
+}
+
+/// Returns the reason to refuse a notice, if there is one.
+fn refusal(
+    reviewed: &Reviewed,
+    spec: &NoticeSpec,
+    content_hash: &[u8; 32],
+    now: Moment,
+) -> Option<String> {
+    let response_time = reviewed.link.response_time;
+    if let Some(until) = reviewed.barred_until(content_hash) {
+        Some(format!(
+            "the same was vetoed: not before {until} (unix seconds)"
+        ))
+    } else if spec.mode == ReviewMode::Optimistic && reviewed.is_full() {
+        Some(format!("{MAX_OPEN_NOTICES} notices are open"))
+    } else if spec.mode == ReviewMode::Optimistic && spec.until < response_time.after(now.at) {
+        Some(format!("the window is shorter than {response_time}"))
+    } else {
+        None
+    }
+}
+
+/// Opens the mirror in which this house decides whether to ratify. It uses the upstream policy and the electorate at
+/// the start of this block.
+fn open_mirror(
+    storage: &mut dyn Storage,
+    env: &Env,
+    group: &str,
+    spec: &NoticeSpec,
+) -> Result<(ProposalId, u64), ContractError> {
+    let asked = Asked {
+        joint_group: None,
+        height: Height(env.block.height),
+        title: spec.title.clone(),
+        version: spec.version,
+        content_hash: ContentHash::checked(&spec.content_hash)?,
+        origin: StoredOrigin::Review {
+            group: compact(group),
+            proposal: spec.proposal,
+            version: spec.version,
+            deadline: spec.until,
+        },
+        before: spec.until,
+    };
+    mirrors::open(storage, env, asked)
+}
+
+fn answer(response: Response, answer: NoticeAnswer) -> Response {
+    response.set_data(binary(&answer))
+}
+
+/// Loads the notice of a decision, and fails if there is none.
+pub(crate) fn of(
+    storage: &dyn Storage,
+    group: &str,
+    proposal: ProposalId,
+) -> Result<Notice, ContractError> {
+    let found = review_store::notice(storage, group, proposal)?;
+    found.ok_or_else(|| {
+        HouseError::NoNotice {
+            group: group.into(),
+            proposal,
+        }
+        .into()
+    })
+}
+
+/// Fails unless the notice's window is still open.
+pub(crate) fn must_run(
+    notice: &Notice,
+    env: &Env,
+    group: &str,
+    proposal: ProposalId,
+) -> Result<(), HouseError> {
+    if notice.runs(moment(env)) {
+        return Ok(());
+    }
+    Err(HouseError::WindowOver {
+        group: group.into(),
+        proposal,
+    })
+}

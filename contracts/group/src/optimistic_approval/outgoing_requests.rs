@@ -1,0 +1,454 @@
+//! The reviewed group's side of a review: sends a decision to a house and handles the answers. A house can only
+//! approve, delay or stop a decision. It can never open, change or pay anything in this group.
+
+use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Response, Storage, SubMsg};
+use folkmoot_rules::{HouseWord, Outcome, Review, ReviewMode, SILENCES, Signal, Status};
+
+use crate::charter::{LaterStage, Refer};
+use crate::client::GroupClient;
+use crate::error::{ContractError, HouseError, LinkError, ProposalError};
+use crate::events::{About, Attention, Event, HouseEvent};
+use crate::limits::NEIGHBOUR_GAS;
+use crate::msg::{
+    Awaited, ExecuteMsg, Height, HouseSays, NoticeAnswer, NoticeSpec, ProposalId, Verdict,
+};
+use crate::optimistic_approval::review_store;
+use crate::optimistic_approval::review_store::{HouseLink, Silence};
+use crate::proposals::early_finish::fix_outcome;
+use crate::proposals::mirrors::answer;
+use crate::proposals::proposal::Proposal;
+use crate::proposals::proposal_store;
+use crate::proposals::status::{Assessment, assess, judge, moment, terms};
+use crate::querier;
+use crate::storage::shortened;
+
+/// The end of a hold that only `release` lifts: late in the year 9999, in Unix seconds, which clients can still
+/// show as a date.
+const HELD_INDEFINITELY: u64 = 253_402_128_000;
+
+/// A stage in which a house reviews a proposal.
+struct Stage {
+    /// The index among the proposal's reviews.
+    place: usize,
+    refer: Refer,
+    review: Review,
+    /// When the stage began, in Unix seconds. `None` if it hasn't begun.
+    begun: Option<u64>,
+    /// Whether this is the current stage.
+    runs: bool,
+}
+
+fn stages(proposal: &Proposal, now: &Assessment) -> Vec<Stage> {
+    let running = now.begun.len().checked_sub(1);
+    let is_referred = matches!(now.status, Status::Referred { .. });
+    let mut found: Vec<Stage> = Vec::new();
+    for (index, stage) in now.terms.stages.iter().enumerate() {
+        let LaterStage::Refer(refer) = stage else {
+            continue;
+        };
+        let place = found.len();
+        found.push(Stage {
+            place,
+            refer: refer.clone(),
+            review: now.terms.review(refer, proposal.reviews().get(place)),
+            begun: now.begun.get(index).copied(),
+            runs: is_referred && running == Some(index),
+        });
+    }
+    found
+}
+
+const fn not_referred(proposal: ProposalId, status: Status) -> HouseError {
+    HouseError::NotReferred {
+        proposal,
+        status: status.as_str(),
+    }
+}
+
+/// Message: refers a passed or escalated proposal to the house of its current stage.
+///
+/// Once the house has accepted the notice, further calls change nothing unless the house has since released this group.
+/// The call can be repeated if the house refused or didn't answer, or to tell it that the decision was rescinded. A
+/// house counts as silent only after it fails to answer in two different blocks.
+///
+/// # Errors
+/// The proposal is a mirror, is undecided or is not in a review stage, or the caller is a contract and the house didn't
+/// answer.
+#[inline(never)]
+pub fn refer(
+    deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    id: ProposalId,
+) -> Result<Response, ContractError> {
+    let mut proposal = proposal_store::load(deps.storage, id)?;
+    if proposal.is_mirror() {
+        return Err(ProposalError::Mirror { proposal: id }.into());
+    }
+    let now = passed(deps.storage, env, info, id, &mut proposal)?;
+    if now.status == Status::Rescinded {
+        // A house that missed the rescission would keep the notice open, and hold a slot for it, until its window ends.
+        let told = take_back(deps.storage, Response::new(), id, &proposal)?;
+        if !told.messages.is_empty() {
+            return Ok(told);
+        }
+    }
+    let runs = stages(&proposal, &now).into_iter().find(|stage| stage.runs);
+    let Some(stage) = runs else {
+        return Err(not_referred(id, now.status).into());
+    };
+    let house = stage.refer.house.as_str();
+    if review_store::agreed_house(deps.storage, house)?.is_none() {
+        let at = env.block.time.seconds();
+        // A house on another site may have stopped the decision with a message that never arrived.
+        let (word, answer) = match stage.review.facts.held_until {
+            Some(HELD_INDEFINITELY) => (HouseWord::Silent, "lapsed"),
+            _ => (HouseWord::Released { at }, "released"),
+        };
+        if let Some(facts) = proposal.review_mut(stage.place) {
+            facts.word = Some(word);
+        }
+        proposal_store::save(deps.storage, id, &proposal);
+        return Ok(referred(id, house, answer));
+    }
+    if stage.review.facts.asked.is_some() {
+        return Ok(Response::new());
+    }
+    Ok(Response::new().add_submessage(notice(
+        deps.storage,
+        env,
+        id,
+        &proposal,
+        stage,
+        &info.sender,
+    )?))
+}
+
+/// Fixes the outcome of a proposal that has passed early, and returns its current status.
+fn passed(
+    storage: &mut dyn Storage,
+    env: &Env,
+    info: &MessageInfo,
+    id: ProposalId,
+    proposal: &mut Proposal,
+) -> Result<Assessment, ContractError> {
+    let now = assess(storage, env, proposal)?;
+    if now.status != Status::Open || now.outcome != Outcome::Passed {
+        return Ok(now);
+    }
+    let by_group_account = now.terms.is_group_account(&info.sender);
+    fix_outcome(env, id, proposal, &now, by_group_account)?;
+    proposal_store::save(storage, id, proposal);
+    judge(now.terms, env, proposal)
+}
+
+/// Notifies each house that accepted a notice of the proposal that it was rescinded.
+pub(crate) fn take_back(
+    storage: &dyn Storage,
+    mut response: Response,
+    id: ProposalId,
+    proposal: &Proposal,
+) -> Result<Response, ContractError> {
+    let stages = terms(storage, proposal)?.stages;
+    let refers = stages.into_iter().filter_map(|stage| match stage {
+        LaterStage::Refer(refer) => Some(refer),
+        LaterStage::Delay { .. } => None,
+    });
+    for (Refer { house, .. }, facts) in refers.zip(proposal.reviews()) {
+        if facts.asked.is_none() {
+            continue;
+        }
+        let msg = ExecuteMsg::DropNotice { proposal: id };
+        let msg = GroupClient::new(house).execute(&msg, vec![])?;
+        let told = SubMsg::reply_on_error(msg, 0)
+            .with_gas_limit(NEIGHBOUR_GAS)
+            .with_payload(Awaited::DroppedNotice {}.payload());
+        response = response.add_submessage(told);
+    }
+    Ok(response)
+}
+
+/// Builds the notice. It catches errors and has a gas limit, so the house can't harm this group.
+fn notice(
+    storage: &dyn Storage,
+    env: &Env,
+    id: ProposalId,
+    proposal: &Proposal,
+    stage: Stage,
+    by: &Addr,
+) -> Result<SubMsg, ContractError> {
+    let Stage {
+        place,
+        refer,
+        mut review,
+        begun,
+        ..
+    } = stage;
+    let slept = review_store::silence(storage, &refer.house, &proposal.content_hash().bytes())?
+        .is_some_and(|silence| silence.count >= SILENCES);
+    review.facts.asleep = slept && review.mode == ReviewMode::Ratify;
+    let now = env.block.time.seconds();
+    let (mode, until) = if review.by_notice() {
+        (ReviewMode::Optimistic, review.notice_window().after(now))
+    } else {
+        let begun = begun.unwrap_or(now);
+        (review.mode, review.window.after(begun))
+    };
+    let spec = NoticeSpec {
+        proposal: id,
+        version: proposal.version(),
+        title: proposal.title().into(),
+        content_hash: proposal.content_hash().into(),
+        mode,
+        until,
+        min_height_delta: review.min_height_delta,
+    };
+    let msg = GroupClient::new(refer.house).execute(&ExecuteMsg::TakeNotice(spec), vec![])?;
+    let awaited = Awaited::Notice {
+        proposal: id,
+        review: u32::try_from(place).unwrap_or(u32::MAX),
+        asleep: review.facts.asleep,
+        by: by.to_string(),
+    };
+    Ok(SubMsg::reply_always(msg, 0)
+        .with_gas_limit(NEIGHBOUR_GAS)
+        .with_payload(awaited.payload()))
+}
+
+/// Reply: handles a house's answer to a notice. `answer` is `None` if the call failed or the answer was malformed.
+pub(crate) fn answered(
+    deps: DepsMut,
+    env: &Env,
+    (id, review, asleep): (ProposalId, u32, bool),
+    by: &str,
+    answer: Option<NoticeAnswer>,
+) -> Result<Response, ContractError> {
+    let mut proposal = proposal_store::load(deps.storage, id)?;
+    let place = usize::try_from(review).unwrap_or(usize::MAX);
+    let now = assess(deps.storage, env, &proposal)?;
+    let Some(stage) = stages(&proposal, &now).into_iter().nth(place) else {
+        return Err(not_referred(id, now.status).into());
+    };
+    let house = stage.refer.house.as_str();
+    let content_hash = proposal.content_hash().bytes();
+    let Some(facts) = proposal.review_mut(place) else {
+        return Err(not_referred(id, now.status).into());
+    };
+    match answer {
+        Some(taken @ (NoticeAnswer::Taken {} | NoticeAnswer::Held {})) => {
+            if matches!(taken, NoticeAnswer::Held {}) {
+                facts.held_until = Some(HELD_INDEFINITELY);
+            }
+            facts.asked = Some(moment(env));
+            facts.asleep = asleep;
+            if asleep {
+                review_store::forget_silence(deps.storage, house, &content_hash);
+            }
+            proposal_store::save(deps.storage, id, &proposal);
+            Ok(referred(id, house, "taken"))
+        }
+        Some(NoticeAnswer::Refused { why }) => {
+            if asleep {
+                facts.asleep = true; // The house now only gets a notice, so that deadline applies.
+                proposal_store::save(deps.storage, id, &proposal);
+            }
+            Ok(refused(id, house, &why))
+        }
+        // A calling contract controls the call depth, so it could make the house appear silent.
+        None if querier::contract_info(&deps.querier, by).is_ok() => Err(HouseError::NotReached {
+            proposal: id,
+            house: house.into(),
+        }
+        .into()),
+        None => {
+            let unanswered = referred(id, house, "unanswered").add_event(Event::AttentionNeeded {
+                what: Attention::NoticeUnanswered,
+                subject: About::Proposal(id),
+                reason: house,
+            });
+            if !review_store::missed_again(deps.storage, (id, review), moment(env).height)? {
+                return Ok(unanswered);
+            }
+            let by_notice = asleep || stage.refer.mode == ReviewMode::Optimistic;
+            facts.asleep = asleep;
+            if by_notice && facts.unanswered.is_none() {
+                facts.unanswered = Some(moment(env));
+            }
+            if !by_notice {
+                let now = env.block.time.seconds();
+                let what = (id, content_hash.as_slice());
+                note_silence(deps.storage, &stage.refer, what, now, now)?;
+            }
+            proposal_store::save(deps.storage, id, &proposal);
+            Ok(unanswered)
+        }
+    }
+}
+
+fn refused(proposal: ProposalId, house: &str, why: &str) -> Response {
+    referred(proposal, house, "refused").add_event(Event::AttentionNeeded {
+        what: Attention::NoticeRefused,
+        subject: About::Proposal(proposal),
+        reason: &shortened(why),
+    })
+}
+
+fn referred(proposal: ProposalId, house: &str, answer: &str) -> Response {
+    Response::new().add_event(HouseEvent::ProposalReferred {
+        proposal,
+        house,
+        answer,
+    })
+}
+
+/// Counts a ratification that the house left unanswered. It counts once per proposal, and only if the house's response
+/// time has passed since the previous one. A house is not obliged to answer an escalation.
+fn note_silence(
+    storage: &mut dyn Storage,
+    Refer { house, mode, .. }: &Refer,
+    (id, content_hash): (ProposalId, &[u8]),
+    asked_at: u64,
+    now: u64,
+) -> Result<(), ContractError> {
+    if *mode == ReviewMode::Escalate {
+        return Ok(());
+    }
+    let Some(HouseLink { response_time, .. }) = review_store::agreed_house(storage, house)? else {
+        return Ok(());
+    };
+    let before = review_store::silence(storage, house, content_hash)?;
+    let count = match before {
+        Some(before) if before.last == id => return Ok(()),
+        Some(before) if asked_at < response_time.after(before.last_at) => return Ok(()),
+        Some(before) => before.count.saturating_add(1),
+        None => 1,
+    };
+    let silence = Silence {
+        count,
+        last_at: now,
+        last: id,
+    };
+    review_store::save_silence(storage, house, content_hash, silence);
+    Ok(())
+}
+
+/// Message from a house: applies its response to a proposal that was referred to it. A response that the proposal isn't
+/// waiting for is an error, except that a failed veto is ignored and a ratification gets a verdict.
+///
+/// # Errors
+/// The sender is not a house of this group, or the proposal isn't waiting for this response.
+#[inline(never)]
+pub fn hear_house(
+    deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    id: ProposalId,
+    says: HouseSays,
+) -> Result<Response, ContractError> {
+    let house = info.sender.as_str();
+    let Some(link) = review_store::agreed_house(deps.storage, house)? else {
+        return Err(LinkError::None {
+            group: house.into(),
+        }
+        .into());
+    };
+    let mut proposal = proposal_store::load(deps.storage, id)?;
+    let now = assess(deps.storage, env, &proposal)?;
+    let of_house = |stage: &Stage| stage.refer.house == house;
+    let Some(stage) = stages(&proposal, &now).into_iter().find(of_house) else {
+        return Err(not_referred(id, now.status).into());
+    };
+    if let HouseSays::Ratification(signal) = says {
+        if now.status == Status::Rescinded && signal == Signal::NotCast {
+            // Nobody votes on a rescinded decision, so this doesn't count as silence.
+            return Ok(answer(Response::new(), Verdict::Superseded));
+        }
+        return ratified(deps, env, id, proposal, &stage, signal);
+    }
+    if !may_say(&stage, env, says) {
+        return match says {
+            HouseSays::Release {} => Ok(Response::new()),
+            _ => Err(not_referred(id, now.status).into()),
+        };
+    }
+    let at = env.block.time.seconds();
+    let Some(facts) = proposal.review_mut(stage.place) else {
+        return Err(not_referred(id, now.status).into());
+    };
+    match says {
+        HouseSays::Extend {} if facts.extension.is_zero() => facts.extension = link.response_time,
+        HouseSays::Hold { until } => {
+            // The agreed response time is enough for a veto, so cap the hold at that.
+            let decided = until.min(link.response_time.after(at));
+            let until = now.terms.relay_buffer.after(decided);
+            facts.held_until = facts.held_until.max(Some(until));
+        }
+        HouseSays::Release {} => facts.held_until = facts.held_until.map(|until| until.min(at)),
+        HouseSays::Veto { .. } => {
+            proposal.hear(stage.place, HouseWord::Vetoed, Height(env.block.height));
+        }
+        HouseSays::Extend {} | HouseSays::Ratification(_) => {}
+    }
+    proposal_store::save(deps.storage, id, &proposal);
+    Ok(heard(id, house, says.as_str()))
+}
+
+/// Whether the stage accepts this response. New holds and extensions are accepted only during the window itself, even
+/// if a hold keeps the stage open for longer.
+fn may_say(stage: &Stage, env: &Env, says: HouseSays) -> bool {
+    let now = moment(env);
+    let by_notice = stage.runs && stage.review.by_notice() && stage.review.facts.asked.is_some();
+    let window_runs = stage
+        .review
+        .window_end()
+        .is_some_and(|end| now.at < end.at || now.height < end.height);
+    by_notice
+        && match says {
+            HouseSays::Extend {} | HouseSays::Hold { .. } => window_runs,
+            HouseSays::Release {} | HouseSays::Veto { .. } | HouseSays::Ratification(_) => true,
+        }
+}
+
+/// Handles a house's answer to a request to ratify. Silence is counted even after the stage has ended.
+fn ratified(
+    deps: DepsMut,
+    env: &Env,
+    id: ProposalId,
+    mut proposal: Proposal,
+    stage: &Stage,
+    signal: Signal,
+) -> Result<Response, ContractError> {
+    let facts = stage.review.facts;
+    let house = stage.refer.house.as_str();
+    let is_waited_for = !stage.review.by_notice() && facts.word.is_none();
+    let Some(asked) = facts.asked.filter(|_| is_waited_for) else {
+        return Ok(answer(Response::new(), Verdict::Moot));
+    };
+    let now = env.block.time.seconds();
+    let word = match signal {
+        Signal::Yes => HouseWord::Yes { at: now },
+        Signal::NotCast => HouseWord::Silent,
+        Signal::No | Signal::Abstain => HouseWord::No,
+    };
+    let content_hash = proposal.content_hash().bytes();
+    if word == HouseWord::Silent {
+        let what = (id, content_hash.as_slice());
+        note_silence(deps.storage, &stage.refer, what, asked.at, now)?;
+    } else {
+        review_store::forget_silence(deps.storage, house, &content_hash);
+    }
+    if !stage.runs {
+        return Ok(answer(Response::new(), Verdict::Superseded));
+    }
+    proposal.hear(stage.place, word, Height(env.block.height));
+    proposal_store::save(deps.storage, id, &proposal);
+    Ok(answer(heard(id, house, signal.as_str()), Verdict::Counted))
+}
+
+fn heard(proposal: ProposalId, house: &str, says: &str) -> Response {
+    Response::new().add_event(HouseEvent::HouseSpoke {
+        proposal,
+        house,
+        says,
+    })
+}

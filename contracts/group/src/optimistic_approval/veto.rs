@@ -1,0 +1,186 @@
+//! The house's side of a veto: a proposal that stops a reviewed group's decision on a stated ground. The decision is on
+//! hold from the moment the veto opens, so nobody can execute it before the vote ends.
+
+use cosmwasm_std::{DepsMut, Env, Response, Storage};
+use folkmoot_rules::ReviewMode;
+
+use crate::action::{Action, Ground};
+use crate::charter::charter_store::charter_of;
+use crate::client::GroupClient;
+use crate::error::{ContractError, HouseError, LinkError};
+use crate::events::HouseEvent;
+use crate::msg::{ExecuteMsg, HouseSays, ProposalId};
+use crate::optimistic_approval::incoming_requests::{must_run, of};
+use crate::optimistic_approval::review_store;
+use crate::optimistic_approval::review_store::Notice;
+use crate::proposals::proposal::Proposal;
+use crate::proposals::proposal_store;
+use crate::proposals::status::assess;
+
+/// Whether one of this group's proposals is a veto.
+pub(crate) fn is_veto(storage: &dyn Storage, id: ProposalId) -> Result<bool, ContractError> {
+    Ok(matches!(
+        proposal_store::actions(storage, id)?.as_slice(),
+        [Action::Veto { .. }]
+    ))
+}
+
+/// Whether any of the actions is a veto.
+pub(crate) fn is_among(actions: &[Action]) -> bool {
+    actions
+        .iter()
+        .any(|action| matches!(action, Action::Veto { .. }))
+}
+
+/// Puts the target decision on hold if a new proposal is a veto. The veto opens only if the hold succeeds.
+pub(crate) fn opened(
+    deps: &mut DepsMut,
+    env: &Env,
+    id: ProposalId,
+    veto: &Proposal,
+    actions: &[Action],
+) -> Result<Response, ContractError> {
+    let [
+        Action::Veto {
+            group, proposal, ..
+        },
+    ] = actions
+    else {
+        return Ok(Response::new());
+    };
+    must_be_linked(deps.storage, group)?;
+    let mut notice = of(deps.storage, group, *proposal)?;
+    if notice.mode != ReviewMode::Optimistic {
+        return Err(HouseError::Ratified {
+            group: group.clone(),
+            proposal: *proposal,
+        }
+        .into());
+    }
+    must_run(&notice, env, group, *proposal)?;
+    if let Some(other) = notice.veto
+        && is_open(deps.storage, env, other)?
+    {
+        return Err(HouseError::VetoOpen {
+            veto: other,
+            proposal: *proposal,
+        }
+        .into());
+    }
+    notice.veto = Some(id);
+    review_store::save_notice(deps.storage, group, *proposal, &notice);
+    let (charter, ..) = charter_of(deps.storage, veto.charter())?;
+    let whole_time = charter
+        .spec()
+        .veto_procedure()
+        .map(|veto| veto.whole_time());
+    let until = whole_time.unwrap_or_default().after(veto.opened_at());
+    let says = HouseSays::Hold { until };
+    say(Response::new(), group, *proposal, says)
+}
+
+fn is_open(storage: &dyn Storage, env: &Env, id: ProposalId) -> Result<bool, ContractError> {
+    let veto = proposal_store::load(storage, id)?;
+    Ok(!assess(storage, env, &veto)?.status.is_final())
+}
+
+fn must_be_linked(storage: &dyn Storage, group: &str) -> Result<(), ContractError> {
+    if review_store::agreed_reviewed(storage, group)?.is_some() {
+        return Ok(());
+    }
+    Err(LinkError::None {
+        group: group.into(),
+    }
+    .into())
+}
+
+fn say(
+    response: Response,
+    group: &str,
+    proposal: ProposalId,
+    says: HouseSays,
+) -> Result<Response, ContractError> {
+    let word = ExecuteMsg::HearHouse { proposal, says };
+    Ok(response.add_message(GroupClient::new(group).execute(&word, vec![])?))
+}
+
+/// Action: stops the decision. The same content is then refused for the length of one review window.
+pub(crate) fn deliver(
+    deps: &mut DepsMut,
+    env: &Env,
+    response: Response,
+    group: &str,
+    proposal: ProposalId,
+    ground: Ground,
+) -> Result<Response, ContractError> {
+    let Some(mut reviewed) = review_store::agreed_reviewed(deps.storage, group)? else {
+        return Err(LinkError::None {
+            group: group.into(),
+        }
+        .into());
+    };
+    let mut notice = of(deps.storage, group, proposal)?;
+    let window = notice.ends.at.saturating_sub(notice.taken.at);
+    let until = env.block.time.seconds().saturating_add(window);
+    reviewed.bar(notice.content_hash, until);
+    notice.closed = true;
+    review_store::save_notice(deps.storage, group, proposal, &notice);
+    review_store::save_reviewed(deps.storage, group, &reviewed);
+    let told = HouseEvent::VetoDelivered {
+        group,
+        proposal,
+        ground: ground.as_str(),
+    };
+    say(
+        response.add_event(told),
+        group,
+        proposal,
+        HouseSays::Veto { ground },
+    )
+}
+
+/// Message: notifies the reviewed group that a veto has failed. A repeated call changes nothing.
+///
+/// # Errors
+/// The proposal is not a veto, or has not failed.
+#[inline(never)]
+pub fn report(deps: DepsMut, env: &Env, id: ProposalId) -> Result<Response, ContractError> {
+    let veto = proposal_store::load(deps.storage, id)?;
+    let actions = proposal_store::actions(deps.storage, id)?;
+    let [
+        Action::Veto {
+            group, proposal, ..
+        },
+    ] = actions.as_slice()
+    else {
+        return Err(HouseError::NoVeto { proposal: id }.into());
+    };
+    let notice = of(deps.storage, group, *proposal)?;
+    let status = assess(deps.storage, env, &veto)?.status;
+    if notice.closed || !status.is_final() {
+        return Err(HouseError::NotFailed {
+            proposal: id,
+            status: status.as_str(),
+        }
+        .into());
+    }
+    if notice.veto != Some(id) {
+        return Ok(Response::new());
+    }
+    let told = Notice {
+        veto: None,
+        ..notice
+    };
+    review_store::save_notice(deps.storage, group, *proposal, &told);
+    let event = HouseEvent::VetoFailed {
+        group,
+        proposal: *proposal,
+        veto: id,
+    };
+    say(
+        Response::new().add_event(event),
+        group,
+        *proposal,
+        HouseSays::Release {},
+    )
+}

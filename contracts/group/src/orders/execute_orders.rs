@@ -1,0 +1,358 @@
+//! Executes orders: actions that a seat signs and anybody submits. A rejected order doesn't affect the others, and can
+//! be submitted again until it expires. A rejected payment or step in the books is cancelled instead, because its signer
+//! will probably sign another.
+//!
+//! Each order runs inline and is rolled back if it fails. This preserves the contract's own error text, which the chain
+//! hides from a calling contract, even one that calls itself. The exception is an order that sends messages, since the
+//! bank or another group may reject those after the writes. It runs in a submessage to the contract itself, and so do
+//! all later orders in the batch, to keep them in sequence. Requests to the ballot box are collected, and sent last.
+
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, MessageInfo, Response, StdError, SubMsg, WasmMsg};
+use folkmoot_api::ballot_box::{Forwarded, OrderSignatures};
+use folkmoot_wire::from_json;
+
+use crate::ballots::signatures::Signers;
+use crate::bylaws::forwarding::Outbox;
+use crate::error::{ContractError, OrderError, SeatError};
+use crate::events::Event;
+use crate::joint_voting::upstream::linked_above;
+use crate::json::binary;
+use crate::lifecycle::group::Group;
+use crate::limits::MAX_BATCH;
+use crate::msg::{Awaited, ExecuteMsg, GroupMsg, Order, OrderPlace, SeatId, Subject};
+use crate::optimistic_approval::incoming_requests;
+use crate::orders::cancelling::cancel_if_open;
+use crate::orders::replay;
+use crate::permission::{Caller, check_seat};
+use crate::proposals::content_hash::ContentHash;
+use crate::proposals::proposal_store;
+use crate::querier;
+use crate::seats::{active, wallets};
+use crate::undo::Undoable;
+
+/// The function that routes an authorised message to its handler.
+pub(crate) type Dispatch =
+    fn(DepsMut, &Env, &MessageInfo, Caller, GroupMsg) -> Result<Response, ContractError>;
+
+/// Message: executes a batch of orders, and reports each result in an event.
+///
+/// # Errors
+/// The batch is empty or too large.
+#[inline(never)]
+pub fn carry(
+    deps: DepsMut,
+    env: &Env,
+    orders: Vec<Order>,
+    dispatch: Dispatch,
+) -> Result<Response, ContractError> {
+    if orders.is_empty() || orders.len() > MAX_BATCH {
+        return Err(OrderError::Batch {
+            limit: MAX_BATCH,
+            found: orders.len(),
+        }
+        .into());
+    }
+    carry_from(deps, env, 0, orders, dispatch)
+}
+
+/// Message from the contract itself: retries an order that failed its checks while earlier orders in the batch were
+/// pending.
+///
+/// # Errors
+/// Fails only if storage is corrupt. A rejected order is reported in an event.
+#[inline(never)]
+pub fn retry(
+    deps: DepsMut,
+    env: &Env,
+    index: u32,
+    order: Order,
+    dispatch: Dispatch,
+) -> Result<Response, ContractError> {
+    carry_from(deps, env, index, vec![order], dispatch)
+}
+
+fn carry_from(
+    mut deps: DepsMut,
+    env: &Env,
+    first: u32,
+    orders: Vec<Order>,
+    dispatch: Dispatch,
+) -> Result<Response, ContractError> {
+    let group = Group::load(deps.storage)?;
+    let (mut response, mut outbox) = (Response::new(), Outbox::default());
+    for (index, order) in (first..).zip(orders) {
+        let (seat, expires, number) = (order.seat, order.expires, order.number);
+        let is_tried_once = order.act.is_tried_once();
+        let must_wait = !response.messages.is_empty();
+        let tried = match check(deps.as_ref(), env, &group.name, &order) {
+            Ok((signers, _)) if matches!(order.act.base(), Some(ExecuteMsg::BallotBox { .. })) => {
+                forwarded(order)
+                    .and_then(|request| {
+                        let sender = &signers.seat.1;
+                        outbox.push(deps.storage, env, &mut response, index, sender, request)
+                    })
+                    .map(|()| Tried::Done(Vec::new()))
+            }
+            Ok(_) if must_wait => Ok(Tried::Sends(order)),
+            Ok(checked) => {
+                let tried = try_now(&mut deps, env, checked, order, dispatch);
+                if is_tried_once && tried.is_err() {
+                    let once = (seat, expires, number);
+                    response = cancel_if_open(deps.storage, env, response, once)?;
+                }
+                tried
+            }
+            Err(_) if must_wait => {
+                let retry = GroupMsg::RetryOrder { index, order };
+                response = response.add_message(to_itself(env, &retry));
+                continue;
+            }
+            Err(error) => Err(error),
+        };
+        response = match tried {
+            Ok(Tried::Done(events)) => response.add_events(events),
+            Ok(Tried::Sends(order)) => {
+                let payload = awaited(index, &order).payload();
+                let msg = to_itself(env, &GroupMsg::PerformOrder { order });
+                response.add_submessage(SubMsg::reply_on_error(msg, 0).with_payload(payload))
+            }
+            Err(error) => response.add_event(Event::OrderRefused {
+                index,
+                seat,
+                number,
+                reason: &error.to_string(),
+            }),
+        };
+    }
+    outbox.send(&mut response);
+    Ok(response)
+}
+
+fn to_itself(env: &Env, msg: &GroupMsg) -> WasmMsg {
+    WasmMsg::Execute {
+        contract_addr: env.contract.address.as_str().into(),
+        msg: binary(msg),
+        funds: Vec::new(),
+    }
+}
+
+fn forwarded(order: Order) -> Result<Forwarded, ContractError> {
+    let GroupMsg::Base(ExecuteMsg::BallotBox { proposal, request }) = *order.act else {
+        return Err(OrderError::NotAnAct.into());
+    };
+    let Order {
+        number,
+        expires,
+        signatures,
+        ..
+    } = order;
+    Ok(Forwarded {
+        proposal,
+        sender: order.seat,
+        request,
+        order: Some(OrderSignatures {
+            number,
+            expires,
+            signatures,
+        }),
+    })
+}
+
+fn awaited(index: u32, order: &Order) -> Awaited {
+    let (seat, expires, number) = (order.seat, order.expires, order.number);
+    match order.act.is_tried_once() {
+        true => Awaited::PaymentOrder {
+            index,
+            seat,
+            number,
+            expires,
+        },
+        false => Awaited::Order {
+            index,
+            seat,
+            number,
+        },
+    }
+}
+
+/// The result of trying an order inline.
+enum Tried {
+    /// The order was executed and produced these events.
+    Done(Vec<cosmwasm_std::Event>),
+    /// The order has not been executed, because it must run in a submessage.
+    Sends(Order),
+}
+
+/// Executes a verified order inline, and rolls it back if it fails or sends messages. The tuple holds its signers and
+/// its action's canonical JSON.
+fn try_now(
+    deps: &mut DepsMut,
+    env: &Env,
+    (signers, act_json): (Signers, String),
+    mut order: Order,
+    dispatch: Dispatch,
+) -> Result<Tried, ContractError> {
+    let mut storage = Undoable::over(deps.storage);
+    let undoable = DepsMut {
+        storage: &mut storage,
+        api: deps.api,
+        querier: deps.querier,
+    };
+    let once = (order.seat, order.expires, order.number);
+    let done = do_act(undoable, env, signers, once, *order.act, dispatch);
+    if let Ok(response) = &done
+        && response.messages.is_empty()
+    {
+        return done.map(|response| Tried::Done(response.events));
+    }
+    storage.undo();
+    done?;
+    // Running the action consumed it, so parse it again.
+    *order.act = from_json(act_json.as_bytes()).map_err(StdError::from)?;
+    Ok(Tried::Sends(order))
+}
+
+/// Message from the contract itself: executes an order whose signatures are verified. Everything else is checked again,
+/// because an earlier order may have changed the state.
+///
+/// # Errors
+/// The order is no longer valid, or its action fails as it would in a transaction.
+#[inline(never)]
+pub fn perform(
+    deps: DepsMut,
+    env: &Env,
+    order: Order,
+    dispatch: Dispatch,
+) -> Result<Response, ContractError> {
+    let (signers, _) = admit(deps.as_ref(), env, &order)?;
+    let once = (order.seat, order.expires, order.number);
+    do_act(deps, env, signers, once, *order.act, dispatch)
+}
+
+/// Runs an order's action, and marks the order as used under its seat, expiry and number.
+fn do_act(
+    deps: DepsMut,
+    env: &Env,
+    signers: Signers,
+    once: (SeatId, u64, u64),
+    act: GroupMsg,
+    dispatch: Dispatch,
+) -> Result<Response, ContractError> {
+    let (seat, _, number) = once;
+    replay::remember(deps.storage, env.block.time.seconds(), once)?;
+    // The submitter controls the order of the signatures, so a wallet that signs its own removal counts as the sender
+    // wherever its signature appears.
+    let sender = match act.base() {
+        Some(ExecuteMsg::DropWallet { wallet }) => signers.named(wallet.key()),
+        _ => None,
+    };
+    let info = MessageInfo {
+        sender: Addr::unchecked(sender.unwrap_or(signers.first())),
+        funds: Vec::new(),
+    };
+    let (id, holder) = signers.seat;
+    if matches!(act.base(), Some(ExecuteMsg::ConfirmWallet { .. })) {
+        let wallet = holder
+            .wallets()
+            .and_then(|own| own.offered(info.sender.as_str()));
+        let wallet = wallet.ok_or_else(|| SeatError::NotOffered {
+            seat,
+            wallet: info.sender.to_string(),
+        })?;
+        let response = wallets::confirm(deps.storage, env, id, wallet)?;
+        return Ok(response.add_event(Event::OrderCarried { seat, number }));
+    }
+    let caller = Caller::Seat(id, Box::new(holder));
+    let response = dispatch(deps, env, &info, caller, act)?;
+    Ok(response.add_event(Event::OrderCarried { seat, number }))
+}
+
+/// Validates an order and verifies its signatures. Returns the signers and the action's canonical JSON.
+fn check(
+    deps: Deps,
+    env: &Env,
+    group_name: &str,
+    order: &Order,
+) -> Result<(Signers, String), ContractError> {
+    let (signers, subject) = admit(deps, env, order)?;
+    let act_json = order.act_json()?;
+    let place = OrderPlace {
+        chain: &env.block.chain_id,
+        group: env.contract.address.as_str(),
+        group_name,
+        subject: &subject,
+    };
+    let fields = order
+        .fields(&act_json, &place)
+        .ok_or(OrderError::NotAnAct)?;
+    let is_signed = |payments: &[String]| {
+        signers.check(
+            deps.api,
+            &order.signatures,
+            || fields.eip712_digest_with(payments),
+            || Ok(fields.text_with(payments)),
+        )
+    };
+    // The order doesn't say which of the two formats was signed. Both bind the same act.
+    if let Err(error) = is_signed(&[]) {
+        let payments = order.act.payments();
+        if payments.is_empty() {
+            return Err(error);
+        }
+        is_signed(&payments)?;
+    }
+    Ok((signers, act_json))
+}
+
+/// Validates everything about an order except its signatures. Returns the signers and the title of the order's subject.
+fn admit(deps: Deps, env: &Env, order: &Order) -> Result<(Signers, String), ContractError> {
+    let (seat, now) = (order.seat, env.block.time.seconds());
+    // Check this before the seat, which this very order may have given up, so that a resubmitter learns that the order
+    // ran.
+    replay::check_open(deps.storage, now, (seat, order.expires, order.number))?;
+    let ordered = order.act.ordered().ok_or(OrderError::NotAnAct)?;
+    let signers = match order.act.outside_signer_for() {
+        Some(id) => Signers::outsider((id, active::live(deps.storage, id)?), &order.signatures)?,
+        None => Signers::find(deps.storage, &order.signatures, now, "order")?,
+    };
+    let (signers_seat, holder) = &signers.seat;
+    if *signers_seat != seat {
+        let signers = *signers_seat;
+        return Err(OrderError::OtherSeat { seat, signers }.into());
+    }
+    check_seat(deps, env, &order.act, seat, holder)?;
+    let subject = subject(deps, order, ordered.subject)?;
+    Ok((signers, subject))
+}
+
+/// Returns the title of the order's subject, after checking that its content is what was signed.
+fn subject(deps: Deps, order: &Order, subject: Subject<'_>) -> Result<String, ContractError> {
+    let (proposal, title, content_hash, version) = match subject {
+        Subject::None | Subject::New(_) if order.content_hash.is_some() => {
+            return Err(OrderError::UnaskedContent.into());
+        }
+        Subject::None => return Ok(String::new()),
+        Subject::New(title) => return Ok(title.into()),
+        Subject::Proposal(id) => {
+            let found = proposal_store::load_record(deps.storage, id)?;
+            let hash = found.content_hash().bytes();
+            (id, found.title().into(), hash, found.version())
+        }
+        Subject::Notice(group, id) => {
+            let found = incoming_requests::of(deps.storage, group, id)?;
+            (id, found.title, found.content_hash, found.version)
+        }
+        Subject::Above(group, id) => {
+            let group = linked_above(deps, group)?;
+            let (title, hash, version) = querier::proposal(&deps.querier, &group, id)?;
+            (id, title, ContentHash::checked(&hash)?.bytes(), version)
+        }
+    };
+    match &order.content_hash {
+        None => Err(OrderError::NoContent { proposal }.into()),
+        Some(signed) if signed.as_slice() != content_hash => {
+            Err(OrderError::OtherVersion { proposal, version }.into())
+        }
+        Some(_) => Ok(title),
+    }
+}

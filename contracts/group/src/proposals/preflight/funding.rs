@@ -1,0 +1,58 @@
+//! Predicts obstacles for stakes, budgets and cancelled payments in the books.
+
+use cosmwasm_std::Coin;
+use folkmoot_api::books::{Cancellation, is_booked};
+use folkmoot_api::funding::StakeEntry;
+
+use crate::action::{Action, ActionKind, Bill};
+use crate::error::BooksError;
+use crate::proposals::preflight::{Obstacle, Outlook, Seen, never};
+use crate::querier;
+use crate::treasury::{cancelling, pending_stakes};
+
+impl Outlook<'_> {
+    /// Fails if an office would decide the action. It adds money to the books, which one person must not be able to do.
+    fn members_decide(&self, otherwise: BooksError) -> Seen {
+        let charter = self.charter_now()?;
+        let found = charter
+            .spec()
+            .procedure_for(Some(ActionKind::Cycles), &Bill::default());
+        match found.is_some_and(|(_, procedure)| procedure.electorate.is_office()) {
+            true => Err(never(otherwise)),
+            false => Ok(()),
+        }
+    }
+
+    pub(crate) fn cancellation(&self, cancellation: &Cancellation) -> Seen {
+        self.members_decide(BooksError::CancelNeedsMembers)?;
+        cancelling::check(self.deps.storage, cancellation).map_err(never)
+    }
+
+    /// Checks that the stake is waiting, and that the members would be the ones to decide on it.
+    pub(crate) fn stake(&self, stake: &StakeEntry) -> Seen {
+        self.members_decide(BooksError::StakeNeedsDecision)?;
+        pending_stakes::load_exact(self.deps.storage, stake)
+            .map(drop)
+            .map_err(never)
+    }
+
+    /// Whether an earlier action brings a pledge for the cycle. In a currency that gives weight, that pledge comes too late.
+    pub(super) fn accepts_pledge(&self, place: usize, denom: &str) -> Result<bool, Obstacle> {
+        let pledges = |action: &Action| matches!(action, Action::AcceptStake(stake) if stake.amount.denom == denom && !stake.pledge.is_zero());
+        let weighs = self.charter_now()?.spec().weighs_by() == Some(denom);
+        Ok(!weighs && self.earlier(place).any(pledges))
+    }
+
+    /// Checks that money in the books is given only to a group that this one founded.
+    pub(crate) fn budget(&self, group: &str, amount: &[Coin]) -> Seen {
+        let Some(coin) = amount.iter().find(|coin| is_booked(coin)) else {
+            return Ok(());
+        };
+        match querier::founder(&self.deps.querier, group) {
+            Ok(founder) if founder == self.own() => Ok(()),
+            _ => Err(never(BooksError::NotCoins {
+                denom: coin.denom.clone(),
+            })),
+        }
+    }
+}

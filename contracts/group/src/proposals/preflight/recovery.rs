@@ -1,0 +1,68 @@
+//! Checks before the vote on recoveries, and on actions that voters could mistake for one.
+
+use folkmoot_api::books::is_booked;
+
+use crate::action::Action;
+use crate::error::{ContractError, RecoveryError, Refusal};
+use crate::events::coin_list;
+use crate::msg::{Height, Hindrance, SeatId, Warning};
+use crate::proposals::preflight::{Obstacle, Outlook, Seen, never, today};
+use crate::recovery::{finish, start};
+use crate::treasury::queries::{owned, pay_out};
+use crate::wallet::Wallet;
+
+impl Outlook<'_> {
+    pub(crate) fn recovery(&self, seat: SeatId, wallet: &Wallet) -> Result<Wallet, Obstacle> {
+        start::check_wallet(self.deps, self.env, seat, wallet.clone()).map_err(never)
+    }
+
+    pub(crate) fn settlement(&self, seat: SeatId, wallet: Option<&Wallet>) -> Seen {
+        let wallet = wallet.map(|wallet| self.recovery(seat, wallet));
+        let (wallet, height) = (wallet.transpose()?, Height(self.env.block.height));
+        let Err(error) = finish::check(self.deps.storage, self.env, height, seat, wallet.as_ref())
+        else {
+            return Ok(());
+        };
+        // The guardians can still name the wallet during the vote.
+        Err(match error.refusal() {
+            Refusal::Recovery(RecoveryError::NotEndorsed { .. }) => today(Hindrance::Rules)(error),
+            _ => never(error),
+        })
+    }
+
+    /// Adds a warning, with amount and address, for each seat with money that is removed or handed to another holder.
+    pub(crate) fn warn_of_stakes(&self, warnings: &mut Vec<Warning>) -> Result<(), ContractError> {
+        for (place, action) in (0..).zip(self.actions) {
+            let (Action::RemoveSeat { seat }
+            | Action::ChangeSeat {
+                seat,
+                holder: Some(_),
+                ..
+            }) = *action
+            else {
+                continue;
+            };
+            // The treasurer repays money in the books, whatever the pay-out address.
+            let mut coins = owned(self.deps, seat)?;
+            coins.retain(|coin| !is_booked(coin));
+            let coins = coin_list(&coins);
+            if coins.is_empty() {
+                continue;
+            }
+            let reason = match pay_out(self.deps, self.env, seat)?.address {
+                Some(address) => RecoveryError::StakeLeaves {
+                    seat,
+                    coins,
+                    address,
+                },
+                None => RecoveryError::StakeLocked { seat, coins },
+            };
+            warnings.push(Warning {
+                action: place,
+                what: Hindrance::Stake,
+                reason: reason.to_string(),
+            });
+        }
+        Ok(())
+    }
+}

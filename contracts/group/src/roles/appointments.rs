@@ -1,0 +1,437 @@
+//! Fills and vacates roles. A decision can always do both, and a role may also be filled by acclamation or rotation.
+//! Nothing here waits for a particular person, and terms expire without a transaction.
+
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use folkmoot_api::special_rules::is_unlimited_role;
+
+use crate::charter::charter_store::charter_in_force;
+use crate::charter::{CharterSpec, Filling, Role};
+use crate::error::{ContractError, InvitationError, RoleError, SeatError};
+use crate::events::{Event, FoundingEvent, RoleEvent};
+use crate::lifecycle::group::Group;
+use crate::limits::MAX_REPRESENTATIVES;
+use crate::msg::{Height, SeatId, Standing};
+use crate::permission::Caller;
+use crate::proposals::status::moment;
+use crate::roles::reservations;
+use crate::roles::roster::{Desk, Roster, end_role, nomination};
+use crate::roles::rotation::{Turn, turn};
+use crate::seats::active::{gone, live, still_there};
+use crate::seats::seat::Seat;
+
+/// Looks up a role in the current charter.
+pub(crate) fn role(storage: &dyn Storage, name: &str) -> Result<Role, ContractError> {
+    let (_, charter) = charter_in_force(storage)?;
+    let unknown = || RoleError::Unknown { role: name.into() };
+    Ok(charter.spec().role(name).cloned().ok_or_else(unknown)?)
+}
+
+/// Checks that a seat can hold an office: it has not ended and is not a group seat. Any standing qualifies.
+pub(crate) fn persons_seat(storage: &dyn Storage, id: SeatId) -> Result<(), ContractError> {
+    Ok(check_person(id, &live(storage, id)?)?)
+}
+
+const fn check_person(id: SeatId, seat: &Seat) -> Result<(), RoleError> {
+    if seat.is_group() {
+        return Err(RoleError::GroupSeat { seat: id });
+    }
+    Ok(())
+}
+
+/// Checks that the role has a free place, not counting one that `seat` already holds. A holder whose term is over
+/// gives way to a successor.
+pub(crate) fn check_place(
+    roster: &Roster,
+    role: &Role,
+    seat: Option<SeatId>,
+    now: u64,
+) -> Result<(), RoleError> {
+    let others = roster
+        .in_term(now)
+        .filter(|holding| Some(holding.seat) != seat);
+    if others.count() >= role.places as usize {
+        return Err(RoleError::Full {
+            role: role.name.clone(),
+            places: role.places,
+        });
+    }
+    Ok(())
+}
+
+/// Checks that there is room for the seat as an apprentice, and that it doesn't already hold the role.
+pub(crate) fn check_apprentice(
+    roster: &Roster,
+    role: &Role,
+    seat: SeatId,
+    now: u64,
+) -> Result<(), RoleError> {
+    let limit = if role.apprentice { role.places } else { 0 };
+    let others = roster.apprentices.iter().filter(|one| **one != seat);
+    if u32::try_from(others.count()).unwrap_or(u32::MAX) < limit && !roster.is_held_by(seat, now) {
+        return Ok(());
+    }
+    Err(RoleError::Apprentices {
+        role: role.name.clone(),
+        limit,
+    })
+}
+
+/// Checks that there is room for one more representative, not counting the seat itself.
+pub(crate) fn check_representative(
+    roster: &Roster,
+    seat: SeatId,
+    now: u64,
+) -> Result<(), SeatError> {
+    if roster.others(Some(seat), now) < MAX_REPRESENTATIVES {
+        return Ok(());
+    }
+    Err(SeatError::TooMany {
+        limit: MAX_REPRESENTATIVES,
+        what: "representatives",
+    })
+}
+
+/// Gives a seat the role for one term.
+pub(crate) fn fill(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    (role, roster): (&Role, Roster),
+    seat: SeatId,
+    called: bool,
+) -> Result<Response, ContractError> {
+    let now = env.block.time.seconds();
+    let until = role.term.map(|term| term.after(now));
+    fill_until(storage, env, response, (role, roster), seat, until, called)
+}
+
+/// Gives a seat the role until a given time. The caller must check that a place is free. Only a decision of the members can
+/// take a place that is reserved for somebody else.
+#[inline(never)]
+pub(crate) fn fill_until(
+    storage: &mut dyn Storage,
+    env: &Env,
+    mut response: Response,
+    (role, mut roster): (&Role, Roster),
+    seat: SeatId,
+    until: Option<u64>,
+    called: bool,
+) -> Result<Response, ContractError> {
+    let now = env.block.time.seconds();
+    let name = Some(role.name.as_str());
+    let places = role.places as usize;
+    roster.fill(seat, moment(env), until, called);
+    while roster.others(None, now) > places
+        && let Some(predecessor) = roster.longest_overdue(now)
+    {
+        roster.vacate(predecessor, moment(env));
+        response = left_office(response, name, predecessor);
+    }
+    reservations::end(storage, name, Some(seat))?;
+    let free = places.saturating_sub(roster.in_term(now).count());
+    if called && reservations::count(storage, &role.name, now)? > free {
+        let role = role.name.clone();
+        return Err(InvitationError::Reserved { role }.into());
+    }
+    if free == 0 {
+        reservations::end(storage, name, None)?;
+    }
+    if role.filling == Filling::Rotation {
+        roster.offered_at = now;
+    }
+    roster.save(storage, Some(&role.name));
+    Ok(response.add_event(RoleEvent::RoleFilled {
+        role: &role.name,
+        seat,
+        until,
+    }))
+}
+
+/// Action: appoints a seat to a role, or as a representative. `opened_height` is the block in which the proposal
+/// opened.
+pub(crate) fn appoint(
+    deps: &mut DepsMut,
+    env: &Env,
+    mut response: Response,
+    opened_height: Height,
+    id: SeatId,
+    name: Option<&str>,
+    apprentice: bool,
+) -> Result<Response, ContractError> {
+    match still_there(deps.storage, id)? {
+        Some(seat) => check_person(id, &seat)?,
+        None => return Ok(gone(response, id)),
+    }
+    let now = env.block.time.seconds();
+    let mut roster = Roster::load(deps.storage, name)?;
+    let Some(name) = name else {
+        check_representative(&roster, id, now)?;
+        roster.fill(id, moment(env), None, false);
+        roster.save(deps.storage, None);
+        return Ok(response.add_event(Event::RepresentativeAppointed { seat: id }));
+    };
+    let role = role(deps.storage, name)?;
+    if !apprentice {
+        while let Some(seat) = give_way(env, &mut roster, &role, id, opened_height) {
+            response = left_office(response, Some(name), seat);
+        }
+        check_place(&roster, &role, Some(id), now)?;
+        return fill(deps.storage, env, response, (&role, roster), id, false);
+    }
+    if roster
+        .called_since(opened_height, moment(env))
+        .any(|one| one == id)
+    {
+        // The seat has since gained the role itself, so it needs no apprenticeship.
+        return Ok(response);
+    }
+    check_apprentice(&roster, &role, id, now)?;
+    roster.apprentices.retain(|other| *other != id);
+    roster.apprentices.push(id);
+    roster.save(deps.storage, Some(name));
+    Ok(response.add_event(RoleEvent::ApprenticeAppointed {
+        role: name,
+        seat: id,
+    }))
+}
+
+/// Removes and returns the latest holder who [gives way](Roster::gives_way), if the appointee has no empty place.
+/// Otherwise a board or a volunteer could block the members' decision by filling the place first.
+#[inline(never)]
+pub(crate) fn give_way(
+    env: &Env,
+    roster: &mut Roster,
+    role: &Role,
+    appointee: SeatId,
+    opened_height: Height,
+) -> Option<SeatId> {
+    let now = moment(env);
+    if roster.others(Some(appointee), now.at) < role.places as usize {
+        return None;
+    }
+    let holders = roster.holders(now.at).map(|holding| holding.seat);
+    let seat = holders
+        .filter(|seat| *seat != appointee && roster.gives_way(*seat, opened_height))
+        .last()?;
+    roster.vacate(seat, now);
+    Some(seat)
+}
+
+/// Action: removes a seat from a role, or as a representative. It is not an error if the seat has already resigned.
+pub(crate) fn release(
+    deps: &mut DepsMut,
+    env: &Env,
+    response: Response,
+    id: SeatId,
+    name: Option<&str>,
+) -> Result<Response, ContractError> {
+    if let Some(name) = name {
+        role(deps.storage, name)?;
+    }
+    if still_there(deps.storage, id)?.is_none() {
+        return Ok(gone(response, id));
+    }
+    let mut roster = Roster::load(deps.storage, name)?;
+    let left = roster.vacate(id, moment(env));
+    roster.save(deps.storage, name);
+    Ok(match left || name.is_none() {
+        true => left_office(response, name, id),
+        false => response,
+    })
+}
+
+/// Rejects a proposed release if the seat neither holds the role nor is an apprentice.
+pub(crate) fn check_release(
+    storage: &dyn Storage,
+    now: u64,
+    id: SeatId,
+    name: &str,
+) -> Result<(), ContractError> {
+    let roster = Roster::load(storage, Some(name))?;
+    if roster.is_held_by(id, now) || roster.apprentices.contains(&id) {
+        return Ok(());
+    }
+    Err(not_held(id, Some(name)).into())
+}
+
+fn left_office(response: Response, name: Option<&str>, seat: SeatId) -> Response {
+    match name {
+        Some(role) => response.add_event(RoleEvent::RoleEnded { role, seat }),
+        None => response.add_event(Event::RepresentativeReleased { seat }),
+    }
+}
+
+pub(crate) fn not_held(seat: SeatId, role: Option<&str>) -> RoleError {
+    RoleError::NotHeld {
+        seat,
+        office: role.map_or_else(
+            || "the representatives' office".into(),
+            |role| format!("role '{role}'"),
+        ),
+    }
+}
+
+/// Removes an ending seat from all its offices.
+pub(crate) fn leave_all(
+    storage: &mut dyn Storage,
+    env: &Env,
+    charter: &CharterSpec,
+    seat: SeatId,
+) -> Result<(), ContractError> {
+    let roles = charter.roles.iter().map(|role| Some(role.name.as_str()));
+    for name in roles.chain([None]) {
+        let mut roster = Roster::load(storage, name)?;
+        if roster.vacate(seat, moment(env)) {
+            roster.save(storage, name);
+        }
+    }
+    reservations::end(storage, None, Some(seat))?;
+    forget_nominations(storage, charter, seat)
+}
+
+/// Removes a seat's nominations. A nomination is personal, so it ends when the seat ends or changes holder.
+pub(crate) fn forget_nominations(
+    storage: &mut dyn Storage,
+    charter: &CharterSpec,
+    seat: SeatId,
+) -> Result<(), ContractError> {
+    for role in &charter.roles {
+        let mut desk = Desk::load(storage, &role.name)?;
+        let before = desk.nominations.len();
+        desk.nominations.retain(|one| one.seat != seat);
+        if desk.nominations.len() < before {
+            desk.save(storage, &role.name);
+        }
+    }
+    Ok(())
+}
+
+/// Ends the roles that an amendment removed from the charter, and the reservations that no longer fit it. Offers the
+/// first turn in a role that has begun to rotate.
+pub(crate) fn follow_amendment(
+    storage: &mut dyn Storage,
+    env: &Env,
+    before: &CharterSpec,
+    after: &CharterSpec,
+) -> Result<(), ContractError> {
+    for role in &before.roles {
+        let amended = after.role(&role.name);
+        if amended.is_none() {
+            end_role(storage, &role.name, moment(env))?;
+        }
+        if amended.is_none_or(|amended| amended.places < role.places)
+            || is_unlimited_role(after, &role.name)
+        {
+            reservations::end(storage, Some(&role.name), None)?;
+        }
+    }
+    let rotates = |role: &Role| role.filling == Filling::Rotation;
+    for role in &after.roles {
+        if rotates(role) && !before.role(&role.name).is_some_and(rotates) {
+            let mut roster = Roster::load(storage, Some(&role.name))?;
+            roster.offered_at = env.block.time.seconds();
+            roster.save(storage, Some(&role.name));
+        }
+    }
+    Ok(())
+}
+
+fn check_rotation(role: &Role) -> Result<(), RoleError> {
+    match role.filling {
+        Filling::Rotation => Ok(()),
+        other => Err(RoleError::Filling {
+            role: role.name.clone(),
+            filling: other.as_str(),
+            wanted: "rotation",
+        }),
+    }
+}
+
+/// Message from anybody: gives a free place in a role to the next core seat in the rotation.
+///
+/// # Errors
+/// The role doesn't rotate, all places are taken, or no core seat is available.
+#[inline(never)]
+pub fn rotate(mut deps: DepsMut, env: &Env, name: &str) -> Result<Response, ContractError> {
+    Group::ready(&mut deps, env)?;
+    let role = role(deps.storage, name)?;
+    check_rotation(&role)?;
+    let now = env.block.time.seconds();
+    let mut roster = Roster::load(deps.storage, Some(name))?;
+    check_place(&roster, &role, None, now)?;
+    match turn(deps.storage, name, now)? {
+        Turn::Of(seat) => {
+            roster.last = Some(seat);
+            fill(
+                deps.storage,
+                env,
+                Response::new(),
+                (&role, roster),
+                seat,
+                true,
+            )
+        }
+        Turn::Behind(seat) => {
+            roster.last = Some(seat);
+            roster.save(deps.storage, Some(name));
+            Ok(Response::new().add_event(RoleEvent::TurnPassed { role: name, seat }))
+        }
+        Turn::Reserved => Err(InvitationError::Reserved { role: role.name }.into()),
+        Turn::Nobody => Err(RoleError::NobodyInTurn { role: role.name }.into()),
+    }
+}
+
+/// Message from a seat: gives up a role, an apprenticeship, a reservation or a nomination, or passes the seat's turn.
+/// Without a role name, the seat resigns as a representative.
+///
+/// # Errors
+/// The seat has nothing to give up.
+#[inline(never)]
+pub fn resign(
+    deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    caller: Caller,
+    name: Option<&str>,
+) -> Result<Response, ContractError> {
+    let (id, seat) = caller.seat(info)?;
+    let now = env.block.time.seconds();
+    let mut roster = Roster::load(deps.storage, name)?;
+    if roster.vacate(id, moment(env)) {
+        roster.save(deps.storage, name);
+        return Ok(left_office(Response::new(), name, id));
+    }
+    let Some(name) = name else {
+        return Err(not_held(id, name).into());
+    };
+    if reservations::end(deps.storage, Some(name), Some(id))? {
+        return Ok(Response::new().add_event(FoundingEvent::OfficeDeclined {
+            role: name,
+            seat: id,
+        }));
+    }
+    let mut desk = Desk::load(deps.storage, name)?;
+    if nomination(&mut desk, name, id, now).is_ok() {
+        desk.nominations.retain(|one| one.seat != id);
+        desk.save(deps.storage, name);
+        return Ok(Response::new().add_event(RoleEvent::NominationStopped {
+            role: name,
+            seat: id,
+            by: id,
+            reason: "declined",
+        }));
+    }
+    let in_turn = seat.standing() == Standing::Core
+        && check_rotation(&role(deps.storage, name)?).is_ok()
+        && matches!(turn(deps.storage, name, now)?, Turn::Of(next) if next == id);
+    if !in_turn {
+        return Err(not_held(id, Some(name)).into());
+    }
+    roster.last = Some(id);
+    roster.offered_at = now;
+    roster.save(deps.storage, Some(name));
+    Ok(Response::new().add_event(RoleEvent::TurnPassed {
+        role: name,
+        seat: id,
+    }))
+}

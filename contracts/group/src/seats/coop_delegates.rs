@@ -1,0 +1,83 @@
+//! Passes a co-op's vote in a federation from its delegate to its own group.
+//!
+//! The delegate votes until the group has joined, and the same transaction ends the delegate's seat. So the co-op always
+//! has exactly one vote, and the federation has nothing to decide.
+
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+
+use crate::documents::document_store;
+use crate::error::{ContractError, SeatError};
+use crate::events::{Event, VentureEvent};
+use crate::lifecycle::group::Group;
+use crate::msg::{SeatId, SeatSpec};
+use crate::permission::Caller;
+use crate::seats::active::live;
+use crate::seats::seat::Seat;
+use crate::seats::{membership, offers, registry};
+use crate::treasury::books;
+
+fn refused(seat: SeatId) -> ContractError {
+    let why = "only a voting delegate in a federation can offer its seat, and only to a group";
+    SeatError::Change { seat, why }.into()
+}
+
+/// An offer ends with the key that signed it, which may have been stolen.
+fn can_offer(env: &Env, delegate: &Seat, key: &str) -> bool {
+    delegate.is_core() && !delegate.is_group() && delegate.stays(key, env.block.time.seconds())
+}
+
+/// Message from a delegate: offers a group the sender's standing and weight. It replaces the sender's earlier offer.
+///
+/// # Errors
+/// This isn't a federation, the sender has no vote, or the group can't be admitted.
+#[inline(never)]
+pub fn offer(
+    mut deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    caller: Caller,
+    mut spec: SeatSpec,
+) -> Result<Response, ContractError> {
+    Group::ready(&mut deps, env)?;
+    books::check_own_account(deps.storage)?;
+    let (delegate, own) = caller.seat(info)?;
+    let key = info.sender.as_str();
+    if !(document_store::is_federation(deps.storage)?
+        && can_offer(env, &own, key)
+        && spec.holder.is_group())
+    {
+        return Err(refused(delegate));
+    }
+    spec.standing = own.standing;
+    spec.weight = Some(own.fixed);
+    let response = membership::remove_offered(&mut deps, env, Response::new(), delegate)?;
+    let seat = registry::totals(deps.storage)?.next_seat();
+    offers::save(deps.storage, delegate, seat, key.into());
+    let response = response.add_event(VentureEvent::SeatOffered { seat, delegate });
+    membership::admit(&mut deps, env, response, spec)
+}
+
+/// Ends the seat of the delegate, if any, whose offer a group has just accepted.
+#[inline(never)]
+pub(crate) fn retire(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    group: &str,
+) -> Result<Response, ContractError> {
+    let Some((joined, _)) = registry::find_seat(storage, group)? else {
+        return Ok(response);
+    };
+    let Some((seat, key)) = offers::author(storage, joined)? else {
+        return Ok(response);
+    };
+    let delegate = live(storage, seat)?;
+    if !can_offer(env, &delegate, &key) {
+        return Err(refused(seat));
+    }
+    membership::end(storage, env, seat, delegate)?;
+    Ok(response.add_event(Event::SeatLeft {
+        seat,
+        removed: false,
+    }))
+}

@@ -1,0 +1,117 @@
+//! Ties each pending change to the wallet that began it, so that a stolen wallet leaves nothing behind when it is removed.
+//!
+//! A wallet's changes end as soon as its removal is announced, and it can begin no new ones. Nothing therefore has to
+//! happen when the removal takes effect.
+
+use cosmwasm_std::{Coin, Env, MessageInfo, Response, StdResult, Storage};
+
+use crate::error::{ContractError, RecoveryError};
+use crate::events::{Event, TreasuryEvent};
+use crate::msg::SeatId;
+use crate::proposals::status::moment;
+use crate::seats::delegations;
+use crate::seats::keys::{Begun, KeyChange, SeatKeys};
+use crate::seats::own_wallets::OwnWallets;
+use crate::seats::seat::Seat;
+use crate::treasury::cycle_time::clock;
+use crate::treasury::{payouts, stakes};
+
+/// Records that the sender begins a change.
+///
+/// # Errors
+/// The sender's removal is announced.
+pub(crate) fn begin(
+    storage: &mut dyn Storage,
+    env: &Env,
+    info: &MessageInfo,
+    (id, seat): (SeatId, &Seat),
+    change: KeyChange,
+) -> Result<(), ContractError> {
+    let Some(own) = seat.wallets() else {
+        return Ok(());
+    };
+    // A change that several wallets signed belongs to none of them.
+    let by = match own.signatures() {
+        1 => info.sender.as_str(),
+        _ => "",
+    };
+    if own.is_leaving(by) {
+        return Err(RecoveryError::Dropping { key: by.into() }.into());
+    }
+    let (at, by) = (env.block.time.seconds(), by.into());
+    let mut keys = SeatKeys::load(storage, at, id)?;
+    keys.begun.retain(|begun| {
+        let is_pending = match &begun.change {
+            KeyChange::Offer(key) => own.offered(key).is_some(),
+            KeyChange::Removal(key) => own.is_leaving(key),
+            KeyChange::Pledge(denom) => stakes::has_pledge(storage, id, denom).unwrap_or(true),
+            _ => true,
+        };
+        is_pending && begun.change != change
+    });
+    keys.begun.push(Begun { change, by, at });
+    keys.save(storage, id);
+    Ok(())
+}
+
+/// Ends the pending changes that a wallet began. An offer or pay-out address of unknown origin ends too.
+pub(super) fn end_changes_of(
+    storage: &mut dyn Storage,
+    env: &Env,
+    (id, own): (SeatId, &mut OwnWallets),
+    key: &str,
+) -> Result<Response, ContractError> {
+    let now = env.block.time.seconds();
+    let mut keys = SeatKeys::load(storage, now, id)?;
+    let began = |change: KeyChange| keys.begun(&change).map(|begun| begun.by == key);
+    own.offered
+        .retain(|wallet| began(KeyChange::Offer(wallet.key().into())) == Some(false));
+    own.dropping
+        .retain(|(wallet, _)| began(KeyChange::Removal(wallet.key().into())) != Some(true));
+    if began(KeyChange::PayOut) != Some(false) {
+        payouts::cut_off(storage, now, id, false)?;
+    }
+    let mut response = Response::new();
+    if began(KeyChange::Delegation) == Some(true) && delegations::end(storage, moment(env), id)? {
+        response = response.add_event(Event::DelegationChanged {
+            seat: id,
+            to: None,
+            until: 0,
+        });
+    }
+    for begun in &keys.begun {
+        if let KeyChange::Pledge(denom) = &begun.change
+            && begun.by == key
+            && stakes::has_pledge(storage, id, denom)?
+        {
+            let now = clock(storage, env)?;
+            response = response.add_event(TreasuryEvent::StakePledged {
+                seat: id,
+                cycle: stakes::pledge(storage, now, id, denom, 0)?,
+                amount: &Coin::new(0u128, denom),
+            });
+        }
+    }
+    if began(KeyChange::Plan) == Some(true) {
+        keys.next_plan = None;
+        keys.save(storage, id);
+    }
+    Ok(response)
+}
+
+/// Removes expired offers from a seat that was loaded. The caller saves the seat.
+pub(crate) fn forget_expired_offers(
+    storage: &dyn Storage,
+    now: u64,
+    id: SeatId,
+    seat: &mut Seat,
+) -> StdResult<()> {
+    if let Ok(own) = seat.wallets_mut(id)
+        && !own.offered.is_empty()
+    {
+        let keys = SeatKeys::load(storage, now, id)?;
+        let is_valid = |key: &str| keys.offer_expiry(key).is_none_or(|until| now < until);
+        own.offered.retain(|wallet| is_valid(wallet.key()));
+    }
+    Ok(())
+}

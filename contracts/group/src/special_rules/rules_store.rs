@@ -1,0 +1,72 @@
+//! Stores the special rules. Each version of the charter points to its record, so a proposal reads both from the same
+//! instant, and a group without special rules reads nothing more.
+
+use cosmwasm_std::{Env, Response, Storage};
+use folkmoot_api::changes::merge_special_rules;
+use folkmoot_api::special_rules::SpecialRules;
+
+use crate::action::{Action, ActionError};
+use crate::charter::charter_store::{Version, attach_special_rules, charter_version};
+use crate::charter::merging::as_replacement;
+use crate::error::ContractError;
+use crate::events::SpecialRuleEvent;
+use crate::roles::holdover;
+use crate::table::Table;
+
+/// By the version of the charter with which they were adopted.
+const RECORDS: Table<u32, SpecialRules> = Table::new("<");
+
+/// Returns the special rules that go with a version of the charter.
+#[inline(never)]
+pub(crate) fn of(storage: &dyn Storage, version: &Version) -> Result<SpecialRules, ContractError> {
+    Ok(match version.special_rules {
+        Some(adopted) => RECORDS.load(storage, adopted)?,
+        None => SpecialRules::default(),
+    })
+}
+
+/// Returns the special rules in force.
+#[inline(never)]
+pub(crate) fn load(storage: &dyn Storage) -> Result<SpecialRules, ContractError> {
+    of(storage, &charter_version(storage, None)?)
+}
+
+/// Validates and stores the special rules of the charter that has just come into force.
+#[inline(never)]
+pub(crate) fn set(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    rules: &SpecialRules,
+) -> Result<Response, ContractError> {
+    let in_force = attach_special_rules(storage)?;
+    rules.check(in_force.charter.spec())?;
+    let version = in_force.number;
+    RECORDS.save(storage, version, rules);
+    holdover::apply(storage, env, &rules.holdover)?;
+    Ok(response.add_event(SpecialRuleEvent::SpecialRulesChanged { version }))
+}
+
+/// Checks that the special rules fit the charter after an action, whichever of the two it changes. Returns the new
+/// special rules, if it changes them.
+#[inline(never)]
+pub(crate) fn check_change(
+    storage: &dyn Storage,
+    action: &Action,
+) -> Result<Option<SpecialRules>, ContractError> {
+    let changes = match action {
+        Action::ChangeRules { changes, .. } => changes.as_slice(),
+        Action::AmendCharter { .. } => &[],
+        _ => return Ok(None),
+    };
+    let current = load(storage)?;
+    let new = merge_special_rules(&current, changes).map_err(ActionError::Change)?;
+    let rules = new.as_ref().unwrap_or(&current);
+    if !rules.is_empty() {
+        let replacement = as_replacement(storage, action)?;
+        if let Action::AmendCharter { charter, .. } = replacement.as_ref().unwrap_or(action) {
+            rules.check(charter)?;
+        }
+    }
+    Ok(new)
+}

@@ -1,0 +1,249 @@
+//! How money in a bank becomes a [stake in the books](folkmoot_api::funding). A stake can be taken back without a vote, so
+//! an invented one would empty the bank account. Every member therefore gets the chance to stop it.
+
+use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
+use folkmoot_api::books::TREASURER_ROLE;
+use folkmoot_api::funding::{PendingStake, StakeEntry, StakeStage};
+
+use crate::charter::charter_store::charter_in_force;
+use crate::error::{BooksError, ContractError, PermissionError, TreasuryError};
+use crate::events::{FundingEvent, TreasuryEvent};
+use crate::lifecycle::group::Group;
+use crate::limits::{MAX_STAKED_DENOMS, STAKE_NOTICE_SECONDS};
+use crate::msg::{Height, ProposalId, SeatId};
+use crate::permission::{Caller, check_role};
+use crate::proposals::proposal_store;
+use crate::seats::active::live;
+use crate::seats::registry;
+use crate::treasury::cycle_time::clock;
+use crate::treasury::{books, ledger, pending_stakes, stakes};
+
+/// Message: records a stake. A treasurer's record of another member's stake is also its confirmation.
+#[inline(never)]
+pub(crate) fn record(
+    mut deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    caller: Caller,
+    seat: SeatId,
+    amount: Coin,
+    pledge: Uint128,
+) -> Result<Response, ContractError> {
+    Group::ready(&mut deps, env)?;
+    let storage = deps.storage;
+    books::check_own_account(storage)?;
+    let (by, sender) = caller.seat(info)?;
+    if by != seat {
+        books::check_keeps_books(storage, env, by, &sender)?;
+    }
+    let stake = StakeEntry::new(seat, amount, pledge, Height(env.block.height));
+    check_new(storage, &stake, by)?;
+    let mut response = Response::new().add_event(FundingEvent::StakeRecorded {
+        seat,
+        by,
+        amount: &stake.amount,
+    });
+    let mut pending = PendingStake::new(stake, by, env.block.time.seconds());
+    if let Some(by) = pending_stakes::contested_by(storage, seat)? {
+        pending.stage = StakeStage::Contested { by };
+    } else if by != seat && check_needs_no_decision(storage, &pending.stake).is_ok() {
+        response = start_notice(env, response, &mut pending, by);
+    }
+    pending_stakes::save(storage, &pending);
+    Ok(response)
+}
+
+/// Checks everything that could keep the stake from counting later.
+fn check_new(storage: &dyn Storage, stake: &StakeEntry, by: SeatId) -> Result<(), ContractError> {
+    let seat = stake.seat;
+    if live(storage, seat)?.is_group() {
+        return Err(PermissionError::GroupSeat { seat }.into());
+    }
+    books::check_denom(&stake.amount.denom)?;
+    let amount = ledger::amount_of(&stake.amount)?;
+    let limit = u64::MAX;
+    if amount > u128::from(limit) {
+        return Err(BooksError::StakeTooLarge { amount, limit }.into());
+    }
+    let pledgeable = if by == seat { amount } else { 0 };
+    if stake.pledge.u128() > pledgeable {
+        return Err(BooksError::StakePledge.into());
+    }
+    if pending_stakes::may_load(storage, seat)?.is_some() {
+        return Err(BooksError::StakeWaiting.into());
+    }
+    let limit = MAX_STAKED_DENOMS;
+    if stakes::of_seat(storage, seat)?.len() >= limit {
+        return Err(TreasuryError::TooManyDenoms { limit }.into());
+    }
+    Ok(())
+}
+
+fn check_needs_no_decision(storage: &dyn Storage, stake: &StakeEntry) -> Result<(), ContractError> {
+    let (_, charter) = charter_in_force(storage)?;
+    match charter.spec().stake_needs_decision(&stake.amount) {
+        true => Err(BooksError::StakeNeedsDecision.into()),
+        false => Ok(()),
+    }
+}
+
+fn start_notice(env: &Env, response: Response, pending: &mut PendingStake, by: SeatId) -> Response {
+    let counts_at = env
+        .block
+        .time
+        .seconds()
+        .saturating_add(STAKE_NOTICE_SECONDS);
+    pending.stage = StakeStage::Confirmed { counts_at };
+    response.add_event(FundingEvent::StakeConfirmed {
+        seat: pending.stake.seat,
+        by,
+        counts_at,
+    })
+}
+
+/// Message: confirms that another member's money has arrived.
+#[inline(never)]
+pub(crate) fn confirm(
+    mut deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    caller: Caller,
+    stake: &StakeEntry,
+) -> Result<Response, ContractError> {
+    Group::ready(&mut deps, env)?;
+    let storage = deps.storage;
+    let (by, sender) = caller.seat(info)?;
+    if by == stake.seat {
+        return Err(BooksError::OwnEntry.into());
+    }
+    let is_treasurers = check_role(storage, env, TREASURER_ROLE, stake.seat).is_ok();
+    if !(is_treasurers && sender.is_core()) {
+        books::check_keeps_books(storage, env, by, &sender)?;
+    }
+    let mut pending = pending_stakes::load_exact(storage, stake)?;
+    match pending.stage {
+        StakeStage::Recorded {} => check_needs_no_decision(storage, stake)?,
+        StakeStage::Contested { .. } => return Err(BooksError::StakeNeedsDecision.into()),
+        _ => return Err(BooksError::NotPending.into()),
+    }
+    let response = start_notice(env, Response::new(), &mut pending, by);
+    pending_stakes::save(storage, &pending);
+    Ok(response)
+}
+
+/// Message: leaves a waiting stake to a decision.
+#[inline(never)]
+pub(crate) fn contest(
+    deps: DepsMut,
+    info: &MessageInfo,
+    caller: Caller,
+    seat: SeatId,
+) -> Result<Response, ContractError> {
+    let (by, _) = caller.seat(info)?;
+    let mut pending = pending_stakes::load(deps.storage, seat)?;
+    if matches!(pending.stage, StakeStage::Contested { .. }) {
+        return Err(BooksError::StakeNeedsDecision.into());
+    }
+    pending.stage = StakeStage::Contested { by };
+    pending_stakes::save(deps.storage, &pending);
+    pending_stakes::mark_contested(deps.storage, seat, by);
+    Ok(Response::new().add_event(FundingEvent::StakeContested { seat, by }))
+}
+
+/// Message: removes a waiting stake. If any member could, one member could undo the decision that accepts it.
+#[inline(never)]
+pub(crate) fn discard(
+    deps: DepsMut,
+    info: &MessageInfo,
+    caller: Caller,
+    seat: SeatId,
+) -> Result<Response, ContractError> {
+    let (by, _) = caller.seat(info)?;
+    let pending = pending_stakes::load(deps.storage, seat)?;
+    if by != seat && by != pending.recorded_by {
+        return Err(BooksError::NotOwnStake.into());
+    }
+    pending_stakes::remove(deps.storage, seat);
+    Ok(Response::new().add_event(FundingEvent::StakeDiscarded { seat, by }))
+}
+
+/// Returns when a stake will count without a decision, in Unix seconds.
+fn counts_at(storage: &dyn Storage, pending: &PendingStake) -> Result<u64, ContractError> {
+    match pending.stage {
+        StakeStage::Confirmed { counts_at } => {
+            books::check_own_account(storage)?;
+            check_needs_no_decision(storage, &pending.stake)?;
+            Ok(counts_at)
+        }
+        StakeStage::Contested { .. } => Err(BooksError::StakeNeedsDecision.into()),
+        _ => Err(BooksError::StakeNotDue.into()),
+    }
+}
+
+/// Message from anybody: counts a stake that nobody has contested during its notice.
+#[inline(never)]
+pub(crate) fn count(deps: DepsMut, env: &Env, seat: SeatId) -> Result<Response, ContractError> {
+    let pending = pending_stakes::load(deps.storage, seat)?;
+    if env.block.time.seconds() < counts_at(deps.storage, &pending)? {
+        return Err(BooksError::StakeNotDue.into());
+    }
+    add_to_books(deps.storage, env, Response::new(), &pending.stake)
+}
+
+/// Action: counts a stake at once. A stake that has counted or was discarded during the vote doesn't hold up the other
+/// actions.
+pub(crate) fn accept(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    decision: ProposalId,
+    stake: &StakeEntry,
+) -> Result<Response, ContractError> {
+    if proposal_store::load(storage, decision)?
+        .decided_by()
+        .is_office()
+    {
+        return Err(BooksError::StakeNeedsDecision.into());
+    }
+    if pending_stakes::load_exact(storage, stake).is_err() {
+        return Ok(response);
+    }
+    books::check_own_account(storage)?;
+    pending_stakes::clear_contested(storage, stake.seat);
+    add_to_books(storage, env, response, stake)
+}
+
+fn add_to_books(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    stake: &StakeEntry,
+) -> Result<Response, ContractError> {
+    let seat = stake.seat;
+    let denom = stake.amount.denom.as_str();
+    let amount = ledger::amount_of(&stake.amount)?;
+    let now = clock(storage, env)?;
+    pending_stakes::remove(storage, seat);
+    ledger::record_gift(storage, &stake.amount, false)?;
+    stakes::put(storage, now, seat, (denom, amount), (true, usize::MAX))?;
+    let response = response.add_event(TreasuryEvent::StakeReceived {
+        seat,
+        coins: std::slice::from_ref(&stake.amount),
+    });
+    if registry::load(storage, seat)?.has_left() {
+        stakes::release_one(storage, now, seat, denom)?;
+        return Ok(response);
+    }
+    if stake.pledge.is_zero() {
+        return Ok(response);
+    }
+    let earlier = stakes::load(storage, seat, denom)?.pledge;
+    let total = earlier
+        .map_or(0, |pledge| pledge.amount)
+        .saturating_add(stake.pledge.u128());
+    Ok(response.add_event(TreasuryEvent::StakePledged {
+        seat,
+        cycle: stakes::pledge(storage, now, seat, denom, total)?,
+        amount: &Coin::new(total, denom),
+    }))
+}

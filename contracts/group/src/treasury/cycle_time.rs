@@ -1,0 +1,21 @@
+//! The time against which cycle ends are compared.
+
+use cosmwasm_std::{Env, Storage};
+use folkmoot_rules::Moment;
+
+use crate::error::ContractError;
+use crate::lifecycle::group::Group;
+use crate::proposals::status::moment;
+
+/// Returns the current block's moment, or the maximum time once the group's sunset has passed, because all cycles end
+/// with the group.
+pub(crate) fn clock(storage: &dyn Storage, env: &Env) -> Result<Moment, ContractError> {
+    let now = moment(env);
+    Ok(match Group::load(storage)?.is_over(env) {
+        true => Moment {
+            at: u64::MAX,
+            ..now
+        },
+        false => now,
+    })
+}

@@ -1,0 +1,105 @@
+//! Finds the next message that the books are waiting for, so that a relayer needs one query to keep them up to date.
+
+use cosmwasm_std::{Deps, Env, Storage};
+use folkmoot_api::books::currency;
+use folkmoot_api::funding::StakeStage;
+
+use crate::charter::charter_store::charter_in_force;
+use crate::error::ContractError;
+use crate::joint_books::settlement;
+use crate::lifecycle::ended::has_ended;
+use crate::lifecycle::group::Group;
+use crate::msg::{BooksStep, Claimant, ExecuteMsg};
+use crate::querier;
+use crate::recovery::freeze;
+use crate::treasury::{books, budgets, ledger, pending_stakes, stakes};
+
+/// The earliest of the steps that have been offered.
+struct Earliest(Option<BooksStep>);
+
+impl Earliest {
+    #[inline(never)]
+    fn offer(&mut self, at: u64, message: ExecuteMsg) {
+        if self.0.as_ref().is_none_or(|step| at < step.at) {
+            self.0 = Some(BooksStep::new(at, message));
+        }
+    }
+}
+
+pub(crate) fn next(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractError> {
+    let storage = deps.storage;
+    let mut earliest = Earliest(settlement::next_step(storage, env)?);
+    for entry in ledger::booked(storage) {
+        let (denom, sums) = entry?;
+        let reserved = sums.reserved.unwrap_or_default();
+        if reserved.claims > 0 {
+            offer_claim(storage, env, &mut earliest)?;
+        }
+        if reserved.pools > 0 {
+            for unsettled in stakes::unsettled(storage, &denom, reserved.cycles) {
+                let (seat, cycle) = unsettled?;
+                let at = stakes::cycle(storage, &denom, cycle)?.ends_at;
+                let denom = denom.clone();
+                earliest.offer(at, ExecuteMsg::Settle { seat, denom });
+            }
+        }
+    }
+    offer_stakes(storage, &mut earliest)?;
+    if let Some(budget) = budgets::own(storage)?
+        && !ledger::balance(storage, &budget.received.denom)?.is_zero()
+    {
+        let end = match has_ended(storage, env)? {
+            true => Some(0),
+            false => Group::load(storage)?.sunset,
+        };
+        let from_cycle = querier::cycle_budget(&deps.querier, &budget.parent, env);
+        for at in [end, from_cycle.map(|part| part.returns_at)]
+            .into_iter()
+            .flatten()
+        {
+            let denoms = vec![budget.received.denom.clone()];
+            earliest.offer(at, ExecuteMsg::WindUp { denoms });
+        }
+    }
+    Ok(earliest.0)
+}
+
+/// Offers the stakes that will count without a decision. The charter is large, so all of them share one copy.
+fn offer_stakes(storage: &dyn Storage, earliest: &mut Earliest) -> Result<(), ContractError> {
+    if pending_stakes::list(storage, None).next().is_none()
+        || books::check_own_account(storage).is_err()
+    {
+        return Ok(());
+    }
+    let (_, charter) = charter_in_force(storage)?;
+    for pending in pending_stakes::list(storage, None) {
+        let pending = pending?;
+        if let StakeStage::Confirmed { counts_at } = pending.stage
+            && !charter.spec().stake_needs_decision(&pending.stake.amount)
+        {
+            let seat = pending.stake.seat;
+            earliest.offer(counts_at, ExecuteMsg::CountStake { seat });
+        }
+    }
+    Ok(())
+}
+
+/// Offers the first claim in the books that can be paid now.
+fn offer_claim(
+    storage: &dyn Storage,
+    env: &Env,
+    earliest: &mut Earliest,
+) -> Result<(), ContractError> {
+    for claim in ledger::all_claims(storage) {
+        let ((key, denom), _) = claim?;
+        if let Some(seat) = ledger::claimant_seat(&key)
+            && currency(&denom).is_some()
+            && freeze::check(storage, env, seat).is_ok()
+        {
+            let claimant = Claimant::Seat(seat);
+            earliest.offer(0, ExecuteMsg::PayClaim { claimant, denom });
+            break;
+        }
+    }
+    Ok(())
+}

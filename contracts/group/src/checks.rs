@@ -13,7 +13,7 @@ use crate::msg::Text;
 
 /// The context for validating an action: which group will execute it, and when it is proposed.
 #[derive(Clone, Copy)]
-pub(crate) struct Place<'a> {
+pub(crate) struct ValidationContext<'a> {
     pub(crate) api: &'a dyn Api,
     pub(crate) now: u64,
     /// The address of the group that will execute the action.
@@ -42,7 +42,7 @@ pub(crate) fn check_title(title: &str) -> Result<(), ContractError> {
 }
 
 /// Validates a proposal's text as submitted.
-pub(crate) fn check_given(text: &Text) -> Result<(), ContractError> {
+pub(crate) fn check_submitted_text(text: &Text) -> Result<(), ContractError> {
     match text {
         Text::None => Ok(()),
         Text::Stored(text) | Text::Carried(text) => check_text(text),
@@ -63,7 +63,7 @@ fn check_text(text: &str) -> Result<(), ContractError> {
 }
 
 /// Validates the text of a concern or of its answer.
-pub(crate) fn check_concern(text: &str) -> Result<(), ContractError> {
+pub(crate) fn check_concern_text(text: &str) -> Result<(), ContractError> {
     if text.is_empty() || text.len() > MAX_CONCERN {
         return Err(HouseError::Text {
             limit: MAX_CONCERN,

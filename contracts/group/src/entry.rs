@@ -10,7 +10,7 @@ use crate::error::ContractError;
 use crate::json::Json;
 use crate::msg::{AnyQuery, GroupMsg};
 use crate::permission::authorise;
-use crate::query::{answer, answer_added};
+use crate::query::{dispatch_added_query, dispatch_query};
 
 /// Executes a message if the sender is allowed to send it.
 ///
@@ -34,8 +34,8 @@ pub fn execute(
 #[cfg_attr(not(feature = "library"), entry_point)]
 pub fn query(deps: Deps, env: Env, Json(msg): Json<AnyQuery>) -> StdResult<Binary> {
     let answer = match msg {
-        AnyQuery::Base(msg) => answer(deps, &env, msg),
-        AnyQuery::Added(msg) => answer_added(deps, &env, msg),
+        AnyQuery::Base(msg) => dispatch_query(deps, &env, msg),
+        AnyQuery::Added(msg) => dispatch_added_query(deps, &env, msg),
     };
     answer.map_err(|error| StdError::msg(error.to_string()))
 }

@@ -13,7 +13,7 @@ use crate::msg::{ExecuteMsg, GroupMsg, SeatId, Standing};
 use crate::roles::roster::Roster;
 use crate::seats::own_wallets::OwnWallets;
 use crate::seats::registry::find_seat;
-use crate::seats::seat::{Seat, no_wallets};
+use crate::seats::seat::{Seat, no_wallets_error};
 
 /// The sender of a message, in as much detail as the handler needs.
 pub enum Caller {
@@ -31,7 +31,7 @@ impl Caller {
     pub fn seat(self, info: &MessageInfo) -> Result<(SeatId, Seat), PermissionError> {
         match self {
             Self::Seat(id, seat) => Ok((id, *seat)),
-            Self::Anybody => Err(not_a_member(info)),
+            Self::Anybody => Err(not_a_member_error(info)),
         }
     }
 }
@@ -57,7 +57,7 @@ pub(crate) fn authorise(
     info: &MessageInfo,
     msg: &GroupMsg,
 ) -> Result<Caller, ContractError> {
-    check_coins(info, msg)?;
+    check_attached_coins(info, msg)?;
     let permission = msg.permission();
     match permission {
         Permission::Anybody | Permission::OtherGroup => Ok(Caller::Anybody),
@@ -82,10 +82,10 @@ pub(crate) fn authorise(
             .into())
         }
         Permission::Proposer => match acting_seat(deps, env, info) {
-            Err(error) if is_not_a_member(&error) => Ok(Caller::Anybody),
+            Err(error) if is_not_a_member_error(&error) => Ok(Caller::Anybody),
             Err(error) => Err(error),
             Ok((id, seat)) => {
-                check_seat(deps, env, msg, id, &seat)?;
+                check_seat_may_send(deps, env, msg, id, &seat)?;
                 Ok(Caller::Seat(id, Box::new(seat)))
             }
         },
@@ -96,13 +96,13 @@ pub(crate) fn authorise(
         | Permission::KeysSeat
         | Permission::Representative => {
             let (id, seat) = acting_seat(deps, env, info)?;
-            check_seat(deps, env, msg, id, &seat)?;
+            check_seat_may_send(deps, env, msg, id, &seat)?;
             Ok(Caller::Seat(id, Box::new(seat)))
         }
     }
 }
 
-fn check_coins(info: &MessageInfo, msg: &GroupMsg) -> Result<(), PermissionError> {
+fn check_attached_coins(info: &MessageInfo, msg: &GroupMsg) -> Result<(), PermissionError> {
     let needs_coins = match msg.base() {
         Some(ExecuteMsg::Contribute {}) => Some("contribute"),
         Some(ExecuteMsg::Stake {}) => Some("stake"),
@@ -120,14 +120,14 @@ fn check_coins(info: &MessageInfo, msg: &GroupMsg) -> Result<(), PermissionError
     }
 }
 
-const fn is_not_a_member(error: &ContractError) -> bool {
+const fn is_not_a_member_error(error: &ContractError) -> bool {
     matches!(
         error.refusal(),
         Refusal::Permission(PermissionError::NotAMember { .. })
     )
 }
 
-pub(crate) fn not_a_member(info: &MessageInfo) -> PermissionError {
+pub(crate) fn not_a_member_error(info: &MessageInfo) -> PermissionError {
     PermissionError::NotAMember {
         sender: info.sender.to_string(),
     }
@@ -138,7 +138,7 @@ fn acting_seat(deps: Deps, env: &Env, info: &MessageInfo) -> Result<(SeatId, Sea
     let sender = info.sender.as_str();
     let (id, seat) = find_seat(deps.storage, sender)?
         .filter(|(_, seat)| seat.acts(sender, env.block.time.seconds()))
-        .ok_or_else(|| not_a_member(info))?;
+        .ok_or_else(|| not_a_member_error(info))?;
     match seat.wallets().map(OwnWallets::signatures) {
         Some(needed @ 2..) => Err(PermissionError::NeedsSignatures { seat: id, needed }.into()),
         _ => Ok((id, seat)),
@@ -146,7 +146,7 @@ fn acting_seat(deps: Deps, env: &Env, info: &MessageInfo) -> Result<(SeatId, Sea
 }
 
 /// Checks that a seat may send the message.
-pub(crate) fn check_seat(
+pub(crate) fn check_seat_may_send(
     deps: Deps,
     env: &Env,
     msg: &GroupMsg,
@@ -156,7 +156,7 @@ pub(crate) fn check_seat(
     let permission = msg.permission();
     if permission == Permission::CoreSeat
         && seat.standing() != Standing::Core
-        && !reviews_as_officer(deps.storage, env, msg, seat_id)?
+        && !is_officer_reviewing_entry(deps.storage, env, msg, seat_id)?
     {
         return Err(PermissionError::NotCore {
             seat: seat_id,
@@ -172,7 +172,7 @@ pub(crate) fn check_seat(
             PermissionError::GroupSeat { seat: seat_id }
         }
         Permission::KeysSeat if seat.wallets().is_none() => {
-            return Err(no_wallets(seat_id).into());
+            return Err(no_wallets_error(seat_id).into());
         }
         Permission::Representative
             if !Roster::load(deps.storage, None)?.is_held_by(seat_id, env.block.time.seconds()) =>
@@ -185,7 +185,7 @@ pub(crate) fn check_seat(
 }
 
 /// A federation's voters may all be groups, so its officers can confirm or discard an entry without having a vote.
-fn reviews_as_officer(
+fn is_officer_reviewing_entry(
     storage: &dyn Storage,
     env: &Env,
     msg: &GroupMsg,
@@ -200,11 +200,11 @@ fn reviews_as_officer(
     }
     let (_, charter) = charter_in_force(storage)?;
     let mut roles = charter.spec().roles.iter();
-    Ok(roles.any(|role| check_role(storage, env, &role.name, seat).is_ok()))
+    Ok(roles.any(|role| check_holds_role(storage, env, &role.name, seat).is_ok()))
 }
 
 /// Checks that a seat currently holds a role.
-pub(crate) fn check_role(
+pub(crate) fn check_holds_role(
     storage: &dyn Storage,
     env: &Env,
     role: &str,

@@ -30,13 +30,13 @@ pub(crate) fn contract_info(
     })
 }
 
-pub(crate) fn checksum(querier: &QuerierWrapper, code_id: u64) -> StdResult<HexBinary> {
+pub(crate) fn code_checksum(querier: &QuerierWrapper, code_id: u64) -> StdResult<HexBinary> {
     let info = querier.query::<Tree>(&WasmQuery::CodeInfo { code_id }.into())?;
     Ok(info.field("checksum")?)
 }
 
 /// Returns a group's number of core seats.
-pub(crate) fn members(querier: &QuerierWrapper, group: &str) -> StdResult<u64> {
+pub(crate) fn core_seat_count(querier: &QuerierWrapper, group: &str) -> StdResult<u64> {
     Ok(ask(querier, group, &QueryMsg::Group {})?.field("core_seats")?)
 }
 
@@ -46,7 +46,7 @@ pub(crate) fn founder(querier: &QuerierWrapper, group: &str) -> StdResult<String
 }
 
 /// Returns how many proposals a group has opened, which is also the id of its newest.
-pub(crate) fn proposals(querier: &QuerierWrapper, group: &str) -> StdResult<ProposalId> {
+pub(crate) fn proposal_count(querier: &QuerierWrapper, group: &str) -> StdResult<ProposalId> {
     Ok(ask(querier, group, &QueryMsg::Group {})?.field("proposals")?)
 }
 
@@ -56,7 +56,7 @@ pub(crate) fn lead_time(querier: &QuerierWrapper, group: &str) -> StdResult<Seco
 }
 
 /// Returns the SHA-256 hash of the latest version of a group's document.
-pub(crate) fn document(
+pub(crate) fn document_hash(
     querier: &QuerierWrapper,
     group: &str,
     kind: &DocumentKind,
@@ -69,7 +69,7 @@ pub(crate) fn document(
 }
 
 /// Returns the current title, content hash and version of a group's proposal.
-pub(crate) fn proposal(
+pub(crate) fn proposal_title_hash_and_version(
     querier: &QuerierWrapper,
     group: &str,
     proposal: ProposalId,
@@ -83,7 +83,7 @@ pub(crate) fn proposal(
 }
 
 /// Returns the status of a group's proposal.
-pub(crate) fn status(
+pub(crate) fn proposal_status(
     querier: &QuerierWrapper,
     group: &str,
     proposal: ProposalId,
@@ -92,7 +92,7 @@ pub(crate) fn status(
 }
 
 /// Returns the status and the outcome of a group's proposal.
-pub(crate) fn result(
+pub(crate) fn proposal_status_and_outcome(
     querier: &QuerierWrapper,
     group: &str,
     proposal: ProposalId,
@@ -102,7 +102,7 @@ pub(crate) fn result(
 }
 
 /// Returns the actions of a group's proposal.
-pub(crate) fn actions(
+pub(crate) fn proposal_actions(
     querier: &QuerierWrapper,
     group: &str,
     proposal: ProposalId,
@@ -146,13 +146,20 @@ pub(crate) fn mirror_of(
 }
 
 /// Returns since when a proxy has been waiting for its partner's site. Fails for a group on this chain.
-pub(crate) fn unanswered_since(querier: &QuerierWrapper, proxy: &str) -> StdResult<Option<u64>> {
+pub(crate) fn proxy_unanswered_since(
+    querier: &QuerierWrapper,
+    proxy: &str,
+) -> StdResult<Option<u64>> {
     let msg = br#"{"position":{}}"#.to_vec();
     Ok(smart(querier, proxy, msg.into())?.field("unanswered_since")?)
 }
 
 /// Returns a group's balance in a denomination, or the maximum if it isn't among the first ones.
-pub(crate) fn balance(querier: &QuerierWrapper, group: &str, denom: &str) -> StdResult<Uint256> {
+pub(crate) fn group_balance(
+    querier: &QuerierWrapper,
+    group: &str,
+    denom: &str,
+) -> StdResult<Uint256> {
     let first_page = QueryMsg::Sums {
         start_after: None,
         limit: None,
@@ -186,7 +193,7 @@ pub(crate) fn cycle_budget(
 
 /// Asks the ballot box for `vote` or `winners`. The query is written out, to keep the encoder of all the box's queries
 /// out of the wasm. An address needs no escaping.
-pub(crate) fn ballot_box(
+pub(crate) fn query_ballot_box(
     querier: &QuerierWrapper,
     ballot_box: &str,
     query: &str,

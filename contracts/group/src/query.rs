@@ -2,7 +2,7 @@
 //!
 //! Lists are bare arrays, so the length of a page is the only sign that more follows. A page has the requested length
 //! (30 by default, 100 at most), and only the last page is shorter. A filtered list therefore keeps reading until its
-//! page is full (see [`walk`](crate::storage::walk)). The only entries that any list skips are seats and ballots.
+//! page is full (see [`walk`](crate::storage::collect_filtered_page)). The only entries that any list skips are seats and ballots.
 
 use cosmwasm_std::{Binary, Deps, Env, StdError};
 
@@ -16,14 +16,16 @@ use crate::{
     seats, special_rules, treasury,
 };
 
-/// Like [`answer`], for the queries that were added later.
-pub(crate) fn answer_added(
+/// Like [`dispatch_query`], for the queries that were added later.
+pub(crate) fn dispatch_added_query(
     deps: Deps,
     env: &Env,
     msg: GroupQuery,
 ) -> Result<Binary, ContractError> {
     Ok(match msg {
-        GroupQuery::SilentGroups {} => binary(&joint_voting::silence::list(deps.storage)?),
+        GroupQuery::SilentGroups {} => {
+            binary(&joint_voting::silence::list_silent_groups(deps.storage)?)
+        }
         GroupQuery::Founding {} => binary(&roles::queries::founding(deps, env)?),
         GroupQuery::HasBallots { proposal } => {
             binary(&joint_voting::silence::has_ballots(deps, env, proposal)?)
@@ -31,11 +33,12 @@ pub(crate) fn answer_added(
         GroupQuery::Accounts {} => {
             binary(&crate::joint_books::venture::accounts(deps.storage, env)?)
         }
-        GroupQuery::CycleBudget { committee } => {
-            binary(&treasury::budgets::from_cycle(deps.storage, &committee)?)
-        }
+        GroupQuery::CycleBudget { committee } => binary(&treasury::budgets::budget_from_cycle(
+            deps.storage,
+            &committee,
+        )?),
         GroupQuery::SpecialRules {} => binary(&special_rules::rules_store::load(deps.storage)?),
-        GroupQuery::Offices {} => binary(&special_rules::limits::list(
+        GroupQuery::Offices {} => binary(&special_rules::limits::office_views(
             deps.storage,
             env.block.time.seconds(),
         )?),
@@ -49,7 +52,11 @@ pub(crate) fn answer_added(
 }
 
 /// Routes a query to its handler and serialises the answer.
-pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, ContractError> {
+pub(crate) fn dispatch_query(
+    deps: Deps,
+    env: &Env,
+    msg: QueryMsg,
+) -> Result<Binary, ContractError> {
     Ok(match msg {
         QueryMsg::Group {} => binary(&lifecycle::queries::group(deps, env)?),
         QueryMsg::Charter { version } => binary(&lifecycle::queries::charter(deps, version)?),
@@ -104,24 +111,26 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
             start_after,
             limit,
         )?),
-        QueryMsg::PendingEntries {} => binary(&treasury::books::pending(deps.storage)?),
+        QueryMsg::PendingEntries {} => binary(&treasury::books::pending_entries(deps.storage)?),
         QueryMsg::PendingStakes { start_after, limit } => binary(&treasury::pending_stakes::page(
             deps.storage,
             start_after,
             limit,
         )?),
-        QueryMsg::Budget {} => binary(&treasury::budgets::own(deps.storage)?),
-        QueryMsg::NextBooksStep {} => binary(&treasury::next_step::next(deps, env)?),
+        QueryMsg::Budget {} => binary(&treasury::budgets::own_budget(deps.storage)?),
+        QueryMsg::NextBooksStep {} => binary(&treasury::next_step::next_books_step(deps, env)?),
         QueryMsg::JointBooks {} => {
             binary(&crate::joint_books::books_store::may_load(deps.storage)?)
         }
         QueryMsg::Bylaws {} => binary(&bylaws::settings::load(deps.storage)?),
-        QueryMsg::Formalities { proposal } => {
-            binary(&proposals::voting_start::current(deps.storage, env, proposal)?.formalities())
-        }
+        QueryMsg::Formalities { proposal } => binary(
+            &proposals::voting_start::load_for_voting(deps.storage, env, proposal)?.formalities(),
+        ),
         QueryMsg::Seating { proposal } => binary(&bylaws::seating::load(deps.storage, proposal)?),
-        QueryMsg::Meetings {} => binary(&proposals::motions::records::meetings(deps.storage)?),
-        QueryMsg::Motion { proposal } => binary(&proposals::motions::records::motion(
+        QueryMsg::Meetings {} => binary(&proposals::motions::records::load_meeting_settings(
+            deps.storage,
+        )?),
+        QueryMsg::Motion { proposal } => binary(&proposals::motions::records::load_motion(
             deps.storage,
             proposal,
         )?),
@@ -160,7 +169,7 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
             proposal,
             start_after,
             limit,
-        } => binary(&ballots::queries::list(
+        } => binary(&ballots::queries::objections(
             deps,
             env,
             proposal,

@@ -56,19 +56,19 @@ use crate::msg::SeatId;
 pub(crate) const TABLES: &[u8] = b"!$%*+-015689;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[]^abdklnopqsuvxy{|}~";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
-pub(crate) fn page(limit: Option<u32>) -> usize {
+pub(crate) fn page_size(limit: Option<u32>) -> usize {
     usize::try_from(limit.unwrap_or(DEFAULT_PAGE).min(MAX_PAGE)).unwrap_or_default()
 }
 
 /// Returns the range bound that starts after a key.
-pub(crate) fn after<'a, K: cw_storage_plus::PrimaryKey<'a>>(
+pub(crate) fn bound_after<'a, K: cw_storage_plus::PrimaryKey<'a>>(
     key: Option<impl Into<K>>,
 ) -> Option<Bound<'a, K>> {
     key.map(|key| Bound::exclusive(key))
 }
 
 /// Reads pages until `wanted` items pass the filter or none are left, so that only the last page of a list is short.
-pub(crate) fn walk<T, U>(
+pub(crate) fn collect_filtered_page<T, U>(
     mut behind: Option<SeatId>,
     wanted: usize,
     read: impl Fn(Option<SeatId>) -> Result<Vec<(SeatId, T)>, ContractError>,
@@ -90,7 +90,7 @@ pub(crate) fn walk<T, U>(
 }
 
 /// Reduces another contract's error text to one line of visible characters, truncated at a character boundary.
-pub(crate) fn shortened(reason: &str) -> String {
+pub(crate) fn shorten_error_text(reason: &str) -> String {
     let mut reason = visible(reason, false);
     let mut end = MAX_FAILURE.min(reason.len());
     while !reason.is_char_boundary(end) {

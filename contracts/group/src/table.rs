@@ -30,16 +30,16 @@ impl<T: Encode + Decode> Single<T> {
 
     /// Loads the record if it exists.
     pub fn may_load(&self, storage: &dyn Storage) -> StdResult<Option<T>> {
-        read(storage, self.0.as_slice())
+        read_record(storage, self.0.as_slice())
     }
 
     /// Loads the record, and fails if it doesn't exist.
     pub fn load(&self, storage: &dyn Storage) -> StdResult<T> {
-        found(read(storage, self.0.as_slice())?, self.0.as_slice())
+        require_record(read_record(storage, self.0.as_slice())?, self.0.as_slice())
     }
 
     pub fn save(&self, storage: &mut dyn Storage, value: &T) {
-        write(storage, self.0.as_slice(), value);
+        write_record(storage, self.0.as_slice(), value);
     }
 
     pub(crate) fn exists(&self, storage: &dyn Storage) -> bool {
@@ -70,17 +70,17 @@ impl<'a, K: PrimaryKey<'a>, T: Encode + Decode> Table<K, T> {
 
     /// Loads a record if it exists.
     pub fn may_load(&self, storage: &dyn Storage, key: K) -> StdResult<Option<T>> {
-        read(storage, &self.keys.key(key))
+        read_record(storage, &self.keys.key(key))
     }
 
     /// Loads a record, and fails if it doesn't exist.
     pub fn load(&self, storage: &dyn Storage, key: K) -> StdResult<T> {
         let key = self.keys.key(key);
-        found(read(storage, &key)?, &key)
+        require_record(read_record(storage, &key)?, &key)
     }
 
     pub fn save(&self, storage: &mut dyn Storage, key: K, value: &T) {
-        write(storage, &self.keys.key(key), value);
+        write_record(storage, &self.keys.key(key), value);
     }
 
     pub fn remove(&self, storage: &mut dyn Storage, key: K) {
@@ -102,7 +102,7 @@ where
         max: Option<Bound<'a, K>>,
         order: Order,
     ) -> impl Iterator<Item = StdResult<(I, T)>> + use<'c, 'a, I, K, T> {
-        let all = begin(self.namespace, &[]);
+        let all = key_prefix(self.namespace, &[]);
         range::<I, K, T>(storage, &all, min, max, order)
     }
 
@@ -129,13 +129,13 @@ where
     T: Decode,
 {
     /// Iterates over the records with a key prefix, converting the rest of each key to `I`.
-    pub fn under<'c, I: From<<K::Suffix as KeyDeserialize>::Output>>(
+    pub fn range_with_key_prefix<'c, I: From<<K::Suffix as KeyDeserialize>::Output>>(
         &self,
         storage: &'c dyn Storage,
         prefix: K::Prefix,
         after: Option<Bound<'a, K::Suffix>>,
     ) -> impl Iterator<Item = StdResult<(I, T)>> + use<'c, 'a, I, K, T> {
-        let prefix = begin(self.namespace, &prefix.prefix());
+        let prefix = key_prefix(self.namespace, &prefix.prefix());
         range::<I, K::Suffix, T>(storage, &prefix, after, None, Order::Ascending)
     }
 }
@@ -156,11 +156,11 @@ where
     let min = min.map(|bound| bound.to_raw_bound());
     let max = max.map(|bound| bound.to_raw_bound());
     range_with_prefix(storage, prefix, min, max, order)
-        .map(|(key, value)| Ok((K::from_vec(key)?.into(), parsed(&value)?)))
+        .map(|(key, value)| Ok((K::from_vec(key)?.into(), decode_record(&value)?)))
 }
 
 /// Encodes a key prefix: the namespace and each part, each preceded by its length.
-fn begin(namespace: &str, parts: &[Key]) -> Vec<u8> {
+fn key_prefix(namespace: &str, parts: &[Key]) -> Vec<u8> {
     let parts = parts.iter().map(AsRef::as_ref);
     let mut bytes = Vec::new();
     for part in [namespace.as_bytes()].into_iter().chain(parts) {
@@ -171,23 +171,26 @@ fn begin(namespace: &str, parts: &[Key]) -> Vec<u8> {
     bytes
 }
 
-fn read<T: Decode>(storage: &dyn Storage, key: &[u8]) -> StdResult<Option<T>> {
-    storage.get(key).map(|bytes| parsed(&bytes)).transpose()
+fn read_record<T: Decode>(storage: &dyn Storage, key: &[u8]) -> StdResult<Option<T>> {
+    storage
+        .get(key)
+        .map(|bytes| decode_record(&bytes))
+        .transpose()
 }
 
-fn parsed<T: Decode>(bytes: &[u8]) -> StdResult<T> {
-    let (version, rest) = versioned(bytes)?;
-    from_record(rest, version).map_err(|error| unreadable(&error.to_string(), bytes))
+fn decode_record<T: Decode>(bytes: &[u8]) -> StdResult<T> {
+    let (version, rest) = split_version(bytes)?;
+    from_record(rest, version).map_err(|error| unreadable_error(&error.to_string(), bytes))
 }
 
 /// Splits a record into its version, which this code must know, and its fields.
-fn versioned(bytes: &[u8]) -> StdResult<(Version, &[u8])> {
+fn split_version(bytes: &[u8]) -> StdResult<(Version, &[u8])> {
     match bytes.split_first() {
         Some((&RETIRED, _)) => Err(StdError::msg(
             "the group's records are of version 2 (release 26a1be1) and must be converted by folkmoot-upgrade first",
         )),
         Some((version @ &(1..=VERSION), rest)) => Ok((*version, rest)),
-        _ => Err(unreadable(
+        _ => Err(unreadable_error(
             "of a version that this code doesn't know",
             bytes,
         )),
@@ -195,24 +198,24 @@ fn versioned(bytes: &[u8]) -> StdResult<(Version, &[u8])> {
 }
 
 /// Checks the version of the first and the last record of the table with a one-letter namespace.
-pub(crate) fn check_ends(storage: &dyn Storage, namespace: u8) -> StdResult<()> {
+pub(crate) fn check_first_and_last_version(storage: &dyn Storage, namespace: u8) -> StdResult<()> {
     let (start, end) = ([0, 1, namespace], [0, 1, namespace.saturating_add(1)]);
     for order in [Order::Ascending, Order::Descending] {
         if let Some((_, record)) = storage.range(Some(&start), Some(&end), order).next() {
-            versioned(&record)?;
+            split_version(&record)?;
         }
     }
     Ok(())
 }
 
-fn write<T: Encode>(storage: &mut dyn Storage, key: &[u8], value: &T) {
+fn write_record<T: Encode>(storage: &mut dyn Storage, key: &[u8], value: &T) {
     storage.set(key, &to_record(value, vec![VERSION]));
 }
 
-fn found<T>(record: Option<T>, key: &[u8]) -> StdResult<T> {
-    record.ok_or_else(|| unreadable("no record", key))
+fn require_record<T>(record: Option<T>, key: &[u8]) -> StdResult<T> {
+    record.ok_or_else(|| unreadable_error("no record", key))
 }
 
-fn unreadable(what: &str, bytes: &[u8]) -> StdError {
+fn unreadable_error(what: &str, bytes: &[u8]) -> StdError {
     StdError::msg(format!("there is {what}: {}", Binary::from(bytes)))
 }

@@ -10,7 +10,7 @@ pub(crate) struct Undoable<'a> {
 
 impl<'a> Undoable<'a> {
     /// Wraps a storage with an empty undo log.
-    pub(crate) const fn over(base: &'a mut dyn Storage) -> Self {
+    pub(crate) const fn new(base: &'a mut dyn Storage) -> Self {
         Self {
             base,
             before: Vec::new(),
@@ -27,7 +27,7 @@ impl<'a> Undoable<'a> {
         }
     }
 
-    fn remember(&mut self, key: &[u8]) {
+    fn log_previous_value(&mut self, key: &[u8]) {
         self.before.push((key.into(), self.base.get(key)));
     }
 }
@@ -38,12 +38,12 @@ impl Storage for Undoable<'_> {
     }
 
     fn set(&mut self, key: &[u8], value: &[u8]) {
-        self.remember(key);
+        self.log_previous_value(key);
         self.base.set(key, value);
     }
 
     fn remove(&mut self, key: &[u8]) {
-        self.remember(key);
+        self.log_previous_value(key);
         self.base.remove(key);
     }
 
@@ -92,7 +92,7 @@ mod tests {
             write(&mut plain, &before);
             let untouched = dump(&base);
             write(&mut plain, &after);
-            let mut changed = Undoable::over(&mut base);
+            let mut changed = Undoable::new(&mut base);
             write(&mut changed, &after);
             prop_assert_eq!(dump(&changed), dump(&plain));
             for key in 0..20 {

@@ -5,7 +5,7 @@ use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
 use crate::msg::{ObjectionRef, ProposalId, Resolution, SeatId};
-use crate::storage::{after, page};
+use crate::storage::{bound_after, page_size};
 use crate::table::Table;
 
 /// Keyed by proposal, then by version and seat packed into one number, so that entries sort in that order.
@@ -23,7 +23,7 @@ pub struct StoredObjection {
     pub ended: Option<(Resolution, u64)>,
 }
 
-fn number(version: u32, seat: SeatId) -> u64 {
+fn pack_version_and_seat(version: u32, seat: SeatId) -> u64 {
     u64::from(version).wrapping_shl(32) | u64::from(seat.0)
 }
 
@@ -34,18 +34,22 @@ pub(crate) fn raise(
     (version, seat): (u32, SeatId),
     objection: &StoredObjection,
 ) {
-    OBJECTIONS.save(storage, (id.0, number(version, seat)), objection);
+    OBJECTIONS.save(
+        storage,
+        (id.0, pack_version_and_seat(version, seat)),
+        objection,
+    );
 }
 
 /// Marks a seat's objection to a version as resolved. Does nothing if the seat has not objected.
-pub(crate) fn end(
+pub(crate) fn mark_resolved(
     storage: &mut dyn Storage,
     id: ProposalId,
     (version, seat): (u32, SeatId),
     how: Resolution,
     now: u64,
 ) -> StdResult<()> {
-    let key = (id.0, number(version, seat));
+    let key = (id.0, pack_version_and_seat(version, seat));
     match OBJECTIONS.may_load(storage, key)? {
         Some(mut objection) => {
             objection.ended = Some((how, now));
@@ -62,10 +66,10 @@ pub(crate) fn list(
     start_after: Option<ObjectionRef>,
     limit: Option<u32>,
 ) -> StdResult<Vec<(ObjectionRef, StoredObjection)>> {
-    let behind = start_after.map(|last| number(last.version, last.seat));
+    let behind = start_after.map(|last| pack_version_and_seat(last.version, last.seat));
     OBJECTIONS
-        .under::<u64>(storage, id.0, after(behind))
-        .take(page(limit))
+        .range_with_key_prefix::<u64>(storage, id.0, bound_after(behind))
+        .take(page_size(limit))
         .map(|entry| {
             let (key, objection) = entry?;
             let half = |bits: u64| u32::try_from(bits & u64::from(u32::MAX)).unwrap_or_default();

@@ -11,7 +11,7 @@ use crate::proposals::status::assess;
 use crate::proposals::versions::PastVersion;
 use crate::proposals::{proposal_store, versions};
 
-pub(crate) fn list(
+pub(crate) fn objections(
     deps: Deps,
     env: &Env,
     id: ProposalId,

@@ -6,11 +6,11 @@ use folkmoot_rules::{Curves, Proof, ProofError, Signer, check_proof};
 use crate::error::{BallotError, ContractError};
 use crate::msg::{SeatId, WalletSignature};
 use crate::seats::registry::find_seat;
-use crate::seats::seat::{Seat, no_wallets};
+use crate::seats::seat::{Seat, no_wallets_error};
 use crate::wallet::{compact, signer};
 
 /// The distinct wallets that claim to have signed for one seat. They are enough to act for it, but their signatures are
-/// unverified until [`Signers::check`] succeeds.
+/// unverified until [`Signers::verify`] succeeds.
 pub(crate) struct Signers {
     /// The seat that the signers act for.
     pub seat: (SeatId, Seat),
@@ -38,7 +38,7 @@ impl Signers {
                 let wallet = signature.wallet.to_string();
                 return Err(BallotError::SignedTwice { wallet, what }.into());
             }
-            let (id, seat) = seat_of(storage, &key, now)?.ok_or_else(not_its)?;
+            let (id, seat) = seat_of_active_key(storage, &key, now)?.ok_or_else(not_its)?;
             if found.as_ref().is_some_and(|(first, _)| *first != id) {
                 return Err(not_its().into());
             }
@@ -47,7 +47,7 @@ impl Signers {
             found = Some((id, seat));
         }
         let seat = found.ok_or(BallotError::Unsigned { what })?;
-        let own = seat.1.wallets().ok_or_else(|| no_wallets(seat.0))?;
+        let own = seat.1.wallets().ok_or_else(|| no_wallets_error(seat.0))?;
         let (needed, found) = (own.signatures(), keys.len());
         if found < usize::from(needed) {
             return Err(BallotError::Signatures {
@@ -63,7 +63,7 @@ impl Signers {
 
     /// Accepts a single signer that is not a wallet of the seat. The message's handler must check that the key is
     /// authorised.
-    pub(crate) fn outsider(
+    pub(crate) fn for_outside_signer(
         seat: (SeatId, Seat),
         signatures: &[WalletSignature],
     ) -> Result<Self, ContractError> {
@@ -83,12 +83,12 @@ impl Signers {
     }
 
     /// Returns the first signer's key in text form.
-    pub(crate) fn first(&self) -> &str {
+    pub(crate) fn first_key(&self) -> &str {
         self.keys.first().map_or("", |(key, _)| key)
     }
 
     /// Looks up a signer by key, ignoring case, and returns the key in text form.
-    pub(crate) fn named(&self, key: &str) -> Option<&str> {
+    pub(crate) fn find_key(&self, key: &str) -> Option<&str> {
         let mut keys = self.keys.iter().map(|(key, _)| key.as_str());
         keys.find(|own| own.eq_ignore_ascii_case(key))
     }
@@ -100,7 +100,7 @@ impl Signers {
     }
 
     /// Verifies every signature. The typed digest and the text are each computed only if some signature needs them.
-    pub(crate) fn check(
+    pub(crate) fn verify(
         &self,
         api: &dyn Api,
         signatures: &[WalletSignature],
@@ -110,9 +110,9 @@ impl Signers {
         let mut proofs = Vec::with_capacity(signatures.len());
         for (signature, (key, short)) in signatures.iter().zip(&self.keys) {
             let signer = signer(&signature.wallet, key, short)
-                .ok_or_else(|| refused(key, ProofError::DoesNotFit))?;
+                .ok_or_else(|| proof_error(key, ProofError::DoesNotFit))?;
             let proof =
-                Proof::parse(&signer, &signature.signature).map_err(|why| refused(key, why))?;
+                Proof::parse(&signer, &signature.signature).map_err(|why| proof_error(key, why))?;
             proofs.push((key, signer, proof));
         }
         let typed = match proofs.iter().any(|(_, _, proof)| proof.is_typed()) {
@@ -123,37 +123,42 @@ impl Signers {
             true => String::new(),
             false => text()?,
         };
-        check_all(api, &proofs, &typed, &text)
+        verify_proofs(api, &proofs, &typed, &text)
     }
 }
 
-fn check_all(
+fn verify_proofs(
     api: &dyn Api,
     proofs: &[(&String, Signer<'_>, Proof<'_>)],
     typed: &[u8; 32],
     text: &str,
 ) -> Result<(), ContractError> {
     for (key, signer, proof) in proofs {
-        check_proof(&Host(api), signer, proof, typed, text).map_err(|why| refused(key, why))?;
+        check_proof(&ChainCurves(api), signer, proof, typed, text)
+            .map_err(|why| proof_error(key, why))?;
     }
     Ok(())
 }
 
-fn refused(wallet: &str, why: ProofError) -> BallotError {
+fn proof_error(wallet: &str, why: ProofError) -> BallotError {
     BallotError::Proof {
         wallet: wallet.into(),
         why,
     }
 }
 
-fn seat_of(storage: &dyn Storage, key: &str, now: u64) -> StdResult<Option<(SeatId, Seat)>> {
+fn seat_of_active_key(
+    storage: &dyn Storage,
+    key: &str,
+    now: u64,
+) -> StdResult<Option<(SeatId, Seat)>> {
     Ok(find_seat(storage, key)?.filter(|(_, seat)| seat.acts(key, now)))
 }
 
 /// Elliptic curve operations provided by the chain.
-struct Host<'a>(&'a dyn Api);
+struct ChainCurves<'a>(&'a dyn Api);
 
-impl Curves for Host<'_> {
+impl Curves for ChainCurves<'_> {
     fn recover_secp256k1(&self, hash: &[u8; 32], rs: &[u8], recovery: u8) -> Option<Vec<u8>> {
         self.0.secp256k1_recover_pubkey(hash, rs, recovery).ok()
     }

@@ -20,7 +20,7 @@ use crate::limits::{MAX_BATCH, MAX_REASON};
 use crate::msg::{BallotResult, Cast, Height, ProposalId, Resolution, SeatId, SignedBallot};
 use crate::permission::Caller;
 use crate::proposals::proposal::{Proposal, StoredBallot};
-use crate::proposals::status::later_phase;
+use crate::proposals::status::assess_ballot_phase;
 use crate::proposals::{proposal_store, voting_start};
 use crate::recovery::freeze;
 use crate::roles::roster::Roster;
@@ -42,9 +42,15 @@ pub fn vote(
     reason: Option<String>,
 ) -> Result<Response, ContractError> {
     let seat = caller.seat(info)?;
-    let mut round = OpenProposal::open(deps.storage, env, id)?;
+    let mut round = OpenProposal::load(deps.storage, env, id)?;
     let mut response = Response::new();
-    voting_start::settle_wording(deps.storage, env, &mut response, id, &mut round.proposal)?;
+    voting_start::finalise_wording_before_first_ballot(
+        deps.storage,
+        env,
+        &mut response,
+        id,
+        &mut round.proposal,
+    )?;
     let ballot = Ballot {
         choice,
         reason: reason.unwrap_or_default(),
@@ -52,7 +58,7 @@ pub fn vote(
         revision: None,
     };
     let events = round.cast(deps.storage, env, &seat, ballot)?;
-    proposal_store::save(deps.storage, id, &round.proposal);
+    proposal_store::save_state(deps.storage, id, &round.proposal);
     Ok(response.add_events(events))
 }
 
@@ -71,7 +77,7 @@ pub fn resolve_objection(
     resolution: Resolution,
 ) -> Result<Response, ContractError> {
     let seat = caller.seat(info)?;
-    let mut round = OpenProposal::open(deps.storage, env, id)?;
+    let mut round = OpenProposal::load(deps.storage, env, id)?;
     if round.phase != Phase::Resolving {
         return Err(BallotError::NoObjection {
             seat: seat.0,
@@ -89,7 +95,7 @@ pub fn resolve_objection(
         revision: None,
     };
     let events = round.cast(deps.storage, env, &seat, ballot)?;
-    proposal_store::save(deps.storage, id, &round.proposal);
+    proposal_store::save_state(deps.storage, id, &round.proposal);
     Ok(Response::new().add_events(events))
 }
 
@@ -112,9 +118,15 @@ pub fn cast_ballots(
         }
         .into());
     }
-    let mut round = OpenProposal::open(deps.storage, env, id)?;
+    let mut round = OpenProposal::load(deps.storage, env, id)?;
     let mut response = Response::new();
-    voting_start::settle_wording(deps.storage, env, &mut response, id, &mut round.proposal)?;
+    voting_start::finalise_wording_before_first_ballot(
+        deps.storage,
+        env,
+        &mut response,
+        id,
+        &mut round.proposal,
+    )?;
     let before = *round.tally();
     let mut results = Vec::with_capacity(ballots.len());
     for (index, signed) in ballots.into_iter().enumerate() {
@@ -135,7 +147,7 @@ pub fn cast_ballots(
         }
     }
     if *round.tally() != before {
-        proposal_store::save(deps.storage, id, &round.proposal);
+        proposal_store::save_state(deps.storage, id, &round.proposal);
     }
     Ok(response.set_data(binary(&results)))
 }
@@ -160,9 +172,9 @@ pub(crate) fn phase_for_ballots(
     id: ProposalId,
     proposal: &Proposal,
 ) -> Result<Phase, ContractError> {
-    match proposal.known_phase(env.block.time.seconds()) {
+    match proposal.phase_from_record_alone(env.block.time.seconds()) {
         Some(phase) => Ok(phase),
-        None => later_phase(storage, env, id, proposal),
+        None => assess_ballot_phase(storage, env, id, proposal),
     }
 }
 
@@ -176,12 +188,12 @@ struct Ballot {
 }
 
 impl OpenProposal {
-    pub(crate) fn open(
+    pub(crate) fn load(
         storage: &dyn Storage,
         env: &Env,
         id: ProposalId,
     ) -> Result<Self, ContractError> {
-        let proposal = voting_start::current(storage, env, id)?;
+        let proposal = voting_start::load_for_voting(storage, env, id)?;
         let phase = phase_for_ballots(storage, env, id, &proposal)?;
         Ok(Self {
             id,
@@ -214,7 +226,7 @@ impl OpenProposal {
         let (seat_id, id) = (*seat_id, self.id);
         check_reason(&ballot.reason)?;
         let proposal = &self.proposal;
-        self.check_formalities()?;
+        self.check_voting_is_open_here()?;
         let weight = proposal.weight_of(storage, seat_id, seat)?;
         if weight == 0 || self.has_left_office(storage, seat_id)? {
             return Err(BallotError::NotInElectorate {
@@ -223,23 +235,23 @@ impl OpenProposal {
             }
             .into());
         }
-        freeze::check_ballot(storage, env, proposal, seat_id, ballot.choice)?;
-        let turn = proposal.turn(self.phase);
+        freeze::check_frozen_seat_may_vote(storage, env, proposal, seat_id, ballot.choice)?;
+        let turn = proposal.round_number(self.phase);
         let before = proposal_store::ballot(storage, id, seat_id)?;
         let lapsed = before.as_ref().is_none_or(|ballot| ballot.turn != turn);
         let last = before.as_ref().map_or(0, |ballot| ballot.revision);
         let live = before.filter(|_| !lapsed);
         let next = next_revision(last, lapsed && self.phase == Phase::Fallback);
-        let chosen = live.as_ref().and_then(StoredBallot::counted);
+        let chosen = live.as_ref().and_then(StoredBallot::counted_choice);
         let own = chosen.filter(|chosen| !chosen.carried);
         let has_voted = live.is_some() && (own.is_some() || chosen.is_none());
-        let revision = self.revision(seat_id, has_voted, next, ballot.revision)?;
+        let revision = self.check_revision(seat_id, has_voted, next, ballot.revision)?;
         self.check_choice(seat_id, chosen.map(|chosen| chosen.choice), &ballot)?;
         let choice = ballot.choice;
-        voting_start::start(storage, self.moment(), id, &self.proposal)?;
-        self.count(seat_id, chosen, Counted::own(choice, weight))?;
+        voting_start::save_if_first_ballot(storage, self.moment(), id, &self.proposal)?;
+        self.update_tally(seat_id, chosen, Counted::own(choice, weight))?;
         let before = own.map(|own| own.choice);
-        let objection = self.keep_objection(storage, seat_id, before, &ballot)?;
+        let objection = self.raise_or_resolve_objection(storage, seat_id, before, &ballot)?;
         let stored = StoredBallot {
             cast: Cast::Choice(choice),
             reason: ballot.reason,
@@ -257,7 +269,7 @@ impl OpenProposal {
             revision,
         };
         let carried = match seat.is_delegate() {
-            true => self.carry(storage, seat_id, choice)?,
+            true => self.cast_for_delegators(storage, seat_id, choice)?,
             false => 0,
         };
         let carried = (carried > 0).then_some(Event::BallotsCarried {
@@ -274,12 +286,12 @@ impl OpenProposal {
 
     /// A recalled director must not go on to cast the group's vote in a joint group.
     fn has_left_office(&self, storage: &dyn Storage, seat: SeatId) -> StdResult<bool> {
-        let office = self.proposal.office();
+        let office = self.proposal.deciding_office();
         Ok(office.is_some() && !Roster::load(storage, office)?.is_held_by(seat, self.now))
     }
 
-    fn check_formalities(&self) -> Result<(), ContractError> {
-        if self.proposal.uses_box() {
+    fn check_voting_is_open_here(&self) -> Result<(), ContractError> {
+        if self.proposal.uses_ballot_box() {
             return Err(BylawsError::UsesBox.into());
         }
         if self.proposal.is_in_notice(self.now) {
@@ -290,7 +302,7 @@ impl OpenProposal {
     }
 
     /// Returns the seat's next revision, after checking that a signed ballot names it and that the seat may vote again.
-    fn revision(
+    fn check_revision(
         &self,
         seat: SeatId,
         has_voted: bool,
@@ -304,7 +316,7 @@ impl OpenProposal {
                 next,
             });
         }
-        let may_change = self.proposal.revoting() || self.phase == Phase::Resolving;
+        let may_change = self.proposal.allows_revoting() || self.phase == Phase::Resolving;
         if has_voted && !may_change {
             return Err(BallotError::AlreadyVoted {
                 seat,
@@ -323,7 +335,7 @@ impl OpenProposal {
         ballot: &Ballot,
     ) -> Result<(), BallotError> {
         let choice = ballot.choice;
-        let ballot_options = self.proposal.options(self.phase);
+        let ballot_options = self.proposal.ballot_options_in(self.phase);
         match self.phase {
             Phase::Resolving if before != Some(Choice::Block) => Err(BallotError::NoObjection {
                 seat,
@@ -346,25 +358,25 @@ impl OpenProposal {
     }
 
     /// Counts a ballot in place of the seat's previous one.
-    pub(crate) fn count(
+    pub(crate) fn update_tally(
         &mut self,
         seat: SeatId,
         before: Option<Counted>,
         now: Counted,
     ) -> Result<(), ContractError> {
-        let voter = self.proposal.voter(seat);
+        let voter = self.proposal.consent_facts_of(seat);
         let tally = self.tally();
         tally.cast(voter, before, now)?;
         let no_block_is_left = tally.seats.block == 0;
         if self.phase == Phase::Resolving && no_block_is_left {
-            self.proposal.resolve(self.moment());
+            self.proposal.record_last_block_lifted(self.moment());
         }
         Ok(())
     }
 
     /// Raises or resolves the seat's objection. Objections are stored separately because a later ballot overwrites the
     /// block.
-    fn keep_objection(
+    fn raise_or_resolve_objection(
         &self,
         storage: &mut dyn Storage,
         seat: SeatId,
@@ -394,7 +406,7 @@ impl OpenProposal {
             Choice::Yes => Resolution::Integrated,
             _ => Resolution::Withdrawn,
         };
-        objections::end(storage, proposal, whose, resolution, self.now)?;
+        objections::mark_resolved(storage, proposal, whose, resolution, self.now)?;
         Ok(Some(Event::ObjectionEnded {
             proposal,
             version,
@@ -431,7 +443,7 @@ impl OpenProposal {
             expires: signed.expires,
         };
         let text = || Ok(fields.text(&Group::load(storage)?.name));
-        signers.check(api, &signed.signatures, || fields.eip712_digest(), text)?;
+        signers.verify(api, &signed.signatures, || fields.eip712_digest(), text)?;
         let (seat, by) = signers.into_keys();
         let ballot = Ballot {
             choice: signed.choice,

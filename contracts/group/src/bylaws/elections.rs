@@ -3,7 +3,7 @@
 use cosmwasm_std::Storage;
 use folkmoot_api::bylaws::{Election, Method};
 
-use crate::bylaws::settings::{check_people, check_range};
+use crate::bylaws::settings::{check_distinct_personal_seats, check_range};
 use crate::error::{BylawsError, ContractError};
 use crate::limits::MAX_CANDIDATES;
 use crate::msg::{Height, SeatId};
@@ -13,20 +13,20 @@ use crate::treasury::stakes::changed_holder_since;
 
 /// Checks that the role has room for the winners once the outgoing holders have left. A role that was made smaller
 /// can have more outgoing holders than places.
-pub(crate) fn check(
+pub(crate) fn check_election(
     storage: &dyn Storage,
     now: u64,
     election: &Election,
 ) -> Result<(), ContractError> {
-    let role = appointments::role(storage, &election.role)?;
-    check_people(storage, &election.outgoing)?;
+    let role = appointments::load_role(storage, &election.role)?;
+    check_distinct_personal_seats(storage, &election.outgoing)?;
     let roster = Roster::load(storage, Some(&election.role))?;
     if let Some(seat) = election
         .outgoing
         .iter()
         .find(|seat| !roster.is_held_by(**seat, now))
     {
-        return Err(appointments::not_held(*seat, Some(&election.role)).into());
+        return Err(appointments::not_held_error(*seat, Some(&election.role)).into());
     }
     if let Method::UpTo(marks) = election.method {
         check_range(
@@ -37,7 +37,7 @@ pub(crate) fn check(
         )?;
     }
     let outgoing = election.outgoing.len() as u64;
-    let holders = roster.others(None, now) as u64;
+    let holders = roster.count_holders_except(None, now) as u64;
     let room = u64::from(role.places)
         .saturating_add(outgoing)
         .saturating_sub(holders);
@@ -61,7 +61,7 @@ pub(crate) fn check_candidate(
         return Err(BylawsError::NewHolder.into());
     }
     let roster = Roster::load(storage, Some(&election.role))?;
-    let keeps_place = roster.is_held_by(seat, now) && !roster.gives_way(seat, opened);
+    let keeps_place = roster.is_held_by(seat, now) && !roster.must_yield_place(seat, opened);
     if keeps_place && !election.outgoing.contains(&seat) {
         return Err(BylawsError::InOffice.into());
     }

@@ -17,9 +17,9 @@ use crate::json::binary;
 use crate::msg::{Awaited, AwaitedRequest, SeatId};
 use crate::orders::replay;
 use crate::proposals::motions::records;
-use crate::proposals::status::moment;
+use crate::proposals::status::block_moment;
 use crate::proposals::{formalities, voting_start};
-use crate::seats::active::live;
+use crate::seats::active::load_active;
 use crate::seats::seat::Seat;
 
 /// The reply ID of a call that may contain a waiting vote's first ballot. Other replies needn't read the proposal.
@@ -39,7 +39,7 @@ pub(crate) struct Outbox {
 impl Outbox {
     /// Authorises a request and queues it. `index` is an order's position in its batch.
     #[inline(never)]
-    pub(crate) fn push(
+    pub(crate) fn authorise_and_queue(
         &mut self,
         storage: &mut dyn Storage,
         env: &Env,
@@ -48,16 +48,16 @@ impl Outbox {
         sender: &Seat,
         request: Forwarded,
     ) -> Result<(), ContractError> {
-        let ballot_box = authorise(storage, env, response, self, sender, &request)?;
+        let ballot_box = authorise_request(storage, env, response, self, sender, &request)?;
         if ballot_box != self.ballot_box {
-            self.send(response);
+            self.flush(response);
             self.ballot_box = ballot_box;
         }
         let order = request.order.as_ref();
         let (number, expires) = order.map_or((0, 0), |order| (order.number, order.expires));
         if order.is_some() {
             // The rest of the batch runs before the box answers, and must find the order used.
-            replay::reserve(storage, (request.sender, expires, number))?;
+            replay::mark_used_until_box_answers(storage, (request.sender, expires, number))?;
         }
         self.awaited.push(AwaitedRequest {
             proposal: request.proposal,
@@ -72,7 +72,7 @@ impl Outbox {
 
     /// Adds the call to the response, if any requests are waiting.
     #[inline(never)]
-    pub(crate) fn send(&mut self, response: &mut Response) {
+    pub(crate) fn flush(&mut self, response: &mut Response) {
         if self.requests.is_empty() {
             return;
         }
@@ -89,20 +89,20 @@ impl Outbox {
 }
 
 /// Message: forwards a request that came in a transaction.
-pub(crate) fn forward(
+pub(crate) fn forward_to_ballot_box(
     storage: &mut dyn Storage,
     env: &Env,
     sender: &Seat,
     request: Forwarded,
 ) -> Result<Response, ContractError> {
     let (mut outbox, mut response) = (Outbox::default(), Response::new());
-    outbox.push(storage, env, &mut response, 0, sender, request)?;
-    outbox.send(&mut response);
+    outbox.authorise_and_queue(storage, env, &mut response, 0, sender, request)?;
+    outbox.flush(&mut response);
     Ok(response)
 }
 
 /// Checks that the proposal is open and that the request concerns its voters. Returns the box's address.
-fn authorise(
+fn authorise_request(
     storage: &mut dyn Storage,
     env: &Env,
     response: &mut Response,
@@ -122,8 +122,14 @@ fn authorise(
     let open = match &mut outbox.cached {
         Some(open) if open.id == proposal => open,
         cached => {
-            let open = cached.insert(OpenProposal::open(storage, env, proposal)?);
-            if voting_start::settle_wording(storage, env, response, proposal, &mut open.proposal)? {
+            let open = cached.insert(OpenProposal::load(storage, env, proposal)?);
+            if voting_start::finalise_wording_before_first_ballot(
+                storage,
+                env,
+                response,
+                proposal,
+                &mut open.proposal,
+            )? {
                 outbox.reply_id = MAY_START_VOTE;
             }
             open
@@ -135,7 +141,7 @@ fn authorise(
     let Some(formalities) = formalities.filter(|found| !found.ballot_box.is_empty()) else {
         return Err(BylawsError::NotInBox.into());
     };
-    check_meeting_votes(storage, open, &forwarded.request)?;
+    check_no_ballot_before_meeting(storage, open, &forwarded.request)?;
     let no_vote = |seat| Err(BallotError::NotInElectorate { seat, proposal }.into());
     let check_voter = |seat: SeatId, record: &Seat| -> Result<(), ContractError> {
         match open.proposal.weight_of(storage, seat, record)? {
@@ -155,11 +161,11 @@ fn authorise(
             }
         }
         Request::DemandSecrecy if !formalities.secret && formalities.tellers.is_some() => {
-            check_demand(storage, open, formalities)?;
+            check_secrecy_demand(storage, open, formalities)?;
         }
-        Request::Nominate(seat) => check_voter(seat, &live(storage, seat)?)?,
+        Request::Nominate(seat) => check_voter(seat, &load_active(storage, seat)?)?,
         Request::Vote { seat, .. } | Request::SecretVote { seat, .. } if seat != sender => {
-            let proxies = open.spoken_for(storage, sender)?;
+            let proxies = open.delegated_seats(storage, sender)?;
             if proxies.iter().all(|proxy| proxy.seat != seat) {
                 no_vote(seat)?;
             }
@@ -170,13 +176,15 @@ fn authorise(
 }
 
 /// Refuses a demand for secrecy that could stop the vote from being counted.
-fn check_demand(
+fn check_secrecy_demand(
     storage: &dyn Storage,
     open: &OpenProposal,
     formalities: &Formalities,
 ) -> Result<(), ContractError> {
     let state = settings::load(storage)?;
-    if formalities.tellers != Some(state.appointed_by) || !secrecy::has_tellers(storage, &state)? {
+    if formalities.tellers != Some(state.appointed_by)
+        || !secrecy::has_enough_tellers(storage, &state)?
+    {
         return Err(BylawsError::TellersGone.into());
     }
     if secrecy::has_too_many_proxies(storage, formalities.opens_at, &open.proposal)? {
@@ -186,7 +194,7 @@ fn check_demand(
 }
 
 /// An older box keeps the times that it first read, and would take ballots before a postponed meeting.
-fn check_meeting_votes(
+fn check_no_ballot_before_meeting(
     storage: &dyn Storage,
     open: &OpenProposal,
     request: &Request,
@@ -194,7 +202,7 @@ fn check_meeting_votes(
     let is_ballot = matches!(request, Request::Vote { .. } | Request::SecretVote { .. });
     if is_ballot
         && open.proposal.is_in_notice(open.now)
-        && records::motion(storage, open.id)?.is_some()
+        && records::load_motion(storage, open.id)?.is_some()
     {
         let (proposal, status) = (open.id, "in its notice period");
         return Err(ProposalError::NotOpen { proposal, status }.into());
@@ -204,7 +212,7 @@ fn check_meeting_votes(
 
 /// Reply: applies the box's answers. A refusal fails a transaction, and leaves an order unused.
 #[inline(never)]
-pub(crate) fn answered(
+pub(crate) fn on_ballot_box_reply(
     storage: &mut dyn Storage,
     env: &Env,
     reply_id: u64,
@@ -227,13 +235,13 @@ pub(crate) fn answered(
             && last_started != Some(proposal)
             && !matches!(answer, Answer::Refused(_))
         {
-            let current = voting_start::current(storage, env, proposal)?;
-            voting_start::start(storage, moment(env), proposal, &current)?;
+            let current = voting_start::load_for_voting(storage, env, proposal)?;
+            voting_start::save_if_first_ballot(storage, block_moment(env), proposal, &current)?;
             last_started = Some(proposal);
         }
         match answer {
             Answer::Refused(reason) if is_order => {
-                replay::reopen(storage, (seat, expires, number));
+                replay::mark_unused(storage, (seat, expires, number));
                 response = response.add_event(Event::OrderRefused {
                     index,
                     seat,
@@ -244,16 +252,20 @@ pub(crate) fn answered(
             }
             Answer::Refused(reason) => return Err(BylawsError::Refused(reason.clone()).into()),
             Answer::Accepted => {}
-            Answer::KeyReady => response = settings::key_ready(storage, response, proposal)?,
+            Answer::KeyReady => {
+                response = settings::mark_tellers_key_ready(storage, response, proposal)?
+            }
             Answer::SecrecyDemanded => formalities::make_secret(storage, proposal)?,
             Answer::Counted(yes, no, abstain) => {
                 let votes = [*yes, *no, *abstain];
-                response = formalities::set_tally(storage, env, response, proposal, votes)?;
+                response = formalities::set_tally_from_ballot_box(
+                    storage, env, response, proposal, votes,
+                )?;
             }
         }
         response = response.add_event(BylawsEvent::BallotBoxUsed { proposal, seat });
         if is_order {
-            replay::confirm(storage, env.block.time.seconds(), seat)?;
+            replay::prune_after_box_accepts(storage, env.block.time.seconds(), seat)?;
             response = response.add_event(Event::OrderCarried { seat, number });
         }
     }

@@ -11,14 +11,17 @@ use crate::error::{BylawsError, ContractError};
 use crate::limits::MIN_SECRET_BALLOTS;
 use crate::proposals::proposal::Proposal;
 use crate::proposals::proposal_store;
-use crate::proposals::status::terms;
+use crate::proposals::status::load_terms;
 use crate::seats::{delegations, registry};
 use crate::treasury::stakes::changed_holder_since;
 
 pub(crate) const NEEDS_TELLERS: &str = "enough tellers who have set up their key";
 
 /// Returns what a secret ballot needs but lacks, apart from tellers and equal votes.
-pub(crate) const fn obstacle(options: BallotOptions, voters: u32) -> Option<&'static str> {
+pub(crate) const fn missing_requirement(
+    options: BallotOptions,
+    voters: u32,
+) -> Option<&'static str> {
     match options {
         BallotOptions::Vote if voters >= MIN_SECRET_BALLOTS => None,
         BallotOptions::Vote => Some("at least 5 voters"),
@@ -40,7 +43,7 @@ pub(crate) fn has_too_many_proxies(
     if max_proxies.saturating_mul(TOO_FEW) <= harmless {
         return Ok(false);
     }
-    let terms = terms(storage, proposal)?;
+    let terms = load_terms(storage, proposal)?;
     let mut proxies: u32 = 0;
     // One page bounds the work, and has enough proxies to decide this for 200 voters.
     for (seat, given) in delegations::list(storage, None, Some(u32::MAX))? {
@@ -54,14 +57,14 @@ pub(crate) fn has_too_many_proxies(
 }
 
 /// Whether enough of the current tellers are still members. The new holder of a teller's seat has no code.
-pub(crate) fn has_tellers(
+pub(crate) fn has_enough_tellers(
     storage: &dyn Storage,
     state: &BylawsView,
 ) -> Result<bool, ContractError> {
     let Some(tellers) = &state.tellers else {
         return Ok(false);
     };
-    let appointed = proposal_store::load(storage, state.appointed_by)?.latest_height();
+    let appointed = proposal_store::load(storage, state.appointed_by)?.height_of_latest_step();
     let mut missing = tellers.threshold;
     for seat in &tellers.seats {
         let is_gone = registry::load(storage, *seat)?.has_left()
@@ -76,18 +79,20 @@ pub(crate) fn has_tellers(
 
 /// Refuses bylaws that make more decisions secret if the group couldn't vote on them. Secret elections are always
 /// allowed, because a decision can fill the same offices.
-pub(crate) fn check_can_vote(
+pub(crate) fn check_new_secrecy_is_feasible(
     storage: &dyn Storage,
     state: &BylawsView,
     next: &Bylaws,
 ) -> Result<(), ContractError> {
     let (_, charter) = charter_in_force(storage)?;
     let before = state.bylaws.as_ref();
-    check_procedures(storage, charter.spec(), before, next)?;
+    check_secrecy_under_procedures(storage, charter.spec(), before, next)?;
     // The group's own proposals can wait for tellers, but a joint decision doesn't. The first bylaws are exempt,
     // because the key ceremony needs their ballot box.
     if let Some(old) = before.filter(|old| next.secret_upstream && !old.secret_upstream)
-        && !(state.key_ready && old.ballot_box == next.ballot_box && has_tellers(storage, state)?)
+        && !(state.key_ready
+            && old.ballot_box == next.ballot_box
+            && has_enough_tellers(storage, state)?)
     {
         return Err(BylawsError::UnableToVote(NEEDS_TELLERS).into());
     }
@@ -95,18 +100,18 @@ pub(crate) fn check_can_vote(
 }
 
 /// Checks that the group could hold all its secret ballots under a charter.
-pub(crate) fn check_charter(
+pub(crate) fn check_secrecy_under_charter(
     storage: &dyn Storage,
     charter: &CharterSpec,
     bylaws: Option<&Bylaws>,
 ) -> Result<(), ContractError> {
     bylaws.map_or(Ok(()), |bylaws| {
-        check_procedures(storage, charter, None, bylaws)
+        check_secrecy_under_procedures(storage, charter, None, bylaws)
     })
 }
 
 /// Checks the procedures for the decisions that are secret under `next`, but not under `before`.
-fn check_procedures(
+fn check_secrecy_under_procedures(
     storage: &dyn Storage,
     charter: &CharterSpec,
     before: Option<&Bylaws>,
@@ -122,7 +127,7 @@ fn check_procedures(
             ElectorateKind::Role(name) => charter.role(name).map_or(0, |role| role.places),
             _ => u32::MAX,
         };
-        match obstacle(round.rule.ballot_options(), totals.all.seats.min(places)) {
+        match missing_requirement(round.rule.ballot_options(), totals.all.seats.min(places)) {
             Some(need) => Err(BylawsError::UnableToVote(need)),
             None => Ok(()),
         }

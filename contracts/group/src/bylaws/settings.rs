@@ -10,7 +10,7 @@ use crate::lifecycle::group::Group;
 use crate::limits::{MAX_DELEGATORS, MAX_KINDS, MAX_TELLERS};
 use crate::links::trust::contract_info;
 use crate::msg::{ProposalId, SeatId};
-use crate::roles::appointments::persons_seat;
+use crate::roles::appointments::check_active_personal_seat;
 use crate::table::Single;
 
 const BYLAWS: Single<BylawsView> = Single::new("3");
@@ -46,12 +46,12 @@ pub(crate) fn check_range(
 }
 
 /// Checks that the seats are held by people who haven't left, and that none is listed twice.
-pub(crate) fn check_people(
+pub(crate) fn check_distinct_personal_seats(
     storage: &dyn Storage,
     mut seats: &[SeatId],
 ) -> Result<(), ContractError> {
     while let [seat, rest @ ..] = seats {
-        persons_seat(storage, *seat)?;
+        check_active_personal_seat(storage, *seat)?;
         if rest.contains(seat) {
             return Err(BylawsError::ListedTwice.into());
         }
@@ -61,7 +61,7 @@ pub(crate) fn check_people(
 }
 
 /// A contract without an admin can't change, so the box's address identifies its code permanently.
-pub(crate) fn check(deps: Deps, bylaws: &Bylaws) -> Result<(), ContractError> {
+pub(crate) fn check_bylaws(deps: Deps, bylaws: &Bylaws) -> Result<(), ContractError> {
     check_range("the seconds of notice", bylaws.notice.0, 1, MAX_SECONDS)?;
     check_range(
         "the seconds for counting",
@@ -79,7 +79,7 @@ pub(crate) fn check(deps: Deps, bylaws: &Bylaws) -> Result<(), ContractError> {
     check_range("the number of kinds", kinds as u64, 0, MAX_KINDS as u64)?;
     // A group that is being founded doesn't have its members yet.
     if Group::load(deps.storage)?.founded_at.is_some() {
-        secrecy::check_can_vote(deps.storage, &load(deps.storage)?, bylaws)?;
+        secrecy::check_new_secrecy_is_feasible(deps.storage, &load(deps.storage)?, bylaws)?;
     }
     deps.api.addr_validate(&bylaws.ballot_box)?;
     match contract_info(deps, &bylaws.ballot_box)?.admin {
@@ -89,12 +89,12 @@ pub(crate) fn check(deps: Deps, bylaws: &Bylaws) -> Result<(), ContractError> {
 }
 
 /// Replaces the bylaws. With another ballot box, the tellers must repeat their key ceremony.
-pub(crate) fn adopt(
+pub(crate) fn adopt_bylaws(
     deps: &mut DepsMut,
     response: Response,
     bylaws: Box<Bylaws>,
 ) -> Result<Response, ContractError> {
-    check(deps.as_ref(), &bylaws)?;
+    check_bylaws(deps.as_ref(), &bylaws)?;
     let mut state = load(deps.storage)?;
     state.key_ready &= matches!(&state.bylaws, Some(old) if old.ballot_box == bylaws.ballot_box);
     state.bylaws = Some(*bylaws);
@@ -112,7 +112,7 @@ pub(crate) fn check_tellers(storage: &dyn Storage, tellers: &Tellers) -> Result<
         majority,
         all_but_one,
     )?;
-    check_people(storage, &tellers.seats)
+    check_distinct_personal_seats(storage, &tellers.seats)
 }
 
 /// Replaces the tellers. The former tellers still count the votes that opened under their key.
@@ -131,7 +131,7 @@ pub(crate) fn appoint_tellers(
 }
 
 /// Records that the tellers whom a proposal appointed have completed their key ceremony.
-pub(crate) fn key_ready(
+pub(crate) fn mark_tellers_key_ready(
     storage: &mut dyn Storage,
     response: Response,
     proposal: ProposalId,

@@ -9,13 +9,13 @@ use crate::optimistic_approval::review_store;
 use crate::seats::registry;
 
 /// Collects the periods agreed with or offered to linked groups. An offer is as binding as an agreement.
-pub(crate) fn agreed(storage: &dyn Storage) -> StdResult<AgreedFigures> {
+pub(crate) fn agreed_periods(storage: &dyn Storage) -> StdResult<AgreedFigures> {
     let below = registry::group_seats(storage, None, usize::MAX)?;
     let above = uplinks::all(storage)?;
     Ok(AgreedFigures {
         max_lead_time_below: below.iter().filter_map(|(_, seat)| seat.lead_time()).max(),
         shortest_lead_above: above.iter().map(|(_, uplink)| uplink.lead_time).min(),
-        houses: review_store::houses(storage)?
+        houses: review_store::all_overseers(storage)?
             .into_iter()
             .filter(|(_, link)| link.since_height.is_some())
             .map(|(house, link)| (house, link.response_time))
@@ -27,9 +27,12 @@ pub(crate) fn agreed(storage: &dyn Storage) -> StdResult<AgreedFigures> {
     })
 }
 
-/// Like [`agreed`], with the oversight groups that a proposal appoints, so that its charter can already name them.
-pub(crate) fn agreed_after(storage: &dyn Storage, actions: &[Action]) -> StdResult<AgreedFigures> {
-    let mut figures = agreed(storage)?;
+/// Like [`agreed_periods`], with the oversight groups that a proposal appoints, so that its charter can already name them.
+pub(crate) fn agreed_periods_after_actions(
+    storage: &dyn Storage,
+    actions: &[Action],
+) -> StdResult<AgreedFigures> {
+    let mut figures = agreed_periods(storage)?;
     for action in actions {
         if let Action::AppointHouse {
             group,
@@ -42,11 +45,11 @@ pub(crate) fn agreed_after(storage: &dyn Storage, actions: &[Action]) -> StdResu
     Ok(figures)
 }
 
-/// Like [`agreed`], with the oversight groups that haven't answered yet. An answer arrives only after the last action of
+/// Like [`agreed_periods`], with the oversight groups that haven't answered yet. An answer arrives only after the last action of
 /// the decision that asked for it.
-pub(super) fn agreed_or_offered(storage: &dyn Storage) -> StdResult<AgreedFigures> {
-    let mut figures = agreed(storage)?;
-    for (house, link) in review_store::houses(storage)? {
+pub(super) fn agreed_or_offered_periods(storage: &dyn Storage) -> StdResult<AgreedFigures> {
+    let mut figures = agreed_periods(storage)?;
+    for (house, link) in review_store::all_overseers(storage)? {
         if link.since_height.is_none() {
             figures.houses.push((house, link.response_time));
         }

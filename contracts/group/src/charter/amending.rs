@@ -5,22 +5,22 @@ use folkmoot_rules::HouseWord;
 
 use crate::action::Action;
 use crate::bylaws::{secrecy, settings};
-use crate::charter::agreed::{agreed, agreed_or_offered, check_version};
-use crate::charter::charter_store::{amend, charter_in_force};
+use crate::charter::agreed::{agreed_or_offered_periods, agreed_periods, check_version};
+use crate::charter::charter_store::{charter_in_force, save_next_version};
 use crate::charter::{Charter, CharterSpec, LaterStage, Refer};
 use crate::error::{ContractError, HouseError, SeatError};
 use crate::events::Event;
 use crate::lifecycle::group::Group;
 use crate::msg::{Height, ProposalId};
 use crate::proposals::proposal_store;
-use crate::proposals::status::terms;
+use crate::proposals::status::load_terms;
 use crate::roles::appointments;
 use crate::seats::registry::find_seat;
 use crate::seats::weights;
 
 /// Checks that a change to the rules or the code has passed every house that currently guards them, in a review at
 /// least as strict as the current one. A guard also applies to proposals that opened before it was added.
-pub(crate) fn check_guards(
+pub(crate) fn check_overseers_reviewed_change(
     storage: &dyn Storage,
     id: ProposalId,
     actions: &[Action],
@@ -34,12 +34,12 @@ pub(crate) fn check_guards(
             check_version(*version, current)?;
         }
     }
-    let guards = charter.spec().guards_of(actions, &agreed(storage)?);
+    let guards = charter.spec().guards_of(actions, &agreed_periods(storage)?);
     if guards.is_empty() {
         return Ok(());
     }
     let proposal = proposal_store::load(storage, id)?;
-    let stages = terms(storage, &proposal)?.stages;
+    let stages = load_terms(storage, &proposal)?.stages;
     let own = stages.iter().filter_map(|stage| match stage {
         LaterStage::Refer(refer) => Some(refer),
         LaterStage::Delay { .. } => None,
@@ -74,7 +74,7 @@ pub(crate) fn amend_charter(
 ) -> Result<Response, ContractError> {
     let (current, before) = charter_in_force(deps.storage)?;
     check_version(version, current)?;
-    let after = Charter::checked(spec, deps.api, &agreed_or_offered(deps.storage)?)?;
+    let after = Charter::validate(spec, deps.api, &agreed_or_offered_periods(deps.storage)?)?;
     after
         .spec()
         .can_begin(env.block.time.seconds(), env.contract.address.as_str())?;
@@ -94,15 +94,16 @@ pub(crate) fn amend_charter(
     }
     let (old, new) = (before.spec(), after.spec());
     let bylaws = settings::load(deps.storage)?.bylaws;
-    let could_vote = secrecy::check_charter(deps.storage, old, bylaws.as_ref()).is_ok();
-    appointments::follow_amendment(deps.storage, env, old, new)?;
-    if weights::are_moved(old, new) {
-        weights::weigh_all(deps.storage, env, new)?;
+    let could_vote =
+        secrecy::check_secrecy_under_charter(deps.storage, old, bylaws.as_ref()).is_ok();
+    appointments::update_roles_after_charter_change(deps.storage, env, old, new)?;
+    if weights::changes_weighting(old, new) {
+        weights::recompute_all_weights(deps.storage, env, new)?;
     }
     // A group that already can't vote in secret must stay free to change its rules.
     if could_vote {
-        secrecy::check_charter(deps.storage, new, bylaws.as_ref())?;
+        secrecy::check_secrecy_under_charter(deps.storage, new, bylaws.as_ref())?;
     }
-    let version = amend(deps.storage, Height(env.block.height), after)?;
+    let version = save_next_version(deps.storage, Height(env.block.height), after)?;
     Ok(response.add_event(Event::CharterAmended { version }))
 }

@@ -28,7 +28,7 @@ pub struct Version {
 }
 
 /// Stores the first charter.
-pub fn found_charter(storage: &mut dyn Storage, height: Height, charter: Charter) {
+pub fn save_first_charter(storage: &mut dyn Storage, height: Height, charter: Charter) {
     let first = Version {
         number: 1,
         since_height: height,
@@ -42,7 +42,7 @@ pub fn found_charter(storage: &mut dyn Storage, height: Height, charter: Charter
 ///
 /// # Errors
 /// Fails only if storage is corrupt.
-pub fn begin_charter(storage: &mut dyn Storage, height: Height) -> StdResult<()> {
+pub fn mark_first_charter_in_force(storage: &mut dyn Storage, height: Height) -> StdResult<()> {
     let mut first = IN_FORCE.load(storage)?;
     if first.since_height != height {
         first.since_height = height;
@@ -55,7 +55,11 @@ pub fn begin_charter(storage: &mut dyn Storage, height: Height) -> StdResult<()>
 ///
 /// # Errors
 /// Fails only if storage is corrupt.
-pub fn amend(storage: &mut dyn Storage, height: Height, charter: Charter) -> StdResult<u32> {
+pub fn save_next_version(
+    storage: &mut dyn Storage,
+    height: Height,
+    charter: Charter,
+) -> StdResult<u32> {
     let replaced = IN_FORCE.load(storage)?;
     REPLACED.save(storage, replaced.number, &replaced);
     let number = replaced.number.saturating_add(1);
@@ -96,7 +100,7 @@ pub fn charter_version(
 ) -> Result<Version, ContractError> {
     let in_force = IN_FORCE.load(storage)?;
     match number {
-        Some(number) if number != in_force.number => replaced(storage, number),
+        Some(number) if number != in_force.number => load_replaced_version(storage, number),
         _ => Ok(in_force),
     }
 }
@@ -105,7 +109,7 @@ pub fn charter_version(
 ///
 /// # Errors
 /// The version doesn't exist.
-pub fn charter_of(
+pub fn charter_with_current_accounts_and_sunset(
     storage: &dyn Storage,
     number: u32,
 ) -> Result<(Charter, Vec<String>, Option<u64>), ContractError> {
@@ -114,13 +118,16 @@ pub fn charter_of(
     let (accounts, sunset) = (spec.group_accounts.clone(), spec.sunset);
     let charter = match in_force.number == number {
         true => in_force.charter,
-        false => replaced(storage, number)?.charter,
+        false => load_replaced_version(storage, number)?.charter,
     };
     Ok((charter, accounts, sunset))
 }
 
 /// Returns a version that is no longer in force.
-pub(crate) fn replaced(storage: &dyn Storage, number: u32) -> Result<Version, ContractError> {
+pub(crate) fn load_replaced_version(
+    storage: &dyn Storage,
+    number: u32,
+) -> Result<Version, ContractError> {
     let found = REPLACED.may_load(storage, number)?;
     found.ok_or_else(|| CharterError::UnknownVersion { version: number }.into())
 }

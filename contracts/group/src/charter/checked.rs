@@ -14,7 +14,7 @@ impl Charter {
     ///
     /// # Errors
     /// See [`CharterSpec::check`].
-    pub(crate) fn checked(
+    pub(crate) fn validate(
         spec: CharterSpec,
         api: &dyn Api,
         agreed: &AgreedFigures,
@@ -39,20 +39,20 @@ impl Charter {
     /// The index is out of range.
     pub(crate) fn procedure(&self, place: u32) -> Result<(&Procedure, &Round), CharterError> {
         let place = usize::try_from(place).ok();
-        with_round(place.and_then(|place| self.0.procedures.get(place)))
+        procedure_with_round(place.and_then(|place| self.0.procedures.get(place)))
     }
 
     /// Returns the procedure at an index, merged with any others of a combined decision, and its deciding round.
     ///
     /// # Errors
     /// The index is out of range, or one vote can't satisfy all the procedures.
-    pub(crate) fn combined(
+    pub(crate) fn combined_procedure(
         &self,
         place: u32,
         others: &[u32],
     ) -> Result<(Procedure, Round), ContractError> {
         let procedure = self.0.combine(self.procedure(place)?.0, others)?;
-        let round = with_round(Some(&procedure))?.1.clone();
+        let round = procedure_with_round(Some(&procedure))?.1.clone();
         Ok((procedure, round))
     }
 
@@ -62,11 +62,11 @@ impl Charter {
     /// # Errors
     /// Never fails, because a valid charter has at least one procedure.
     pub(crate) fn last_procedure(&self) -> Result<(&Procedure, &Round), CharterError> {
-        with_round(self.0.procedures.last())
+        procedure_with_round(self.0.procedures.last())
     }
 }
 
-fn with_round(found: Option<&Procedure>) -> Result<(&Procedure, &Round), CharterError> {
+fn procedure_with_round(found: Option<&Procedure>) -> Result<(&Procedure, &Round), CharterError> {
     found
         .and_then(|procedure| Some((procedure, procedure.round()?)))
         .ok_or(CharterError::NoProcedure)

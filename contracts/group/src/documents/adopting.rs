@@ -19,13 +19,13 @@ use crate::seats::registry;
 ///
 /// # Errors
 /// The document belongs to other adopters.
-pub(crate) fn check_owner(
+pub(crate) fn check_may_replace(
     storage: &dyn Storage,
     kind: &str,
     parties: &[SeatId],
     since_height: Height,
 ) -> Result<(), ContractError> {
-    let Some(latest) = document_store::latest(storage, kind)? else {
+    let Some(latest) = document_store::latest_version(storage, kind)? else {
         return Ok(());
     };
     let latest = document_store::load(storage, kind, latest)?;
@@ -59,8 +59,8 @@ pub(crate) fn adopt(
     let kind = spec.kind.key();
     let decision = proposal_store::load(deps.storage, proposal)?;
     let parties = decision.parties().to_vec();
-    check_owner(deps.storage, &kind, &parties, decision.opened_height())?;
-    record(deps.storage, env, response, (proposal, parties), spec)
+    check_may_replace(deps.storage, &kind, &parties, decision.opened_height())?;
+    save_new_version(deps.storage, env, response, (proposal, parties), spec)
 }
 
 /// Adopts a document of the founder, under proposal 0.
@@ -71,11 +71,11 @@ pub(crate) fn adopt_at_founding(
     spec: DocumentSpec,
 ) -> Result<Response, ContractError> {
     spec.check()?;
-    record(storage, env, response, (ProposalId(0), Vec::new()), spec)
+    save_new_version(storage, env, response, (ProposalId(0), Vec::new()), spec)
 }
 
 #[inline(never)]
-fn record(
+fn save_new_version(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
@@ -95,7 +95,7 @@ fn record(
         height: Height(env.block.height),
         parties,
     };
-    let version = document_store::adopt(storage, &kind, &document)?;
+    let version = document_store::save_next_version(storage, &kind, &document)?;
     Ok(response.add_event(Event::DocumentAdopted {
         kind: &kind,
         version,

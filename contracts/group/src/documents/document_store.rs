@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::document::DocumentKind;
 use crate::error::DocumentError;
 use crate::msg::{Height, ProposalId, SeatId};
-use crate::storage::{after, page};
+use crate::storage::{bound_after, page_size};
 use crate::table::Table;
 
 const DOCUMENTS: Table<(&str, u32), Document> = Table::new("D");
@@ -34,13 +34,17 @@ pub struct Document {
 }
 
 /// Returns the latest version number of a kind of document.
-pub(crate) fn latest(storage: &dyn Storage, kind: &str) -> StdResult<Option<u32>> {
+pub(crate) fn latest_version(storage: &dyn Storage, kind: &str) -> StdResult<Option<u32>> {
     LATEST.may_load(storage, kind)
 }
 
 /// Stores the next version and returns its number.
-pub(crate) fn adopt(storage: &mut dyn Storage, kind: &str, document: &Document) -> StdResult<u32> {
-    let version = latest(storage, kind)?.map_or(1, |latest| latest.saturating_add(1));
+pub(crate) fn save_next_version(
+    storage: &mut dyn Storage,
+    kind: &str,
+    document: &Document,
+) -> StdResult<u32> {
+    let version = latest_version(storage, kind)?.map_or(1, |latest| latest.saturating_add(1));
     DOCUMENTS.save(storage, (kind, version), document);
     LATEST.save(storage, kind, &version);
     Ok(version)
@@ -68,7 +72,7 @@ pub(crate) fn load(
 /// Whether the group has adopted the reserved document that makes it a federation.
 pub(crate) fn is_federation(storage: &dyn Storage) -> Result<bool, crate::ContractError> {
     let kind = DocumentKind::Other(FEDERATION.into()).key();
-    let Some(version) = latest(storage, &kind)? else {
+    let Some(version) = latest_version(storage, &kind)? else {
         return Ok(false);
     };
     let document = load(storage, &kind, version)?;
@@ -76,13 +80,13 @@ pub(crate) fn is_federation(storage: &dyn Storage) -> Result<bool, crate::Contra
 }
 
 /// Returns a page of document kinds, each with its latest version number.
-pub(crate) fn kinds(
+pub(crate) fn list_kinds(
     storage: &dyn Storage,
     start_after: Option<&str>,
     limit: Option<u32>,
 ) -> StdResult<Vec<(String, u32)>> {
     LATEST
-        .range(storage, after(start_after), None, Order::Ascending)
-        .take(page(limit))
+        .range(storage, bound_after(start_after), None, Order::Ascending)
+        .take(page_size(limit))
         .collect()
 }

@@ -7,7 +7,7 @@ use crate::documents::document_store;
 use crate::documents::document_store::Document;
 use crate::error::{ContractError, DocumentError};
 use crate::msg::DocumentView;
-use crate::storage::page;
+use crate::storage::page_size;
 
 pub(crate) fn documents(
     deps: Deps,
@@ -15,9 +15,9 @@ pub(crate) fn documents(
     limit: Option<u32>,
 ) -> Result<Vec<DocumentView>, ContractError> {
     let behind = start_after.map(DocumentKind::key);
-    document_store::kinds(deps.storage, behind.as_deref(), limit)?
+    document_store::list_kinds(deps.storage, behind.as_deref(), limit)?
         .into_iter()
-        .map(|(key, version)| read(deps, &key, version))
+        .map(|(key, version)| document_view(deps, &key, version))
         .collect()
 }
 
@@ -29,10 +29,10 @@ pub(crate) fn document(
     let key = kind.key();
     let version = match version {
         Some(version) => Some(version),
-        None => document_store::latest(deps.storage, &key)?,
+        None => document_store::latest_version(deps.storage, &key)?,
     };
     match version {
-        Some(version) => read(deps, &key, version),
+        Some(version) => document_view(deps, &key, version),
         None => Err(DocumentError::Unknown { kind: key, version }.into()),
     }
 }
@@ -45,14 +45,14 @@ pub(crate) fn versions(
 ) -> Result<Vec<DocumentView>, ContractError> {
     let key = kind.key();
     let first = start_after.unwrap_or_default().saturating_add(1);
-    let latest = document_store::latest(deps.storage, &key)?.unwrap_or_default();
+    let latest = document_store::latest_version(deps.storage, &key)?.unwrap_or_default();
     (first..=latest)
-        .take(page(limit))
-        .map(|version| read(deps, &key, version))
+        .take(page_size(limit))
+        .map(|version| document_view(deps, &key, version))
         .collect()
 }
 
-fn read(deps: Deps, key: &str, version: u32) -> Result<DocumentView, ContractError> {
+fn document_view(deps: Deps, key: &str, version: u32) -> Result<DocumentView, ContractError> {
     let Document {
         title,
         uri,

@@ -30,7 +30,7 @@ pub(super) fn remove(storage: &mut dyn Storage) {
     JOINT_BOOKS.remove(storage);
 }
 
-pub(super) fn share(storage: &dyn Storage, reference: &str) -> StdResult<Option<ShareDue>> {
+pub(super) fn load_share(storage: &dyn Storage, reference: &str) -> StdResult<Option<ShareDue>> {
     SHARES.may_load(storage, reference)
 }
 
@@ -40,7 +40,7 @@ pub(super) fn save_share(storage: &mut dyn Storage, share: &ShareDue) {
 
 /// Stores the shares of books that have no accounts yet. Earlier contracts forgot a confirmed share's reference, so the
 /// total of those is stored under the partner's address.
-pub(super) fn save_first_shares(storage: &mut dyn Storage, books: &JointBooks) {
+pub(super) fn save_shares_of_books_without_accounts(storage: &mut dyn Storage, books: &JointBooks) {
     for due in &books.due {
         save_share(storage, due);
     }
@@ -58,13 +58,16 @@ pub(super) fn save_first_shares(storage: &mut dyn Storage, books: &JointBooks) {
 
 /// Finds the share that an entry pays or reverses. A forgotten share is recognised by the payer's address, with which its
 /// reference starts, and is stored from then on.
-pub(super) fn share_for(storage: &mut dyn Storage, entry: &Entry) -> StdResult<Option<ShareDue>> {
-    let mut found = share(storage, &entry.reference)?;
+pub(super) fn find_share_for_entry(
+    storage: &mut dyn Storage,
+    entry: &Entry,
+) -> StdResult<Option<ShareDue>> {
+    let mut found = load_share(storage, &entry.reference)?;
     if found.is_none()
         && entry.reversal
         && let Some((payer, _)) = entry.reference.split_once('/')
     {
-        found = share(storage, payer)?;
+        found = load_share(storage, payer)?;
         if let Some(forgotten) = &mut found {
             forgotten.entry.reference.clone_from(&entry.reference);
             save_share(storage, forgotten);
@@ -74,15 +77,15 @@ pub(super) fn share_for(storage: &mut dyn Storage, entry: &Entry) -> StdResult<O
 }
 
 /// Loads the books of a joint group that has started and hasn't ended.
-pub(super) fn running(storage: &dyn Storage) -> Result<JointBooks, ContractError> {
+pub(super) fn load_running(storage: &dyn Storage) -> Result<JointBooks, ContractError> {
     let books = load(storage)?;
     match books.stage {
         VentureStage::Running {} => Ok(books),
-        stage => Err(not_running(stage)),
+        stage => Err(not_running_error(stage)),
     }
 }
 
-pub(super) fn not_running(stage: VentureStage) -> ContractError {
+pub(super) fn not_running_error(stage: VentureStage) -> ContractError {
     match stage {
         VentureStage::Forming { .. } => VentureError::Forming.into(),
         _ => VentureError::Ended.into(),
@@ -90,7 +93,7 @@ pub(super) fn not_running(stage: VentureStage) -> ContractError {
 }
 
 /// Fails until all partners have agreed. Otherwise the first to join could change the terms while the others vote.
-pub(crate) fn check_formed(storage: &dyn Storage) -> Result<(), ContractError> {
+pub(crate) fn check_not_forming(storage: &dyn Storage) -> Result<(), ContractError> {
     match may_load(storage)?.map(|books| books.stage) {
         Some(VentureStage::Forming { .. }) => Err(VentureError::Forming.into()),
         _ => Ok(()),
@@ -109,7 +112,7 @@ pub(super) fn add_new_partners(storage: &dyn Storage, books: &mut JointBooks) ->
 }
 
 /// Removes the groups that were only invited.
-pub(super) fn keep_joined(
+pub(super) fn remove_partners_not_joined(
     storage: &dyn Storage,
     books: &mut JointBooks,
 ) -> Result<(), ContractError> {
@@ -146,7 +149,10 @@ pub(super) fn linked_seat(storage: &dyn Storage, group: &str) -> Result<SeatId, 
 }
 
 /// Returns the seat of a current or former member group.
-pub(super) fn last_seat(storage: &dyn Storage, group: &str) -> Result<SeatId, ContractError> {
+pub(super) fn current_or_former_seat(
+    storage: &dyn Storage,
+    group: &str,
+) -> Result<SeatId, ContractError> {
     linked_seat(storage, group).or_else(|error| registry::former_seat(storage, group)?.ok_or(error))
 }
 
@@ -162,7 +168,7 @@ pub(super) fn check_denom(books: &JointBooks, denom: &str) -> Result<(), Venture
 
 /// Deducts a share from the amount that a partner was asked for. A partner that could put in more would dilute the
 /// others' claim to the joint income.
-pub(super) fn deduct_request(
+pub(super) fn deduct_from_requested_share(
     books: &mut JointBooks,
     now: u64,
     group: &str,

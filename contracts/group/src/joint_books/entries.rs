@@ -24,36 +24,36 @@ pub(crate) fn partner_entry(
     entry: Entry,
 ) -> Result<Response, ContractError> {
     let sender = info.sender.as_str();
-    let seat = books_store::last_seat(deps.storage, sender)?;
-    let mut venture = Venture::load(deps.storage, env, Response::new())?;
+    let seat = books_store::current_or_former_seat(deps.storage, sender)?;
+    let mut venture = Venture::load_for_update(deps.storage, env, Response::new())?;
     if !path.is_empty() {
         // This group has no people, so its account holder does a treasurer's work for it.
         if sender != venture.books.account_holder {
             return Err(VentureError::NotAccountHolder.into());
         }
-        return partner::send_up(deps.as_ref(), env, path, step, entry);
+        return partner::send_step_to_joint_group(deps.as_ref(), env, path, step, entry);
     }
     books_store::check_denom(&venture.books, &entry.amount.denom)?;
-    venture.follow_seats(deps.storage, env, Exit::Left)?;
+    venture.end_period_if_partners_changed(deps.storage, env, Exit::Left)?;
     if step != EntryStep::AcceptHandover {
-        venture.check_partner(sender, &entry)?;
+        venture.check_was_partner_for_entry(sender, &entry)?;
     }
     match step {
         EntryStep::AcceptHandover => venture.accept_handover(sender, &entry)?,
-        EntryStep::Record => venture.record(deps.storage, env, seat, entry)?,
+        EntryStep::Record => venture.record_entry(deps.storage, env, seat, entry)?,
         EntryStep::Confirm => {
-            let recorded_by = books::take(deps.storage, &entry)?.seat;
+            let recorded_by = books::take_pending_entry(deps.storage, &entry)?.seat;
             let recorder = registry::load(deps.storage, recorded_by)?;
             check_confirmer(&venture.books, recorder.group().unwrap_or_default(), sender)?;
-            venture.confirm(deps.storage, seat, &entry)?;
+            venture.confirm_entry(deps.storage, seat, &entry)?;
         }
         _ => {
-            books::take(deps.storage, &entry)?;
-            venture.unlist(&entry);
-            venture.announce_discard(seat, &entry);
+            books::take_pending_entry(deps.storage, &entry)?;
+            venture.remove_entry_from_period(&entry);
+            venture.add_discarded_event(seat, &entry);
         }
     }
-    venture.finish(&mut deps, env)
+    venture.settle_due_periods_and_save(&mut deps, env)
 }
 
 /// Only the account holder sees the bank account. Two other partners could invent money that it would have to pay out.
@@ -73,14 +73,14 @@ fn check_confirmer(
 
 /// Checks that a decision can confirm this entry, which it can only if the account holder is the sole partner of the
 /// entry's period.
-pub(crate) fn check_decided(
+pub(crate) fn check_decision_may_confirm(
     storage: &dyn Storage,
     env: &Env,
     entry: &Entry,
 ) -> Result<JointBooks, ContractError> {
-    let joint = books_store::running(storage)?;
-    if let Some(mut venture) = Venture::read(storage, env)? {
-        let index = venture.period_of(&entry.reference);
+    let joint = books_store::load_running(storage)?;
+    if let Some(mut venture) = Venture::may_load(storage, env)? {
+        let index = venture.period_index_of_entry(&entry.reference);
         for account in &venture.accounts.period_mut(index).accounts {
             if !account.is_withheld && account.group != joint.account_holder {
                 return Err(VentureError::OwnEntry.into());
@@ -100,10 +100,10 @@ pub(crate) fn confirm_by_decision(
     response: Response,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
-    check_decided(deps.storage, env, entry)?;
-    let mut venture = Venture::load(deps.storage, env, response)?;
-    let seat = books::take(deps.storage, entry)?.seat;
-    venture.confirm(deps.storage, seat, entry)?;
+    check_decision_may_confirm(deps.storage, env, entry)?;
+    let mut venture = Venture::load_for_update(deps.storage, env, response)?;
+    let seat = books::take_pending_entry(deps.storage, entry)?.seat;
+    venture.confirm_entry(deps.storage, seat, entry)?;
     // The rest of the decision may still pay, so nothing is settled yet.
     venture.save(deps.storage);
     Ok(venture.take_response())
@@ -111,8 +111,14 @@ pub(crate) fn confirm_by_decision(
 
 impl Venture {
     /// Checks that a group holds the money, or was a partner in the entry's period.
-    fn check_partner(&mut self, group: &str, entry: &Entry) -> Result<(), VentureError> {
-        let period = self.accounts.period_mut(self.period_of(&entry.reference));
+    fn check_was_partner_for_entry(
+        &mut self,
+        group: &str,
+        entry: &Entry,
+    ) -> Result<(), VentureError> {
+        let period = self
+            .accounts
+            .period_mut(self.period_index_of_entry(&entry.reference));
         match period.partner(group).is_some() || group == self.books.account_holder {
             true => Ok(()),
             false => Err(VentureError::NotAPartner {
@@ -121,19 +127,19 @@ impl Venture {
         }
     }
 
-    fn record(
+    fn record_entry(
         &mut self,
         storage: &mut dyn Storage,
         env: &Env,
         seat: SeatId,
         entry: Entry,
     ) -> Result<(), ContractError> {
-        if self.holder_has_left() {
+        if self.account_holder_has_left() {
             return Err(VentureError::HolderLeft.into());
         }
         let period = &mut self.accounts.current;
         if period.shared_out.is_some() {
-            if entry.reversal && books_store::share_for(storage, &entry)?.is_some() {
+            if entry.reversal && books_store::find_share_for_entry(storage, &entry)?.is_some() {
                 return Err(VentureError::Ended.into());
             }
             if period.entries.is_empty() {
@@ -146,14 +152,14 @@ impl Venture {
     }
 
     /// Removes an entry from its period, and returns that period's position.
-    fn unlist(&mut self, entry: &Entry) -> usize {
-        let index = self.period_of(&entry.reference);
+    fn remove_entry_from_period(&mut self, entry: &Entry) -> usize {
+        let index = self.period_index_of_entry(&entry.reference);
         let entries = &mut self.accounts.period_mut(index).entries;
         entries.retain(|reference| *reference != entry.reference);
         index
     }
 
-    pub(super) fn announce_discard(&mut self, seat: SeatId, entry: &Entry) {
+    pub(super) fn add_discarded_event(&mut self, seat: SeatId, entry: &Entry) {
         let reference = &entry.reference;
         self.response
             .events
@@ -163,44 +169,46 @@ impl Venture {
     /// Changes the balance by an entry that has been taken from the waiting ones. Under a share's reference, it changes
     /// that partner's debt. Any other entry is income or a cost of its own period.
     #[inline(never)]
-    pub(super) fn confirm(
+    pub(super) fn confirm_entry(
         &mut self,
         storage: &mut dyn Storage,
         seat: SeatId,
         entry: &Entry,
     ) -> Result<(), ContractError> {
-        let index = self.unlist(entry);
+        let index = self.remove_entry_from_period(entry);
         if entry.reversal {
             // Closed books have no money left. Sites turn a late cost into the account holder's claims on the others.
             if self.accounts.current.shared_out.is_some() {
-                self.announce_discard(seat, entry);
+                self.add_discarded_event(seat, entry);
                 return Ok(());
             }
             self.check_reversal(storage, index, entry)?;
         }
         let mut counted = entry.clone();
         let total = &mut self.accounts.period_mut(index).total;
-        match books_store::share_for(storage, entry)? {
-            Some(share) => counted.amount.amount = self.count_share(share, index, entry)?.into(),
+        match books_store::find_share_for_entry(storage, entry)? {
+            Some(share) => {
+                counted.amount.amount = self.apply_entry_to_share_due(share, index, entry)?.into()
+            }
             None if entry.reversal => {
-                payments::check_covers(take(total, units(&entry.amount)), &entry.amount)?
+                payments::check_amount_covers(take(total, units(&entry.amount)), &entry.amount)?
             }
             None => add(total, units(&entry.amount)),
         }
         if counted.amount.amount.is_zero() {
-            self.announce_discard(seat, entry);
+            self.add_discarded_event(seat, entry);
             return Ok(());
         }
-        books::enter(storage, &mut self.response, seat, &counted)
+        books::apply_entry(storage, &mut self.response, seat, &counted)
     }
 
     /// Whether a reversal is a cost that the oldest period can pay, so that confirming it can't fail.
-    pub(super) fn can_bear(
+    pub(super) fn oldest_period_can_pay(
         &self,
         storage: &mut dyn Storage,
         entry: &Entry,
     ) -> Result<bool, ContractError> {
-        Ok(books_store::share_for(storage, entry)?.is_none()
+        Ok(books_store::find_share_for_entry(storage, entry)?.is_none()
             && units(&entry.amount) <= self.accounts.oldest().total
             && self.check_reversal(storage, 0, entry).is_ok())
     }
@@ -212,12 +220,15 @@ impl Venture {
         index: usize,
         entry: &Entry,
     ) -> Result<(), ContractError> {
-        books::check_balance(storage, &entry.amount)?;
-        let mut there = self.cash(storage)?;
-        take(&mut there, self.held_back(storage, index)?);
-        payments::check_covers(there, &entry.amount)?;
+        books::check_common_fund_covers(storage, &entry.amount)?;
+        let mut there = self.balance_received_by_holder(storage)?;
+        take(
+            &mut there,
+            self.reserved_for_earlier_periods(storage, index)?,
+        );
+        payments::check_amount_covers(there, &entry.amount)?;
         if index == 0 {
-            take(&mut there, self.promised());
+            take(&mut there, self.total_of_passed_payments());
         } else {
             for payment in &self.accounts.current.payments {
                 take(&mut there, payment.amount);
@@ -236,7 +247,7 @@ impl Venture {
 
     /// Changes what is due of a share, and returns how much of the entry counts. An excess stays outside the books.
     #[inline(never)]
-    fn count_share(
+    fn apply_entry_to_share_due(
         &mut self,
         share: ShareDue,
         index: usize,

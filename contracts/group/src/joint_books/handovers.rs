@@ -10,16 +10,16 @@ use crate::error::{BooksError, ContractError, VentureError};
 use crate::events::VentureEvent;
 use crate::joint_books::books_store;
 use crate::joint_books::venture::Venture;
-use crate::joint_voting::silence::{Presence, presence};
+use crate::joint_voting::silence::{Presence, presence_of};
 use crate::treasury::{books, ledger};
 
 /// Checks that new terms for running books change only the account holder, and that it can take over now.
-pub(super) fn check_change(
+pub(super) fn check_account_holder_change(
     deps: Deps,
     env: &Env,
     terms: &BooksTerms,
 ) -> Result<JointBooks, ContractError> {
-    let joint = books_store::running(deps.storage)?;
+    let joint = books_store::load_running(deps.storage)?;
     if terms.denom != joint.denom
         || terms.account_holder == joint.account_holder
         || !terms.shares.is_empty()
@@ -27,38 +27,38 @@ pub(super) fn check_change(
         return Err(VentureError::HasBooks.into());
     }
     let seat = books_store::linked_seat(deps.storage, &terms.account_holder)?;
-    if presence(deps, env, seat) == Presence::Vanished {
+    if presence_of(deps, env, seat) == Presence::Vanished {
         return Err(VentureError::SilentHolder.into());
     }
     // Their money is in the former holder's bank account, but the handover would leave it out.
-    if !books::pending(deps.storage)?.is_empty() {
+    if !books::pending_entries(deps.storage)?.is_empty() {
         return Err(VentureError::HolderHasEntries.into());
     }
     Ok(joint)
 }
 
 /// Changes the account holder, although nobody leaves.
-pub(super) fn change_holder(
+pub(super) fn change_account_holder(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
     successor: &str,
 ) -> Result<Response, ContractError> {
-    let mut venture = Venture::load(storage, env, response)?;
-    venture.hand_over(storage, env, successor)?;
+    let mut venture = Venture::load_for_update(storage, env, response)?;
+    venture.hand_money_to_successor(storage, env, successor)?;
     venture.save(storage);
     Ok(venture.take_response())
 }
 
 impl Venture {
     /// Returns the partner that has paid in the most, among those with the best [`Presence`]. The earlier partner wins a tie.
-    pub(super) fn successor(&self, deps: Deps, env: &Env) -> Option<String> {
+    pub(super) fn next_account_holder(&self, deps: Deps, env: &Env) -> Option<String> {
         for wanted in [Presence::Active, Presence::Doubtful] {
             let mut largest: Option<&PartnerShare> = None;
             for partner in &self.books.partners {
                 if largest.is_none_or(|largest| partner.paid_in > largest.paid_in)
                     && self.accounts.current.partner(&partner.group).is_some()
-                    && presence(deps, env, partner.seat) == wanted
+                    && presence_of(deps, env, partner.seat) == wanted
                 {
                     largest = Some(partner);
                 }
@@ -72,13 +72,15 @@ impl Venture {
 
     /// The holder owes its successor only the money that it has received. Earlier holders owe the rest directly.
     #[inline(never)]
-    pub(super) fn hand_over(
+    pub(super) fn hand_money_to_successor(
         &mut self,
         storage: &dyn Storage,
         env: &Env,
         successor: &str,
     ) -> Result<(), ContractError> {
-        let amount = self.books.coin(self.cash(storage)?.u128());
+        let amount = self
+            .books
+            .coin(self.balance_received_by_holder(storage)?.u128());
         let former = std::mem::replace(&mut self.books.account_holder, successor.into());
         self.emit(VentureEvent::AccountHolderChanged {
             from: &former,
@@ -108,7 +110,7 @@ impl Venture {
         sender: &str,
         entry: &Entry,
     ) -> Result<(), ContractError> {
-        ledger::amount_of(&entry.amount)?;
+        ledger::nonzero_amount_of(&entry.amount)?;
         let reference = &entry.reference;
         let found = self.books.handovers.iter_mut().find(|handover| {
             handover.to == sender

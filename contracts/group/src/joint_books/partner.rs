@@ -8,7 +8,7 @@ use crate::client::GroupClient;
 use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
 use crate::joint_books::books_store;
-use crate::links::trust::{check_trusted, is_linked};
+use crate::links::trust::{check_trusted, has_parent_or_review_link};
 use crate::msg::{ExecuteMsg, ProposalId};
 use crate::permission::Caller;
 use crate::querier;
@@ -28,7 +28,7 @@ pub(crate) fn check_share(
     let mut joint =
         querier::joint_books(&deps.querier, group).map_err(|_| VentureError::NoBooks)?;
     let own = env.contract.address.as_str();
-    books_store::deduct_request(&mut joint, env.block.time.seconds(), own, amount)
+    books_store::deduct_from_requested_share(&mut joint, env.block.time.seconds(), own, amount)
 }
 
 /// Action: pays a share from this group's books. The whole decision fails if the joint group refuses it.
@@ -40,7 +40,7 @@ pub(crate) fn pay_share(
     group: &str,
     amount: Coin,
 ) -> Result<Response, ContractError> {
-    budgets::check_no_committee(deps.storage)?;
+    budgets::check_not_a_committee(deps.storage)?;
     let own = env.contract.address.as_str();
     let reference = payment_reference(own, env.block.height, Some(proposal));
     PAID_SHARES.save(deps.storage, (group, &reference), &amount);
@@ -64,7 +64,7 @@ pub(crate) fn return_share(
     let paid = PAID_SHARES.may_load(deps.storage, (group, reference))?;
     let amount = &paid.ok_or(VentureError::NoShare)?;
     PAID_SHARES.remove(deps.storage, (group, reference));
-    ledger::take_payment_back(deps.storage, amount)?;
+    ledger::reverse_payment(deps.storage, amount)?;
     Ok(Response::new().add_event(VentureEvent::ShareReturned {
         group,
         amount,
@@ -83,14 +83,14 @@ pub(crate) fn joint_entry(
     step: EntryStep,
     entry: Entry,
 ) -> Result<Response, ContractError> {
-    books::check_treasurer(deps.storage, env, info, caller)?;
-    budgets::check_no_committee(deps.storage)?;
-    send_up(deps.as_ref(), env, path, step, entry)
+    books::require_treasurer(deps.storage, env, info, caller)?;
+    budgets::check_not_a_committee(deps.storage)?;
+    send_step_to_joint_group(deps.as_ref(), env, path, step, entry)
 }
 
 /// Sends a step to the first group of the path. A former partner may still have a handover to accept, so trusted code
 /// can take the place of a link.
-pub(super) fn send_up(
+pub(super) fn send_step_to_joint_group(
     deps: Deps,
     env: &Env,
     path: &[String],
@@ -98,7 +98,7 @@ pub(super) fn send_up(
     entry: Entry,
 ) -> Result<Response, ContractError> {
     let (group, rest) = path.split_first().ok_or(VentureError::NoPath)?;
-    if !is_linked(deps.storage, group)? {
+    if !has_parent_or_review_link(deps.storage, group)? {
         check_trusted(deps, env, group)?;
     }
     let path = rest.to_vec();

@@ -8,7 +8,7 @@ use crate::limits::{MAX_PARTNERS_AT_ONCE, MAX_UNFINISHED_PAYMENTS};
 use crate::msg::{ProposalId, SeatId};
 use crate::proposals::proposal::StoredOrigin;
 use crate::proposals::proposal_store;
-use crate::proposals::unfinished::{unfinished, unfinished_among};
+use crate::proposals::unfinished::{unfinished_among, unfinished_proposals};
 use crate::seats::registry;
 use crate::table::Single;
 
@@ -30,10 +30,10 @@ pub(super) fn add(
     let share = MAX_UNFINISHED_PAYMENTS
         .checked_div(sharing)
         .unwrap_or_default();
-    let own = proposer(storage, id)?;
+    let own = proposer_seat(storage, id)?;
     let mut used = 0_usize;
     for other in &index {
-        used = used.saturating_add((proposer(storage, *other)? == own).into());
+        used = used.saturating_add((proposer_seat(storage, *other)? == own).into());
     }
     check_room(used, share, "unfinished payments from one proposer")?;
     check_room(index.len(), MAX_UNFINISHED_PAYMENTS, "unfinished payments")?;
@@ -44,7 +44,7 @@ pub(super) fn add(
 
 /// Returns `None` for everybody without a seat, who therefore count as one proposer.
 #[inline(never)]
-fn proposer(storage: &dyn Storage, id: ProposalId) -> Result<Option<SeatId>, ContractError> {
+fn proposer_seat(storage: &dyn Storage, id: ProposalId) -> Result<Option<SeatId>, ContractError> {
     Ok(match proposal_store::load(storage, id)?.origin() {
         StoredOrigin::Own { seat, .. } => Some(*seat),
         _ => None,
@@ -63,7 +63,7 @@ pub(super) fn prune_index(
     storage: &mut dyn Storage,
     env: &Env,
 ) -> Result<Vec<ProposalId>, ContractError> {
-    let index = Vec::from_iter(indexed(storage, env)?.iter().map(|(id, _)| *id));
+    let index = Vec::from_iter(unfinished_payments(storage, env)?.iter().map(|(id, _)| *id));
     INDEX.save(storage, &index);
     Ok(index)
 }
@@ -73,12 +73,12 @@ pub(super) fn remove_index(storage: &mut dyn Storage) {
 }
 
 /// Returns the unfinished proposals of the index. It starts from the group's latest proposals.
-pub(super) fn indexed(
+pub(super) fn unfinished_payments(
     storage: &dyn Storage,
     env: &Env,
 ) -> Result<Vec<(ProposalId, Outcome)>, ContractError> {
     let Some(index) = INDEX.may_load(storage)? else {
-        return unfinished(storage, env);
+        return unfinished_proposals(storage, env);
     };
     let mut proposals = Vec::new();
     for id in index {

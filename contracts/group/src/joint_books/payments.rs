@@ -9,7 +9,7 @@ use folkmoot_rules::{Ended, Outcome, Phase, Signal};
 use crate::action::Action;
 use crate::error::{ContractError, TreasuryError, VentureError};
 use crate::events::Event;
-use crate::joint_books::venture::{Venture, has_accounts, open_accounts};
+use crate::joint_books::venture::{Venture, ensure_accounts_exist, has_accounts};
 use crate::joint_books::{books_store, payment_index};
 use crate::msg::{Cast, Height, ProposalId, SeatId};
 use crate::proposals::proposal_store;
@@ -24,7 +24,7 @@ pub(crate) fn pays_from_books(actions: &[Action]) -> bool {
 
 /// Adds a proposal to the index, if its new actions pay from joint books.
 #[inline(never)]
-pub(crate) fn note(
+pub(crate) fn index_if_joint_payment(
     storage: &mut dyn Storage,
     env: &Env,
     id: ProposalId,
@@ -33,37 +33,41 @@ pub(crate) fn note(
     if !pays_from_books(actions) || books_store::may_load(storage)?.is_none() {
         return Ok(());
     }
-    open_accounts(storage, env)?;
+    ensure_accounts_exist(storage, env)?;
     payment_index::add(storage, env, id)
 }
 
 /// Fails if a payment from joint books needs a former partner's money, or money that the account holder hasn't received.
 #[inline(never)]
-pub(crate) fn check(storage: &dyn Storage, env: &Env, coin: &Coin) -> Result<(), ContractError> {
+pub(crate) fn check_joint_books_can_pay(
+    storage: &dyn Storage,
+    env: &Env,
+    coin: &Coin,
+) -> Result<(), ContractError> {
     if !is_booked(coin) {
         return Ok(());
     }
-    let Some(venture) = Venture::read(storage, env)? else {
+    let Some(venture) = Venture::may_load(storage, env)? else {
         return Ok(());
     };
-    let mut there = venture.cash(storage)?;
+    let mut there = venture.balance_received_by_holder(storage)?;
     if !venture.pays_for_ended_period {
         // An earlier contract kept only the money of passed payments in closed books.
         if venture.is_closed() && has_accounts(storage) {
             return Err(VentureError::Ended.into());
         }
-        if venture.holder_has_left() {
+        if venture.account_holder_has_left() {
             return Err(VentureError::HolderLeft.into());
         }
         take(
             &mut there,
-            venture.held_back(storage, venture.accounts.waiting.len())?,
+            venture.reserved_for_earlier_periods(storage, venture.accounts.waiting.len())?,
         );
     }
-    check_covers(there, coin)
+    check_amount_covers(there, coin)
 }
 
-pub(super) fn check_covers(there: Uint128, coin: &Coin) -> Result<(), ContractError> {
+pub(super) fn check_amount_covers(there: Uint128, coin: &Coin) -> Result<(), ContractError> {
     if units(coin) <= there {
         return Ok(());
     }
@@ -78,7 +82,7 @@ pub(super) fn check_covers(there: Uint128, coin: &Coin) -> Result<(), ContractEr
 
 impl Venture {
     /// Adds up the passed payments of all periods.
-    pub(super) fn promised(&self) -> Uint128 {
+    pub(super) fn total_of_passed_payments(&self) -> Uint128 {
         let mut sum = Uint128::zero();
         for period in self.accounts.waiting.iter().chain([&self.accounts.current]) {
             for payment in &period.payments {
@@ -96,7 +100,7 @@ impl Venture {
         env: &Env,
         leaver: SeatId,
     ) -> Result<(), ContractError> {
-        for &(id, outcome) in &payment_index::indexed(storage, env)? {
+        for &(id, outcome) in &payment_index::unfinished_payments(storage, env)? {
             if outcome == Outcome::Undecided
                 && let Some(stored) = proposal_store::ballot(storage, id, leaver)?
                 && let Cast::Upstream { ballot, .. } = &stored.cast
@@ -106,9 +110,9 @@ impl Venture {
             {
                 let mut proposal = proposal_store::load(storage, id)?;
                 // A ballot on an earlier version has lapsed.
-                if stored.turn >= proposal.turn(Phase::Deciding) {
+                if stored.turn >= proposal.round_number(Phase::Deciding) {
                     proposal.end(Ended::Withdrawn, Height(env.block.height));
-                    proposal_store::save(storage, id, &proposal);
+                    proposal_store::save_state(storage, id, &proposal);
                     self.response
                         .events
                         .push(Event::ProposalWithdrawn { proposal: id }.into());
@@ -121,15 +125,15 @@ impl Venture {
     /// Gives an ended period back the money of each payment that won't be made. The other passed payments belong to the
     /// open period, as far as its money and its unpaid shares cover them.
     #[inline(never)]
-    pub(super) fn refresh_payments(
+    pub(super) fn assign_passed_payments_to_periods(
         &mut self,
         storage: &dyn Storage,
         env: &Env,
     ) -> Result<(), ContractError> {
         let mut passed = Vec::new();
-        for (proposal, outcome) in payment_index::indexed(storage, env)? {
+        for (proposal, outcome) in payment_index::unfinished_payments(storage, env)? {
             if outcome == Outcome::Passed {
-                let cost = books::cost(storage, proposal, &self.books.denom)?;
+                let cost = books::common_fund_cost_of(storage, proposal, &self.books.denom)?;
                 let amount = Uint128::try_from(cost).unwrap_or(Uint128::MAX);
                 passed.push(PassedPayment { proposal, amount });
             }
@@ -146,7 +150,7 @@ impl Venture {
                     found.amount = Uint128::zero();
                     period.payments.push(payment);
                 } else if is_executed(storage, payment.proposal)?
-                    && books::cost(storage, payment.proposal, &self.books.denom)?
+                    && books::common_fund_cost_of(storage, payment.proposal, &self.books.denom)?
                         == Uint256::from(payment.amount)
                 {
                     self.pays_for_ended_period = true;
@@ -160,7 +164,10 @@ impl Venture {
         for due in &self.books.due {
             add(&mut left, units(&due.entry.amount));
         }
-        take(&mut left, self.held_back(storage, current)?);
+        take(
+            &mut left,
+            self.reserved_for_earlier_periods(storage, current)?,
+        );
         for payment in passed {
             if is_open && !payment.amount.is_zero() && payment.amount <= left {
                 take(&mut left, payment.amount);

@@ -16,7 +16,7 @@ use crate::treasury::{books, ledger};
 
 impl Venture {
     #[inline(never)]
-    pub(super) fn book_refund(
+    pub(super) fn record_refund(
         &mut self,
         storage: &mut dyn Storage,
         env: &Env,
@@ -25,7 +25,12 @@ impl Venture {
         let group = refund.group.as_str();
         let amount = &self.books.coin(refund.amount.u128());
         if group == env.contract.address.as_str() {
-            return self.leave_to_people(storage, env, refund.debt.as_ref(), amount);
+            return self.record_debt_to_individual_members(
+                storage,
+                env,
+                refund.debt.as_ref(),
+                amount,
+            );
         }
         match &refund.debt {
             None => self.emit(VentureEvent::PartnerSettled { group, amount }),
@@ -35,13 +40,13 @@ impl Venture {
                 is_share,
             }) => {
                 if *is_share {
-                    if let Some(share) = books_store::share(storage, reference)?
+                    if let Some(share) = books_store::load_share(storage, reference)?
                         && debtor == group
                         && share.entry.amount == *amount
                     {
                         return cancel_share(&mut self.response, share);
                     }
-                    ledger::record_gift(storage, amount, false)?;
+                    ledger::record_income(storage, amount, false)?;
                 }
                 self.emit(VentureEvent::DebtAssigned {
                     debtor,
@@ -64,7 +69,7 @@ impl Venture {
 
     /// Turns money that a former partner owes to the group's people into an entry, which they confirm when it arrives.
     #[inline(never)]
-    fn leave_to_people(
+    fn record_debt_to_individual_members(
         &mut self,
         storage: &mut dyn Storage,
         env: &Env,
@@ -76,14 +81,14 @@ impl Venture {
             Some(debt) => (&debt.debtor, debt.reference.clone()),
             None => (holder, payment_reference(holder, env.block.height, None)),
         };
-        let seat = books_store::last_seat(storage, debtor)?;
+        let seat = books_store::current_or_former_seat(storage, debtor)?;
         let mut entry = Entry {
             amount: amount.clone(),
             reference,
             reversal: true,
         };
         if !amount.amount.is_zero() && debt.is_none_or(|debt| !debt.is_share) {
-            books::enter(storage, &mut self.response, seat, &entry)?;
+            books::apply_entry(storage, &mut self.response, seat, &entry)?;
         }
         entry.reversal = false;
         // If too many entries wait, the treasurer can record this one later.

@@ -10,7 +10,7 @@ use crate::action::Action;
 use crate::bylaws::settings::check_range;
 use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
-use crate::joint_books::venture::{Venture, open_accounts};
+use crate::joint_books::venture::{Venture, ensure_accounts_exist};
 use crate::joint_books::{books_store, payments, refunds};
 use crate::json::binary;
 use crate::lifecycle::ended::has_ended;
@@ -27,7 +27,7 @@ use crate::treasury::{books, staking};
 /// Ends the period if the partners have changed or the group has ended, and settles whatever is due. `exit` says how any
 /// seats ended. Call it after ending a group seat, and after a decision's payments.
 #[inline(never)]
-pub(crate) fn settle(
+pub(crate) fn settle_with_partners(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -40,15 +40,15 @@ pub(crate) fn settle(
         VentureStage::Forming { .. } => cancel_venture(deps, env, response, joint, None),
         VentureStage::CalledOff {} => Ok(response),
         _ => {
-            let mut venture = Venture::load(deps.storage, env, response)?;
-            venture.follow_seats(deps.storage, env, exit)?;
-            venture.finish(deps, env)
+            let mut venture = Venture::load_for_update(deps.storage, env, response)?;
+            venture.end_period_if_partners_changed(deps.storage, env, exit)?;
+            venture.settle_due_periods_and_save(deps, env)
         }
     }
 }
 
-/// Returns the way to [`settle`] after a decision, if it can end a seat or a period's wait.
-pub(crate) fn exit_after(actions: &[Action]) -> Option<Exit> {
+/// Returns the way to [`settle_with_partners`] after a decision, if it can end a seat or a period's wait.
+pub(crate) fn exit_caused_by(actions: &[Action]) -> Option<Exit> {
     let mut may_settle = payments::pays_from_books(actions);
     for action in actions {
         match action {
@@ -70,9 +70,9 @@ pub(crate) fn settle_due(
 ) -> Result<Response, ContractError> {
     let is_due = |step: BooksStep| step.at <= env.block.time.seconds();
     if currency(denom).is_some() && next_step(deps.storage, env)?.is_some_and(is_due) {
-        return settle(&mut deps, env, Response::new(), Exit::Left);
+        return settle_with_partners(&mut deps, env, Response::new(), Exit::Left);
     }
-    staking::settle(deps, env, seat, denom)
+    staking::settle_cycle_share(deps, env, seat, denom)
 }
 
 /// Returns when the joint books will next need a message because time has passed.
@@ -81,15 +81,18 @@ pub(crate) fn next_step(
     storage: &dyn Storage,
     env: &Env,
 ) -> Result<Option<BooksStep>, ContractError> {
-    let Some(venture) = Venture::read(storage, env)? else {
-        return next_farewell(storage);
+    let Some(venture) = Venture::may_load(storage, env)? else {
+        return next_unlink_step(storage);
     };
     let ends_at = match venture.is_closed() {
         false => Group::load(storage)?.sunset,
         // An earlier contract stayed in its federations.
         true => (has_ended(storage, env)? && !uplinks::all(storage)?.is_empty()).then_some(0),
     };
-    let at = ends_at.into_iter().chain(venture.settles_at()).min();
+    let at = ends_at
+        .into_iter()
+        .chain(venture.next_settlement_time())
+        .min();
     let message = ExecuteMsg::Settle {
         seat: SeatId(1),
         denom: venture.books.denom.clone(),
@@ -99,7 +102,7 @@ pub(crate) fn next_step(
 
 /// Returns when a group without joint books must give up its next seat: at once if it has no voter left, or at a joint
 /// group's end date.
-fn next_farewell(storage: &dyn Storage) -> Result<Option<BooksStep>, ContractError> {
+fn next_unlink_step(storage: &dyn Storage) -> Result<Option<BooksStep>, ContractError> {
     let Some((group, _)) = uplinks::all(storage)?.pop() else {
         return Ok(None);
     };
@@ -120,7 +123,7 @@ pub(crate) fn leave_federations(
 ) -> Result<Response, ContractError> {
     if has_ended(deps.storage, env)? {
         for (federation, _) in uplinks::all(deps.storage)? {
-            response = unlink::leave(deps, response, &federation)?;
+            response = unlink::leave_parent(deps, response, &federation)?;
         }
     }
     Ok(response)
@@ -129,7 +132,7 @@ pub(crate) fn leave_federations(
 impl Venture {
     /// Ends the period for the partners that have left, and for each that has joined.
     #[inline(never)]
-    pub(super) fn follow_seats(
+    pub(super) fn end_period_if_partners_changed(
         &mut self,
         storage: &mut dyn Storage,
         env: &Env,
@@ -139,7 +142,7 @@ impl Venture {
             return Ok(());
         }
         let now = env.block.time.seconds();
-        let is_over = Group::load(storage)?.is_over(env);
+        let is_over = Group::load(storage)?.is_past_sunset(env);
         books_store::add_new_partners(storage, &mut self.books)?;
         let mut leavers = Vec::new();
         for account in &self.accounts.current.accounts {
@@ -149,14 +152,14 @@ impl Venture {
         }
         if !leavers.is_empty() {
             self.accounts.end_period(&leavers, exit, now);
-            self.announce_end();
+            self.add_period_ended_event();
         }
         if self.is_closed() {
             self.books.stage = VentureStage::Closed {};
             for partner in &mut self.books.partners {
                 partner.requested = Uint128::zero();
             }
-            return books_store::keep_joined(storage, &mut self.books);
+            return books_store::remove_partners_not_joined(storage, &mut self.books);
         }
         for &leaver in &leavers {
             self.withdraw_payments_backed_by(storage, env, leaver)?;
@@ -168,14 +171,14 @@ impl Venture {
             }
             if seat.has_joined() && self.accounts.current.partner(&partner.group).is_none() {
                 self.accounts.join(partner.seat, &partner.group, now);
-                self.announce_end();
+                self.add_period_ended_event();
             }
             self.books.partners.push(partner);
         }
         Ok(())
     }
 
-    pub(super) fn announce_end(&mut self) {
+    pub(super) fn add_period_ended_event(&mut self) {
         let account_holder = &self.books.account_holder;
         self.response
             .events
@@ -184,7 +187,7 @@ impl Venture {
 
     /// Whether a sole partner has ended the venture, and gets all its money. Nobody could confirm its waiting entries
     /// any more, and they affect no other group.
-    fn ends_alone(&self) -> bool {
+    fn is_ended_by_sole_partner(&self) -> bool {
         let period = self.accounts.oldest();
         self.accounts.waiting.is_empty()
             && period.accounts.len() == 1
@@ -192,9 +195,12 @@ impl Venture {
             && period.shared_out.is_none()
     }
 
-    fn settles_at(&self) -> Option<u64> {
+    fn next_settlement_time(&self) -> Option<u64> {
         let period = self.accounts.oldest();
-        if self.ends_alone() && period.payments.is_empty() && self.books.handovers.is_empty() {
+        if self.is_ended_by_sole_partner()
+            && period.payments.is_empty()
+            && self.books.handovers.is_empty()
+        {
             return period.ended_at;
         }
         let is_done = period.shared_out >= Some(period.total)
@@ -205,17 +211,17 @@ impl Venture {
 
     /// Settles the periods that are due, and saves the venture.
     #[inline(never)]
-    pub(super) fn finish(
+    pub(super) fn settle_due_periods_and_save(
         &mut self,
         deps: &mut DepsMut,
         env: &Env,
     ) -> Result<Response, ContractError> {
-        self.refresh(deps.storage, env)?;
+        self.refresh_accounts(deps.storage, env)?;
         while self
-            .settles_at()
+            .next_settlement_time()
             .is_some_and(|at| at <= env.block.time.seconds())
         {
-            self.settle_oldest(deps, env)?;
+            self.settle_oldest_period(deps, env)?;
             let own = env.contract.address.as_str();
             if self.accounts.current.shared_out.is_some()
                 && self.accounts.heir.as_deref() == Some(own)
@@ -230,16 +236,16 @@ impl Venture {
                 Self::remove(deps.storage);
                 return Ok(self.take_response());
             }
-            self.refresh(deps.storage, env)?;
-            self.replace_holder(deps, env)?;
+            self.refresh_accounts(deps.storage, env)?;
+            self.replace_departed_account_holder(deps, env)?;
         }
         self.save(deps.storage);
         leave_federations(deps, env, self.take_response())
     }
 
     #[inline(never)]
-    fn settle_oldest(&mut self, deps: &mut DepsMut, env: &Env) -> Result<(), ContractError> {
-        self.stop_waiting(deps, env)?;
+    fn settle_oldest_period(&mut self, deps: &mut DepsMut, env: &Env) -> Result<(), ContractError> {
+        self.end_waiting_entries_and_payments(deps, env)?;
         let period = binary(self.accounts.oldest());
         let event = VentureEvent::PeriodSettled {
             account_holder: &self.books.account_holder,
@@ -248,7 +254,7 @@ impl Venture {
         self.response.events.push(event.into());
         let mut total = Uint128::zero();
         for refund in &self.accounts.settle_oldest(&mut self.books) {
-            self.book_refund(deps.storage, env, refund)?;
+            self.record_refund(deps.storage, env, refund)?;
             if refund.debt.is_none() {
                 add(&mut total, refund.amount);
             }
@@ -261,10 +267,14 @@ impl Venture {
     }
 
     /// Ends what is left of the oldest period. Its payments lapse. Money counts if the account holder has recorded its
-    /// arrival, which is against the holder's own interest. So do the costs of a partner that [ends alone](Self::ends_alone).
+    /// arrival, which is against the holder's own interest. So do the costs of a partner that [ends alone](Self::is_ended_by_sole_partner).
     /// The other entries are dropped, and stay listed in the period.
     #[inline(never)]
-    fn stop_waiting(&mut self, deps: &mut DepsMut, env: &Env) -> Result<(), ContractError> {
+    fn end_waiting_entries_and_payments(
+        &mut self,
+        deps: &mut DepsMut,
+        env: &Env,
+    ) -> Result<(), ContractError> {
         for payment in std::mem::take(&mut self.accounts.period_mut(0).payments) {
             add(&mut self.accounts.period_mut(0).total, payment.amount);
             let id = payment.proposal;
@@ -273,19 +283,20 @@ impl Venture {
                 self.response = rescind(deps, env, self.take_response(), id)?;
             }
         }
-        for pending in books::pending(deps.storage)? {
+        for pending in books::pending_entries(deps.storage)? {
             let entry = &pending.entry;
-            if self.period_of(&entry.reference) > 0 {
+            if self.period_index_of_entry(&entry.reference) > 0 {
                 continue;
             }
             let recorder = registry::load(deps.storage, pending.seat)?;
-            books::take(deps.storage, entry)?;
-            let may_count =
-                !entry.reversal || self.ends_alone() && self.can_bear(deps.storage, entry)?;
+            books::take_pending_entry(deps.storage, entry)?;
+            let may_count = !entry.reversal
+                || self.is_ended_by_sole_partner()
+                    && self.oldest_period_can_pay(deps.storage, entry)?;
             if may_count && recorder.group() == Some(&self.books.account_holder) {
-                self.confirm(deps.storage, pending.seat, entry)?;
+                self.confirm_entry(deps.storage, pending.seat, entry)?;
             } else {
-                self.announce_discard(pending.seat, entry);
+                self.add_discarded_event(pending.seat, entry);
             }
         }
         Ok(())
@@ -293,39 +304,43 @@ impl Venture {
 
     /// Hands the money over once a former holder is settled with. If only vanished partners remain, the venture ends
     /// instead, and that holder owes them their refunds.
-    fn replace_holder(&mut self, deps: &mut DepsMut, env: &Env) -> Result<(), ContractError> {
+    fn replace_departed_account_holder(
+        &mut self,
+        deps: &mut DepsMut,
+        env: &Env,
+    ) -> Result<(), ContractError> {
         let is_settled = self
             .accounts
             .oldest()
             .partner(&self.books.account_holder)
             .is_none();
-        if !(self.holder_has_left() && is_settled) {
+        if !(self.account_holder_has_left() && is_settled) {
             return Ok(());
         }
-        if let Some(successor) = self.successor(deps.as_ref(), env) {
-            return self.hand_over(deps.storage, env, &successor);
+        if let Some(successor) = self.next_account_holder(deps.as_ref(), env) {
+            return self.hand_money_to_successor(deps.storage, env, &successor);
         }
         self.response = remove_partners(deps, env, self.take_response())?;
-        self.follow_seats(deps.storage, env, Exit::Left)
+        self.end_period_if_partners_changed(deps.storage, env, Exit::Left)
     }
 }
 
 /// Checks that the venture can close now.
-pub(crate) fn check_close(storage: &dyn Storage) -> Result<JointBooks, ContractError> {
-    let mut joint = books_store::running(storage)?;
+pub(crate) fn check_can_close(storage: &dyn Storage) -> Result<JointBooks, ContractError> {
+    let mut joint = books_store::load_running(storage)?;
     books_store::add_new_partners(storage, &mut joint)?;
     check_partner_count(&joint)?;
     Ok(joint)
 }
 
-/// Action: ends every partner's link. The execution then [settles](settle) with them all.
-pub(crate) fn close(
+/// Action: ends every partner's link. The execution then [settles](settle_with_partners) with them all.
+pub(crate) fn close_venture(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
 ) -> Result<Response, ContractError> {
-    check_close(deps.storage)?;
-    open_accounts(deps.storage, env)?;
+    check_can_close(deps.storage)?;
+    ensure_accounts_exist(deps.storage, env)?;
     remove_partners(deps, env, response)
 }
 
@@ -342,7 +357,7 @@ fn remove_partners(
 
 /// Message: ends a venture that can no longer start, and returns all shares.
 #[inline(never)]
-pub(crate) fn call_off(
+pub(crate) fn call_off_venture(
     mut deps: DepsMut,
     env: &Env,
     refusal: Option<(SeatId, ProposalId)>,
@@ -351,8 +366,9 @@ pub(crate) fn call_off(
     let VentureStage::Forming { agree_by } = joint.stage else {
         return Err(VentureError::NotForming.into());
     };
-    let refused_by = refusal
-        .and_then(|(seat, proposal)| refusing_group(deps.as_ref(), env, &joint, seat, proposal));
+    let refused_by = refusal.and_then(|(seat, proposal)| {
+        partner_that_refused(deps.as_ref(), env, &joint, seat, proposal)
+    });
     if refused_by.is_none() && env.block.time.seconds() < agree_by {
         return Err(VentureError::MayStillAgree { until: agree_by }.into());
     }
@@ -366,7 +382,7 @@ pub(crate) fn call_off(
 }
 
 /// Returns a partner's address if it hasn't joined, and this proposal to join on the venture's terms was turned down.
-fn refusing_group(
+fn partner_that_refused(
     deps: Deps,
     env: &Env,
     joint: &JointBooks,
@@ -374,8 +390,9 @@ fn refusing_group(
     proposal: ProposalId,
 ) -> Option<String> {
     let partner = joint.partners.iter().find(|partner| partner.seat == seat)?;
-    let (status, outcome) = querier::result(&deps.querier, &partner.group, proposal).ok()?;
-    let actions = querier::actions(&deps.querier, &partner.group, proposal).ok()?;
+    let (status, outcome) =
+        querier::proposal_status_and_outcome(&deps.querier, &partner.group, proposal).ok()?;
+    let actions = querier::proposal_actions(&deps.querier, &partner.group, proposal).ok()?;
     let has_joined = registry::load(deps.storage, seat).ok()?.has_joined();
     let venture = env.contract.address.as_str();
     let has_refused = !has_joined

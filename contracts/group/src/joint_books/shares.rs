@@ -12,7 +12,7 @@ use crate::action::ActionError;
 use crate::bylaws::settings::check_range;
 use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
-use crate::joint_books::venture::{Venture, open_accounts};
+use crate::joint_books::venture::{Venture, ensure_accounts_exist};
 use crate::joint_books::{books_store, handovers, settlement};
 use crate::lifecycle::group::Group;
 use crate::limits::MAX_WAIT_SECONDS;
@@ -36,13 +36,13 @@ pub(crate) fn set_terms(
 }
 
 /// Returns the books that a decision on these terms would start or change.
-pub(crate) fn check_start(
+pub(crate) fn books_after_terms(
     deps: Deps,
     env: &Env,
     terms: &BooksTerms,
 ) -> Result<JointBooks, ContractError> {
     if books_store::may_load(deps.storage)?.is_some() {
-        return handovers::check_change(deps, env, terms);
+        return handovers::check_account_holder_change(deps, env, terms);
     }
     books_store::linked_seat(deps.storage, &terms.account_holder)?;
     new_books(deps.storage, terms, VentureStage::Running {})
@@ -55,13 +55,13 @@ pub(crate) fn start_books(
     response: Response,
     terms: &BooksTerms,
 ) -> Result<Response, ContractError> {
-    let joint = check_start(deps.as_ref(), env, terms)?;
+    let joint = books_after_terms(deps.as_ref(), env, terms)?;
     let storage = &mut *deps.storage;
     if joint.account_holder != terms.account_holder {
-        return handovers::change_holder(storage, env, response, &terms.account_holder);
+        return handovers::change_account_holder(storage, env, response, &terms.account_holder);
     }
     let response = save_new(storage, response, &joint);
-    open_accounts(storage, env)?;
+    ensure_accounts_exist(storage, env)?;
     Ok(response)
 }
 
@@ -73,14 +73,14 @@ fn new_books(
     books::check_denom(&terms.denom)?;
     // The account holder would otherwise owe money that it has never confirmed.
     let has_books = books_store::may_load(storage)?.is_some()
-        || !ledger::balance(storage, &terms.denom)?.is_zero()
-        || !books::pending(storage)?.is_empty()
-        || budgets::own(storage)?.is_some();
+        || !ledger::books_balance(storage, &terms.denom)?.is_zero()
+        || !books::pending_entries(storage)?.is_empty()
+        || budgets::own_budget(storage)?.is_some();
     if has_books {
         return Err(VentureError::HasBooks.into());
     }
     let mut joint = JointBooks::new(terms.denom.clone(), terms.account_holder.clone(), stage);
-    set_requests(storage, &mut joint, &terms.shares)?;
+    set_requested_shares(storage, &mut joint, &terms.shares)?;
     books_store::partner_mut(&mut joint, &terms.account_holder)?;
     Ok(joint)
 }
@@ -93,7 +93,7 @@ fn save_new(storage: &mut dyn Storage, response: Response, joint: &JointBooks) -
     })
 }
 
-fn set_requests(
+fn set_requested_shares(
     storage: &dyn Storage,
     joint: &mut JointBooks,
     shares: &[ShareRequest],
@@ -110,14 +110,14 @@ fn set_requests(
 }
 
 /// Returns the books with these requests, and no others.
-pub(crate) fn check_request(
+pub(crate) fn books_with_requests(
     storage: &dyn Storage,
     denom: &str,
     shares: &[ShareRequest],
 ) -> Result<JointBooks, ContractError> {
-    let mut joint = books_store::running(storage)?;
+    let mut joint = books_store::load_running(storage)?;
     books_store::check_denom(&joint, denom)?;
-    set_requests(storage, &mut joint, shares)?;
+    set_requested_shares(storage, &mut joint, shares)?;
     Ok(joint)
 }
 
@@ -125,7 +125,7 @@ pub(crate) fn check_request(
 ///
 /// The requests to established partners are replaced together, and a request for a first share on its own. An invitation
 /// therefore neither undoes another decision, nor is undone by one. An empty list replaces all requests.
-pub(crate) fn request(
+pub(crate) fn request_shares(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
@@ -133,8 +133,8 @@ pub(crate) fn request(
     denom: &str,
     shares: &[ShareRequest],
 ) -> Result<Response, ContractError> {
-    let mut joint = check_request(storage, denom, shares)?;
-    let mut before = Venture::load(storage, env, Response::new())?;
+    let mut joint = books_with_requests(storage, denom, shares)?;
+    let mut before = Venture::load_for_update(storage, env, Response::new())?;
     let period = &before.accounts.current;
     let is_established = |group: &str| {
         period
@@ -143,14 +143,15 @@ pub(crate) fn request(
     };
     let names_established =
         shares.is_empty() || shares.iter().any(|share| is_established(&share.group));
-    let replaces_established = names_established && outdated::try_replace(storage, "shares", id)?;
+    let replaces_established =
+        names_established && outdated::try_record_replacement(storage, "shares", id)?;
     let mut has_effect = false;
     for partner in &mut joint.partners {
         let is_replaced = match is_established(&partner.group) {
             true => replaces_established,
             false => shares.is_empty() || shares.iter().any(|share| share.group == partner.group),
         };
-        if is_replaced && outdated::try_replace(storage, &partner.group, id)? {
+        if is_replaced && outdated::try_record_replacement(storage, &partner.group, id)? {
             has_effect = true;
         } else if let Ok(earlier) = books_store::partner_mut(&mut before.books, &partner.group) {
             partner.requested = earlier.requested;
@@ -167,17 +168,22 @@ pub(crate) fn request(
 
 /// Message from a partner: a share has left its books, and is now due.
 #[inline(never)]
-pub(crate) fn promise(
+pub(crate) fn promise_share(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     entry: Entry,
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
+    Group::load_active(&mut deps, env)?;
     let group = info.sender.as_str();
     books_store::linked_seat(deps.storage, group)?;
     let mut joint = books_store::load(deps.storage)?;
-    books_store::deduct_request(&mut joint, env.block.time.seconds(), group, &entry.amount)?;
+    books_store::deduct_from_requested_share(
+        &mut joint,
+        env.block.time.seconds(),
+        group,
+        &entry.amount,
+    )?;
     let response = Response::new().add_event(VentureEvent::SharePromised {
         group,
         amount: &entry.amount,
@@ -189,9 +195,9 @@ pub(crate) fn promise(
     joint.due.push(share);
     if joint.stage != (VentureStage::Running {}) {
         books_store::save(deps.storage, &joint);
-        return welcome(&mut deps, env, response);
+        return on_partner_joined(&mut deps, env, response);
     }
-    let mut venture = Venture::load(deps.storage, env, response)?;
+    let mut venture = Venture::load_for_update(deps.storage, env, response)?;
     let is_last_part = books_store::partner_mut(&mut joint, group)?
         .requested
         .is_zero();
@@ -201,14 +207,14 @@ pub(crate) fn promise(
         .accounts
         .approve_part(group, amount, is_last_part, env.block.time.seconds());
     if venture.accounts.waiting.len() > waiting {
-        venture.announce_end();
+        venture.add_period_ended_event();
     }
-    venture.finish(&mut deps, env)
+    venture.settle_due_periods_and_save(&mut deps, env)
 }
 
 /// Opens an account for a partner that has joined. A venture that is forming starts instead, if every partner has joined
 /// and approved its whole share in time.
-pub(crate) fn welcome(
+pub(crate) fn on_partner_joined(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -217,7 +223,7 @@ pub(crate) fn welcome(
         return Ok(response);
     };
     let VentureStage::Forming { agree_by } = joint.stage else {
-        return settlement::settle(deps, env, response, Exit::Left);
+        return settlement::settle_with_partners(deps, env, response, Exit::Left);
     };
     let storage = &mut *deps.storage;
     if env.block.time.seconds() >= agree_by {
@@ -230,7 +236,7 @@ pub(crate) fn welcome(
     }
     joint.stage = VentureStage::Running {};
     books_store::save(storage, &joint);
-    open_accounts(storage, env)?;
+    ensure_accounts_exist(storage, env)?;
     let account_holder = &joint.account_holder;
     Ok(response.add_event(VentureEvent::VentureStarted { account_holder }))
 }

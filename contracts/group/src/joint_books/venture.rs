@@ -34,7 +34,7 @@ pub(crate) fn accounts(
     storage: &dyn Storage,
     env: &Env,
 ) -> Result<Option<Accounts>, ContractError> {
-    Ok(Venture::read(storage, env)?.map(|venture| venture.accounts))
+    Ok(Venture::may_load(storage, env)?.map(|venture| venture.accounts))
 }
 
 pub(super) fn has_accounts(storage: &dyn Storage) -> bool {
@@ -43,13 +43,16 @@ pub(super) fn has_accounts(storage: &dyn Storage) -> bool {
 
 /// Stores the first accounts of a venture that has just started or been upgraded. Call it before a change that must not
 /// affect the opening figures.
-pub(crate) fn open_accounts(storage: &mut dyn Storage, env: &Env) -> Result<(), ContractError> {
+pub(crate) fn ensure_accounts_exist(
+    storage: &mut dyn Storage,
+    env: &Env,
+) -> Result<(), ContractError> {
     if has_accounts(storage) || books_store::may_load(storage)?.is_none() {
         return Ok(());
     }
     payment_index::prune_index(storage, env)?;
-    if let Some(venture) = Venture::read(storage, env)? {
-        books_store::save_first_shares(storage, &venture.books);
+    if let Some(venture) = Venture::may_load(storage, env)? {
+        books_store::save_shares_of_books_without_accounts(storage, &venture.books);
         venture.save(storage);
     }
     Ok(())
@@ -58,7 +61,7 @@ pub(crate) fn open_accounts(storage: &mut dyn Storage, env: &Env) -> Result<(), 
 impl Venture {
     /// Returns `None` unless the group has joint books that have started.
     #[inline(never)]
-    pub fn read(storage: &dyn Storage, env: &Env) -> Result<Option<Box<Self>>, ContractError> {
+    pub fn may_load(storage: &dyn Storage, env: &Env) -> Result<Option<Box<Self>>, ContractError> {
         let has_started = |books: &JointBooks| {
             matches!(
                 books.stage,
@@ -72,7 +75,7 @@ impl Venture {
         let was_closed_earlier = stored.is_none() && books.stage == VentureStage::Closed {};
         let accounts = match stored {
             Some(accounts) => accounts,
-            None => first_accounts(storage, env)?,
+            None => initial_accounts(storage, env)?,
         };
         let mut venture = Box::new(Self {
             books,
@@ -80,7 +83,7 @@ impl Venture {
             response: Response::new(),
             pays_for_ended_period: false,
         });
-        venture.refresh(storage, env)?;
+        venture.refresh_accounts(storage, env)?;
         if was_closed_earlier {
             let accounts = &mut venture.accounts;
             let seats =
@@ -93,14 +96,16 @@ impl Venture {
     }
 
     /// Loads the venture in order to change it.
-    pub fn load(
+    pub fn load_for_update(
         storage: &mut dyn Storage,
         env: &Env,
         response: Response,
     ) -> Result<Box<Self>, ContractError> {
-        open_accounts(storage, env)?;
-        let Some(mut venture) = Self::read(storage, env)? else {
-            return Err(books_store::not_running(books_store::load(storage)?.stage));
+        ensure_accounts_exist(storage, env)?;
+        let Some(mut venture) = Self::may_load(storage, env)? else {
+            return Err(books_store::not_running_error(
+                books_store::load(storage)?.stage,
+            ));
         };
         venture.response = response;
         Ok(venture)
@@ -132,7 +137,7 @@ impl Venture {
     }
 
     /// Whether the others carry on while the money is still with a former partner.
-    pub fn holder_has_left(&self) -> bool {
+    pub fn account_holder_has_left(&self) -> bool {
         !self.is_closed()
             && self
                 .accounts
@@ -142,19 +147,22 @@ impl Venture {
     }
 
     pub fn balance(&self, storage: &dyn Storage) -> Result<Uint128, ContractError> {
-        let balance = ledger::balance(storage, &self.books.denom)?;
+        let balance = ledger::books_balance(storage, &self.books.denom)?;
         Ok(Uint128::try_from(balance).unwrap_or(Uint128::MAX))
     }
 
     /// Returns the part of the balance that the account holder has received.
-    pub fn cash(&self, storage: &dyn Storage) -> Result<Uint128, ContractError> {
+    pub fn balance_received_by_holder(
+        &self,
+        storage: &dyn Storage,
+    ) -> Result<Uint128, ContractError> {
         Ok(self
             .balance(storage)?
             .saturating_sub(unaccepted(&self.books)))
     }
 
     /// Returns the position of the period in which a waiting entry was recorded.
-    pub fn period_of(&self, reference: &String) -> usize {
+    pub fn period_index_of_entry(&self, reference: &String) -> usize {
         let waiting = self.accounts.waiting.iter();
         waiting
             .take_while(|period| !period.entries.contains(reference))
@@ -162,13 +170,19 @@ impl Venture {
     }
 
     /// Returns the money that the period at this position must leave for refunds, and for earlier payments and charges.
-    pub fn held_back(&self, storage: &dyn Storage, index: usize) -> Result<Uint128, ContractError> {
+    pub fn reserved_for_earlier_periods(
+        &self,
+        storage: &dyn Storage,
+        index: usize,
+    ) -> Result<Uint128, ContractError> {
         if index == 0 {
             return Ok(Uint128::zero());
         }
         let mut sum = self.accounts.reserved(&self.books);
-        for pending in books::pending(storage)? {
-            if pending.entry.reversal && self.period_of(&pending.entry.reference) < index {
+        for pending in books::pending_entries(storage)? {
+            if pending.entry.reversal
+                && self.period_index_of_entry(&pending.entry.reference) < index
+            {
                 add(&mut sum, units(&pending.entry.amount));
             }
         }
@@ -177,14 +191,18 @@ impl Venture {
 
     /// Brings the accounts up to date with the balance, the waiting entries and the proposals.
     #[inline(never)]
-    pub fn refresh(&mut self, storage: &dyn Storage, env: &Env) -> Result<(), ContractError> {
+    pub fn refresh_accounts(
+        &mut self,
+        storage: &dyn Storage,
+        env: &Env,
+    ) -> Result<(), ContractError> {
         self.accounts.current.entries.clear();
-        for pending in books::pending(storage)? {
-            if self.period_of(&pending.entry.reference) == self.accounts.waiting.len() {
+        for pending in books::pending_entries(storage)? {
+            if self.period_index_of_entry(&pending.entry.reference) == self.accounts.waiting.len() {
                 self.accounts.current.entries.push(pending.entry.reference);
             }
         }
-        self.refresh_payments(storage, env)?;
+        self.assign_passed_payments_to_periods(storage, env)?;
 
         let mut total = self.balance(storage)?;
         add(
@@ -194,7 +212,7 @@ impl Venture {
         for due in &self.books.due {
             add(&mut total, units(&due.entry.amount));
         }
-        take(&mut total, self.promised());
+        take(&mut total, self.total_of_passed_payments());
         for period in &self.accounts.waiting {
             for part in period.parts() {
                 take(&mut total, part.refund);
@@ -202,19 +220,19 @@ impl Venture {
         }
         self.accounts.current.total = total;
         if !self.is_closed() {
-            self.accounts.heir = heir(storage, env)?;
+            self.accounts.heir = heir_of_reserves(storage, env)?;
         }
         Ok(())
     }
 }
 
 #[inline(never)]
-fn first_accounts(storage: &dyn Storage, env: &Env) -> Result<Accounts, ContractError> {
+fn initial_accounts(storage: &dyn Storage, env: &Env) -> Result<Accounts, ContractError> {
     let mut joint = books_store::load(storage)?;
     if joint.stage == (VentureStage::Running {}) {
         books_store::add_new_partners(storage, &mut joint)?;
     }
-    books_store::keep_joined(storage, &mut joint)?;
+    books_store::remove_partners_not_joined(storage, &mut joint)?;
     // Earlier contracts kept a former partner's share due while its entry waited. That partner is settled with again.
     for due in &joint.due {
         if !joint
@@ -222,13 +240,13 @@ fn first_accounts(storage: &dyn Storage, env: &Env) -> Result<Accounts, Contract
             .iter()
             .any(|partner| partner.group == due.group)
         {
-            let seat = books_store::last_seat(storage, &due.group)?;
+            let seat = books_store::current_or_former_seat(storage, &due.group)?;
             joint
                 .partners
                 .push(PartnerShare::new(seat, due.group.clone()));
         }
     }
-    let unspent = books::unpromised(storage, env, &joint.denom)?;
+    let unspent = books::common_fund_less_passed_payments(storage, env, &joint.denom)?;
     let unspent = Uint128::try_from(unspent).unwrap_or(Uint128::MAX);
     Ok(Accounts::open(&joint, unspent.u128()))
 }
@@ -236,19 +254,21 @@ fn first_accounts(storage: &dyn Storage, env: &Env) -> Result<Accounts, Contract
 /// Returns who gets the reserves, if people or an oversight group have a say in them. A partner can't be that heir,
 /// because it would get them without a review.
 #[inline(never)]
-fn heir(storage: &dyn Storage, env: &Env) -> Result<Option<String>, ContractError> {
+fn heir_of_reserves(storage: &dyn Storage, env: &Env) -> Result<Option<String>, ContractError> {
     let totals = registry::totals(storage)?;
     let has_people = totals.all.seats > totals.groups.seats;
-    if has_people && !Group::load(storage)?.is_over(env) {
+    if has_people && !Group::load(storage)?.is_past_sunset(env) {
         return Ok(Some(env.contract.address.to_string()));
     }
-    let mut houses = review_store::houses(storage)?.into_iter();
+    let mut houses = review_store::all_overseers(storage)?.into_iter();
     let overseers = houses.find_map(|(house, link)| link.since_height.and(Some(house)));
     if overseers.is_none() && !has_people {
         return Ok(None);
     }
     let named = charter_in_force(storage)?.1.spec().heir.clone();
     Ok(named
-        .filter(|heir| overseers.is_none() || books_store::last_seat(storage, heir).is_err())
+        .filter(|heir| {
+            overseers.is_none() || books_store::current_or_former_seat(storage, heir).is_err()
+        })
         .or(overseers))
 }

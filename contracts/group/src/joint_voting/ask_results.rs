@@ -7,11 +7,11 @@ use serde::{Deserialize, Serialize};
 use crate::msg::{ProposalId, SeatId};
 use crate::table::Table;
 
-const ASKS: Table<u64, Asks> = Table::new("k");
+const ASKS: Table<u64, AskResults> = Table::new("k");
 
 /// The result of asking a group seat to vote.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
-pub enum Ask {
+pub enum AskResult {
     /// The group opened a mirror.
     Asked {
         /// When the group was asked, in Unix seconds.
@@ -26,9 +26,9 @@ pub enum Ask {
 
 /// The latest result for each group seat that was asked in a round, and the number of that round.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug, Default)]
-pub struct Asks(Vec<(SeatId, Ask)>, u32);
+pub struct AskResults(Vec<(SeatId, AskResult)>, u32);
 
-impl Asks {
+impl AskResults {
     /// Loads the asks of a round. Asks stored for an earlier round are ignored.
     pub(crate) fn load(storage: &dyn Storage, id: ProposalId, turn: u32) -> StdResult<Self> {
         let found = ASKS.may_load(storage, id.0)?.filter(|asks| asks.1 == turn);
@@ -39,17 +39,17 @@ impl Asks {
         ASKS.save(storage, id.0, self);
     }
 
-    pub(crate) fn of(&self, seat: SeatId) -> Option<&Ask> {
+    pub(crate) fn result_for(&self, seat: SeatId) -> Option<&AskResult> {
         let found = self.0.iter().find(|(asked, _)| *asked == seat);
         found.map(|(_, ask)| ask)
     }
 
     /// Whether the group seat has opened a mirror.
     pub(crate) fn was_asked(&self, seat: SeatId) -> bool {
-        matches!(self.of(seat), Some(Ask::Asked { .. }))
+        matches!(self.result_for(seat), Some(AskResult::Asked { .. }))
     }
 
-    pub(crate) fn put(&mut self, seat: SeatId, ask: Ask) {
+    pub(crate) fn set_result(&mut self, seat: SeatId, ask: AskResult) {
         self.0.retain(|(asked, _)| *asked != seat);
         self.0.push((seat, ask));
     }

@@ -7,19 +7,19 @@ use crate::checks::check_title;
 use crate::client::GroupClient;
 use crate::error::{ContractError, LinkError, ProposalError};
 use crate::events::{About, Attention, Event};
-use crate::joint_voting::ask_results::{Ask, Asks};
+use crate::joint_voting::ask_results::{AskResult, AskResults};
 use crate::joint_voting::silence;
 use crate::limits::{MAX_ASKED_A_CALL, MAX_DEPTH, MAX_GROUP_SEATS, NEIGHBOUR_GAS};
 use crate::links::uplinks;
 use crate::msg::{Awaited, ExecuteMsg, Height, MirrorSpec, ProposalId, SeatId};
 use crate::proposals::content_hash::ContentHash;
-use crate::proposals::mirrors::Asked;
+use crate::proposals::mirrors::MirrorRequest;
 use crate::proposals::proposal::{Proposal, StoredOrigin};
 use crate::proposals::status::{Assessment, assess};
 use crate::proposals::{mirrors, proposal_store};
 use crate::seats::seat::Seat;
 use crate::seats::{active, registry};
-use crate::storage::shortened;
+use crate::storage::shorten_error_text;
 use crate::wallet::compact;
 
 /// Message: asks group seats to vote on an open proposal. It is allowed during the first half of the relay buffer. One
@@ -35,37 +35,37 @@ pub fn fan_out(
     named: Option<Vec<SeatId>>,
 ) -> Result<Response, ContractError> {
     let mut proposal = proposal_store::load(deps.storage, id)?;
-    let now = check_asking(deps.storage, env, id, &proposal)?;
+    let now = assess_for_fan_out(deps.storage, env, id, &proposal)?;
     let mut response = Response::new();
-    let mut asks = Asks::load(deps.storage, id, proposal.turn(now.phase))?;
-    for (seat_id, seat, weight) in to_ask(deps.storage, id, &proposal, &asks, named)? {
+    let mut asks = AskResults::load(deps.storage, id, proposal.round_number(now.phase))?;
+    for (seat_id, seat, weight) in seats_to_ask(deps.storage, id, &proposal, &asks, named)? {
         if weight > 0 {
-            proposal.add_asked(now.phase, weight);
+            proposal.add_asked_group(now.phase, weight);
         }
-        let asked = Ask::Asked {
+        let asked = AskResult::Asked {
             at: env.block.time.seconds(),
         };
-        asks.put(seat_id, asked);
+        asks.set_result(seat_id, asked);
         response = response
-            .add_submessage(question(id, &proposal, &now, (seat_id, &seat))?)
+            .add_submessage(open_mirror_msg(id, &proposal, &now, (seat_id, &seat))?)
             .add_event(Event::SeatAsked {
                 proposal: id,
                 seat: seat_id,
             });
     }
     asks.save(deps.storage, id);
-    proposal_store::save(deps.storage, id, &proposal);
+    proposal_store::save_state(deps.storage, id, &proposal);
     Ok(response)
 }
 
-fn check_asking(
+fn assess_for_fan_out(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
     proposal: &Proposal,
 ) -> Result<Assessment, ContractError> {
     let now = assess(storage, env, proposal)?;
-    now.must_be_open(id)?;
+    now.check_open(id)?;
     if env.block.time.seconds() >= now.ask_until {
         return Err(ProposalError::AskingOver {
             until: now.ask_until,
@@ -78,11 +78,11 @@ fn check_asking(
 
 /// Returns the group seats that have a vote in the proposal but no mirror yet, with their weights. `named` limits the
 /// candidates.
-fn to_ask(
+fn seats_to_ask(
     storage: &dyn Storage,
     id: ProposalId,
     proposal: &Proposal,
-    asks: &Asks,
+    asks: &AskResults,
     named: Option<Vec<SeatId>>,
 ) -> Result<Vec<(SeatId, Seat, u64)>, ContractError> {
     let candidates = match named {
@@ -98,7 +98,7 @@ fn to_ask(
             ids.sort_unstable();
             ids.dedup();
             ids.into_iter()
-                .map(|seat_id| Ok((seat_id, active::live(storage, seat_id)?)))
+                .map(|seat_id| Ok((seat_id, active::load_active(storage, seat_id)?)))
                 .collect::<Result<Vec<_>, ContractError>>()?
         }
         None => {
@@ -110,7 +110,8 @@ fn to_ask(
     for (seat_id, seat) in candidates {
         let asked = asks.was_asked(seat_id);
         let weight = proposal.weight_of(storage, seat_id, &seat)?;
-        let is_retry = asks.of(seat_id).is_some() && proposal.silent_seats().contains(&seat_id);
+        let is_retry =
+            asks.result_for(seat_id).is_some() && proposal.silent_seats().contains(&seat_id);
         if seat.is_group() && (weight > 0 || is_retry) && !asked && chosen.len() < MAX_ASKED_A_CALL
         {
             chosen.push((seat_id, seat, weight));
@@ -123,7 +124,7 @@ fn to_ask(
 }
 
 /// Builds the call that opens a mirror. It catches errors and has a gas limit, so the receiver can't harm this group.
-pub(crate) fn question(
+pub(crate) fn open_mirror_msg(
     id: ProposalId,
     proposal: &Proposal,
     now: &Assessment,
@@ -153,14 +154,14 @@ pub(crate) fn question(
 }
 
 /// Reply: records that a group could not be asked. The ask can be retried until the time for asking is over.
-pub(crate) fn ask_failed(
+pub(crate) fn on_ask_failed(
     deps: DepsMut,
     id: ProposalId,
     seat_id: SeatId,
     fallback: bool,
     reason: String,
 ) -> Result<Response, ContractError> {
-    let reason = shortened(&reason);
+    let reason = shorten_error_text(&reason);
     let mut proposal = proposal_store::load(deps.storage, id)?;
     let seat = registry::load(deps.storage, seat_id)?;
     let weight = proposal.weight_of(deps.storage, seat_id, &seat)?;
@@ -168,17 +169,17 @@ pub(crate) fn ask_failed(
         true => Phase::Fallback,
         false => Phase::Deciding,
     };
-    let asked = proposal.asked_mut(phase);
+    let asked = proposal.asked_groups_mut(phase);
     asked.weight = asked.weight.saturating_sub(weight);
     asked.seats = asked.seats.saturating_sub(u32::from(weight > 0));
-    proposal_store::save(deps.storage, id, &proposal);
-    let failed = Ask::Failed {
+    proposal_store::save_state(deps.storage, id, &proposal);
+    let failed = AskResult::Failed {
         reason: reason.clone(),
     };
-    let mut asks = Asks::load(deps.storage, id, proposal.turn(phase))?;
-    asks.put(seat_id, failed);
+    let mut asks = AskResults::load(deps.storage, id, proposal.round_number(phase))?;
+    asks.set_result(seat_id, failed);
     asks.save(deps.storage, id);
-    let response = silence::note(deps.storage, seat_id, &proposal, false)?;
+    let response = silence::start_or_end_silence(deps.storage, seat_id, &proposal, false)?;
     Ok(response.add_event(Event::AttentionNeeded {
         what: Attention::AskFailed,
         subject: About::Proposal(id),
@@ -199,23 +200,23 @@ pub fn open_mirror(
     spec: MirrorSpec,
 ) -> Result<Response, ContractError> {
     // No readiness check is needed: only founded, sealed groups can link, and both states are permanent.
-    check_origin(deps.storage, env, info, &spec)?;
+    check_mirror_request(deps.storage, env, info, &spec)?;
     let mut response = Response::new();
     let joint = spec.proposal;
     if let Some(before) = proposal_store::mirror_of(deps.storage, info.sender.as_str(), joint)? {
         let asked = (spec.version, spec.fallback);
-        if !supersede(deps.storage, env, before, asked)? {
+        if !supersede_older_mirror(deps.storage, env, before, asked)? {
             return Ok(response);
         }
         response = response.add_event(Event::MirrorSuperseded { mirror: before });
     }
     let group = compact(info.sender.as_str());
-    let asked = Asked {
+    let asked = MirrorRequest {
         joint_group: Some(info.sender.as_str()),
         height: spec.origin_height,
         title: spec.title,
         version: spec.version,
-        content_hash: ContentHash::checked(&spec.content_hash)?,
+        content_hash: ContentHash::parse(&spec.content_hash)?,
         origin: StoredOrigin::Mirror {
             group,
             proposal: joint,
@@ -239,7 +240,7 @@ pub fn open_mirror(
 
 /// Ends a mirror of an earlier version or round, whose vote would no longer count. Returns `false` if the mirror is
 /// already of the requested version and round or a later one, in which case there is nothing to open.
-fn supersede(
+fn supersede_older_mirror(
     storage: &mut dyn Storage,
     env: &Env,
     id: ProposalId,
@@ -257,12 +258,12 @@ fn supersede(
     }
     if !mirror.is_rolled_up() {
         mirror.end(Ended::Superseded, Height(env.block.height));
-        proposal_store::save(storage, id, &mirror);
+        proposal_store::save_state(storage, id, &mirror);
     }
     Ok(true)
 }
 
-fn check_origin(
+fn check_mirror_request(
     storage: &dyn Storage,
     env: &Env,
     info: &MessageInfo,

@@ -12,7 +12,7 @@ use crate::limits::MAX_PARTIES;
 use crate::msg::{Height, SeatId};
 use crate::proposals::proposal_store;
 use crate::proposals::proposer::Electors;
-use crate::seats::active::live;
+use crate::seats::active::load_active;
 use crate::seats::registry;
 
 /// Returns the electorate of a proposal between parties, which is the parties alone. `parties` must be sorted.
@@ -37,7 +37,7 @@ pub(crate) fn electors(
     }
     let mut all = Electorate::default();
     for id in parties {
-        let seat = live(storage, *id)?;
+        let seat = load_active(storage, *id)?;
         let weight = registry::weight_at(storage, *id, &seat, height)?;
         if !seat.is_group() || weight == 0 {
             return Err(PartyError::NoParty { seat: *id }.into());
@@ -58,7 +58,7 @@ pub(crate) fn electors(
 ///
 /// # Errors
 /// An action affects the whole group, or rescinds a decision that others made.
-pub(crate) fn check_actions(
+pub(crate) fn check_actions_concern_only_parties(
     storage: &dyn Storage,
     parties: &[SeatId],
     actions: &[Action],

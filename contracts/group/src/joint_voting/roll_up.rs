@@ -12,7 +12,7 @@ use crate::ballots::vote::phase_for_ballots;
 use crate::client::GroupClient;
 use crate::error::{ContractError, LinkError, ProposalError};
 use crate::events::{About, Attention, Event};
-use crate::joint_voting::ask_results::Asks;
+use crate::joint_voting::ask_results::AskResults;
 use crate::joint_voting::silence;
 use crate::links::uplinks;
 use crate::msg::{
@@ -20,8 +20,8 @@ use crate::msg::{
     Verdict,
 };
 use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::Notice;
-use crate::proposals::mirrors::answer;
+use crate::optimistic_approval::review_store::ReviewRequest;
+use crate::proposals::mirrors::with_verdict;
 use crate::proposals::proposal::{Proposal, RollUp, StoredBallot, StoredOrigin};
 use crate::proposals::proposal_store;
 use crate::proposals::status::{Assessment, assess};
@@ -66,14 +66,14 @@ pub fn roll_up(
         mirror: id,
         group: written(&group, deps.api)?,
         proposal,
-        ballot: group_ballot(&mirror, &assessment)?,
+        ballot: upstream_vote_of(&mirror, &assessment)?,
         by_group_account: assessment.terms.is_group_account(&info.sender),
     };
     let known = verdict_without_asking(deps.storage, env, &mirror, &vote.group)?;
-    close(deps.storage, env, &mut mirror, &assessment, &vote, known)?;
+    close_mirror(deps.storage, env, &mut mirror, &assessment, &vote, known)?;
     match known {
-        Some(verdict) => Ok(announced(&vote, verdict)),
-        None => Ok(Response::new().add_submessage(told(&mirror, vote)?)),
+        Some(verdict) => Ok(rolled_up_response(&vote, verdict)),
+        None => Ok(Response::new().add_submessage(upstream_vote_msg(&mirror, vote)?)),
     }
 }
 
@@ -86,7 +86,7 @@ fn final_outcome(mirror: &Proposal, assessment: &Assessment) -> Outcome {
     }
 }
 
-fn group_ballot(
+fn upstream_vote_of(
     mirror: &Proposal,
     assessment: &Assessment,
 ) -> Result<UpstreamBallot, ContractError> {
@@ -119,7 +119,7 @@ fn verdict_without_asking(
     group: &str,
 ) -> StdResult<Option<Verdict>> {
     let StoredOrigin::Mirror { deadline, .. } = mirror.origin() else {
-        let linked = review_store::agreed_reviewed(storage, group)?.is_some();
+        let linked = review_store::load_agreed_reviewed(storage, group)?.is_some();
         return Ok((!linked).then_some(Verdict::Moot));
     };
     let linked = uplinks::load(storage, group)?
@@ -135,7 +135,7 @@ fn verdict_without_asking(
 }
 
 /// Closes the mirror and fixes its outcome. The vote is recorded as counted unless the verdict is known to differ.
-fn close(
+fn close_mirror(
     storage: &mut dyn Storage,
     env: &Env,
     mirror: &mut Proposal,
@@ -148,27 +148,27 @@ fn close(
         at: now.min(assessment.ends),
         outcome: final_outcome(mirror, assessment),
     };
-    mirror.decide(moved, Height(env.block.height), vote.by_group_account);
-    mirror.carry_up(RollUp {
+    mirror.record_outcome(moved, Height(env.block.height), vote.by_group_account);
+    mirror.record_upstream_vote(RollUp {
         ballot: vote.ballot,
         verdict: known.unwrap_or(Verdict::Counted),
         at: now,
     });
     if let StoredOrigin::Review { proposal, .. } = mirror.origin()
-        && let Some(notice) = review_store::notice(storage, &vote.group, *proposal)?
+        && let Some(notice) = review_store::load_request(storage, &vote.group, *proposal)?
     {
-        let closed = Notice {
+        let closed = ReviewRequest {
             closed: true,
             ..notice
         };
-        review_store::save_notice(storage, &vote.group, *proposal, &closed);
+        review_store::save_request(storage, &vote.group, *proposal, &closed);
     }
-    proposal_store::save(storage, vote.mirror, mirror);
+    proposal_store::save_state(storage, vote.mirror, mirror);
     Ok(())
 }
 
 /// Builds the message to the parent group. Errors are not caught, so a failure reverts the whole roll-up.
-fn told(mirror: &Proposal, vote: CarriedVote) -> Result<SubMsg, ContractError> {
+fn upstream_vote_msg(mirror: &Proposal, vote: CarriedVote) -> Result<SubMsg, ContractError> {
     let word = match (mirror.origin(), vote.ballot) {
         (StoredOrigin::Review { .. }, UpstreamBallot::Signal(signal)) => ExecuteMsg::HearHouse {
             proposal: vote.proposal,
@@ -189,17 +189,17 @@ fn told(mirror: &Proposal, vote: CarriedVote) -> Result<SubMsg, ContractError> {
 }
 
 /// Reply: records the parent group's verdict on the vote.
-pub(crate) fn answered(
+pub(crate) fn on_verdict(
     deps: DepsMut,
     vote: &CarriedVote,
     verdict: Verdict,
 ) -> Result<Response, ContractError> {
     if verdict != Verdict::Counted {
         let mut mirror = proposal_store::load(deps.storage, vote.mirror)?;
-        mirror.judged_above(verdict);
-        proposal_store::save(deps.storage, vote.mirror, &mirror);
+        mirror.set_upstream_verdict(verdict);
+        proposal_store::save_state(deps.storage, vote.mirror, &mirror);
     }
-    Ok(announced(vote, verdict))
+    Ok(rolled_up_response(vote, verdict))
 }
 
 /// Message from the contract that asked for a vote: replaces its verdict. A proxy has to answer `counted` before the
@@ -220,12 +220,12 @@ pub fn correct_verdict(
             if *group == compact(info.sender.as_str()) => {}
         _ => return Err(ProposalError::NotAMirror { proposal: id }.into()),
     }
-    mirror.judged_above(verdict);
-    proposal_store::save(deps.storage, id, &mirror);
-    Ok(warn_if_lost(Response::new(), id, verdict))
+    mirror.set_upstream_verdict(verdict);
+    proposal_store::save_state(deps.storage, id, &mirror);
+    Ok(warn_if_vote_was_lost(Response::new(), id, verdict))
 }
 
-fn announced(vote: &CarriedVote, verdict: Verdict) -> Response {
+fn rolled_up_response(vote: &CarriedVote, verdict: Verdict) -> Response {
     let response = Response::new().add_event(Event::RolledUp {
         mirror: vote.mirror,
         group: &vote.group,
@@ -234,10 +234,10 @@ fn announced(vote: &CarriedVote, verdict: Verdict) -> Response {
         verdict,
         by_group_account: vote.by_group_account,
     });
-    warn_if_lost(response, vote.mirror, verdict)
+    warn_if_vote_was_lost(response, vote.mirror, verdict)
 }
 
-fn warn_if_lost(response: Response, mirror: ProposalId, verdict: Verdict) -> Response {
+fn warn_if_vote_was_lost(response: Response, mirror: ProposalId, verdict: Verdict) -> Response {
     match verdict {
         Verdict::Counted => response,
         Verdict::Late | Verdict::Superseded | Verdict::Moot => {
@@ -266,7 +266,7 @@ pub fn count_signal(
     let seat =
         find_seat(deps.storage, sender)?.filter(|(_, seat)| seat.is_group() && seat.has_joined());
     let Some((seat_id, seat)) = seat else {
-        return unlinked(deps.storage, sender);
+        return answer_unlinked_sender(deps.storage, sender);
     };
     let mut proposal = proposal_store::load(deps.storage, spec.proposal)?;
     let weight = proposal.weight_of(deps.storage, seat_id, &seat)?;
@@ -274,18 +274,21 @@ pub fn count_signal(
         true => Phase::Fallback,
         false => Phase::Deciding,
     };
-    let turn = proposal.turn(asked_in);
+    let turn = proposal.round_number(asked_in);
     let before = proposal_store::ballot(deps.storage, spec.proposal, seat_id)?;
     let counted = before.as_ref().is_some_and(|ballot| ballot.turn == turn);
-    let mut response =
-        silence::note_vote(&mut deps, env, sender, seat_id, &proposal, spec, counted)?;
+    let mut response = silence::update_silence_after_vote(
+        &mut deps, env, sender, seat_id, &proposal, spec, counted,
+    )?;
     let place = (seat_id, weight, counted);
-    if let Some(verdict) = uncounted(deps.storage, env, spec, &proposal, place, asked_in)? {
-        return Ok(answer(response, verdict));
+    if let Some(verdict) =
+        verdict_without_counting(deps.storage, env, spec, &proposal, place, asked_in)?
+    {
+        return Ok(with_verdict(response, verdict));
     }
     let revision = before.map_or(0, |ballot| ballot.revision).saturating_add(1);
-    let ballot_options = proposal.options(asked_in);
-    let voter = proposal.voter(seat_id);
+    let ballot_options = proposal.ballot_options_in(asked_in);
+    let voter = proposal.consent_facts_of(seat_id);
     // Every party must agree, so count the group's decision and not its members' split shares.
     let counted = match proposal.parties().is_empty() {
         true => spec.ballot,
@@ -293,9 +296,15 @@ pub fn count_signal(
     };
     let tally = proposal.tally_mut(asked_in);
     tally.add_upstream_on(ballot_options, voter, &counted, weight)?;
-    proposal_store::save(deps.storage, spec.proposal, &proposal);
+    proposal_store::save_state(deps.storage, spec.proposal, &proposal);
     if spec.ballot.choice_on(ballot_options) == Some(Choice::Block) {
-        response = response.add_event(object(deps.storage, env, &proposal, seat_id, spec)?);
+        response = response.add_event(raise_objection(
+            deps.storage,
+            env,
+            &proposal,
+            seat_id,
+            spec,
+        )?);
     }
     let ballot = StoredBallot {
         cast: Cast::Upstream {
@@ -317,13 +326,13 @@ pub fn count_signal(
         ballot: &spec.ballot,
         by_group_account: spec.by_group_account,
     };
-    Ok(answer(response.add_event(counted), Verdict::Counted))
+    Ok(with_verdict(response.add_event(counted), Verdict::Counted))
 }
 
 /// Answers a sender that holds no group seat: with a verdict if it used to hold one, and otherwise with an error.
-fn unlinked(storage: &dyn Storage, sender: &str) -> Result<Response, ContractError> {
+fn answer_unlinked_sender(storage: &dyn Storage, sender: &str) -> Result<Response, ContractError> {
     match is_former_group(storage, sender)? {
-        true => Ok(answer(Response::new(), Verdict::Moot)),
+        true => Ok(with_verdict(Response::new(), Verdict::Moot)),
         false => Err(LinkError::None {
             group: sender.into(),
         }
@@ -333,7 +342,7 @@ fn unlinked(storage: &dyn Storage, sender: &str) -> Result<Response, ContractErr
 
 /// Returns the verdict for a signal that should not be counted now, or `None` if it should. The tuple holds the seat,
 /// its weight, and whether its vote was already counted.
-fn uncounted(
+fn verdict_without_counting(
     storage: &dyn Storage,
     env: &Env,
     spec: &SignalSpec,
@@ -343,8 +352,9 @@ fn uncounted(
 ) -> Result<Option<Verdict>, ContractError> {
     // An unasked seat counts as not cast once the time for asking is over, so it must not be counted again.
     let asked = proposal.version() != spec.version
-        || proposal.has_asked_all(asked_in)
-        || Asks::load(storage, spec.proposal, proposal.turn(asked_in))?.was_asked(seat);
+        || proposal.has_asked_all_groups(asked_in)
+        || AskResults::load(storage, spec.proposal, proposal.round_number(asked_in))?
+            .was_asked(seat);
     if weight == 0 || spec.version > proposal.version() || !asked {
         return Ok(Some(Verdict::Moot));
     }
@@ -360,7 +370,7 @@ fn uncounted(
 }
 
 /// Records an objection for a group's no under a rule that treats it as a block. The mirror serves as the reason.
-fn object(
+fn raise_objection(
     storage: &mut dyn Storage,
     env: &Env,
     proposal: &Proposal,

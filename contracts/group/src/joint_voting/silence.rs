@@ -10,7 +10,7 @@ use crate::events::VentureEvent;
 use crate::msg::{Cast, ProposalId, SeatId, SignalSpec};
 use crate::proposals::proposal::{Proposal, StoredOrigin};
 use crate::proposals::proposal_store;
-use crate::proposals::status::{assess, taken_back};
+use crate::proposals::status::{assess, ended_before_decision};
 use crate::querier;
 use crate::seats::registry;
 use crate::table::Table;
@@ -48,7 +48,7 @@ pub(crate) enum Presence {
 
 /// Starts or ends a member group's silence, whether or not its vote still counts.
 #[inline(never)]
-pub(crate) fn note_vote(
+pub(crate) fn update_silence_after_vote(
     deps: &mut DepsMut,
     env: &Env,
     group: &str,
@@ -57,7 +57,7 @@ pub(crate) fn note_vote(
     vote: &SignalSpec,
     is_repeat: bool,
 ) -> StdResult<Response> {
-    let has_ballots = had_voters(deps.as_ref(), group, &vote.ballot, vote.mirror);
+    let has_ballots = mirror_had_voters(deps.as_ref(), group, &vote.ballot, vote.mirror);
     let changes_nothing = match is_repeat {
         // A proxy repeats a vote that wasn't cast once it learns that somebody took part.
         true => !has_ballots || vote.ballot.signal() != Signal::NotCast,
@@ -66,7 +66,10 @@ pub(crate) fn note_vote(
     if changes_nothing {
         return Ok(Response::new());
     }
-    if !has_ballots && !taken_back(proposal) && was_decided_early(deps.as_ref(), env, proposal) {
+    if !has_ballots
+        && !ended_before_decision(proposal)
+        && was_decided_early(deps.as_ref(), env, proposal)
+    {
         let latest = proposal.opened_at();
         let mut absence = ABSENCES.may_load(deps.storage, seat.0)?.unwrap_or_default();
         let first = absence.skipped.map_or(latest, |(first, _)| first);
@@ -74,7 +77,7 @@ pub(crate) fn note_vote(
         ABSENCES.save(deps.storage, seat.0, &absence);
         return Ok(Response::new());
     }
-    note(deps.storage, seat, proposal, has_ballots)
+    start_or_end_silence(deps.storage, seat, proposal, has_ballots)
 }
 
 /// Whether a proposal, or the one that it mirrors, was decided before its deadline.
@@ -86,7 +89,8 @@ fn was_decided_early(deps: Deps, env: &Env, proposal: &Proposal) -> bool {
         ..
     } = proposal.origin()
         && let Ok(group) = written(group, deps.api)
-        && let Ok((status, outcome)) = querier::result(&deps.querier, &group, *joint)
+        && let Ok((status, outcome)) =
+            querier::proposal_status_and_outcome(&deps.querier, &group, *joint)
         && (status.is_final() || outcome != Outcome::Undecided)
     {
         return true;
@@ -95,7 +99,7 @@ fn was_decided_early(deps: Deps, env: &Env, proposal: &Proposal) -> bool {
         .is_ok_and(|vote| vote.facts.moved.is_some_and(|moved| moved.at < vote.ends))
 }
 
-fn had_voters(deps: Deps, group: &str, ballot: &UpstreamBallot, mirror: ProposalId) -> bool {
+fn mirror_had_voters(deps: Deps, group: &str, ballot: &UpstreamBallot, mirror: ProposalId) -> bool {
     match ballot.signal() {
         Signal::Yes | Signal::No => true,
         // A missed quorum gives either of the others, with or without ballots. An older group can't say which.
@@ -107,12 +111,12 @@ fn had_voters(deps: Deps, group: &str, ballot: &UpstreamBallot, mirror: Proposal
 
 /// A group that skips one of several open votes isn't silent. Searching for that here saves a write for every vote.
 fn has_voted_after(deps: Deps, group: &str, seat: SeatId, time: u64) -> StdResult<bool> {
-    let last = proposal_store::last(deps.storage)?.0;
+    let last = proposal_store::last_id(deps.storage)?.0;
     for id in (1..=last).rev().take(SEARCHED_PROPOSALS) {
         if let Some(stored) = proposal_store::ballot(deps.storage, ProposalId(id), seat)?
             && let Cast::Upstream { ballot, mirror, .. } = &stored.cast
             && stored.at > time
-            && had_voters(deps, group, ballot, *mirror)
+            && mirror_had_voters(deps, group, ballot, *mirror)
         {
             return Ok(true);
         }
@@ -122,7 +126,7 @@ fn has_voted_after(deps: Deps, group: &str, seat: SeatId, time: u64) -> StdResul
 
 /// Returns a response with an event if the silence has started or ended.
 #[inline(never)]
-pub(crate) fn note(
+pub(crate) fn start_or_end_silence(
     storage: &mut dyn Storage,
     seat: SeatId,
     proposal: &Proposal,
@@ -133,7 +137,7 @@ pub(crate) fn note(
     if has_ballots && (was_ignoring || absence.skipped.is_some()) {
         ABSENCES.remove(storage, seat.0);
     }
-    let starts = !has_ballots && !was_ignoring && !taken_back(proposal);
+    let starts = !has_ballots && !was_ignoring && !ended_before_decision(proposal);
     if starts {
         absence.ignored = proposal.opened_at();
         ABSENCES.save(storage, seat.0, &absence);
@@ -156,11 +160,11 @@ pub(crate) fn is_silent(deps: Deps, env: &Env, seat: SeatId) -> bool {
         return false;
     };
     is_long_ago(ignoring_since(deps.storage, seat))
-        || is_long_ago(querier::unanswered_since(&deps.querier, group))
+        || is_long_ago(querier::proxy_unanswered_since(&deps.querier, group))
 }
 
 #[inline(never)]
-pub(crate) fn presence(deps: Deps, env: &Env, seat: SeatId) -> Presence {
+pub(crate) fn presence_of(deps: Deps, env: &Env, seat: SeatId) -> Presence {
     if is_silent(deps, env, seat) {
         return Presence::Vanished;
     }
@@ -172,7 +176,7 @@ pub(crate) fn presence(deps: Deps, env: &Env, seat: SeatId) -> Presence {
     }
 }
 
-pub(crate) fn list(storage: &dyn Storage) -> StdResult<Vec<Silence>> {
+pub(crate) fn list_silent_groups(storage: &dyn Storage) -> StdResult<Vec<Silence>> {
     let mut all = Vec::new();
     for (seat, _) in registry::group_seats(storage, None, usize::MAX)? {
         if let Some(since) = ignoring_since(storage, seat)? {
@@ -187,7 +191,7 @@ pub(crate) fn has_ballots(deps: Deps, env: &Env, id: ProposalId) -> Result<bool,
     // Too few secret ballots are never counted, so the tally doesn't show them.
     if let Some(found) = proposal.formalities().filter(|found| found.uses_box()) {
         let own = env.contract.address.as_str();
-        let vote = querier::ballot_box(&deps.querier, &found.ballot_box, "vote", own, id)?;
+        let vote = querier::query_ballot_box(&deps.querier, &found.ballot_box, "vote", own, id)?;
         return Ok(vote.field::<u32>("turnout").is_ok_and(|count| count > 0));
     }
     for (seat, _) in registry::group_seats(deps.storage, None, usize::MAX)? {

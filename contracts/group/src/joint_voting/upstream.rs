@@ -22,7 +22,7 @@ pub(crate) fn propose(
     proposal: ProposalSpec,
 ) -> Result<SubMsg, ContractError> {
     check_title(&proposal.title)?;
-    told(deps, group, &ExecuteMsg::Propose { proposal })
+    parent_msg(deps, group, &ExecuteMsg::Propose { proposal })
 }
 
 /// Like [`propose`], under one of the parent group's special rules.
@@ -33,7 +33,7 @@ pub(crate) fn propose_under(deps: Deps, mut msg: ProposeUnder) -> Result<Respons
     }
     let group = msg.group.take().unwrap_or_default();
     Ok(Response::new().add_message(WasmMsg::Execute {
-        contract_addr: linked_above(deps, &group)?,
+        contract_addr: require_parent(deps, &group)?,
         msg: binary(&GroupMsg::ProposeUnder(msg)),
         funds: Vec::new(),
     }))
@@ -65,8 +65,8 @@ pub(crate) fn amend(
     proposal: ProposalId,
     spec: ProposalSpec,
 ) -> Result<SubMsg, ContractError> {
-    upstream_proposals::check_is_none(deps.storage, group, proposal)?;
-    told(deps, group, &ExecuteMsg::Amend { proposal, spec })
+    upstream_proposals::check_not_by_decision(deps.storage, group, proposal)?;
+    parent_msg(deps, group, &ExecuteMsg::Amend { proposal, spec })
 }
 
 /// Message from a representative: withdraws a proposal that a representative opened in a parent group.
@@ -78,8 +78,8 @@ pub(crate) fn withdraw(
     group: &str,
     proposal: ProposalId,
 ) -> Result<SubMsg, ContractError> {
-    upstream_proposals::check_is_none(deps.storage, group, proposal)?;
-    told(deps, group, &ExecuteMsg::Withdraw { proposal })
+    upstream_proposals::check_not_by_decision(deps.storage, group, proposal)?;
+    parent_msg(deps, group, &ExecuteMsg::Withdraw { proposal })
 }
 
 /// Action: withdraws any proposal that this group opened in a parent group. Returns no message if the proposal has
@@ -92,9 +92,9 @@ pub(crate) fn withdraw_by_decision(
     group: &str,
     proposal: ProposalId,
 ) -> Result<Option<SubMsg>, ContractError> {
-    upstream_proposals::forget(deps.storage, group, proposal);
-    let withdraw = told(deps.as_ref(), group, &ExecuteMsg::Withdraw { proposal })?;
-    let undone = querier::status(&deps.querier, group, proposal)
+    upstream_proposals::remove(deps.storage, group, proposal);
+    let withdraw = parent_msg(deps.as_ref(), group, &ExecuteMsg::Withdraw { proposal })?;
+    let undone = querier::proposal_status(&deps.querier, group, proposal)
         .is_ok_and(|status| status.is_final() && status != Status::Executed);
     Ok((!undone).then_some(withdraw))
 }
@@ -103,12 +103,16 @@ pub(crate) fn withdraw_by_decision(
 ///
 /// # Errors
 /// There is no link with that group.
-pub(crate) fn told(deps: Deps, group: &str, msg: &ExecuteMsg) -> Result<SubMsg, ContractError> {
-    let group = linked_above(deps, group)?;
+pub(crate) fn parent_msg(
+    deps: Deps,
+    group: &str,
+    msg: &ExecuteMsg,
+) -> Result<SubMsg, ContractError> {
+    let group = require_parent(deps, group)?;
     Ok(SubMsg::new(GroupClient::new(group).execute(msg, vec![])?))
 }
 
-pub(crate) fn linked_above(deps: Deps, group: &str) -> Result<String, ContractError> {
+pub(crate) fn require_parent(deps: Deps, group: &str) -> Result<String, ContractError> {
     let group = deps.api.addr_validate(group)?;
     let linked = uplinks::load(deps.storage, group.as_str())?
         .is_some_and(|uplink| uplink.since_height.is_some());

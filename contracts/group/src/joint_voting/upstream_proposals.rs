@@ -15,19 +15,19 @@ const DECIDED: Map<(&str, u64), ()> = Map::new("E");
 
 /// Reply: records the proposal that a parent group has just opened for this group. It must be the parent's newest
 /// proposal, because a reply runs before any other call.
-pub(crate) fn opened(deps: DepsMut, group: &str) -> Result<Response, ContractError> {
-    let proposal = querier::proposals(&deps.querier, group)?;
+pub(crate) fn on_opened_in_parent(deps: DepsMut, group: &str) -> Result<Response, ContractError> {
+    let proposal = querier::proposal_count(&deps.querier, group)?;
     DECIDED.save(deps.storage, (group, proposal.0), &())?;
     Ok(Response::new())
 }
 
 /// Removes the record of a proposal that a decision withdraws.
-pub(crate) fn forget(storage: &mut dyn Storage, group: &str, proposal: ProposalId) {
+pub(crate) fn remove(storage: &mut dyn Storage, group: &str, proposal: ProposalId) {
     DECIDED.remove(storage, (group, proposal.0));
 }
 
 /// Checks that the parent group's proposal was not opened by a decision of this group.
-pub(crate) fn check_is_none(
+pub(crate) fn check_not_by_decision(
     storage: &dyn Storage,
     group: &str,
     proposal: ProposalId,

@@ -3,7 +3,7 @@
 use cosmwasm_std::{Binary, DepsMut, Env, Response, StdError, WasmMsg, instantiate2_address};
 
 use crate::charter::{AgreedFigures, CharterSpec};
-use crate::checks::{Place, check_core_limit, check_name, check_weight};
+use crate::checks::{ValidationContext, check_core_limit, check_name, check_weight};
 use crate::error::{ContractError, FoundingError, SeatError, SubgroupError};
 use crate::events::Event;
 use crate::json::binary;
@@ -15,7 +15,10 @@ use crate::treasury::funds;
 use crate::wallet::Holder;
 
 /// Rejects a subgroup that could never be founded, at the time it is proposed.
-pub(crate) fn check(place: Place<'_>, spec: &SubgroupSpec) -> Result<(), ContractError> {
+pub(crate) fn check_subgroup_spec(
+    place: ValidationContext<'_>,
+    spec: &SubgroupSpec,
+) -> Result<(), ContractError> {
     check_name("group's name", &spec.name)?;
     if spec.seats.len() > MAX_SEATS_A_MESSAGE {
         return Err(FoundingError::TooManySeats {
@@ -37,7 +40,10 @@ pub(crate) fn check(place: Place<'_>, spec: &SubgroupSpec) -> Result<(), Contrac
 }
 
 /// Rejects seats that the new group would reject. Returns the constraints that its group seats place on its charter.
-fn check_seats(place: Place<'_>, spec: &SubgroupSpec) -> Result<AgreedFigures, ContractError> {
+fn check_seats(
+    place: ValidationContext<'_>,
+    spec: &SubgroupSpec,
+) -> Result<AgreedFigures, ContractError> {
     let mut agreed = AgreedFigures::default();
     let mut core: u64 = 0;
     for (earlier, seat) in spec.seats.iter().enumerate() {
@@ -70,7 +76,7 @@ fn check_seats(place: Place<'_>, spec: &SubgroupSpec) -> Result<AgreedFigures, C
 }
 
 /// Makes the founding group the subgroup's heir, unless the subgroup's charter names another.
-fn inherit(charter: &mut CharterSpec, env: &Env) {
+fn default_heir_to_parent(charter: &mut CharterSpec, env: &Env) {
     if charter.heir.is_none() {
         charter.heir = Some(env.contract.address.to_string());
     }
@@ -78,7 +84,7 @@ fn inherit(charter: &mut CharterSpec, env: &Env) {
 
 /// Action: founds a group that runs the same code as this contract. Its address is derived from the proposal id and the
 /// action's index, so it can be predicted before execution.
-pub(crate) fn found(
+pub(crate) fn create_subgroup(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -87,7 +93,7 @@ pub(crate) fn found(
 ) -> Result<Response, ContractError> {
     let own = env.contract.address.as_str();
     let code_id = querier::contract_info(&deps.querier, own)?.code_id;
-    let checksum = querier::checksum(&deps.querier, code_id)?;
+    let checksum = querier::code_checksum(&deps.querier, code_id)?;
     let mut salt = proposal.0.to_be_bytes().to_vec();
     salt.push(place);
     let creator = deps.api.addr_canonicalize(own)?;
@@ -95,7 +101,7 @@ pub(crate) fn found(
         .map_err(|error| StdError::msg(error.to_string()))?;
     let address = deps.api.addr_humanize(&address)?.into_string();
     let mut charter = spec.charter;
-    inherit(&mut charter, env);
+    default_heir_to_parent(&mut charter, env);
     let founding = InstantiateMsg {
         name: spec.name.clone(),
         charter,
@@ -109,7 +115,7 @@ pub(crate) fn found(
         at: env.block.time.seconds(),
         height: Height(env.block.height),
     };
-    subgroups::remember(deps.storage, &subgroup)?;
+    subgroups::append(deps.storage, &subgroup)?;
     let response = response
         .add_event(Event::SubgroupFounded {
             group: &address,
@@ -127,5 +133,5 @@ pub(crate) fn found(
     if spec.funds.is_empty() {
         return Ok(response);
     }
-    funds::fund_group(deps, env, response, &address, spec.funds, None)
+    funds::pay_into_group(deps, env, response, &address, spec.funds, None)
 }

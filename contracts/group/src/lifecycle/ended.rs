@@ -3,7 +3,7 @@
 use cosmwasm_std::{DepsMut, Env, Storage};
 
 use crate::error::{ContractError, WindingError};
-use crate::lifecycle::group::{Group, check_sealed};
+use crate::lifecycle::group::{Group, check_no_outside_admin};
 use crate::limits::MAX_WAIT_SECONDS;
 use crate::seats::registry;
 
@@ -11,13 +11,13 @@ use crate::seats::registry;
 ///
 /// # Errors
 /// The group can still decide, or may yet become able to.
-pub(crate) fn must_have_ended(deps: &DepsMut, env: &Env) -> Result<Group, ContractError> {
+pub(crate) fn check_has_ended(deps: &DepsMut, env: &Env) -> Result<Group, ContractError> {
     let group = Group::load(deps.storage)?;
     if has_ended(deps.storage, env)? {
         return Ok(group);
     }
-    let until = waits_until(&group);
-    let unsealed = !group.sealed && check_sealed(deps.as_ref(), env).is_err();
+    let until = deadline_for_first_voter(&group);
+    let unsealed = !group.sealed && check_no_outside_admin(deps.as_ref(), env).is_err();
     if unsealed && until <= env.block.time.seconds() {
         return Ok(group);
     }
@@ -35,19 +35,19 @@ pub(crate) fn must_have_ended(deps: &DepsMut, env: &Env) -> Result<Group, Contra
 /// Whether the sunset has passed, the last voting seat has left, or the wait for a first voting seat has expired.
 pub(crate) fn has_ended(storage: &dyn Storage, env: &Env) -> Result<bool, ContractError> {
     let group = Group::load(storage)?;
-    if group.is_over(env) {
+    if group.is_past_sunset(env) {
         return Ok(true);
     }
     let totals = registry::totals(storage)?;
     Ok(match group.founded_at {
         Some(_) if totals.all.seats > 0 => false,
         Some(_) if totals.voted => true,
-        _ => waits_until(&group) <= env.block.time.seconds(),
+        _ => deadline_for_first_voter(&group) <= env.block.time.seconds(),
     })
 }
 
 /// Returns the deadline for the group to get its first voting seat, in Unix seconds.
-pub(crate) fn waits_until(group: &Group) -> u64 {
+pub(crate) fn deadline_for_first_voter(group: &Group) -> u64 {
     let began = group.founded_at.unwrap_or(group.created_at);
     began.saturating_add(MAX_WAIT_SECONDS)
 }

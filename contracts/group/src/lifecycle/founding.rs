@@ -7,8 +7,8 @@ use folkmoot_api::joint_books::BooksTerms;
 
 use crate::bylaws::settings;
 use crate::charter::Charter;
-use crate::charter::agreed::agreed;
-use crate::charter::charter_store::{begin_charter, found_charter};
+use crate::charter::agreed::agreed_periods;
+use crate::charter::charter_store::{mark_first_charter_in_force, save_first_charter};
 use crate::checks::check_name;
 use crate::error::{ContractError, FoundingError};
 use crate::events::Event;
@@ -16,7 +16,7 @@ use crate::joint_books::{books_store, shares};
 use crate::lifecycle::group::Group;
 use crate::limits::MAX_SEATS_A_MESSAGE;
 use crate::msg::{Height, InstantiateMsg, SeatSpec};
-use crate::roles::founding::seat_sole_member;
+use crate::roles::founding::give_offices_to_sole_founder;
 use crate::seats::{invitations, membership, registry};
 
 /// Starts founding a group, and completes the founding if the message asks for that.
@@ -31,11 +31,11 @@ pub fn instantiate(
     msg: InstantiateMsg,
 ) -> Result<Response, ContractError> {
     check_name("group's name", &msg.name)?;
-    let rules = Charter::checked(msg.charter, deps.api, &agreed(deps.storage)?)?;
+    let rules = Charter::validate(msg.charter, deps.api, &agreed_periods(deps.storage)?)?;
     let now = env.block.time.seconds();
     rules.spec().can_begin(now, env.contract.address.as_str())?;
     let sunset = rules.spec().sunset;
-    found_charter(deps.storage, Height(env.block.height), rules);
+    save_first_charter(deps.storage, Height(env.block.height), rules);
     let group = Group {
         name: msg.name,
         founder: info.sender.clone(),
@@ -47,9 +47,9 @@ pub fn instantiate(
         has_voters: false,
         wait_until: None,
     };
-    let response = admit_all(&mut deps, env, msg.seats)?;
+    let response = admit_founding_seats(&mut deps, env, msg.seats)?;
     if msg.founded {
-        return Ok(response.add_event(complete(&mut deps, env, group)?));
+        return Ok(response.add_event(complete_founding(&mut deps, env, group)?));
     }
     group.save(deps.storage);
     Ok(response)
@@ -65,10 +65,10 @@ pub fn add_seats(
     env: &Env,
     seats: Vec<SeatSpec>,
 ) -> Result<Response, ContractError> {
-    unfounded(&deps)?;
+    load_if_still_founding(&deps)?;
     // A venture's terms name all of its partners.
-    books_store::check_formed(deps.storage)?;
-    admit_all(&mut deps, env, seats)
+    books_store::check_not_forming(deps.storage)?;
+    admit_founding_seats(&mut deps, env, seats)
 }
 
 /// Message: approves the invitations of the founding members.
@@ -76,13 +76,13 @@ pub fn add_seats(
 /// # Errors
 /// The founding is complete, or the batch is invalid or not the first.
 #[inline(never)]
-pub fn invite(
+pub fn invite_founders(
     deps: DepsMut,
     env: &Env,
     spec: BatchSpec,
     wait_until: u64,
 ) -> Result<Response, ContractError> {
-    unfounded(&deps)?;
+    load_if_still_founding(&deps)?;
     invitations::approve_founders(deps.storage, env, spec, wait_until)
 }
 
@@ -91,8 +91,8 @@ pub fn invite(
 /// # Errors
 /// The founding is complete, or the bylaws are invalid.
 pub fn set_bylaws(mut deps: DepsMut, bylaws: Box<Bylaws>) -> Result<Response, ContractError> {
-    unfounded(&deps)?;
-    settings::adopt(&mut deps, Response::new(), bylaws)
+    load_if_still_founding(&deps)?;
+    settings::adopt_bylaws(&mut deps, Response::new(), bylaws)
 }
 
 /// Message: makes the group a joint venture with books.
@@ -105,7 +105,7 @@ pub fn set_venture_terms(
     terms: &BooksTerms,
     agree_by: u64,
 ) -> Result<Response, ContractError> {
-    unfounded(&deps)?;
+    load_if_still_founding(&deps)?;
     shares::set_terms(deps.storage, env, terms, agree_by)
 }
 
@@ -115,12 +115,12 @@ pub fn set_venture_terms(
 /// The founding is already complete.
 #[inline(never)]
 pub fn found(mut deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
-    let group = unfounded(&deps)?;
-    let founded = complete(&mut deps, env, group)?;
-    Ok(seat_sole_member(deps.storage, env)?.add_event(founded))
+    let group = load_if_still_founding(&deps)?;
+    let founded = complete_founding(&mut deps, env, group)?;
+    Ok(give_offices_to_sole_founder(deps.storage, env)?.add_event(founded))
 }
 
-pub(super) fn unfounded(deps: &DepsMut) -> Result<Group, ContractError> {
+pub(super) fn load_if_still_founding(deps: &DepsMut) -> Result<Group, ContractError> {
     let group = Group::load(deps.storage)?;
     match group.founded_at {
         None => Ok(group),
@@ -128,7 +128,7 @@ pub(super) fn unfounded(deps: &DepsMut) -> Result<Group, ContractError> {
     }
 }
 
-fn admit_all(
+fn admit_founding_seats(
     deps: &mut DepsMut,
     env: &Env,
     specs: Vec<SeatSpec>,
@@ -140,21 +140,21 @@ fn admit_all(
         }
         .into());
     }
-    let mut admission = membership::Admission::open(deps.storage, env)?;
+    let mut admission = membership::Admission::start(deps.storage, env)?;
     for spec in specs {
         admission.admit(deps, env, spec)?;
     }
-    admission.close(deps.storage)?;
+    admission.save_totals(deps.storage)?;
     Ok(Response::new())
 }
 
-fn complete(
+fn complete_founding(
     deps: &mut DepsMut,
     env: &Env,
     mut group: Group,
 ) -> Result<cosmwasm_std::Event, ContractError> {
     group.founded_at = Some(env.block.time.seconds());
-    begin_charter(deps.storage, Height(env.block.height))?;
+    mark_first_charter_in_force(deps.storage, Height(env.block.height))?;
     group.save(deps.storage);
     let seats = registry::totals(deps.storage)?.ever;
     Ok(Event::GroupFounded {

@@ -56,14 +56,14 @@ impl Group {
 
     /// Whether the group's sunset has passed.
     #[must_use]
-    pub fn is_over(&self, env: &Env) -> bool {
+    pub fn is_past_sunset(&self, env: &Env) -> bool {
         let now = env.block.time.seconds();
         self.sunset.is_some_and(|sunset| now >= sunset)
     }
 
     /// Caps a deadline at the group's sunset.
     #[must_use]
-    pub fn ends_before(&self, deadline: u64) -> u64 {
+    pub fn cap_at_sunset(&self, deadline: u64) -> u64 {
         self.sunset.map_or(deadline, |sunset| deadline.min(sunset))
     }
 
@@ -71,9 +71,9 @@ impl Group {
     ///
     /// # Errors
     /// The sunset has passed.
-    pub fn must_last(&self, env: &Env) -> Result<(), ContractError> {
+    pub fn check_before_sunset(&self, env: &Env) -> Result<(), ContractError> {
         match self.sunset {
-            Some(sunset) if self.is_over(env) => Err(FoundingError::Over {
+            Some(sunset) if self.is_past_sunset(env) => Err(FoundingError::Over {
                 name: self.name.clone(),
                 sunset,
                 now: env.block.time.seconds(),
@@ -87,25 +87,28 @@ impl Group {
     ///
     /// # Errors
     /// The group is not founded, has an outside admin, is waiting for its founding members, or is past its sunset.
-    pub fn ready(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
+    pub fn load_active(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
         let mut group = Self::load(deps.storage)?;
         if group.founded_at.is_none() {
             return Err(FoundingError::NotFounded { name: group.name }.into());
         }
         if !group.sealed {
-            check_sealed(deps.as_ref(), env)?;
+            check_no_outside_admin(deps.as_ref(), env)?;
             batches::check_founders_joined(deps.storage, env)?;
             group.sealed = true;
             group.save(deps.storage);
         }
-        group.must_last(env)?;
+        group.check_before_sunset(env)?;
         Ok(group)
     }
 
-    /// Like [`Self::ready`], and also waits for the founding voters. They join by forming links, which therefore
+    /// Like [`Self::load_active`], and also waits for the founding voters. They join by forming links, which therefore
     /// can't wait for them.
-    pub(crate) fn ready_to_decide(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
-        let mut group = Self::ready(deps, env)?;
+    pub(crate) fn load_active_with_founding_voters(
+        deps: &mut DepsMut,
+        env: &Env,
+    ) -> Result<Self, ContractError> {
+        let mut group = Self::load_active(deps, env)?;
         if let Some(count) = group.founding_voters
             && !group.has_voters
         {
@@ -113,7 +116,7 @@ impl Group {
             let claimed = registry::totals_at(deps.storage, Height(env.block.height))?
                 .all
                 .seats;
-            if let Some(until) = group.waits_for_voters(claimed, env.block.time.seconds()) {
+            if let Some(until) = group.end_of_wait_for_voters(claimed, env.block.time.seconds()) {
                 return Err(InvitationError::Waiting {
                     claimed,
                     count,
@@ -128,7 +131,7 @@ impl Group {
     }
 
     /// Returns the time until which a group with `joined` voters waits for more, if it is still waiting.
-    pub(crate) fn waits_for_voters(&self, joined: u32, now: u64) -> Option<u64> {
+    pub(crate) fn end_of_wait_for_voters(&self, joined: u32, now: u64) -> Option<u64> {
         let latest = VOTERS_WAIT.after(self.founded_at?);
         let until = self.wait_until.unwrap_or(latest).min(latest);
         let is_short = !self.has_voters && joined <= self.founding_voters? / 2;
@@ -137,7 +140,7 @@ impl Group {
 }
 
 /// Checks on chain that the contract is its own admin or has no admin.
-pub(crate) fn check_sealed(deps: Deps, env: &Env) -> Result<(), ContractError> {
+pub(crate) fn check_no_outside_admin(deps: Deps, env: &Env) -> Result<(), ContractError> {
     let info = querier::contract_info(&deps.querier, &env.contract.address)?;
     match info.admin {
         Some(admin) if admin != env.contract.address => Err(FoundingError::Unsealed {

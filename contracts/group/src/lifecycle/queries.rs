@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{Deps, Env};
 
-use crate::charter::agreed::agreed;
+use crate::charter::agreed::agreed_periods;
 use crate::charter::charter_store::{charter_in_force, charter_version};
 use crate::error::ContractError;
 use crate::lifecycle::group::Group;
@@ -27,20 +27,20 @@ pub(crate) fn group(deps: Deps, env: &Env) -> Result<GroupView, ContractError> {
         chain_id: env.block.chain_id.clone(),
         founder: group.founder.into(),
         founded_at: group.founded_at,
-        sealed: group.sealed || sealed_by_chain(deps, env),
+        sealed: group.sealed || has_no_outside_admin(deps, env),
         charter_version,
         electorate: totals.all,
         group_electorate: totals.groups,
         core_seats: totals.core,
-        max_lead_time: agreed(deps.storage)?.max_lead_time_below,
+        max_lead_time: agreed_periods(deps.storage)?.max_lead_time_below,
         lead_time: charter.spec().lead_time(),
-        proposals: proposal_store::last(deps.storage)?.0,
+        proposals: proposal_store::last_id(deps.storage)?.0,
         contract: format!("{} {}", contract.contract, contract.version),
     })
 }
 
 /// Asks the chain whether the group is sealed. The record caches the answer only once the group first acts.
-fn sealed_by_chain(deps: Deps, env: &Env) -> bool {
+fn has_no_outside_admin(deps: Deps, env: &Env) -> bool {
     let own = env.contract.address.as_str();
     querier::contract_info(&deps.querier, own)
         .is_ok_and(|info| info.admin.is_none_or(|admin| admin.as_str() == own))

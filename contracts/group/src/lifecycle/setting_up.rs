@@ -8,7 +8,7 @@ use crate::bylaws::settings::check_range;
 use crate::document::DocumentKind;
 use crate::documents::adopting::adopt_at_founding;
 use crate::error::{ContractError, InvitationError};
-use crate::lifecycle::founding::unfounded;
+use crate::lifecycle::founding::load_if_still_founding;
 use crate::limits::MAX_INVITATIONS;
 use crate::proposals::motions::records;
 use crate::roles::{founding, reservations};
@@ -20,18 +20,18 @@ use crate::special_rules::rules_store;
 /// The group is already founded or set up, or a setting is invalid.
 #[inline(never)]
 pub(crate) fn set_up(deps: DepsMut, env: &Env, msg: SetUp) -> Result<Response, ContractError> {
-    let mut group = unfounded(&deps)?;
+    let mut group = load_if_still_founding(&deps)?;
     let storage = deps.storage;
     let is_other_document =
         matches!(&msg.purpose, Some(document) if document.kind != DocumentKind::Purpose);
-    if is_other_document || reservations::exist(storage) {
+    if is_other_document || reservations::founder_has_set_up(storage) {
         return Err(InvitationError::SetUp.into());
     }
-    founding::reserve(storage, env.block.time.seconds(), msg.officers)?;
+    founding::reserve_offices(storage, env.block.time.seconds(), msg.officers)?;
     let mut response = Response::new();
     if let Some(rules) = msg.meetings {
-        records::check_rules(&rules)?;
-        response = records::set_rules(storage, response, Some(rules))?;
+        records::check_meeting_rules(&rules)?;
+        response = records::set_meeting_rules(storage, response, Some(rules))?;
     }
     if let Some(rules) = msg.special_rules {
         response = rules_store::set(storage, env, response, &rules)?;

@@ -5,7 +5,7 @@ use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
 use crate::msg::{Height, ProposalId};
-use crate::storage::{after, page};
+use crate::storage::{bound_after, page_size};
 use crate::table::Table;
 
 const SUBGROUPS: Table<u32, Subgroup> = Table::new("B");
@@ -25,14 +25,14 @@ pub struct Subgroup {
 }
 
 /// Appends a subgroup to the list.
-pub(crate) fn remember(storage: &mut dyn Storage, subgroup: &Subgroup) -> StdResult<()> {
+pub(crate) fn append(storage: &mut dyn Storage, subgroup: &Subgroup) -> StdResult<()> {
     let number = SUBGROUPS.last_key(storage)?.unwrap_or_default();
     SUBGROUPS.save(storage, number.saturating_add(1), subgroup);
     Ok(())
 }
 
 /// Returns the address of the subgroup that was founded last.
-pub(crate) fn newest(storage: &dyn Storage) -> StdResult<String> {
+pub(crate) fn newest_address(storage: &dyn Storage) -> StdResult<String> {
     let number = SUBGROUPS.last_key(storage)?.unwrap_or_default();
     Ok(SUBGROUPS.load(storage, number)?.address)
 }
@@ -44,7 +44,7 @@ pub(crate) fn list(
     limit: Option<u32>,
 ) -> StdResult<Vec<(u32, Subgroup)>> {
     SUBGROUPS
-        .range(storage, after(start_after), None, Order::Ascending)
-        .take(page(limit))
+        .range(storage, bound_after(start_after), None, Order::Ascending)
+        .take(page_size(limit))
         .collect()
 }

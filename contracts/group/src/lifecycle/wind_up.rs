@@ -6,11 +6,11 @@ use folkmoot_api::accounts::Exit;
 use crate::charter::charter_store::charter_in_force;
 use crate::error::{ContractError, WindingError};
 use crate::joint_books::settlement;
-use crate::lifecycle::ended::must_have_ended;
+use crate::lifecycle::ended::check_has_ended;
 use crate::limits::MAX_DENOMS;
 use crate::msg::Claimant;
-use crate::proposals::unfinished::unfinished;
-use crate::treasury::funds::{bequeath, return_budget};
+use crate::proposals::unfinished::unfinished_proposals;
+use crate::treasury::funds::{assign_common_fund_to_heir, return_budget};
 use crate::treasury::{budgets, ledger};
 
 /// Message: turns the common fund of an ended group into a claim of the heir. Call it again if more money arrives.
@@ -26,10 +26,10 @@ pub fn wind_up(
     env: &Env,
     denoms: Vec<String>,
 ) -> Result<Response, ContractError> {
-    let ended = must_have_ended(&deps, env)
-        .and_then(|group| must_be_done(deps.storage, env).map(|()| group));
+    let ended = check_has_ended(&deps, env)
+        .and_then(|group| check_no_unfinished_proposal(deps.storage, env).map(|()| group));
     if ended.is_err()
-        && let Some(expired) = budgets::expired(deps.as_ref(), env)?
+        && let Some(expired) = budgets::budget_due_back(deps.as_ref(), env)?
     {
         let returned = return_budget(&mut deps, env, Response::new(), expired.amount.amount)?;
         if !returned.events.is_empty() {
@@ -41,23 +41,26 @@ pub fn wind_up(
     // The default heir is the founder, which for a subgroup is the group that founded it.
     let heir = charter.spec().heir.clone();
     let heir = Claimant::Address(heir.unwrap_or_else(|| group.founder.into_string()));
-    let denoms = named(deps.storage, denoms)?;
-    let settled = settlement::settle(&mut deps, env, Response::new(), Exit::Left)?;
+    let denoms = denoms_or_default(deps.storage, denoms)?;
+    let settled = settlement::settle_with_partners(&mut deps, env, Response::new(), Exit::Left)?;
     let settled = return_budget(&mut deps, env, settled, Uint256::MAX)?;
-    bequeath(&mut deps, env, settled, &heir, &denoms)
+    assign_common_fund_to_heir(&mut deps, env, settled, &heir, &denoms)
 }
 
 /// Checks that none of the latest 100 proposals can still be executed, so that winding up can't take the coins that one
 /// needs.
-fn must_be_done(storage: &dyn Storage, env: &Env) -> Result<(), ContractError> {
-    match unfinished(storage, env)?.first() {
+fn check_no_unfinished_proposal(storage: &dyn Storage, env: &Env) -> Result<(), ContractError> {
+    match unfinished_proposals(storage, env)?.first() {
         Some(&(proposal, _)) => Err(WindingError::Undone { proposal }.into()),
         None => Ok(()),
     }
 }
 
 /// Deduplicates the denominations. An empty list defaults to those that the treasury query shows.
-fn named(storage: &dyn Storage, mut denoms: Vec<String>) -> Result<Vec<String>, ContractError> {
+fn denoms_or_default(
+    storage: &dyn Storage,
+    mut denoms: Vec<String>,
+) -> Result<Vec<String>, ContractError> {
     if denoms.len() > MAX_DENOMS {
         return Err(WindingError::TooMany {
             limit: MAX_DENOMS,
@@ -67,7 +70,7 @@ fn named(storage: &dyn Storage, mut denoms: Vec<String>) -> Result<Vec<String>, 
     }
     if denoms.is_empty() {
         let (_, charter) = charter_in_force(storage)?;
-        (denoms, _) = ledger::first(storage, charter.spec().denoms())?;
+        (denoms, _) = ledger::first_denoms(storage, charter.spec().denoms())?;
     }
     denoms.sort_unstable();
     denoms.dedup();

@@ -19,7 +19,7 @@ pub(crate) fn admission(
     let strange = check_trusted(deps, env, &group).err();
     // An untrusted contract could answer anything, so don't query it.
     let is_trusted = strange.is_none();
-    let mut conditions = vec![view(
+    let mut conditions = vec![condition_view(
         Condition::TrustedCode {},
         is_trusted,
         strange.map(|error| error.to_string()),
@@ -27,12 +27,16 @@ pub(crate) fn admission(
     for document in asked.documents {
         let (kind, sha256) = (document.kind, document.sha256);
         let found = match is_trusted {
-            true => querier::document(&deps.querier, &group, &kind).ok(),
+            true => querier::document_hash(&deps.querier, &group, &kind).ok(),
             false => None,
         };
         let met = found.as_ref() == Some(&sha256);
         let found = found.filter(|_| !met).map(|found| found.to_hex());
-        conditions.push(view(Condition::Document { kind, sha256 }, met, found));
+        conditions.push(condition_view(
+            Condition::Document { kind, sha256 },
+            met,
+            found,
+        ));
     }
     if let Some(max) = asked.max_lead_time {
         let found = match is_trusted {
@@ -41,7 +45,7 @@ pub(crate) fn admission(
         };
         let met = found.is_some_and(|found| found <= max);
         let found = found.filter(|_| !met).map(|found| found.to_string());
-        conditions.push(view(Condition::LeadTime { max }, met, found));
+        conditions.push(condition_view(Condition::LeadTime { max }, met, found));
     }
     Ok(AdmissionView {
         group,
@@ -51,7 +55,7 @@ pub(crate) fn admission(
     })
 }
 
-const fn view(condition: Condition, met: bool, found: Option<String>) -> ConditionView {
+const fn condition_view(condition: Condition, met: bool, found: Option<String>) -> ConditionView {
     ConditionView {
         condition,
         met,

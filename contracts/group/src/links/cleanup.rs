@@ -9,7 +9,7 @@ use crate::events::Event;
 use crate::joint_books::settlement;
 use crate::lifecycle::ended::has_ended;
 use crate::lifecycle::group::Group;
-use crate::links::unlink::farewell;
+use crate::links::unlink::unlink_msg;
 use crate::links::{unlink, uplinks};
 use crate::msg::LinkSide;
 use crate::optimistic_approval::review_store;
@@ -26,9 +26,9 @@ use crate::seats::registry::find_seat;
 pub fn let_go(mut deps: DepsMut, env: &Env, group: &str) -> Result<Response, ContractError> {
     let group = deps.api.addr_validate(group)?;
     let mut sides = Vec::new();
-    for side in unlink::take(deps.storage, group.as_str())? {
+    for side in unlink::take_undelivered(deps.storage, group.as_str())? {
         // Drop the farewell if the groups have linked again.
-        if !is_linked(deps.storage, side, &group)? {
+        if !has_link_or_offer(deps.storage, side, &group)? {
             sides.push(side);
         }
     }
@@ -36,7 +36,7 @@ pub fn let_go(mut deps: DepsMut, env: &Env, group: &str) -> Result<Response, Con
     let mut response = Response::new();
     if has_ended(deps.storage, env)? {
         for side in [LinkSide::Below, LinkSide::Above, LinkSide::House] {
-            if end(deps.storage, env, side, &group)? {
+            if end_link(deps.storage, env, side, &group)? {
                 let group = group.as_str();
                 response = response.add_event(Event::LinkEnded { group });
                 sides.push(side);
@@ -44,7 +44,7 @@ pub fn let_go(mut deps: DepsMut, env: &Env, group: &str) -> Result<Response, Con
         }
     }
     if sides.len() > owed {
-        response = settlement::settle(&mut deps, env, response, Exit::Left)?;
+        response = settlement::settle_with_partners(&mut deps, env, response, Exit::Left)?;
     }
     if sides.is_empty() {
         return Err(LinkError::NothingToEnd {
@@ -53,7 +53,7 @@ pub fn let_go(mut deps: DepsMut, env: &Env, group: &str) -> Result<Response, Con
         .into());
     }
     for (place, side) in sides.into_iter().enumerate() {
-        let mut word = farewell(group.as_str(), side)?;
+        let mut word = unlink_msg(group.as_str(), side)?;
         if place < owed {
             // The first attempt may have run out of gas. The caller pays for the retry, so lifting the limit harms
             // nobody.
@@ -65,43 +65,45 @@ pub fn let_go(mut deps: DepsMut, env: &Env, group: &str) -> Result<Response, Con
 }
 
 /// Whether a link or an offer exists in which this group is `side`.
-fn is_linked(storage: &dyn Storage, side: LinkSide, group: &Addr) -> StdResult<bool> {
+fn has_link_or_offer(storage: &dyn Storage, side: LinkSide, group: &Addr) -> StdResult<bool> {
     let group = group.as_str();
     Ok(match side {
         LinkSide::Below => uplinks::load(storage, group)?.is_some(),
         LinkSide::Above => find_seat(storage, group)?.is_some_and(|(_, seat)| seat.is_group()),
-        LinkSide::House => review_store::reviewed(storage, group)?.is_some(),
-        LinkSide::Reviewed => review_store::house(storage, group)?.is_some(),
+        LinkSide::House => review_store::load_reviewed(storage, group)?.is_some(),
+        LinkSide::Reviewed => review_store::load_overseer(storage, group)?.is_some(),
     })
 }
 
 /// Ends the link in which this group is `side`. Returns whether a link was ended.
-fn end(
+fn end_link(
     storage: &mut dyn Storage,
     env: &Env,
     side: LinkSide,
     group: &Addr,
 ) -> Result<bool, ContractError> {
-    if !is_linked(storage, side, group)? {
+    if !has_link_or_offer(storage, side, group)? {
         return Ok(false);
     }
     match side {
         LinkSide::Below => {
             // An outside caller must not be able to cancel a vote that this group still has in the parent group.
             let now = env.block.time.seconds();
-            if let Some(mirror) = proposal_store::uncarried(storage, group.as_str(), now)? {
+            if let Some(mirror) =
+                proposal_store::mirror_awaiting_roll_up(storage, group.as_str(), now)?
+            {
                 return Err(LinkError::Uncarried { mirror }.into());
             }
             uplinks::remove(storage, group);
         }
         LinkSide::House => review_store::remove_reviewed(storage, group.as_str()),
-        LinkSide::Reviewed => review_store::remove_house(storage, group.as_str()),
+        LinkSide::Reviewed => review_store::remove_overseer(storage, group.as_str()),
         LinkSide::Above => {
-            let over = Group::load(storage)?.is_over(env);
+            let over = Group::load(storage)?.is_past_sunset(env);
             match find_seat(storage, group.as_str())? {
                 // Until the sunset, a group that was offered a seat may still join and make decisions.
                 Some((id, seat)) if over || seat.has_joined() => {
-                    membership::end(storage, env, id, seat)?
+                    membership::end_seat(storage, env, id, seat)?
                 }
                 _ => return Ok(false),
             }

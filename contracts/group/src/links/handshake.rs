@@ -10,7 +10,7 @@ use crate::msg::{Awaited, ExecuteMsg, Handshake, LinkSide, SeatId};
 use crate::seats::registry;
 
 /// Offers a newly admitted group its seat, which completes the link if that group has decided to join.
-pub(crate) fn offer_seat(
+pub(crate) fn offer_seat_to_group(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -19,12 +19,12 @@ pub(crate) fn offer_seat(
     lead_time: Seconds,
 ) -> Result<Response, ContractError> {
     check_trusted(deps.as_ref(), env, group)?;
-    let word = handshake(deps.as_ref(), LinkSide::Above, lead_time)?;
+    let word = own_handshake(deps.as_ref(), LinkSide::Above, lead_time)?;
     let awaited = Awaited::AdmitAnswer { seat };
-    Ok(response.add_submessage(shake(group, word, &awaited)?))
+    Ok(response.add_submessage(handshake_msg(group, word, &awaited)?))
 }
 
-pub(crate) fn handshake(deps: Deps, sender: LinkSide, period: Seconds) -> StdResult<Handshake> {
+pub(crate) fn own_handshake(deps: Deps, sender: LinkSide, period: Seconds) -> StdResult<Handshake> {
     Ok(Handshake {
         sender,
         period,
@@ -32,12 +32,12 @@ pub(crate) fn handshake(deps: Deps, sender: LinkSide, period: Seconds) -> StdRes
     })
 }
 
-pub(crate) fn shake(group: &str, word: Handshake, awaited: &Awaited) -> StdResult<SubMsg> {
+pub(crate) fn handshake_msg(group: &str, word: Handshake, awaited: &Awaited) -> StdResult<SubMsg> {
     let msg = GroupClient::new(group).execute(&ExecuteMsg::Link(word), vec![])?;
     Ok(SubMsg::reply_on_success(msg, 0).with_payload(awaited.payload()))
 }
 
-pub(crate) fn same_period(
+pub(crate) fn check_same_period(
     group: &Addr,
     what: &'static str,
     theirs: Seconds,

@@ -13,7 +13,7 @@ use crate::joint_books::{settlement, shares, venture};
 use crate::json::binary;
 use crate::lifecycle::group::Group;
 use crate::limits::MAX_UPLINKS;
-use crate::links::handshake::{handshake, same_period, shake};
+use crate::links::handshake::{check_same_period, handshake_msg, own_handshake};
 use crate::links::trust::check_trusted;
 use crate::links::uplinks::Uplink;
 use crate::links::{overseers, uplinks};
@@ -22,7 +22,7 @@ use crate::seats::registry::find_seat;
 use crate::seats::{active, coop_delegates, membership, registry, weights};
 
 /// Action: offers to join a parent group. This completes the link if that group has already admitted this one.
-pub(crate) fn join(
+pub(crate) fn join_parent(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -57,11 +57,11 @@ pub(crate) fn join(
         since_height: None,
     };
     uplinks::save(deps.storage, &group, &offer);
-    let word = handshake(deps.as_ref(), LinkSide::Below, lead_time)?;
+    let word = own_handshake(deps.as_ref(), LinkSide::Below, lead_time)?;
     let awaited = Awaited::JoinAnswer {
         group: group.to_string(),
     };
-    Ok(response.add_submessage(shake(group.as_str(), word, &awaited)?))
+    Ok(response.add_submessage(handshake_msg(group.as_str(), word, &awaited)?))
 }
 
 /// Message: receives another group's handshake, and completes the link if this group has decided on the same terms.
@@ -75,12 +75,12 @@ pub fn link(
     info: &MessageInfo,
     word: &Handshake,
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
+    Group::load_active(&mut deps, env)?;
     let complete = match word.sender {
-        LinkSide::Below => welcome_below(&mut deps, env, &info.sender, word)?,
-        LinkSide::Above => welcome_above(&mut deps, env, &info.sender, word)?,
+        LinkSide::Below => accept_member_handshake(&mut deps, env, &info.sender, word)?,
+        LinkSide::Above => accept_parent_handshake(&mut deps, env, &info.sender, word)?,
         LinkSide::House | LinkSide::Reviewed => {
-            overseers::welcome(&mut deps, env, &info.sender, word)?
+            overseers::accept_handshake(&mut deps, env, &info.sender, word)?
         }
     };
     if !complete {
@@ -94,13 +94,13 @@ pub fn link(
         .set_data(binary(&answer))
         .add_event(Event::GroupsLinked { group });
     if word.sender == LinkSide::Below {
-        response = coop_delegates::retire(deps.storage, env, response, group)?;
+        response = coop_delegates::end_replaced_delegate(deps.storage, env, response, group)?;
     }
-    shares::welcome(&mut deps, env, response)
+    shares::on_partner_joined(&mut deps, env, response)
 }
 
 /// Handles the handshake of a group that wants to join. Completes the link and returns `true` if it has been admitted.
-fn welcome_below(
+fn accept_member_handshake(
     deps: &mut DepsMut,
     env: &Env,
     sender: &Addr,
@@ -118,14 +118,14 @@ fn welcome_below(
         }
         .into());
     }
-    same_period(sender, "lead time", word.period, lead_time)?;
+    check_same_period(sender, "lead time", word.period, lead_time)?;
     check_trusted(deps.as_ref(), env, sender.as_str())?;
-    complete_seat(deps, env, seat_id, word.members)?;
+    activate_group_seat(deps, env, seat_id, word.members)?;
     Ok(true)
 }
 
 /// Handles the handshake of a parent group. Completes the link and returns `true` if this group has decided to join.
-fn welcome_above(
+fn accept_parent_handshake(
     deps: &mut DepsMut,
     env: &Env,
     sender: &Addr,
@@ -140,19 +140,19 @@ fn welcome_above(
         }
         .into());
     }
-    same_period(sender, "lead time", word.period, uplink.lead_time)?;
+    check_same_period(sender, "lead time", word.period, uplink.lead_time)?;
     check_trusted(deps.as_ref(), env, sender.as_str())?;
     charter_in_force(deps.storage)?
         .1
         .spec()
-        .fits(&agreed::agreed(deps.storage)?)?;
+        .fits(&agreed::agreed_periods(deps.storage)?)?;
     uplink.since_height = Some(Height(env.block.height));
     uplinks::save(deps.storage, sender, &uplink);
     Ok(true)
 }
 
 /// Activates a group seat, after checking again that the charter fits the agreed periods.
-fn complete_seat(
+fn activate_group_seat(
     deps: &mut DepsMut,
     env: &Env,
     id: SeatId,
@@ -161,16 +161,16 @@ fn complete_seat(
     charter_in_force(deps.storage)?
         .1
         .spec()
-        .fits(&agreed::agreed(deps.storage)?)?;
-    venture::open_accounts(deps.storage, env)?;
-    let mut seat = active::live(deps.storage, id)?;
-    seat.join(members);
-    weights::rewrite(deps.storage, env, id, seat)?;
+        .fits(&agreed::agreed_periods(deps.storage)?)?;
+    venture::ensure_accounts_exist(deps.storage, env)?;
+    let mut seat = active::load_active(deps.storage, id)?;
+    seat.mark_linked(members);
+    weights::save_seat_with_new_weight(deps.storage, env, id, seat)?;
     Ok(())
 }
 
 /// Reply: handles the parent group's answer to an offer to join.
-pub(crate) fn join_answered(
+pub(crate) fn on_join_answer(
     deps: DepsMut,
     env: &Env,
     group: &str,
@@ -189,7 +189,7 @@ pub(crate) fn join_answered(
     charter_in_force(deps.storage)?
         .1
         .spec()
-        .fits(&agreed::agreed(deps.storage)?)?;
+        .fits(&agreed::agreed_periods(deps.storage)?)?;
     uplink.since_height = Some(Height(env.block.height));
     uplinks::save(deps.storage, &group, &uplink);
     Ok(Response::new().add_event(Event::GroupsLinked {
@@ -198,7 +198,7 @@ pub(crate) fn join_answered(
 }
 
 /// Reply: handles a member group's answer to the offer of a seat.
-pub(crate) fn admit_answered(
+pub(crate) fn on_admit_answer(
     mut deps: DepsMut,
     env: &Env,
     seat: SeatId,
@@ -207,12 +207,12 @@ pub(crate) fn admit_answered(
     let HandshakeAnswer::Linked { members } = answer else {
         return Ok(Response::new());
     };
-    complete_seat(&mut deps, env, seat, *members)?;
+    activate_group_seat(&mut deps, env, seat, *members)?;
     let seat = registry::load(deps.storage, seat)?;
     let group = seat.keys().concat();
     let response = Response::new().add_event(Event::GroupsLinked { group: &group });
-    let response = coop_delegates::retire(deps.storage, env, response, &group)?;
-    shares::welcome(&mut deps, env, response)
+    let response = coop_delegates::end_replaced_delegate(deps.storage, env, response, &group)?;
+    shares::on_partner_joined(&mut deps, env, response)
 }
 
 /// Message: ends a link at the request of the other group, which names its own side. Does nothing if there is no such
@@ -237,15 +237,18 @@ pub fn unlink(
             Ok(Response::new().add_event(ended))
         }
         LinkSide::Above => Ok(Response::new()),
-        LinkSide::House | LinkSide::Reviewed => overseers::unlink(deps, env, &info.sender, sender),
+        LinkSide::House | LinkSide::Reviewed => {
+            overseers::handle_unlink(deps, env, &info.sender, sender)
+        }
         LinkSide::Below => match find_seat(deps.storage, group)? {
             Some((id, seat)) if seat.is_group() => {
-                membership::end(deps.storage, env, id, seat)?;
+                membership::end_seat(deps.storage, env, id, seat)?;
                 let response = Response::new().add_event(ended).add_event(Event::SeatLeft {
                     seat: id,
                     removed: false,
                 });
-                let response = settlement::settle(&mut deps, env, response, Exit::Left)?;
+                let response =
+                    settlement::settle_with_partners(&mut deps, env, response, Exit::Left)?;
                 // A joint group without books can end in this way too.
                 settlement::leave_federations(&mut deps, env, response)
             }

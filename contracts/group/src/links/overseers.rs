@@ -3,7 +3,7 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage};
 use folkmoot_rules::Seconds;
 
-use crate::charter::agreed::agreed;
+use crate::charter::agreed::agreed_periods;
 use crate::charter::charter_store::charter_in_force;
 use crate::checks::check_response_time;
 use crate::client::GroupClient;
@@ -11,31 +11,31 @@ use crate::error::{ContractError, HouseError, LinkError, SeatError};
 use crate::events::Event;
 use crate::lifecycle::group::Group;
 use crate::limits::{MAX_HOUSES, MAX_REVIEWED};
-use crate::links::handshake::{handshake, same_period, shake};
+use crate::links::handshake::{check_same_period, handshake_msg, own_handshake};
 use crate::links::trust::check_trusted;
-use crate::links::unlink::farewell;
+use crate::links::unlink::unlink_msg;
 use crate::msg::{Awaited, ExecuteMsg, Handshake, HandshakeAnswer, Height, LinkSide};
 use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::{HouseLink, Reviewed};
+use crate::optimistic_approval::review_store::{OverseerLink, ReviewedGroup};
 use crate::seats::registry;
 
 /// Action: asks a group to be this group's house. This completes the link if that group has already agreed.
-pub(crate) fn appoint(
+pub(crate) fn appoint_overseer(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
     group: &str,
     response_time: Seconds,
 ) -> Result<Response, ContractError> {
-    let group = stranger(deps, env, LinkSide::House, group, response_time)?;
-    check_room(deps.storage, LinkSide::House)?;
-    let offer = HouseLink {
+    let group = check_new_link(deps, env, LinkSide::House, group, response_time)?;
+    check_room_for_link(deps.storage, LinkSide::House)?;
+    let offer = OverseerLink {
         response_time,
         since_height: None,
     };
-    review_store::save_house(deps.storage, group.as_str(), offer);
-    check_fits(deps.storage, LinkSide::House, group.as_str(), response_time)?;
-    offered(deps, response, &group, LinkSide::House, response_time)
+    review_store::save_overseer(deps.storage, group.as_str(), offer);
+    check_charter_fits_link(deps.storage, LinkSide::House, group.as_str(), response_time)?;
+    send_offer(deps, response, &group, LinkSide::House, response_time)
 }
 
 /// Action: agrees to be a group's house. This completes the link if that group has already asked.
@@ -46,21 +46,21 @@ pub(crate) fn become_house(
     group: &str,
     response_time: Seconds,
 ) -> Result<Response, ContractError> {
-    let group = stranger(deps, env, LinkSide::Reviewed, group, response_time)?;
-    check_room(deps.storage, LinkSide::Reviewed)?;
-    let offer = Reviewed::offered(response_time);
+    let group = check_new_link(deps, env, LinkSide::Reviewed, group, response_time)?;
+    check_room_for_link(deps.storage, LinkSide::Reviewed)?;
+    let offer = ReviewedGroup::new_offer(response_time);
     review_store::save_reviewed(deps.storage, group.as_str(), &offer);
-    check_fits(
+    check_charter_fits_link(
         deps.storage,
         LinkSide::Reviewed,
         group.as_str(),
         response_time,
     )?;
-    offered(deps, response, &group, LinkSide::Reviewed, response_time)
+    send_offer(deps, response, &group, LinkSide::Reviewed, response_time)
 }
 
 /// Checks that the group is trusted and not yet linked as `side`, and that the response time is valid.
-fn stranger(
+fn check_new_link(
     deps: &DepsMut,
     env: &Env,
     side: LinkSide,
@@ -72,7 +72,7 @@ fn stranger(
         return Err(LinkError::OwnHouse.into());
     }
     check_response_time(response_time)?;
-    if load(deps.storage, side, &group)?.is_some() {
+    if load_link(deps.storage, side, &group)?.is_some() {
         return Err(LinkError::Exists {
             group: group.into(),
         }
@@ -83,9 +83,16 @@ fn stranger(
 }
 
 /// Checks that there is room for one more link in which the other group is `side`.
-pub(crate) fn check_room(storage: &dyn Storage, side: LinkSide) -> Result<(), ContractError> {
+pub(crate) fn check_room_for_link(
+    storage: &dyn Storage,
+    side: LinkSide,
+) -> Result<(), ContractError> {
     let (count, limit, what) = match side {
-        LinkSide::House => (review_store::houses(storage)?.len(), MAX_HOUSES, "houses"),
+        LinkSide::House => (
+            review_store::all_overseers(storage)?.len(),
+            MAX_HOUSES,
+            "houses",
+        ),
         _ => (
             review_store::all_reviewed(storage)?.len(),
             MAX_REVIEWED,
@@ -98,20 +105,20 @@ pub(crate) fn check_room(storage: &dyn Storage, side: LinkSide) -> Result<(), Co
     Ok(())
 }
 
-fn check_figures(storage: &dyn Storage) -> Result<(), ContractError> {
-    let figures = agreed(storage)?;
+fn check_agreed_periods(storage: &dyn Storage) -> Result<(), ContractError> {
+    let figures = agreed_periods(storage)?;
     Ok(charter_in_force(storage)?.1.spec().fits(&figures)?)
 }
 
 /// Checks that the current charter fits a link in which the other group would be `side`. An offer is as binding as an
 /// agreement, and the charter may already name the house from an earlier link.
-pub(crate) fn check_fits(
+pub(crate) fn check_charter_fits_link(
     storage: &dyn Storage,
     side: LinkSide,
     group: &str,
     response_time: Seconds,
 ) -> Result<(), ContractError> {
-    let mut figures = agreed(storage)?;
+    let mut figures = agreed_periods(storage)?;
     match side {
         LinkSide::House => figures.houses.push((group.into(), response_time)),
         _ => {
@@ -123,7 +130,7 @@ pub(crate) fn check_fits(
 }
 
 /// Sends the handshake for an offer to the other group.
-fn offered(
+fn send_offer(
     deps: &DepsMut,
     response: Response,
     group: &Addr,
@@ -134,51 +141,57 @@ fn offered(
         LinkSide::House => LinkSide::Reviewed,
         _ => LinkSide::House,
     };
-    let word = handshake(deps.as_ref(), own_side, response_time)?;
+    let word = own_handshake(deps.as_ref(), own_side, response_time)?;
     let awaited = Awaited::HouseAnswer {
         group: group.to_string(),
         side,
     };
-    Ok(response.add_submessage(shake(group.as_str(), word, &awaited)?))
+    Ok(response.add_submessage(handshake_msg(group.as_str(), word, &awaited)?))
 }
 
 /// Loads the link or offer in which the other group is `side`.
-fn load(storage: &dyn Storage, side: LinkSide, group: &Addr) -> StdResult<Option<HouseLink>> {
+fn load_link(
+    storage: &dyn Storage,
+    side: LinkSide,
+    group: &Addr,
+) -> StdResult<Option<OverseerLink>> {
     match side {
-        LinkSide::House => review_store::house(storage, group.as_str()),
-        _ => Ok(review_store::reviewed(storage, group.as_str())?.map(|reviewed| reviewed.link)),
+        LinkSide::House => review_store::load_overseer(storage, group.as_str()),
+        _ => {
+            Ok(review_store::load_reviewed(storage, group.as_str())?.map(|reviewed| reviewed.link))
+        }
     }
 }
 
 /// Activates a link, and checks again that the charter fits the agreed periods.
-fn complete(
+fn activate_link(
     storage: &mut dyn Storage,
     env: &Env,
     side: LinkSide,
     group: &Addr,
-    mut link: HouseLink,
+    mut link: OverseerLink,
 ) -> Result<(), ContractError> {
     link.since_height = Some(Height(env.block.height));
     match side {
-        LinkSide::House => review_store::save_house(storage, group.as_str(), link),
+        LinkSide::House => review_store::save_overseer(storage, group.as_str(), link),
         _ => {
-            let mut reviewed = Reviewed::offered(link.response_time);
+            let mut reviewed = ReviewedGroup::new_offer(link.response_time);
             reviewed.link = link;
             review_store::save_reviewed(storage, group.as_str(), &reviewed);
         }
     }
     // Check after saving, because a house counts only once its link is active.
-    check_figures(storage)
+    check_agreed_periods(storage)
 }
 
 /// Handles the handshake of a prospective house or reviewed group. Returns whether it completed the link.
-pub(crate) fn welcome(
+pub(crate) fn accept_handshake(
     deps: &mut DepsMut,
     env: &Env,
     sender: &Addr,
     word: &Handshake,
 ) -> Result<bool, ContractError> {
-    let Some(link) = load(deps.storage, word.sender, sender)? else {
+    let Some(link) = load_link(deps.storage, word.sender, sender)? else {
         return Ok(false);
     };
     if link.since_height.is_some() {
@@ -187,14 +200,14 @@ pub(crate) fn welcome(
         }
         .into());
     }
-    same_period(sender, "response time", word.period, link.response_time)?;
+    check_same_period(sender, "response time", word.period, link.response_time)?;
     check_trusted(deps.as_ref(), env, sender.as_str())?;
-    complete(deps.storage, env, word.sender, sender, link)?;
+    activate_link(deps.storage, env, word.sender, sender, link)?;
     Ok(true)
 }
 
 /// Reply: handles the other group's answer to an offer.
-pub(crate) fn answered(
+pub(crate) fn on_offer_answer(
     deps: DepsMut,
     env: &Env,
     group: &str,
@@ -205,34 +218,34 @@ pub(crate) fn answered(
         return Ok(Response::new());
     }
     let address = Addr::unchecked(group);
-    let Some(link) = load(deps.storage, side, &address)? else {
+    let Some(link) = load_link(deps.storage, side, &address)? else {
         return Err(LinkError::None {
             group: group.into(),
         }
         .into());
     };
-    complete(deps.storage, env, side, &address, link)?;
+    activate_link(deps.storage, env, side, &address, link)?;
     Ok(Response::new().add_event(Event::GroupsLinked { group }))
 }
 
 /// Action: withdraws an offer to a house, or asks a house to release this group. The house agrees only if it has no
 /// voting seats or has ended; otherwise the execution fails. Does nothing if the house has already ended the link.
-pub(crate) fn dismiss(
+pub(crate) fn dismiss_overseer(
     deps: &mut DepsMut,
     response: Response,
     group: &str,
 ) -> Result<Response, ContractError> {
     let group = deps.api.addr_validate(group)?;
-    let Some(link) = review_store::house(deps.storage, group.as_str())? else {
+    let Some(link) = review_store::load_overseer(deps.storage, group.as_str())? else {
         return Ok(response);
     };
-    review_store::remove_house(deps.storage, group.as_str());
+    review_store::remove_overseer(deps.storage, group.as_str());
     let ended = Event::LinkEnded {
         group: group.as_str(),
     };
     let response = response.add_event(ended);
     if link.since_height.is_none() {
-        return Ok(response.add_submessage(farewell(group.as_str(), LinkSide::Reviewed)?));
+        return Ok(response.add_submessage(unlink_msg(group.as_str(), LinkSide::Reviewed)?));
     }
     let word = ExecuteMsg::Unlink {
         sender: LinkSide::Reviewed,
@@ -247,32 +260,32 @@ pub(crate) fn end_review(
     group: &str,
 ) -> Result<Response, ContractError> {
     let group = deps.api.addr_validate(group)?;
-    if review_store::reviewed(deps.storage, group.as_str())?.is_none() {
+    if review_store::load_reviewed(deps.storage, group.as_str())?.is_none() {
         return Ok(response);
     }
     review_store::remove_reviewed(deps.storage, group.as_str());
     Ok(response
-        .add_submessage(farewell(group.as_str(), LinkSide::House)?)
+        .add_submessage(unlink_msg(group.as_str(), LinkSide::House)?)
         .add_event(Event::LinkEnded {
             group: group.as_str(),
         }))
 }
 
 /// Handles a farewell: either a house has released this group, or a reviewed group asks to be released.
-pub(crate) fn unlink(
+pub(crate) fn handle_unlink(
     deps: DepsMut,
     env: &Env,
     sender: &Addr,
     side: LinkSide,
 ) -> Result<Response, ContractError> {
-    let Some(link) = load(deps.storage, side, sender)? else {
+    let Some(link) = load_link(deps.storage, side, sender)? else {
         return Ok(Response::new());
     };
     match side {
-        LinkSide::House => review_store::remove_house(deps.storage, sender.as_str()),
+        LinkSide::House => review_store::remove_overseer(deps.storage, sender.as_str()),
         _ => {
             let seats = registry::totals(deps.storage)?.all.seats;
-            let decides = seats > 0 && !Group::load(deps.storage)?.is_over(env);
+            let decides = seats > 0 && !Group::load(deps.storage)?.is_past_sunset(env);
             if link.since_height.is_some() && decides {
                 return Err(HouseError::StillSits { seats }.into());
             }

@@ -27,8 +27,8 @@ pub(crate) fn check_trusted(deps: Deps, env: &Env, address: &str) -> Result<(), 
     if info.code_id == own.code_id {
         return Ok(());
     }
-    let checksum = querier::checksum(&deps.querier, info.code_id)?;
-    let own_checksum = querier::checksum(&deps.querier, own.code_id)?;
+    let checksum = querier::code_checksum(&deps.querier, info.code_id)?;
+    let own_checksum = querier::code_checksum(&deps.querier, own.code_id)?;
     let (_, charter) = charter_in_force(deps.storage)?;
     let trusted = &charter.spec().trusted_code;
     if checksum == own_checksum || trusted.contains(&checksum) {
@@ -42,7 +42,7 @@ pub(crate) fn check_trusted(deps: Deps, env: &Env, address: &str) -> Result<(), 
 }
 
 /// Checks on chain that a contract exists at an address.
-pub(crate) fn check_contract(deps: Deps, address: &str) -> Result<(), ContractError> {
+pub(crate) fn check_contract_exists(deps: Deps, address: &str) -> Result<(), ContractError> {
     contract_info(deps, address)?;
     Ok(())
 }
@@ -55,15 +55,15 @@ pub(crate) fn contract_info(deps: Deps, address: &str) -> Result<ContractInfo, L
 }
 
 /// Whether the group is a parent, a house or a reviewed group of this one. Offers count too.
-pub(crate) fn is_linked(storage: &dyn Storage, group: &str) -> StdResult<bool> {
+pub(crate) fn has_parent_or_review_link(storage: &dyn Storage, group: &str) -> StdResult<bool> {
     Ok(uplinks::load(storage, group)?.is_some()
-        || review_store::house(storage, group)?.is_some()
-        || review_store::reviewed(storage, group)?.is_some())
+        || review_store::load_overseer(storage, group)?.is_some()
+        || review_store::load_reviewed(storage, group)?.is_some())
 }
 
 /// Returns the reason why a call action may not send this message to this contract, if there is one. Groups can trust
 /// each other's messages only because nothing but their own code sends them.
-pub(crate) fn call_target(
+pub(crate) fn forbidden_call_reason(
     deps: Deps,
     env: &Env,
     contract: &str,
@@ -74,9 +74,9 @@ pub(crate) fn call_target(
     let sits_here = seat.is_some_and(|(_, seat)| seat.is_group());
     Ok(if contract == env.contract.address.as_str() {
         Some("which is this group")
-    } else if sits_here || is_linked(deps.storage, contract)? {
+    } else if sits_here || has_parent_or_review_link(deps.storage, contract)? {
         Some("which is linked with this group")
-    } else if is_for_a_ballot_box(msg)
+    } else if is_ballot_box_message(msg)
         || word.is_ok_and(|word| word.permission() == Permission::OtherGroup)
     {
         Some("in words that only a group's own code says")
@@ -86,6 +86,6 @@ pub(crate) fn call_target(
 }
 
 /// A ballot box believes what the group forwards, so a decision that could send this message could forge ballots.
-fn is_for_a_ballot_box(msg: &[u8]) -> bool {
+fn is_ballot_box_message(msg: &[u8]) -> bool {
     matches!(&Tree::parse(msg), Ok(Tree::Object(fields)) if fields.iter().any(|(name, _)| name == "forward_requests"))
 }

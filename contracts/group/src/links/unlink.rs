@@ -13,7 +13,11 @@ use crate::table::Table;
 const FAREWELLS: Table<&str, Vec<LinkSide>> = Table::new("F");
 
 /// Records an undelivered farewell for the link in which this group was `side`.
-pub(crate) fn owe(storage: &mut dyn Storage, group: &str, side: LinkSide) -> StdResult<()> {
+pub(crate) fn save_undelivered(
+    storage: &mut dyn Storage,
+    group: &str,
+    side: LinkSide,
+) -> StdResult<()> {
     let mut sides = FAREWELLS.may_load(storage, group)?.unwrap_or_default();
     if !sides.contains(&side) {
         sides.push(side);
@@ -23,7 +27,7 @@ pub(crate) fn owe(storage: &mut dyn Storage, group: &str, side: LinkSide) -> Std
 }
 
 /// Removes and returns the undelivered farewells to a group.
-pub(crate) fn take(storage: &mut dyn Storage, group: &str) -> StdResult<Vec<LinkSide>> {
+pub(crate) fn take_undelivered(storage: &mut dyn Storage, group: &str) -> StdResult<Vec<LinkSide>> {
     let sides = FAREWELLS.may_load(storage, group)?.unwrap_or_default();
     FAREWELLS.remove(storage, group);
     Ok(sides)
@@ -31,7 +35,7 @@ pub(crate) fn take(storage: &mut dyn Storage, group: &str) -> StdResult<Vec<Link
 
 /// Builds the message that ends the link in which this group was `sender`. If it fails, the link still ends here, and
 /// the farewell is stored for a retry.
-pub(crate) fn farewell(group: &str, sender: LinkSide) -> StdResult<SubMsg> {
+pub(crate) fn unlink_msg(group: &str, sender: LinkSide) -> StdResult<SubMsg> {
     let awaited = Awaited::Farewell {
         group: group.into(),
         side: sender,
@@ -43,12 +47,12 @@ pub(crate) fn farewell(group: &str, sender: LinkSide) -> StdResult<SubMsg> {
 }
 
 /// Reply: stores a farewell that the other group did not accept, so that it can be retried.
-pub(crate) fn failed(
+pub(crate) fn on_unlink_failed(
     deps: DepsMut,
     group: &str,
     side: LinkSide,
 ) -> Result<Response, ContractError> {
-    owe(deps.storage, group, side)?;
+    save_undelivered(deps.storage, group, side)?;
     Ok(Response::new().add_event(Event::AttentionNeeded {
         what: Attention::FarewellFailed,
         subject: About::Neighbour,
@@ -58,7 +62,7 @@ pub(crate) fn failed(
 
 /// Action: gives up the seat in a parent group, or withdraws the offer to join. Does nothing if the parent ended the
 /// link first.
-pub(crate) fn leave(
+pub(crate) fn leave_parent(
     deps: &mut DepsMut,
     response: Response,
     group: &str,
@@ -69,7 +73,7 @@ pub(crate) fn leave(
     }
     uplinks::remove(deps.storage, &group);
     Ok(response
-        .add_submessage(farewell(group.as_str(), LinkSide::Below)?)
+        .add_submessage(unlink_msg(group.as_str(), LinkSide::Below)?)
         .add_event(Event::LinkEnded {
             group: group.as_str(),
         }))

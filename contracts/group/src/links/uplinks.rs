@@ -5,7 +5,7 @@ use folkmoot_rules::{Height, Seconds};
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
-use crate::storage::{after, page};
+use crate::storage::{bound_after, page_size};
 use crate::table::Table;
 
 const UPLINKS: Table<&str, Uplink> = Table::new("l");
@@ -44,7 +44,7 @@ pub(crate) fn list(
     limit: Option<u32>,
 ) -> StdResult<Vec<(String, Uplink)>> {
     UPLINKS
-        .range(storage, after(start_after), None, Order::Ascending)
-        .take(page(limit))
+        .range(storage, bound_after(start_after), None, Order::Ascending)
+        .take(page_size(limit))
         .collect()
 }

@@ -31,7 +31,7 @@ pub(crate) struct StoredVersion {
 }
 
 impl StoredVersion {
-    fn of_code() -> Self {
+    fn of_running_code() -> Self {
         Self {
             contract: CONTRACT_NAME.into(),
             version: CONTRACT_VERSION.into(),
@@ -39,7 +39,7 @@ impl StoredVersion {
     }
 
     /// Parses the major, minor and patch numbers. Compared as text, 2.10.0 would sort before 2.9.0.
-    fn numbers(&self) -> Option<[u64; 3]> {
+    fn parse_semver(&self) -> Option<[u64; 3]> {
         let mut parts = self.version.split('.').map(|part| part.parse().ok());
         let numbers = [parts.next()??, parts.next()??, parts.next()??];
         parts.next().is_none().then_some(numbers)
@@ -47,7 +47,7 @@ impl StoredVersion {
 }
 
 pub(crate) fn write_version(storage: &mut dyn Storage) -> StdResult<()> {
-    VERSION.save(storage, &Json(StoredVersion::of_code()))
+    VERSION.save(storage, &Json(StoredVersion::of_running_code()))
 }
 
 pub(crate) fn stored_version(storage: &dyn Storage) -> StdResult<StoredVersion> {
@@ -65,8 +65,11 @@ pub(crate) fn migrate(
     env: &Env,
     _msg: MigrateMsg,
 ) -> Result<Response, ContractError> {
-    let (stored, code) = (stored_version(deps.storage)?, StoredVersion::of_code());
-    let readable = matches!((stored.numbers(), code.numbers()), (Some(old), Some(new)) if OLDEST <= old && old <= new);
+    let (stored, code) = (
+        stored_version(deps.storage)?,
+        StoredVersion::of_running_code(),
+    );
+    let readable = matches!((stored.parse_semver(), code.parse_semver()), (Some(old), Some(new)) if OLDEST <= old && old <= new);
     if stored.contract != code.contract || !readable {
         return Err(FoundingError::Migration {
             stored: format!("{} {}", stored.contract, stored.version),
@@ -74,12 +77,12 @@ pub(crate) fn migrate(
         }
         .into());
     }
-    check_readable(deps.storage).map_err(|error| {
+    check_state_is_readable(deps.storage).map_err(|error| {
         let (from, to) = (&stored.version, &code.version);
         StdError::msg(format!("can't migrate {from} to {to}: {error}"))
     })?;
-    if matches!(stored.numbers(), Some([0, 4, 0 | 1])) {
-        voting_start::note_upgrade(deps.storage, env)?;
+    if matches!(stored.parse_semver(), Some([0, 4, 0 | 1])) {
+        voting_start::record_contract_upgrade(deps.storage, env)?;
     }
     write_version(deps.storage)?;
     Ok(Response::new()
@@ -89,14 +92,14 @@ pub(crate) fn migrate(
 
 /// Reads the records that every decision needs, and checks the versions at both ends of each table. The work does not
 /// depend on the group's size.
-fn check_readable(storage: &dyn Storage) -> Result<(), ContractError> {
+fn check_state_is_readable(storage: &dyn Storage) -> Result<(), ContractError> {
     Group::load(storage)?;
     charter_in_force(storage)?;
     registry::totals(storage)?;
     registry::list(storage, None, Some(1))?;
     proposal_store::list(storage, None, Some(1), true)?;
     for namespace in TABLES {
-        table::check_ends(storage, *namespace)?;
+        table::check_first_and_last_version(storage, *namespace)?;
     }
     Ok(())
 }

@@ -5,15 +5,15 @@ use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
 use folkmoot_rules::ReviewMode;
 
 use crate::charter::charter_store::charter_in_force;
-use crate::checks::check_concern;
+use crate::checks::check_concern_text;
 use crate::client::GroupClient;
 use crate::error::{ContractError, HouseError, LinkError};
 use crate::events::HouseEvent;
 use crate::limits::MAX_CONCERNS;
 use crate::msg::{ExecuteMsg, HouseSays, ProposalId, SeatId};
-use crate::optimistic_approval::incoming_requests::{must_run, of};
+use crate::optimistic_approval::incoming_requests::{check_window_open, require_request};
 use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::{Concern, Notice};
+use crate::optimistic_approval::review_store::{Concern, ReviewRequest};
 use crate::permission::Caller;
 use crate::seats::registry;
 
@@ -31,10 +31,10 @@ pub fn raise(
     text: String,
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
-    let mut notice = of(deps.storage, group, proposal)?;
-    must_run(&notice, env, group, proposal)?;
-    check_concern(&text)?;
-    let before = review_store::concern(deps.storage, group, proposal, seat)?;
+    let mut notice = require_request(deps.storage, group, proposal)?;
+    check_window_open(&notice, env, group, proposal)?;
+    check_concern_text(&text)?;
+    let before = review_store::load_concern(deps.storage, group, proposal, seat)?;
     match before {
         Some(before) if !before.withdrawn => {
             return Err(HouseError::AlreadyRaised { seat, proposal }.into());
@@ -57,7 +57,7 @@ pub fn raise(
     review_store::save_concern(deps.storage, group, proposal, seat, &concern);
     notice.open = notice.open.saturating_add(1);
     let mut response = Response::new();
-    let extended = extend(&deps, group, &mut notice)?;
+    let extended = extend_window_if_enough_concerns(&deps, group, &mut notice)?;
     if extended {
         let word = ExecuteMsg::HearHouse {
             proposal,
@@ -65,7 +65,7 @@ pub fn raise(
         };
         response = response.add_message(GroupClient::new(group).execute(&word, vec![])?);
     }
-    review_store::save_notice(deps.storage, group, proposal, &notice);
+    review_store::save_request(deps.storage, group, proposal, &notice);
     Ok(response.add_event(HouseEvent::ConcernRaised {
         group,
         proposal,
@@ -75,7 +75,11 @@ pub fn raise(
 }
 
 /// Extends the window, at most once, if enough concerns are open. Returns whether it did.
-fn extend(deps: &DepsMut, group: &str, notice: &mut Notice) -> Result<bool, ContractError> {
+fn extend_window_if_enough_concerns(
+    deps: &DepsMut,
+    group: &str,
+    notice: &mut ReviewRequest,
+) -> Result<bool, ContractError> {
     let named = charter_in_force(deps.storage)?.1.spec().concerns_to_extend;
     // If the charter asks for more concerns than there are seats, one from every seat is enough.
     let needed = named.min(registry::totals(deps.storage)?.all.seats);
@@ -83,7 +87,7 @@ fn extend(deps: &DepsMut, group: &str, notice: &mut Notice) -> Result<bool, Cont
     if !by_notice || notice.extended || notice.open < needed {
         return Ok(false);
     }
-    let Some(reviewed) = review_store::agreed_reviewed(deps.storage, group)? else {
+    let Some(reviewed) = review_store::load_agreed_reviewed(deps.storage, group)? else {
         return Err(LinkError::None {
             group: group.into(),
         }
@@ -106,15 +110,15 @@ pub fn withdraw(
     (group, proposal): (&str, ProposalId),
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
-    let mut notice = of(deps.storage, group, proposal)?;
-    let found = review_store::concern(deps.storage, group, proposal, seat)?;
+    let mut notice = require_request(deps.storage, group, proposal)?;
+    let found = review_store::load_concern(deps.storage, group, proposal, seat)?;
     let Some(mut concern) = found.filter(|concern| !concern.withdrawn) else {
         return Err(HouseError::NoConcern { seat, proposal }.into());
     };
     concern.withdrawn = true;
     notice.open = notice.open.saturating_sub(1);
     review_store::save_concern(deps.storage, group, proposal, seat, &concern);
-    review_store::save_notice(deps.storage, group, proposal, &notice);
+    review_store::save_request(deps.storage, group, proposal, &notice);
     Ok(Response::new().add_event(HouseEvent::ConcernWithdrawn {
         group,
         proposal,
@@ -123,7 +127,7 @@ pub fn withdraw(
 }
 
 /// Action of a reviewed group: answers a concern raised in its house.
-pub(crate) fn answer(
+pub(crate) fn send_answer(
     deps: &DepsMut,
     response: Response,
     house: &str,
@@ -131,7 +135,7 @@ pub(crate) fn answer(
     seat: SeatId,
     text: String,
 ) -> Result<Response, ContractError> {
-    if review_store::agreed_house(deps.storage, house)?.is_none() {
+    if review_store::load_agreed_overseer(deps.storage, house)?.is_none() {
         // The house has stopped reviewing this group, so its concerns no longer need an answer.
         return Ok(response);
     }
@@ -156,14 +160,14 @@ pub fn take_answer(
     text: String,
 ) -> Result<Response, ContractError> {
     let group = info.sender.as_str();
-    if review_store::agreed_reviewed(deps.storage, group)?.is_none() {
+    if review_store::load_agreed_reviewed(deps.storage, group)?.is_none() {
         return Err(LinkError::None {
             group: group.into(),
         }
         .into());
     }
-    check_concern(&text)?;
-    let Some(mut concern) = review_store::concern(deps.storage, group, proposal, seat)? else {
+    check_concern_text(&text)?;
+    let Some(mut concern) = review_store::load_concern(deps.storage, group, proposal, seat)? else {
         return Err(HouseError::NoConcern { seat, proposal }.into());
     };
     concern.answer = Some(text);

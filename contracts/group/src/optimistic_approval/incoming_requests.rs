@@ -10,12 +10,12 @@ use crate::json::binary;
 use crate::limits::MAX_OPEN_NOTICES;
 use crate::msg::{Height, NoticeAnswer, NoticeSpec, ProposalId};
 use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::{Notice, Reviewed};
+use crate::optimistic_approval::review_store::{ReviewRequest, ReviewedGroup};
 use crate::proposals::content_hash::ContentHash;
 use crate::proposals::mirrors;
-use crate::proposals::mirrors::Asked;
+use crate::proposals::mirrors::MirrorRequest;
 use crate::proposals::proposal::StoredOrigin;
-use crate::proposals::status::moment;
+use crate::proposals::status::block_moment;
 use crate::wallet::compact;
 
 /// Message from a reviewed group: accepts the notice of a decision, and opens a mirror if it needs ratifying. A
@@ -32,21 +32,21 @@ pub fn take_notice(
     spec: NoticeSpec,
 ) -> Result<Response, ContractError> {
     let group = info.sender.as_str();
-    let Some(mut reviewed) = review_store::agreed_reviewed(deps.storage, group)? else {
+    let Some(mut reviewed) = review_store::load_agreed_reviewed(deps.storage, group)? else {
         return Err(LinkError::None {
             group: group.into(),
         }
         .into());
     };
-    if review_store::notice(deps.storage, group, spec.proposal)?.is_some() {
-        return Ok(answer(Response::new(), NoticeAnswer::Taken {}));
+    if review_store::load_request(deps.storage, group, spec.proposal)?.is_some() {
+        return Ok(with_answer(Response::new(), NoticeAnswer::Taken {}));
     }
-    let now = moment(env);
+    let now = block_moment(env);
     check_title(&spec.title)?;
-    let content_hash = ContentHash::checked(&spec.content_hash)?;
-    reviewed.tidy(deps.storage, group, now)?;
-    if let Some(why) = refusal(&reviewed, &spec, &content_hash.bytes(), now) {
-        return Ok(answer(Response::new(), NoticeAnswer::Refused { why }));
+    let content_hash = ContentHash::parse(&spec.content_hash)?;
+    reviewed.prune_expired(deps.storage, group, now)?;
+    if let Some(why) = reason_to_refuse(&reviewed, &spec, &content_hash.bytes(), now) {
+        return Ok(with_answer(Response::new(), NoticeAnswer::Refused { why }));
     }
     let mut response = Response::new().add_event(HouseEvent::NoticeTaken {
         group,
@@ -57,7 +57,7 @@ pub fn take_notice(
     let mirror = match spec.mode {
         ReviewMode::Optimistic => None,
         ReviewMode::Ratify | ReviewMode::Escalate => {
-            let (id, deadline) = open_mirror(deps.storage, env, group, &spec)?;
+            let (id, deadline) = open_ratification_mirror(deps.storage, env, group, &spec)?;
             response = response.add_event(Event::MirrorOpened {
                 mirror: id,
                 group,
@@ -68,10 +68,10 @@ pub fn take_notice(
         }
     };
     if spec.mode == ReviewMode::Optimistic {
-        reviewed.add_open(spec.proposal);
+        reviewed.add_open_request(spec.proposal);
     }
     review_store::save_reviewed(deps.storage, group, &reviewed);
-    let notice = Notice {
+    let notice = ReviewRequest {
         mode: spec.mode,
         title: spec.title,
         content_hash: content_hash.bytes(),
@@ -88,8 +88,8 @@ pub fn take_notice(
         veto: None,
         closed: false,
     };
-    review_store::save_notice(deps.storage, group, spec.proposal, &notice);
-    Ok(answer(response, NoticeAnswer::Taken {}))
+    review_store::save_request(deps.storage, group, spec.proposal, &notice);
+    Ok(with_answer(response, NoticeAnswer::Taken {}))
 }
 
 /// Message from a reviewed group: closes the notice of a rescinded decision, which makes room for another.
@@ -97,38 +97,38 @@ pub fn take_notice(
 /// # Errors
 /// There is no link.
 #[inline(never)]
-pub fn drop(
+pub fn drop_notice(
     deps: DepsMut,
     info: &MessageInfo,
     proposal: ProposalId,
 ) -> Result<Response, ContractError> {
     let group = info.sender.as_str();
-    if review_store::agreed_reviewed(deps.storage, group)?.is_none() {
+    if review_store::load_agreed_reviewed(deps.storage, group)?.is_none() {
         return Err(LinkError::None {
             group: group.into(),
         }
         .into());
     }
-    if let Some(mut notice) = review_store::notice(deps.storage, group, proposal)? {
+    if let Some(mut notice) = review_store::load_request(deps.storage, group, proposal)? {
         notice.closed = true;
-        review_store::save_notice(deps.storage, group, proposal, &notice);
+        review_store::save_request(deps.storage, group, proposal, &notice);
     }
     Ok(Response::new())
 }
 
 /// Returns the reason to refuse a notice, if there is one.
-fn refusal(
-    reviewed: &Reviewed,
+fn reason_to_refuse(
+    reviewed: &ReviewedGroup,
     spec: &NoticeSpec,
     content_hash: &[u8; 32],
     now: Moment,
 ) -> Option<String> {
     let response_time = reviewed.link.response_time;
-    if let Some(until) = reviewed.barred_until(content_hash) {
+    if let Some(until) = reviewed.vetoed_until(content_hash) {
         Some(format!(
             "the same was vetoed: not before {until} (unix seconds)"
         ))
-    } else if spec.mode == ReviewMode::Optimistic && reviewed.is_full() {
+    } else if spec.mode == ReviewMode::Optimistic && reviewed.has_max_open_requests() {
         Some(format!("{MAX_OPEN_NOTICES} notices are open"))
     } else if spec.mode == ReviewMode::Optimistic && spec.until < response_time.after(now.at) {
         Some(format!("the window is shorter than {response_time}"))
@@ -139,18 +139,18 @@ fn refusal(
 
 /// Opens the mirror in which this house decides whether to ratify. It uses the upstream policy and the electorate at
 /// the start of this block.
-fn open_mirror(
+fn open_ratification_mirror(
     storage: &mut dyn Storage,
     env: &Env,
     group: &str,
     spec: &NoticeSpec,
 ) -> Result<(ProposalId, u64), ContractError> {
-    let asked = Asked {
+    let asked = MirrorRequest {
         joint_group: None,
         height: Height(env.block.height),
         title: spec.title.clone(),
         version: spec.version,
-        content_hash: ContentHash::checked(&spec.content_hash)?,
+        content_hash: ContentHash::parse(&spec.content_hash)?,
         origin: StoredOrigin::Review {
             group: compact(group),
             proposal: spec.proposal,
@@ -162,17 +162,17 @@ fn open_mirror(
     mirrors::open(storage, env, asked)
 }
 
-fn answer(response: Response, answer: NoticeAnswer) -> Response {
+fn with_answer(response: Response, answer: NoticeAnswer) -> Response {
     response.set_data(binary(&answer))
 }
 
 /// Loads the notice of a decision, and fails if there is none.
-pub(crate) fn of(
+pub(crate) fn require_request(
     storage: &dyn Storage,
     group: &str,
     proposal: ProposalId,
-) -> Result<Notice, ContractError> {
-    let found = review_store::notice(storage, group, proposal)?;
+) -> Result<ReviewRequest, ContractError> {
+    let found = review_store::load_request(storage, group, proposal)?;
     found.ok_or_else(|| {
         HouseError::NoNotice {
             group: group.into(),
@@ -183,13 +183,13 @@ pub(crate) fn of(
 }
 
 /// Fails unless the notice's window is still open.
-pub(crate) fn must_run(
-    notice: &Notice,
+pub(crate) fn check_window_open(
+    notice: &ReviewRequest,
     env: &Env,
     group: &str,
     proposal: ProposalId,
 ) -> Result<(), HouseError> {
-    if notice.runs(moment(env)) {
+    if notice.is_window_open(block_moment(env)) {
         return Ok(());
     }
     Err(HouseError::WindowOver {

@@ -13,21 +13,21 @@ use crate::msg::{
     Awaited, ExecuteMsg, Height, HouseSays, NoticeAnswer, NoticeSpec, ProposalId, Verdict,
 };
 use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::{HouseLink, Silence};
-use crate::proposals::early_finish::fix_outcome;
-use crate::proposals::mirrors::answer;
+use crate::optimistic_approval::review_store::{MissedRatifications, OverseerLink};
+use crate::proposals::early_finish::record_early_outcome;
+use crate::proposals::mirrors::with_verdict;
 use crate::proposals::proposal::Proposal;
 use crate::proposals::proposal_store;
-use crate::proposals::status::{Assessment, assess, judge, moment, terms};
+use crate::proposals::status::{Assessment, assess, assess_with_terms, block_moment, load_terms};
 use crate::querier;
-use crate::storage::shortened;
+use crate::storage::shorten_error_text;
 
 /// The end of a hold that only `release` lifts: late in the year 9999, in Unix seconds, which clients can still
 /// show as a date.
 const HELD_INDEFINITELY: u64 = 253_402_128_000;
 
 /// A stage in which a house reviews a proposal.
-struct Stage {
+struct ReviewStage {
     /// The index among the proposal's reviews.
     place: usize,
     refer: Refer,
@@ -38,19 +38,21 @@ struct Stage {
     runs: bool,
 }
 
-fn stages(proposal: &Proposal, now: &Assessment) -> Vec<Stage> {
+fn review_stages(proposal: &Proposal, now: &Assessment) -> Vec<ReviewStage> {
     let running = now.begun.len().checked_sub(1);
     let is_referred = matches!(now.status, Status::Referred { .. });
-    let mut found: Vec<Stage> = Vec::new();
+    let mut found: Vec<ReviewStage> = Vec::new();
     for (index, stage) in now.terms.stages.iter().enumerate() {
         let LaterStage::Refer(refer) = stage else {
             continue;
         };
         let place = found.len();
-        found.push(Stage {
+        found.push(ReviewStage {
             place,
             refer: refer.clone(),
-            review: now.terms.review(refer, proposal.reviews().get(place)),
+            review: now
+                .terms
+                .review_with_progress(refer, proposal.reviews().get(place)),
             begun: now.begun.get(index).copied(),
             runs: is_referred && running == Some(index),
         });
@@ -58,7 +60,7 @@ fn stages(proposal: &Proposal, now: &Assessment) -> Vec<Stage> {
     found
 }
 
-const fn not_referred(proposal: ProposalId, status: Status) -> HouseError {
+const fn not_referred_error(proposal: ProposalId, status: Status) -> HouseError {
     HouseError::NotReferred {
         proposal,
         status: status.as_str(),
@@ -85,20 +87,22 @@ pub fn refer(
     if proposal.is_mirror() {
         return Err(ProposalError::Mirror { proposal: id }.into());
     }
-    let now = passed(deps.storage, env, info, id, &mut proposal)?;
+    let now = finish_early_and_assess(deps.storage, env, info, id, &mut proposal)?;
     if now.status == Status::Rescinded {
         // A house that missed the rescission would keep the notice open, and hold a slot for it, until its window ends.
-        let told = take_back(deps.storage, Response::new(), id, &proposal)?;
+        let told = notify_rescinded(deps.storage, Response::new(), id, &proposal)?;
         if !told.messages.is_empty() {
             return Ok(told);
         }
     }
-    let runs = stages(&proposal, &now).into_iter().find(|stage| stage.runs);
+    let runs = review_stages(&proposal, &now)
+        .into_iter()
+        .find(|stage| stage.runs);
     let Some(stage) = runs else {
-        return Err(not_referred(id, now.status).into());
+        return Err(not_referred_error(id, now.status).into());
     };
     let house = stage.refer.house.as_str();
-    if review_store::agreed_house(deps.storage, house)?.is_none() {
+    if review_store::load_agreed_overseer(deps.storage, house)?.is_none() {
         let at = env.block.time.seconds();
         // A house on another site may have stopped the decision with a message that never arrived.
         let (word, answer) = match stage.review.facts.held_until {
@@ -108,13 +112,13 @@ pub fn refer(
         if let Some(facts) = proposal.review_mut(stage.place) {
             facts.word = Some(word);
         }
-        proposal_store::save(deps.storage, id, &proposal);
-        return Ok(referred(id, house, answer));
+        proposal_store::save_state(deps.storage, id, &proposal);
+        return Ok(referred_response(id, house, answer));
     }
     if stage.review.facts.asked.is_some() {
         return Ok(Response::new());
     }
-    Ok(Response::new().add_submessage(notice(
+    Ok(Response::new().add_submessage(review_request_msg(
         deps.storage,
         env,
         id,
@@ -125,7 +129,7 @@ pub fn refer(
 }
 
 /// Fixes the outcome of a proposal that has passed early, and returns its current status.
-fn passed(
+fn finish_early_and_assess(
     storage: &mut dyn Storage,
     env: &Env,
     info: &MessageInfo,
@@ -137,19 +141,19 @@ fn passed(
         return Ok(now);
     }
     let by_group_account = now.terms.is_group_account(&info.sender);
-    fix_outcome(env, id, proposal, &now, by_group_account)?;
-    proposal_store::save(storage, id, proposal);
-    judge(now.terms, env, proposal)
+    record_early_outcome(env, id, proposal, &now, by_group_account)?;
+    proposal_store::save_state(storage, id, proposal);
+    assess_with_terms(now.terms, env, proposal)
 }
 
 /// Notifies each house that accepted a notice of the proposal that it was rescinded.
-pub(crate) fn take_back(
+pub(crate) fn notify_rescinded(
     storage: &dyn Storage,
     mut response: Response,
     id: ProposalId,
     proposal: &Proposal,
 ) -> Result<Response, ContractError> {
-    let stages = terms(storage, proposal)?.stages;
+    let stages = load_terms(storage, proposal)?.stages;
     let refers = stages.into_iter().filter_map(|stage| match stage {
         LaterStage::Refer(refer) => Some(refer),
         LaterStage::Delay { .. } => None,
@@ -169,23 +173,27 @@ pub(crate) fn take_back(
 }
 
 /// Builds the notice. It catches errors and has a gas limit, so the house can't harm this group.
-fn notice(
+fn review_request_msg(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
     proposal: &Proposal,
-    stage: Stage,
+    stage: ReviewStage,
     by: &Addr,
 ) -> Result<SubMsg, ContractError> {
-    let Stage {
+    let ReviewStage {
         place,
         refer,
         mut review,
         begun,
         ..
     } = stage;
-    let slept = review_store::silence(storage, &refer.house, &proposal.content_hash().bytes())?
-        .is_some_and(|silence| silence.count >= SILENCES);
+    let slept = review_store::load_missed_ratifications(
+        storage,
+        &refer.house,
+        &proposal.content_hash().bytes(),
+    )?
+    .is_some_and(|silence| silence.count >= SILENCES);
     review.facts.asleep = slept && review.mode == ReviewMode::Ratify;
     let now = env.block.time.seconds();
     let (mode, until) = if review.by_notice() {
@@ -216,7 +224,7 @@ fn notice(
 }
 
 /// Reply: handles a house's answer to a notice. `answer` is `None` if the call failed or the answer was malformed.
-pub(crate) fn answered(
+pub(crate) fn on_request_reply(
     deps: DepsMut,
     env: &Env,
     (id, review, asleep): (ProposalId, u32, bool),
@@ -226,33 +234,33 @@ pub(crate) fn answered(
     let mut proposal = proposal_store::load(deps.storage, id)?;
     let place = usize::try_from(review).unwrap_or(usize::MAX);
     let now = assess(deps.storage, env, &proposal)?;
-    let Some(stage) = stages(&proposal, &now).into_iter().nth(place) else {
-        return Err(not_referred(id, now.status).into());
+    let Some(stage) = review_stages(&proposal, &now).into_iter().nth(place) else {
+        return Err(not_referred_error(id, now.status).into());
     };
     let house = stage.refer.house.as_str();
     let content_hash = proposal.content_hash().bytes();
     let Some(facts) = proposal.review_mut(place) else {
-        return Err(not_referred(id, now.status).into());
+        return Err(not_referred_error(id, now.status).into());
     };
     match answer {
         Some(taken @ (NoticeAnswer::Taken {} | NoticeAnswer::Held {})) => {
             if matches!(taken, NoticeAnswer::Held {}) {
                 facts.held_until = Some(HELD_INDEFINITELY);
             }
-            facts.asked = Some(moment(env));
+            facts.asked = Some(block_moment(env));
             facts.asleep = asleep;
             if asleep {
-                review_store::forget_silence(deps.storage, house, &content_hash);
+                review_store::clear_missed_ratifications(deps.storage, house, &content_hash);
             }
-            proposal_store::save(deps.storage, id, &proposal);
-            Ok(referred(id, house, "taken"))
+            proposal_store::save_state(deps.storage, id, &proposal);
+            Ok(referred_response(id, house, "taken"))
         }
         Some(NoticeAnswer::Refused { why }) => {
             if asleep {
                 facts.asleep = true; // The house now only gets a notice, so that deadline applies.
-                proposal_store::save(deps.storage, id, &proposal);
+                proposal_store::save_state(deps.storage, id, &proposal);
             }
-            Ok(refused(id, house, &why))
+            Ok(refused_response(id, house, &why))
         }
         // A calling contract controls the call depth, so it could make the house appear silent.
         None if querier::contract_info(&deps.querier, by).is_ok() => Err(HouseError::NotReached {
@@ -261,39 +269,44 @@ pub(crate) fn answered(
         }
         .into()),
         None => {
-            let unanswered = referred(id, house, "unanswered").add_event(Event::AttentionNeeded {
-                what: Attention::NoticeUnanswered,
-                subject: About::Proposal(id),
-                reason: house,
-            });
-            if !review_store::missed_again(deps.storage, (id, review), moment(env).height)? {
+            let unanswered =
+                referred_response(id, house, "unanswered").add_event(Event::AttentionNeeded {
+                    what: Attention::NoticeUnanswered,
+                    subject: About::Proposal(id),
+                    reason: house,
+                });
+            if !review_store::record_missed_request(
+                deps.storage,
+                (id, review),
+                block_moment(env).height,
+            )? {
                 return Ok(unanswered);
             }
             let by_notice = asleep || stage.refer.mode == ReviewMode::Optimistic;
             facts.asleep = asleep;
             if by_notice && facts.unanswered.is_none() {
-                facts.unanswered = Some(moment(env));
+                facts.unanswered = Some(block_moment(env));
             }
             if !by_notice {
                 let now = env.block.time.seconds();
                 let what = (id, content_hash.as_slice());
-                note_silence(deps.storage, &stage.refer, what, now, now)?;
+                count_missed_ratification(deps.storage, &stage.refer, what, now, now)?;
             }
-            proposal_store::save(deps.storage, id, &proposal);
+            proposal_store::save_state(deps.storage, id, &proposal);
             Ok(unanswered)
         }
     }
 }
 
-fn refused(proposal: ProposalId, house: &str, why: &str) -> Response {
-    referred(proposal, house, "refused").add_event(Event::AttentionNeeded {
+fn refused_response(proposal: ProposalId, house: &str, why: &str) -> Response {
+    referred_response(proposal, house, "refused").add_event(Event::AttentionNeeded {
         what: Attention::NoticeRefused,
         subject: About::Proposal(proposal),
-        reason: &shortened(why),
+        reason: &shorten_error_text(why),
     })
 }
 
-fn referred(proposal: ProposalId, house: &str, answer: &str) -> Response {
+fn referred_response(proposal: ProposalId, house: &str, answer: &str) -> Response {
     Response::new().add_event(HouseEvent::ProposalReferred {
         proposal,
         house,
@@ -303,7 +316,7 @@ fn referred(proposal: ProposalId, house: &str, answer: &str) -> Response {
 
 /// Counts a ratification that the house left unanswered. It counts once per proposal, and only if the house's response
 /// time has passed since the previous one. A house is not obliged to answer an escalation.
-fn note_silence(
+fn count_missed_ratification(
     storage: &mut dyn Storage,
     Refer { house, mode, .. }: &Refer,
     (id, content_hash): (ProposalId, &[u8]),
@@ -313,22 +326,24 @@ fn note_silence(
     if *mode == ReviewMode::Escalate {
         return Ok(());
     }
-    let Some(HouseLink { response_time, .. }) = review_store::agreed_house(storage, house)? else {
+    let Some(OverseerLink { response_time, .. }) =
+        review_store::load_agreed_overseer(storage, house)?
+    else {
         return Ok(());
     };
-    let before = review_store::silence(storage, house, content_hash)?;
+    let before = review_store::load_missed_ratifications(storage, house, content_hash)?;
     let count = match before {
         Some(before) if before.last == id => return Ok(()),
         Some(before) if asked_at < response_time.after(before.last_at) => return Ok(()),
         Some(before) => before.count.saturating_add(1),
         None => 1,
     };
-    let silence = Silence {
+    let silence = MissedRatifications {
         count,
         last_at: now,
         last: id,
     };
-    review_store::save_silence(storage, house, content_hash, silence);
+    review_store::save_missed_ratifications(storage, house, content_hash, silence);
     Ok(())
 }
 
@@ -346,7 +361,7 @@ pub fn hear_house(
     says: HouseSays,
 ) -> Result<Response, ContractError> {
     let house = info.sender.as_str();
-    let Some(link) = review_store::agreed_house(deps.storage, house)? else {
+    let Some(link) = review_store::load_agreed_overseer(deps.storage, house)? else {
         return Err(LinkError::None {
             group: house.into(),
         }
@@ -354,26 +369,26 @@ pub fn hear_house(
     };
     let mut proposal = proposal_store::load(deps.storage, id)?;
     let now = assess(deps.storage, env, &proposal)?;
-    let of_house = |stage: &Stage| stage.refer.house == house;
-    let Some(stage) = stages(&proposal, &now).into_iter().find(of_house) else {
-        return Err(not_referred(id, now.status).into());
+    let of_house = |stage: &ReviewStage| stage.refer.house == house;
+    let Some(stage) = review_stages(&proposal, &now).into_iter().find(of_house) else {
+        return Err(not_referred_error(id, now.status).into());
     };
     if let HouseSays::Ratification(signal) = says {
         if now.status == Status::Rescinded && signal == Signal::NotCast {
             // Nobody votes on a rescinded decision, so this doesn't count as silence.
-            return Ok(answer(Response::new(), Verdict::Superseded));
+            return Ok(with_verdict(Response::new(), Verdict::Superseded));
         }
-        return ratified(deps, env, id, proposal, &stage, signal);
+        return apply_ratification_vote(deps, env, id, proposal, &stage, signal);
     }
-    if !may_say(&stage, env, says) {
+    if !accepts_response(&stage, env, says) {
         return match says {
             HouseSays::Release {} => Ok(Response::new()),
-            _ => Err(not_referred(id, now.status).into()),
+            _ => Err(not_referred_error(id, now.status).into()),
         };
     }
     let at = env.block.time.seconds();
     let Some(facts) = proposal.review_mut(stage.place) else {
-        return Err(not_referred(id, now.status).into());
+        return Err(not_referred_error(id, now.status).into());
     };
     match says {
         HouseSays::Extend {} if facts.extension.is_zero() => facts.extension = link.response_time,
@@ -385,18 +400,18 @@ pub fn hear_house(
         }
         HouseSays::Release {} => facts.held_until = facts.held_until.map(|until| until.min(at)),
         HouseSays::Veto { .. } => {
-            proposal.hear(stage.place, HouseWord::Vetoed, Height(env.block.height));
+            proposal.record_review_result(stage.place, HouseWord::Vetoed, Height(env.block.height));
         }
         HouseSays::Extend {} | HouseSays::Ratification(_) => {}
     }
-    proposal_store::save(deps.storage, id, &proposal);
-    Ok(heard(id, house, says.as_str()))
+    proposal_store::save_state(deps.storage, id, &proposal);
+    Ok(house_spoke_response(id, house, says.as_str()))
 }
 
 /// Whether the stage accepts this response. New holds and extensions are accepted only during the window itself, even
 /// if a hold keeps the stage open for longer.
-fn may_say(stage: &Stage, env: &Env, says: HouseSays) -> bool {
-    let now = moment(env);
+fn accepts_response(stage: &ReviewStage, env: &Env, says: HouseSays) -> bool {
+    let now = block_moment(env);
     let by_notice = stage.runs && stage.review.by_notice() && stage.review.facts.asked.is_some();
     let window_runs = stage
         .review
@@ -410,19 +425,19 @@ fn may_say(stage: &Stage, env: &Env, says: HouseSays) -> bool {
 }
 
 /// Handles a house's answer to a request to ratify. Silence is counted even after the stage has ended.
-fn ratified(
+fn apply_ratification_vote(
     deps: DepsMut,
     env: &Env,
     id: ProposalId,
     mut proposal: Proposal,
-    stage: &Stage,
+    stage: &ReviewStage,
     signal: Signal,
 ) -> Result<Response, ContractError> {
     let facts = stage.review.facts;
     let house = stage.refer.house.as_str();
     let is_waited_for = !stage.review.by_notice() && facts.word.is_none();
     let Some(asked) = facts.asked.filter(|_| is_waited_for) else {
-        return Ok(answer(Response::new(), Verdict::Moot));
+        return Ok(with_verdict(Response::new(), Verdict::Moot));
     };
     let now = env.block.time.seconds();
     let word = match signal {
@@ -433,19 +448,22 @@ fn ratified(
     let content_hash = proposal.content_hash().bytes();
     if word == HouseWord::Silent {
         let what = (id, content_hash.as_slice());
-        note_silence(deps.storage, &stage.refer, what, asked.at, now)?;
+        count_missed_ratification(deps.storage, &stage.refer, what, asked.at, now)?;
     } else {
-        review_store::forget_silence(deps.storage, house, &content_hash);
+        review_store::clear_missed_ratifications(deps.storage, house, &content_hash);
     }
     if !stage.runs {
-        return Ok(answer(Response::new(), Verdict::Superseded));
+        return Ok(with_verdict(Response::new(), Verdict::Superseded));
     }
-    proposal.hear(stage.place, word, Height(env.block.height));
-    proposal_store::save(deps.storage, id, &proposal);
-    Ok(answer(heard(id, house, signal.as_str()), Verdict::Counted))
+    proposal.record_review_result(stage.place, word, Height(env.block.height));
+    proposal_store::save_state(deps.storage, id, &proposal);
+    Ok(with_verdict(
+        house_spoke_response(id, house, signal.as_str()),
+        Verdict::Counted,
+    ))
 }
 
-fn heard(proposal: ProposalId, house: &str, says: &str) -> Response {
+fn house_spoke_response(proposal: ProposalId, house: &str, says: &str) -> Response {
     Response::new().add_event(HouseEvent::HouseSpoke {
         proposal,
         house,

@@ -4,12 +4,12 @@ use cosmwasm_std::{Deps, Env, StdResult};
 
 use crate::msg::{ConcernView, HouseView, LinkState, NoticeView, ProposalId, SeatId};
 use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::{HouseLink, Notice};
-use crate::proposals::status::moment;
+use crate::optimistic_approval::review_store::{OverseerLink, ReviewRequest};
+use crate::proposals::status::block_moment;
 
 pub(crate) fn houses(deps: Deps) -> StdResult<Vec<HouseView>> {
-    let found = review_store::houses(deps.storage)?;
-    Ok(found.into_iter().map(link_view).collect())
+    let found = review_store::all_overseers(deps.storage)?;
+    Ok(found.into_iter().map(review_link_view).collect())
 }
 
 pub(crate) fn reviewed(
@@ -19,10 +19,10 @@ pub(crate) fn reviewed(
 ) -> StdResult<Vec<HouseView>> {
     let found = review_store::list_reviewed(deps.storage, start_after, limit)?;
     let links = found.into_iter().map(|(group, one)| (group, one.link));
-    Ok(links.map(link_view).collect())
+    Ok(links.map(review_link_view).collect())
 }
 
-fn link_view((group, link): (String, HouseLink)) -> HouseView {
+fn review_link_view((group, link): (String, OverseerLink)) -> HouseView {
     HouseView {
         group,
         response_time: link.response_time,
@@ -40,7 +40,7 @@ pub(crate) fn notice(
     group: &str,
     proposal: ProposalId,
 ) -> StdResult<Option<NoticeView>> {
-    let found = review_store::notice(deps.storage, group, proposal)?;
+    let found = review_store::load_request(deps.storage, group, proposal)?;
     Ok(found.map(|notice| notice_view(env, group, proposal, notice)))
 }
 
@@ -51,13 +51,13 @@ pub(crate) fn notices(
     start_after: Option<ProposalId>,
     limit: Option<u32>,
 ) -> StdResult<Vec<NoticeView>> {
-    let found = review_store::notices(deps.storage, group, start_after, limit)?;
+    let found = review_store::list_requests(deps.storage, group, start_after, limit)?;
     let view = |(proposal, notice)| notice_view(env, group, proposal, notice);
     Ok(found.into_iter().map(view).collect())
 }
 
-fn notice_view(env: &Env, group: &str, proposal: ProposalId, notice: Notice) -> NoticeView {
-    let runs = notice.runs(moment(env));
+fn notice_view(env: &Env, group: &str, proposal: ProposalId, notice: ReviewRequest) -> NoticeView {
+    let runs = notice.is_window_open(block_moment(env));
     NoticeView {
         group: group.into(),
         proposal,
@@ -82,7 +82,7 @@ pub(crate) fn concerns(
     start_after: Option<SeatId>,
     limit: Option<u32>,
 ) -> StdResult<Vec<ConcernView>> {
-    let found = review_store::concerns(deps.storage, group, proposal, start_after, limit)?;
+    let found = review_store::list_concerns(deps.storage, group, proposal, start_after, limit)?;
     let view = |(seat, concern): (SeatId, review_store::Concern)| ConcernView {
         seat,
         text: concern.text,

@@ -7,20 +7,20 @@ use serde::{Deserialize, Serialize};
 
 use crate::limits::{MAX_BARRED, MAX_OPEN_NOTICES};
 use crate::msg::{ProposalId, SeatId};
-use crate::storage::{after, page};
+use crate::storage::{bound_after, page_size};
 use crate::table::Table;
 use crate::wallet::compact;
 
-const HOUSES: Table<&str, HouseLink> = Table::new("H");
-const REVIEWED: Table<&str, Reviewed> = Table::new("J");
-const NOTICES: Table<(&[u8], u64), Notice> = Table::new("N");
+const HOUSES: Table<&str, OverseerLink> = Table::new("H");
+const REVIEWED: Table<&str, ReviewedGroup> = Table::new("J");
+const NOTICES: Table<(&[u8], u64), ReviewRequest> = Table::new("N");
 const CONCERNS: Table<(&[u8], u64, u32), Concern> = Table::new("O");
 const MISSED: Table<(u64, u32), Height> = Table::new("K");
-const SILENCES: Table<(&[u8], &[u8]), Silence> = Table::new("Z");
+const SILENCES: Table<(&[u8], &[u8]), MissedRatifications> = Table::new("Z");
 
 /// A link between a house and a group that it reviews, or an offer of such a link.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug)]
-pub struct HouseLink {
+pub struct OverseerLink {
     /// The agreed or offered response time.
     pub response_time: Seconds,
     /// The height at which both groups had agreed. `None` for an offer.
@@ -29,8 +29,8 @@ pub struct HouseLink {
 
 /// A group that this one reviews as its house.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
-pub struct Reviewed {
-    pub link: HouseLink,
+pub struct ReviewedGroup {
+    pub link: OverseerLink,
     /// The proposals whose notices were still open at the last check.
     open: Vec<ProposalId>,
     /// The hashes of vetoed content, each with the time until which it is refused, in Unix seconds.
@@ -39,7 +39,7 @@ pub struct Reviewed {
 
 /// A notice of a reviewed group's decision.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
-pub struct Notice {
+pub struct ReviewRequest {
     /// The kind of review requested.
     pub mode: ReviewMode,
     pub title: String,
@@ -63,10 +63,10 @@ pub struct Notice {
     pub closed: bool,
 }
 
-impl Notice {
+impl ReviewRequest {
     /// Whether the window is still open. It ends only when both its time and its height have been reached.
     #[must_use]
-    pub fn runs(&self, now: Moment) -> bool {
+    pub fn is_window_open(&self, now: Moment) -> bool {
         !self.closed && (now.at < self.ends.at || now.height < self.ends.height)
     }
 }
@@ -84,7 +84,7 @@ pub struct Concern {
 
 /// How often a house has failed to answer a request to ratify the same content.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug)]
-pub struct Silence {
+pub struct MissedRatifications {
     pub count: u32,
     /// When it last happened, in Unix seconds.
     pub last_at: u64,
@@ -92,40 +92,49 @@ pub struct Silence {
     pub last: ProposalId,
 }
 
-pub(crate) fn house(storage: &dyn Storage, group: &str) -> StdResult<Option<HouseLink>> {
+pub(crate) fn load_overseer(storage: &dyn Storage, group: &str) -> StdResult<Option<OverseerLink>> {
     HOUSES.may_load(storage, group)
 }
 
 /// Loads the link with a house, ignoring offers.
-pub(crate) fn agreed_house(storage: &dyn Storage, group: &str) -> StdResult<Option<HouseLink>> {
-    Ok(house(storage, group)?.filter(|link| link.since_height.is_some()))
+pub(crate) fn load_agreed_overseer(
+    storage: &dyn Storage,
+    group: &str,
+) -> StdResult<Option<OverseerLink>> {
+    Ok(load_overseer(storage, group)?.filter(|link| link.since_height.is_some()))
 }
 
-pub(crate) fn save_house(storage: &mut dyn Storage, group: &str, link: HouseLink) {
+pub(crate) fn save_overseer(storage: &mut dyn Storage, group: &str, link: OverseerLink) {
     HOUSES.save(storage, group, &link);
 }
 
-pub(crate) fn remove_house(storage: &mut dyn Storage, group: &str) {
+pub(crate) fn remove_overseer(storage: &mut dyn Storage, group: &str) {
     HOUSES.remove(storage, group);
 }
 
 /// Returns all houses and offers. Their number is bounded.
-pub(crate) fn houses(storage: &dyn Storage) -> StdResult<Vec<(String, HouseLink)>> {
+pub(crate) fn all_overseers(storage: &dyn Storage) -> StdResult<Vec<(String, OverseerLink)>> {
     HOUSES
         .range(storage, None, None, Order::Ascending)
         .collect()
 }
 
-pub(crate) fn reviewed(storage: &dyn Storage, group: &str) -> StdResult<Option<Reviewed>> {
+pub(crate) fn load_reviewed(
+    storage: &dyn Storage,
+    group: &str,
+) -> StdResult<Option<ReviewedGroup>> {
     REVIEWED.may_load(storage, group)
 }
 
 /// Loads a reviewed group, ignoring offers.
-pub(crate) fn agreed_reviewed(storage: &dyn Storage, group: &str) -> StdResult<Option<Reviewed>> {
-    Ok(reviewed(storage, group)?.filter(|reviewed| reviewed.link.since_height.is_some()))
+pub(crate) fn load_agreed_reviewed(
+    storage: &dyn Storage,
+    group: &str,
+) -> StdResult<Option<ReviewedGroup>> {
+    Ok(load_reviewed(storage, group)?.filter(|reviewed| reviewed.link.since_height.is_some()))
 }
 
-pub(crate) fn save_reviewed(storage: &mut dyn Storage, group: &str, reviewed: &Reviewed) {
+pub(crate) fn save_reviewed(storage: &mut dyn Storage, group: &str, reviewed: &ReviewedGroup) {
     REVIEWED.save(storage, group, reviewed);
 }
 
@@ -134,7 +143,7 @@ pub(crate) fn remove_reviewed(storage: &mut dyn Storage, group: &str) {
 }
 
 /// Returns all reviewed groups and offers. Their number is bounded.
-pub(crate) fn all_reviewed(storage: &dyn Storage) -> StdResult<Vec<(String, Reviewed)>> {
+pub(crate) fn all_reviewed(storage: &dyn Storage) -> StdResult<Vec<(String, ReviewedGroup)>> {
     REVIEWED
         .range(storage, None, None, Order::Ascending)
         .collect()
@@ -144,18 +153,18 @@ pub(crate) fn list_reviewed(
     storage: &dyn Storage,
     start_after: Option<&str>,
     limit: Option<u32>,
-) -> StdResult<Vec<(String, Reviewed)>> {
+) -> StdResult<Vec<(String, ReviewedGroup)>> {
     REVIEWED
-        .range(storage, after(start_after), None, Order::Ascending)
-        .take(page(limit))
+        .range(storage, bound_after(start_after), None, Order::Ascending)
+        .take(page_size(limit))
         .collect()
 }
 
-impl Reviewed {
+impl ReviewedGroup {
     /// Creates the record for an offer to review a group.
-    pub(crate) const fn offered(response_time: Seconds) -> Self {
+    pub(crate) const fn new_offer(response_time: Seconds) -> Self {
         Self {
-            link: HouseLink {
+            link: OverseerLink {
                 response_time,
                 since_height: None,
             },
@@ -165,7 +174,7 @@ impl Reviewed {
     }
 
     /// Removes ended notices and expired bars. Both lists are short.
-    pub(crate) fn tidy(
+    pub(crate) fn prune_expired(
         &mut self,
         storage: &dyn Storage,
         group: &str,
@@ -173,7 +182,7 @@ impl Reviewed {
     ) -> StdResult<()> {
         let mut open = Vec::with_capacity(self.open.len());
         for id in &self.open {
-            if notice(storage, group, *id)?.is_some_and(|notice| notice.runs(now)) {
+            if load_request(storage, group, *id)?.is_some_and(|notice| notice.is_window_open(now)) {
                 open.push(*id);
             }
         }
@@ -183,23 +192,23 @@ impl Reviewed {
     }
 
     /// Whether the limit on open notices is reached.
-    pub(crate) const fn is_full(&self) -> bool {
+    pub(crate) const fn has_max_open_requests(&self) -> bool {
         self.open.len() >= MAX_OPEN_NOTICES
     }
 
     /// Returns the time until which vetoed content is refused, in Unix seconds.
-    pub(crate) fn barred_until(&self, content_hash: &[u8; 32]) -> Option<u64> {
+    pub(crate) fn vetoed_until(&self, content_hash: &[u8; 32]) -> Option<u64> {
         let mut barred = self.barred.iter();
         let found = barred.find(|(hash, _)| hash == content_hash);
         found.map(|(_, until)| *until)
     }
 
-    pub(crate) fn add_open(&mut self, id: ProposalId) {
+    pub(crate) fn add_open_request(&mut self, id: ProposalId) {
         self.open.push(id);
     }
 
     /// Refuses vetoed content until the given time. Drops the oldest bar if the list is full.
-    pub(crate) fn bar(&mut self, content_hash: [u8; 32], until: u64) {
+    pub(crate) fn bar_vetoed_content(&mut self, content_hash: [u8; 32], until: u64) {
         if self.barred.len() >= MAX_BARRED {
             self.barred.remove(0);
         }
@@ -207,37 +216,37 @@ impl Reviewed {
     }
 }
 
-pub(crate) fn notice(
+pub(crate) fn load_request(
     storage: &dyn Storage,
     group: &str,
     proposal: ProposalId,
-) -> StdResult<Option<Notice>> {
+) -> StdResult<Option<ReviewRequest>> {
     NOTICES.may_load(storage, (&compact(group), proposal.0))
 }
 
-pub(crate) fn save_notice(
+pub(crate) fn save_request(
     storage: &mut dyn Storage,
     group: &str,
     proposal: ProposalId,
-    notice: &Notice,
+    notice: &ReviewRequest,
 ) {
     NOTICES.save(storage, (&compact(group), proposal.0), notice);
 }
 
-pub(crate) fn notices(
+pub(crate) fn list_requests(
     storage: &dyn Storage,
     group: &str,
     start_after: Option<ProposalId>,
     limit: Option<u32>,
-) -> StdResult<Vec<(ProposalId, Notice)>> {
+) -> StdResult<Vec<(ProposalId, ReviewRequest)>> {
     let group = compact(group);
     NOTICES
-        .under(storage, &group, after(start_after))
-        .take(page(limit))
+        .range_with_key_prefix(storage, &group, bound_after(start_after))
+        .take(page_size(limit))
         .collect()
 }
 
-pub(crate) fn concern(
+pub(crate) fn load_concern(
     storage: &dyn Storage,
     group: &str,
     proposal: ProposalId,
@@ -256,7 +265,7 @@ pub(crate) fn save_concern(
     CONCERNS.save(storage, (&compact(group), proposal.0, seat.0), concern);
 }
 
-pub(crate) fn concerns(
+pub(crate) fn list_concerns(
     storage: &dyn Storage,
     group: &str,
     proposal: ProposalId,
@@ -265,14 +274,14 @@ pub(crate) fn concerns(
 ) -> StdResult<Vec<(SeatId, Concern)>> {
     let group = compact(group);
     CONCERNS
-        .under(storage, (&group, proposal.0), after(start_after))
-        .take(page(limit))
+        .range_with_key_prefix(storage, (&group, proposal.0), bound_after(start_after))
+        .take(page_size(limit))
         .collect()
 }
 
 /// Records that a house did not answer a notice. Returns whether it also failed in an earlier block, because a single
 /// failure may be transient.
-pub(crate) fn missed_again(
+pub(crate) fn record_missed_request(
     storage: &mut dyn Storage,
     (proposal, review): (ProposalId, u32),
     height: Height,
@@ -285,23 +294,27 @@ pub(crate) fn missed_again(
     Ok(first.is_some_and(|first| first < height))
 }
 
-pub(crate) fn silence(
+pub(crate) fn load_missed_ratifications(
     storage: &dyn Storage,
     house: &str,
     content_hash: &[u8],
-) -> StdResult<Option<Silence>> {
+) -> StdResult<Option<MissedRatifications>> {
     SILENCES.may_load(storage, (&compact(house), content_hash))
 }
 
-pub(crate) fn save_silence(
+pub(crate) fn save_missed_ratifications(
     storage: &mut dyn Storage,
     house: &str,
     content_hash: &[u8],
-    silence: Silence,
+    silence: MissedRatifications,
 ) {
     SILENCES.save(storage, (&compact(house), content_hash), &silence);
 }
 
-pub(crate) fn forget_silence(storage: &mut dyn Storage, house: &str, content_hash: &[u8]) {
+pub(crate) fn clear_missed_ratifications(
+    storage: &mut dyn Storage,
+    house: &str,
+    content_hash: &[u8],
+) {
     SILENCES.remove(storage, (&compact(house), content_hash));
 }

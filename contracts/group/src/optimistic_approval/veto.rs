@@ -5,14 +5,14 @@ use cosmwasm_std::{DepsMut, Env, Response, Storage};
 use folkmoot_rules::ReviewMode;
 
 use crate::action::{Action, Ground};
-use crate::charter::charter_store::charter_of;
+use crate::charter::charter_store::charter_with_current_accounts_and_sunset;
 use crate::client::GroupClient;
 use crate::error::{ContractError, HouseError, LinkError};
 use crate::events::HouseEvent;
 use crate::msg::{ExecuteMsg, HouseSays, ProposalId};
-use crate::optimistic_approval::incoming_requests::{must_run, of};
+use crate::optimistic_approval::incoming_requests::{check_window_open, require_request};
 use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::Notice;
+use crate::optimistic_approval::review_store::ReviewRequest;
 use crate::proposals::proposal::Proposal;
 use crate::proposals::proposal_store;
 use crate::proposals::status::assess;
@@ -26,14 +26,14 @@ pub(crate) fn is_veto(storage: &dyn Storage, id: ProposalId) -> Result<bool, Con
 }
 
 /// Whether any of the actions is a veto.
-pub(crate) fn is_among(actions: &[Action]) -> bool {
+pub(crate) fn contains_veto(actions: &[Action]) -> bool {
     actions
         .iter()
         .any(|action| matches!(action, Action::Veto { .. }))
 }
 
 /// Puts the target decision on hold if a new proposal is a veto. The veto opens only if the hold succeeds.
-pub(crate) fn opened(
+pub(crate) fn hold_if_veto(
     deps: &mut DepsMut,
     env: &Env,
     id: ProposalId,
@@ -48,8 +48,8 @@ pub(crate) fn opened(
     else {
         return Ok(Response::new());
     };
-    must_be_linked(deps.storage, group)?;
-    let mut notice = of(deps.storage, group, *proposal)?;
+    check_reviews_group(deps.storage, group)?;
+    let mut notice = require_request(deps.storage, group, *proposal)?;
     if notice.mode != ReviewMode::Optimistic {
         return Err(HouseError::Ratified {
             group: group.clone(),
@@ -57,9 +57,9 @@ pub(crate) fn opened(
         }
         .into());
     }
-    must_run(&notice, env, group, *proposal)?;
+    check_window_open(&notice, env, group, *proposal)?;
     if let Some(other) = notice.veto
-        && is_open(deps.storage, env, other)?
+        && is_unfinished(deps.storage, env, other)?
     {
         return Err(HouseError::VetoOpen {
             veto: other,
@@ -68,24 +68,25 @@ pub(crate) fn opened(
         .into());
     }
     notice.veto = Some(id);
-    review_store::save_notice(deps.storage, group, *proposal, &notice);
-    let (charter, ..) = charter_of(deps.storage, veto.charter())?;
+    review_store::save_request(deps.storage, group, *proposal, &notice);
+    let (charter, ..) =
+        charter_with_current_accounts_and_sunset(deps.storage, veto.charter_version())?;
     let whole_time = charter
         .spec()
         .veto_procedure()
         .map(|veto| veto.whole_time());
     let until = whole_time.unwrap_or_default().after(veto.opened_at());
     let says = HouseSays::Hold { until };
-    say(Response::new(), group, *proposal, says)
+    send_to_reviewed_group(Response::new(), group, *proposal, says)
 }
 
-fn is_open(storage: &dyn Storage, env: &Env, id: ProposalId) -> Result<bool, ContractError> {
+fn is_unfinished(storage: &dyn Storage, env: &Env, id: ProposalId) -> Result<bool, ContractError> {
     let veto = proposal_store::load(storage, id)?;
     Ok(!assess(storage, env, &veto)?.status.is_final())
 }
 
-fn must_be_linked(storage: &dyn Storage, group: &str) -> Result<(), ContractError> {
-    if review_store::agreed_reviewed(storage, group)?.is_some() {
+fn check_reviews_group(storage: &dyn Storage, group: &str) -> Result<(), ContractError> {
+    if review_store::load_agreed_reviewed(storage, group)?.is_some() {
         return Ok(());
     }
     Err(LinkError::None {
@@ -94,7 +95,7 @@ fn must_be_linked(storage: &dyn Storage, group: &str) -> Result<(), ContractErro
     .into())
 }
 
-fn say(
+fn send_to_reviewed_group(
     response: Response,
     group: &str,
     proposal: ProposalId,
@@ -105,7 +106,7 @@ fn say(
 }
 
 /// Action: stops the decision. The same content is then refused for the length of one review window.
-pub(crate) fn deliver(
+pub(crate) fn execute_veto(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -113,25 +114,25 @@ pub(crate) fn deliver(
     proposal: ProposalId,
     ground: Ground,
 ) -> Result<Response, ContractError> {
-    let Some(mut reviewed) = review_store::agreed_reviewed(deps.storage, group)? else {
+    let Some(mut reviewed) = review_store::load_agreed_reviewed(deps.storage, group)? else {
         return Err(LinkError::None {
             group: group.into(),
         }
         .into());
     };
-    let mut notice = of(deps.storage, group, proposal)?;
+    let mut notice = require_request(deps.storage, group, proposal)?;
     let window = notice.ends.at.saturating_sub(notice.taken.at);
     let until = env.block.time.seconds().saturating_add(window);
-    reviewed.bar(notice.content_hash, until);
+    reviewed.bar_vetoed_content(notice.content_hash, until);
     notice.closed = true;
-    review_store::save_notice(deps.storage, group, proposal, &notice);
+    review_store::save_request(deps.storage, group, proposal, &notice);
     review_store::save_reviewed(deps.storage, group, &reviewed);
     let told = HouseEvent::VetoDelivered {
         group,
         proposal,
         ground: ground.as_str(),
     };
-    say(
+    send_to_reviewed_group(
         response.add_event(told),
         group,
         proposal,
@@ -144,7 +145,11 @@ pub(crate) fn deliver(
 /// # Errors
 /// The proposal is not a veto, or has not failed.
 #[inline(never)]
-pub fn report(deps: DepsMut, env: &Env, id: ProposalId) -> Result<Response, ContractError> {
+pub fn report_failed_veto(
+    deps: DepsMut,
+    env: &Env,
+    id: ProposalId,
+) -> Result<Response, ContractError> {
     let veto = proposal_store::load(deps.storage, id)?;
     let actions = proposal_store::actions(deps.storage, id)?;
     let [
@@ -155,7 +160,7 @@ pub fn report(deps: DepsMut, env: &Env, id: ProposalId) -> Result<Response, Cont
     else {
         return Err(HouseError::NoVeto { proposal: id }.into());
     };
-    let notice = of(deps.storage, group, *proposal)?;
+    let notice = require_request(deps.storage, group, *proposal)?;
     let status = assess(deps.storage, env, &veto)?.status;
     if notice.closed || !status.is_final() {
         return Err(HouseError::NotFailed {
@@ -167,17 +172,17 @@ pub fn report(deps: DepsMut, env: &Env, id: ProposalId) -> Result<Response, Cont
     if notice.veto != Some(id) {
         return Ok(Response::new());
     }
-    let told = Notice {
+    let told = ReviewRequest {
         veto: None,
         ..notice
     };
-    review_store::save_notice(deps.storage, group, *proposal, &told);
+    review_store::save_request(deps.storage, group, *proposal, &told);
     let event = HouseEvent::VetoFailed {
         group,
         proposal: *proposal,
         veto: id,
     };
-    say(
+    send_to_reviewed_group(
         Response::new().add_event(event),
         group,
         *proposal,

@@ -13,7 +13,7 @@ use crate::permission::Caller;
 /// # Errors
 /// The order has expired, or was already executed or cancelled.
 #[inline(never)]
-pub fn cancel(
+pub fn cancel_order(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -22,21 +22,21 @@ pub fn cancel(
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
     let order = (seat, expires, number);
-    replay::check_open(deps.storage, env.block.time.seconds(), order)?;
-    Ok(cancel_if_open(deps.storage, env, Response::new(), order)?)
+    replay::check_unused_and_unexpired(deps.storage, env.block.time.seconds(), order)?;
+    Ok(cancel_if_unused(deps.storage, env, Response::new(), order)?)
 }
 
 /// Cancels an order whose signatures are valid, unless a copy of it has been executed.
-pub(crate) fn cancel_if_open(
+pub(crate) fn cancel_if_unused(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
     order: OrderId,
 ) -> StdResult<Response> {
     let (now, (seat, _, number)) = (env.block.time.seconds(), order);
-    if replay::check_open(storage, now, order).is_err() {
+    if replay::check_unused_and_unexpired(storage, now, order).is_err() {
         return Ok(response);
     }
-    replay::cancel(storage, now, order)?;
+    replay::mark_cancelled(storage, now, order)?;
     Ok(response.add_event(Event::OrderCancelled { seat, number }))
 }

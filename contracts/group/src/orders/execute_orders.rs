@@ -15,15 +15,15 @@ use crate::ballots::signatures::Signers;
 use crate::bylaws::forwarding::Outbox;
 use crate::error::{ContractError, OrderError, SeatError};
 use crate::events::Event;
-use crate::joint_voting::upstream::linked_above;
+use crate::joint_voting::upstream::require_parent;
 use crate::json::binary;
 use crate::lifecycle::group::Group;
 use crate::limits::MAX_BATCH;
 use crate::msg::{Awaited, ExecuteMsg, GroupMsg, Order, OrderPlace, SeatId, Subject};
 use crate::optimistic_approval::incoming_requests;
-use crate::orders::cancelling::cancel_if_open;
+use crate::orders::cancelling::cancel_if_unused;
 use crate::orders::replay;
-use crate::permission::{Caller, check_seat};
+use crate::permission::{Caller, check_seat_may_send};
 use crate::proposals::content_hash::ContentHash;
 use crate::proposals::proposal_store;
 use crate::querier;
@@ -39,7 +39,7 @@ pub(crate) type Dispatch =
 /// # Errors
 /// The batch is empty or too large.
 #[inline(never)]
-pub fn carry(
+pub fn execute_batch(
     deps: DepsMut,
     env: &Env,
     orders: Vec<Order>,
@@ -52,7 +52,7 @@ pub fn carry(
         }
         .into());
     }
-    carry_from(deps, env, 0, orders, dispatch)
+    execute_batch_from_index(deps, env, 0, orders, dispatch)
 }
 
 /// Message from the contract itself: retries an order that failed its checks while earlier orders in the batch were
@@ -61,17 +61,17 @@ pub fn carry(
 /// # Errors
 /// Fails only if storage is corrupt. A rejected order is reported in an event.
 #[inline(never)]
-pub fn retry(
+pub fn retry_order(
     deps: DepsMut,
     env: &Env,
     index: u32,
     order: Order,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
-    carry_from(deps, env, index, vec![order], dispatch)
+    execute_batch_from_index(deps, env, index, vec![order], dispatch)
 }
 
-fn carry_from(
+fn execute_batch_from_index(
     mut deps: DepsMut,
     env: &Env,
     first: u32,
@@ -84,36 +84,43 @@ fn carry_from(
         let (seat, expires, number) = (order.seat, order.expires, order.number);
         let is_tried_once = order.act.is_tried_once();
         let must_wait = !response.messages.is_empty();
-        let tried = match check(deps.as_ref(), env, &group.name, &order) {
+        let tried = match validate_and_verify(deps.as_ref(), env, &group.name, &order) {
             Ok((signers, _)) if matches!(order.act.base(), Some(ExecuteMsg::BallotBox { .. })) => {
-                forwarded(order)
+                to_ballot_box_request(order)
                     .and_then(|request| {
                         let sender = &signers.seat.1;
-                        outbox.push(deps.storage, env, &mut response, index, sender, request)
+                        outbox.authorise_and_queue(
+                            deps.storage,
+                            env,
+                            &mut response,
+                            index,
+                            sender,
+                            request,
+                        )
                     })
-                    .map(|()| Tried::Done(Vec::new()))
+                    .map(|()| InlineResult::Done(Vec::new()))
             }
-            Ok(_) if must_wait => Ok(Tried::Sends(order)),
+            Ok(_) if must_wait => Ok(InlineResult::Sends(order)),
             Ok(checked) => {
-                let tried = try_now(&mut deps, env, checked, order, dispatch);
+                let tried = try_inline(&mut deps, env, checked, order, dispatch);
                 if is_tried_once && tried.is_err() {
                     let once = (seat, expires, number);
-                    response = cancel_if_open(deps.storage, env, response, once)?;
+                    response = cancel_if_unused(deps.storage, env, response, once)?;
                 }
                 tried
             }
             Err(_) if must_wait => {
                 let retry = GroupMsg::RetryOrder { index, order };
-                response = response.add_message(to_itself(env, &retry));
+                response = response.add_message(self_call_msg(env, &retry));
                 continue;
             }
             Err(error) => Err(error),
         };
         response = match tried {
-            Ok(Tried::Done(events)) => response.add_events(events),
-            Ok(Tried::Sends(order)) => {
-                let payload = awaited(index, &order).payload();
-                let msg = to_itself(env, &GroupMsg::PerformOrder { order });
+            Ok(InlineResult::Done(events)) => response.add_events(events),
+            Ok(InlineResult::Sends(order)) => {
+                let payload = reply_payload_for(index, &order).payload();
+                let msg = self_call_msg(env, &GroupMsg::PerformOrder { order });
                 response.add_submessage(SubMsg::reply_on_error(msg, 0).with_payload(payload))
             }
             Err(error) => response.add_event(Event::OrderRefused {
@@ -124,11 +131,11 @@ fn carry_from(
             }),
         };
     }
-    outbox.send(&mut response);
+    outbox.flush(&mut response);
     Ok(response)
 }
 
-fn to_itself(env: &Env, msg: &GroupMsg) -> WasmMsg {
+fn self_call_msg(env: &Env, msg: &GroupMsg) -> WasmMsg {
     WasmMsg::Execute {
         contract_addr: env.contract.address.as_str().into(),
         msg: binary(msg),
@@ -136,7 +143,7 @@ fn to_itself(env: &Env, msg: &GroupMsg) -> WasmMsg {
     }
 }
 
-fn forwarded(order: Order) -> Result<Forwarded, ContractError> {
+fn to_ballot_box_request(order: Order) -> Result<Forwarded, ContractError> {
     let GroupMsg::Base(ExecuteMsg::BallotBox { proposal, request }) = *order.act else {
         return Err(OrderError::NotAnAct.into());
     };
@@ -158,7 +165,7 @@ fn forwarded(order: Order) -> Result<Forwarded, ContractError> {
     })
 }
 
-fn awaited(index: u32, order: &Order) -> Awaited {
+fn reply_payload_for(index: u32, order: &Order) -> Awaited {
     let (seat, expires, number) = (order.seat, order.expires, order.number);
     match order.act.is_tried_once() {
         true => Awaited::PaymentOrder {
@@ -176,7 +183,7 @@ fn awaited(index: u32, order: &Order) -> Awaited {
 }
 
 /// The result of trying an order inline.
-enum Tried {
+enum InlineResult {
     /// The order was executed and produced these events.
     Done(Vec<cosmwasm_std::Event>),
     /// The order has not been executed, because it must run in a submessage.
@@ -185,31 +192,31 @@ enum Tried {
 
 /// Executes a verified order inline, and rolls it back if it fails or sends messages. The tuple holds its signers and
 /// its action's canonical JSON.
-fn try_now(
+fn try_inline(
     deps: &mut DepsMut,
     env: &Env,
     (signers, act_json): (Signers, String),
     mut order: Order,
     dispatch: Dispatch,
-) -> Result<Tried, ContractError> {
-    let mut storage = Undoable::over(deps.storage);
+) -> Result<InlineResult, ContractError> {
+    let mut storage = Undoable::new(deps.storage);
     let undoable = DepsMut {
         storage: &mut storage,
         api: deps.api,
         querier: deps.querier,
     };
     let once = (order.seat, order.expires, order.number);
-    let done = do_act(undoable, env, signers, once, *order.act, dispatch);
+    let done = run_action(undoable, env, signers, once, *order.act, dispatch);
     if let Ok(response) = &done
         && response.messages.is_empty()
     {
-        return done.map(|response| Tried::Done(response.events));
+        return done.map(|response| InlineResult::Done(response.events));
     }
     storage.undo();
     done?;
     // Running the action consumed it, so parse it again.
     *order.act = from_json(act_json.as_bytes()).map_err(StdError::from)?;
-    Ok(Tried::Sends(order))
+    Ok(InlineResult::Sends(order))
 }
 
 /// Message from the contract itself: executes an order whose signatures are verified. Everything else is checked again,
@@ -218,19 +225,19 @@ fn try_now(
 /// # Errors
 /// The order is no longer valid, or its action fails as it would in a transaction.
 #[inline(never)]
-pub fn perform(
+pub fn perform_order(
     deps: DepsMut,
     env: &Env,
     order: Order,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
-    let (signers, _) = admit(deps.as_ref(), env, &order)?;
+    let (signers, _) = validate_order(deps.as_ref(), env, &order)?;
     let once = (order.seat, order.expires, order.number);
-    do_act(deps, env, signers, once, *order.act, dispatch)
+    run_action(deps, env, signers, once, *order.act, dispatch)
 }
 
 /// Runs an order's action, and marks the order as used under its seat, expiry and number.
-fn do_act(
+fn run_action(
     deps: DepsMut,
     env: &Env,
     signers: Signers,
@@ -239,15 +246,15 @@ fn do_act(
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
     let (seat, _, number) = once;
-    replay::remember(deps.storage, env.block.time.seconds(), once)?;
+    replay::mark_used(deps.storage, env.block.time.seconds(), once)?;
     // The submitter controls the order of the signatures, so a wallet that signs its own removal counts as the sender
     // wherever its signature appears.
     let sender = match act.base() {
-        Some(ExecuteMsg::DropWallet { wallet }) => signers.named(wallet.key()),
+        Some(ExecuteMsg::DropWallet { wallet }) => signers.find_key(wallet.key()),
         _ => None,
     };
     let info = MessageInfo {
-        sender: Addr::unchecked(sender.unwrap_or(signers.first())),
+        sender: Addr::unchecked(sender.unwrap_or(signers.first_key())),
         funds: Vec::new(),
     };
     let (id, holder) = signers.seat;
@@ -259,7 +266,7 @@ fn do_act(
             seat,
             wallet: info.sender.to_string(),
         })?;
-        let response = wallets::confirm(deps.storage, env, id, wallet)?;
+        let response = wallets::complete_offer(deps.storage, env, id, wallet)?;
         return Ok(response.add_event(Event::OrderCarried { seat, number }));
     }
     let caller = Caller::Seat(id, Box::new(holder));
@@ -268,13 +275,13 @@ fn do_act(
 }
 
 /// Validates an order and verifies its signatures. Returns the signers and the action's canonical JSON.
-fn check(
+fn validate_and_verify(
     deps: Deps,
     env: &Env,
     group_name: &str,
     order: &Order,
 ) -> Result<(Signers, String), ContractError> {
-    let (signers, subject) = admit(deps, env, order)?;
+    let (signers, subject) = validate_order(deps, env, order)?;
     let act_json = order.act_json()?;
     let place = OrderPlace {
         chain: &env.block.chain_id,
@@ -286,7 +293,7 @@ fn check(
         .fields(&act_json, &place)
         .ok_or(OrderError::NotAnAct)?;
     let is_signed = |payments: &[String]| {
-        signers.check(
+        signers.verify(
             deps.api,
             &order.signatures,
             || fields.eip712_digest_with(payments),
@@ -305,14 +312,21 @@ fn check(
 }
 
 /// Validates everything about an order except its signatures. Returns the signers and the title of the order's subject.
-fn admit(deps: Deps, env: &Env, order: &Order) -> Result<(Signers, String), ContractError> {
+fn validate_order(
+    deps: Deps,
+    env: &Env,
+    order: &Order,
+) -> Result<(Signers, String), ContractError> {
     let (seat, now) = (order.seat, env.block.time.seconds());
     // Check this before the seat, which this very order may have given up, so that a resubmitter learns that the order
     // ran.
-    replay::check_open(deps.storage, now, (seat, order.expires, order.number))?;
+    replay::check_unused_and_unexpired(deps.storage, now, (seat, order.expires, order.number))?;
     let ordered = order.act.ordered().ok_or(OrderError::NotAnAct)?;
     let signers = match order.act.outside_signer_for() {
-        Some(id) => Signers::outsider((id, active::live(deps.storage, id)?), &order.signatures)?,
+        Some(id) => Signers::for_outside_signer(
+            (id, active::load_active(deps.storage, id)?),
+            &order.signatures,
+        )?,
         None => Signers::find(deps.storage, &order.signatures, now, "order")?,
     };
     let (signers_seat, holder) = &signers.seat;
@@ -320,13 +334,17 @@ fn admit(deps: Deps, env: &Env, order: &Order) -> Result<(Signers, String), Cont
         let signers = *signers_seat;
         return Err(OrderError::OtherSeat { seat, signers }.into());
     }
-    check_seat(deps, env, &order.act, seat, holder)?;
-    let subject = subject(deps, order, ordered.subject)?;
+    check_seat_may_send(deps, env, &order.act, seat, holder)?;
+    let subject = checked_subject_title(deps, order, ordered.subject)?;
     Ok((signers, subject))
 }
 
 /// Returns the title of the order's subject, after checking that its content is what was signed.
-fn subject(deps: Deps, order: &Order, subject: Subject<'_>) -> Result<String, ContractError> {
+fn checked_subject_title(
+    deps: Deps,
+    order: &Order,
+    subject: Subject<'_>,
+) -> Result<String, ContractError> {
     let (proposal, title, content_hash, version) = match subject {
         Subject::None | Subject::New(_) if order.content_hash.is_some() => {
             return Err(OrderError::UnaskedContent.into());
@@ -339,13 +357,14 @@ fn subject(deps: Deps, order: &Order, subject: Subject<'_>) -> Result<String, Co
             (id, found.title().into(), hash, found.version())
         }
         Subject::Notice(group, id) => {
-            let found = incoming_requests::of(deps.storage, group, id)?;
+            let found = incoming_requests::require_request(deps.storage, group, id)?;
             (id, found.title, found.content_hash, found.version)
         }
         Subject::Above(group, id) => {
-            let group = linked_above(deps, group)?;
-            let (title, hash, version) = querier::proposal(&deps.querier, &group, id)?;
-            (id, title, ContentHash::checked(&hash)?.bytes(), version)
+            let group = require_parent(deps, group)?;
+            let (title, hash, version) =
+                querier::proposal_title_hash_and_version(&deps.querier, &group, id)?;
+            (id, title, ContentHash::parse(&hash)?.bytes(), version)
         }
     };
     match &order.content_hash {

@@ -19,7 +19,7 @@ const CANCELLED: Map<(u32, u64, u64), ()> = Map::new("r");
 const FORGOTTEN_AT_ONCE: usize = 2;
 
 /// Checks that an order expires in the future and within a year, and was neither executed nor cancelled.
-pub(crate) fn check_open(
+pub(crate) fn check_unused_and_unexpired(
     storage: &dyn Storage,
     now: u64,
     (seat, expires, number): OrderId,
@@ -42,12 +42,12 @@ pub(crate) fn check_open(
 }
 
 /// Marks an order as used, and removes some of the seat's expired orders.
-pub(crate) fn remember(storage: &mut dyn Storage, now: u64, order: OrderId) -> StdResult<()> {
-    insert(&CARRIED, storage, now, order)
+pub(crate) fn mark_used(storage: &mut dyn Storage, now: u64, order: OrderId) -> StdResult<()> {
+    prune_and_insert(&CARRIED, storage, now, order)
 }
 
-/// Marks an order as used until the ballot box answers. [`confirm`] or [`reopen`] must follow.
-pub(crate) fn reserve(
+/// Marks an order as used until the ballot box answers. [`prune_after_box_accepts`] or [`mark_unused`] must follow.
+pub(crate) fn mark_used_until_box_answers(
     storage: &mut dyn Storage,
     (seat, expires, number): OrderId,
 ) -> StdResult<()> {
@@ -55,32 +55,36 @@ pub(crate) fn reserve(
 }
 
 /// Keeps a seat's reserved order, and removes some of its expired orders.
-pub(crate) fn confirm(storage: &mut dyn Storage, now: u64, seat: SeatId) -> StdResult<()> {
-    forget_expired(&CARRIED, storage, now, seat)
+pub(crate) fn prune_after_box_accepts(
+    storage: &mut dyn Storage,
+    now: u64,
+    seat: SeatId,
+) -> StdResult<()> {
+    prune_expired(&CARRIED, storage, now, seat)
 }
 
 /// Lets an order that the ballot box refused be submitted again.
-pub(crate) fn reopen(storage: &mut dyn Storage, (seat, expires, number): OrderId) {
+pub(crate) fn mark_unused(storage: &mut dyn Storage, (seat, expires, number): OrderId) {
     CARRIED.remove(storage, (seat.0, expires, number));
 }
 
 /// Marks an order as cancelled, so that it can never be executed.
-pub(crate) fn cancel(storage: &mut dyn Storage, now: u64, order: OrderId) -> StdResult<()> {
-    insert(&CARRIED, storage, now, order)?;
-    insert(&CANCELLED, storage, now, order)
+pub(crate) fn mark_cancelled(storage: &mut dyn Storage, now: u64, order: OrderId) -> StdResult<()> {
+    prune_and_insert(&CARRIED, storage, now, order)?;
+    prune_and_insert(&CANCELLED, storage, now, order)
 }
 
-fn insert(
+fn prune_and_insert(
     orders: &Map<(u32, u64, u64), ()>,
     storage: &mut dyn Storage,
     now: u64,
     (seat, expires, number): OrderId,
 ) -> StdResult<()> {
-    forget_expired(orders, storage, now, seat)?;
+    prune_expired(orders, storage, now, seat)?;
     orders.save(storage, (seat.0, expires, number), &())
 }
 
-fn forget_expired(
+fn prune_expired(
     orders: &Map<(u32, u64, u64), ()>,
     storage: &mut dyn Storage,
     now: u64,

@@ -10,7 +10,7 @@ use crate::proposals::proposal::{Proposal, RollUp, StoredOrigin};
 
 impl Proposal {
     /// Returns the block of the latest step, which for an executed proposal is its execution.
-    pub(crate) fn latest_height(&self) -> Height {
+    pub(crate) fn height_of_latest_step(&self) -> Height {
         self.progress.height.unwrap_or(self.opened_height)
     }
 
@@ -37,7 +37,7 @@ impl Proposal {
 
     /// Returns the charter version that the proposal opened under.
     #[must_use]
-    pub const fn charter(&self) -> u32 {
+    pub const fn charter_version(&self) -> u32 {
         self.charter
     }
 
@@ -55,7 +55,7 @@ impl Proposal {
 
     /// Returns which seats decide.
     #[must_use]
-    pub const fn decided_by(&self) -> &ElectorateKind {
+    pub const fn electorate_kind(&self) -> &ElectorateKind {
         &self.kind
     }
 
@@ -73,7 +73,7 @@ impl Proposal {
 
     /// Whether the proposal has any actions.
     #[must_use]
-    pub const fn acts(&self) -> bool {
+    pub const fn has_actions(&self) -> bool {
         self.acts
     }
 
@@ -85,7 +85,7 @@ impl Proposal {
 
     /// Whether the ballot box holds the ballots.
     #[must_use]
-    pub fn uses_box(&self) -> bool {
+    pub fn uses_ballot_box(&self) -> bool {
         self.formalities().is_some_and(Formalities::uses_box)
     }
 
@@ -97,7 +97,7 @@ impl Proposal {
 
     /// Whether voters may change their ballots.
     #[must_use]
-    pub const fn revoting(&self) -> bool {
+    pub const fn allows_revoting(&self) -> bool {
         self.revoting
     }
 
@@ -123,7 +123,7 @@ impl Proposal {
     }
 
     /// Records a house's final answer in a review.
-    pub(crate) fn hear(&mut self, place: usize, word: HouseWord, height: Height) {
+    pub(crate) fn record_review_result(&mut self, place: usize, word: HouseWord, height: Height) {
         if let Some(facts) = self.review_mut(place) {
             facts.word = Some(word);
         }
@@ -131,14 +131,19 @@ impl Proposal {
     }
 
     /// Fixes the outcome.
-    pub(crate) const fn decide(&mut self, moved: Moved, height: Height, by_group_account: bool) {
+    pub(crate) const fn record_outcome(
+        &mut self,
+        moved: Moved,
+        height: Height,
+        by_group_account: bool,
+    ) {
         self.progress.moved = Some(moved);
         self.progress.height = Some(height);
         self.progress.by_group_account = by_group_account;
     }
 
     /// Records that the last block was lifted.
-    pub(crate) const fn resolve(&mut self, now: Moment) {
+    pub(crate) const fn record_last_block_lifted(&mut self, now: Moment) {
         self.contested.resolved_at = Some(now.at);
         self.progress.height = Some(now.height);
     }
@@ -150,12 +155,12 @@ impl Proposal {
     }
 
     /// Records the vote that this mirror is about to cast in the other group.
-    pub(crate) const fn carry_up(&mut self, roll_up: RollUp) {
+    pub(crate) const fn record_upstream_vote(&mut self, roll_up: RollUp) {
         self.progress.roll_up = Some(roll_up);
     }
 
     /// Records the other group's verdict on this mirror's vote.
-    pub(crate) const fn judged_above(&mut self, verdict: Verdict) {
+    pub(crate) const fn set_upstream_verdict(&mut self, verdict: Verdict) {
         if let Some(roll_up) = &mut self.progress.roll_up {
             roll_up.verdict = verdict;
         }

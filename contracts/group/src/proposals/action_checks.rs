@@ -3,14 +3,17 @@
 use folkmoot_api::changes::ChangeError;
 
 use crate::action::{Action, ActionError};
-use crate::checks::Place;
+use crate::checks::ValidationContext;
 use crate::error::{BylawsError, ContractError, LinkError, TreasuryError};
 use crate::limits::MAX_CYCLE_SECONDS;
 use crate::optimistic_approval::veto;
 use crate::wallet::Holder;
 
 /// Validates a holder and normalises its wallets. A group can't hold a seat in itself.
-pub(crate) fn checked_holder(place: Place<'_>, holder: &Holder) -> Result<Holder, ContractError> {
+pub(crate) fn validate_holder(
+    place: ValidationContext<'_>,
+    holder: &Holder,
+) -> Result<Holder, ContractError> {
     let holder = holder.clone().checked(place.api)?;
     match holder.keys().contains(&place.own) {
         true => Err(LinkError::Itself.into()),
@@ -19,7 +22,7 @@ pub(crate) fn checked_holder(place: Place<'_>, holder: &Holder) -> Result<Holder
 }
 
 /// Builds the error for a cycle end that is out of range.
-pub(crate) const fn cycle_end(now: u64, ends_at: u64) -> TreasuryError {
+pub(crate) const fn cycle_end_error(now: u64, ends_at: u64) -> TreasuryError {
     TreasuryError::CycleEnd {
         now,
         latest: now.saturating_add(MAX_CYCLE_SECONDS),
@@ -28,7 +31,7 @@ pub(crate) const fn cycle_end(now: u64, ends_at: u64) -> TreasuryError {
 }
 
 /// Rejects the actions that a group can't direct at itself.
-pub(crate) fn not_itself(action: &Action) -> Result<(), ContractError> {
+pub(crate) fn check_action_may_target_own_group(action: &Action) -> Result<(), ContractError> {
     match action {
         Action::Spend { .. } | Action::Contribute { .. } | Action::PayShare { .. } => {
             Err(TreasuryError::PaysItself.into())
@@ -46,7 +49,7 @@ pub(crate) fn not_itself(action: &Action) -> Result<(), ContractError> {
 
 /// Checks that a rescission, a veto or an election is the only action in its proposal, and that no action undoes
 /// another's bylaws.
-pub(crate) fn check_together(actions: &[Action]) -> Result<(), ContractError> {
+pub(crate) fn check_actions_can_be_combined(actions: &[Action]) -> Result<(), ContractError> {
     if actions.len() > 1 && actions.iter().any(|action| action.kind().is_none()) {
         return Err(ActionError::RescindAlone.into());
     }
@@ -58,7 +61,7 @@ pub(crate) fn check_together(actions: &[Action]) -> Result<(), ContractError> {
     {
         return Err(ActionError::Change(ChangeError::BylawsTwice).into());
     }
-    if actions.len() > 1 && veto::is_among(actions) {
+    if actions.len() > 1 && veto::contains_veto(actions) {
         return Err(ActionError::VetoAlone.into());
     }
     if actions.len() > 1

@@ -15,9 +15,9 @@ use crate::lifecycle::create_subgroup;
 use crate::links::{member_groups, overseers};
 use crate::msg::{ProposalId, SeatId, Warning};
 use crate::optimistic_approval::{concerns, veto};
-use crate::proposals::calls::{call, upgrade};
+use crate::proposals::calls::{call_contract, upgrade_code};
 use crate::proposals::motions::{amendments, records};
-use crate::proposals::preflight::{Obstacle, Outlook, Seen, never};
+use crate::proposals::preflight::{Obstacle, Preflight, PreflightResult, permanent};
 use crate::proposals::proposal_store;
 use crate::proposals::rescind::rescind;
 use crate::proposals::validation::check_action;
@@ -31,20 +31,20 @@ use crate::treasury::{book_stakes, cancelling, funds, staking};
 ///
 /// # Errors
 /// An action could never be executed.
-pub(crate) fn warnings(
+pub(crate) fn preflight_warnings(
     deps: Deps,
     env: &Env,
     parties: &[SeatId],
     actions: &[Action],
 ) -> Result<Vec<Warning>, ContractError> {
-    let outlook = Outlook {
+    let outlook = Preflight {
         deps,
         env,
         parties,
         actions,
     };
     let mut warnings = Vec::new();
-    for obstacle in obstacles(&outlook) {
+    for obstacle in find_obstacles(&outlook) {
         match obstacle {
             (_, Obstacle::Never(error)) => return Err(error),
             (action, Obstacle::Today(what, error)) => warnings.push(Warning {
@@ -54,101 +54,117 @@ pub(crate) fn warnings(
             }),
         }
     }
-    outlook.warn_of_stakes(&mut warnings)?;
+    outlook.warn_of_removed_seats_money(&mut warnings)?;
     Ok(warnings)
 }
 
 /// Describes the obstacle to the first action that can't be executed now.
-pub(crate) fn obstacle(
+pub(crate) fn describe_first_obstacle(
     deps: Deps,
     env: &Env,
     parties: &[SeatId],
     actions: &[Action],
 ) -> Option<String> {
-    let outlook = Outlook {
+    let outlook = Preflight {
         deps,
         env,
         parties,
         actions,
     };
-    let mut found = obstacles(&outlook);
+    let mut found = find_obstacles(&outlook);
     found.sort_by_key(|(action, _)| *action);
     let first = found.into_iter().next();
     first.map(|(_, Obstacle::Never(error) | Obstacle::Today(_, error))| error.to_string())
 }
 
-fn obstacles(outlook: &Outlook<'_>) -> Vec<(usize, Obstacle)> {
+fn find_obstacles(outlook: &Preflight<'_>) -> Vec<(usize, Obstacle)> {
     let mut found = Vec::new();
     for (place, action) in outlook.actions.iter().enumerate() {
-        if let Err(obstacle) = look(outlook, place, action) {
+        if let Err(obstacle) = preflight_action(outlook, place, action) {
             found.push((place, obstacle));
         }
     }
-    if let Err(obstacle) = outlook.funds() {
+    if let Err(obstacle) = outlook.check_common_fund_covers_all() {
         found.push(obstacle);
     }
     found
 }
 
 /// Checks one action against the current state.
-fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
+fn preflight_action(outlook: &Preflight<'_>, place: usize, action: &Action) -> PreflightResult {
     match action {
-        Action::Spend { amount, cycle, .. } => outlook.pool(place, amount, *cycle),
+        Action::Spend { amount, cycle, .. } => {
+            outlook.check_cycle_pool_covers(place, amount, *cycle)
+        }
         Action::Contribute {
             group,
             amount,
             cycle,
         } => {
             if !Action::funds_new_subgroup(outlook.actions) {
-                outlook.budget(group, amount)?;
-                outlook.trusted(group)?;
+                outlook.check_budget_goes_to_subgroup(group, amount)?;
+                outlook.check_group_is_trusted(group)?;
             }
-            outlook.pool(place, amount, *cycle)
+            outlook.check_cycle_pool_covers(place, amount, *cycle)
         }
         Action::Stake { group, .. }
         | Action::Pledge { group, .. }
         | Action::TakeStake { group, .. }
         | Action::WithdrawUpstream { group, .. }
-        | Action::ProposeUpstream { group, .. } => outlook.above(group),
-        Action::AdmitSeat { seat } => outlook.admission(place, seat),
-        Action::RemoveSeat { seat } => outlook.seat(place, *seat).map(|_| ()),
-        Action::ChangeSeat { .. } => outlook.change(place, action),
-        Action::RecoverSeat { seat, wallet } => outlook.recovery(*seat, wallet).map(drop),
-        Action::SettleRecovery { seat, wallet } => outlook.settlement(*seat, wallet.as_ref()),
+        | Action::ProposeUpstream { group, .. } => outlook.check_linked_to_parent(group),
+        Action::AdmitSeat { seat } => outlook.check_admission(place, seat),
+        Action::RemoveSeat { seat } => outlook
+            .load_seat_unless_new_or_ended(place, *seat)
+            .map(|_| ()),
+        Action::ChangeSeat { .. } => outlook.check_seat_change(place, action),
+        Action::RecoverSeat { seat, wallet } => {
+            outlook.check_recovery_wallet(*seat, wallet).map(drop)
+        }
+        Action::SettleRecovery { seat, wallet } => {
+            outlook.check_recovery_settlement(*seat, wallet.as_ref())
+        }
         Action::Appoint {
             seat,
             role,
             apprentice,
-        } => outlook.appointment(place, *seat, role.as_deref(), *apprentice),
-        Action::Release { seat, role } => outlook.office(place, *seat, role.as_deref()),
-        Action::Join { group, lead_time } => outlook.join(place, group, *lead_time),
+        } => outlook.check_appointment(place, *seat, role.as_deref(), *apprentice),
+        Action::Release { seat, role } => {
+            outlook.check_seat_can_hold_role(place, *seat, role.as_deref())
+        }
+        Action::Join { group, lead_time } => outlook.check_can_join(place, group, *lead_time),
         Action::AppointHouse { group, .. } | Action::BecomeHouse { group, .. } => {
-            outlook.house(place, group, action)
+            outlook.check_new_review_link(place, group, action)
         }
-        Action::AmendCharter { version, charter } => outlook.charter(place, *version, charter),
+        Action::AmendCharter { version, charter } => {
+            outlook.check_charter_amendment(place, *version, charter)
+        }
         Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {
-            check_action(outlook.deps, outlook.env, outlook.actions, action).map_err(never)?;
-            let replacement = as_replacement(outlook.deps.storage, action).map_err(never)?;
-            replacement.map_or(Ok(()), |replacement| look(outlook, place, &replacement))
+            check_action(outlook.deps, outlook.env, outlook.actions, action).map_err(permanent)?;
+            let replacement = as_replacement(outlook.deps.storage, action).map_err(permanent)?;
+            replacement.map_or(Ok(()), |replacement| {
+                preflight_action(outlook, place, &replacement)
+            })
         }
-        Action::OpenCycle { denom, ends_at } => outlook.cycle(place, denom, *ends_at),
-        Action::AcceptStake(stake) => outlook.stake(stake),
-        Action::CancelPayment(cancellation) => outlook.cancellation(cancellation),
-        Action::Upgrade { code_id } => outlook.code(*code_id),
-        Action::Call { contract, msg, .. } => outlook.call(contract, msg),
-        Action::AdoptDocument(document) => outlook.document(document),
-        Action::PayShare { group, amount } => outlook.share(place, group, amount),
+        Action::OpenCycle { denom, ends_at } => {
+            outlook.check_cycle_can_open(place, denom, *ends_at)
+        }
+        Action::AcceptStake(stake) => outlook.check_stake_acceptance(stake),
+        Action::CancelPayment(cancellation) => outlook.check_payment_cancellation(cancellation),
+        Action::Upgrade { code_id } => outlook.check_upgrade(*code_id),
+        Action::Call { contract, msg, .. } => outlook.check_contract_call(contract, msg),
+        Action::AdoptDocument(document) => outlook.check_document_adoption(document),
+        Action::PayShare { group, amount } => outlook.check_share_payment(place, group, amount),
         Action::StartBooks(_)
         | Action::RequestShares { .. }
         | Action::ConfirmEntry(_)
-        | Action::CloseVenture {} => outlook.joint_books(place, action),
+        | Action::CloseVenture {} => outlook.check_joint_books_action(place, action),
         Action::AdoptBylaws(bylaws) => {
-            settings::check(outlook.deps, bylaws).map_err(Obstacle::Never)
+            settings::check_bylaws(outlook.deps, bylaws).map_err(Obstacle::Never)
         }
         Action::AppointTellers(tellers) => {
             settings::check_tellers(outlook.deps.storage, tellers).map_err(Obstacle::Never)
         }
-        Action::Elect(election) => outlook.role(&election.role),
+        Action::Elect(election) => outlook.check_role_exists(&election.role),
         // These are checked when the proposal opens. Only a lack of funds could stop them later.
         Action::FoundSubgroup(_)
         | Action::Invite(_)
@@ -164,7 +180,7 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
     }
 }
 
-pub(crate) fn perform(
+pub(crate) fn execute_action(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -179,7 +195,7 @@ pub(crate) fn perform(
             group,
             amount,
             cycle,
-        } => funds::give(deps, env, response, &group, amount, cycle),
+        } => funds::contribute_to_group(deps, env, response, &group, amount, cycle),
         Action::AdmitSeat { seat } => membership::admit(deps, env, response, seat),
         Action::RemoveSeat { seat } => membership::remove(deps, env, response, seat),
         Action::Invite(spec) => invitations::approve(
@@ -211,15 +227,15 @@ pub(crate) fn perform(
             membership::change(deps, env, response, change)
         }
         Action::RecoverSeat { seat, wallet } => {
-            start::by_decision(deps, env, response, place.0, (seat, wallet))
+            start::start_by_decision(deps, env, response, place.0, (seat, wallet))
         }
         Action::SettleRecovery { seat, wallet } => {
-            finish::settle(deps, env, response, place.0, (seat, wallet))
+            finish::settle_recovery(deps, env, response, place.0, (seat, wallet))
         }
         Action::Join { group, lead_time } => {
-            member_groups::join(deps, env, response, &group, lead_time)
+            member_groups::join_parent(deps, env, response, &group, lead_time)
         }
-        Action::Leave { group } => crate::links::unlink::leave(deps, response, &group),
+        Action::Leave { group } => crate::links::unlink::leave_parent(deps, response, &group),
         Action::AmendCharter { version, charter } => {
             amending::amend_charter(deps, env, response, version, *charter)
         }
@@ -230,8 +246,8 @@ pub(crate) fn perform(
         } => {
             let proposal = proposal_store::load_record(deps.storage, place.0)?;
             let role = role.as_deref();
-            if let (Some(office), Some(role)) = (proposal.office(), role) {
-                return powers::appoint(deps.storage, env, response, office, seat, role);
+            if let (Some(office), Some(role)) = (proposal.deciding_office(), role) {
+                return powers::appoint_by_office(deps.storage, env, response, office, seat, role);
             }
             let opened_height = proposal.opened_height;
             appointments::appoint(deps, env, response, opened_height, seat, role, apprentice)
@@ -247,60 +263,66 @@ pub(crate) fn perform(
             let msg = upstream::withdraw_by_decision(deps, &group, proposal)?;
             Ok(response.add_submessages(msg))
         }
-        Action::AdoptBylaws(bylaws) => settings::adopt(deps, response, bylaws),
+        Action::AdoptBylaws(bylaws) => settings::adopt_bylaws(deps, response, bylaws),
         Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {
             match as_replacement(deps.storage, &action)? {
-                Some(replacement) => perform(deps, env, response, place, replacement),
+                Some(replacement) => execute_action(deps, env, response, place, replacement),
                 None => Ok(response),
             }
         }
         Action::AppointTellers(tellers) => {
             settings::appoint_tellers(deps.storage, response, place.0, tellers)
         }
-        Action::Elect(election) => seating::perform(deps, env, response, place.0, election),
+        Action::Elect(election) => {
+            seating::seat_election_winners(deps, env, response, place.0, election)
+        }
         Action::AdoptDocument(spec) => adopting::adopt(deps, env, response, place.0, *spec),
-        Action::FoundSubgroup(spec) => create_subgroup::found(deps, env, response, place, *spec),
+        Action::FoundSubgroup(spec) => {
+            create_subgroup::create_subgroup(deps, env, response, place, *spec)
+        }
         Action::AmendMotion { motion, .. } => {
             amendments::execute(deps.storage, env, response, motion)
         }
-        Action::SetMeetingRules(rules) => records::set_rules(deps.storage, response, rules),
+        Action::SetMeetingRules(rules) => records::set_meeting_rules(deps.storage, response, rules),
         Action::Rescind { proposal } => rescind(deps, env, response, proposal),
         Action::Stake { group, amount } => {
-            staking::stake_above(deps, env, response, &group, amount)
+            staking::stake_in_parent(deps, env, response, &group, amount)
         }
-        Action::Pledge { group, amount } => staking::pledge_above(deps, response, &group, amount),
+        Action::Pledge { group, amount } => {
+            staking::pledge_in_parent(deps, response, &group, amount)
+        }
         Action::TakeStake { group, amount } => {
-            staking::take_stake_above(deps, response, &group, amount)
+            staking::take_stake_from_parent(deps, response, &group, amount)
         }
         Action::OpenCycle { denom, ends_at } => {
             staking::open_cycle(deps, env, response, place.0, (&denom, ends_at))
         }
         Action::AcceptStake(stake) => {
-            book_stakes::accept(deps.storage, env, response, place.0, &stake)
+            book_stakes::accept_stake(deps.storage, env, response, place.0, &stake)
         }
         Action::CancelPayment(cancellation) => {
-            cancelling::cancel(deps.storage, response, &cancellation)
+            cancelling::cancel_payment(deps.storage, response, &cancellation)
         }
         Action::PayShare { group, amount } => {
             partner::pay_share(deps, env, response, place.0, &group, amount)
         }
         Action::StartBooks(terms) => shares::start_books(deps, env, response, &terms),
         Action::RequestShares { denom, shares } => {
-            shares::request(deps.storage, env, response, place.0, &denom, &shares)
+            shares::request_shares(deps.storage, env, response, place.0, &denom, &shares)
         }
         Action::ConfirmEntry(entry) => entries::confirm_by_decision(deps, env, response, &entry),
-        Action::CloseVenture {} => joint_books::settlement::close(deps, env, response),
-        Action::Upgrade { code_id } => upgrade(env, response, code_id),
+        Action::CloseVenture {} => joint_books::settlement::close_venture(deps, env, response),
+        Action::Upgrade { code_id } => upgrade_code(env, response, code_id),
         Action::Call {
             contract,
             msg,
             funds,
-        } => call(deps, env, response, &contract, msg, funds),
+        } => call_contract(deps, env, response, &contract, msg, funds),
         Action::AppointHouse {
             group,
             response_time,
-        } => overseers::appoint(deps, env, response, &group, response_time),
-        Action::DismissHouse { group } => overseers::dismiss(deps, response, &group),
+        } => overseers::appoint_overseer(deps, env, response, &group, response_time),
+        Action::DismissHouse { group } => overseers::dismiss_overseer(deps, response, &group),
         Action::BecomeHouse {
             group,
             response_time,
@@ -311,11 +333,11 @@ pub(crate) fn perform(
             proposal,
             seat,
             text,
-        } => concerns::answer(deps, response, &house, proposal, seat, text),
+        } => concerns::send_answer(deps, response, &house, proposal, seat, text),
         Action::Veto {
             group,
             proposal,
             ground,
-        } => veto::deliver(deps, env, response, &group, proposal, ground),
+        } => veto::execute_veto(deps, env, response, &group, proposal, ground),
     }
 }

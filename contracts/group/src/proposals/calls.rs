@@ -6,13 +6,13 @@ use crate::action::ActionError;
 use crate::client::GroupClient;
 use crate::error::ContractError;
 use crate::json::binary;
-use crate::links::trust::call_target;
+use crate::links::trust::forbidden_call_reason;
 use crate::msg::{ExecuteMsg, MigrateMsg};
 use crate::treasury::funds;
 
 /// Migrates the group to other code, then sends it a group message as a check. Code that accepts the migration but
 /// isn't a group rejects the message, which reverts the upgrade.
-pub(super) fn upgrade(
+pub(super) fn upgrade_code(
     env: &Env,
     response: Response,
     code_id: u64,
@@ -29,7 +29,7 @@ pub(super) fn upgrade(
 }
 
 /// Calls a contract other than this group or a linked group. Those have dedicated actions.
-pub(super) fn call(
+pub(super) fn call_contract(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -38,14 +38,14 @@ pub(super) fn call(
     funds: Vec<Coin>,
 ) -> Result<Response, ContractError> {
     let contract = deps.api.addr_validate(contract)?;
-    if let Some(why) = call_target(deps.as_ref(), env, contract.as_str(), &msg)? {
+    if let Some(why) = forbidden_call_reason(deps.as_ref(), env, contract.as_str(), &msg)? {
         return Err(ActionError::CallTarget {
             contract: contract.into(),
             why,
         }
         .into());
     }
-    funds::draw(deps, env, None, &funds)?;
+    funds::debit(deps, env, None, &funds)?;
     Ok(response.add_message(WasmMsg::Execute {
         contract_addr: contract.into(),
         msg,

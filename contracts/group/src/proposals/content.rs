@@ -5,15 +5,15 @@ use folkmoot_rules::{Content, TextRef, content_hash};
 use sha2::{Digest, Sha256};
 
 use crate::action::Action;
-use crate::checks::check_given;
+use crate::checks::check_submitted_text;
 use crate::error::ContractError;
 use crate::msg::Text;
 use crate::proposals::content_hash::ContentHash;
 use crate::proposals::proposal::StoredText;
 
 /// Validates a text and converts it to its stored form.
-pub(crate) fn stored_text(text: Text) -> Result<Option<StoredText>, ContractError> {
-    check_given(&text)?;
+pub(crate) fn to_stored_text(text: Text) -> Result<Option<StoredText>, ContractError> {
+    check_submitted_text(&text)?;
     Ok(match text {
         Text::None => None,
         Text::Stored(text) => Some(StoredText::Stored(text)),
@@ -25,7 +25,7 @@ pub(crate) fn stored_text(text: Text) -> Result<Option<StoredText>, ContractErro
     })
 }
 
-pub(crate) fn hash(
+pub(crate) fn hash_content(
     version: u32,
     title: &str,
     text: Option<&StoredText>,

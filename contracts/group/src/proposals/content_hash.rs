@@ -16,7 +16,7 @@ impl ContentHash {
     ///
     /// # Errors
     /// The hash is not 32 bytes long.
-    pub(crate) fn checked(sent: &HexBinary) -> Result<Self, ProposalError> {
+    pub(crate) fn parse(sent: &HexBinary) -> Result<Self, ProposalError> {
         let bytes = sent.len();
         let hash = sent.to_array();
         hash.map(Self).map_err(|_| ProposalError::Hash { bytes })

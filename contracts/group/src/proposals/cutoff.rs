@@ -19,7 +19,7 @@ pub(crate) struct Cutoff {
 impl Cutoff {
     pub(crate) fn now(storage: &dyn Storage, env: &Env) -> StdResult<Self> {
         Ok(Self {
-            last_proposal: proposal_store::last(storage)?,
+            last_proposal: proposal_store::last_id(storage)?,
             at: env.block.time.seconds(),
         })
     }

@@ -17,11 +17,11 @@ use crate::msg::cw3::{
 use crate::msg::{Cast, ExecuteMsg, ProposalId, SeatId};
 use crate::proposals::proposal::{Proposal, StoredBallot, StoredOrigin, StoredText};
 use crate::proposals::proposal_store;
-use crate::proposals::status::{Assessment, assess, terms};
-use crate::seats::cw4::not_a_member;
+use crate::proposals::status::{Assessment, assess, load_terms};
+use crate::seats::cw4::not_a_member_error;
 use crate::seats::registry;
 use crate::seats::registry::find_seat;
-use crate::storage::{page, walk};
+use crate::storage::{collect_filtered_page, page_size};
 use crate::wallet::{compact, written};
 
 /// The precision of cw3, which rounds weights to billionths before it rounds up.
@@ -31,14 +31,14 @@ pub(crate) fn threshold(deps: Deps) -> Result<ThresholdResponse, ContractError> 
     let (_, charter) = charter_in_force(deps.storage)?;
     let (last, round) = charter.last_procedure()?;
     let electorate = registry::totals(deps.storage)?.electorate(&last.electorate);
-    Ok(in_words_of_cw3(&round.rule, electorate))
+    Ok(to_cw3_threshold(&round.rule, electorate))
 }
 
 /// Maps a rule on all eligible weight to an absolute count, and a rule on cast votes to a threshold with a quorum.
-fn in_words_of_cw3(rule: &Rule, electorate: Electorate) -> ThresholdResponse {
+fn to_cw3_threshold(rule: &Rule, electorate: Electorate) -> ThresholdResponse {
     let rule = match rule {
         Rule::Threshold(rule) => rule,
-        Rule::Consent(rule) => return consent_in_words_of_cw3(rule, electorate),
+        Rule::Consent(rule) => return consent_to_cw3_threshold(rule, electorate),
     };
     let total_weight = match rule.count {
         Count::Seats => electorate.seats.into(),
@@ -58,8 +58,8 @@ fn in_words_of_cw3(rule: &Rule, electorate: Electorate) -> ThresholdResponse {
             total_weight,
         },
         Base::Cast => ThresholdResponse::ThresholdQuorum {
-            threshold: share(rule.threshold, rule.strict),
-            quorum: share(rule.quorum, false),
+            threshold: ratio_to_decimal(rule.threshold, rule.strict),
+            quorum: ratio_to_decimal(rule.quorum, false),
             total_weight,
         },
     }
@@ -68,7 +68,7 @@ fn in_words_of_cw3(rule: &Rule, electorate: Electorate) -> ThresholdResponse {
 /// Approximates a consent rule, which cw3 can't express. A minimum share of yes votes becomes that count. Any other
 /// rule becomes unanimity with the rule's quorum. Tolerated blocks, silence clauses and the proposer's own seat are
 /// left out.
-fn consent_in_words_of_cw3(rule: &Consent, electorate: Electorate) -> ThresholdResponse {
+fn consent_to_cw3_threshold(rule: &Consent, electorate: Electorate) -> ThresholdResponse {
     let all = Rule::Threshold(Threshold {
         quorum: match rule.silence {
             Silence::AllMustAnswer => Ratio::ONE,
@@ -82,12 +82,12 @@ fn consent_in_words_of_cw3(rule: &Consent, electorate: Electorate) -> ThresholdR
         },
         count: Count::Weight,
     });
-    in_words_of_cw3(&all, electorate)
+    to_cw3_threshold(&all, electorate)
 }
 
 /// Converts a ratio to a decimal. cw3 supports only "at least", so "more than half" becomes half plus a billionth. That
 /// needs the same number of votes for any total weight up to a billion divided by the ratio's denominator.
-fn share(ratio: Ratio, strict: bool) -> Decimal {
+fn ratio_to_decimal(ratio: Ratio, strict: bool) -> Decimal {
     let whole = Decimal::one().atomics().u128();
     // A ratio's numerator and denominator are at most a billion.
     let part = whole
@@ -107,7 +107,7 @@ pub(crate) fn proposal(
     id: ProposalId,
 ) -> Result<ProposalResponse, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
-    describe(deps, env, id, proposal)
+    to_cw3_proposal(deps, env, id, proposal)
 }
 
 pub(crate) fn proposals(
@@ -119,12 +119,12 @@ pub(crate) fn proposals(
 ) -> Result<ProposalListResponse, ContractError> {
     let proposals = proposal_store::list(deps.storage, start, limit, newest_first)?
         .into_iter()
-        .map(|(id, proposal)| describe(deps, env, id, proposal))
+        .map(|(id, proposal)| to_cw3_proposal(deps, env, id, proposal))
         .collect::<Result<_, _>>()?;
     Ok(ProposalListResponse { proposals })
 }
 
-fn describe(
+fn to_cw3_proposal(
     deps: Deps,
     env: &Env,
     id: ProposalId,
@@ -134,11 +134,11 @@ fn describe(
     let cast_above = proposal.progress.roll_up.is_some();
     let (description, proposer) = match &proposal.origin {
         StoredOrigin::Own { seat, .. } => (
-            text(proposal_store::text(deps.storage, id)?),
+            description_of(proposal_store::text(deps.storage, id)?),
             registry::load(deps.storage, *seat)?.address().into(),
         ),
         StoredOrigin::Outside { by, .. } => (
-            text(proposal_store::text(deps.storage, id)?),
+            description_of(proposal_store::text(deps.storage, id)?),
             written(by, deps.api)?,
         ),
         StoredOrigin::Mirror {
@@ -155,16 +155,16 @@ fn describe(
         id,
         title: proposal.title,
         description,
-        msgs: messages(env, id, proposal_store::actions(deps.storage, id)?),
-        status: status(&now, cast_above),
+        msgs: to_cw3_messages(env, id, proposal_store::actions(deps.storage, id)?),
+        status: to_cw3_status(&now, cast_above),
         expires: Expiration::AtTime(Timestamp::from_seconds(now.ends)),
-        threshold: in_words_of_cw3(&now.rule, proposal.electorate),
+        threshold: to_cw3_threshold(&now.rule, proposal.electorate),
         proposer,
         deposit: None,
     })
 }
 
-fn text(stored: Option<StoredText>) -> String {
+fn description_of(stored: Option<StoredText>) -> String {
     match stored {
         None => String::new(),
         Some(StoredText::Stored(text)) => text,
@@ -184,7 +184,7 @@ fn hex(bytes: &[u8]) -> String {
 
 /// Maps payments and calls to the messages that they send. cw3 can't express other actions, so those appear as the
 /// group's call to itself that executes the proposal.
-fn messages(env: &Env, id: ProposalId, actions: Vec<Action>) -> Vec<Message> {
+fn to_cw3_messages(env: &Env, id: ProposalId, actions: Vec<Action>) -> Vec<Message> {
     let mut messages = Vec::new();
     let mut rest = false;
     for action in actions {
@@ -219,7 +219,7 @@ fn messages(env: &Env, id: ProposalId, actions: Vec<Action>) -> Vec<Message> {
 }
 
 /// Maps the status to cw3, where a proposal is passed or rejected as soon as its outcome is certain.
-const fn status(now: &Assessment, cast_above: bool) -> Status {
+const fn to_cw3_status(now: &Assessment, cast_above: bool) -> Status {
     match (now.status, now.outcome) {
         (Stands::Open | Stands::Resolving { .. }, Outcome::Undecided)
         | (Stands::Referred { .. }, Outcome::Blocked) => Status::Open,
@@ -238,16 +238,16 @@ const fn status(now: &Assessment, cast_above: bool) -> Status {
 }
 
 pub(crate) fn vote(deps: Deps, id: ProposalId, voter: &str) -> Result<VoteResponse, ContractError> {
-    let counted = counted(deps, id)?;
+    let counted = counting_method(deps, id)?;
     let key = voter.to_ascii_lowercase();
     let found = match find_seat(deps.storage, &key)? {
         Some((seat, _)) => {
             proposal_store::ballot(deps.storage, id, seat)?.map(|ballot| (seat, ballot))
         }
-        None => cast_by(deps, id, &key)?,
+        None => find_ballot_cast_by(deps, id, &key)?,
     };
     Ok(VoteResponse {
-        vote: found.and_then(|(_, ballot)| vote_info(deps.api, id, counted, ballot)),
+        vote: found.and_then(|(_, ballot)| to_cw3_vote(deps.api, id, counted, ballot)),
     })
 }
 
@@ -257,60 +257,60 @@ pub(crate) fn votes(
     start_after: Option<&str>,
     limit: Option<u32>,
 ) -> Result<VoteListResponse, ContractError> {
-    let counted = counted(deps, id)?;
+    let counted = counting_method(deps, id)?;
     let behind = match start_after {
-        Some(voter) => Some(last_read(deps, id, voter)?),
+        Some(voter) => Some(seat_of_page_cursor(deps, id, voter)?),
         None => None,
     };
-    let votes = walk(
+    let votes = collect_filtered_page(
         behind,
-        page(limit),
+        page_size(limit),
         |behind| Ok(proposal_store::ballots(deps.storage, id, behind, None)?),
-        |_, ballot| Ok(vote_info(deps.api, id, counted, ballot)),
+        |_, ballot| Ok(to_cw3_vote(deps.api, id, counted, ballot)),
     )?;
     Ok(VoteListResponse { votes })
 }
 
 /// Finds the seat at which the previous page ended. An unknown voter is an error, because the list would otherwise
 /// restart.
-fn last_read(deps: Deps, id: ProposalId, voter: &str) -> Result<SeatId, ContractError> {
+fn seat_of_page_cursor(deps: Deps, id: ProposalId, voter: &str) -> Result<SeatId, ContractError> {
     let holds = find_seat(deps.storage, voter)?.map(|(seat, _)| seat);
     if let Some(seat) = holds
         && proposal_store::ballot(deps.storage, id, seat)?
-            .is_some_and(|ballot| is_by(&ballot, voter))
+            .is_some_and(|ballot| was_cast_by(&ballot, voter))
     {
         return Ok(seat);
     }
-    let cast = cast_by(deps, id, voter)?.map(|(seat, _)| seat);
-    cast.or(holds).ok_or_else(|| not_a_member(voter))
+    let cast = find_ballot_cast_by(deps, id, voter)?.map(|(seat, _)| seat);
+    cast.or(holds).ok_or_else(|| not_a_member_error(voter))
 }
 
 /// Finds the ballot that an address cast, even if the address no longer holds that seat.
-fn cast_by(
+fn find_ballot_cast_by(
     deps: Deps,
     id: ProposalId,
     voter: &str,
 ) -> Result<Option<(SeatId, StoredBallot)>, ContractError> {
-    let found = walk(
+    let found = collect_filtered_page(
         None,
         1,
         |behind| Ok(proposal_store::ballots(deps.storage, id, behind, None)?),
-        |seat, ballot| Ok(is_by(&ballot, voter).then_some((seat, ballot))),
+        |seat, ballot| Ok(was_cast_by(&ballot, voter).then_some((seat, ballot))),
     )?;
     Ok(found.into_iter().next())
 }
 
-fn is_by(ballot: &StoredBallot, voter: &str) -> bool {
+fn was_cast_by(ballot: &StoredBallot, voter: &str) -> bool {
     ballot.by.first() == Some(&compact(voter))
 }
 
 /// The measure that a rule counts, and the function that reduces a group seat's ballot to one signal.
-type Counted = (Count, fn(&UpstreamBallot) -> Signal);
+type CountingMethod = (Count, fn(&UpstreamBallot) -> Signal);
 
 /// Returns how the proposal's rule counts ballots, including split ones.
-fn counted(deps: Deps, id: ProposalId) -> Result<Counted, ContractError> {
+fn counting_method(deps: Deps, id: ProposalId) -> Result<CountingMethod, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
-    Ok(match terms(deps.storage, &proposal)?.round.rule {
+    Ok(match load_terms(deps.storage, &proposal)?.round.rule {
         Rule::Threshold(rule) if proposal.parties.is_empty() => {
             (rule.count, UpstreamBallot::stands_with)
         }
@@ -320,10 +320,10 @@ fn counted(deps: Deps, id: ProposalId) -> Result<Counted, ContractError> {
 }
 
 /// Converts a ballot to a cw3 vote. Returns `None` for a ballot that was not cast.
-fn vote_info(
+fn to_cw3_vote(
     api: &dyn Api,
     id: ProposalId,
-    (counted, read): Counted,
+    (counted, read): CountingMethod,
     ballot: StoredBallot,
 ) -> Option<VoteInfo> {
     let signal = match ballot.cast {

@@ -5,7 +5,7 @@ use folkmoot_rules::{Counted, Heard, Moved, Outcome, Place, Voter};
 
 use crate::error::{BylawsError, ContractError, ProposalError};
 use crate::events::Event;
-use crate::joint_voting::ask_results::Asks;
+use crate::joint_voting::ask_results::AskResults;
 use crate::limits::MAX_ASKED_A_CALL;
 use crate::msg::{Cast, Height, ProposalId, SeatId};
 use crate::proposals::proposal::{Proposal, StoredBallot};
@@ -32,10 +32,10 @@ pub fn move_on(
     if proposal.is_mirror() {
         return Err(ProposalError::Mirror { proposal: id }.into());
     }
-    assessment.must_be_open(id)?;
+    assessment.check_open(id)?;
     let by_group_account = assessment.terms.is_group_account(&info.sender);
-    fix_outcome(env, id, &mut proposal, &assessment, by_group_account)?;
-    proposal_store::save(deps.storage, id, &proposal);
+    record_early_outcome(env, id, &mut proposal, &assessment, by_group_account)?;
+    proposal_store::save_state(deps.storage, id, &proposal);
     Ok(Response::new().add_event(Event::ProposalDecided {
         proposal: id,
         outcome: assessment.outcome,
@@ -51,7 +51,7 @@ fn begin_resolving(
     mut proposal: Proposal,
 ) -> Result<Response, ContractError> {
     proposal.contested.closed_at = Some(env.block.time.seconds());
-    proposal_store::save(storage, id, &proposal);
+    proposal_store::save_state(storage, id, &proposal);
     let until = assess(storage, env, &proposal)?.ends;
     Ok(Response::new().add_event(Event::ResolvingBegan {
         proposal: id,
@@ -60,7 +60,7 @@ fn begin_resolving(
 }
 
 /// Records the outcome of a proposal that is decided before its deadline.
-pub(crate) fn fix_outcome(
+pub(crate) fn record_early_outcome(
     env: &Env,
     id: ProposalId,
     proposal: &mut Proposal,
@@ -79,7 +79,7 @@ pub(crate) fn fix_outcome(
         at: now,
         outcome: assessment.outcome,
     };
-    proposal.decide(moved, Height(env.block.height), by_group_account);
+    proposal.record_outcome(moved, Height(env.block.height), by_group_account);
     Ok(())
 }
 
@@ -103,16 +103,16 @@ pub fn count_absent(
         }
         .into());
     }
-    let mut proposal = voting_start::current(deps.storage, env, id)?;
+    let mut proposal = voting_start::load_for_voting(deps.storage, env, id)?;
     let assessment = assess(deps.storage, env, &proposal)?;
-    assessment.must_be_open(id)?;
+    assessment.check_open(id)?;
     // Only the box knows who has voted, and its votes never wait for anybody.
-    if proposal.uses_box() {
+    if proposal.uses_ballot_box() {
         return Err(BylawsError::UsesBox.into());
     }
     let mut response = Response::new();
     for seat_id in seats {
-        let last = last_word(
+        let last = count_departed_seat(
             deps.storage,
             env,
             (id, &mut proposal),
@@ -125,26 +125,26 @@ pub fn count_absent(
             seat: *seat_id,
         });
     }
-    proposal_store::save(deps.storage, id, &proposal);
+    proposal_store::save_state(deps.storage, id, &proposal);
     Ok(response)
 }
 
 /// Counts a departed seat in the tally, and returns its final ballot.
-fn last_word(
+fn count_departed_seat(
     storage: &dyn Storage,
     env: &Env,
     (id, proposal): (ProposalId, &mut Proposal),
     now: &Assessment,
     seat_id: SeatId,
 ) -> Result<StoredBallot, ContractError> {
-    let turn = proposal.turn(now.phase);
+    let turn = proposal.round_number(now.phase);
     let seat = registry::load(storage, seat_id)?;
     let before = proposal_store::ballot(storage, id, seat_id)?;
     let revision = before.as_ref().map_or(0, |ballot| ballot.revision);
     let live = before.filter(|ballot| ballot.turn == turn);
-    let carried = live.as_ref().and_then(StoredBallot::counted);
+    let carried = live.as_ref().and_then(StoredBallot::counted_choice);
     let carried = carried.filter(|chosen| chosen.carried);
-    let was_asked = !seat.is_group() || Asks::load(storage, id, turn)?.was_asked(seat_id);
+    let was_asked = !seat.is_group() || AskResults::load(storage, id, turn)?.was_asked(seat_id);
     let place = Place {
         weight: proposal.weight_of(storage, seat_id, &seat)?,
         has_left: seat.has_left(),
@@ -160,7 +160,7 @@ fn last_word(
     let weight = place.weight;
     if !was_asked {
         // Mark the seat as asked, so that it isn't counted again with the unasked seats.
-        proposal.add_asked(now.phase, weight);
+        proposal.add_asked_group(now.phase, weight);
     }
     let tally = proposal.tally_mut(now.phase);
     let cast = match carried {

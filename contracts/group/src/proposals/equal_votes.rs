@@ -3,7 +3,7 @@
 use folkmoot_rules::{Electorate, Outcome, Rule, Tally, UNITS_PER_WEIGHT, outcome};
 
 #[inline(never)]
-pub(crate) fn tally([yes, no, abstain]: [u32; 3]) -> Tally {
+pub(crate) fn tally_from_counts([yes, no, abstain]: [u32; 3]) -> Tally {
     let mut tally = Tally::default();
     for (measure, unit) in [(&mut tally.seats, 1), (&mut tally.weight, UNITS_PER_WEIGHT)] {
         let scaled = |votes: u32| u128::from(votes).wrapping_mul(unit);
@@ -20,5 +20,5 @@ pub(crate) fn passes(rule: &Rule, voters: u32, votes: [u32; 3]) -> bool {
         weight: voters.into(),
         seats: voters,
     };
-    outcome(rule, &electorate, &tally(votes)) == Outcome::Passed
+    outcome(rule, &electorate, &tally_from_counts(votes)) == Outcome::Passed
 }

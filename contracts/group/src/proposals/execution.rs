@@ -11,16 +11,16 @@ use crate::error::{ContractError, HouseError, ProposalError, SpecialRuleError};
 use crate::events::{About, Attention, Event};
 use crate::joint_books::settlement;
 use crate::msg::{Awaited, ExecuteMsg, Height, ProposalId};
-use crate::proposals::actions::perform;
-use crate::proposals::early_finish::fix_outcome;
+use crate::proposals::actions::execute_action;
+use crate::proposals::early_finish::record_early_outcome;
 use crate::proposals::newcomers::Newcomers;
 use crate::proposals::proposal::Proposal;
 use crate::proposals::special::appeals;
-use crate::proposals::status::{assess, judge};
+use crate::proposals::status::{assess, assess_with_terms};
 use crate::proposals::{actions, outdated, proposal_store};
 use crate::special_rules::history::Step;
 use crate::special_rules::{history, limits, powers, rules_store};
-use crate::storage::shortened;
+use crate::storage::shorten_error_text;
 use crate::treasury::{funds, ledger};
 
 /// Message: executes a passed proposal. It is marked as executed before the first action runs. If an action fails, all
@@ -40,25 +40,25 @@ pub fn execute(
     if proposal.is_mirror() {
         return Err(ProposalError::Mirror { proposal: id }.into());
     }
-    let by_group_account = make_executable(&deps, env, info, id, &mut proposal)?;
+    let by_group_account = finish_early_and_check_executable(&deps, env, info, id, &mut proposal)?;
     if appeals::is_overturned(deps.storage, env, &proposal)? {
         return Err(SpecialRuleError::Overturned.into());
     }
     proposal.progress.ended = Some(Ended::Executed);
     proposal.progress.height = Some(Height(env.block.height));
     proposal.progress.by_group_account = by_group_account;
-    proposal_store::save(deps.storage, id, &proposal);
+    proposal_store::save_state(deps.storage, id, &proposal);
     let response = Response::new().add_event(Event::ProposalExecuted {
         proposal: id,
         by_group_account,
     });
     // An office's limits are checked with the actions, so even its statements and single payments take no shortcut.
-    let has_limits = proposal.office().is_some();
+    let has_limits = proposal.deciding_office().is_some();
     if !proposal.acts && !has_limits {
         return Ok(response);
     }
     let actions = proposal_store::actions(deps.storage, id)?;
-    if !has_limits && let Some((payment, paid)) = payment_alone(&mut deps, env, id, &actions) {
+    if !has_limits && let Some((payment, paid)) = try_single_payment(&mut deps, env, id, &actions) {
         return Ok(response.add_event(paid).add_submessage(payment));
     }
     let perform = ExecuteMsg::PerformActions { proposal: id };
@@ -70,7 +70,7 @@ pub fn execute(
 /// The fast path for a proposal that only pays one coin from the common fund. Such a transfer is already atomic, so it
 /// needs no wrapping submessage: if the bank rejects it, the reply reverses the one ledger entry. Returns `None`
 /// without writing anything for any other proposal, or if the payment fails its checks.
-fn payment_alone<'a>(
+fn try_single_payment<'a>(
     deps: &mut DepsMut,
     env: &Env,
     id: ProposalId,
@@ -93,7 +93,7 @@ fn payment_alone<'a>(
     if is_booked(coin) {
         return None;
     }
-    let transfer = funds::transfer_alone(deps, env, to, coin).ok()?;
+    let transfer = funds::record_single_payment(deps, env, to, coin).ok()?;
     let awaited = Awaited::Payment {
         proposal: id,
         coin: coin.clone(),
@@ -103,20 +103,20 @@ fn payment_alone<'a>(
 }
 
 /// Reply: the bank rejected a fast-path payment. Reverses the ledger entry and records the failure.
-pub(crate) fn payment_refused(
+pub(crate) fn on_payment_refused(
     deps: DepsMut,
     env: &Env,
     id: ProposalId,
     coin: &Coin,
     reason: String,
 ) -> Result<Response, ContractError> {
-    ledger::take_payment_back(deps.storage, coin)?;
-    execution_failed(deps, env, id, reason)
+    ledger::reverse_payment(deps.storage, coin)?;
+    on_execution_failed(deps, env, id, reason)
 }
 
 /// Fixes the outcome of a proposal that is decided early, and checks that it can be executed now. Returns whether the
 /// sender is a group account.
-fn make_executable(
+fn finish_early_and_check_executable(
     deps: &DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -126,7 +126,7 @@ fn make_executable(
     let mut now = assess(deps.storage, env, proposal)?;
     let by_group_account = now.terms.is_group_account(&info.sender);
     if now.status == Status::Open {
-        fix_outcome(env, id, proposal, &now, by_group_account)?;
+        record_early_outcome(env, id, proposal, &now, by_group_account)?;
         if now.outcome != Outcome::Passed {
             return Err(ProposalError::Decided {
                 proposal: id,
@@ -134,7 +134,7 @@ fn make_executable(
             }
             .into());
         }
-        now = judge(now.terms, env, proposal)?;
+        now = assess_with_terms(now.terms, env, proposal)?;
     }
     match now.status {
         Status::Passed | Status::ExecutionFailed => Ok(by_group_account),
@@ -160,7 +160,7 @@ fn make_executable(
 
 /// Reply: an action failed, so all were reverted. The chain reduces the error to a code, so this checks the actions
 /// again to find a readable reason.
-pub(crate) fn execution_failed(
+pub(crate) fn on_execution_failed(
     deps: DepsMut,
     env: &Env,
     id: ProposalId,
@@ -168,16 +168,16 @@ pub(crate) fn execution_failed(
 ) -> Result<Response, ContractError> {
     let mut proposal = proposal_store::load(deps.storage, id)?;
     let actions = proposal_store::actions(deps.storage, id)?;
-    let checked = powers::recheck(deps.storage, env, id, &proposal, &actions)
-        .and_then(|_| outdated::check(deps.as_ref(), env, id, &actions));
+    let checked = powers::recheck_office_decision(deps.storage, env, id, &proposal, &actions)
+        .and_then(|_| outdated::check_not_outdated(deps.as_ref(), env, id, &actions));
     let found = match checked {
-        Ok(()) => actions::obstacle(deps.as_ref(), env, &proposal.parties, &actions),
+        Ok(()) => actions::describe_first_obstacle(deps.as_ref(), env, &proposal.parties, &actions),
         Err(error) => Some(error.to_string()),
     };
-    let reason = shortened(&found.unwrap_or(reason));
+    let reason = shorten_error_text(&found.unwrap_or(reason));
     proposal.progress.ended = None;
     proposal.progress.failed_attempts = proposal.progress.failed_attempts.saturating_add(1);
-    proposal_store::save(deps.storage, id, &proposal);
+    proposal_store::save_state(deps.storage, id, &proposal);
     proposal_store::save_failure(deps.storage, id, &reason)?;
     Ok(Response::new().add_event(Event::AttentionNeeded {
         what: Attention::ExecutionFailed,
@@ -199,31 +199,32 @@ pub fn perform_actions(
     let actions = proposal_store::actions(deps.storage, id)?;
     let now = env.block.time.seconds();
     let proposal = proposal_store::load_record(deps.storage, id)?;
-    if let Some(rule) = powers::recheck(deps.storage, env, id, &proposal, &actions)? {
-        limits::charge(deps.storage, now, &rule, &actions)?;
+    if let Some(rule) = powers::recheck_office_decision(deps.storage, env, id, &proposal, &actions)?
+    {
+        limits::record_usage(deps.storage, now, &rule, &actions)?;
     }
-    outdated::check(deps.as_ref(), env, id, &actions)?;
-    outdated::record(deps.storage, env, id, &actions)?;
-    amending::check_guards(deps.storage, id, &actions)?;
-    let denoms = funds::denoms_at_risk(deps.storage, &actions)?;
-    let mut newcomers = Newcomers::expected(deps.storage, id, &actions)?;
-    let exit = settlement::exit_after(&actions);
+    outdated::check_not_outdated(deps.as_ref(), env, id, &actions)?;
+    outdated::record_replaced_settings(deps.storage, env, id, &actions)?;
+    amending::check_overseers_reviewed_change(deps.storage, id, &actions)?;
+    let denoms = funds::denoms_needing_final_check(deps.storage, &actions)?;
+    let mut newcomers = Newcomers::for_execution(deps.storage, id, &actions)?;
+    let exit = settlement::exit_caused_by(&actions);
     let mut response = Response::new();
     for (place, mut action) in (0..).zip(actions) {
-        newcomers.meet(deps.storage, &mut action)?;
+        newcomers.resolve_seat_ids(deps.storage, &mut action)?;
         // A holder who leaves in a handover isn't recalled.
         let retires = proposal.is_handover && matches!(action, Action::Release { .. });
-        if proposal.office().is_none() && !retires {
-            history::note(deps.storage, env, &action, Step::Executing)?;
+        if proposal.deciding_office().is_none() && !retires {
+            history::record_members_action(deps.storage, env, &action, Step::Executing)?;
         }
-        let special_rules = rules_store::check_change(deps.storage, &action)?;
-        response = perform(&mut deps, env, response, (id, place), action)?;
+        let special_rules = rules_store::check_and_merge_change(deps.storage, &action)?;
+        response = execute_action(&mut deps, env, response, (id, place), action)?;
         if let Some(rules) = &special_rules {
             response = rules_store::set(deps.storage, env, response, rules)?;
         }
     }
     if let Some(exit) = exit {
-        response = settlement::settle(&mut deps, env, response, exit)?;
+        response = settlement::settle_with_partners(&mut deps, env, response, exit)?;
     }
     if denoms.is_empty() {
         return Ok(response);

@@ -17,7 +17,7 @@ use crate::events::Event;
 use crate::limits::{MAX_DELEGATORS, MAX_STV_VOTERS, MIN_SECRET_BALLOTS};
 use crate::msg::{Height, ProposalId};
 use crate::proposals::proposal::{Proposal, StoredOrigin};
-use crate::proposals::status::terms;
+use crate::proposals::status::load_terms;
 use crate::proposals::{equal_votes, proposal_store, recusal, voting_start};
 
 /// With fewer voters, a minority could demand secrecy and then stay away, leaving too few ballots to count.
@@ -26,7 +26,7 @@ const MIN_VOTERS_TO_DEMAND: u32 = 2 * MIN_SECRET_BALLOTS - 1;
 /// Sets the formalities of a proposal that is about to open, and adjusts its deadline and electorate. For a motion,
 /// `opens_at` is when its meeting starts voting, in Unix seconds.
 #[inline(never)]
-pub(super) fn apply(
+pub(super) fn apply_bylaws(
     storage: &dyn Storage,
     proposal: &mut Proposal,
     actions: &[Action],
@@ -34,14 +34,16 @@ pub(super) fn apply(
     opens_at: Option<u64>,
 ) -> Result<(), ContractError> {
     // The bylaws are about the members' votes. An office votes at once, and in the open.
-    if proposal.office().is_some() {
+    if proposal.deciding_office().is_some() {
         return Ok(());
     }
     let state = settings::load(storage)?;
     let wait = opens_at.map(|at| at.saturating_sub(proposal.opened_at));
     let mut found = Box::<Formalities>::default();
     let needed = match (&state.bylaws, actions) {
-        (Some(bylaws), _) => require(storage, &state, bylaws, proposal, actions, wait, &mut found)?,
+        (Some(bylaws), _) => {
+            fill_in_from_bylaws(storage, &state, bylaws, proposal, actions, wait, &mut found)?
+        }
         (None, [Action::Elect(_)]) => return Err(BylawsError::Missing.into()),
         (None, _) if wait.is_none() => return Ok(()),
         (None, _) => {
@@ -51,12 +53,12 @@ pub(super) fn apply(
     };
     let notice = wait.unwrap_or(needed);
     check_range("the seconds of notice", notice, needed, MAX_AHEAD)?;
-    schedule(proposal, found, notice, sunset.unwrap_or(u64::MAX))
+    set_notice_and_counting_times(proposal, found, notice, sunset.unwrap_or(u64::MAX))
 }
 
 /// Fills in what the bylaws require, apart from the times. Returns the notice that they require, in seconds. `wait` is
 /// the time until a motion's meeting.
-fn require(
+fn fill_in_from_bylaws(
     storage: &dyn Storage,
     state: &BylawsView,
     bylaws: &Bylaws,
@@ -70,8 +72,10 @@ fn require(
         found.recused = recusal::recuse(storage, proposal, actions)?;
     }
     // Member groups are asked at once, so a joint decision can have no notice.
-    let mut needs_notice = covers(&bylaws.notice_for, actions) && proposal.groups.seats == 0;
-    let mut obstacle = secrecy::obstacle(proposal.ballot_options, proposal.electorate.seats);
+    let mut needs_notice =
+        includes_any_kind(&bylaws.notice_for, actions) && proposal.groups.seats == 0;
+    let mut obstacle =
+        secrecy::missing_requirement(proposal.ballot_options, proposal.electorate.seats);
     match actions {
         _ if proposal.is_mirror() => {
             needs_notice = false;
@@ -97,14 +101,14 @@ fn require(
             let office = Office::load(storage, proposal, &election.role, closes_at)?;
             found.min_support = Some(office.min_support(election, bylaws.min_support));
         }
-        _ => found.secret = covers(&bylaws.secret_for, actions),
+        _ => found.secret = includes_any_kind(&bylaws.secret_for, actions),
     }
     let is_equal = has_equal_votes(proposal);
     let can_demand = needs_notice
         && bylaws.secret_on_demand.is_some()
         && proposal.electorate.seats >= MIN_VOTERS_TO_DEMAND;
     if obstacle.is_none() && (found.secret || can_demand) {
-        let can_count = state.key_ready && secrecy::has_tellers(storage, state)?;
+        let can_count = state.key_ready && secrecy::has_enough_tellers(storage, state)?;
         obstacle = (!can_count).then_some(secrecy::NEEDS_TELLERS);
     }
     match obstacle {
@@ -129,7 +133,7 @@ fn has_equal_votes(proposal: &Proposal) -> bool {
 }
 
 /// Puts the notice before the voting period, and the count after it. The group's sunset shortens only the voting period.
-fn schedule(
+fn set_notice_and_counting_times(
     proposal: &mut Proposal,
     mut found: Box<Formalities>,
     notice: u64,
@@ -155,7 +159,7 @@ fn schedule(
     Ok(())
 }
 
-fn covers(kinds: &[ActionKind], actions: &[Action]) -> bool {
+fn includes_any_kind(kinds: &[ActionKind], actions: &[Action]) -> bool {
     kinds.iter().any(|kind| match actions {
         [] => *kind == ActionKind::Statement,
         _ => actions.iter().any(|action| action.counts_as(*kind)),
@@ -163,7 +167,7 @@ fn covers(kinds: &[ActionKind], actions: &[Action]) -> bool {
 }
 
 /// A new version keeps the proposal's formalities, so it must not need others.
-pub(super) fn check_amendment(
+pub(super) fn check_amendment_keeps_formalities(
     storage: &dyn Storage,
     id: ProposalId,
     proposal: &Proposal,
@@ -172,15 +176,15 @@ pub(super) fn check_amendment(
     let is_allowed = match (actions, &settings::load(storage)?.bylaws) {
         ([Action::Elect(_)], _) => return Err(BylawsError::ElectionAlone.into()),
         (_, None) => true,
-        _ if proposal.office().is_some() => true,
+        _ if proposal.deciding_office().is_some() => true,
         (_, Some(bylaws)) => {
             let before = proposal_store::actions(storage, id)?;
-            let had_notice =
-                covers(&bylaws.notice_for, &before) || !covers(&bylaws.notice_for, actions);
+            let had_notice = includes_any_kind(&bylaws.notice_for, &before)
+                || !includes_any_kind(&bylaws.notice_for, actions);
             let has_recusal = proposal
                 .formalities()
                 .is_some_and(|found| found.recused.is_some());
-            had_notice && !has_recusal && !covers(&bylaws.secret_for, actions)
+            had_notice && !has_recusal && !includes_any_kind(&bylaws.secret_for, actions)
         }
     };
     match is_allowed {
@@ -201,13 +205,13 @@ pub(crate) fn make_secret(storage: &mut dyn Storage, id: ProposalId) -> Result<(
         proposal.deadline = found.counting.after(found.closes_at);
     }
     proposal_store::save_record(storage, id, &proposal);
-    voting_start::note_demand(storage, id);
+    voting_start::record_secrecy_demand(storage, id);
     Ok(())
 }
 
 /// Takes the tally from the ballot box. The count of a secret ballot also decides the proposal.
 #[inline(never)]
-pub(crate) fn set_tally(
+pub(crate) fn set_tally_from_ballot_box(
     storage: &mut dyn Storage,
     env: &Env,
     mut response: Response,
@@ -216,23 +220,23 @@ pub(crate) fn set_tally(
 ) -> Result<Response, ContractError> {
     let mut proposal = proposal_store::load(storage, id)?;
     let at = env.block.time.seconds();
-    if !proposal.uses_box() || proposal.known_phase(at).is_none() {
+    if !proposal.uses_ballot_box() || proposal.phase_from_record_alone(at).is_none() {
         return Err(BylawsError::NotInBox.into());
     }
-    proposal.tally = equal_votes::tally(votes);
+    proposal.tally = equal_votes::tally_from_counts(votes);
     if proposal.formalities().is_some_and(|found| found.secret) {
         let outcome = outcome(
-            &terms(storage, &proposal)?.round.rule,
+            &load_terms(storage, &proposal)?.round.rule,
             &proposal.electorate,
             &proposal.tally,
         );
-        proposal.decide(Moved { at, outcome }, Height(env.block.height), false);
+        proposal.record_outcome(Moved { at, outcome }, Height(env.block.height), false);
         response = response.add_event(Event::ProposalDecided {
             proposal: id,
             outcome,
             by_group_account: false,
         });
     }
-    proposal_store::save(storage, id, &proposal);
+    proposal_store::save_state(storage, id, &proposal);
     Ok(response)
 }

@@ -11,17 +11,17 @@ use crate::proposals::proposal_store;
 use crate::seats::registry;
 
 /// Returns the next seat id if the proposal admits a seat and has other actions.
-pub(crate) fn numbered_from(
+pub(crate) fn first_expected_seat_id(
     storage: &dyn Storage,
     actions: &[Action],
 ) -> StdResult<Option<SeatId>> {
-    Ok(match admits_among_others(actions) {
+    Ok(match admits_and_has_other_actions(actions) {
         true => Some(registry::totals(storage)?.next_seat()),
         false => None,
     })
 }
 
-fn admits_among_others(actions: &[Action]) -> bool {
+fn admits_and_has_other_actions(actions: &[Action]) -> bool {
     let admits = |action: &Action| matches!(action, Action::AdmitSeat { .. });
     actions.len() > 1 && actions.iter().any(admits)
 }
@@ -35,13 +35,13 @@ pub(crate) struct Newcomers {
 
 impl Newcomers {
     /// Starts tracking an execution, before any seat is admitted.
-    pub(crate) fn expected(
+    pub(crate) fn for_execution(
         storage: &dyn Storage,
         id: ProposalId,
         actions: &[Action],
     ) -> Result<Self, ContractError> {
         Ok(Self {
-            numbered_from: match admits_among_others(actions) {
+            numbered_from: match admits_and_has_other_actions(actions) {
                 true => proposal_store::load(storage, id)?.newcomers_from,
                 false => None,
             },
@@ -51,7 +51,11 @@ impl Newcomers {
 
     /// Prepares the next action. An admission records its seat's id, and any other action has an expected id replaced
     /// by the actual one.
-    pub(crate) fn meet(&mut self, storage: &dyn Storage, action: &mut Action) -> StdResult<()> {
+    pub(crate) fn resolve_seat_ids(
+        &mut self,
+        storage: &dyn Storage,
+        action: &mut Action,
+    ) -> StdResult<()> {
         let Some(first) = self.numbered_from else {
             return Ok(());
         };

@@ -15,21 +15,21 @@ use crate::action::{Action, ActionError};
 use crate::charter::charter_store::charter_in_force;
 use crate::charter::{Charter, CharterSpec};
 use crate::document::DocumentSpec;
-use crate::documents::adopting::check_owner;
+use crate::documents::adopting::check_may_replace;
 use crate::error::{ContractError, LinkError, RoleError, SeatError, TreasuryError};
 use crate::events::Event;
 use crate::joint_books::payments;
 use crate::json::binary;
 use crate::limits::MAX_CYCLE_SECONDS;
-use crate::links::trust::{call_target, check_trusted};
+use crate::links::trust::{check_trusted, forbidden_call_reason};
 use crate::msg::{Height, Hindrance, ProposalId, SeatId, Warning};
-use crate::proposals::action_checks::cycle_end;
+use crate::proposals::action_checks::cycle_end_error;
 use crate::querier;
 use crate::roles::appointments;
 use crate::seats::registry::find_seat;
 use crate::seats::{registry, weights};
-use crate::treasury::cycle_time::clock;
-use crate::treasury::funds::common_fund;
+use crate::treasury::cycle_time::cycle_time;
+use crate::treasury::funds::common_fund_balance;
 use crate::treasury::stakes;
 
 /// A reason why an action would fail.
@@ -40,18 +40,18 @@ pub(crate) enum Obstacle {
     Today(Hindrance, ContractError),
 }
 
-pub(crate) type Seen = Result<(), Obstacle>;
+pub(crate) type PreflightResult = Result<(), Obstacle>;
 
-pub(crate) fn never(error: impl Into<ContractError>) -> Obstacle {
+pub(crate) fn permanent(error: impl Into<ContractError>) -> Obstacle {
     Obstacle::Never(error.into())
 }
 
-pub(crate) fn today<E: Into<ContractError>>(what: Hindrance) -> impl Fn(E) -> Obstacle {
+pub(crate) fn temporary<E: Into<ContractError>>(what: Hindrance) -> impl Fn(E) -> Obstacle {
     move |error| Obstacle::Today(what, error.into())
 }
 
 /// A proposal's actions, with the state to check them against.
-pub(crate) struct Outlook<'a> {
+pub(crate) struct Preflight<'a> {
     pub(crate) deps: Deps<'a>,
     pub(crate) env: &'a Env,
     pub(crate) parties: &'a [SeatId],
@@ -59,7 +59,11 @@ pub(crate) struct Outlook<'a> {
 }
 
 /// Adds a new proposal's warnings to the response: one event each, and the whole list as response data.
-pub(crate) fn tell(response: Response, proposal: ProposalId, warnings: &[Warning]) -> Response {
+pub(crate) fn add_warnings(
+    response: Response,
+    proposal: ProposalId,
+    warnings: &[Warning],
+) -> Response {
     if warnings.is_empty() {
         return response;
     }
@@ -72,8 +76,8 @@ pub(crate) fn tell(response: Response, proposal: ProposalId, warnings: &[Warning
     response.add_events(events).set_data(binary(warnings))
 }
 
-impl Outlook<'_> {
-    pub(crate) fn own(&self) -> &str {
+impl Preflight<'_> {
+    pub(crate) fn own_address(&self) -> &str {
         self.env.contract.address.as_str()
     }
 
@@ -81,59 +85,64 @@ impl Outlook<'_> {
         self.env.block.time.seconds()
     }
 
-    pub(crate) fn charter_now(&self) -> Result<Charter, Obstacle> {
-        let (_, charter) = charter_in_force(self.deps.storage).map_err(never)?;
+    pub(crate) fn current_charter(&self) -> Result<Charter, Obstacle> {
+        let (_, charter) = charter_in_force(self.deps.storage).map_err(permanent)?;
         Ok(charter)
     }
 
     /// Returns the actions before the one at `place`.
-    pub(crate) fn earlier(&self, place: usize) -> impl Iterator<Item = &Action> {
+    pub(crate) fn actions_before(&self, place: usize) -> impl Iterator<Item = &Action> {
         self.actions.iter().take(place)
     }
 
     /// Whether the proposal amends the charter.
-    pub(crate) fn amends(&self) -> bool {
+    pub(crate) fn amends_charter(&self) -> bool {
         self.actions.iter().any(Action::changes_charter)
     }
 
-    pub(crate) fn role(&self, name: &str) -> Seen {
-        appointments::role(self.deps.storage, name)
+    pub(crate) fn check_role_exists(&self, name: &str) -> PreflightResult {
+        appointments::load_role(self.deps.storage, name)
             .map(drop)
-            .map_err(never)
+            .map_err(permanent)
     }
 
     /// A proposal that starts by changing the trusted code is checked only when it is executed.
-    pub(crate) fn trusted(&self, group: &str) -> Seen {
+    pub(crate) fn check_group_is_trusted(&self, group: &str) -> PreflightResult {
         if self.actions.first().is_some_and(Action::only_trusts_code) {
             return Ok(());
         }
-        check_trusted(self.deps, self.env, group).map_err(today(Hindrance::Contract))
+        check_trusted(self.deps, self.env, group).map_err(temporary(Hindrance::Contract))
     }
 
     /// Checks that a cycle's pool covers this payment and the earlier ones.
-    pub(crate) fn pool(&self, place: usize, amount: &[Coin], cycle: Option<u32>) -> Seen {
+    pub(crate) fn check_cycle_pool_covers(
+        &self,
+        place: usize,
+        amount: &[Coin],
+        cycle: Option<u32>,
+    ) -> PreflightResult {
         let Some(number) = cycle else {
             return Ok(());
         };
-        let now = clock(self.deps.storage, self.env).map_err(never)?;
+        let now = cycle_time(self.deps.storage, self.env).map_err(permanent)?;
         for coin in amount {
-            let cycle = stakes::cycle(self.deps.storage, &coin.denom, number)
-                .map_err(today(Hindrance::Cycle))?;
+            let cycle = stakes::load_cycle(self.deps.storage, &coin.denom, number)
+                .map_err(temporary(Hindrance::Cycle))?;
             if now.at >= cycle.ends_at {
-                return Err(never(TreasuryError::CycleEnded {
+                return Err(permanent(TreasuryError::CycleEnded {
                     cycle: number,
                     denom: coin.denom.clone(),
                     ends_at: cycle.ends_at,
                 }));
             }
             let mut all = coin.clone();
-            let earlier = self.earlier(place);
+            let earlier = self.actions_before(place);
             for other in earlier.filter(|action| action.cycle() == Some(number)) {
                 for drawn in other.coins().iter().filter(|one| one.denom == coin.denom) {
                     all.amount = all.amount.saturating_add(drawn.amount);
                 }
             }
-            too_little(
+            check_enough(
                 format!("the pool of cycle {number}"),
                 cycle.pool.into(),
                 &all,
@@ -143,7 +152,7 @@ impl Outlook<'_> {
     }
 
     /// Checks that the common fund covers all actions together.
-    pub(crate) fn funds(&self) -> Result<(), (usize, Obstacle)> {
+    pub(crate) fn check_common_fund_covers_all(&self) -> Result<(), (usize, Obstacle)> {
         let mut sums: Vec<(usize, Coin)> = Vec::new();
         for (place, action) in self.actions.iter().enumerate() {
             let pooled = matches!(
@@ -165,48 +174,55 @@ impl Outlook<'_> {
         }
         for (place, sum) in sums {
             // A failed balance query is no reason to reject the proposal.
-            if let Ok(there) = common_fund(self.deps, self.env, &sum.denom) {
-                too_little("the common fund".into(), there, &sum)
+            if let Ok(there) = common_fund_balance(self.deps, self.env, &sum.denom) {
+                check_enough("the common fund".into(), there, &sum)
                     .map_err(|obstacle| (place, obstacle))?;
             }
-            payments::check(self.deps.storage, self.env, &sum)
+            payments::check_joint_books_can_pay(self.deps.storage, self.env, &sum)
                 .map_err(|error| (place, Obstacle::Today(Hindrance::TooLittle, error)))?;
         }
         Ok(())
     }
 
-    pub(crate) fn charter(&self, place: usize, version: u32, spec: &CharterSpec) -> Seen {
+    pub(crate) fn check_charter_amendment(
+        &self,
+        place: usize,
+        version: u32,
+        spec: &CharterSpec,
+    ) -> PreflightResult {
         // Named changes are merged, so they can follow a change of the trusted code.
         let is_named = matches!(self.actions.get(place), Some(Action::ChangeRules { .. }));
         let outdates =
             |action: &Action| action.changes_charter() && !(is_named && action.only_trusts_code());
-        if self.earlier(place).any(outdates) {
-            return Err(never(ActionError::Outdated {
+        if self.actions_before(place).any(outdates) {
+            return Err(permanent(ActionError::Outdated {
                 what: "charter version",
                 written: version,
                 current: version.saturating_add(1),
             }));
         }
-        spec.can_begin(self.now(), self.own()).map_err(never)?;
+        spec.can_begin(self.now(), self.own_address())
+            .map_err(permanent)?;
         for account in &spec.group_accounts {
             if find_seat(self.deps.storage, account)
-                .map_err(never)?
+                .map_err(permanent)?
                 .is_some()
             {
-                return Err(today(Hindrance::Rules)(SeatError::GroupAccount {
+                return Err(temporary(Hindrance::Rules)(SeatError::GroupAccount {
                     account: account.clone(),
                 }));
             }
         }
-        let totals = registry::totals(self.deps.storage).map_err(never)?;
-        let before = self.charter_now()?;
-        if weights::are_moved(before.spec(), spec) {
-            weights::check_countable(totals.held).map_err(today(Hindrance::Full))?;
+        let totals = registry::totals(self.deps.storage).map_err(permanent)?;
+        let before = self.current_charter()?;
+        if weights::changes_weighting(before.spec(), spec) {
+            weights::check_few_enough_to_reweigh(totals.held)
+                .map_err(temporary(Hindrance::Full))?;
         }
         let core = totals.core;
         match spec.core_limit {
             Some(limit) if core > u64::from(limit) => {
-                Err(today(Hindrance::Full)(RoleError::CoreLimit {
+                Err(temporary(Hindrance::Full)(RoleError::CoreLimit {
                     limit,
                     count: core,
                 }))
@@ -215,21 +231,26 @@ impl Outlook<'_> {
         }
     }
 
-    pub(crate) fn cycle(&self, place: usize, denom: &str, ends_at: u64) -> Seen {
+    pub(crate) fn check_cycle_can_open(
+        &self,
+        place: usize,
+        denom: &str,
+        ends_at: u64,
+    ) -> PreflightResult {
         let now = self.now();
         if ends_at <= now || ends_at > now.saturating_add(MAX_CYCLE_SECONDS) {
-            return Err(today(Hindrance::Cycle)(cycle_end(now, ends_at)));
+            return Err(temporary(Hindrance::Cycle)(cycle_end_error(now, ends_at)));
         }
-        let may = stakes::may_open(self.deps.storage, now, denom);
+        let may = stakes::check_cycle_can_open(self.deps.storage, now, denom);
         if matches!(may, Err(TreasuryError::NoPledges { .. }))
-            && self.accepts_pledge(place, denom)?
+            && self.earlier_action_accepts_pledge(place, denom)?
         {
             return Ok(());
         }
-        let books = may.map_err(today(Hindrance::Cycle))?;
+        let books = may.map_err(temporary(Hindrance::Cycle))?;
         let opens = |action: &Action| matches!(action, Action::OpenCycle { denom: other, .. } if other == denom);
-        match self.earlier(place).any(opens) {
-            true => Err(never(TreasuryError::CycleRuns {
+        match self.actions_before(place).any(opens) {
+            true => Err(permanent(TreasuryError::CycleRuns {
                 cycle: books.next_cycle(),
                 denom: denom.into(),
                 ends_at,
@@ -238,48 +259,52 @@ impl Outlook<'_> {
         }
     }
 
-    pub(crate) fn code(&self, code_id: u64) -> Seen {
+    pub(crate) fn check_upgrade(&self, code_id: u64) -> PreflightResult {
         let querier = &self.deps.querier;
-        let own = querier::contract_info(querier, self.own()).map_err(never)?;
+        let own = querier::contract_info(querier, self.own_address()).map_err(permanent)?;
         let wrong = |why| ActionError::Code { code_id, why };
         if own.code_id == code_id {
-            return Err(today(Hindrance::Contract)(wrong("is this group's already")));
+            return Err(temporary(Hindrance::Contract)(wrong(
+                "is this group's already",
+            )));
         }
         if own.admin.is_none() {
-            return Err(never(wrong(
+            return Err(permanent(wrong(
                 "can't be this group's, which nobody can change",
             )));
         }
-        match querier::checksum(querier, code_id) {
+        match querier::code_checksum(querier, code_id) {
             Ok(_) => Ok(()),
-            Err(_) => Err(never(wrong("is not on this chain"))),
+            Err(_) => Err(permanent(wrong("is not on this chain"))),
         }
     }
 
-    pub(crate) fn call(&self, contract: &str, msg: &[u8]) -> Seen {
-        let Some(why) = call_target(self.deps, self.env, contract, msg).map_err(never)? else {
-            let there = crate::links::trust::check_contract(self.deps, contract);
-            return there.map_err(today(Hindrance::Contract));
+    pub(crate) fn check_contract_call(&self, contract: &str, msg: &[u8]) -> PreflightResult {
+        let Some(why) =
+            forbidden_call_reason(self.deps, self.env, contract, msg).map_err(permanent)?
+        else {
+            let there = crate::links::trust::check_contract_exists(self.deps, contract);
+            return there.map_err(temporary(Hindrance::Contract));
         };
         let wrong = ActionError::CallTarget {
             contract: contract.into(),
             why,
         };
-        Err(today(Hindrance::Link)(wrong))
+        Err(temporary(Hindrance::Link)(wrong))
     }
 
-    pub(crate) fn document(&self, document: &DocumentSpec) -> Seen {
+    pub(crate) fn check_document_adoption(&self, document: &DocumentSpec) -> PreflightResult {
         let (storage, height) = (self.deps.storage, Height(self.env.block.height));
-        check_owner(storage, &document.kind.key(), self.parties, height)
-            .map_err(today(Hindrance::Rules))
+        check_may_replace(storage, &document.kind.key(), self.parties, height)
+            .map_err(temporary(Hindrance::Rules))
     }
 }
 
-pub(crate) fn too_little(fund: String, there: Uint256, asked: &Coin) -> Seen {
+pub(crate) fn check_enough(fund: String, there: Uint256, asked: &Coin) -> PreflightResult {
     if asked.amount <= there {
         return Ok(());
     }
-    Err(today(Hindrance::TooLittle)(TreasuryError::TooLittle {
+    Err(temporary(Hindrance::TooLittle)(TreasuryError::TooLittle {
         fund,
         there,
         asked: asked.amount,
@@ -287,7 +312,7 @@ pub(crate) fn too_little(fund: String, there: Uint256, asked: &Coin) -> Seen {
     }))
 }
 
-pub(crate) fn no_link(group: &str) -> LinkError {
+pub(crate) fn no_link_error(group: &str) -> LinkError {
     LinkError::None {
         group: group.into(),
     }

@@ -9,12 +9,12 @@ use crate::charter::charter_store::Version;
 use crate::charter::{Charter, LaterStage, Procedure, Round};
 use crate::error::ContractError;
 use crate::permission::Caller;
-use crate::proposals::proposer::{Proposer, proposer};
+use crate::proposals::proposer::{Proposer, authorise_proposer};
 use crate::proposals::status::drop_unused_escalation;
 use crate::special_rules;
 
 /// A procedure, with the charter that contains it.
-pub(crate) struct Found {
+pub(crate) struct SelectedProcedure {
     /// The charter's version.
     pub version: u32,
     pub charter: Charter,
@@ -39,19 +39,19 @@ pub(crate) struct Found {
     pub is_handover: bool,
 }
 
-impl Found {
-    pub(super) fn at(
+impl SelectedProcedure {
+    pub(super) fn load(
         storage: &dyn Storage,
         version: Version,
         index: u32,
         combined_with: Vec<u32>,
     ) -> Result<Self, ContractError> {
-        let (procedure, round) = version.charter.combined(index, &combined_with)?;
+        let (procedure, round) = version.charter.combined_procedure(index, &combined_with)?;
         Ok(Self {
             procedure,
             round,
             combined_with,
-            special_rules: special_rules::rules_store::of(storage, &version)?,
+            special_rules: special_rules::rules_store::load_for_charter_version(storage, &version)?,
             version: version.number,
             charter: version.charter,
             index,
@@ -66,7 +66,7 @@ impl Found {
     /// Completes the stages after the deciding round. `None` stands for the procedure's own. A recall has no delay, during
     /// which the officers would keep their powers.
     #[inline(never)]
-    pub(crate) fn with_wait(
+    pub(crate) fn adjust_delays(
         &self,
         path: Option<Vec<LaterStage>>,
         actions: &[Action],
@@ -91,7 +91,7 @@ impl Found {
     }
 
     /// Checks that the sender may propose under every procedure that applies, and returns in what capacity.
-    pub(super) fn proposer(
+    pub(super) fn authorise_proposer(
         &self,
         storage: &dyn Storage,
         env: &Env,
@@ -101,9 +101,9 @@ impl Found {
     ) -> Result<Proposer, ContractError> {
         for index in &self.combined_with {
             let (other, _) = self.charter.procedure(*index)?;
-            proposer(storage, env, info, caller, other, actions)?;
+            authorise_proposer(storage, env, info, caller, other, actions)?;
         }
-        proposer(storage, env, info, caller, &self.procedure, actions)
+        authorise_proposer(storage, env, info, caller, &self.procedure, actions)
     }
 }
 

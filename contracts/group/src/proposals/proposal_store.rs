@@ -9,7 +9,7 @@ use crate::error::ProposalError;
 use crate::msg::{ProposalId, SeatId};
 use crate::proposals::proposal::{Proposal, StoredBallot, StoredOrigin, StoredText};
 use crate::proposals::state::ProposalState;
-use crate::storage::{after, page};
+use crate::storage::{bound_after, page_size};
 use crate::table::Table;
 use crate::wallet::compact;
 
@@ -23,8 +23,8 @@ const FAILURES: Map<u64, String> = Map::new("e");
 const DEPOSITS: Table<u64, Coin> = Table::new("T");
 
 /// Stores a new proposal and returns its id.
-pub(crate) fn open(storage: &mut dyn Storage, proposal: &Proposal) -> StdResult<ProposalId> {
-    let id = last(storage)?.next();
+pub(crate) fn insert(storage: &mut dyn Storage, proposal: &Proposal) -> StdResult<ProposalId> {
+    let id = last_id(storage)?.next();
     PROPOSALS.save(storage, id.0, proposal);
     Ok(id)
 }
@@ -35,11 +35,11 @@ pub(crate) fn save_record(storage: &mut dyn Storage, id: ProposalId, proposal: &
 }
 
 /// Stores a proposal's next version. The caller must then store the new content.
-pub(crate) fn amend(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
+pub(crate) fn save_new_version(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
     save_record(storage, id, proposal);
     TEXTS.remove(storage, id.0);
     ACTIONS.remove(storage, id.0);
-    save(storage, id, proposal);
+    save_state(storage, id, proposal);
 }
 
 /// Stores a proposal's text and actions.
@@ -57,12 +57,12 @@ pub(crate) fn save_content(
     }
 }
 
-pub(crate) fn last(storage: &dyn Storage) -> StdResult<ProposalId> {
+pub(crate) fn last_id(storage: &dyn Storage) -> StdResult<ProposalId> {
     Ok(ProposalId(PROPOSALS.last_key(storage)?.unwrap_or_default()))
 }
 
 pub(crate) fn load(storage: &dyn Storage, id: ProposalId) -> Result<Proposal, ProposalError> {
-    Ok(with_state(storage, id, load_record(storage, id)?)?)
+    Ok(merge_stored_state(storage, id, load_record(storage, id)?)?)
 }
 
 /// Loads only the fixed record, with an empty tally and no progress.
@@ -75,16 +75,20 @@ pub(crate) fn load_record(
 }
 
 /// Merges the proposal's stored state into its fixed record.
-fn with_state(storage: &dyn Storage, id: ProposalId, mut record: Proposal) -> StdResult<Proposal> {
+fn merge_stored_state(
+    storage: &dyn Storage,
+    id: ProposalId,
+    mut record: Proposal,
+) -> StdResult<Proposal> {
     if let Some(state) = STATES.may_load(storage, id.0)? {
-        state.put_into(&mut record);
+        state.apply_to(&mut record);
     }
     Ok(record)
 }
 
 /// Stores a proposal's changing state.
-pub(crate) fn save(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
-    STATES.save(storage, id.0, &ProposalState::of(proposal));
+pub(crate) fn save_state(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
+    STATES.save(storage, id.0, &ProposalState::from_proposal(proposal));
 }
 
 pub(crate) fn text(storage: &dyn Storage, id: ProposalId) -> StdResult<Option<StoredText>> {
@@ -119,8 +123,8 @@ pub(crate) fn ballots(
     limit: Option<u32>,
 ) -> StdResult<Vec<(SeatId, StoredBallot)>> {
     BALLOTS
-        .under(storage, id.0, after(start_after))
-        .take(page(limit))
+        .range_with_key_prefix(storage, id.0, bound_after(start_after))
+        .take(page_size(limit))
         .collect()
 }
 
@@ -133,7 +137,7 @@ pub(crate) fn mirror_of(
 }
 
 /// Finds a mirror whose vote the parent group may still count, among the latest 100 mirrors of that group's proposals.
-pub(crate) fn uncarried(
+pub(crate) fn mirror_awaiting_roll_up(
     storage: &dyn Storage,
     group: &str,
     now: u64,
@@ -141,7 +145,7 @@ pub(crate) fn uncarried(
     let group = compact(group);
     let mirrors = MIRRORS.prefix(&group);
     let latest = mirrors.range(storage, None, None, Order::Descending);
-    for entry in latest.take(page(Some(u32::MAX))) {
+    for entry in latest.take(page_size(Some(u32::MAX))) {
         let (_, id) = entry?;
         let mirror = load(storage, id)?;
         let waits = mirror.progress.roll_up.is_none() && mirror.progress.ended.is_none();
@@ -195,7 +199,7 @@ pub(crate) fn list(
     limit: Option<u32>,
     newest_first: bool,
 ) -> StdResult<Vec<(ProposalId, Proposal)>> {
-    let edge = after(start_after);
+    let edge = bound_after(start_after);
     let (low, high, order) = if newest_first {
         (None, edge, Order::Descending)
     } else {
@@ -203,7 +207,9 @@ pub(crate) fn list(
     };
     PROPOSALS
         .range(storage, low, high, order)
-        .take(page(limit))
-        .map(|entry| entry.and_then(|(id, record)| Ok((id, with_state(storage, id, record)?))))
+        .take(page_size(limit))
+        .map(|entry| {
+            entry.and_then(|(id, record)| Ok((id, merge_stored_state(storage, id, record)?)))
+        })
         .collect()
 }

@@ -8,9 +8,9 @@ use crate::charter::{ElectorateKind, Procedure, Proposers};
 use crate::error::{ContractError, PermissionError, ProposalError};
 use crate::events::coin_list;
 use crate::msg::{Height, SeatId, Standing};
-use crate::permission::{Caller, not_a_member};
+use crate::permission::{Caller, not_a_member_error};
 use crate::proposals::proposal::{Proposal, StoredOrigin};
-use crate::proposals::status::moment;
+use crate::proposals::status::block_moment;
 use crate::roles::roster::Roster;
 use crate::seats::registry;
 use crate::wallet::compact;
@@ -25,7 +25,7 @@ pub(crate) enum Proposer {
 
 /// Whether any core seat may propose these actions regardless of the charter. This covers rescissions, and changes to
 /// the charter or the seats, so that a charter can't lock the group out.
-pub(crate) fn keeps_open(actions: &[Action]) -> bool {
+pub(crate) fn prevents_lockout(actions: &[Action]) -> bool {
     let open = |action: &Action| {
         matches!(
             action.kind(),
@@ -36,7 +36,7 @@ pub(crate) fn keeps_open(actions: &[Action]) -> bool {
 }
 
 /// Checks that the sender may propose these actions under the procedure, and returns in what capacity.
-pub(crate) fn proposer(
+pub(crate) fn authorise_proposer(
     storage: &dyn Storage,
     env: &Env,
     info: &MessageInfo,
@@ -44,7 +44,7 @@ pub(crate) fn proposer(
     procedure: &Procedure,
     actions: &[Action],
 ) -> Result<Proposer, ContractError> {
-    let found = standing(caller);
+    let found = seat_and_standing_of(caller);
     let core = matches!(found, Some((_, Standing::Core)));
     if let (Proposers::Anybody { deposit }, false) = (&procedure.proposers, core) {
         check_deposit(info, deposit)?;
@@ -56,12 +56,12 @@ pub(crate) fn proposer(
         }
         .into());
     }
-    let (id, standing) = found.ok_or_else(|| not_a_member(info))?;
+    let (id, standing) = found.ok_or_else(|| not_a_member_error(info))?;
     check_may_propose(storage, env, (id, standing), procedure, actions)?;
     Ok(Proposer::Seat(id))
 }
 
-const fn standing(caller: &Caller) -> Option<(SeatId, Standing)> {
+const fn seat_and_standing_of(caller: &Caller) -> Option<(SeatId, Standing)> {
     match caller {
         Caller::Seat(id, seat) => Some((*id, seat.standing())),
         Caller::Anybody => None,
@@ -76,7 +76,7 @@ pub(crate) fn check_may_amend(
     procedure: &Procedure,
     actions: &[Action],
 ) -> Result<(), ContractError> {
-    match (standing(caller), &procedure.proposers) {
+    match (seat_and_standing_of(caller), &procedure.proposers) {
         (_, Proposers::Anybody { .. }) | (None, _) => Ok(()),
         (Some(seat), _) => check_may_propose(storage, env, seat, procedure, actions),
     }
@@ -93,17 +93,17 @@ fn check_may_propose(
     let core = standing == Standing::Core;
     let may = match &procedure.proposers {
         Proposers::CoreSeats | Proposers::Anybody { .. } => core,
-        Proposers::Standing(farthest) => distance(standing) <= distance(*farthest),
+        Proposers::Standing(farthest) => standing_rank(standing) <= standing_rank(*farthest),
         Proposers::Representatives => Roster::load(storage, None)?.is_held_by(id, now),
         Proposers::Role(name) => Roster::load(storage, Some(name))?.is_held_by(id, now),
     };
-    if may || (core && keeps_open(actions)) {
+    if may || (core && prevents_lockout(actions)) {
         return Ok(());
     }
-    Err(refused(id, standing, procedure).into())
+    Err(may_not_propose_error(id, standing, procedure).into())
 }
 
-const fn distance(standing: Standing) -> u8 {
+const fn standing_rank(standing: Standing) -> u8 {
     match standing {
         Standing::Core => 0,
         Standing::Contributor => 1,
@@ -111,7 +111,11 @@ const fn distance(standing: Standing) -> u8 {
     }
 }
 
-fn refused(seat: SeatId, standing: Standing, procedure: &Procedure) -> PermissionError {
+fn may_not_propose_error(
+    seat: SeatId,
+    standing: Standing,
+    procedure: &Procedure,
+) -> PermissionError {
     let only = match &procedure.proposers {
         Proposers::CoreSeats | Proposers::Anybody { .. } => {
             return PermissionError::NotCore {
@@ -154,7 +158,7 @@ pub(crate) fn check_is_proposer(
 ) -> Result<(), ContractError> {
     match &proposal.origin {
         StoredOrigin::Own { seat: proposer, .. } => {
-            let (seat, _) = standing(caller).ok_or_else(|| not_a_member(info))?;
+            let (seat, _) = seat_and_standing_of(caller).ok_or_else(|| not_a_member_error(info))?;
             if seat == *proposer {
                 return Ok(());
             }
@@ -185,7 +189,7 @@ pub(crate) struct Electors {
 
 /// Returns the procedure's electorate as of the start of the block. If group seats should decide on the charter or the
 /// seats but none is left, the core seats decide instead, so that a charter can't lock the group out.
-pub(crate) fn electors(
+pub(crate) fn procedure_electors(
     storage: &dyn Storage,
     env: &Env,
     procedure: &Procedure,
@@ -199,11 +203,11 @@ pub(crate) fn electors(
     };
     if let Some(role) = office {
         let roster = Roster::load(storage, role)?;
-        return holders(&procedure.electorate, &roster, env);
+        return office_electors(&procedure.electorate, &roster, env);
     }
     let totals = registry::totals_at(storage, height)?;
     let mut kind = procedure.electorate.clone();
-    if totals.electorate(&kind).seats == 0 && keeps_open(actions) {
+    if totals.electorate(&kind).seats == 0 && prevents_lockout(actions) {
         kind = ElectorateKind::CoreSeats;
     }
     let all = totals.electorate(&kind);
@@ -218,13 +222,13 @@ pub(crate) fn electors(
     })
 }
 
-pub(super) fn holders(
+pub(super) fn office_electors(
     kind: &ElectorateKind,
     roster: &Roster,
     env: &Env,
 ) -> Result<Electors, ContractError> {
     let height = Height(env.block.height);
-    let voters = roster.at_block_start(moment(env));
+    let voters = roster.holders_at_block_start(block_moment(env));
     if voters.is_empty() {
         return Err(ProposalError::EmptyOffice {
             height,

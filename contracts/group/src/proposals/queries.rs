@@ -6,22 +6,22 @@ use folkmoot_rules::{BallotOptions, Later, Outcome, Phase};
 use crate::ballots::vote::OpenProposal;
 use crate::charter::LaterStage;
 use crate::error::{ContractError, ProposalError};
-use crate::joint_voting::ask_results::{Ask, Asks};
+use crate::joint_voting::ask_results::{AskResult, AskResults};
 use crate::limits::MAX_PAGE;
 use crate::msg::{
     AskState, AskView, BallotView, CarriedSeat, ConsentView, ContentView, Origin, ProposalId,
     ProposalView, Receipt, RollUpView, SeatId, SeatVoteView, StageView, TextView, WeightView,
 };
 use crate::proposals::proposal::{Proposal, StoredBallot, StoredOrigin, StoredText};
-use crate::proposals::status::{assess, taken_back};
+use crate::proposals::status::{assess, ended_before_decision};
 use crate::proposals::{proposal_store, voting_start};
 use crate::seats::registry;
-use crate::storage::{page, walk};
+use crate::storage::{collect_filtered_page, page_size};
 use crate::wallet::written;
 
 pub(crate) fn view(deps: Deps, env: &Env, id: ProposalId) -> Result<ProposalView, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
-    describe(deps, env, id, proposal)
+    proposal_view(deps, env, id, proposal)
 }
 
 pub(crate) fn list(
@@ -33,17 +33,17 @@ pub(crate) fn list(
 ) -> Result<Vec<ProposalView>, ContractError> {
     proposal_store::list(deps.storage, start_after, limit, newest_first)?
         .into_iter()
-        .map(|(id, proposal)| describe(deps, env, id, proposal))
+        .map(|(id, proposal)| proposal_view(deps, env, id, proposal))
         .collect()
 }
 
-fn describe(
+fn proposal_view(
     deps: Deps,
     env: &Env,
     id: ProposalId,
     mut proposal: Proposal,
 ) -> Result<ProposalView, ContractError> {
-    voting_start::forecast(deps.storage, env, id, &mut proposal)?;
+    voting_start::apply_current_settings(deps.storage, env, id, &mut proposal)?;
     let now = assess(deps.storage, env, &proposal)?;
     let roll_up = roll_up_view(&proposal);
     let of_consent = proposal.ballot_options != BallotOptions::Vote;
@@ -51,14 +51,14 @@ fn describe(
         phase: now.phase,
         may_resolve: now.may_resolve,
     });
-    let ballot_options = proposal.options(now.phase);
-    let delay = now.terms.delay();
-    let stages = stages(now.terms.stages, &now.facts.later, &now.begun);
+    let ballot_options = proposal.ballot_options_in(now.phase);
+    let delay = now.terms.total_delay();
+    let stages = stage_views(now.terms.stages, &now.facts.later, &now.begun);
     Ok(ProposalView {
         proposal: id,
         version: proposal.version,
         content_hash: proposal.content_hash.into(),
-        origin: origin(deps.api, proposal.origin)?,
+        origin: origin_view(deps.api, proposal.origin)?,
         procedure: now.terms.name,
         early_finish: now.terms.round.early_finish,
         rule: now.rule,
@@ -95,7 +95,7 @@ fn describe(
 }
 
 /// Describes the stages after the deciding round, with their progress.
-fn stages(stages: Vec<LaterStage>, facts: &[Later], begun: &[u64]) -> Vec<StageView> {
+fn stage_views(stages: Vec<LaterStage>, facts: &[Later], begun: &[u64]) -> Vec<StageView> {
     let mut begun = begun.iter().copied();
     let view = |(stage, facts): (LaterStage, &Later)| {
         let begun = begun.next();
@@ -119,7 +119,7 @@ fn stages(stages: Vec<LaterStage>, facts: &[Later], begun: &[u64]) -> Vec<StageV
     stages.into_iter().zip(facts).map(view).collect()
 }
 
-fn origin(api: &dyn Api, stored: StoredOrigin) -> StdResult<Origin> {
+fn origin_view(api: &dyn Api, stored: StoredOrigin) -> StdResult<Origin> {
     Ok(match stored {
         StoredOrigin::Own { seat, .. } => Origin::Own { seat },
         StoredOrigin::Outside { by, .. } => Origin::Outside {
@@ -191,7 +191,7 @@ pub(crate) fn ballot(
     id: ProposalId,
     seat: SeatId,
 ) -> Result<Option<BallotView>, ContractError> {
-    let turn = turn(deps, env, id)?;
+    let turn = current_round_number(deps, env, id)?;
     let found = proposal_store::ballot(deps.storage, id, seat)?;
     found
         .map(|ballot| ballot_view(deps.api, seat, ballot, turn))
@@ -199,11 +199,11 @@ pub(crate) fn ballot(
 }
 
 /// Returns the number of the round whose ballots currently count.
-fn turn(deps: Deps, env: &Env, id: ProposalId) -> Result<u32, ContractError> {
+fn current_round_number(deps: Deps, env: &Env, id: ProposalId) -> Result<u32, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
     Ok(match proposal.ballot_options {
-        BallotOptions::Vote => proposal.turn(Phase::Deciding),
-        _ => proposal.turn(assess(deps.storage, env, &proposal)?.phase),
+        BallotOptions::Vote => proposal.round_number(Phase::Deciding),
+        _ => proposal.round_number(assess(deps.storage, env, &proposal)?.phase),
     })
 }
 
@@ -214,7 +214,7 @@ pub(crate) fn ballots(
     start_after: Option<SeatId>,
     limit: Option<u32>,
 ) -> Result<Vec<BallotView>, ContractError> {
-    let turn = turn(deps, env, id)?;
+    let turn = current_round_number(deps, env, id)?;
     let found = proposal_store::ballots(deps.storage, id, start_after, limit)?;
     found
         .into_iter()
@@ -256,12 +256,12 @@ pub(crate) fn weight(
     id: ProposalId,
     seat: SeatId,
 ) -> Result<WeightView, ContractError> {
-    let proposal = voting_start::current(deps.storage, env, id)?;
+    let proposal = voting_start::load_for_voting(deps.storage, env, id)?;
     let holder = registry::load(deps.storage, seat)?;
     let weight = proposal.weight_of(deps.storage, seat, &holder)?;
     let carries = match holder.is_delegate() && weight > 0 {
-        true => OpenProposal::open(deps.storage, env, id)
-            .and_then(|open| open.spoken_for(deps.storage, seat))
+        true => OpenProposal::load(deps.storage, env, id)
+            .and_then(|open| open.delegated_seats(deps.storage, seat))
             .unwrap_or_default(),
         false => Vec::new(),
     };
@@ -290,8 +290,8 @@ pub(crate) fn seat_votes(
         }
         .into());
     }
-    let proposal = voting_start::current(deps.storage, env, id)?;
-    let turn = turn(deps, env, id)?;
+    let proposal = voting_start::load_for_voting(deps.storage, env, id)?;
+    let turn = current_round_number(deps, env, id)?;
     let mut votes = Vec::new();
     for &seat in seats {
         let holder = registry::load(deps.storage, seat)?;
@@ -316,9 +316,9 @@ pub(crate) fn asks(
     let proposal = proposal_store::load(deps.storage, id)?;
     let now = assess(deps.storage, env, &proposal)?;
     let over = env.block.time.seconds() >= now.ask_until;
-    let asks = Asks::load(deps.storage, id, proposal.turn(now.phase))?;
-    let wanted = page(limit);
-    walk(
+    let asks = AskResults::load(deps.storage, id, proposal.round_number(now.phase))?;
+    let wanted = page_size(limit);
+    collect_filtered_page(
         start_after,
         wanted,
         |behind| Ok(registry::group_seats(deps.storage, behind, wanted)?),
@@ -327,21 +327,21 @@ pub(crate) fn asks(
             Ok(votes.then(|| AskView {
                 seat: seat_id,
                 group: seat.keys().concat(),
-                state: ask_state(asks.of(seat_id), over),
+                state: ask_state(asks.result_for(seat_id), over),
             }))
         },
     )
 }
 
-fn ask_state(stored: Option<&Ask>, over: bool) -> AskState {
+fn ask_state(stored: Option<&AskResult>, over: bool) -> AskState {
     match (stored, over) {
-        (Some(Ask::Asked { at }), _) => AskState::Asked { at: *at },
+        (Some(AskResult::Asked { at }), _) => AskState::Asked { at: *at },
         (None, false) => AskState::Waiting {},
         (None, true) => AskState::NotAsked { reason: None },
-        (Some(Ask::Failed { reason }), false) => AskState::Failed {
+        (Some(AskResult::Failed { reason }), false) => AskState::Failed {
             reason: reason.clone(),
         },
-        (Some(Ask::Failed { reason }), true) => AskState::NotAsked {
+        (Some(AskResult::Failed { reason }), true) => AskState::NotAsked {
             reason: Some(reason.clone()),
         },
     }
@@ -362,7 +362,7 @@ pub(crate) fn mirror_of(
 pub(crate) fn receipt(deps: Deps, env: &Env, id: ProposalId) -> Result<Receipt, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
     let now = assess(deps.storage, env, &proposal)?;
-    if taken_back(&proposal) {
+    if ended_before_decision(&proposal) {
         return Err(ProposalError::NeverDecided {
             proposal: id,
             status: now.status.as_str(),

@@ -13,7 +13,7 @@ use crate::seats::{delegations, registry};
 
 /// Returns the member whom a proposal is about. It must have only one action, or a proposer could take the vote from an
 /// opponent on any matter. A change of holder also admits a voter, so it concerns everybody.
-const fn subject(actions: &[Action]) -> Option<SeatId> {
+const fn member_concerned(actions: &[Action]) -> Option<SeatId> {
     match actions {
         [
             Action::RemoveSeat { seat }
@@ -33,7 +33,7 @@ pub(super) fn recuse(
     proposal: &mut Proposal,
     actions: &[Action],
 ) -> Result<Option<SeatId>, ContractError> {
-    let Some(id) = subject(actions) else {
+    let Some(id) = member_concerned(actions) else {
         return Ok(None);
     };
     let seat = registry::load(storage, id)?;
@@ -56,7 +56,7 @@ pub(super) fn recuse(
 }
 
 /// Ends a recusal if members have delegated to its subject since the notice. `at` is when voting starts, in Unix seconds.
-pub(super) fn lift_for_proxies(
+pub(super) fn lift_if_subject_holds_proxies(
     storage: &dyn Storage,
     at: u64,
     proposal: &mut Proposal,
@@ -79,7 +79,7 @@ pub(super) fn lift_for_proxies(
 /// Tightens the rule while a proposal would pass only because of a recusal: it then needs a Yes from more than half of
 /// all voters, counting the recused one. Always requiring that would stop a large group with a low turnout.
 #[inline(never)]
-pub(super) fn tighten(round: &mut Round, proposal: &Proposal) {
+pub(super) fn tighten_rule_if_recusal_is_decisive(round: &mut Round, proposal: &Proposal) {
     let is_recused = matches!(&proposal.formalities, Some(found) if found.recused.is_some());
     let progress = &proposal.progress;
     let has_passed = progress.ended == Some(Ended::Executed)

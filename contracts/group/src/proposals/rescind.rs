@@ -37,7 +37,7 @@ pub(crate) fn check_rescindable(
         | Status::Referred { .. }
         | Status::ExecutionFailed => Ok(Target::Decision),
         Status::Open | Status::Resolving { .. }
-            if is_in_time && records::motion(storage, id)?.is_some() =>
+            if is_in_time && records::load_motion(storage, id)?.is_some() =>
         {
             match is_recall_or_election(&proposal_store::actions(storage, id)?) {
                 true => Err(BylawsError::Unrescindable.into()),
@@ -66,11 +66,11 @@ pub(crate) fn rescind(
             at: env.block.time.seconds(),
             outcome: outcome(&vote.rule, target.electorate(), &vote.tally),
         };
-        target.decide(moved, Height(env.block.height), false);
-        response = schedule::end_amendments(deps.storage, env, response, id)?;
+        target.record_outcome(moved, Height(env.block.height), false);
+        response = schedule::withdraw_amendments(deps.storage, env, response, id)?;
     }
     target.end(Ended::Rescinded, Height(env.block.height));
-    proposal_store::save(deps.storage, id, &target);
+    proposal_store::save_state(deps.storage, id, &target);
     let response = response.add_event(Event::ProposalRescinded { proposal: id });
-    outgoing_requests::take_back(deps.storage, response, id, &target)
+    outgoing_requests::notify_rescinded(deps.storage, response, id, &target)
 }

@@ -9,12 +9,12 @@ use crate::error::ContractError;
 use crate::events::Event;
 use crate::lifecycle::group::Group;
 use crate::msg::ProposalId;
-use crate::proposals::content::hash;
+use crate::proposals::content::hash_content;
 use crate::proposals::motions::records;
 use crate::proposals::proposal::Proposal;
 use crate::proposals::proposal_store;
 use crate::proposals::special::applied;
-use crate::proposals::status::terms;
+use crate::proposals::status::load_terms;
 
 /// Repeats an election for its remaining places. The run-off has the same voters, rules and periods, but no
 /// notice. It inherits `opened_height`, which fixes the electorate. A secret run-off uses the current tellers, and
@@ -34,8 +34,8 @@ pub(crate) fn open(
         Method::ScottishStv => Method::ScottishStv,
     };
     // The meeting is over, so the run-off of a motion gets the procedure's whole period.
-    let least_period = match records::motion(storage, tied)? {
-        Some(_) => terms(storage, &proposal)?.round.period.0,
+    let least_period = match records::load_motion(storage, tied)? {
+        Some(_) => load_terms(storage, &proposal)?.round.period.0,
         None => 0,
     };
     if let Some(formalities) = &mut proposal.formalities {
@@ -44,7 +44,7 @@ pub(crate) fn open(
             let is_same_box = matches!(&state.bylaws, Some(bylaws) if bylaws.ballot_box == formalities.ballot_box);
             let has_key =
                 formalities.tellers == Some(state.appointed_by) || (is_same_box && state.key_ready);
-            if !has_key || !secrecy::has_tellers(storage, &state)? {
+            if !has_key || !secrecy::has_enough_tellers(storage, &state)? {
                 return Ok(response);
             }
             formalities.tellers = Some(state.appointed_by);
@@ -64,12 +64,12 @@ pub(crate) fn open(
         return Ok(response);
     }
     let actions = vec![Action::Elect(election)];
-    proposal.content_hash = hash(1, &proposal.title, None, &actions)?;
+    proposal.content_hash = hash_content(1, &proposal.title, None, &actions)?;
     proposal.opened_at = now;
     // This stores only the fixed record, so the run-off starts without a tally or progress.
-    let id = proposal_store::open(storage, &proposal)?;
+    let id = proposal_store::insert(storage, &proposal)?;
     proposal_store::save_content(storage, id, None, &actions);
-    applied::note_subjects(storage, env, id, &proposal, &actions)?;
+    applied::track_affected_seats_and_roles(storage, env, id, &proposal, &actions)?;
     Ok(response.add_event(Event::ProposalOpened {
         proposal: id,
         seat: proposal.proposer(),

@@ -7,7 +7,7 @@ use cosmwasm_std::{Deps, Env, Response, Storage};
 
 use crate::action::Action;
 use crate::error::{ContractError, VentureError};
-use crate::joint_voting::fan_out::question;
+use crate::joint_voting::fan_out::open_mirror_msg;
 use crate::joint_voting::silence::is_silent;
 use crate::msg::{ProposalId, SeatId};
 use crate::proposals::proposal::Proposal;
@@ -28,7 +28,7 @@ impl Proposal {
 
 /// Takes the silent seats out of a new proposal's electorate, unless it has any other action. One voter always stays.
 #[inline(never)]
-pub(super) fn exclude(
+pub(super) fn exclude_silent_seats_from_electorate(
     deps: Deps,
     env: &Env,
     proposal: &mut Proposal,
@@ -60,7 +60,7 @@ pub(super) fn exclude(
 
 /// Opens a mirror in each excluded group. They have no weight, so the fan-out asks them only if this fails.
 #[inline(never)]
-pub(super) fn ask(
+pub(super) fn open_mirrors_in_silent_groups(
     storage: &dyn Storage,
     env: &Env,
     mut response: Response,
@@ -70,14 +70,14 @@ pub(super) fn ask(
     for &seat in proposal.silent_seats() {
         let now = assess(storage, env, proposal)?;
         let holder = registry::load(storage, seat)?;
-        response = response.add_submessage(question(id, proposal, &now, (seat, &holder))?);
+        response = response.add_submessage(open_mirror_msg(id, proposal, &now, (seat, &holder))?);
     }
     Ok(response)
 }
 
 /// Checks, before execution, that every excluded group is still silent.
 #[inline(never)]
-pub(super) fn check(
+pub(super) fn check_groups_are_still_silent(
     deps: Deps,
     env: &Env,
     id: ProposalId,

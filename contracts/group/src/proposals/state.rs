@@ -13,14 +13,14 @@ pub(crate) struct ProposalState(
     [u128; 4],
     [u128; 4],
     Progress,
-    #[serde(default)] Option<Box<OfConsent>>,
+    #[serde(default)] Option<Box<RareState>>,
 );
 
 /// The rarely used state, in order: stand-asides and blocks (each by weight and seats), whether the proposer voted yes,
 /// the number of blocks by affected seats, the progress after blocks, and the fallback round. The last field holds any
 /// delegated votes, by weight and seats, for the deciding round and then the fallback round.
 #[derive(Encode, Decode, Default, PartialEq, Eq)]
-struct OfConsent(
+struct RareState(
     [u128; 2],
     [u128; 2],
     bool,
@@ -33,7 +33,7 @@ struct OfConsent(
 impl ProposalState {
     // Not inlined into callers, because the chain rejects functions with more than 100 local variables.
     #[inline(never)]
-    pub(crate) fn of(proposal: &Proposal) -> Self {
+    pub(crate) fn from_proposal(proposal: &Proposal) -> Self {
         let Tally {
             weight,
             seats,
@@ -42,34 +42,39 @@ impl ProposalState {
             carried,
         } = proposal.tally;
         let FallbackRound { tally, asked } = *proposal.contested.fallback;
-        let fallback = (tally != Tally::default() || asked != Electorate::default())
-            .then(|| (parts(tally.weight), parts(tally.seats), asked));
-        let consent = OfConsent(
+        let fallback = (tally != Tally::default() || asked != Electorate::default()).then(|| {
+            (
+                encode_counts(tally.weight),
+                encode_counts(tally.seats),
+                asked,
+            )
+        });
+        let consent = RareState(
             [weight.stand_aside, seats.stand_aside],
             [weight.block, seats.block],
             proposer_yes,
             concerned_objections,
             proposal.contested.clone(),
             fallback,
-            carried_parts(carried, tally.carried),
+            encode_delegated_votes(carried, tally.carried),
         );
         Self(
-            parts(weight),
-            parts(seats),
+            encode_counts(weight),
+            encode_counts(seats),
             proposal.progress.clone(),
-            (consent != OfConsent::default()).then(|| Box::new(consent)),
+            (consent != RareState::default()).then(|| Box::new(consent)),
         )
     }
 
     #[inline(never)]
-    pub(crate) fn put_into(self, proposal: &mut Proposal) {
+    pub(crate) fn apply_to(self, proposal: &mut Proposal) {
         let mut tally = Tally {
-            weight: measure(self.0),
-            seats: measure(self.1),
+            weight: decode_counts(self.0),
+            seats: decode_counts(self.1),
             ..Tally::default()
         };
         if let Some(consent) = self.3 {
-            let OfConsent(
+            let RareState(
                 aside,
                 block,
                 proposer_yes,
@@ -84,13 +89,13 @@ impl ProposalState {
             tally.concerned_objections = concerned_objections;
             proposal.contested = after;
             let mut carried = carried.into_iter();
-            tally.carried = carried_of(&mut carried);
+            tally.carried = decode_delegated_votes(&mut carried);
             if let Some((weight, seats, asked)) = fallback {
                 *proposal.contested.fallback = FallbackRound {
                     tally: Tally {
-                        weight: measure(weight),
-                        seats: measure(seats),
-                        carried: carried_of(&mut carried),
+                        weight: decode_counts(weight),
+                        seats: decode_counts(seats),
+                        carried: decode_delegated_votes(&mut carried),
                         ..Tally::default()
                     },
                     asked,
@@ -104,22 +109,22 @@ impl ProposalState {
 
 /// Encodes the delegated votes of the deciding round and the fallback round. Empty if there are none.
 #[inline(never)]
-fn carried_parts(now: Carried, later: Carried) -> Vec<[u128; 4]> {
+fn encode_delegated_votes(now: Carried, later: Carried) -> Vec<[u128; 4]> {
     if now.is_nothing() && later.is_nothing() {
         return Vec::new();
     }
     vec![
-        parts(now.weight),
-        parts(now.seats),
-        parts(later.weight),
-        parts(later.seats),
+        encode_counts(now.weight),
+        encode_counts(now.seats),
+        encode_counts(later.weight),
+        encode_counts(later.seats),
     ]
 }
 
 /// Decodes the delegated votes of the next round.
 #[inline(never)]
-fn carried_of(stored: &mut impl Iterator<Item = [u128; 4]>) -> Carried {
-    let mut next = || stored.next().map(measure).unwrap_or_default();
+fn decode_delegated_votes(stored: &mut impl Iterator<Item = [u128; 4]>) -> Carried {
+    let mut next = || stored.next().map(decode_counts).unwrap_or_default();
     Carried {
         weight: next(),
         seats: next(),
@@ -127,11 +132,11 @@ fn carried_of(stored: &mut impl Iterator<Item = [u128; 4]>) -> Carried {
 }
 
 /// Encodes the four counts that a threshold rule uses.
-const fn parts(measure: Measure) -> [u128; 4] {
+const fn encode_counts(measure: Measure) -> [u128; 4] {
     [measure.yes, measure.no, measure.abstain, measure.not_cast]
 }
 
-fn measure([yes, no, abstain, not_cast]: [u128; 4]) -> Measure {
+fn decode_counts([yes, no, abstain, not_cast]: [u128; 4]) -> Measure {
     Measure {
         yes,
         no,

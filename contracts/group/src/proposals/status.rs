@@ -8,7 +8,7 @@ use folkmoot_rules::{
     ask_deadline,
 };
 
-use crate::charter::charter_store::charter_of;
+use crate::charter::charter_store::charter_with_current_accounts_and_sunset;
 use crate::charter::{Charter, Delegating, LaterStage, Refer, Round, UPSTREAM};
 use crate::error::{ContractError, ProposalError};
 use crate::msg::{Height, ProposalId};
@@ -40,7 +40,7 @@ pub struct Terms {
 
 impl Terms {
     /// Replaces the vote with a special rule's. Blocks go to an oversight group only if that vote says so.
-    fn follow(&mut self, applied: &AppliedRule) {
+    fn apply_special_rule(&mut self, applied: &AppliedRule) {
         self.round = applied.round.clone();
         drop_unused_escalation(&mut self.stages, &self.round);
         if applied.office.is_some() {
@@ -50,7 +50,11 @@ impl Terms {
 
     /// Combines a review stage with its progress. A decision lapses if the house isn't asked in time: within the asking
     /// period if the house must approve, and within the execution window if it only gets a notice.
-    pub(crate) fn review(&self, refer: &Refer, facts: Option<&ReviewFacts>) -> Review {
+    pub(crate) fn review_with_progress(
+        &self,
+        refer: &Refer,
+        facts: Option<&ReviewFacts>,
+    ) -> Review {
         let facts = facts.copied().unwrap_or_default();
         Review {
             mode: refer.mode,
@@ -67,7 +71,7 @@ impl Terms {
     }
 
     /// Returns the total duration of the delay stages.
-    pub(crate) fn delay(&self) -> Seconds {
+    pub(crate) fn total_delay(&self) -> Seconds {
         let delays = self.stages.iter().map(|stage| match stage {
             LaterStage::Delay { duration } => *duration,
             LaterStage::Refer(_) => Seconds::ZERO,
@@ -124,7 +128,7 @@ pub struct Assessment {
 
 impl Assessment {
     /// Fails unless the proposal is open.
-    pub(crate) const fn must_be_open(&self, id: ProposalId) -> Result<(), ProposalError> {
+    pub(crate) const fn check_open(&self, id: ProposalId) -> Result<(), ProposalError> {
         match self.status {
             Status::Open => Ok(()),
             status => Err(ProposalError::NotOpen {
@@ -136,13 +140,17 @@ impl Assessment {
 }
 
 /// Reads the rules of a proposal from the charter that it opened under.
-pub(crate) fn terms(storage: &dyn Storage, proposal: &Proposal) -> Result<Terms, ContractError> {
-    let (opened_under, group_accounts, sunset) = charter_of(storage, proposal.charter)?;
-    terms_under(&opened_under, group_accounts, sunset, proposal)
+pub(crate) fn load_terms(
+    storage: &dyn Storage,
+    proposal: &Proposal,
+) -> Result<Terms, ContractError> {
+    let (opened_under, group_accounts, sunset) =
+        charter_with_current_accounts_and_sunset(storage, proposal.charter)?;
+    terms_under_charter(&opened_under, group_accounts, sunset, proposal)
 }
 
-/// Like [`terms`], with the charter already loaded. `group_accounts` and `sunset` are those of the current charter.
-pub(super) fn terms_under(
+/// Like [`load_terms`], with the charter already loaded. `group_accounts` and `sunset` are those of the current charter.
+pub(super) fn terms_under_charter(
     opened_under: &Charter,
     group_accounts: Vec<String>,
     sunset: Option<u64>,
@@ -153,7 +161,7 @@ pub(super) fn terms_under(
     let execution_window = spec.execution_window;
     let procedure = match &proposal.origin {
         StoredOrigin::Own { procedure, .. } | StoredOrigin::Outside { procedure, .. } => {
-            Some(opened_under.combined(*procedure, &proposal.combined_with)?)
+            Some(opened_under.combined_procedure(*procedure, &proposal.combined_with)?)
         }
         StoredOrigin::Mirror { .. } | StoredOrigin::Review { .. } => None,
     };
@@ -162,7 +170,7 @@ pub(super) fn terms_under(
             name: procedure.name.clone(),
             round: match proposal.parties.as_slice() {
                 [] => round,
-                _ => between_parties(opened_under.last_procedure()?.1),
+                _ => unanimous_round_for_parties(opened_under.last_procedure()?.1),
             },
             stages: proposal.path.clone().unwrap_or_else(|| procedure.later()),
             execution_window,
@@ -188,20 +196,20 @@ pub(super) fn terms_under(
         },
     };
     if let Some(applied) = &proposal.special {
-        terms.follow(applied);
+        terms.apply_special_rule(applied);
     }
-    terms.round.early_finish &= !proposal.uses_box() && proposal.silent_seats().is_empty();
+    terms.round.early_finish &= !proposal.uses_ballot_box() && proposal.silent_seats().is_empty();
     if proposal.is_mirror() {
         let granted = Seconds(proposal.deadline.saturating_sub(proposal.opened_at));
         terms.round.period = terms.round.period.max(granted);
     }
-    amendment_round::adapt(&mut terms.round, proposal);
-    recusal::tighten(&mut terms.round, proposal);
+    amendment_round::adapt_round_for_amendment(&mut terms.round, proposal);
+    recusal::tighten_rule_if_recusal_is_decisive(&mut terms.round, proposal);
     Ok(terms)
 }
 
 /// Returns the round for a proposal between parties: every party must vote yes, within the last procedure's period.
-fn between_parties(last: &Round) -> Round {
+fn unanimous_round_for_parties(last: &Round) -> Round {
     Round {
         early_finish: last.early_finish,
         revoting: last.revoting,
@@ -215,17 +223,17 @@ pub(crate) fn assess(
     env: &Env,
     proposal: &Proposal,
 ) -> Result<Assessment, ContractError> {
-    judge(terms(storage, proposal)?, env, proposal)
+    assess_with_terms(load_terms(storage, proposal)?, env, proposal)
 }
 
 /// Computes a proposal's current status under terms that are already loaded.
-pub(crate) fn judge(
+pub(crate) fn assess_with_terms(
     terms: Terms,
     env: &Env,
     proposal: &Proposal,
 ) -> Result<Assessment, ContractError> {
     let now = env.block.time.seconds();
-    let (rounds, asking) = rounds(&terms, proposal, now)?;
+    let (rounds, asking) = collect_round_facts(&terms, proposal, now)?;
     let Judged {
         stand,
         course,
@@ -234,8 +242,8 @@ pub(crate) fn judge(
         &rounds,
         terms.round.early_finish,
         terms.translation.as_ref(),
-        facts(proposal, &terms),
-        moment(env),
+        collect_stage_facts(proposal, &terms),
+        block_moment(env),
     );
     let Stand {
         phase,
@@ -268,7 +276,7 @@ pub(crate) fn judge(
 }
 
 /// Returns the current block's time and height.
-pub(crate) fn moment(env: &Env) -> Moment {
+pub(crate) fn block_moment(env: &Env) -> Moment {
     Moment {
         at: env.block.time.seconds(),
         height: Height(env.block.height),
@@ -276,14 +284,18 @@ pub(crate) fn moment(env: &Env) -> Moment {
 }
 
 /// The deadlines for asking group seats in the deciding round and the fallback round, in Unix seconds.
-struct Asking {
+struct FanOutDeadlines {
     version: u64,
     fallback: u64,
 }
 
 /// Collects the facts that determine the rounds. Group seats that were not asked in time count as not cast, unless the
 /// proposal was decided before that deadline.
-fn rounds(terms: &Terms, proposal: &Proposal, now: u64) -> Result<(Rounds, Asking), ContractError> {
+fn collect_round_facts(
+    terms: &Terms,
+    proposal: &Proposal,
+    now: u64,
+) -> Result<(Rounds, FanOutDeadlines), ContractError> {
     let at = proposal.progress.moved.map_or(now, |moved| moved.at);
     let after = &proposal.contested;
     let Round {
@@ -291,7 +303,7 @@ fn rounds(terms: &Terms, proposal: &Proposal, now: u64) -> Result<(Rounds, Askin
     } = terms.round;
     let closed = after.closed_at.unwrap_or(proposal.deadline);
     let fallback_begins = resolving.map_or(closed, |resolving| resolving.period.after(closed));
-    let asking = Asking {
+    let asking = FanOutDeadlines {
         version: ask_deadline(proposal.opened_at, terms.relay_buffer),
         fallback: ask_deadline(fallback_begins, terms.relay_buffer),
     };
@@ -315,10 +327,10 @@ fn rounds(terms: &Terms, proposal: &Proposal, now: u64) -> Result<(Rounds, Askin
     Ok((rounds, asking))
 }
 
-fn facts(proposal: &Proposal, terms: &Terms) -> Facts {
+fn collect_stage_facts(proposal: &Proposal, terms: &Terms) -> Facts {
     Facts {
         deadline: proposal.deadline,
-        later: later(proposal, terms),
+        later: later_stages(proposal, terms),
         execution_window: terms.execution_window,
         moved: proposal.progress.moved,
         ended: proposal.progress.ended,
@@ -329,23 +341,23 @@ fn facts(proposal: &Proposal, terms: &Terms) -> Facts {
 }
 
 /// Returns the stages after the deciding round, with the progress of each review.
-fn later(proposal: &Proposal, terms: &Terms) -> Vec<Later> {
+fn later_stages(proposal: &Proposal, terms: &Terms) -> Vec<Later> {
     let mut courses = proposal.progress.reviews.iter();
     let stages = terms.stages.iter().map(|stage| match stage {
         LaterStage::Delay { duration } => Later::Delay(*duration),
-        LaterStage::Refer(refer) => Later::Refer(terms.review(refer, courses.next())),
+        LaterStage::Refer(refer) => Later::Refer(terms.review_with_progress(refer, courses.next())),
     });
     stages.collect()
 }
 
 /// Whether the proposal ended before anything was decided.
-pub(crate) fn taken_back(proposal: &Proposal) -> bool {
+pub(crate) fn ended_before_decision(proposal: &Proposal) -> bool {
     let ended = proposal.progress.ended;
     ended.is_some_and(Ended::is_taken_back)
 }
 
-/// Works out the phase for ballots when the record alone [doesn't determine it](Proposal::known_phase).
-pub(crate) fn later_phase(
+/// Works out the phase for ballots when the record alone [doesn't determine it](Proposal::phase_from_record_alone).
+pub(crate) fn assess_ballot_phase(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,

@@ -3,15 +3,15 @@
 use cosmwasm_std::{Env, Storage};
 use folkmoot_rules::{Ended, Outcome};
 
-use crate::charter::charter_store::{charter_version, replaced};
+use crate::charter::charter_store::{charter_version, load_replaced_version};
 use crate::error::ContractError;
 use crate::msg::ProposalId;
 use crate::proposals::proposal::Proposal;
 use crate::proposals::proposal_store;
-use crate::proposals::status::{judge, terms_under};
+use crate::proposals::status::{assess_with_terms, terms_under_charter};
 
 /// Returns the unfinished proposals with actions among the latest 100, newest first, each with its outcome so far.
-pub(crate) fn unfinished(
+pub(crate) fn unfinished_proposals(
     storage: &dyn Storage,
     env: &Env,
 ) -> Result<Vec<(ProposalId, Outcome)>, ContractError> {
@@ -22,7 +22,7 @@ pub(crate) fn unfinished(
     )
 }
 
-/// Like [`unfinished`], for any proposals. Consecutive ones share one copy of their charter, because the wasm never frees
+/// Like [`unfinished_proposals`], for any proposals. Consecutive ones share one copy of their charter, because the wasm never frees
 /// memory.
 pub(crate) fn unfinished_among(
     storage: &dyn Storage,
@@ -37,16 +37,16 @@ pub(crate) fn unfinished_among(
     let mut earlier = in_force.clone();
     let mut found = Vec::new();
     for (id, proposal) in proposals {
-        if !proposal.acts() || proposal.progress.ended.is_some() {
+        if !proposal.has_actions() || proposal.progress.ended.is_some() {
             continue;
         }
         let is_current = proposal.charter == in_force.number;
         if !is_current && proposal.charter != earlier.number {
-            earlier = replaced(storage, proposal.charter)?;
+            earlier = load_replaced_version(storage, proposal.charter)?;
         }
         let version = if is_current { &in_force } else { &earlier };
-        let terms = terms_under(&version.charter, Vec::new(), sunset, &proposal)?;
-        let now = judge(terms, env, &proposal)?;
+        let terms = terms_under_charter(&version.charter, Vec::new(), sunset, &proposal)?;
+        let now = assess_with_terms(terms, env, &proposal)?;
         if !now.status.is_final() {
             found.push((id, now.outcome));
         }

@@ -6,23 +6,26 @@ use folkmoot_wire::Tree;
 
 use crate::action::{Action, ActionError, Bill};
 use crate::bylaws::{elections, secrecy, settings};
-use crate::charter::agreed::{agreed_after, check_version};
+use crate::charter::agreed::{agreed_periods_after_actions, check_version};
 use crate::charter::charter_store::charter_in_force;
 use crate::charter::merging::as_replacement;
 use crate::charter::{AgreedFigures, CharterSpec};
 use crate::checks::{
-    Place, check_concern, check_given, check_lead_time, check_name, check_response_time,
-    check_title, check_weight,
+    ValidationContext, check_concern_text, check_lead_time, check_name, check_response_time,
+    check_submitted_text, check_title, check_weight,
 };
 use crate::error::{ContractError, LinkError, RoleError, SeatError};
 use crate::lifecycle::create_subgroup;
 use crate::links::uplinks;
 use crate::msg::{ProposalSpec, SeatId};
 use crate::optimistic_approval::review_store;
-use crate::proposals::action_checks::{check_together, checked_holder, cycle_end, not_itself};
+use crate::proposals::action_checks::{
+    check_action_may_target_own_group, check_actions_can_be_combined, cycle_end_error,
+    validate_holder,
+};
 use crate::proposals::motions::records;
 use crate::roles::appointments;
-use crate::seats::active::live;
+use crate::seats::active::load_active;
 use crate::seats::{batches, invitations};
 use crate::special_rules::rules_store;
 use crate::treasury::{books, cancelling, ledger};
@@ -36,36 +39,40 @@ pub(crate) fn check_action(
     all: &[Action],
     action: &Action,
 ) -> Result<(), ContractError> {
-    check_merged(deps, env, all, action)?;
-    rules_store::check_change(deps.storage, action).map(drop)
+    check_action_against_state(deps, env, all, action)?;
+    rules_store::check_and_merge_change(deps.storage, action).map(drop)
 }
 
 /// Checks a change to named rules as the replacement that it amounts to, and any other action as it is.
-fn check_merged(
+fn check_action_against_state(
     deps: Deps,
     env: &Env,
     all: &[Action],
     action: &Action,
 ) -> Result<(), ContractError> {
-    let place = Place {
+    let place = ValidationContext {
         api: deps.api,
         now: env.block.time.seconds(),
         own: env.contract.address.as_str(),
     };
     if !(Action::funds_new_subgroup(all) && matches!(action, Action::Contribute { .. })) {
-        check_form(place, action)?;
+        check_action_without_state(place, action)?;
     }
     if let Some(replacement) = as_replacement(deps.storage, action)? {
-        return check_merged(deps, env, all, &replacement);
+        return check_action_against_state(deps, env, all, &replacement);
     }
     match action {
         Action::AmendCharter { version, charter } => {
             let (current, before) = charter_in_force(deps.storage)?;
             check_version(*version, current)?;
-            charter.check(deps.api, &agreed_after(deps.storage, all)?, None)?;
+            charter.check(
+                deps.api,
+                &agreed_periods_after_actions(deps.storage, all)?,
+                None,
+            )?;
             let bylaws = settings::load(deps.storage)?.bylaws;
             let can_vote = |charter: &CharterSpec| {
-                secrecy::check_charter(deps.storage, charter, bylaws.as_ref())
+                secrecy::check_secrecy_under_charter(deps.storage, charter, bylaws.as_ref())
             };
             if !all.iter().any(Action::changes_bylaws) && can_vote(before.spec()).is_ok() {
                 can_vote(charter)?;
@@ -74,32 +81,37 @@ fn check_merged(
         }
         Action::Release { seat, role } => {
             if let Some(role) = role {
-                appointments::check_release(deps.storage, place.now, *seat, role)?;
+                appointments::check_seat_holds_role(deps.storage, place.now, *seat, role)?;
             }
-            check_not_gone(deps.storage, *seat)
+            check_seat_has_not_ended(deps.storage, *seat)
         }
         Action::ChangeSeat { seat, .. }
         | Action::RecoverSeat { seat, .. }
         | Action::SettleRecovery { seat, .. }
         | Action::Appoint { seat, .. }
-        | Action::RemoveSeat { seat } => check_not_gone(deps.storage, *seat),
-        Action::AdoptBylaws(bylaws) => settings::check(deps, bylaws),
+        | Action::RemoveSeat { seat } => check_seat_has_not_ended(deps.storage, *seat),
+        Action::AdoptBylaws(bylaws) => settings::check_bylaws(deps, bylaws),
         Action::AppointTellers(tellers) => settings::check_tellers(deps.storage, tellers),
-        Action::Elect(election) => elections::check(deps.storage, place.now, election),
-        Action::Invite(spec) => Ok(live(deps.storage, spec.inviter).map(drop)?),
+        Action::Elect(election) => elections::check_election(deps.storage, place.now, election),
+        Action::Invite(spec) => Ok(load_active(deps.storage, spec.inviter).map(drop)?),
         Action::CancelInvitations { batch } => batches::load(deps.storage, *batch).map(drop),
         Action::Leave { group }
         | Action::DismissHouse { group }
         | Action::EndReview { group }
-        | Action::AnswerConcern { house: group, .. } => check_link(deps.storage, action, group),
+        | Action::AnswerConcern { house: group, .. } => {
+            check_link_exists(deps.storage, action, group)
+        }
         _ => Ok(()),
     }
 }
 
 /// Runs the checks that don't depend on any group's state. This lets a member group validate an action for its parent
 /// before voting to propose it. Charters are checked elsewhere, where the agreed periods are known.
-fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
-    books::check_action(action)?;
+fn check_action_without_state(
+    place: ValidationContext<'_>,
+    action: &Action,
+) -> Result<(), ContractError> {
+    books::check_books_not_used_as_coins(action)?;
     let address = match action {
         Action::Spend { to, .. } => to,
         Action::Join { group, lead_time } => {
@@ -126,7 +138,7 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         | Action::Veto { group, .. } => group,
         Action::Pledge { group, amount } | Action::TakeStake { group, amount } => {
             if !(amount.amount.is_zero() && matches!(action, Action::Pledge { .. })) {
-                ledger::amount_of(amount)?;
+                ledger::nonzero_amount_of(amount)?;
             }
             group
         }
@@ -137,14 +149,16 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         Action::StartBooks(terms) => return books::check_denom(&terms.denom),
         Action::RequestShares { denom, .. } => return books::check_denom(denom),
         Action::ConfirmEntry(entry) => return books::check_denom(&entry.amount.denom),
-        Action::CancelPayment(cancellation) => return cancelling::check_form(cancellation),
+        Action::CancelPayment(cancellation) => {
+            return cancelling::check_cancellation_without_state(cancellation);
+        }
         Action::AcceptStake(stake) => return books::check_denom(&stake.amount.denom),
         Action::ProposeUpstream { group, proposal } => {
-            check_above(place, group, proposal)?;
+            check_upstream_proposal(place, group, proposal)?;
             group
         }
         Action::AnswerConcern { house, text, .. } => {
-            check_concern(text)?;
+            check_concern_text(text)?;
             house
         }
         Action::Call { contract, msg, .. } => {
@@ -154,7 +168,7 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         Action::AdmitSeat { seat } => {
             check_name("seat's name", &seat.name)?;
             check_weight(seat.weight.unwrap_or(1))?;
-            if let Holder::Group { lead_time, .. } = checked_holder(place, &seat.holder)? {
+            if let Holder::Group { lead_time, .. } = validate_holder(place, &seat.holder)? {
                 check_lead_time(lead_time)?;
             }
             return Ok(());
@@ -173,7 +187,7 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
             }
             // A seat can't be changed to a group seat. The check that loads the seat reports that.
             if let Some(holder) = holder.as_ref().filter(|holder| !holder.is_group()) {
-                checked_holder(place, holder)?;
+                validate_holder(place, holder)?;
             }
             return Ok(());
         }
@@ -194,7 +208,7 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         Action::OpenCycle { denom, ends_at } => {
             check_line("denomination", denom)?;
             if *ends_at <= place.now {
-                return Err(cycle_end(place.now, *ends_at).into());
+                return Err(cycle_end_error(place.now, *ends_at).into());
             }
             return Ok(());
         }
@@ -203,10 +217,12 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
             wallet: Some(wallet),
             ..
         } => return Ok(wallet.clone().checked(place.api).map(drop)?),
-        Action::SetMeetingRules(Some(rules)) => return records::check_rules(rules),
+        Action::SetMeetingRules(Some(rules)) => return records::check_meeting_rules(rules),
         Action::AdoptDocument(document) => return Ok(document.check()?),
-        Action::FoundSubgroup(subgroup) => return create_subgroup::check(place, subgroup),
-        Action::Invite(spec) => return Ok(invitations::check(spec)?),
+        Action::FoundSubgroup(subgroup) => {
+            return create_subgroup::check_subgroup_spec(place, subgroup);
+        }
+        Action::Invite(spec) => return Ok(invitations::check_batch_spec(spec)?),
         Action::Elect(election) => return Ok(check_line("role", &election.role)?),
         Action::AmendCharter { .. }
         | Action::ChangeRules { .. }
@@ -224,27 +240,27 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
     };
     place.api.addr_validate(address)?;
     match address == place.own {
-        true => not_itself(action),
+        true => check_action_may_target_own_group(action),
         false => Ok(()),
     }
 }
 
 /// Validates a proposal that is to be opened in a parent group.
-fn check_above(
-    place: Place<'_>,
+fn check_upstream_proposal(
+    place: ValidationContext<'_>,
     group: &str,
     proposal: &ProposalSpec,
 ) -> Result<(), ContractError> {
     check_title(&proposal.title)?;
-    check_given(&proposal.text)?;
+    check_submitted_text(&proposal.text)?;
     Bill::of(&proposal.actions)?;
-    check_together(&proposal.actions)?;
-    let above = Place {
+    check_actions_can_be_combined(&proposal.actions)?;
+    let above = ValidationContext {
         own: group,
         ..place
     };
     for action in &proposal.actions {
-        check_form(above, action)?;
+        check_action_without_state(above, action)?;
         if let Action::AmendCharter { charter, .. } = action {
             charter.check(above.api, &AgreedFigures::default(), None)?;
             charter.can_begin(above.now, group)?;
@@ -255,20 +271,26 @@ fn check_above(
 
 /// Rejects a seat that has ended, which is permanent. An unknown seat passes, because it may exist by the time of
 /// execution.
-fn check_not_gone(storage: &dyn Storage, seat: SeatId) -> Result<(), ContractError> {
-    match live(storage, seat) {
+fn check_seat_has_not_ended(storage: &dyn Storage, seat: SeatId) -> Result<(), ContractError> {
+    match load_active(storage, seat) {
         Err(SeatError::Unknown { .. }) => Ok(()),
         other => Ok(other.map(drop)?),
     }
 }
 
 /// Checks that the link exists. It does no harm if the other side ends the link before execution.
-fn check_link(storage: &dyn Storage, action: &Action, group: &str) -> Result<(), ContractError> {
+fn check_link_exists(
+    storage: &dyn Storage,
+    action: &Action,
+    group: &str,
+) -> Result<(), ContractError> {
     let is_there = match action {
         Action::Leave { .. } => uplinks::load(storage, group)?.is_some(),
-        Action::DismissHouse { .. } => review_store::house(storage, group)?.is_some(),
-        Action::EndReview { .. } => review_store::reviewed(storage, group)?.is_some(),
-        Action::AnswerConcern { .. } => review_store::agreed_house(storage, group)?.is_some(),
+        Action::DismissHouse { .. } => review_store::load_overseer(storage, group)?.is_some(),
+        Action::EndReview { .. } => review_store::load_reviewed(storage, group)?.is_some(),
+        Action::AnswerConcern { .. } => {
+            review_store::load_agreed_overseer(storage, group)?.is_some()
+        }
         _ => true,
     };
     match is_there {

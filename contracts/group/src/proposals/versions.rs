@@ -22,11 +22,13 @@ pub struct PastVersion {
     pub seats: [u32; 5],
 }
 
-pub(crate) fn keep(storage: &mut dyn Storage, id: ProposalId, version: u32, past: &PastVersion) {
+pub(crate) fn save(storage: &mut dyn Storage, id: ProposalId, version: u32, past: &PastVersion) {
     VERSIONS.save(storage, (id.0, version), past);
 }
 
 /// Returns all earlier versions. Their number is bounded.
 pub(crate) fn all(storage: &dyn Storage, id: ProposalId) -> StdResult<Vec<(u32, PastVersion)>> {
-    VERSIONS.under(storage, id.0, None).collect()
+    VERSIONS
+        .range_with_key_prefix(storage, id.0, None)
+        .collect()
 }

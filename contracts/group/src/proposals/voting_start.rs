@@ -10,44 +10,44 @@ use folkmoot_wire::{Decode, Encode};
 
 use crate::action::{Action, Bill};
 use crate::bylaws::{secrecy, settings};
-use crate::charter::agreed::agreed;
+use crate::charter::agreed::agreed_periods;
 use crate::charter::charter_store::charter_in_force;
 use crate::charter::{ElectorateKind, reviewed_by};
 use crate::error::ContractError;
 use crate::msg::{Height, ProposalId};
 use crate::proposals::motions::adoption;
 use crate::proposals::proposal::Proposal;
-use crate::proposals::status::{moment, terms};
+use crate::proposals::status::{block_moment, load_terms};
 use crate::proposals::{proposal_store, recusal};
 use crate::roles::roster::Roster;
 use crate::table::Table;
 
-const VOTING_DAYS: Table<u64, VotingDay> = Table::new("{");
+const VOTING_DAYS: Table<u64, VotingStart> = Table::new("{");
 /// No proposal has this number. Its entry says when the group was upgraded from a contract without the table.
 const UPGRADE: ProposalId = ProposalId(0);
 
 #[derive(Encode, Decode, Default)]
-struct VotingDay {
+struct VotingStart {
     /// When the first ballot arrived.
     started: Option<Moment>,
     /// Whether the vote is secret only because members demanded it.
     is_secret_on_demand: bool,
 }
 
-fn load(storage: &dyn Storage, id: ProposalId) -> StdResult<VotingDay> {
+fn load(storage: &dyn Storage, id: ProposalId) -> StdResult<VotingStart> {
     Ok(VOTING_DAYS.may_load(storage, id.0)?.unwrap_or_default())
 }
 
-fn note_start(storage: &mut dyn Storage, now: Moment, id: ProposalId) {
-    let day = VotingDay {
+fn record_first_ballot(storage: &mut dyn Storage, now: Moment, id: ProposalId) {
+    let day = VotingStart {
         started: Some(now),
         is_secret_on_demand: false,
     };
     VOTING_DAYS.save(storage, id.0, &day);
 }
 
-pub(super) fn note_demand(storage: &mut dyn Storage, id: ProposalId) {
-    let day = VotingDay {
+pub(super) fn record_secrecy_demand(storage: &mut dyn Storage, id: ProposalId) {
+    let day = VotingStart {
         started: None,
         is_secret_on_demand: true,
     };
@@ -55,9 +55,9 @@ pub(super) fn note_demand(storage: &mut dyn Storage, id: ProposalId) {
 }
 
 /// Votes that are open in the ballot box during an upgrade may have ballots that the group doesn't know about.
-pub(crate) fn note_upgrade(storage: &mut dyn Storage, env: &Env) -> StdResult<()> {
+pub(crate) fn record_contract_upgrade(storage: &mut dyn Storage, env: &Env) -> StdResult<()> {
     if settings::load(storage)?.bylaws.is_some() {
-        note_start(storage, moment(env), UPGRADE);
+        record_first_ballot(storage, block_moment(env), UPGRADE);
     }
     Ok(())
 }
@@ -65,7 +65,7 @@ pub(crate) fn note_upgrade(storage: &mut dyn Storage, env: &Env) -> StdResult<()
 /// If a vote had notice or is a run-off, and has no ballot yet, returns the earliest time for one, in Unix seconds.
 /// This reads no storage for other proposals.
 #[inline(never)]
-pub(super) fn earliest_start(
+pub(super) fn earliest_start_if_waiting(
     storage: &dyn Storage,
     now: u64,
     id: ProposalId,
@@ -77,7 +77,7 @@ pub(super) fn earliest_start(
     let opens_at = formalities.opens_at;
     let is_waiting = (opens_at > proposal.opened_at || formalities.runoff_of.is_some())
         && proposal.tally.seats.present() == 0
-        && proposal.known_phase(now).is_some()
+        && proposal.phase_from_record_alone(now).is_some()
         && load(storage, id)?.started.is_none();
     if is_waiting
         && formalities.uses_box()
@@ -90,13 +90,13 @@ pub(super) fn earliest_start(
 }
 
 /// Returns the moment whose proxies count: those from before its block that hadn't expired at its time.
-pub(crate) fn proxies_as_of(
+pub(crate) fn moment_that_fixes_proxies(
     storage: &dyn Storage,
     now: u64,
     id: ProposalId,
     proposal: &Proposal,
 ) -> StdResult<Moment> {
-    if let Some(at) = earliest_start(storage, now, id, proposal)? {
+    if let Some(at) = earliest_start_if_waiting(storage, now, id, proposal)? {
         let height = Height(u64::MAX);
         return Ok(Moment { at, height });
     }
@@ -113,32 +113,33 @@ pub(crate) fn proxies_as_of(
     })
 }
 
-/// Loads a proposal, and applies the [`forecast`].
+/// Loads a proposal, and applies the [`apply_current_settings`].
 #[inline(never)]
-pub(crate) fn current(
+pub(crate) fn load_for_voting(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
 ) -> Result<Proposal, ContractError> {
     let mut proposal = proposal_store::load(storage, id)?;
-    forecast(storage, env, id, &mut proposal)?;
+    apply_current_settings(storage, env, id, &mut proposal)?;
     Ok(proposal)
 }
 
 /// Gives a waiting proposal the settings that it will be voted on with if nothing else changes.
 #[inline(never)]
-pub(super) fn forecast(
+pub(super) fn apply_current_settings(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
     proposal: &mut Proposal,
 ) -> Result<(), ContractError> {
-    let Some(at) = earliest_start(storage, env.block.time.seconds(), id, proposal)? else {
+    let Some(at) = earliest_start_if_waiting(storage, env.block.time.seconds(), id, proposal)?
+    else {
         return Ok(());
     };
-    update_officers(storage, at, proposal)?;
-    recusal::lift_for_proxies(storage, at, proposal)?;
-    update_secrecy(storage, at, id, proposal)?;
+    update_office_electorate(storage, at, proposal)?;
+    recusal::lift_if_subject_holds_proxies(storage, at, proposal)?;
+    update_tellers_and_secrecy(storage, at, id, proposal)?;
     match (proposal.path.as_deref(), &mut proposal.formalities) {
         // Contract 0.4.1 didn't mark amendments, which all have an empty path.
         (Some([]), Some(formalities))
@@ -151,14 +152,14 @@ pub(super) fn forecast(
             formalities.min_support.get_or_insert(Ratio::LEAST);
             Ok(())
         }
-        _ => add_reviews(storage, id, proposal),
+        _ => add_reviews_of_current_charter(storage, id, proposal),
     }
 }
 
 /// Gives a motion its final wording, before its first ballot is checked against it. Returns whether the vote is
 /// still waiting for that ballot.
 #[inline(never)]
-pub(crate) fn settle_wording(
+pub(crate) fn finalise_wording_before_first_ballot(
     storage: &mut dyn Storage,
     env: &Env,
     response: &mut Response,
@@ -166,32 +167,32 @@ pub(crate) fn settle_wording(
     proposal: &mut Proposal,
 ) -> Result<bool, ContractError> {
     let now = env.block.time.seconds();
-    let start = earliest_start(storage, now, id, proposal)?;
+    let start = earliest_start_if_waiting(storage, now, id, proposal)?;
     if start == Some(now) {
         // The ballot may yet be refused, so the forecast must not be stored with the wording.
         let mut stored = proposal_store::load(storage, id)?;
-        adoption::settle(storage, env, response, id, &mut stored)?;
-        *proposal = current(storage, env, id)?;
+        adoption::finalise_wording(storage, env, response, id, &mut stored)?;
+        *proposal = load_for_voting(storage, env, id)?;
     }
     Ok(start.is_some())
 }
 
-/// Stores the [`current`] proposal if the ballot that is about to be counted is its first.
+/// Stores the [`load_for_voting`] proposal if the ballot that is about to be counted is its first.
 #[inline(never)]
-pub(crate) fn start(
+pub(crate) fn save_if_first_ballot(
     storage: &mut dyn Storage,
     now: Moment,
     id: ProposalId,
     proposal: &Proposal,
 ) -> StdResult<()> {
-    if earliest_start(storage, now.at, id, proposal)? == Some(now.at) {
+    if earliest_start_if_waiting(storage, now.at, id, proposal)? == Some(now.at) {
         proposal_store::save_record(storage, id, proposal);
-        note_start(storage, now, id);
+        record_first_ballot(storage, now, id);
     }
     Ok(())
 }
 
-fn update_officers(
+fn update_office_electorate(
     storage: &dyn Storage,
     at: u64,
     proposal: &mut Proposal,
@@ -216,7 +217,7 @@ fn update_officers(
 }
 
 /// The former tellers remain until their successors have a key, so that one late teller can't stop an election.
-fn update_secrecy(
+fn update_tellers_and_secrecy(
     storage: &dyn Storage,
     at: u64,
     id: ProposalId,
@@ -234,7 +235,7 @@ fn update_secrecy(
     if formalities.tellers != Some(state.appointed_by)
         && is_same_box
         && state.key_ready
-        && secrecy::has_tellers(storage, &state)?
+        && secrecy::has_enough_tellers(storage, &state)?
     {
         formalities.tellers = Some(state.appointed_by);
     }
@@ -249,12 +250,12 @@ fn update_secrecy(
 }
 
 /// Adds the reviews that the current charter requires. Those of the original charter remain.
-fn add_reviews(
+fn add_reviews_of_current_charter(
     storage: &dyn Storage,
     id: ProposalId,
     proposal: &mut Proposal,
 ) -> Result<(), ContractError> {
-    let agreed = agreed(storage)?;
+    let agreed = agreed_periods(storage)?;
     if agreed.houses.is_empty() {
         return Ok(());
     }
@@ -266,7 +267,7 @@ fn add_reviews(
     let bill = Bill::of(&actions)?;
     let reviews = charter.spec().reviews_of(&actions, &bill, &agreed);
     if !reviews.is_empty() {
-        proposal.path = Some(reviewed_by(terms(storage, proposal)?.stages, reviews));
+        proposal.path = Some(reviewed_by(load_terms(storage, proposal)?.stages, reviews));
     }
     Ok(())
 }

@@ -11,11 +11,12 @@ use crate::wallet::Wallet;
 impl Dispute {
     /// Replaces a party's choice. The member and a thief can both have the code, so the code can't retract a wallet on
     /// which it agrees with another party.
-    pub(super) fn name(&mut self, party: Initiator, wallet: &Wallet) {
+    pub(super) fn record_choice(&mut self, party: Initiator, wallet: &Wallet) {
         let mut named = Vec::new();
         for (by, earlier) in &self.named {
-            let is_agreed =
-                party == Initiator::Code && earlier != wallet && self.support(earlier) > 1;
+            let is_agreed = party == Initiator::Code
+                && earlier != wallet
+                && self.count_parties_for(earlier) > 1;
             if *by != party || is_agreed {
                 named.push((*by, earlier.clone()));
             }
@@ -24,7 +25,7 @@ impl Dispute {
         self.named = named;
     }
 
-    fn support(&self, wallet: &Wallet) -> usize {
+    fn count_parties_for(&self, wallet: &Wallet) -> usize {
         self.named
             .iter()
             .filter(|(_, named)| named == wallet)
@@ -32,7 +33,7 @@ impl Dispute {
     }
 
     /// Whether the member's own guardians or code have named the wallet with this key.
-    pub(super) fn endorses(&self, key: &str) -> bool {
+    pub(super) fn own_party_named(&self, key: &str) -> bool {
         let mut named = self.named.iter();
         named.any(|(party, wallet)| party.is_own() && wallet.key() == key)
     }
@@ -43,7 +44,7 @@ impl Dispute {
         let best = own.max_by_key(|(party, wallet)| {
             (
                 wallet != announced,
-                self.support(wallet),
+                self.count_parties_for(wallet),
                 *party == Initiator::OwnGuardians,
             )
         });
@@ -60,7 +61,7 @@ impl Dispute {
                 true => key != recovery.wallet.key(),
                 false => self.is_contested_by(key),
             };
-            contests && seat.acts(key, now) && self.endorses(key)
+            contests && seat.acts(key, now) && self.own_party_named(key)
         })
     }
 
@@ -72,7 +73,7 @@ impl Dispute {
 impl SeatKeys {
     /// Stops the member's code or guardians from starting recoveries until the plan is replaced. The plan stays in force,
     /// because without a plan the group could give the seat away.
-    pub(super) fn suspend(&mut self, party: Initiator) {
+    pub(super) fn suspend_party(&mut self, party: Initiator) {
         if party.is_own() && !self.suspended.contains(&party) {
             self.suspended.push(party);
         }
@@ -80,9 +81,9 @@ impl SeatKeys {
 
     /// Ends a recovery without a decision. The second time suspends its initiator, which could otherwise avoid every
     /// settlement by ending its recovery and starting another.
-    pub(super) fn call_off(&mut self, initiator: Initiator) {
+    pub(super) fn call_off_recovery(&mut self, initiator: Initiator) {
         match self.called_off.contains(&initiator) {
-            true => self.suspend(initiator),
+            true => self.suspend_party(initiator),
             false => self.called_off.push(initiator),
         }
         self.end_recovery();

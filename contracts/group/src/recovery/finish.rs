@@ -8,14 +8,14 @@ use crate::msg::{Height, Initiator, ProposalId, Recovery, RecoveryState, SeatId}
 use crate::permission::Caller;
 use crate::proposals::cutoff::Cutoff;
 use crate::proposals::proposal_store;
-use crate::recovery::start::check_wallet;
-use crate::seats::active::{gone, still_there};
+use crate::recovery::start::check_new_wallet;
+use crate::seats::active::{may_load_active, report_seat_gone};
 use crate::seats::keys::{SeatKeys, mark_recovered};
 use crate::seats::membership;
 use crate::wallet::Wallet;
 
 /// Loads a seat's record and takes the recovery out of it.
-fn take(
+fn take_recovery(
     storage: &dyn Storage,
     env: &Env,
     seat: SeatId,
@@ -32,7 +32,7 @@ fn take(
 /// # Errors
 /// No recovery is announced, or the sender has already contested it, or it is upheld.
 #[inline(never)]
-pub fn contest(
+pub fn contest_recovery(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -40,7 +40,7 @@ pub fn contest(
 ) -> Result<Response, ContractError> {
     let (seat, holder) = caller.seat(info)?;
     let sender = info.sender.as_str();
-    let (mut keys, mut recovery) = take(deps.storage, env, seat)?;
+    let (mut keys, mut recovery) = take_recovery(deps.storage, env, seat)?;
     match recovery.state {
         RecoveryState::Announced => {
             recovery.state = RecoveryState::Contested(Height(env.block.height));
@@ -61,7 +61,7 @@ pub fn contest(
     if recovery.initiator == Initiator::AllOthers
         || keys.dispute.is_called_off(&recovery, &holder, now)
     {
-        keys.call_off(recovery.initiator);
+        keys.call_off_recovery(recovery.initiator);
     } else {
         recovery.contested_by_seat = true;
         keys.recovery = Some(recovery);
@@ -76,13 +76,13 @@ pub fn contest(
 /// # Errors
 /// The sender is not the announced wallet, the notice has not ended, or the recovery is contested.
 #[inline(never)]
-pub fn complete(
+pub fn complete_recovery(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     seat: SeatId,
 ) -> Result<Response, ContractError> {
-    let (_, recovery) = take(deps.storage, env, seat)?;
+    let (_, recovery) = take_recovery(deps.storage, env, seat)?;
     let (wallet, from, now) = (
         info.sender.as_str(),
         recovery.from,
@@ -108,14 +108,14 @@ pub fn complete(
 ///
 /// Any recovery can be ended. To give the seat to a wallet, the proposal must be younger than the contest, so that no
 /// decision is held in reserve against one.
-pub(crate) fn check(
+pub(crate) fn check_settlement(
     storage: &dyn Storage,
     env: &Env,
     opened: Height,
     seat: SeatId,
     wallet: Option<&Wallet>,
 ) -> Result<(SeatKeys, Recovery), ContractError> {
-    let (keys, recovery) = take(storage, env, seat)?;
+    let (keys, recovery) = take_recovery(storage, env, seat)?;
     if let Some(wallet) = wallet {
         let is_disputed = match recovery.state {
             RecoveryState::Contested(height) => height < opened,
@@ -124,7 +124,7 @@ pub(crate) fn check(
         if !is_disputed {
             return Err(RecoveryError::NotContested { seat }.into());
         }
-        if keys.plan.is_some() && !keys.dispute.endorses(wallet.key()) {
+        if keys.plan.is_some() && !keys.dispute.own_party_named(wallet.key()) {
             let wallet = wallet.key().into();
             return Err(RecoveryError::NotEndorsed { seat, wallet }.into());
         }
@@ -133,20 +133,21 @@ pub(crate) fn check(
 }
 
 /// Action: settles a recovery. The original notice still has to end before the wallet can take the seat.
-pub(crate) fn settle(
+pub(crate) fn settle_recovery(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
     decision: ProposalId,
     (seat, wallet): (SeatId, Option<Wallet>),
 ) -> Result<Response, ContractError> {
-    if still_there(deps.storage, seat)?.is_none() {
-        return Ok(gone(response, seat));
+    if may_load_active(deps.storage, seat)?.is_none() {
+        return Ok(report_seat_gone(response, seat));
     }
-    let wallet = wallet.map(|wallet| check_wallet(deps.as_ref(), env, seat, wallet));
+    let wallet = wallet.map(|wallet| check_new_wallet(deps.as_ref(), env, seat, wallet));
     let wallet = wallet.transpose()?;
     let opened = proposal_store::load(deps.storage, decision)?.opened_height();
-    let (mut keys, mut recovery) = check(deps.storage, env, opened, seat, wallet.as_ref())?;
+    let (mut keys, mut recovery) =
+        check_settlement(deps.storage, env, opened, seat, wallet.as_ref())?;
     let response = match wallet {
         Some(wallet) => {
             recovery.wallet = wallet;
@@ -157,7 +158,7 @@ pub(crate) fn settle(
         None => {
             // A stolen code or hostile guardians could otherwise freeze the seat again before the member can replace them.
             if recovery.contested_by_seat {
-                keys.suspend(recovery.initiator);
+                keys.suspend_party(recovery.initiator);
             }
             keys.end_recovery();
             response.add_event(RecoveryEvent::RecoveryEnded { seat })

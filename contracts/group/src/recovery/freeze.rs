@@ -12,7 +12,7 @@ use crate::proposals::proposal::Proposal;
 use crate::seats::keys::SeatKeys;
 
 /// Whether this message is forbidden for a frozen seat. Every message is, unless it is listed here.
-pub(crate) const fn blocks(msg: &GroupMsg) -> bool {
+pub(crate) const fn is_forbidden_while_frozen(msg: &GroupMsg) -> bool {
     let GroupMsg::Base(msg) = msg else {
         return !matches!(msg, GroupMsg::ProposeUnder(_));
     };
@@ -52,7 +52,11 @@ pub(crate) const fn blocks(msg: &GroupMsg) -> bool {
 }
 
 /// Fails if the seat is frozen. A contest stops freezing it once the group has ended, because no decision can follow.
-pub(crate) fn check(storage: &dyn Storage, env: &Env, seat: SeatId) -> Result<(), ContractError> {
+pub(crate) fn check_not_frozen(
+    storage: &dyn Storage,
+    env: &Env,
+    seat: SeatId,
+) -> Result<(), ContractError> {
     match SeatKeys::load(storage, env.block.time.seconds(), seat)?.recovery {
         None => Ok(()),
         Some(recovery) if recovery.initiator == Initiator::AllOthers => Ok(()),
@@ -63,7 +67,7 @@ pub(crate) fn check(storage: &dyn Storage, env: &Env, seat: SeatId) -> Result<()
 
 /// Fails if a frozen seat's ballot could help an office's decision to pass, as even an abstention can. Its opposition
 /// counts, so that freezing a director removes no obstacle.
-pub(crate) fn check_ballot(
+pub(crate) fn check_frozen_seat_may_vote(
     storage: &dyn Storage,
     env: &Env,
     proposal: &Proposal,
@@ -73,5 +77,5 @@ pub(crate) fn check_ballot(
     if !proposal.is_decided_by_officers() || matches!(choice, Choice::No | Choice::Block) {
         return Ok(());
     }
-    check(storage, env, seat)
+    check_not_frozen(storage, env, seat)
 }

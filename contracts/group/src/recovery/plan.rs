@@ -8,12 +8,12 @@ use crate::events::{About, Attention, Event, RecoveryEvent};
 use crate::limits::{MAX_GUARDIANS, MIN_RECOVERY_NOTICE_SECONDS};
 use crate::msg::{Height, RecoveryPlan, SeatId};
 use crate::permission::Caller;
-use crate::seats::active::live;
+use crate::seats::active::load_active;
 use crate::seats::keys::{DatedPlan, KeyChange, SeatKeys};
 use crate::seats::pending_changes;
 
 /// Returns the end of a notice that begins now: the charter's key notice, but at least `least` seconds.
-pub(super) fn notice_end(
+pub(super) fn end_of_waiting_period(
     storage: &dyn Storage,
     env: &Env,
     least: u64,
@@ -27,7 +27,7 @@ pub(super) fn notice_end(
 /// # Errors
 /// A guardian is not another member, there are too few or too many, or the code is malformed or a wallet of the seat.
 #[inline(never)]
-pub fn set(
+pub fn set_recovery_plan(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -44,8 +44,14 @@ pub fn set(
         }
         plan.code = Some(code);
     }
-    pending_changes::begin(deps.storage, env, info, (id, &seat), KeyChange::Plan)?;
-    let from = notice_end(deps.storage, env, MIN_RECOVERY_NOTICE_SECONDS)?;
+    pending_changes::record_change_by_sender(
+        deps.storage,
+        env,
+        info,
+        (id, &seat),
+        KeyChange::Plan,
+    )?;
+    let from = end_of_waiting_period(deps.storage, env, MIN_RECOVERY_NOTICE_SECONDS)?;
     let named = Height(env.block.height);
     let mut keys = SeatKeys::load(deps.storage, env.block.time.seconds(), id)?;
     keys.next_plan = Some(DatedPlan { plan, named, from });
@@ -70,7 +76,7 @@ fn check_guardians(
     }
     for (place, &seat) in guardians.iter().enumerate() {
         let is_repeated = guardians.iter().take(place).any(|other| *other == seat);
-        if seat == own || is_repeated || live(storage, seat)?.is_group() {
+        if seat == own || is_repeated || load_active(storage, seat)?.is_group() {
             return Err(RecoveryError::Guardian { seat }.into());
         }
     }
@@ -82,7 +88,7 @@ fn check_guardians(
 /// # Errors
 /// None is announced.
 #[inline(never)]
-pub fn keep(
+pub fn cancel_announced_plan(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,

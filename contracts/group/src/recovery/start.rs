@@ -12,27 +12,27 @@ use crate::msg::{Approval, Height, Initiator, ProposalId, Recovery, RecoveryStat
 use crate::permission::Caller;
 use crate::proposals::cutoff::Cutoff;
 use crate::proposals::proposal_store;
-use crate::recovery::plan::notice_end;
+use crate::recovery::plan::end_of_waiting_period;
 use crate::roles::roster::Roster;
-use crate::seats::active::{gone, live, still_there};
+use crate::seats::active::{load_active, may_load_active, report_seat_gone};
 use crate::seats::keys::SeatKeys;
-use crate::seats::seat::no_wallets;
+use crate::seats::seat::no_wallets_error;
 use crate::seats::{membership, registry};
 use crate::treasury::stakes::changed_holder_since;
 use crate::wallet::Wallet;
 
 /// Checks that the seat has wallets, and that the new wallet is well formed and acts for no other seat.
-pub(crate) fn check_wallet(
+pub(crate) fn check_new_wallet(
     deps: Deps,
     env: &Env,
     seat: SeatId,
     wallet: Wallet,
 ) -> Result<Wallet, ContractError> {
-    if live(deps.storage, seat)?.wallets().is_none() {
-        return Err(no_wallets(seat).into());
+    if load_active(deps.storage, seat)?.wallets().is_none() {
+        return Err(no_wallets_error(seat).into());
     }
     let wallet = wallet.checked(deps.api)?;
-    match registry::taken(deps.storage, wallet.key(), env.block.time.seconds())? {
+    match registry::seat_holding_key(deps.storage, wallet.key(), env.block.time.seconds())? {
         Some(other) if other != seat => Err(SeatError::Taken {
             holder: wallet.key().into(),
             seat: other,
@@ -43,22 +43,22 @@ pub(crate) fn check_wallet(
 }
 
 /// Action: announces a recovery.
-pub(crate) fn by_decision(
+pub(crate) fn start_by_decision(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
     decision: ProposalId,
     (seat, wallet): (SeatId, Wallet),
 ) -> Result<Response, ContractError> {
-    if still_there(deps.storage, seat)?.is_none() {
-        return Ok(gone(response, seat));
+    if may_load_active(deps.storage, seat)?.is_none() {
+        return Ok(report_seat_gone(response, seat));
     }
     let opened = proposal_store::load(deps.storage, decision)?.opened_height();
     if changed_holder_since(deps.storage, seat, opened)? {
         return Err(RecoveryError::OtherHolder { seat }.into());
     }
-    let wallet = check_wallet(deps.as_ref(), env, seat, wallet)?;
-    announce(
+    let wallet = check_new_wallet(deps.as_ref(), env, seat, wallet)?;
+    record_named_wallet(
         deps.storage,
         env,
         response,
@@ -73,7 +73,7 @@ pub(crate) fn by_decision(
 /// # Errors
 /// The sender is not the code in the seat's plan, or the seat can't use the wallet.
 #[inline(never)]
-pub fn by_code(
+pub fn start_by_code(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -86,8 +86,8 @@ pub fn by_code(
         let key = key.into();
         return Err(RecoveryError::NotCode { key, seat }.into());
     }
-    let wallet = check_wallet(deps.as_ref(), env, seat, wallet)?;
-    announce(
+    let wallet = check_new_wallet(deps.as_ref(), env, seat, wallet)?;
+    record_named_wallet(
         deps.storage,
         env,
         Response::new(),
@@ -102,7 +102,7 @@ pub fn by_code(
 /// # Errors
 /// The sender may not approve for this seat, or the wallet can't be the seat's.
 #[inline(never)]
-pub fn approve(
+pub fn approve_recovery(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -111,10 +111,10 @@ pub fn approve(
 ) -> Result<Response, ContractError> {
     let (by, approver) = caller.seat(info)?;
     let now = env.block.time.seconds();
-    let wallet = check_wallet(deps.as_ref(), env, seat, wallet)?;
+    let wallet = check_new_wallet(deps.as_ref(), env, seat, wallet)?;
     let mut keys = SeatKeys::load(deps.storage, now, seat)?;
-    let guardians = Guardians::of(deps.storage, now, seat, &keys)?;
-    let others = other_core_seats(deps.storage, seat)?;
+    let guardians = Guardians::load(deps.storage, now, seat, &keys)?;
+    let others = count_other_core_seats_if_few(deps.storage, seat)?;
     let is_one_of_few = approver.is_core() && others.is_some();
     if by == seat || !(guardians.seats.contains(&by) || is_one_of_few) {
         return Err(RecoveryError::NotGuardian { by, seat }.into());
@@ -143,7 +143,8 @@ pub fn approve(
     });
     // The slowest way never displaces another recovery.
     let is_free = |recovery: &Recovery| recovery.initiator == Initiator::AllOthers;
-    let has_guardians = of_guardians >= guardians.needed && !is_barred(&keys, guardians.initiator);
+    let has_guardians =
+        of_guardians >= guardians.needed && !is_party_suspended(&keys, guardians.initiator);
     let initiator = if has_guardians {
         guardians.initiator
     } else if others == Some(of_core) && keys.recovery.as_ref().is_none_or(is_free) {
@@ -153,7 +154,7 @@ pub fn approve(
     };
     keys.approvals.retain(|approval| approval.wallet != wallet);
     keys.save(deps.storage, seat);
-    announce(deps.storage, env, response, seat, wallet, initiator)
+    record_named_wallet(deps.storage, env, response, seat, wallet, initiator)
 }
 
 /// The member's own guardians, or else the charter's.
@@ -165,7 +166,7 @@ struct Guardians {
 }
 
 impl Guardians {
-    fn of(
+    fn load(
         storage: &dyn Storage,
         now: u64,
         seat: SeatId,
@@ -200,20 +201,23 @@ impl Guardians {
 }
 
 /// Counts the core seats other than this one, if there are few enough to recover it together.
-fn other_core_seats(storage: &dyn Storage, seat: SeatId) -> Result<Option<usize>, ContractError> {
-    let own = u64::from(registry::votes(storage, seat)?);
+fn count_other_core_seats_if_few(
+    storage: &dyn Storage,
+    seat: SeatId,
+) -> Result<Option<usize>, ContractError> {
+    let own = u64::from(registry::is_core_seat(storage, seat)?);
     let others = usize::try_from(registry::totals(storage)?.core.saturating_sub(own)).ok();
     Ok(others.filter(|others| (1..=MAX_GUARDIANS).contains(others)))
 }
 
 /// A suspended party can take a side in a recovery that has frozen the seat, but can't cause a freeze.
-fn is_barred(keys: &SeatKeys, party: Initiator) -> bool {
+fn is_party_suspended(keys: &SeatKeys, party: Initiator) -> bool {
     let freezes = |recovery: &Recovery| recovery.initiator != Initiator::AllOthers;
     keys.suspended.contains(&party) && !keys.recovery.as_ref().is_some_and(freezes)
 }
 
 /// Records that a party names a wallet, which starts, corrects, contests or ends a recovery.
-fn announce(
+fn record_named_wallet(
     storage: &mut dyn Storage,
     env: &Env,
     mut response: Response,
@@ -222,9 +226,9 @@ fn announce(
     party: Initiator,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
-    let holder = live(storage, seat)?;
+    let holder = load_active(storage, seat)?;
     let mut keys = SeatKeys::load(storage, now, seat)?;
-    if is_barred(&keys, party) {
+    if is_party_suspended(&keys, party) {
         return Err(RecoveryError::Suspended { seat }.into());
     }
     // Any other party replaces a recovery by all other members.
@@ -238,8 +242,8 @@ fn announce(
         }
         keys.end_recovery();
         keys.dispute.since = Cutoff::now(storage, env)?;
-        keys.dispute.name(party, &wallet);
-        return start_notice(storage, env, response, (seat, keys), wallet, party);
+        keys.dispute.record_choice(party, &wallet);
+        return start_waiting_period(storage, env, response, (seat, keys), wallet, party);
     };
     if recovery.state == RecoveryState::Upheld {
         return Err(RecoveryError::Upheld { seat }.into());
@@ -248,17 +252,17 @@ fn announce(
     if party.is_own() && recovery.endorsed.is_none() {
         keys.dispute.since = Cutoff::now(storage, env)?;
     }
-    keys.dispute.name(party, &wallet);
+    keys.dispute.record_choice(party, &wallet);
     if recovery.wallet != wallet && !recovery.is_contested() {
         // An initiator can correct itself for as long as it is the only party.
         if keys.dispute.named.len() == 1 {
-            return start_notice(storage, env, response, (seat, keys), wallet, party);
+            return start_waiting_period(storage, env, response, (seat, keys), wallet, party);
         }
         recovery.state = RecoveryState::Contested(Height(env.block.height));
         response = response.add_event(RecoveryEvent::RecoveryContested { seat });
     }
     if keys.dispute.is_called_off(&recovery, &holder, now) {
-        keys.call_off(recovery.initiator);
+        keys.call_off_recovery(recovery.initiator);
         response = response.add_event(RecoveryEvent::RecoveryEnded { seat });
     } else {
         recovery.endorsed = keys.dispute.best_endorsed(&recovery.wallet);
@@ -273,7 +277,7 @@ fn announce(
     Ok(response)
 }
 
-fn start_notice(
+fn start_waiting_period(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
@@ -285,22 +289,22 @@ fn start_notice(
     if initiator != Initiator::AllOthers {
         least = MIN_RECOVERY_NOTICE_SECONDS;
         keys.next_plan = None;
-        membership::cancel_pending(storage, env, seat)?;
+        membership::cancel_pending_key_changes(storage, env, seat)?;
     }
     let recovery = keys.recovery.insert(Recovery {
         endorsed: initiator.is_own().then(|| wallet.clone()),
         wallet,
         initiator,
-        from: notice_end(storage, env, least)?,
+        from: end_of_waiting_period(storage, env, least)?,
         state: RecoveryState::Announced,
         contested_by_seat: false,
     });
-    let response = report(response, seat, recovery);
+    let response = add_announcement_events(response, seat, recovery);
     keys.save(storage, seat);
     Ok(response)
 }
 
-fn report(response: Response, seat: SeatId, recovery: &Recovery) -> Response {
+fn add_announcement_events(response: Response, seat: SeatId, recovery: &Recovery) -> Response {
     response
         .add_event(RecoveryEvent::RecoveryAnnounced {
             seat,

@@ -12,26 +12,29 @@ use crate::lifecycle::group::Group;
 use crate::limits::MAX_REPRESENTATIVES;
 use crate::msg::{Height, SeatId, Standing};
 use crate::permission::Caller;
-use crate::proposals::status::moment;
+use crate::proposals::status::block_moment;
 use crate::roles::reservations;
-use crate::roles::roster::{Desk, Roster, end_role, nomination};
-use crate::roles::rotation::{Turn, turn};
-use crate::seats::active::{gone, live, still_there};
+use crate::roles::roster::{RoleActivity, Roster, end_role, find_open_nomination};
+use crate::roles::rotation::{Turn, next_turn};
+use crate::seats::active::{load_active, may_load_active, report_seat_gone};
 use crate::seats::seat::Seat;
 
 /// Looks up a role in the current charter.
-pub(crate) fn role(storage: &dyn Storage, name: &str) -> Result<Role, ContractError> {
+pub(crate) fn load_role(storage: &dyn Storage, name: &str) -> Result<Role, ContractError> {
     let (_, charter) = charter_in_force(storage)?;
     let unknown = || RoleError::Unknown { role: name.into() };
     Ok(charter.spec().role(name).cloned().ok_or_else(unknown)?)
 }
 
 /// Checks that a seat can hold an office: it has not ended and is not a group seat. Any standing qualifies.
-pub(crate) fn persons_seat(storage: &dyn Storage, id: SeatId) -> Result<(), ContractError> {
-    Ok(check_person(id, &live(storage, id)?)?)
+pub(crate) fn check_active_personal_seat(
+    storage: &dyn Storage,
+    id: SeatId,
+) -> Result<(), ContractError> {
+    Ok(check_not_group_seat(id, &load_active(storage, id)?)?)
 }
 
-const fn check_person(id: SeatId, seat: &Seat) -> Result<(), RoleError> {
+const fn check_not_group_seat(id: SeatId, seat: &Seat) -> Result<(), RoleError> {
     if seat.is_group() {
         return Err(RoleError::GroupSeat { seat: id });
     }
@@ -40,14 +43,14 @@ const fn check_person(id: SeatId, seat: &Seat) -> Result<(), RoleError> {
 
 /// Checks that the role has a free place, not counting one that `seat` already holds. A holder whose term is over
 /// gives way to a successor.
-pub(crate) fn check_place(
+pub(crate) fn check_free_place(
     roster: &Roster,
     role: &Role,
     seat: Option<SeatId>,
     now: u64,
 ) -> Result<(), RoleError> {
     let others = roster
-        .in_term(now)
+        .holders_in_term(now)
         .filter(|holding| Some(holding.seat) != seat);
     if others.count() >= role.places as usize {
         return Err(RoleError::Full {
@@ -59,7 +62,7 @@ pub(crate) fn check_place(
 }
 
 /// Checks that there is room for the seat as an apprentice, and that it doesn't already hold the role.
-pub(crate) fn check_apprentice(
+pub(crate) fn check_room_for_apprentice(
     roster: &Roster,
     role: &Role,
     seat: SeatId,
@@ -77,12 +80,12 @@ pub(crate) fn check_apprentice(
 }
 
 /// Checks that there is room for one more representative, not counting the seat itself.
-pub(crate) fn check_representative(
+pub(crate) fn check_representative_limit(
     roster: &Roster,
     seat: SeatId,
     now: u64,
 ) -> Result<(), SeatError> {
-    if roster.others(Some(seat), now) < MAX_REPRESENTATIVES {
+    if roster.count_holders_except(Some(seat), now) < MAX_REPRESENTATIVES {
         return Ok(());
     }
     Err(SeatError::TooMany {
@@ -92,7 +95,7 @@ pub(crate) fn check_representative(
 }
 
 /// Gives a seat the role for one term.
-pub(crate) fn fill(
+pub(crate) fn fill_for_one_term(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
@@ -120,21 +123,21 @@ pub(crate) fn fill_until(
     let now = env.block.time.seconds();
     let name = Some(role.name.as_str());
     let places = role.places as usize;
-    roster.fill(seat, moment(env), until, called);
-    while roster.others(None, now) > places
+    roster.add_or_renew_holder(seat, block_moment(env), until, called);
+    while roster.count_holders_except(None, now) > places
         && let Some(predecessor) = roster.longest_overdue(now)
     {
-        roster.vacate(predecessor, moment(env));
-        response = left_office(response, name, predecessor);
+        roster.vacate(predecessor, block_moment(env));
+        response = add_left_office_event(response, name, predecessor);
     }
-    reservations::end(storage, name, Some(seat))?;
-    let free = places.saturating_sub(roster.in_term(now).count());
-    if called && reservations::count(storage, &role.name, now)? > free {
+    reservations::end_matching(storage, name, Some(seat))?;
+    let free = places.saturating_sub(roster.holders_in_term(now).count());
+    if called && reservations::count_for_role(storage, &role.name, now)? > free {
         let role = role.name.clone();
         return Err(InvitationError::Reserved { role }.into());
     }
     if free == 0 {
-        reservations::end(storage, name, None)?;
+        reservations::end_matching(storage, name, None)?;
     }
     if role.filling == Filling::Rotation {
         roster.offered_at = now;
@@ -158,34 +161,36 @@ pub(crate) fn appoint(
     name: Option<&str>,
     apprentice: bool,
 ) -> Result<Response, ContractError> {
-    match still_there(deps.storage, id)? {
-        Some(seat) => check_person(id, &seat)?,
-        None => return Ok(gone(response, id)),
+    match may_load_active(deps.storage, id)? {
+        Some(seat) => check_not_group_seat(id, &seat)?,
+        None => return Ok(report_seat_gone(response, id)),
     }
     let now = env.block.time.seconds();
     let mut roster = Roster::load(deps.storage, name)?;
     let Some(name) = name else {
-        check_representative(&roster, id, now)?;
-        roster.fill(id, moment(env), None, false);
+        check_representative_limit(&roster, id, now)?;
+        roster.add_or_renew_holder(id, block_moment(env), None, false);
         roster.save(deps.storage, None);
         return Ok(response.add_event(Event::RepresentativeAppointed { seat: id }));
     };
-    let role = role(deps.storage, name)?;
+    let role = load_role(deps.storage, name)?;
     if !apprentice {
-        while let Some(seat) = give_way(env, &mut roster, &role, id, opened_height) {
-            response = left_office(response, Some(name), seat);
+        while let Some(seat) =
+            displace_holder_for_appointee(env, &mut roster, &role, id, opened_height)
+        {
+            response = add_left_office_event(response, Some(name), seat);
         }
-        check_place(&roster, &role, Some(id), now)?;
-        return fill(deps.storage, env, response, (&role, roster), id, false);
+        check_free_place(&roster, &role, Some(id), now)?;
+        return fill_for_one_term(deps.storage, env, response, (&role, roster), id, false);
     }
     if roster
-        .called_since(opened_height, moment(env))
+        .joined_without_decision_since(opened_height, block_moment(env))
         .any(|one| one == id)
     {
         // The seat has since gained the role itself, so it needs no apprenticeship.
         return Ok(response);
     }
-    check_apprentice(&roster, &role, id, now)?;
+    check_room_for_apprentice(&roster, &role, id, now)?;
     roster.apprentices.retain(|other| *other != id);
     roster.apprentices.push(id);
     roster.save(deps.storage, Some(name));
@@ -195,23 +200,23 @@ pub(crate) fn appoint(
     }))
 }
 
-/// Removes and returns the latest holder who [gives way](Roster::gives_way), if the appointee has no empty place.
+/// Removes and returns the latest holder who [gives way](Roster::must_yield_place), if the appointee has no empty place.
 /// Otherwise a board or a volunteer could block the members' decision by filling the place first.
 #[inline(never)]
-pub(crate) fn give_way(
+pub(crate) fn displace_holder_for_appointee(
     env: &Env,
     roster: &mut Roster,
     role: &Role,
     appointee: SeatId,
     opened_height: Height,
 ) -> Option<SeatId> {
-    let now = moment(env);
-    if roster.others(Some(appointee), now.at) < role.places as usize {
+    let now = block_moment(env);
+    if roster.count_holders_except(Some(appointee), now.at) < role.places as usize {
         return None;
     }
     let holders = roster.holders(now.at).map(|holding| holding.seat);
     let seat = holders
-        .filter(|seat| *seat != appointee && roster.gives_way(*seat, opened_height))
+        .filter(|seat| *seat != appointee && roster.must_yield_place(*seat, opened_height))
         .last()?;
     roster.vacate(seat, now);
     Some(seat)
@@ -226,22 +231,22 @@ pub(crate) fn release(
     name: Option<&str>,
 ) -> Result<Response, ContractError> {
     if let Some(name) = name {
-        role(deps.storage, name)?;
+        load_role(deps.storage, name)?;
     }
-    if still_there(deps.storage, id)?.is_none() {
-        return Ok(gone(response, id));
+    if may_load_active(deps.storage, id)?.is_none() {
+        return Ok(report_seat_gone(response, id));
     }
     let mut roster = Roster::load(deps.storage, name)?;
-    let left = roster.vacate(id, moment(env));
+    let left = roster.vacate(id, block_moment(env));
     roster.save(deps.storage, name);
     Ok(match left || name.is_none() {
-        true => left_office(response, name, id),
+        true => add_left_office_event(response, name, id),
         false => response,
     })
 }
 
 /// Rejects a proposed release if the seat neither holds the role nor is an apprentice.
-pub(crate) fn check_release(
+pub(crate) fn check_seat_holds_role(
     storage: &dyn Storage,
     now: u64,
     id: SeatId,
@@ -251,17 +256,17 @@ pub(crate) fn check_release(
     if roster.is_held_by(id, now) || roster.apprentices.contains(&id) {
         return Ok(());
     }
-    Err(not_held(id, Some(name)).into())
+    Err(not_held_error(id, Some(name)).into())
 }
 
-fn left_office(response: Response, name: Option<&str>, seat: SeatId) -> Response {
+fn add_left_office_event(response: Response, name: Option<&str>, seat: SeatId) -> Response {
     match name {
         Some(role) => response.add_event(RoleEvent::RoleEnded { role, seat }),
         None => response.add_event(Event::RepresentativeReleased { seat }),
     }
 }
 
-pub(crate) fn not_held(seat: SeatId, role: Option<&str>) -> RoleError {
+pub(crate) fn not_held_error(seat: SeatId, role: Option<&str>) -> RoleError {
     RoleError::NotHeld {
         seat,
         office: role.map_or_else(
@@ -272,7 +277,7 @@ pub(crate) fn not_held(seat: SeatId, role: Option<&str>) -> RoleError {
 }
 
 /// Removes an ending seat from all its offices.
-pub(crate) fn leave_all(
+pub(crate) fn vacate_all_offices(
     storage: &mut dyn Storage,
     env: &Env,
     charter: &CharterSpec,
@@ -281,22 +286,22 @@ pub(crate) fn leave_all(
     let roles = charter.roles.iter().map(|role| Some(role.name.as_str()));
     for name in roles.chain([None]) {
         let mut roster = Roster::load(storage, name)?;
-        if roster.vacate(seat, moment(env)) {
+        if roster.vacate(seat, block_moment(env)) {
             roster.save(storage, name);
         }
     }
-    reservations::end(storage, None, Some(seat))?;
-    forget_nominations(storage, charter, seat)
+    reservations::end_matching(storage, None, Some(seat))?;
+    remove_nominations(storage, charter, seat)
 }
 
 /// Removes a seat's nominations. A nomination is personal, so it ends when the seat ends or changes holder.
-pub(crate) fn forget_nominations(
+pub(crate) fn remove_nominations(
     storage: &mut dyn Storage,
     charter: &CharterSpec,
     seat: SeatId,
 ) -> Result<(), ContractError> {
     for role in &charter.roles {
-        let mut desk = Desk::load(storage, &role.name)?;
+        let mut desk = RoleActivity::load(storage, &role.name)?;
         let before = desk.nominations.len();
         desk.nominations.retain(|one| one.seat != seat);
         if desk.nominations.len() < before {
@@ -308,7 +313,7 @@ pub(crate) fn forget_nominations(
 
 /// Ends the roles that an amendment removed from the charter, and the reservations that no longer fit it. Offers the
 /// first turn in a role that has begun to rotate.
-pub(crate) fn follow_amendment(
+pub(crate) fn update_roles_after_charter_change(
     storage: &mut dyn Storage,
     env: &Env,
     before: &CharterSpec,
@@ -317,12 +322,12 @@ pub(crate) fn follow_amendment(
     for role in &before.roles {
         let amended = after.role(&role.name);
         if amended.is_none() {
-            end_role(storage, &role.name, moment(env))?;
+            end_role(storage, &role.name, block_moment(env))?;
         }
         if amended.is_none_or(|amended| amended.places < role.places)
             || is_unlimited_role(after, &role.name)
         {
-            reservations::end(storage, Some(&role.name), None)?;
+            reservations::end_matching(storage, Some(&role.name), None)?;
         }
     }
     let rotates = |role: &Role| role.filling == Filling::Rotation;
@@ -336,7 +341,7 @@ pub(crate) fn follow_amendment(
     Ok(())
 }
 
-fn check_rotation(role: &Role) -> Result<(), RoleError> {
+fn check_role_rotates(role: &Role) -> Result<(), RoleError> {
     match role.filling {
         Filling::Rotation => Ok(()),
         other => Err(RoleError::Filling {
@@ -353,16 +358,16 @@ fn check_rotation(role: &Role) -> Result<(), RoleError> {
 /// The role doesn't rotate, all places are taken, or no core seat is available.
 #[inline(never)]
 pub fn rotate(mut deps: DepsMut, env: &Env, name: &str) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
-    let role = role(deps.storage, name)?;
-    check_rotation(&role)?;
+    Group::load_active(&mut deps, env)?;
+    let role = load_role(deps.storage, name)?;
+    check_role_rotates(&role)?;
     let now = env.block.time.seconds();
     let mut roster = Roster::load(deps.storage, Some(name))?;
-    check_place(&roster, &role, None, now)?;
-    match turn(deps.storage, name, now)? {
+    check_free_place(&roster, &role, None, now)?;
+    match next_turn(deps.storage, name, now)? {
         Turn::Of(seat) => {
             roster.last = Some(seat);
-            fill(
+            fill_for_one_term(
                 deps.storage,
                 env,
                 Response::new(),
@@ -397,21 +402,21 @@ pub fn resign(
     let (id, seat) = caller.seat(info)?;
     let now = env.block.time.seconds();
     let mut roster = Roster::load(deps.storage, name)?;
-    if roster.vacate(id, moment(env)) {
+    if roster.vacate(id, block_moment(env)) {
         roster.save(deps.storage, name);
-        return Ok(left_office(Response::new(), name, id));
+        return Ok(add_left_office_event(Response::new(), name, id));
     }
     let Some(name) = name else {
-        return Err(not_held(id, name).into());
+        return Err(not_held_error(id, name).into());
     };
-    if reservations::end(deps.storage, Some(name), Some(id))? {
+    if reservations::end_matching(deps.storage, Some(name), Some(id))? {
         return Ok(Response::new().add_event(FoundingEvent::OfficeDeclined {
             role: name,
             seat: id,
         }));
     }
-    let mut desk = Desk::load(deps.storage, name)?;
-    if nomination(&mut desk, name, id, now).is_ok() {
+    let mut desk = RoleActivity::load(deps.storage, name)?;
+    if find_open_nomination(&mut desk, name, id, now).is_ok() {
         desk.nominations.retain(|one| one.seat != id);
         desk.save(deps.storage, name);
         return Ok(Response::new().add_event(RoleEvent::NominationStopped {
@@ -422,10 +427,10 @@ pub fn resign(
         }));
     }
     let in_turn = seat.standing() == Standing::Core
-        && check_rotation(&role(deps.storage, name)?).is_ok()
-        && matches!(turn(deps.storage, name, now)?, Turn::Of(next) if next == id);
+        && check_role_rotates(&load_role(deps.storage, name)?).is_ok()
+        && matches!(next_turn(deps.storage, name, now)?, Turn::Of(next) if next == id);
     if !in_turn {
-        return Err(not_held(id, Some(name)).into());
+        return Err(not_held_error(id, Some(name)).into());
     }
     roster.last = Some(id);
     roster.offered_at = now;

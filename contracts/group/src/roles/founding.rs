@@ -19,7 +19,7 @@ use crate::roles::{appointments, reservations};
 use crate::seats::{batches, registry};
 
 /// Reserves the offices. The caller must check that the group isn't founded yet.
-pub(crate) fn reserve(
+pub(crate) fn reserve_offices(
     storage: &mut dyn Storage,
     now: u64,
     officers: Vec<Officer>,
@@ -63,10 +63,14 @@ pub(crate) fn reserve(
         }
         let seat = match officer.person {
             Person::Seat(seat) => {
-                appointments::persons_seat(storage, seat)?;
+                appointments::check_active_personal_seat(storage, seat)?;
                 Some(seat)
             }
-            Person::Invited(index) if batches::is_open_to_founder(storage, index)? => None,
+            Person::Invited(index)
+                if batches::is_unclaimed_founding_invitation(storage, index)? =>
+            {
+                None
+            }
             _ => return Err(InvitationError::Officer { role }.into()),
         };
         let lapses = RESERVATION
@@ -93,7 +97,7 @@ pub(super) fn confirmations_needed(
     let groups = u32::try_from(groups).unwrap_or_default();
     let mut people = registry::totals(storage)?.held.saturating_sub(groups);
     if now < expects_members_until(group)
-        && let Some(batch) = batches::first(storage)?
+        && let Some(batch) = batches::first_batch(storage)?
     {
         people = people.saturating_add(batch.spec.count.saturating_sub(batch.claimed));
     }
@@ -105,14 +109,14 @@ pub(super) fn confirmations_needed(
 /// # Errors
 /// The group is waiting for its founding members, or none of the seats needs the sender's confirmation.
 #[inline(never)]
-pub(crate) fn confirm(
+pub(crate) fn confirm_officers(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
     msg: &ConfirmOfficers,
 ) -> Result<Response, ContractError> {
-    let group = Group::ready_to_decide(&mut deps, env)?;
+    let group = Group::load_active_with_founding_voters(&mut deps, env)?;
     let (by, _) = caller.seat(info)?;
     let needed = confirmations_needed(deps.storage, &group, env.block.time.seconds())?;
     let response = add_confirmations(deps.storage, env, by, &msg.seats, needed)?;
@@ -123,13 +127,13 @@ pub(crate) fn confirm(
 }
 
 /// Gives the reserved offices to a founder who is alone and has invited nobody.
-pub(crate) fn seat_sole_member(
+pub(crate) fn give_offices_to_sole_founder(
     storage: &mut dyn Storage,
     env: &Env,
 ) -> Result<Response, ContractError> {
-    let is_alone = reservations::exist(storage)
+    let is_alone = reservations::founder_has_set_up(storage)
         && registry::totals(storage)?.ever == 1
-        && batches::first(storage)?.is_none();
+        && batches::first_batch(storage)?.is_none();
     match is_alone {
         true => add_confirmations(storage, env, SeatId(1), &[SeatId(1)], 0),
         false => Ok(Response::new()),
@@ -146,7 +150,7 @@ fn add_confirmations(
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
     let mut response = Response::new();
-    let mut all = reservations::current(storage, now)?;
+    let mut all = reservations::load_unexpired(storage, now)?;
     for reservation in &mut all {
         if let Some(seat) = reservation.seat
             && seats.contains(&seat)
@@ -161,7 +165,7 @@ fn add_confirmations(
     reservations::save(storage, all);
     // Filling a role ends the reservation, and the role's other reservations if it is now full.
     loop {
-        let all = reservations::current(storage, now)?;
+        let all = reservations::load_unexpired(storage, now)?;
         let confirmed = all.iter().find_map(|reservation| {
             let seat = reservation.seat.filter(|seat| seats.contains(seat))?;
             reservation
@@ -183,7 +187,7 @@ fn take_office(
     seat: SeatId,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
-    let role = appointments::role(storage, &officer.role)?;
+    let role = appointments::load_role(storage, &officer.role)?;
     let until = officer.until.or(role.term.map(|term| term.after(now)));
     let roster = Roster::load(storage, Some(&role.name))?;
     let response =

@@ -7,7 +7,7 @@ use crate::error::ContractError;
 use crate::roles::roster::Roster;
 
 /// Copies the special rules' setting to each roster, so that checking a holder needs no other record.
-pub(crate) fn apply(
+pub(crate) fn copy_setting_to_rosters(
     storage: &mut dyn Storage,
     env: &Env,
     roles: &[String],

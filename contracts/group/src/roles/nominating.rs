@@ -10,11 +10,13 @@ use crate::lifecycle::group::Group;
 use crate::limits::{MAX_NOMINATIONS, MAX_REASON};
 use crate::msg::SeatId;
 use crate::permission::Caller;
-use crate::roles::appointments::{check_place, fill, persons_seat, role};
-use crate::roles::roster::{Desk, Nomination, Roster, nomination};
+use crate::roles::appointments::{
+    check_active_personal_seat, check_free_place, fill_for_one_term, load_role,
+};
+use crate::roles::roster::{Nomination, RoleActivity, Roster, find_open_nomination};
 
 /// Returns the role's objection window. Fails if the role is not filled by acclamation.
-fn window(role: &Role) -> Result<folkmoot_rules::Seconds, RoleError> {
+fn objection_window(role: &Role) -> Result<folkmoot_rules::Seconds, RoleError> {
     match role.filling {
         Filling::Acclamation { window } => Ok(window),
         other => Err(RoleError::Filling {
@@ -39,13 +41,13 @@ pub fn nominate(
     name: &str,
     id: SeatId,
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
+    Group::load_active(&mut deps, env)?;
     let (by, _) = caller.seat(info)?;
-    let role = role(deps.storage, name)?;
-    let window = window(&role)?;
-    persons_seat(deps.storage, id)?;
+    let role = load_role(deps.storage, name)?;
+    let window = objection_window(&role)?;
+    check_active_personal_seat(deps.storage, id)?;
     let now = env.block.time.seconds();
-    let mut desk = Desk::load(deps.storage, name)?;
+    let mut desk = RoleActivity::load(deps.storage, name)?;
     desk.nominations.retain(|one| now < one.lapses);
     if let Some(earlier) = desk.nominations.iter().find(|one| one.seat == id) {
         return Err(RoleError::Nominated {
@@ -56,7 +58,7 @@ pub fn nominate(
         }
         .into());
     }
-    let gave_way = make_room(&role.name, &mut desk, by)?;
+    let gave_way = drop_nomination_if_list_is_full(&role.name, &mut desk, by)?;
     let until = window.after(now);
     desk.nominations.push(Nomination {
         seat: id,
@@ -87,12 +89,19 @@ pub fn nominate(
 /// Makes room when the list of nominations is full, and returns the nominee who was displaced. It drops the newest
 /// nomination of the seat that made the most, provided that seat has more than the sender is about to have. One seat
 /// therefore can't fill the list: every core seat can nominate until all nominators have an equal share.
-fn make_room(role: &str, desk: &mut Desk, by: SeatId) -> Result<Option<SeatId>, RoleError> {
-    if desk.open().count() < MAX_NOMINATIONS {
+fn drop_nomination_if_list_is_full(
+    role: &str,
+    desk: &mut RoleActivity,
+    by: SeatId,
+) -> Result<Option<SeatId>, RoleError> {
+    if desk.open_nominations().count() < MAX_NOMINATIONS {
         return Ok(None);
     }
-    let made = |seat| desk.open().filter(|one| one.by == seat).count();
-    let most = desk.open().map(|one| one.by).max_by_key(|seat| made(*seat));
+    let made = |seat| desk.open_nominations().filter(|one| one.by == seat).count();
+    let most = desk
+        .open_nominations()
+        .map(|one| one.by)
+        .max_by_key(|seat| made(*seat));
     let most = most.filter(|seat| made(*seat) > made(by).saturating_add(1));
     let is_theirs = |one: &Nomination| Some(one.by) == most && one.objection.is_none();
     match desk.nominations.iter().rposition(is_theirs) {
@@ -120,10 +129,10 @@ pub fn object_nomination(
 ) -> Result<Response, ContractError> {
     let (by, _) = caller.seat(info)?;
     check_reason(&reason)?;
-    let window = window(&role(deps.storage, name)?)?;
+    let window = objection_window(&load_role(deps.storage, name)?)?;
     let now = env.block.time.seconds();
-    let mut desk = Desk::load(deps.storage, name)?;
-    let stopped = nomination(&mut desk, name, id, now)?;
+    let mut desk = RoleActivity::load(deps.storage, name)?;
+    let stopped = find_open_nomination(&mut desk, name, id, now)?;
     if now >= stopped.until {
         return Err(RoleError::WindowOver {
             until: stopped.until,
@@ -140,7 +149,7 @@ pub fn object_nomination(
     let response = Response::new().add_event(event);
     stopped.lapses = window.after(now);
     stopped.objection = Some((by, reason));
-    desk.forget_stopped();
+    desk.prune_stopped_nominations();
     desk.save(deps.storage, name);
     Ok(response)
 }
@@ -167,20 +176,20 @@ pub fn acclaim(
     name: &str,
     id: SeatId,
 ) -> Result<Response, ContractError> {
-    let role = role(deps.storage, name)?;
-    window(&role)?;
-    persons_seat(deps.storage, id)?;
+    let role = load_role(deps.storage, name)?;
+    objection_window(&role)?;
+    check_active_personal_seat(deps.storage, id)?;
     let now = env.block.time.seconds();
-    let mut desk = Desk::load(deps.storage, name)?;
-    let until = nomination(&mut desk, name, id, now)?.until;
+    let mut desk = RoleActivity::load(deps.storage, name)?;
+    let until = find_open_nomination(&mut desk, name, id, now)?.until;
     if now < until {
         return Err(RoleError::WindowOpen { until, now }.into());
     }
     let roster = Roster::load(deps.storage, Some(name))?;
-    check_place(&roster, &role, Some(id), now)?;
+    check_free_place(&roster, &role, Some(id), now)?;
     desk.nominations.retain(|one| one.seat != id);
     desk.save(deps.storage, name);
-    fill(
+    fill_for_one_term(
         deps.storage,
         env,
         Response::new(),

@@ -11,7 +11,7 @@ use crate::table::Single;
 const RESERVATIONS: Single<Vec<Reservation>> = Single::new("&");
 
 /// Whether the founder has sent `set_up`, even without officers.
-pub(crate) fn exist(storage: &dyn Storage) -> bool {
+pub(crate) fn founder_has_set_up(storage: &dyn Storage) -> bool {
     RESERVATIONS.exists(storage)
 }
 
@@ -25,12 +25,15 @@ fn load(storage: &dyn Storage) -> StdResult<Vec<Reservation>> {
 }
 
 /// Returns the reservations that haven't lapsed. An office waits for an invited person only while that person can join.
-pub(super) fn current(storage: &dyn Storage, now: u64) -> Result<Vec<Reservation>, ContractError> {
+pub(super) fn load_unexpired(
+    storage: &dyn Storage,
+    now: u64,
+) -> Result<Vec<Reservation>, ContractError> {
     let mut all = load(storage)?;
     if all.is_empty() {
         return Ok(all);
     }
-    let join_by = match batches::first(storage)? {
+    let join_by = match batches::first_batch(storage)? {
         Some(batch) if !registry::load(storage, batch.spec.inviter)?.has_left() => batch.until,
         _ => now,
     };
@@ -39,13 +42,17 @@ pub(super) fn current(storage: &dyn Storage, now: u64) -> Result<Vec<Reservation
             reservation.lapses = reservation.lapses.min(join_by);
         }
     }
-    remove(&mut all, &|reservation| reservation.lapses <= now);
+    remove_where(&mut all, &|reservation| reservation.lapses <= now);
     Ok(all)
 }
 
 /// Counts a role's reserved places.
-pub(crate) fn count(storage: &dyn Storage, role: &str, now: u64) -> Result<usize, ContractError> {
-    let all = current(storage, now)?;
+pub(crate) fn count_for_role(
+    storage: &dyn Storage,
+    role: &str,
+    now: u64,
+) -> Result<usize, ContractError> {
+    let all = load_unexpired(storage, now)?;
     Ok(all
         .iter()
         .filter(|place| place.officer.role == role)
@@ -53,7 +60,11 @@ pub(crate) fn count(storage: &dyn Storage, role: &str, now: u64) -> Result<usize
 }
 
 /// Records the seat that a founding invitation has created.
-pub(crate) fn note_claim(storage: &mut dyn Storage, index: u32, seat: SeatId) -> StdResult<()> {
+pub(crate) fn record_claimed_seat(
+    storage: &mut dyn Storage,
+    index: u32,
+    seat: SeatId,
+) -> StdResult<()> {
     let mut all = load(storage)?;
     let mut is_officer = false;
     for reservation in &mut all {
@@ -70,14 +81,14 @@ pub(crate) fn note_claim(storage: &mut dyn Storage, index: u32, seat: SeatId) ->
 
 /// Ends the reservations of a role and a seat, where `None` matches all. Returns whether there were any.
 #[inline(never)]
-pub(super) fn end(
+pub(super) fn end_matching(
     storage: &mut dyn Storage,
     role: Option<&str>,
     seat: Option<SeatId>,
 ) -> StdResult<bool> {
     let mut all = load(storage)?;
     let before = all.len();
-    remove(&mut all, &|reservation| {
+    remove_where(&mut all, &|reservation| {
         role.is_none_or(|role| reservation.officer.role == role)
             && (seat.is_none() || reservation.seat == seat)
     });
@@ -90,6 +101,6 @@ pub(super) fn end(
 
 /// Takes a trait object, so that the wasm has one copy of the loop.
 #[inline(never)]
-fn remove(all: &mut Vec<Reservation>, has_ended: &dyn Fn(&Reservation) -> bool) {
+fn remove_where(all: &mut Vec<Reservation>, has_ended: &dyn Fn(&Reservation) -> bool) {
     all.retain(|reservation| !has_ended(reservation));
 }

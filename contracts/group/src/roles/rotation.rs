@@ -31,16 +31,20 @@ pub(crate) enum Turn {
 }
 
 /// Returns the next turn in one role.
-pub(crate) fn turn(storage: &dyn Storage, name: &str, now: u64) -> Result<Turn, ContractError> {
+pub(crate) fn next_turn(
+    storage: &dyn Storage,
+    name: &str,
+    now: u64,
+) -> Result<Turn, ContractError> {
     let (_, charter) = charter_in_force(storage)?;
     let roles = &charter.spec().roles;
-    let mut all = roles.iter().zip(turns(storage, roles, now)?);
+    let mut all = roles.iter().zip(next_turns(storage, roles, now)?);
     let found = all.find(|(role, _)| role.name == name);
     Ok(found.map_or(Turn::Nobody, |(_, turn)| turn))
 }
 
 /// Returns the next turn in each role. The role that is free first chooses first, so a successor is known in advance.
-pub(crate) fn turns(
+pub(crate) fn next_turns(
     storage: &dyn Storage,
     roles: &[Role],
     now: u64,
@@ -55,14 +59,21 @@ pub(crate) fn turns(
             for holding in roster.holders(now) {
                 terms.push((holding.seat, holding.until.unwrap_or(u64::MAX)));
             }
-            waiting.push((roster.free_from(role.places), turns.len(), role, roster));
+            waiting.push((
+                roster.place_free_from(role.places),
+                turns.len(),
+                role,
+                roster,
+            ));
         }
         turns.push(Turn::Nobody);
     }
     while let Some(first) = (0..waiting.len()).min_by_key(|index| waiting[*index].0) {
         let (free_from, index, role, roster) = waiting.remove(first);
-        let reserved = reservations::count(storage, &role.name, now)?;
-        if reserved > 0 && reserved.saturating_add(roster.others(None, now)) >= role.places as usize
+        let reserved = reservations::count_for_role(storage, &role.name, now)?;
+        if reserved > 0
+            && reserved.saturating_add(roster.count_holders_except(None, now))
+                >= role.places as usize
         {
             turns[index] = Turn::Reserved;
             continue;
@@ -71,8 +82,8 @@ pub(crate) fn turns(
         let overlap = role.term.map_or(0, |term| term.0 / OVERLAP_DIVISOR);
         // Counted from the end of the last term, so the choice stays the same throughout the overlap.
         let free_by = free_from.saturating_add(overlap).max(now);
-        let missed = now.saturating_sub(offered_since(storage, role, &roster)?) / TURN_SECONDS;
-        let turn = search(storage, &roster, &terms, missed, free_by, now)?;
+        let missed = now.saturating_sub(turn_offered_since(storage, role, &roster)?) / TURN_SECONDS;
+        let turn = find_next_in_line(storage, &roster, &terms, missed, free_by, now)?;
         if let (Turn::Of(seat), Some(term)) = (turn, role.term) {
             terms.push((seat, term.after(start)));
         }
@@ -82,25 +93,25 @@ pub(crate) fn turns(
 }
 
 /// Returns when the first member in line could or can start the next turn, in Unix seconds.
-fn offered_since(
+fn turn_offered_since(
     storage: &dyn Storage,
     role: &Role,
     roster: &Roster,
 ) -> Result<u64, ContractError> {
     let founded_at = Group::load(storage)?.founded_at.unwrap_or(u64::MAX);
     Ok(roster
-        .free_from(role.places)
+        .place_free_from(role.places)
         .max(roster.offered_at)
         .max(founded_at))
 }
 
 /// Returns when a rotating role's next turn moves on unless it has started, in Unix seconds.
-pub(super) fn moves_on_at(
+pub(super) fn turn_passes_at(
     storage: &dyn Storage,
     role: &Role,
     now: u64,
 ) -> Result<u64, ContractError> {
-    let since = offered_since(storage, role, &Roster::load(storage, Some(&role.name))?)?;
+    let since = turn_offered_since(storage, role, &Roster::load(storage, Some(&role.name))?)?;
     let waited = now.saturating_sub(since) % TURN_SECONDS;
     Ok(now
         .max(since)
@@ -111,7 +122,7 @@ pub(super) fn moves_on_at(
 /// Finds the first core seat after the previous one that is not a group, doesn't hold the role, and has the fewest
 /// `terms` that last beyond `start`. The previous seat comes last, or it could not pass its turn. The first
 /// `missed` seats in that order have had their chance.
-fn search(
+fn find_next_in_line(
     storage: &dyn Storage,
     roster: &Roster,
     terms: &[(SeatId, u64)],

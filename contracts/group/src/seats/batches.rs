@@ -7,7 +7,7 @@ use crate::error::{ContractError, InvitationError};
 use crate::limits::BATCH_SECONDS;
 use crate::msg::{Height, SeatId};
 use crate::seats::{keys, registry};
-use crate::storage::{after, page};
+use crate::storage::{bound_after, page_size};
 use crate::table::Table;
 
 const BATCHES: Table<u32, Batch> = Table::new("M");
@@ -67,8 +67,8 @@ pub(crate) fn list(
     start_after: Option<u32>,
     limit: Option<u32>,
 ) -> Result<Vec<Batch>, ContractError> {
-    let all = BATCHES.range::<u32>(storage, after(start_after), None, Order::Ascending);
-    all.take(page(limit))
+    let all = BATCHES.range::<u32>(storage, bound_after(start_after), None, Order::Ascending);
+    all.take(page_size(limit))
         .map(|entry| load_at(storage, now, entry?.0))
         .collect()
 }
@@ -82,19 +82,22 @@ pub(super) fn mark_claimed(storage: &mut dyn Storage, place: (u32, u32), seat: S
 }
 
 /// Returns the first batch, which invites the founding members if the founder approved one.
-pub(crate) fn first(storage: &dyn Storage) -> StdResult<Option<Batch>> {
+pub(crate) fn first_batch(storage: &dyn Storage) -> StdResult<Option<Batch>> {
     BATCHES.may_load(storage, FIRST)
 }
 
 /// Whether the first batch has this index, and nobody has claimed it.
-pub(crate) fn is_open_to_founder(storage: &dyn Storage, index: u32) -> StdResult<bool> {
-    let exists = first(storage)?.is_some_and(|batch| index < batch.spec.count);
+pub(crate) fn is_unclaimed_founding_invitation(
+    storage: &dyn Storage,
+    index: u32,
+) -> StdResult<bool> {
+    let exists = first_batch(storage)?.is_some_and(|batch| index < batch.spec.count);
     Ok(exists && claimed_by(storage, (FIRST, index))?.is_none())
 }
 
 /// Fails while a new group is waiting for its founding members, so that the first to join can't decide for the rest.
 pub(crate) fn check_founders_joined(storage: &dyn Storage, env: &Env) -> Result<(), ContractError> {
-    let Some(mut batch) = first(storage)? else {
+    let Some(mut batch) = first_batch(storage)? else {
         return Ok(());
     };
     // A member who joined in this block can't vote on a proposal that opens in it.

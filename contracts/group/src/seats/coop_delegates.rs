@@ -11,12 +11,12 @@ use crate::events::{Event, VentureEvent};
 use crate::lifecycle::group::Group;
 use crate::msg::{SeatId, SeatSpec};
 use crate::permission::Caller;
-use crate::seats::active::live;
+use crate::seats::active::load_active;
 use crate::seats::seat::Seat;
 use crate::seats::{membership, offers, registry};
 use crate::treasury::books;
 
-fn refused(seat: SeatId) -> ContractError {
+fn cannot_offer_error(seat: SeatId) -> ContractError {
     let why = "only a voting delegate in a federation can offer its seat, and only to a group";
     SeatError::Change { seat, why }.into()
 }
@@ -31,26 +31,26 @@ fn can_offer(env: &Env, delegate: &Seat, key: &str) -> bool {
 /// # Errors
 /// This isn't a federation, the sender has no vote, or the group can't be admitted.
 #[inline(never)]
-pub fn offer(
+pub fn offer_seat(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
     mut spec: SeatSpec,
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
-    books::check_own_account(deps.storage)?;
+    Group::load_active(&mut deps, env)?;
+    books::check_has_own_bank_account(deps.storage)?;
     let (delegate, own) = caller.seat(info)?;
     let key = info.sender.as_str();
     if !(document_store::is_federation(deps.storage)?
         && can_offer(env, &own, key)
         && spec.holder.is_group())
     {
-        return Err(refused(delegate));
+        return Err(cannot_offer_error(delegate));
     }
     spec.standing = own.standing;
     spec.weight = Some(own.fixed);
-    let response = membership::remove_offered(&mut deps, env, Response::new(), delegate)?;
+    let response = membership::remove_seat_offered_by(&mut deps, env, Response::new(), delegate)?;
     let seat = registry::totals(deps.storage)?.next_seat();
     offers::save(deps.storage, delegate, seat, key.into());
     let response = response.add_event(VentureEvent::SeatOffered { seat, delegate });
@@ -59,7 +59,7 @@ pub fn offer(
 
 /// Ends the seat of the delegate, if any, whose offer a group has just accepted.
 #[inline(never)]
-pub(crate) fn retire(
+pub(crate) fn end_replaced_delegate(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
@@ -68,14 +68,14 @@ pub(crate) fn retire(
     let Some((joined, _)) = registry::find_seat(storage, group)? else {
         return Ok(response);
     };
-    let Some((seat, key)) = offers::author(storage, joined)? else {
+    let Some((seat, key)) = offers::offering_delegate(storage, joined)? else {
         return Ok(response);
     };
-    let delegate = live(storage, seat)?;
+    let delegate = load_active(storage, seat)?;
     if !can_offer(env, &delegate, &key) {
-        return Err(refused(seat));
+        return Err(cannot_offer_error(seat));
     }
-    membership::end(storage, env, seat, delegate)?;
+    membership::end_seat(storage, env, seat, delegate)?;
     Ok(response.add_event(Event::SeatLeft {
         seat,
         removed: false,

@@ -5,9 +5,10 @@ use cosmwasm_std::{Deps, Env};
 use crate::error::{ContractError, PermissionError};
 use crate::msg::cw4::{AdminResponse, Member, MemberResponse};
 use crate::msg::{Height, MemberPage, SeatId};
-use crate::seats::registry::{self, find_seat};
+use crate::seats::registry;
+use crate::seats::registry::find_seat;
 use crate::seats::seat::Seat;
-use crate::storage::{page, walk};
+use crate::storage::{collect_filtered_page, page_size};
 
 pub(crate) fn admin(env: &Env) -> AdminResponse {
     AdminResponse {
@@ -58,12 +59,12 @@ pub(crate) fn member(
 
 pub(crate) fn members(deps: Deps, asked: &MemberPage) -> Result<Vec<Member>, ContractError> {
     let start = match &asked.start_after {
-        Some(addr) => Some(seat_shown_by(deps, addr)?),
+        Some(addr) => Some(seat_of_address(deps, addr)?),
         None => None,
     };
-    walk(
+    collect_filtered_page(
         start,
-        page(asked.limit),
+        page_size(asked.limit),
         |behind| Ok(registry::list(deps.storage, behind, None)?),
         |_, seat| {
             Ok(is_member(&seat).then(|| Member {
@@ -80,22 +81,22 @@ const fn is_member(seat: &Seat) -> bool {
 }
 
 /// Finds the seat of an address. Seats that have ended are searched too, so that pagination can continue after them.
-fn seat_shown_by(deps: Deps, addr: &str) -> Result<SeatId, ContractError> {
+fn seat_of_address(deps: Deps, addr: &str) -> Result<SeatId, ContractError> {
     let key = addr.to_ascii_lowercase();
     if let Some((id, _)) = find_seat(deps.storage, &key)? {
         return Ok(id);
     }
-    walk(
+    collect_filtered_page(
         None,
         1,
         |behind| Ok(registry::list(deps.storage, behind, None)?),
         |id, seat| Ok(seat.keys().contains(&key.as_str()).then_some(id)),
     )?
     .pop()
-    .ok_or_else(|| not_a_member(addr))
+    .ok_or_else(|| not_a_member_error(addr))
 }
 
-pub(crate) fn not_a_member(addr: &str) -> ContractError {
+pub(crate) fn not_a_member_error(addr: &str) -> ContractError {
     PermissionError::NotAMember {
         sender: addr.into(),
     }

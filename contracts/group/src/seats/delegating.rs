@@ -16,9 +16,9 @@ use crate::limits::{MAX_DELEGATORS, MAX_PERIOD_SECONDS};
 use crate::msg::{Cast, SeatId};
 use crate::permission::Caller;
 use crate::proposals::proposal::StoredBallot;
-use crate::proposals::status::{moment, terms};
+use crate::proposals::status::{block_moment, load_terms};
 use crate::proposals::{proposal_store, voting_start};
-use crate::seats::active::live;
+use crate::seats::active::load_active;
 use crate::seats::delegations::Delegation;
 use crate::seats::keys::KeyChange;
 use crate::seats::{delegations, pending_changes, registry};
@@ -38,7 +38,7 @@ pub fn delegate(
     (procedures, until): (Vec<String>, u64),
 ) -> Result<Response, ContractError> {
     let (seat, giver) = caller.seat(info)?;
-    let now = moment(env);
+    let now = block_moment(env);
     match to {
         Some(to) => {
             let given = Delegation {
@@ -50,8 +50,8 @@ pub fn delegate(
             if !giver.is_core() {
                 return Err(DelegationError::NoVote { seat }.into());
             }
-            give(deps.storage, now.at, seat, given)?;
-            pending_changes::begin(
+            validate_and_save(deps.storage, now.at, seat, given)?;
+            pending_changes::record_change_by_sender(
                 deps.storage,
                 env,
                 info,
@@ -65,7 +65,7 @@ pub fn delegate(
     Ok(Response::new().add_event(Event::DelegationChanged { seat, to, until }))
 }
 
-fn give(
+fn validate_and_save(
     storage: &mut dyn Storage,
     now: u64,
     seat: SeatId,
@@ -78,7 +78,7 @@ fn give(
     if until <= now || until > limit {
         return Err(DelegationError::Until { now, limit, until }.into());
     }
-    let mut delegate = live(storage, to)?;
+    let mut delegate = load_active(storage, to)?;
     let why = match delegate.is_group() {
         true => "a group's vote is its own decision",
         false => "it is the same",
@@ -95,10 +95,10 @@ fn give(
         Some(bylaws) => bylaws.max_proxies as usize,
         None => MAX_DELEGATORS,
     };
-    if !delegations::give(storage, now, seat, &given, limit)? {
+    if !delegations::try_save(storage, now, seat, &given, limit)? {
         return Err(DelegationError::Full { seat: to, limit }.into());
     }
-    registry::make_delegate(storage, to, &mut delegate);
+    registry::mark_as_delegate(storage, to, &mut delegate);
     Ok(())
 }
 
@@ -121,7 +121,7 @@ fn check_procedures(spec: &CharterSpec, names: &mut Vec<String>) -> Result<(), D
 }
 
 /// A seat that a delegate votes for in an open proposal.
-pub(crate) struct SpokenFor {
+pub(crate) struct DelegatedSeat {
     pub seat: SeatId,
     pub weight: u64,
     /// The vote previously cast for this seat by its delegate.
@@ -132,15 +132,15 @@ pub(crate) struct SpokenFor {
 
 impl OpenProposal {
     /// Counts a delegate's choice for each seat that it votes for, and returns the number of those seats.
-    pub(crate) fn carry(
+    pub(crate) fn cast_for_delegators(
         &mut self,
         storage: &mut dyn Storage,
         delegate: SeatId,
         choice: Choice,
     ) -> Result<usize, ContractError> {
-        let seats = self.spoken_for(storage, delegate)?;
+        let seats = self.delegated_seats(storage, delegate)?;
         for one in &seats {
-            self.count(one.seat, one.before, Counted::carried(choice, one.weight))?;
+            self.update_tally(one.seat, one.before, Counted::carried(choice, one.weight))?;
             let stored = StoredBallot {
                 cast: Cast::Carried { choice, delegate },
                 reason: String::new(),
@@ -148,7 +148,7 @@ impl OpenProposal {
                 by: Vec::new(),
                 at: self.now,
                 revision: one.next.saturating_sub(1),
-                turn: self.proposal.turn(self.phase),
+                turn: self.proposal.round_number(self.phase),
             };
             proposal_store::save_ballot(storage, self.id, one.seat, &stored);
         }
@@ -156,23 +156,24 @@ impl OpenProposal {
     }
 
     /// Returns the seats that a delegate's ballot currently counts for.
-    pub(crate) fn spoken_for(
+    pub(crate) fn delegated_seats(
         &self,
         storage: &dyn Storage,
         delegate: SeatId,
-    ) -> Result<Vec<SpokenFor>, ContractError> {
-        let terms = terms(storage, &self.proposal)?;
-        let by_consent = self.proposal.options(self.phase) != BallotOptions::Vote;
+    ) -> Result<Vec<DelegatedSeat>, ContractError> {
+        let terms = load_terms(storage, &self.proposal)?;
+        let by_consent = self.proposal.ballot_options_in(self.phase) != BallotOptions::Vote;
         let mut seats = Vec::new();
         match terms.delegation {
             Delegating::Nowhere => return Ok(seats),
             Delegating::InVotes if by_consent => return Ok(seats),
             Delegating::InVotes | Delegating::Everywhere => {}
         }
-        let as_of = voting_start::proxies_as_of(storage, self.now, self.id, &self.proposal)?;
+        let as_of =
+            voting_start::moment_that_fixes_proxies(storage, self.now, self.id, &self.proposal)?;
         let mut given = Vec::new();
         for (seat, _) in delegations::delegators(storage, delegate)? {
-            let delegation = delegations::at(storage, seat, as_of.height)?;
+            let delegation = delegations::load_at_height(storage, seat, as_of.height)?;
             if delegation.is_some_and(|found| found.covers(delegate, &terms.name, as_of.at)) {
                 given.push(seat);
             }
@@ -191,29 +192,29 @@ impl OpenProposal {
             let weight = self.proposal.weight_of(storage, id, &seat)?;
             if weight > 0 && !seat.has_left() {
                 proxies_left = proxies_left.saturating_sub(1);
-                seats.extend(self.silent(storage, id, weight)?);
+                seats.extend(self.delegated_seat(storage, id, weight)?);
             }
         }
         Ok(seats)
     }
 
     /// Returns the seat's details if a delegate may vote for it, or `None` if it has voted itself.
-    fn silent(
+    fn delegated_seat(
         &self,
         storage: &dyn Storage,
         id: SeatId,
         weight: u64,
-    ) -> Result<Option<SpokenFor>, ContractError> {
-        let turn = self.proposal.turn(self.phase);
+    ) -> Result<Option<DelegatedSeat>, ContractError> {
+        let turn = self.proposal.round_number(self.phase);
         let last = proposal_store::ballot(storage, self.id, id)?;
         let revision = last.as_ref().map_or(0, |ballot| ballot.revision);
         let live = last.filter(|ballot| ballot.turn == turn);
-        let before = live.as_ref().and_then(StoredBallot::counted);
+        let before = live.as_ref().and_then(StoredBallot::counted_choice);
         if live.is_some() && !before.is_some_and(|before| before.carried) {
             return Ok(None);
         }
         let enters_fallback = live.is_none() && self.phase == Phase::Fallback;
-        Ok(Some(SpokenFor {
+        Ok(Some(DelegatedSeat {
             seat: id,
             weight,
             before,

@@ -12,7 +12,7 @@ use crate::charter::UPSTREAM;
 use crate::limits::{MAX_DELEGATORS, MAX_PERIOD_SECONDS, MAX_REMEMBERED_DELEGATORS};
 use crate::msg::SeatId;
 use crate::seats::registry;
-use crate::storage::{after, page};
+use crate::storage::{bound_after, page_size};
 use crate::table::Table;
 
 const DELEGATIONS: Table<u32, Delegation> = Table::new("V");
@@ -45,7 +45,7 @@ impl Delegation {
 }
 
 /// Returns a seat's delegation as of the start of a block.
-pub(crate) fn at(
+pub(crate) fn load_at_height(
     storage: &dyn Storage,
     seat: SeatId,
     height: Height,
@@ -57,7 +57,7 @@ pub(crate) fn at(
     }
     let from = Some(Bound::inclusive(height.0));
     let changed = BEFORE
-        .under::<u64>(storage, seat.0.into(), from)
+        .range_with_key_prefix::<u64>(storage, seat.0.into(), from)
         .next()
         .transpose()?;
     Ok(changed.map(|(_, found)| found).filter(is_older))
@@ -71,7 +71,11 @@ pub(crate) fn delegators(storage: &dyn Storage, delegate: SeatId) -> StdResult<V
 }
 
 /// Removes and returns a seat's delegation, with effect from the next block.
-fn take(storage: &mut dyn Storage, height: Height, seat: SeatId) -> StdResult<Option<Delegation>> {
+fn remove_and_keep_history(
+    storage: &mut dyn Storage,
+    height: Height,
+    seat: SeatId,
+) -> StdResult<Option<Delegation>> {
     let before = DELEGATIONS.may_load(storage, seat.0)?;
     if let Some(before) = &before {
         DELEGATIONS.remove(storage, seat.0);
@@ -86,7 +90,7 @@ fn take(storage: &mut dyn Storage, height: Height, seat: SeatId) -> StdResult<Op
 /// Ends a seat's delegation, and returns whether there was one. Proposals that are already open are unaffected, so the
 /// seat stays in the delegate's list for as long as they may run.
 pub(crate) fn end(storage: &mut dyn Storage, now: Moment, seat: SeatId) -> StdResult<bool> {
-    let Some(before) = take(storage, now.height, seat)? else {
+    let Some(before) = remove_and_keep_history(storage, now.height, seat)? else {
         return Ok(false);
     };
     let mut list = delegators(storage, before.to)?;
@@ -98,7 +102,7 @@ pub(crate) fn end(storage: &mut dyn Storage, now: Moment, seat: SeatId) -> StdRe
 }
 
 /// Replaces a seat's delegation. Returns `false` if the new delegate already has `limit` delegators.
-pub(crate) fn give(
+pub(crate) fn try_save(
     storage: &mut dyn Storage,
     now: u64,
     seat: SeatId,
@@ -112,10 +116,10 @@ pub(crate) fn give(
     end(storage, given_at, seat)?;
     let mut list = delegators(storage, given.to)?;
     list.retain(|(other, _)| *other != seat);
-    let fits = list.len() < limit || living(storage, now, &list)? < limit;
+    let fits = list.len() < limit || count_active_delegators(storage, now, &list)? < limit;
     if fits {
         if list.len() >= MAX_DELEGATORS {
-            forget_ended(&mut list, now);
+            prune_ended(&mut list, now);
         }
         list.push((seat, given.until));
         DELEGATORS.save(storage, given.to.0, &list);
@@ -125,10 +129,14 @@ pub(crate) fn give(
 }
 
 /// Counts the delegators that apply to a proposal opened now. Ended delegations don't count towards the limit.
-fn living(storage: &dyn Storage, now: u64, list: &[(SeatId, u64)]) -> StdResult<usize> {
+fn count_active_delegators(
+    storage: &dyn Storage,
+    now: u64,
+    list: &[(SeatId, u64)],
+) -> StdResult<usize> {
     let mut count: usize = 0;
     for (seat, until) in list {
-        if now < *until && registry::votes(storage, *seat)? {
+        if now < *until && registry::is_core_seat(storage, *seat)? {
             count = count.saturating_add(1);
         }
     }
@@ -137,7 +145,7 @@ fn living(storage: &dyn Storage, now: u64, list: &[(SeatId, u64)]) -> StdResult<
 
 /// Prunes a delegate's list. It first removes delegations that ended over a year ago, whose proposals must be over, and
 /// then those that ended earliest.
-fn forget_ended(list: &mut Vec<(SeatId, u64)>, now: u64) {
+fn prune_ended(list: &mut Vec<(SeatId, u64)>, now: u64) {
     list.retain(|(_, until)| now < until.saturating_add(MAX_PERIOD_SECONDS));
     while list.len() >= MAX_REMEMBERED_DELEGATORS {
         let ended = list.iter().enumerate().min_by_key(|(_, (_, until))| *until);
@@ -149,8 +157,12 @@ fn forget_ended(list: &mut Vec<(SeatId, u64)>, now: u64) {
 }
 
 /// Ends all delegations from and to a seat that ends or changes holder, because the trust was personal.
-pub(crate) fn cut_off(storage: &mut dyn Storage, height: Height, seat: SeatId) -> StdResult<()> {
-    if let Some(before) = take(storage, height, seat)? {
+pub(crate) fn end_all_from_and_to(
+    storage: &mut dyn Storage,
+    height: Height,
+    seat: SeatId,
+) -> StdResult<()> {
+    if let Some(before) = remove_and_keep_history(storage, height, seat)? {
         let mut list = delegators(storage, before.to)?;
         list.retain(|(other, _)| *other != seat);
         DELEGATORS.save(storage, before.to.0, &list);
@@ -158,7 +170,7 @@ pub(crate) fn cut_off(storage: &mut dyn Storage, height: Height, seat: SeatId) -
     for (other, _) in delegators(storage, seat)? {
         let given = DELEGATIONS.may_load(storage, other.0)?;
         if given.is_some_and(|given| given.to == seat) {
-            take(storage, height, other)?;
+            remove_and_keep_history(storage, height, other)?;
         }
     }
     DELEGATORS.remove(storage, seat.0);
@@ -172,7 +184,7 @@ pub(crate) fn list(
     limit: Option<u32>,
 ) -> StdResult<Vec<(SeatId, Delegation)>> {
     DELEGATIONS
-        .range(storage, after(start_after), None, Order::Ascending)
-        .take(page(limit))
+        .range(storage, bound_after(start_after), None, Order::Ascending)
+        .take(page_size(limit))
         .collect()
 }

@@ -12,10 +12,10 @@ use crate::lifecycle::ended::has_ended;
 use crate::lifecycle::group::Group;
 use crate::limits::{BATCH_SECONDS, MAX_INVITATIONS};
 use crate::msg::{SeatId, SeatSpec};
-use crate::permission::{Caller, check_role};
+use crate::permission::{Caller, check_holds_role};
 use crate::recovery::freeze;
 use crate::roles::{appointments, reservations};
-use crate::seats::active::{gone, live, still_there};
+use crate::seats::active::{load_active, may_load_active, report_seat_gone};
 use crate::seats::{batches, membership, registry};
 use crate::wallet::Holder;
 
@@ -30,7 +30,7 @@ pub(crate) enum Approval {
 }
 
 /// Runs the checks that don't depend on the group's state.
-pub(crate) fn check(spec: &BatchSpec) -> Result<(), InvitationError> {
+pub(crate) fn check_batch_spec(spec: &BatchSpec) -> Result<(), InvitationError> {
     let (limit, found) = (MAX_INVITATIONS, spec.count);
     if !(1..=limit).contains(&found) {
         return Err(InvitationError::Count { limit, found });
@@ -53,20 +53,20 @@ pub(crate) fn approve(
     spec: BatchSpec,
     approval: Approval,
 ) -> Result<Response, ContractError> {
-    check(&spec)?;
+    check_batch_spec(&spec)?;
     let (officer, wait_until) = match approval {
         Approval::Decision => (None, None),
         Approval::Officer(seat) => (Some(seat), None),
         Approval::Founder { wait_until } => (None, Some(wait_until)),
     };
-    if still_there(storage, spec.inviter)?.is_none() {
-        return Ok(gone(response, spec.inviter));
+    if may_load_active(storage, spec.inviter)?.is_none() {
+        return Ok(report_seat_gone(response, spec.inviter));
     }
     let batch = Batch {
         batch: batches::next_number(storage)?,
         spec,
         officer,
-        until: last_moment(env),
+        until: batch_expiry(env),
         wait_until,
         root: HexBinary::default(),
         issuer: String::new(),
@@ -81,7 +81,7 @@ pub(crate) fn approve(
     }))
 }
 
-fn last_moment(env: &Env) -> u64 {
+fn batch_expiry(env: &Env) -> u64 {
     env.block.time.seconds().saturating_add(BATCH_SECONDS)
 }
 
@@ -92,7 +92,7 @@ pub(crate) fn approve_founders(
     spec: BatchSpec,
     wait_until: u64,
 ) -> Result<Response, ContractError> {
-    let latest = last_moment(env);
+    let latest = batch_expiry(env);
     if wait_until > latest || batches::next_number(storage)? != batches::FIRST {
         return Err(InvitationError::Founders { latest }.into());
     }
@@ -117,9 +117,9 @@ pub fn approve_as_officer(
     caller: Caller,
     spec: BatchSpec,
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
-    let seat = lasting_signer(env, info, caller)?;
-    check_officer(deps.storage, env, seat)?;
+    Group::load_active(&mut deps, env)?;
+    let seat = seat_unless_key_is_being_removed(env, info, caller)?;
+    check_membership_officer(deps.storage, env, seat)?;
     let number = batches::next_number(deps.storage)?;
     batches::save_approver(deps.storage, number, info.sender.to_string());
     approve(
@@ -132,7 +132,11 @@ pub fn approve_as_officer(
 }
 
 /// Returns the sender's seat, unless the sender is being removed from it.
-fn lasting_signer(env: &Env, info: &MessageInfo, caller: Caller) -> Result<SeatId, ContractError> {
+fn seat_unless_key_is_being_removed(
+    env: &Env,
+    info: &MessageInfo,
+    caller: Caller,
+) -> Result<SeatId, ContractError> {
     let (id, seat) = caller.seat(info)?;
     let key = info.sender.as_str();
     match seat.stays(key, env.block.time.seconds()) {
@@ -142,9 +146,13 @@ fn lasting_signer(env: &Env, info: &MessageInfo, caller: Caller) -> Result<SeatI
 }
 
 /// Whoever admits voters can take over the group, so the role doesn't count if it is filled by rotation or acclamation.
-fn check_officer(storage: &dyn Storage, env: &Env, seat: SeatId) -> Result<(), ContractError> {
-    check_role(storage, env, MEMBERSHIP_ROLE, seat)?;
-    match appointments::role(storage, MEMBERSHIP_ROLE)?.filling {
+fn check_membership_officer(
+    storage: &dyn Storage,
+    env: &Env,
+    seat: SeatId,
+) -> Result<(), ContractError> {
+    check_holds_role(storage, env, MEMBERSHIP_ROLE, seat)?;
+    match appointments::load_role(storage, MEMBERSHIP_ROLE)?.filling {
         Filling::Decision => Ok(()),
         _ => Err(InvitationError::NotAppointed.into()),
     }
@@ -178,11 +186,11 @@ pub fn issue(
 ) -> Result<Response, ContractError> {
     let mut batch = batches::load_at(deps.storage, env.block.time.seconds(), number)?;
     let inviter = batch.spec.inviter;
-    if lasting_signer(env, info, caller)? != inviter {
+    if seat_unless_key_is_being_removed(env, info, caller)? != inviter {
         let batch = number;
         return Err(InvitationError::NotInviter { batch, inviter }.into());
     }
-    check_time(env, batch.until)?;
+    check_not_expired(env, batch.until)?;
     if revision != batch.revision {
         return Err(ActionError::Outdated {
             what: "revision",
@@ -205,7 +213,7 @@ pub fn issue(
     )
 }
 
-fn check_time(env: &Env, until: u64) -> Result<(), InvitationError> {
+fn check_not_expired(env: &Env, until: u64) -> Result<(), InvitationError> {
     match env.block.time.seconds() < until {
         true => Ok(()),
         false => Err(InvitationError::Expired { until }),
@@ -229,11 +237,11 @@ pub fn claim(
     if let Some(seat) = batches::claimed_by(deps.storage, place)? {
         return Err(InvitationError::Used { seat }.into());
     }
-    let inviter = live(deps.storage, batch.spec.inviter)?;
-    freeze::check(deps.storage, env, batch.spec.inviter)?;
+    let inviter = load_active(deps.storage, batch.spec.inviter)?;
+    freeze::check_not_frozen(deps.storage, env, batch.spec.inviter)?;
     if let Some(officer) = batch.officer {
-        check_officer(deps.storage, env, officer)?;
-        freeze::check(deps.storage, env, officer)?;
+        check_membership_officer(deps.storage, env, officer)?;
+        freeze::check_not_frozen(deps.storage, env, officer)?;
     }
     let is_approved =
         index < batch.spec.count && (batch.spec.voting || !invitation.standing.is_core());
@@ -242,7 +250,7 @@ pub fn claim(
     if !is_approved || !is_issued || has_ended(deps.storage, env)? {
         return Err(InvitationError::NotIssued.into());
     }
-    check_time(env, batch.until.min(invitation.expires))?;
+    check_not_expired(env, batch.until.min(invitation.expires))?;
     let (chain, group) = (&env.block.chain_id, env.contract.address.as_str());
     let text = claim_text(chain, group, claim.batch, index, claim.wallet.key());
     let verdict =
@@ -253,7 +261,7 @@ pub fn claim(
     let seat = registry::totals(deps.storage)?.next_seat();
     batches::mark_claimed(deps.storage, place, seat);
     if claim.batch == batches::FIRST {
-        reservations::note_claim(deps.storage, index, seat)?;
+        reservations::record_claimed_seat(deps.storage, index, seat)?;
     }
     batch.claimed = batch.claimed.saturating_add(1);
     batches::save(deps.storage, &batch);

@@ -9,7 +9,7 @@ use folkmoot_wire::{Decode, Encode};
 use crate::limits::OFFER_SECONDS;
 use crate::msg::{Approval, Initiator, Recovery, RecoveryPlan, SeatId};
 use crate::proposals::cutoff::Cutoff;
-use crate::storage::{after, page};
+use crate::storage::{bound_after, page_size};
 use crate::table::Table;
 use crate::wallet::Wallet;
 
@@ -40,7 +40,7 @@ pub(crate) enum KeyChange {
 }
 
 #[derive(Encode, Decode, Clone, Debug)]
-pub(crate) struct Begun {
+pub(crate) struct ChangeOrigin {
     pub change: KeyChange,
     /// The key of the wallet that began it.
     pub by: String,
@@ -60,7 +60,7 @@ pub(crate) struct DatedPlan {
 #[derive(Encode, Decode, Clone, Debug, Default)]
 pub(crate) struct SeatKeys {
     /// At most one entry for each change.
-    pub begun: Vec<Begun>,
+    pub begun: Vec<ChangeOrigin>,
     pub plan: Option<DatedPlan>,
     pub next_plan: Option<DatedPlan>,
     /// At most one for each approving seat.
@@ -87,7 +87,10 @@ pub(crate) struct Dispute {
 impl SeatKeys {
     /// Loads the record as of `now`: a plan whose notice has ended is in force, and expired approvals are gone.
     pub(crate) fn load(storage: &dyn Storage, now: u64, seat: SeatId) -> StdResult<Self> {
-        Ok(KEYS.may_load(storage, seat.0)?.unwrap_or_default().at(now))
+        Ok(KEYS
+            .may_load(storage, seat.0)?
+            .unwrap_or_default()
+            .as_of(now))
     }
 
     pub(crate) fn list(
@@ -97,10 +100,10 @@ impl SeatKeys {
         limit: Option<u32>,
     ) -> StdResult<Vec<(SeatId, Self)>> {
         let mut all = Vec::new();
-        let records = KEYS.range(storage, after(start_after), None, Order::Ascending);
-        for record in records.take(page(limit)) {
+        let records = KEYS.range(storage, bound_after(start_after), None, Order::Ascending);
+        for record in records.take(page_size(limit)) {
             let (seat, keys): (SeatId, Self) = record?;
-            all.push((seat, keys.at(now)));
+            all.push((seat, keys.as_of(now)));
         }
         Ok(all)
     }
@@ -113,7 +116,7 @@ impl SeatKeys {
         KEYS.remove(storage, seat.0);
     }
 
-    fn at(mut self, now: u64) -> Self {
+    fn as_of(mut self, now: u64) -> Self {
         if let Some(next) = self.next_plan.take_if(|next| next.from <= now) {
             self.plan = (!next.plan.is_empty()).then_some(next);
             self.called_off.clear();
@@ -122,27 +125,27 @@ impl SeatKeys {
         if let Some(recovery) = &self.recovery
             && self.dispute.named.is_empty()
         {
-            self.dispute.named = named_in(recovery);
+            self.dispute.named = reconstruct_named_wallets(recovery);
         }
         self.approvals.retain(|approval| now < approval.until);
         self
     }
 
     /// Returns `None` for a change that was begun before contract 0.4.0.
-    pub(crate) fn begun(&self, change: &KeyChange) -> Option<&Begun> {
+    pub(crate) fn origin_of(&self, change: &KeyChange) -> Option<&ChangeOrigin> {
         self.begun.iter().find(|begun| begun.change == *change)
     }
 
     /// When the offer to a wallet expires. An offer from before contract 0.4.0 doesn't.
     pub(crate) fn offer_expiry(&self, key: &str) -> Option<u64> {
-        let begun = self.begun(&KeyChange::Offer(key.into()))?;
+        let begun = self.origin_of(&KeyChange::Offer(key.into()))?;
         Some(begun.at.saturating_add(OFFER_SECONDS))
     }
 }
 
 /// Reconstructs the parties' choices for a recovery of contract 0.4.0, which kept one endorsement without its author.
 /// The guardians are assumed, so that a stolen code can't replace it.
-fn named_in(recovery: &Recovery) -> Vec<(Initiator, Wallet)> {
+fn reconstruct_named_wallets(recovery: &Recovery) -> Vec<(Initiator, Wallet)> {
     let mut named = vec![(recovery.initiator, recovery.wallet.clone())];
     if let Some(endorsed) = &recovery.endorsed
         && (*endorsed != recovery.wallet || !recovery.initiator.is_own())

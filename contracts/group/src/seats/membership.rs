@@ -11,19 +11,19 @@ use crate::checks::{check_core_limit, check_name, check_weight};
 use crate::error::{ContractError, SeatError};
 use crate::events::Event;
 use crate::limits::MAX_GROUP_SEATS;
-use crate::links::unlink::farewell;
+use crate::links::unlink::unlink_msg;
 use crate::links::{handshake, trust};
 use crate::msg::{Claimant, Height, LinkSide, SeatId, SeatSpec, Standing};
 use crate::permission::Caller;
-use crate::proposals::status::moment;
+use crate::proposals::status::block_moment;
 use crate::roles::appointments;
-use crate::seats::active::{gone, live, still_there};
+use crate::seats::active::{load_active, may_load_active, report_seat_gone};
 use crate::seats::keys::SeatKeys;
 use crate::seats::registry::Totals;
 use crate::seats::seat::{Occupant, Seat};
-use crate::seats::weights::rewrite;
+use crate::seats::weights::save_seat_with_new_weight;
 use crate::seats::{delegations, offers, registry, weights};
-use crate::treasury::cycle_time::clock;
+use crate::treasury::cycle_time::cycle_time;
 use crate::treasury::{ledger, payouts, pending_stakes, stakes};
 use crate::wallet::{Holder, Wallet, compact};
 
@@ -38,11 +38,11 @@ pub(crate) struct Admission {
 }
 
 impl Admission {
-    pub(crate) fn open(storage: &mut dyn Storage, env: &Env) -> Result<Self, ContractError> {
+    pub(crate) fn start(storage: &mut dyn Storage, env: &Env) -> Result<Self, ContractError> {
         let (_, charter) = charter_in_force(storage)?;
-        let totals = registry::begin(storage, Height(env.block.height))?;
+        let totals = registry::load_totals_for_update(storage, Height(env.block.height))?;
         let first = (totals.ever == 0).then(Vec::new);
-        let contributed = weights::newcomer(storage, charter.spec())?;
+        let contributed = weights::contribution_weight_of_new_seat(storage, charter.spec())?;
         Ok(Self {
             charter,
             totals,
@@ -51,15 +51,20 @@ impl Admission {
         })
     }
 
-    pub(crate) fn close(self, storage: &mut dyn Storage) -> Result<(), ContractError> {
-        registry::finish(storage, &self.totals);
+    pub(crate) fn save_totals(self, storage: &mut dyn Storage) -> Result<(), ContractError> {
+        registry::save_totals(storage, &self.totals);
         Ok(())
     }
 
     /// Checks that no other seat holds the key.
-    fn take(&mut self, storage: &mut dyn Storage, key: &str, now: Moment) -> Result<(), SeatError> {
+    fn check_key_is_free(
+        &mut self,
+        storage: &mut dyn Storage,
+        key: &str,
+        now: Moment,
+    ) -> Result<(), SeatError> {
         let Some(first) = &mut self.first else {
-            return registry::make_free(storage, key, now);
+            return registry::check_and_release_key(storage, key, now);
         };
         let taken = compact(key);
         if let Some((_, seat)) = first.iter().find(|(other, _)| *other == taken) {
@@ -81,12 +86,12 @@ impl Admission {
     ) -> Result<SeatId, ContractError> {
         check_name("seat's name", &spec.name)?;
         let holder = spec.holder.checked(deps.api)?;
-        check_holder(&self.charter, deps.as_ref(), env, &holder)?;
+        check_holder_is_eligible(&self.charter, deps.as_ref(), env, &holder)?;
         let fixed = spec.weight.unwrap_or(1);
         check_weight(fixed)?;
-        let now = moment(env);
+        let now = block_moment(env);
         for key in holder.keys() {
-            self.take(deps.storage, key, now)?;
+            self.check_key_is_free(deps.storage, key, now)?;
         }
         let mut seat = Seat {
             name: spec.name,
@@ -106,14 +111,14 @@ impl Admission {
         let spec = self.charter.spec();
         let weighting = spec.weighting;
         if spec.weighs_by().is_some() {
-            weights::check_countable(self.totals.held.saturating_add(1))?;
+            weights::check_few_enough_to_reweigh(self.totals.held.saturating_add(1))?;
         }
         if let Some(limit) = spec.core_limit
             && seat.is_core()
         {
             check_core_limit(limit, self.totals.core)?;
         }
-        Ok(registry::admit(
+        Ok(registry::insert_seat(
             deps.storage,
             &mut self.totals,
             &mut seat,
@@ -123,7 +128,7 @@ impl Admission {
 }
 
 /// Checks that the holder is eligible for a seat under this charter.
-pub(crate) fn check_holder(
+pub(crate) fn check_holder_is_eligible(
     charter: &Charter,
     deps: Deps,
     env: &Env,
@@ -147,22 +152,22 @@ pub(crate) fn check_holder(
             Err(crate::error::LinkError::Itself.into())
         }
         Holder::Keys { .. } => Ok(()),
-        Holder::Contract { address } => trust::check_contract(deps, address),
+        Holder::Contract { address } => trust::check_contract_exists(deps, address),
         Holder::Group { address, lead_time } => {
             checks::check_lead_time(*lead_time)?;
-            trust::check_contract(deps, address)?;
+            trust::check_contract_exists(deps, address)?;
             let count = registry::group_seats(deps.storage, None, usize::MAX)?.len();
             if count >= usize::try_from(MAX_GROUP_SEATS).unwrap_or_default() {
-                return Err(too_many(MAX_GROUP_SEATS, "group seats"));
+                return Err(too_many_error(MAX_GROUP_SEATS, "group seats"));
             }
-            let mut figures = agreed::agreed(deps.storage)?;
+            let mut figures = agreed::agreed_periods(deps.storage)?;
             figures.max_lead_time_below = figures.max_lead_time_below.max(Some(*lead_time));
             Ok(charter.spec().fits(&figures)?)
         }
     }
 }
 
-fn too_many(limit: u32, what: &'static str) -> ContractError {
+fn too_many_error(limit: u32, what: &'static str) -> ContractError {
     SeatError::TooMany {
         limit: usize::try_from(limit).unwrap_or_default(),
         what,
@@ -178,20 +183,20 @@ pub(crate) fn admit(
     spec: SeatSpec,
 ) -> Result<Response, ContractError> {
     let name = spec.name.clone();
-    let mut admission = Admission::open(deps.storage, env)?;
+    let mut admission = Admission::start(deps.storage, env)?;
     let seat = admission.admit(deps, env, spec)?;
-    admission.close(deps.storage)?;
+    admission.save_totals(deps.storage)?;
     let response = response.add_event(Event::SeatAdmitted { seat, name: &name });
     match registry::load(deps.storage, seat)?.occupant {
         Occupant::Group {
             address, lead_time, ..
-        } => handshake::offer_seat(deps, env, response, seat, &address, lead_time),
+        } => handshake::offer_seat_to_group(deps, env, response, seat, &address, lead_time),
         _ => Ok(response),
     }
 }
 
 /// Removes the seat that a delegate has offered to a group, if there is one.
-pub(super) fn remove_offered(
+pub(super) fn remove_seat_offered_by(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -211,15 +216,15 @@ pub(crate) fn remove(
     id: SeatId,
 ) -> Result<Response, ContractError> {
     // A delegate must not escape a removal by passing the vote to a group.
-    let response = remove_offered(deps, env, response, id)?;
-    let Some(seat) = still_there(deps.storage, id)? else {
-        return Ok(gone(response, id));
+    let response = remove_seat_offered_by(deps, env, response, id)?;
+    let Some(seat) = may_load_active(deps.storage, id)? else {
+        return Ok(report_seat_gone(response, id));
     };
     let response = match seat.group() {
-        Some(group) => response.add_submessage(farewell(group, LinkSide::Above)?),
+        Some(group) => response.add_submessage(unlink_msg(group, LinkSide::Above)?),
         None => response,
     };
-    end(deps.storage, env, id, seat)?;
+    end_seat(deps.storage, env, id, seat)?;
     Ok(response.add_event(Event::SeatLeft {
         seat: id,
         removed: true,
@@ -227,7 +232,7 @@ pub(crate) fn remove(
 }
 
 /// Ends a seat. It has no weight from now on, and its holder's keys become free.
-pub(crate) fn end(
+pub(crate) fn end_seat(
     storage: &mut dyn Storage,
     env: &Env,
     id: SeatId,
@@ -235,14 +240,14 @@ pub(crate) fn end(
 ) -> Result<(), ContractError> {
     let now = env.block.time.seconds();
     seat.end(now);
-    let cycles_at = clock(storage, env)?;
-    stakes::release(storage, cycles_at, id)?;
-    payouts::cut_off(storage, now, id, false)?;
+    let cycles_at = cycle_time(storage, env)?;
+    stakes::release_all_as_claims(storage, cycles_at, id)?;
+    payouts::cancel_announced_address(storage, now, id, false)?;
     SeatKeys::remove(storage, id);
-    delegations::cut_off(storage, Height(env.block.height), id)?;
+    delegations::end_all_from_and_to(storage, Height(env.block.height), id)?;
     let (_, charter) = charter_in_force(storage)?;
-    appointments::leave_all(storage, env, charter.spec(), id)?;
-    rewrite(storage, env, id, seat)?;
+    appointments::vacate_all_offices(storage, env, charter.spec(), id)?;
+    save_seat_with_new_weight(storage, env, id, seat)?;
     Ok(())
 }
 
@@ -257,7 +262,7 @@ pub(crate) struct Change {
 }
 
 /// Applies a decision about a delegate's vote to the group that was offered that vote, even if it has joined since.
-fn change_offered(
+fn change_seat_offered_by(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -266,7 +271,7 @@ fn change_offered(
     let Some(offered) = offers::offered_by(deps.storage, decided.seat)? else {
         return Ok(response);
     };
-    let Some(seat) = still_there(deps.storage, offered)? else {
+    let Some(seat) = may_load_active(deps.storage, offered)? else {
         return Ok(response);
     };
     if registry::load(deps.storage, decided.seat)?.revision != decided.revision {
@@ -293,9 +298,9 @@ pub(crate) fn change(
     change: Change,
 ) -> Result<Response, ContractError> {
     let id = change.seat;
-    let response = change_offered(deps, env, response, &change)?;
-    let Some(mut seat) = still_there(deps.storage, id)? else {
-        return Ok(gone(response, id));
+    let response = change_seat_offered_by(deps, env, response, &change)?;
+    let Some(mut seat) = may_load_active(deps.storage, id)? else {
+        return Ok(report_seat_gone(response, id));
     };
     if seat.revision != change.revision {
         return Err(ActionError::Outdated {
@@ -314,15 +319,15 @@ pub(crate) fn change(
     }
     let mut former = None;
     if let Some(holder) = change.holder {
-        let holder = new_holder(deps, env, id, &seat, holder)?;
-        former = part_with(deps.storage, env, id, &seat)?;
+        let holder = validate_new_holder(deps, env, id, &seat, holder)?;
+        former = move_assets_to_former_seat(deps.storage, env, id, &seat)?;
         let (_, charter) = charter_in_force(deps.storage)?;
-        appointments::forget_nominations(deps.storage, charter.spec(), id)?;
-        payouts::cut_off(deps.storage, env.block.time.seconds(), id, true)?;
+        appointments::remove_nominations(deps.storage, charter.spec(), id)?;
+        payouts::cancel_announced_address(deps.storage, env.block.time.seconds(), id, true)?;
         SeatKeys::remove(deps.storage, id);
         let height = Height(env.block.height);
-        delegations::cut_off(deps.storage, height, id)?;
-        stakes::change_holder(deps.storage, height, id)?;
+        delegations::end_all_from_and_to(deps.storage, height, id)?;
+        stakes::record_holder_change(deps.storage, height, id)?;
         seat.delegate = false;
         // The new holder doesn't inherit the previous holder's contribution, and has weight only from the next cycle
         // on.
@@ -333,7 +338,7 @@ pub(crate) fn change(
     seat.name = change.name.unwrap_or(seat.name);
     seat.standing = change.standing.unwrap_or(seat.standing);
     seat.revision = seat.revision.saturating_add(1);
-    let seat = rewrite(deps.storage, env, id, seat)?;
+    let seat = save_seat_with_new_weight(deps.storage, env, id, seat)?;
     let response = response.add_event(Event::SeatChanged {
         seat: id,
         weight: seat.weight,
@@ -345,16 +350,16 @@ pub(crate) fn change(
 }
 
 /// Cancels a seat's wallet offers, announced removals and announced pay-out address.
-pub(crate) fn cancel_pending(
+pub(crate) fn cancel_pending_key_changes(
     storage: &mut dyn Storage,
     env: &Env,
     id: SeatId,
 ) -> Result<(), ContractError> {
     let now = env.block.time.seconds();
-    let mut seat = live(storage, id)?;
-    seat.wallets_mut(id)?.cut_off(now);
-    payouts::cut_off(storage, now, id, false)?;
-    rewrite(storage, env, id, seat)?;
+    let mut seat = load_active(storage, id)?;
+    seat.wallets_mut(id)?.cancel_pending_changes(now);
+    payouts::cancel_announced_address(storage, now, id, false)?;
+    save_seat_with_new_weight(storage, env, id, seat)?;
     Ok(())
 }
 
@@ -366,53 +371,55 @@ pub(crate) fn replace_wallets(
     id: SeatId,
     wallet: Wallet,
 ) -> Result<(), ContractError> {
-    let mut seat = live(deps.storage, id)?;
-    seat.occupant = new_holder(deps, env, id, &seat, Holder::person(vec![wallet]))?.into();
-    payouts::cut_off(deps.storage, env.block.time.seconds(), id, true)?;
+    let mut seat = load_active(deps.storage, id)?;
+    seat.occupant = validate_new_holder(deps, env, id, &seat, Holder::person(vec![wallet]))?.into();
+    payouts::cancel_announced_address(deps.storage, env.block.time.seconds(), id, true)?;
     SeatKeys::remove(deps.storage, id);
-    rewrite(deps.storage, env, id, seat)?;
+    save_seat_with_new_weight(deps.storage, env, id, seat)?;
     Ok(())
 }
 
 /// Whether a seat has stakes or claims in a denomination that `counts`.
-pub(crate) fn owns_something(
+pub(crate) fn has_stakes_or_claims(
     storage: &dyn Storage,
     id: SeatId,
     counts: fn(&str) -> bool,
 ) -> Result<bool, ContractError> {
-    let staked = stakes::of_seat(storage, id)?;
+    let staked = stakes::stakes_of_seat(storage, id)?;
     Ok(staked
         .iter()
-        .any(|(denom, stake)| stake.is_owed() && counts(denom))
-        || ledger::is_claimant(storage, &Claimant::Seat(id), counts))
+        .any(|(denom, stake)| stake.has_money_left() && counts(denom))
+        || ledger::has_claim(storage, &Claimant::Seat(id), counts))
 }
 
 /// Moves the outgoing holder's stakes and claims to a new, already ended seat, because the money belongs to the holder.
 /// Returns that seat's id, or `None` if the holder owned nothing.
-fn part_with(
+fn move_assets_to_former_seat(
     storage: &mut dyn Storage,
     env: &Env,
     id: SeatId,
     seat: &Seat,
 ) -> Result<Option<SeatId>, ContractError> {
-    if !owns_something(storage, id, |_| true)? && pending_stakes::may_load(storage, id)?.is_none() {
+    if !has_stakes_or_claims(storage, id, |_| true)?
+        && pending_stakes::may_load(storage, id)?.is_none()
+    {
         return Ok(None);
     }
     let now = env.block.time.seconds();
     let mut former = seat.clone();
     former.end(now);
-    let former = registry::keep_former(storage, Height(env.block.height), former)?;
+    let former = registry::save_former_holder(storage, Height(env.block.height), former)?;
     let (from, to) = (Claimant::Seat(id), Claimant::Seat(former));
-    stakes::hand_over(storage, id, former)?;
-    pending_stakes::hand_over(storage, id, former)?;
-    ledger::hand_over(storage, &from, &to)?;
-    payouts::hand_over(storage, now, id, former)?;
-    let cycles_at = clock(storage, env)?;
-    stakes::release(storage, cycles_at, former)?;
+    stakes::transfer_to_former_seat(storage, id, former)?;
+    pending_stakes::transfer_to_former_seat(storage, id, former)?;
+    ledger::transfer_claims(storage, &from, &to)?;
+    payouts::transfer_to_former_seat(storage, now, id, former)?;
+    let cycles_at = cycle_time(storage, env)?;
+    stakes::release_all_as_claims(storage, cycles_at, former)?;
     Ok(Some(former))
 }
 
-fn new_holder(
+fn validate_new_holder(
     deps: &mut DepsMut,
     env: &Env,
     id: SeatId,
@@ -428,10 +435,10 @@ fn new_holder(
     }
     let holder = holder.checked(deps.api)?;
     let (_, charter) = charter_in_force(deps.storage)?;
-    check_holder(&charter, deps.as_ref(), env, &holder)?;
+    check_holder_is_eligible(&charter, deps.as_ref(), env, &holder)?;
     for key in holder.keys() {
         if !seat.keys().contains(&key) {
-            registry::make_free(deps.storage, key, moment(env))?;
+            registry::check_and_release_key(deps.storage, key, block_moment(env))?;
         }
     }
     Ok(holder)
@@ -449,8 +456,8 @@ pub fn leave(
     caller: Caller,
 ) -> Result<Response, ContractError> {
     let (id, seat) = caller.seat(info)?;
-    let response = remove_offered(&mut deps, env, Response::new(), id)?;
-    end(deps.storage, env, id, seat)?;
+    let response = remove_seat_offered_by(&mut deps, env, Response::new(), id)?;
+    end_seat(deps.storage, env, id, seat)?;
     Ok(response.add_event(Event::SeatLeft {
         seat: id,
         removed: false,

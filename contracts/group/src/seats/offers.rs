@@ -23,7 +23,7 @@ pub(super) fn offered_by(storage: &dyn Storage, delegate: SeatId) -> StdResult<O
 }
 
 /// Returns the delegate who offered a seat, and the key that signed the offer.
-pub(super) fn author(
+pub(super) fn offering_delegate(
     storage: &dyn Storage,
     offered: SeatId,
 ) -> StdResult<Option<(SeatId, String)>> {

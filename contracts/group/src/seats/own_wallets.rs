@@ -39,7 +39,7 @@ impl OwnWallets {
     pub fn first_account(&self, now: u64) -> Option<&str> {
         let mut left = self.wallets.iter();
         left.find_map(|wallet| match wallet {
-            Wallet::Cosmos(address) if !self.is_dropped(address, now) => Some(address.as_str()),
+            Wallet::Cosmos(address) if !self.is_removed(address, now) => Some(address.as_str()),
             _ => None,
         })
     }
@@ -54,35 +54,35 @@ impl OwnWallets {
     #[must_use]
     pub fn without(&self, gone: Option<&Wallet>) -> Self {
         let mut left = self.wallets.clone();
-        left.retain(|one| Some(one) != gone && !self.is_leaving(one.key()));
+        left.retain(|one| Some(one) != gone && !self.is_removal_announced(one.key()));
         Self::new(left, self.signatures)
     }
 
     /// Whether the removal of the wallet with this key has taken effect.
-    pub(super) fn is_dropped(&self, key: &str, now: u64) -> bool {
+    pub(super) fn is_removed(&self, key: &str, now: u64) -> bool {
         let mut dropping = self.dropping.iter();
         dropping.any(|(wallet, from)| wallet.key() == key && *from <= now)
     }
 
     /// Whether the removal of the wallet with this key is announced.
-    pub(super) fn is_leaving(&self, key: &str) -> bool {
+    pub(super) fn is_removal_announced(&self, key: &str) -> bool {
         self.dropping.iter().any(|(gone, _)| gone.key() == key)
     }
 
     /// Cancels all offers, and all removals that have not taken effect.
-    pub(super) fn cut_off(&mut self, now: u64) {
+    pub(super) fn cancel_pending_changes(&mut self, now: u64) {
         self.dropping.retain(|(_, from)| *from <= now);
         self.offered.clear();
     }
 
     /// Deletes a wallet that another seat is taking.
-    pub(super) fn forget(&mut self, key: &str) {
+    pub(super) fn delete_wallet(&mut self, key: &str) {
         self.dropping.retain(|(wallet, _)| wallet.key() != key);
         self.wallets.retain(|wallet| wallet.key() != key);
     }
 
     /// Deletes the wallets whose removal has taken effect.
-    pub(super) fn forget_dropped(&mut self, now: u64) {
+    pub(super) fn delete_removed_wallets(&mut self, now: u64) {
         let dropping = std::mem::take(&mut self.dropping);
         for (wallet, from) in dropping {
             if from > now {
@@ -94,7 +94,7 @@ impl OwnWallets {
     }
 
     /// Records an offer, unless it already exists.
-    pub(super) fn offer(&mut self, wallet: &Wallet) -> Result<(), WalletError> {
+    pub(super) fn add_offer(&mut self, wallet: &Wallet) -> Result<(), WalletError> {
         if self.offered.contains(wallet) {
             return Ok(());
         }
@@ -110,23 +110,23 @@ impl OwnWallets {
     }
 
     /// Withdraws an offer, and returns the wallet if there was one.
-    pub(super) fn withdraw(&mut self, wallet: &Wallet) -> Option<Wallet> {
+    pub(super) fn withdraw_offer(&mut self, wallet: &Wallet) -> Option<Wallet> {
         let mut offered = self.offered.iter();
         let place = offered.position(|one| one.key().eq_ignore_ascii_case(wallet.key()))?;
         Some(self.offered.remove(place))
     }
 
     /// Adds a wallet that has confirmed its offer.
-    pub(super) fn accept(&mut self, wallet: &Wallet, now: u64) {
+    pub(super) fn accept_offer(&mut self, wallet: &Wallet, now: u64) {
         self.offered.retain(|one| one != wallet);
         // The wallet may have belonged to this seat before, so clear any earlier removal first.
-        self.forget_dropped(now);
+        self.delete_removed_wallets(now);
         self.wallets.push(wallet.clone());
     }
 
     /// Announces a wallet's removal. If one is already announced, the earlier time wins: a wallet can always remove
     /// itself immediately, and another wallet can't extend the notice.
-    pub(super) fn drop_from(&mut self, wallet: &Wallet, from: u64) {
+    pub(super) fn announce_removal(&mut self, wallet: &Wallet, from: u64) {
         match self.dropping.iter_mut().find(|(other, _)| other == wallet) {
             Some((_, announced)) => *announced = from.min(*announced),
             None => self.dropping.push((wallet.clone(), from)),
@@ -134,7 +134,7 @@ impl OwnWallets {
     }
 
     /// Cancels an announced removal. Returns whether there was one.
-    pub(super) fn keep(&mut self, wallet: &Wallet) -> bool {
+    pub(super) fn cancel_removal(&mut self, wallet: &Wallet) -> bool {
         let before = self.dropping.len();
         self.dropping.retain(|(other, _)| other != wallet);
         self.dropping.len() < before
@@ -151,7 +151,11 @@ impl OwnWallets {
     }
 
     /// Checks that the seat can still act without this wallet and those whose removal is announced.
-    pub(super) fn check_left(&self, id: SeatId, without: &Wallet) -> Result<(), SeatError> {
+    pub(super) fn check_enough_remain(
+        &self,
+        id: SeatId,
+        without: &Wallet,
+    ) -> Result<(), SeatError> {
         let left = self.without(Some(without)).wallets.len();
         let needed = usize::from(self.signatures);
         if left < needed {

@@ -8,19 +8,19 @@ use cosmwasm_std::{Coin, Env, MessageInfo, Response, StdResult, Storage};
 use crate::error::{ContractError, RecoveryError};
 use crate::events::{Event, TreasuryEvent};
 use crate::msg::SeatId;
-use crate::proposals::status::moment;
+use crate::proposals::status::block_moment;
 use crate::seats::delegations;
-use crate::seats::keys::{Begun, KeyChange, SeatKeys};
+use crate::seats::keys::{ChangeOrigin, KeyChange, SeatKeys};
 use crate::seats::own_wallets::OwnWallets;
 use crate::seats::seat::Seat;
-use crate::treasury::cycle_time::clock;
+use crate::treasury::cycle_time::cycle_time;
 use crate::treasury::{payouts, stakes};
 
 /// Records that the sender begins a change.
 ///
 /// # Errors
 /// The sender's removal is announced.
-pub(crate) fn begin(
+pub(crate) fn record_change_by_sender(
     storage: &mut dyn Storage,
     env: &Env,
     info: &MessageInfo,
@@ -35,7 +35,7 @@ pub(crate) fn begin(
         1 => info.sender.as_str(),
         _ => "",
     };
-    if own.is_leaving(by) {
+    if own.is_removal_announced(by) {
         return Err(RecoveryError::Dropping { key: by.into() }.into());
     }
     let (at, by) = (env.block.time.seconds(), by.into());
@@ -43,19 +43,19 @@ pub(crate) fn begin(
     keys.begun.retain(|begun| {
         let is_pending = match &begun.change {
             KeyChange::Offer(key) => own.offered(key).is_some(),
-            KeyChange::Removal(key) => own.is_leaving(key),
+            KeyChange::Removal(key) => own.is_removal_announced(key),
             KeyChange::Pledge(denom) => stakes::has_pledge(storage, id, denom).unwrap_or(true),
             _ => true,
         };
         is_pending && begun.change != change
     });
-    keys.begun.push(Begun { change, by, at });
+    keys.begun.push(ChangeOrigin { change, by, at });
     keys.save(storage, id);
     Ok(())
 }
 
 /// Ends the pending changes that a wallet began. An offer or pay-out address of unknown origin ends too.
-pub(super) fn end_changes_of(
+pub(super) fn cancel_changes_begun_by(
     storage: &mut dyn Storage,
     env: &Env,
     (id, own): (SeatId, &mut OwnWallets),
@@ -63,16 +63,18 @@ pub(super) fn end_changes_of(
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
     let mut keys = SeatKeys::load(storage, now, id)?;
-    let began = |change: KeyChange| keys.begun(&change).map(|begun| begun.by == key);
+    let began = |change: KeyChange| keys.origin_of(&change).map(|begun| begun.by == key);
     own.offered
         .retain(|wallet| began(KeyChange::Offer(wallet.key().into())) == Some(false));
     own.dropping
         .retain(|(wallet, _)| began(KeyChange::Removal(wallet.key().into())) != Some(true));
     if began(KeyChange::PayOut) != Some(false) {
-        payouts::cut_off(storage, now, id, false)?;
+        payouts::cancel_announced_address(storage, now, id, false)?;
     }
     let mut response = Response::new();
-    if began(KeyChange::Delegation) == Some(true) && delegations::end(storage, moment(env), id)? {
+    if began(KeyChange::Delegation) == Some(true)
+        && delegations::end(storage, block_moment(env), id)?
+    {
         response = response.add_event(Event::DelegationChanged {
             seat: id,
             to: None,
@@ -84,7 +86,7 @@ pub(super) fn end_changes_of(
             && begun.by == key
             && stakes::has_pledge(storage, id, denom)?
         {
-            let now = clock(storage, env)?;
+            let now = cycle_time(storage, env)?;
             response = response.add_event(TreasuryEvent::StakePledged {
                 seat: id,
                 cycle: stakes::pledge(storage, now, id, denom, 0)?,
@@ -100,7 +102,7 @@ pub(super) fn end_changes_of(
 }
 
 /// Removes expired offers from a seat that was loaded. The caller saves the seat.
-pub(crate) fn forget_expired_offers(
+pub(crate) fn remove_expired_offers(
     storage: &dyn Storage,
     now: u64,
     id: SeatId,

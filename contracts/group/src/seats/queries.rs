@@ -10,13 +10,13 @@ use crate::roles::roster::Roster;
 use crate::seats::delegations::Delegation;
 use crate::seats::keys::SeatKeys;
 use crate::seats::registry::find_seat;
-use crate::seats::seat::{Parts, Seat};
+use crate::seats::seat::{OccupantFields, Seat};
 use crate::seats::{delegations, pending_changes, registry};
 use crate::treasury::payouts;
 
 pub(crate) fn seat(deps: Deps, env: &Env, id: SeatId) -> Result<SeatView, ContractError> {
     let seat = registry::load(deps.storage, id)?;
-    view(deps, env, id, seat)
+    seat_view(deps, env, id, seat)
 }
 
 pub(crate) fn seats(
@@ -28,7 +28,7 @@ pub(crate) fn seats(
     let seats = registry::list(deps.storage, start_after, limit)?;
     seats
         .into_iter()
-        .map(|(id, seat)| view(deps, env, id, seat))
+        .map(|(id, seat)| seat_view(deps, env, id, seat))
         .collect()
 }
 
@@ -41,7 +41,7 @@ pub(crate) fn seat_of(
     let found = find_seat(deps.storage, &key)?
         .filter(|(_, seat)| seat.acts(&key, env.block.time.seconds()));
     found
-        .map(|(id, seat)| view(deps, env, id, seat))
+        .map(|(id, seat)| seat_view(deps, env, id, seat))
         .transpose()
 }
 
@@ -104,13 +104,13 @@ pub(crate) fn keys(
     Ok(views)
 }
 
-fn view(deps: Deps, env: &Env, id: SeatId, mut seat: Seat) -> Result<SeatView, ContractError> {
+fn seat_view(deps: Deps, env: &Env, id: SeatId, mut seat: Seat) -> Result<SeatView, ContractError> {
     let now = env.block.time.seconds();
-    pending_changes::forget_expired_offers(deps.storage, now, id, &mut seat)?;
+    pending_changes::remove_expired_offers(deps.storage, now, id, &mut seat)?;
     if let Ok(own) = seat.wallets_mut(id) {
-        own.forget_dropped(now);
+        own.delete_removed_wallets(now);
     }
-    let Parts {
+    let OccupantFields {
         holder,
         members,
         dropping,

@@ -11,7 +11,7 @@ use crate::charter::{ElectorateKind, Weighting};
 use crate::error::SeatError;
 use crate::msg::{Height, SeatId};
 use crate::seats::seat::Seat;
-use crate::storage::{after, page};
+use crate::storage::{bound_after, page_size};
 use crate::table::{Single, Table};
 use crate::wallet::compact;
 
@@ -60,7 +60,7 @@ impl Totals {
         SeatId(self.ever).next()
     }
 
-    const fn number_seat(&mut self) -> SeatId {
+    const fn allocate_seat_id(&mut self) -> SeatId {
         self.ever = self.ever.saturating_add(1);
         SeatId(self.ever)
     }
@@ -73,7 +73,7 @@ pub(crate) fn load(storage: &dyn Storage, id: SeatId) -> Result<Seat, SeatError>
 }
 
 /// Whether the seat is currently a core seat.
-pub(crate) fn votes(storage: &dyn Storage, id: SeatId) -> StdResult<bool> {
+pub(crate) fn is_core_seat(storage: &dyn Storage, id: SeatId) -> StdResult<bool> {
     Ok(SEATS
         .may_load(storage, id.0)?
         .is_some_and(|seat| seat.is_core()))
@@ -152,7 +152,7 @@ pub(crate) fn weight_at(
 }
 
 /// Marks a seat as a delegate, without changing anything else.
-pub(crate) fn make_delegate(storage: &mut dyn Storage, id: SeatId, seat: &mut Seat) {
+pub(crate) fn mark_as_delegate(storage: &mut dyn Storage, id: SeatId, seat: &mut Seat) {
     if seat.delegate {
         return;
     }
@@ -161,16 +161,16 @@ pub(crate) fn make_delegate(storage: &mut dyn Storage, id: SeatId, seat: &mut Se
 }
 
 /// Stores a new seat, indexes its keys and adds it to the totals. The caller must have checked that the keys are free.
-pub(crate) fn admit(
+pub(crate) fn insert_seat(
     storage: &mut dyn Storage,
     totals: &mut Totals,
     seat: &mut Seat,
     weighting: Weighting,
 ) -> Result<SeatId, SeatError> {
-    let id = totals.number_seat();
+    let id = totals.allocate_seat_id();
     totals.held = totals.held.saturating_add(1);
-    seat.weight = seat.weighed(weighting);
-    add(totals, seat)?;
+    seat.weight = seat.weight_under(weighting);
+    add_to_totals(totals, seat)?;
     totals.core = totals.core.saturating_add(u64::from(seat.is_core()));
     for key in seat.keys() {
         HOLDERS.save(storage, &compact(key), &id)?;
@@ -183,24 +183,24 @@ pub(crate) fn admit(
 }
 
 /// Stores a seat's former holder as a new, already ended seat with no weight and no indexed keys.
-pub(crate) fn keep_former(
+pub(crate) fn save_former_holder(
     storage: &mut dyn Storage,
     height: Height,
     mut former: Seat,
 ) -> StdResult<SeatId> {
-    let mut totals = begin(storage, height)?;
-    let id = totals.number_seat();
+    let mut totals = load_totals_for_update(storage, height)?;
+    let id = totals.allocate_seat_id();
     former.weight = 0;
     former.since_height = height;
     former.changed_height = height;
     former.delegate = false;
     SEATS.save(storage, id.0, &former);
-    finish(storage, &totals);
+    save_totals(storage, &totals);
     Ok(id)
 }
 
 /// Indexes the keys of a seat's holder. Fails if another seat has one of them.
-fn claim(storage: &mut dyn Storage, id: SeatId, seat: &Seat) -> Result<(), SeatError> {
+fn index_keys(storage: &mut dyn Storage, id: SeatId, seat: &Seat) -> Result<(), SeatError> {
     for key in seat.keys() {
         if let Some(other) = HOLDERS.may_load(storage, &compact(key))?
             && other != id
@@ -216,7 +216,7 @@ fn claim(storage: &mut dyn Storage, id: SeatId, seat: &Seat) -> Result<(), SeatE
 }
 
 /// Stores a changed seat, and updates the key index, the weight history and the totals.
-pub(crate) fn change(
+pub(crate) fn save_changed_seat(
     storage: &mut dyn Storage,
     height: Height,
     id: SeatId,
@@ -224,10 +224,10 @@ pub(crate) fn change(
     weighting: Weighting,
 ) -> Result<Seat, SeatError> {
     let before = load(storage, id)?;
-    let mut totals = begin(storage, height)?;
-    subtract(&mut totals, &before)?;
-    seat.weight = seat.weighed(weighting);
-    add(&mut totals, &seat)?;
+    let mut totals = load_totals_for_update(storage, height)?;
+    subtract_from_totals(&mut totals, &before)?;
+    seat.weight = seat.weight_under(weighting);
+    add_to_totals(&mut totals, &seat)?;
     totals.core = totals
         .core
         .saturating_sub(u64::from(before.is_core()))
@@ -257,15 +257,18 @@ pub(crate) fn change(
             FORMER_GROUPS.save(storage, address, &id)?;
         }
     } else {
-        claim(storage, id, &seat)?;
+        index_keys(storage, id, &seat)?;
     }
     SEATS.save(storage, id.0, &seat);
-    finish(storage, &totals);
+    save_totals(storage, &totals);
     Ok(seat)
 }
 
 /// Loads the totals for updating, after saving their value at the start of the block.
-pub(crate) fn begin(storage: &mut dyn Storage, height: Height) -> StdResult<Totals> {
+pub(crate) fn load_totals_for_update(
+    storage: &mut dyn Storage,
+    height: Height,
+) -> StdResult<Totals> {
     let Some(mut totals) = TOTALS.may_load(storage)? else {
         // There are no earlier totals to save before the first seat is admitted.
         return Ok(Totals {
@@ -281,7 +284,7 @@ pub(crate) fn begin(storage: &mut dyn Storage, height: Height) -> StdResult<Tota
     Ok(totals)
 }
 
-fn add(totals: &mut Totals, seat: &Seat) -> Result<(), SeatError> {
+fn add_to_totals(totals: &mut Totals, seat: &Seat) -> Result<(), SeatError> {
     let step = |electorate: &mut Electorate| {
         electorate.weight = electorate.weight.checked_add(seat.weight)?;
         electorate.seats = electorate.seats.checked_add(u32::from(seat.weight > 0))?;
@@ -294,7 +297,7 @@ fn add(totals: &mut Totals, seat: &Seat) -> Result<(), SeatError> {
     Ok(())
 }
 
-fn subtract(totals: &mut Totals, seat: &Seat) -> Result<(), SeatError> {
+fn subtract_from_totals(totals: &mut Totals, seat: &Seat) -> Result<(), SeatError> {
     let step = |electorate: &mut Electorate| {
         electorate.weight = electorate.weight.checked_sub(seat.weight)?;
         electorate.seats = electorate.seats.checked_sub(u32::from(seat.weight > 0))?;
@@ -308,18 +311,22 @@ fn subtract(totals: &mut Totals, seat: &Seat) -> Result<(), SeatError> {
 }
 
 /// Stores the updated totals.
-pub(crate) fn finish(storage: &mut dyn Storage, totals: &Totals) {
+pub(crate) fn save_totals(storage: &mut dyn Storage, totals: &Totals) {
     TOTALS.save(storage, totals);
 }
 
 /// Returns the seat that a key currently acts for. No other seat may take that key.
-pub(crate) fn taken(storage: &dyn Storage, key: &str, now: u64) -> StdResult<Option<SeatId>> {
+pub(crate) fn seat_holding_key(
+    storage: &dyn Storage,
+    key: &str,
+    now: u64,
+) -> StdResult<Option<SeatId>> {
     let found = find_seat(storage, key)?.filter(|(_, seat)| seat.acts(key, now));
     Ok(found.map(|(id, _)| id))
 }
 
 /// Checks that a key is available, and releases it if its removal from another seat has taken effect.
-pub(crate) fn make_free(
+pub(crate) fn check_and_release_key(
     storage: &mut dyn Storage,
     key: &str,
     now: Moment,
@@ -334,7 +341,7 @@ pub(crate) fn make_free(
         });
     }
     if let Ok(own) = seat.wallets_mut(id) {
-        own.forget(key);
+        own.delete_wallet(key);
         // The wallet may have been the seat's listed address.
         seat.shown_height = Some(now.height);
     }
@@ -349,8 +356,8 @@ pub(crate) fn list(
     limit: Option<u32>,
 ) -> StdResult<Vec<(SeatId, Seat)>> {
     SEATS
-        .range(storage, after(start_after), None, Order::Ascending)
-        .take(page(limit))
+        .range(storage, bound_after(start_after), None, Order::Ascending)
+        .take(page_size(limit))
         .collect()
 }
 
@@ -366,7 +373,7 @@ pub(crate) fn group_seats(
     limit: usize,
 ) -> StdResult<Vec<(SeatId, Seat)>> {
     GROUP_SEATS
-        .keys(storage, after(start_after), None, Order::Ascending)
+        .keys(storage, bound_after(start_after), None, Order::Ascending)
         .take(limit)
         .map(|id| id.and_then(|id| Ok((SeatId(id), SEATS.load(storage, id)?))))
         .collect()

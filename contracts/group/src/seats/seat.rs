@@ -91,7 +91,7 @@ impl From<Holder> for Occupant {
 }
 
 /// An occupant flattened into the fields that any kind of holder can have.
-pub(super) struct Parts {
+pub(super) struct OccupantFields {
     pub holder: Holder,
     /// Set for a linked group.
     pub members: Option<Members>,
@@ -101,7 +101,7 @@ pub(super) struct Parts {
     pub offered: Vec<Wallet>,
 }
 
-impl From<Occupant> for Parts {
+impl From<Occupant> for OccupantFields {
     fn from(occupant: Occupant) -> Self {
         let of = |holder| Self {
             holder,
@@ -204,7 +204,7 @@ impl Seat {
     }
 
     /// Marks a group seat as linked. `members` is that group's number of core seats.
-    pub(crate) fn join(&mut self, members: u64) {
+    pub(crate) fn mark_linked(&mut self, members: u64) {
         if let Occupant::Group { link, .. } = &mut self.occupant {
             *link = Link::Linked(Members {
                 counted: members,
@@ -226,21 +226,24 @@ impl Seat {
     pub(super) const fn wallets_mut(&mut self, id: SeatId) -> Result<&mut OwnWallets, SeatError> {
         match &mut self.occupant {
             Occupant::Keys(own) => Ok(own),
-            _ => Err(no_wallets(id)),
+            _ => Err(no_wallets_error(id)),
         }
     }
 
     /// Whether a wallet or contract still acts for the seat.
     #[must_use]
     pub fn acts(&self, key: &str, now: u64) -> bool {
-        let dropped = self.wallets().is_some_and(|own| own.is_dropped(key, now));
+        let dropped = self.wallets().is_some_and(|own| own.is_removed(key, now));
         !self.has_left() && self.keys().contains(&key) && !dropped
     }
 
     /// Whether a wallet or contract acts for the seat, and its removal is not announced.
     #[must_use]
     pub fn stays(&self, key: &str, now: u64) -> bool {
-        self.acts(key, now) && !self.wallets().is_some_and(|own| own.is_leaving(key))
+        self.acts(key, now)
+            && !self
+                .wallets()
+                .is_some_and(|own| own.is_removal_announced(key))
     }
 
     /// Whether the seat was given up or removed.
@@ -253,7 +256,7 @@ impl Seat {
     pub(super) fn end(&mut self, now: u64) {
         self.left_at = Some(now);
         match &mut self.occupant {
-            Occupant::Keys(own) => own.cut_off(now),
+            Occupant::Keys(own) => own.cancel_pending_changes(now),
             Occupant::Group {
                 link: Link::Linked(members),
                 ..
@@ -287,7 +290,7 @@ impl Seat {
     }
 
     /// Computes the seat's weight under a weighting.
-    pub(super) fn weighed(&self, weighting: Weighting) -> u64 {
+    pub(super) fn weight_under(&self, weighting: Weighting) -> u64 {
         if !self.is_core() {
             return 0;
         }
@@ -308,7 +311,7 @@ impl Seat {
 }
 
 /// Builds the error for an operation that needs a seat with wallets.
-pub(crate) const fn no_wallets(id: SeatId) -> SeatError {
+pub(crate) const fn no_wallets_error(id: SeatId) -> SeatError {
     SeatError::Change {
         seat: id,
         why: "only a seat of keys has wallets and a pay-out address",
@@ -341,7 +344,7 @@ struct Stored {
 impl Encode for Seat {
     fn encode(&self, sink: &mut Sink) {
         let seat = self.clone();
-        let Parts {
+        let OccupantFields {
             holder,
             members,
             dropping,

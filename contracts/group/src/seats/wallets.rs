@@ -9,14 +9,14 @@ use crate::error::{ContractError, SeatError};
 use crate::events::{About, Attention, Event};
 use crate::msg::SeatId;
 use crate::permission::Caller;
-use crate::proposals::status::moment;
-use crate::seats::active::live;
+use crate::proposals::status::block_moment;
+use crate::seats::active::load_active;
 use crate::seats::keys::KeyChange;
-use crate::seats::membership::owns_something;
+use crate::seats::membership::has_stakes_or_claims;
 use crate::seats::own_wallets::OwnWallets;
 use crate::seats::registry::find_seat;
 use crate::seats::seat::Seat;
-use crate::seats::weights::rewrite;
+use crate::seats::weights::save_seat_with_new_weight;
 use crate::seats::{pending_changes, registry};
 use crate::treasury::payouts;
 use crate::wallet::Wallet;
@@ -27,7 +27,7 @@ use crate::wallet::Wallet;
 /// # Errors
 /// The wallet is invalid or taken, or the seat has too many wallets.
 #[inline(never)]
-pub fn add(
+pub fn add_wallet(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -37,20 +37,20 @@ pub fn add(
     let (id, mut seat) = caller.seat(info)?;
     let wallet = wallet.checked(deps.api)?;
     let now = env.block.time.seconds();
-    pending_changes::forget_expired_offers(deps.storage, now, id, &mut seat)?;
+    pending_changes::remove_expired_offers(deps.storage, now, id, &mut seat)?;
     let own = seat.wallets_mut(id)?;
-    own.forget_dropped(now);
+    own.delete_removed_wallets(now);
     let key = wallet.key();
-    let response = if own.keep(&wallet) {
+    let response = if own.cancel_removal(&wallet) {
         Response::new().add_event(Event::WalletKept {
             seat: id,
             wallet: key,
         })
     } else {
-        check_free(deps.storage, now, key)?;
-        own.offer(&wallet)?;
+        check_wallet_is_free(deps.storage, now, key)?;
+        own.add_offer(&wallet)?;
         let offer = KeyChange::Offer(key.into());
-        pending_changes::begin(deps.storage, env, info, (id, &seat), offer)?;
+        pending_changes::record_change_by_sender(deps.storage, env, info, (id, &seat), offer)?;
         Response::new()
             .add_event(Event::WalletOffered {
                 seat: id,
@@ -62,12 +62,12 @@ pub fn add(
                 reason: key,
             })
     };
-    rewrite(deps.storage, env, id, seat)?;
+    save_seat_with_new_weight(deps.storage, env, id, seat)?;
     Ok(response)
 }
 
 /// Checks that a wallet is not a group account and doesn't act for any seat.
-fn check_free(storage: &dyn Storage, now: u64, key: &str) -> Result<(), ContractError> {
+fn check_wallet_is_free(storage: &dyn Storage, now: u64, key: &str) -> Result<(), ContractError> {
     let (_, charter) = charter_in_force(storage)?;
     let mut accounts = charter.spec().group_accounts.iter();
     if accounts.any(|account| account == key) {
@@ -91,29 +91,29 @@ fn check_free(storage: &dyn Storage, now: u64, key: &str) -> Result<(), Contract
 /// # Errors
 /// There is no such offer, the seat has ended, or the wallet acts for a seat or is a group account.
 #[inline(never)]
-pub fn confirm_sender(
+pub fn confirm_wallet(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     id: SeatId,
 ) -> Result<Response, ContractError> {
     let wallet = Wallet::Cosmos(info.sender.to_string());
-    confirm(deps.storage, env, id, &wallet)
+    complete_offer(deps.storage, env, id, &wallet)
 }
 
 /// Completes an offer that the wallet has confirmed, by transaction or by signed order.
 ///
 /// # Errors
-/// See [`confirm_sender`].
-pub(crate) fn confirm(
+/// See [`confirm_wallet`].
+pub(crate) fn complete_offer(
     storage: &mut dyn Storage,
     env: &Env,
     id: SeatId,
     wallet: &Wallet,
 ) -> Result<Response, ContractError> {
-    let mut seat = live(storage, id)?;
-    let (now, key) = (moment(env), wallet.key());
-    pending_changes::forget_expired_offers(storage, now.at, id, &mut seat)?;
+    let mut seat = load_active(storage, id)?;
+    let (now, key) = (block_moment(env), wallet.key());
+    pending_changes::remove_expired_offers(storage, now.at, id, &mut seat)?;
     let offers = |own: &OwnWallets| own.offered.contains(wallet);
     if !seat.wallets().is_some_and(offers) {
         return Err(SeatError::NotOffered {
@@ -122,10 +122,10 @@ pub(crate) fn confirm(
         }
         .into());
     }
-    check_free(storage, now.at, key)?;
-    registry::make_free(storage, key, now)?;
-    seat.wallets_mut(id)?.accept(wallet, now.at);
-    rewrite(storage, env, id, seat)?;
+    check_wallet_is_free(storage, now.at, key)?;
+    registry::check_and_release_key(storage, key, now)?;
+    seat.wallets_mut(id)?.accept_offer(wallet, now.at);
+    save_seat_with_new_weight(storage, env, id, seat)?;
     Ok(Response::new().add_event(Event::WalletAdded {
         seat: id,
         wallet: key,
@@ -139,7 +139,7 @@ pub(crate) fn confirm(
 /// # Errors
 /// The wallet doesn't belong to the seat, or too few wallets would remain.
 #[inline(never)]
-pub fn drop(
+pub fn drop_wallet(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -149,31 +149,31 @@ pub fn drop(
     let (id, mut seat) = caller.seat(info)?;
     let now = env.block.time.seconds();
     let own = seat.wallets_mut(id)?;
-    let is_gone = own.is_dropped(wallet.key(), now);
-    own.forget_dropped(now);
-    if own.withdraw(wallet).is_some() || is_gone {
-        rewrite(deps.storage, env, id, seat)?;
+    let is_gone = own.is_removed(wallet.key(), now);
+    own.delete_removed_wallets(now);
+    if own.withdraw_offer(wallet).is_some() || is_gone {
+        save_seat_with_new_weight(deps.storage, env, id, seat)?;
         return Ok(Response::new().add_event(Event::WalletDropped {
             seat: id,
             wallet: wallet.key(),
         }));
     }
     let wallet = own.find(id, wallet)?;
-    own.check_left(id, &wallet)?;
-    check_payable(deps.storage, now, id, &seat, &wallet)?;
+    own.check_enough_remain(id, &wallet)?;
+    check_payable_without_wallet(deps.storage, now, id, &seat, &wallet)?;
     let its_own = wallet.key() == info.sender.as_str();
     let notice = charter_in_force(deps.storage)?.1.spec().key_notice;
     let from = if its_own { now } else { notice.after(now) };
     let key = wallet.key();
     if !its_own {
         let removal = KeyChange::Removal(key.into());
-        pending_changes::begin(deps.storage, env, info, (id, &seat), removal)?;
+        pending_changes::record_change_by_sender(deps.storage, env, info, (id, &seat), removal)?;
     }
     let own = seat.wallets_mut(id)?;
-    let response = pending_changes::end_changes_of(deps.storage, env, (id, own), key)?;
-    own.drop_from(&wallet, from);
-    own.forget_dropped(now);
-    rewrite(deps.storage, env, id, seat)?;
+    let response = pending_changes::cancel_changes_begun_by(deps.storage, env, (id, own), key)?;
+    own.announce_removal(&wallet, from);
+    own.delete_removed_wallets(now);
+    save_seat_with_new_weight(deps.storage, env, id, seat)?;
     Ok(response.add_event(if from <= now {
         Event::WalletDropped {
             seat: id,
@@ -193,7 +193,7 @@ pub fn drop(
 /// # Errors
 /// No removal is announced.
 #[inline(never)]
-pub fn keep(
+pub fn keep_wallet(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -203,16 +203,16 @@ pub fn keep(
     let (id, mut seat) = caller.seat(info)?;
     let now = env.block.time.seconds();
     let own = seat.wallets_mut(id)?;
-    own.forget_dropped(now);
+    own.delete_removed_wallets(now);
     let wallet = own.find(id, wallet)?;
-    if !own.keep(&wallet) {
+    if !own.cancel_removal(&wallet) {
         return Err(SeatError::Change {
             seat: id,
             why: "its removal has not been announced",
         }
         .into());
     }
-    rewrite(deps.storage, env, id, seat)?;
+    save_seat_with_new_weight(deps.storage, env, id, seat)?;
     Ok(Response::new().add_event(Event::WalletKept {
         seat: id,
         wallet: wallet.key(),
@@ -220,15 +220,15 @@ pub fn keep(
 }
 
 /// Checks that a seat with stakes or claims can still be paid after losing this wallet.
-fn check_payable(
+fn check_payable_without_wallet(
     storage: &dyn Storage,
     now: u64,
     id: SeatId,
     seat: &Seat,
     wallet: &Wallet,
 ) -> Result<(), ContractError> {
-    let paid_to = payouts::lasting_address(storage, now, id, seat, Some(wallet))?;
-    if paid_to.is_none() && owns_something(storage, id, |denom| currency(denom).is_none())? {
+    let paid_to = payouts::payout_address_after_removals(storage, now, id, seat, Some(wallet))?;
+    if paid_to.is_none() && has_stakes_or_claims(storage, id, |denom| currency(denom).is_none())? {
         return Err(SeatError::Change {
             seat: id,
             why: "it has stakes or claims and nowhere to be paid: name a pay-out address first",

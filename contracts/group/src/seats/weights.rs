@@ -14,7 +14,7 @@ use crate::limits::MAX_REWEIGHED_SEATS;
 use crate::links::trust;
 use crate::msg::{AnnouncedWeight, Height, SeatId};
 use crate::querier;
-use crate::seats::active::live;
+use crate::seats::active::load_active;
 use crate::seats::registry;
 use crate::seats::seat::{Link, Members, Occupant, Seat};
 use crate::treasury::{ledger, stakes};
@@ -26,14 +26,14 @@ use crate::treasury::{ledger, stakes};
 /// The seat is not a linked group's, or the group has not shrunk and its code is no longer trusted.
 #[inline(never)]
 pub fn refresh_weight(deps: DepsMut, env: &Env, id: SeatId) -> Result<Response, ContractError> {
-    let mut seat = live(deps.storage, id)?;
+    let mut seat = load_active(deps.storage, id)?;
     let Occupant::Group { address, link, .. } = &mut seat.occupant else {
         return Err(SeatError::NotAGroup { seat: id }.into());
     };
     let Link::Linked(members) = link else {
         return Err(PermissionError::NotLinked { seat: id }.into());
     };
-    let found = querier::members(&deps.querier, address);
+    let found = querier::core_seat_count(&deps.querier, address);
     // Any code may lower its own weight, so that decreases still work while linked groups upgrade at different times.
     let has_shrunk = found.as_ref().is_ok_and(|found| *found < members.counted);
     if !has_shrunk && deps.storage.get(&updated_proxy_key(address)).is_none() {
@@ -42,13 +42,13 @@ pub fn refresh_weight(deps: DepsMut, env: &Env, id: SeatId) -> Result<Response, 
     let found = found?;
     let notice = charter_in_force(deps.storage)?.1.spec().weight_notice;
     let now = env.block.time.seconds();
-    let after = refreshed(*members, found, notice.after(now), now);
+    let after = updated_member_count(*members, found, notice.after(now), now);
     if after == *members {
         return Ok(Response::new());
     }
     *members = after;
     let rising = after.announced.is_some();
-    let seat = rewrite(deps.storage, env, id, seat)?;
+    let seat = save_seat_with_new_weight(deps.storage, env, id, seat)?;
     let response = Response::new().add_event(Event::SeatChanged {
         seat: id,
         weight: seat.weight,
@@ -65,7 +65,7 @@ pub fn refresh_weight(deps: DepsMut, env: &Env, id: SeatId) -> Result<Response, 
 }
 
 /// Returns a group seat's effective member count and announced increase, given that the group now has `found` members.
-fn refreshed(before: Members, found: u64, notice_end: u64, now: u64) -> Members {
+fn updated_member_count(before: Members, found: u64, notice_end: u64, now: u64) -> Members {
     let Members { counted, announced } = before;
     let rise_to = |weight, from| Some(AnnouncedWeight { weight, from });
     if found <= counted {
@@ -94,12 +94,12 @@ fn refreshed(before: Members, found: u64, notice_end: u64, now: u64) -> Members 
 }
 
 /// Recomputes every seat's weight, after the charter's weighting changes or a cycle opens.
-pub(crate) fn weigh_all(
+pub(crate) fn recompute_all_weights(
     storage: &mut dyn Storage,
     env: &Env,
     charter: &CharterSpec,
 ) -> Result<(), ContractError> {
-    check_countable(registry::totals(storage)?.held)?;
+    check_few_enough_to_reweigh(registry::totals(storage)?.held)?;
     let mut found = Vec::new();
     for id in registry::all_ids(storage)? {
         let seat = registry::load(storage, id)?;
@@ -108,26 +108,26 @@ pub(crate) fn weigh_all(
         }
     }
     if let Some(denom) = charter.weighs_by() {
-        measure(storage, denom, &mut found)?;
+        set_contribution_weights(storage, denom, &mut found)?;
     }
     let height = Height(env.block.height);
     for (id, seat) in found {
         let before = registry::load(storage, id)?;
-        let weight = seat.weighed(charter.weighting);
+        let weight = seat.weight_under(charter.weighting);
         if weight != before.weight || seat.contributed != before.contributed {
-            registry::change(storage, height, id, seat, charter.weighting)?;
+            registry::save_changed_seat(storage, height, id, seat, charter.weighting)?;
         }
     }
     Ok(())
 }
 
 /// Whether an amendment changes how seats are weighted.
-pub(crate) fn are_moved(before: &CharterSpec, after: &CharterSpec) -> bool {
+pub(crate) fn changes_weighting(before: &CharterSpec, after: &CharterSpec) -> bool {
     after.weighting != before.weighting || after.contribution_denom != before.contribution_denom
 }
 
 /// Checks that this many seats can be reweighted in one transaction.
-pub(crate) fn check_countable(seats: u32) -> Result<(), SeatError> {
+pub(crate) fn check_few_enough_to_reweigh(seats: u32) -> Result<(), SeatError> {
     if seats > MAX_REWEIGHED_SEATS {
         return Err(SeatError::TooManyToWeigh {
             limit: MAX_REWEIGHED_SEATS,
@@ -139,15 +139,15 @@ pub(crate) fn check_countable(seats: u32) -> Result<(), SeatError> {
 
 /// Sets each seat's contribution weight from the last cycle. A cycle that doesn't affect weights leaves the proportions
 /// as they were. If no core seat contributed, all seats weigh equally, so that the group can still decide.
-fn measure(
+fn set_contribution_weights(
     storage: &mut dyn Storage,
     denom: &str,
     seats: &mut [(SeatId, Seat)],
 ) -> Result<(), ContractError> {
-    let cycle = ledger::reserved(storage, denom)?.cycles;
+    let cycle = ledger::load_reserved(storage, denom)?.cycles;
     let mut committed = Vec::with_capacity(seats.len());
     for (id, seat) in seats.iter() {
-        let weighing = stakes::weighing(storage, *id, denom, cycle)?;
+        let weighing = stakes::contribution_for_weight(storage, *id, denom, cycle)?;
         committed.push(weighing.unwrap_or_else(|| seat.contributed.unwrap_or_default().into()));
     }
     let all = committed
@@ -160,13 +160,13 @@ fn measure(
     for ((_, seat), amount) in seats.iter_mut().zip(committed) {
         seat.contributed = voiced.then(|| contribution_weight(amount, all));
     }
-    ledger::change(storage, denom, |reserved| reserved.weighs = voiced)?;
+    ledger::update_reserved(storage, denom, |reserved| reserved.weighs = voiced)?;
     Ok(())
 }
 
 /// Falls back to equal weights until the next cycle if seats are weighted by contribution and every contributor has
 /// left. Returns whether it did.
-pub(crate) fn keep_an_electorate(
+pub(crate) fn fall_back_to_equal_weights(
     storage: &mut dyn Storage,
     env: &Env,
     charter: &CharterSpec,
@@ -177,24 +177,24 @@ pub(crate) fn keep_an_electorate(
     let totals = registry::totals(storage)?;
     let nobody = totals.core > 0 && totals.all.seats == 0;
     if nobody {
-        weigh_all(storage, env, charter)?;
+        recompute_all_weights(storage, env, charter)?;
     }
     Ok(nobody)
 }
 
 /// Returns the contribution weight of a seat admitted after the last cycle opened.
-pub(crate) fn newcomer(
+pub(crate) fn contribution_weight_of_new_seat(
     storage: &dyn Storage,
     charter: &CharterSpec,
 ) -> Result<Option<u64>, ContractError> {
     match charter.weighs_by() {
         None => Ok(None),
-        Some(denom) => Ok(ledger::reserved(storage, denom)?.weighs.then_some(0)),
+        Some(denom) => Ok(ledger::load_reserved(storage, denom)?.weighs.then_some(0)),
     }
 }
 
 /// Stores a changed seat, with its weight under the current charter.
-pub(crate) fn rewrite(
+pub(crate) fn save_seat_with_new_weight(
     storage: &mut dyn Storage,
     env: &Env,
     id: SeatId,
@@ -208,8 +208,9 @@ pub(crate) fn rewrite(
     {
         check_core_limit(limit, registry::totals(storage)?.core)?;
     }
-    let seat = registry::change(storage, Height(env.block.height), id, seat, spec.weighting)?;
-    match keep_an_electorate(storage, env, spec)? {
+    let seat =
+        registry::save_changed_seat(storage, Height(env.block.height), id, seat, spec.weighting)?;
+    match fall_back_to_equal_weights(storage, env, spec)? {
         true => Ok(registry::load(storage, id)?),
         false => Ok(seat),
     }

@@ -13,26 +13,26 @@ use crate::roles::roster::Roster;
 use crate::table::Table;
 
 /// By the name of the special rule.
-const COUNTS: Table<&str, Count> = Table::new(">");
+const COUNTS: Table<&str, LimitUsage> = Table::new(">");
 
 /// The periods run back to back from the first use of each limit. Until then, their starts are 0. Storing the
 /// start lets a change to the length of a period apply at once.
 #[derive(Encode, Decode, Default)]
-struct Count {
+struct LimitUsage {
     used: Usage,
     people_since: u64,
     spent_since: u64,
 }
 
-impl Count {
+impl LimitUsage {
     #[inline(never)]
     fn load(storage: &dyn Storage, now: u64, rule: &SpecialRule) -> Result<Self, ContractError> {
         let mut count = COUNTS.may_load(storage, &rule.name)?.unwrap_or_default();
-        if renew(&mut count.people_since, YEAR, now) {
+        if advance_period(&mut count.people_since, YEAR, now) {
             count.used.admitted = 0;
             count.used.removed = 0;
         }
-        if renew(&mut count.spent_since, payment_period(rule), now) {
+        if advance_period(&mut count.spent_since, payment_period(rule), now) {
             count.used.spent = Uint256::zero();
         }
         Ok(count)
@@ -50,7 +50,7 @@ const fn end_of_period(since: u64, period: Seconds) -> u64 {
 }
 
 /// Moves `since` to the start of the period that contains `now`. Returns whether that is a new period.
-fn renew(since: &mut u64, period: Seconds, now: u64) -> bool {
+fn advance_period(since: &mut u64, period: Seconds, now: u64) -> bool {
     let is_over = *since > 0 && period.after(*since) <= now;
     if is_over {
         let elapsed = now.saturating_sub(*since).checked_rem(period.0);
@@ -60,13 +60,13 @@ fn renew(since: &mut u64, period: Seconds, now: u64) -> bool {
 }
 
 /// Counts a decision that is being executed.
-pub(crate) fn charge(
+pub(crate) fn record_usage(
     storage: &mut dyn Storage,
     now: u64,
     rule: &SpecialRule,
     actions: &[Action],
 ) -> Result<(), ContractError> {
-    let mut count = Count::load(storage, now, rule)?;
+    let mut count = LimitUsage::load(storage, now, rule)?;
     count.used.add(actions);
     if count.people_since == 0 && count.used.waits() {
         count.people_since = now;
@@ -80,18 +80,18 @@ pub(crate) fn charge(
 
 /// Returns the state of the office that a rule names.
 #[inline(never)]
-pub(crate) fn view(
+pub(crate) fn office_view(
     storage: &dyn Storage,
     now: u64,
     rule: &SpecialRule,
 ) -> Result<OfficeView, ContractError> {
-    let count = Count::load(storage, now, rule)?;
+    let count = LimitUsage::load(storage, now, rule)?;
     let (_, charter) = charter_in_force(storage)?;
     let mut view = OfficeView::default();
     view.rule.clone_from(&rule.name);
     view.office = rule.office.clone().unwrap_or_default();
     if let Some(role) = charter.spec().role(&view.office) {
-        let chosen = Roster::load(storage, Some(&role.name))?.chosen(now);
+        let chosen = Roster::load(storage, Some(&role.name))?.count_chosen_by_members(now);
         view.chosen = u32::try_from(chosen).unwrap_or_default();
         view.places = role.places;
     }
@@ -103,11 +103,14 @@ pub(crate) fn view(
 }
 
 /// Query: returns the state of each rule that names an office.
-pub(crate) fn list(storage: &dyn Storage, now: u64) -> Result<Vec<OfficeView>, ContractError> {
+pub(crate) fn office_views(
+    storage: &dyn Storage,
+    now: u64,
+) -> Result<Vec<OfficeView>, ContractError> {
     let mut views = Vec::new();
     for rule in &rules_store::load(storage)?.rules {
         if rule.office.is_some() {
-            views.push(view(storage, now, rule)?);
+            views.push(office_view(storage, now, rule)?);
         }
     }
     Ok(views)

@@ -18,7 +18,10 @@ const RECORDS: Table<u32, SpecialRules> = Table::new("<");
 
 /// Returns the special rules that go with a version of the charter.
 #[inline(never)]
-pub(crate) fn of(storage: &dyn Storage, version: &Version) -> Result<SpecialRules, ContractError> {
+pub(crate) fn load_for_charter_version(
+    storage: &dyn Storage,
+    version: &Version,
+) -> Result<SpecialRules, ContractError> {
     Ok(match version.special_rules {
         Some(adopted) => RECORDS.load(storage, adopted)?,
         None => SpecialRules::default(),
@@ -28,7 +31,7 @@ pub(crate) fn of(storage: &dyn Storage, version: &Version) -> Result<SpecialRule
 /// Returns the special rules in force.
 #[inline(never)]
 pub(crate) fn load(storage: &dyn Storage) -> Result<SpecialRules, ContractError> {
-    of(storage, &charter_version(storage, None)?)
+    load_for_charter_version(storage, &charter_version(storage, None)?)
 }
 
 /// Validates and stores the special rules of the charter that has just come into force.
@@ -43,14 +46,14 @@ pub(crate) fn set(
     rules.check(in_force.charter.spec())?;
     let version = in_force.number;
     RECORDS.save(storage, version, rules);
-    holdover::apply(storage, env, &rules.holdover)?;
+    holdover::copy_setting_to_rosters(storage, env, &rules.holdover)?;
     Ok(response.add_event(SpecialRuleEvent::SpecialRulesChanged { version }))
 }
 
 /// Checks that the special rules fit the charter after an action, whichever of the two it changes. Returns the new
 /// special rules, if it changes them.
 #[inline(never)]
-pub(crate) fn check_change(
+pub(crate) fn check_and_merge_change(
     storage: &dyn Storage,
     action: &Action,
 ) -> Result<Option<SpecialRules>, ContractError> {

@@ -7,10 +7,10 @@ use crate::charter::Allowance;
 use crate::error::{ContractError, RoleError};
 use crate::events::RoleEvent;
 use crate::lifecycle::group::Group;
-use crate::permission::{Caller, check_role};
-use crate::roles::appointments::role;
+use crate::permission::{Caller, check_holds_role};
+use crate::roles::appointments::load_role;
 use crate::roles::nominating::check_reason;
-use crate::roles::roster::{AllowanceSpend, AllowanceUse, Desk, save_spend};
+use crate::roles::roster::{AllowanceSpend, AllowanceUse, RoleActivity, save_spend};
 use crate::treasury::{funds, payment_limit};
 
 /// Message from a role holder: pays from the common fund, within the role's allowance.
@@ -27,23 +27,23 @@ pub fn spend(
     to: &str,
     (amount, reason): (Coin, String),
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
+    Group::load_active(&mut deps, env)?;
     let (seat, member) = caller.seat(info)?;
     check_reason(&reason)?;
     let now = env.block.time.seconds();
-    let allowance = match role(deps.storage, name) {
+    let allowance = match load_role(deps.storage, name) {
         Err(_) if name == PAYMENT_LIMIT => {
-            payment_limit::authorise(&mut deps, env, (seat, &member), to, &reason)?
+            payment_limit::authorise_partner_payment(&mut deps, env, (seat, &member), to, &reason)?
         }
         found => {
             let role = found?;
-            check_role(deps.storage, env, name, seat)?;
+            check_holds_role(deps.storage, env, name, seat)?;
             role.allowance
                 .ok_or(RoleError::NoAllowance { role: role.name })?
         }
     };
-    let mut desk = Desk::load(deps.storage, name)?;
-    let mut used = used(desk.used, &allowance, now);
+    let mut desk = RoleActivity::load(deps.storage, name)?;
+    let mut used = usage_in_current_period(desk.used, &allowance, now);
     let left = allowance.amount.amount.saturating_sub(used.spent);
     if amount.denom != allowance.amount.denom || amount.amount.is_zero() || amount.amount > left {
         return Err(RoleError::Allowance {
@@ -79,7 +79,11 @@ pub fn spend(
 
 /// Returns how much of an allowance is used in the current period. Periods run back to back from the first payment, so
 /// timing a payment gains nothing. New holders continue where the previous ones stopped.
-pub(crate) fn used(before: Option<AllowanceUse>, allowance: &Allowance, now: u64) -> AllowanceUse {
+pub(crate) fn usage_in_current_period(
+    before: Option<AllowanceUse>,
+    allowance: &Allowance,
+    now: u64,
+) -> AllowanceUse {
     let Some(before) = before else {
         return AllowanceUse {
             since: now,

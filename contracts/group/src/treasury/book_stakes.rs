@@ -11,16 +11,16 @@ use crate::events::{FundingEvent, TreasuryEvent};
 use crate::lifecycle::group::Group;
 use crate::limits::{MAX_STAKED_DENOMS, STAKE_NOTICE_SECONDS};
 use crate::msg::{Height, ProposalId, SeatId};
-use crate::permission::{Caller, check_role};
+use crate::permission::{Caller, check_holds_role};
 use crate::proposals::proposal_store;
-use crate::seats::active::live;
+use crate::seats::active::load_active;
 use crate::seats::registry;
-use crate::treasury::cycle_time::clock;
+use crate::treasury::cycle_time::cycle_time;
 use crate::treasury::{books, ledger, pending_stakes, stakes};
 
 /// Message: records a stake. A treasurer's record of another member's stake is also its confirmation.
 #[inline(never)]
-pub(crate) fn record(
+pub(crate) fn record_stake(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -29,15 +29,15 @@ pub(crate) fn record(
     amount: Coin,
     pledge: Uint128,
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
+    Group::load_active(&mut deps, env)?;
     let storage = deps.storage;
-    books::check_own_account(storage)?;
+    books::check_has_own_bank_account(storage)?;
     let (by, sender) = caller.seat(info)?;
     if by != seat {
-        books::check_keeps_books(storage, env, by, &sender)?;
+        books::check_may_act_as_treasurer(storage, env, by, &sender)?;
     }
     let stake = StakeEntry::new(seat, amount, pledge, Height(env.block.height));
-    check_new(storage, &stake, by)?;
+    check_new_stake(storage, &stake, by)?;
     let mut response = Response::new().add_event(FundingEvent::StakeRecorded {
         seat,
         by,
@@ -47,20 +47,24 @@ pub(crate) fn record(
     if let Some(by) = pending_stakes::contested_by(storage, seat)? {
         pending.stage = StakeStage::Contested { by };
     } else if by != seat && check_needs_no_decision(storage, &pending.stake).is_ok() {
-        response = start_notice(env, response, &mut pending, by);
+        response = start_waiting_period(env, response, &mut pending, by);
     }
     pending_stakes::save(storage, &pending);
     Ok(response)
 }
 
 /// Checks everything that could keep the stake from counting later.
-fn check_new(storage: &dyn Storage, stake: &StakeEntry, by: SeatId) -> Result<(), ContractError> {
+fn check_new_stake(
+    storage: &dyn Storage,
+    stake: &StakeEntry,
+    by: SeatId,
+) -> Result<(), ContractError> {
     let seat = stake.seat;
-    if live(storage, seat)?.is_group() {
+    if load_active(storage, seat)?.is_group() {
         return Err(PermissionError::GroupSeat { seat }.into());
     }
     books::check_denom(&stake.amount.denom)?;
-    let amount = ledger::amount_of(&stake.amount)?;
+    let amount = ledger::nonzero_amount_of(&stake.amount)?;
     let limit = u64::MAX;
     if amount > u128::from(limit) {
         return Err(BooksError::StakeTooLarge { amount, limit }.into());
@@ -73,7 +77,7 @@ fn check_new(storage: &dyn Storage, stake: &StakeEntry, by: SeatId) -> Result<()
         return Err(BooksError::StakeWaiting.into());
     }
     let limit = MAX_STAKED_DENOMS;
-    if stakes::of_seat(storage, seat)?.len() >= limit {
+    if stakes::stakes_of_seat(storage, seat)?.len() >= limit {
         return Err(TreasuryError::TooManyDenoms { limit }.into());
     }
     Ok(())
@@ -87,7 +91,12 @@ fn check_needs_no_decision(storage: &dyn Storage, stake: &StakeEntry) -> Result<
     }
 }
 
-fn start_notice(env: &Env, response: Response, pending: &mut PendingStake, by: SeatId) -> Response {
+fn start_waiting_period(
+    env: &Env,
+    response: Response,
+    pending: &mut PendingStake,
+    by: SeatId,
+) -> Response {
     let counts_at = env
         .block
         .time
@@ -103,22 +112,22 @@ fn start_notice(env: &Env, response: Response, pending: &mut PendingStake, by: S
 
 /// Message: confirms that another member's money has arrived.
 #[inline(never)]
-pub(crate) fn confirm(
+pub(crate) fn confirm_stake(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
     stake: &StakeEntry,
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
+    Group::load_active(&mut deps, env)?;
     let storage = deps.storage;
     let (by, sender) = caller.seat(info)?;
     if by == stake.seat {
         return Err(BooksError::OwnEntry.into());
     }
-    let is_treasurers = check_role(storage, env, TREASURER_ROLE, stake.seat).is_ok();
+    let is_treasurers = check_holds_role(storage, env, TREASURER_ROLE, stake.seat).is_ok();
     if !(is_treasurers && sender.is_core()) {
-        books::check_keeps_books(storage, env, by, &sender)?;
+        books::check_may_act_as_treasurer(storage, env, by, &sender)?;
     }
     let mut pending = pending_stakes::load_exact(storage, stake)?;
     match pending.stage {
@@ -126,14 +135,14 @@ pub(crate) fn confirm(
         StakeStage::Contested { .. } => return Err(BooksError::StakeNeedsDecision.into()),
         _ => return Err(BooksError::NotPending.into()),
     }
-    let response = start_notice(env, Response::new(), &mut pending, by);
+    let response = start_waiting_period(env, Response::new(), &mut pending, by);
     pending_stakes::save(storage, &pending);
     Ok(response)
 }
 
 /// Message: leaves a waiting stake to a decision.
 #[inline(never)]
-pub(crate) fn contest(
+pub(crate) fn contest_stake(
     deps: DepsMut,
     info: &MessageInfo,
     caller: Caller,
@@ -152,7 +161,7 @@ pub(crate) fn contest(
 
 /// Message: removes a waiting stake. If any member could, one member could undo the decision that accepts it.
 #[inline(never)]
-pub(crate) fn discard(
+pub(crate) fn discard_stake(
     deps: DepsMut,
     info: &MessageInfo,
     caller: Caller,
@@ -171,7 +180,7 @@ pub(crate) fn discard(
 fn counts_at(storage: &dyn Storage, pending: &PendingStake) -> Result<u64, ContractError> {
     match pending.stage {
         StakeStage::Confirmed { counts_at } => {
-            books::check_own_account(storage)?;
+            books::check_has_own_bank_account(storage)?;
             check_needs_no_decision(storage, &pending.stake)?;
             Ok(counts_at)
         }
@@ -182,7 +191,11 @@ fn counts_at(storage: &dyn Storage, pending: &PendingStake) -> Result<u64, Contr
 
 /// Message from anybody: counts a stake that nobody has contested during its notice.
 #[inline(never)]
-pub(crate) fn count(deps: DepsMut, env: &Env, seat: SeatId) -> Result<Response, ContractError> {
+pub(crate) fn count_stake(
+    deps: DepsMut,
+    env: &Env,
+    seat: SeatId,
+) -> Result<Response, ContractError> {
     let pending = pending_stakes::load(deps.storage, seat)?;
     if env.block.time.seconds() < counts_at(deps.storage, &pending)? {
         return Err(BooksError::StakeNotDue.into());
@@ -192,7 +205,7 @@ pub(crate) fn count(deps: DepsMut, env: &Env, seat: SeatId) -> Result<Response, 
 
 /// Action: counts a stake at once. A stake that has counted or was discarded during the vote doesn't hold up the other
 /// actions.
-pub(crate) fn accept(
+pub(crate) fn accept_stake(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
@@ -200,7 +213,7 @@ pub(crate) fn accept(
     stake: &StakeEntry,
 ) -> Result<Response, ContractError> {
     if proposal_store::load(storage, decision)?
-        .decided_by()
+        .electorate_kind()
         .is_office()
     {
         return Err(BooksError::StakeNeedsDecision.into());
@@ -208,7 +221,7 @@ pub(crate) fn accept(
     if pending_stakes::load_exact(storage, stake).is_err() {
         return Ok(response);
     }
-    books::check_own_account(storage)?;
+    books::check_has_own_bank_account(storage)?;
     pending_stakes::clear_contested(storage, stake.seat);
     add_to_books(storage, env, response, stake)
 }
@@ -221,17 +234,17 @@ fn add_to_books(
 ) -> Result<Response, ContractError> {
     let seat = stake.seat;
     let denom = stake.amount.denom.as_str();
-    let amount = ledger::amount_of(&stake.amount)?;
-    let now = clock(storage, env)?;
+    let amount = ledger::nonzero_amount_of(&stake.amount)?;
+    let now = cycle_time(storage, env)?;
     pending_stakes::remove(storage, seat);
-    ledger::record_gift(storage, &stake.amount, false)?;
-    stakes::put(storage, now, seat, (denom, amount), (true, usize::MAX))?;
+    ledger::record_income(storage, &stake.amount, false)?;
+    stakes::add_to_stake(storage, now, seat, (denom, amount), (true, usize::MAX))?;
     let response = response.add_event(TreasuryEvent::StakeReceived {
         seat,
         coins: std::slice::from_ref(&stake.amount),
     });
     if registry::load(storage, seat)?.has_left() {
-        stakes::release_one(storage, now, seat, denom)?;
+        stakes::release_as_claim(storage, now, seat, denom)?;
         return Ok(response);
     }
     if stake.pledge.is_zero() {

@@ -13,9 +13,9 @@ use crate::joint_books::books_store;
 use crate::lifecycle::group::Group;
 use crate::limits::MAX_PENDING_ENTRIES;
 use crate::msg::{ProposalId, SeatId};
-use crate::permission::{Caller, check_role};
+use crate::permission::{Caller, check_holds_role};
 use crate::proposals::proposal_store;
-use crate::proposals::unfinished::unfinished;
+use crate::proposals::unfinished::unfinished_proposals;
 use crate::roles::reservations;
 use crate::roles::roster::Roster;
 use crate::seats::seat::Seat;
@@ -24,14 +24,17 @@ use crate::treasury::{budgets, ledger};
 
 const PENDING: Single<Vec<PendingEntry>> = Single::new("2");
 
-pub(crate) fn pending(storage: &dyn Storage) -> StdResult<Vec<PendingEntry>> {
+pub(crate) fn pending_entries(storage: &dyn Storage) -> StdResult<Vec<PendingEntry>> {
     Ok(PENDING.may_load(storage)?.unwrap_or_default())
 }
 
 /// Fails if the common fund in the books holds less than this amount.
-pub(crate) fn check_balance(storage: &dyn Storage, coin: &Coin) -> Result<(), ContractError> {
+pub(crate) fn check_common_fund_covers(
+    storage: &dyn Storage,
+    coin: &Coin,
+) -> Result<(), ContractError> {
     let reserved = ledger::reserved_total(storage, &coin.denom)?;
-    let there = ledger::balance(storage, &coin.denom)?.saturating_sub(reserved.into());
+    let there = ledger::books_balance(storage, &coin.denom)?.saturating_sub(reserved.into());
     if coin.amount > there {
         return Err(TreasuryError::TooLittle {
             fund: "the common fund".into(),
@@ -46,24 +49,30 @@ pub(crate) fn check_balance(storage: &dyn Storage, coin: &Coin) -> Result<(), Co
 
 /// Returns the common fund without the payments that have passed and are waiting to be executed, among the latest 100
 /// proposals. A payment that the fund can't cover doesn't count.
-pub(crate) fn unpromised(
+pub(crate) fn common_fund_less_passed_payments(
     storage: &dyn Storage,
     env: &Env,
     denom: &str,
 ) -> Result<Uint256, ContractError> {
     let reserved = ledger::reserved_total(storage, denom)?;
-    let mut left = ledger::balance(storage, denom)?.saturating_sub(reserved.into());
-    for (id, outcome) in unfinished(storage, env)? {
+    let mut left = ledger::books_balance(storage, denom)?.saturating_sub(reserved.into());
+    for (id, outcome) in unfinished_proposals(storage, env)? {
         if outcome != Outcome::Passed {
             continue;
         }
-        left = left.checked_sub(cost(storage, id, denom)?).unwrap_or(left);
+        left = left
+            .checked_sub(common_fund_cost_of(storage, id, denom)?)
+            .unwrap_or(left);
     }
     Ok(left)
 }
 
 /// Returns how much a proposal takes from the common fund.
-pub(crate) fn cost(storage: &dyn Storage, id: ProposalId, denom: &str) -> StdResult<Uint256> {
+pub(crate) fn common_fund_cost_of(
+    storage: &dyn Storage,
+    id: ProposalId,
+    denom: &str,
+) -> StdResult<Uint256> {
     let mut total = Uint256::zero();
     for action in proposal_store::actions(storage, id)? {
         for coin in action.coins() {
@@ -76,7 +85,7 @@ pub(crate) fn cost(storage: &dyn Storage, id: ProposalId, denom: &str) -> StdRes
 }
 
 /// Rejects an action that would treat an amount in the books as coins.
-pub(crate) fn check_action(action: &Action) -> Result<(), BooksError> {
+pub(crate) fn check_books_not_used_as_coins(action: &Action) -> Result<(), BooksError> {
     let denom = match action {
         Action::Spend { .. }
         | Action::Contribute { .. }
@@ -102,34 +111,34 @@ pub(crate) fn check_action(action: &Action) -> Result<(), BooksError> {
 /// # Errors
 /// The sender may not record entries, the entry is invalid, or too many are waiting.
 #[inline(never)]
-pub fn record(
+pub fn record_entry(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
     entry: Entry,
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
-    check_own_account(deps.storage)?;
-    let seat = check_treasurer(deps.storage, env, info, caller)?;
+    Group::load_active(&mut deps, env)?;
+    check_has_own_bank_account(deps.storage)?;
+    let seat = require_treasurer(deps.storage, env, info, caller)?;
     add_pending(deps.storage, seat, entry)
 }
 
 /// Returns the sender's seat if it may do a treasurer's work.
-pub(crate) fn check_treasurer(
+pub(crate) fn require_treasurer(
     storage: &dyn Storage,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
 ) -> Result<SeatId, ContractError> {
-    check_own_books(storage)?;
+    check_no_joint_books(storage)?;
     let (seat, member) = caller.seat(info)?;
-    check_keeps_books(storage, env, seat, &member)?;
+    check_may_act_as_treasurer(storage, env, seat, &member)?;
     Ok(seat)
 }
 
 /// Checks that a seat is a treasurer, or a core member while there is none and the office isn't reserved.
-pub(super) fn check_keeps_books(
+pub(super) fn check_may_act_as_treasurer(
     storage: &dyn Storage,
     env: &Env,
     seat: SeatId,
@@ -137,22 +146,22 @@ pub(super) fn check_keeps_books(
 ) -> Result<(), ContractError> {
     let treasurers = Roster::load(storage, Some(TREASURER_ROLE))?;
     let now = env.block.time.seconds();
-    let is_vacant = treasurers.others(None, now) == 0
-        && reservations::count(storage, TREASURER_ROLE, now)? == 0;
+    let is_vacant = treasurers.count_holders_except(None, now) == 0
+        && reservations::count_for_role(storage, TREASURER_ROLE, now)? == 0;
     if !(is_vacant && member.is_core()) {
-        check_role(storage, env, TREASURER_ROLE, seat)?;
+        check_holds_role(storage, env, TREASURER_ROLE, seat)?;
     }
     Ok(())
 }
 
 /// Fails if another group's bank account holds the money. Members here could otherwise invent money that it would pay out.
-pub(crate) fn check_own_account(storage: &dyn Storage) -> Result<(), ContractError> {
-    check_own_books(storage)?;
-    budgets::check_no_committee(storage)
+pub(crate) fn check_has_own_bank_account(storage: &dyn Storage) -> Result<(), ContractError> {
+    check_no_joint_books(storage)?;
+    budgets::check_not_a_committee(storage)
 }
 
 /// Fails in a joint group with books, where a person's seat could otherwise bypass the partners.
-fn check_own_books(storage: &dyn Storage) -> Result<(), ContractError> {
+fn check_no_joint_books(storage: &dyn Storage) -> Result<(), ContractError> {
     match books_store::may_load(storage)? {
         Some(_) => Err(VentureError::PartnersOnly.into()),
         None => Ok(()),
@@ -182,8 +191,8 @@ pub(crate) fn add_pending(
 ) -> Result<Response, ContractError> {
     check_name("reference", &entry.reference)?;
     check_denom(&entry.amount.denom)?;
-    ledger::amount_of(&entry.amount)?;
-    let mut all = pending(storage)?;
+    ledger::nonzero_amount_of(&entry.amount)?;
+    let mut all = pending_entries(storage)?;
     let limit = MAX_PENDING_ENTRIES;
     if all.len() >= limit || all.iter().any(|one| one.entry.reference == entry.reference) {
         return Err(BooksError::Full { limit }.into());
@@ -204,54 +213,54 @@ pub(crate) fn add_pending(
 /// # Errors
 /// The entry isn't waiting or is the sender's own, a reversal exceeds the balance, or the group has ended.
 #[inline(never)]
-pub fn confirm(
+pub fn confirm_entry(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
-    check_own_account(deps.storage)?;
+    Group::load_active(&mut deps, env)?;
+    check_has_own_bank_account(deps.storage)?;
     let (seat, _) = caller.seat(info)?;
-    if take(deps.storage, entry)?.seat == seat {
+    if take_pending_entry(deps.storage, entry)?.seat == seat {
         return Err(BooksError::OwnEntry.into());
     }
-    apply(deps.storage, env, seat, entry)
+    check_and_apply_entry(deps.storage, env, seat, entry)
 }
 
 /// Changes the balance by an entry that `seat` has confirmed. A reversal takes only the group's own, uncommitted money, so
 /// that two members can neither touch a stake nor defeat a payment that has passed.
-fn apply(
+fn check_and_apply_entry(
     storage: &mut dyn Storage,
     env: &Env,
     seat: SeatId,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
     if entry.reversal {
-        check_balance(storage, &entry.amount)?;
-        let there = unpromised(storage, env, &entry.amount.denom)?;
+        check_common_fund_covers(storage, &entry.amount)?;
+        let there = common_fund_less_passed_payments(storage, env, &entry.amount.denom)?;
         if entry.amount.amount > there {
             let denom = entry.amount.denom.clone();
             return Err(BooksError::Promised { there, denom }.into());
         }
     }
     let mut response = Response::new();
-    enter(storage, &mut response, seat, entry)?;
+    apply_entry(storage, &mut response, seat, entry)?;
     Ok(response)
 }
 
 /// Changes the balance by an entry that has been checked.
-pub(crate) fn enter(
+pub(crate) fn apply_entry(
     storage: &mut dyn Storage,
     response: &mut Response,
     seat: SeatId,
     entry: &Entry,
 ) -> Result<(), ContractError> {
     if entry.reversal {
-        ledger::take_gift_back(storage, &entry.amount)?;
+        ledger::reverse_income(storage, &entry.amount)?;
     } else {
-        ledger::record_gift(storage, &entry.amount, false)?;
+        ledger::record_income(storage, &entry.amount, false)?;
     }
     let event = BooksEvent::EntryConfirmed {
         seat,
@@ -268,13 +277,13 @@ pub(crate) fn enter(
 /// # Errors
 /// The entry isn't waiting.
 #[inline(never)]
-pub fn discard(
+pub fn discard_entry(
     deps: DepsMut,
     info: &MessageInfo,
     caller: Caller,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
-    check_own_books(deps.storage)?;
+    check_no_joint_books(deps.storage)?;
     let (seat, _) = caller.seat(info)?;
     remove_pending(deps.storage, seat, entry)
 }
@@ -284,22 +293,22 @@ pub(crate) fn remove_pending(
     seat: SeatId,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
-    take(storage, entry)?;
+    take_pending_entry(storage, entry)?;
     let reference = &entry.reference;
     Ok(Response::new().add_event(BooksEvent::EntryDiscarded { seat, reference }))
 }
 
 pub(crate) fn is_pending(storage: &dyn Storage, entry: &Entry) -> StdResult<bool> {
-    Ok(pending(storage)?
+    Ok(pending_entries(storage)?
         .iter()
         .any(|waiting| waiting.entry == *entry))
 }
 
-pub(crate) fn take(
+pub(crate) fn take_pending_entry(
     storage: &mut dyn Storage,
     entry: &Entry,
 ) -> Result<PendingEntry, ContractError> {
-    let mut all = pending(storage)?;
+    let mut all = pending_entries(storage)?;
     let place = all.iter().position(|one| one.entry == *entry);
     let found = all.remove(place.ok_or(BooksError::NotPending)?);
     PENDING.save(storage, &all);

@@ -27,7 +27,7 @@ const FROM_POOLS: Table<(u32, &str), u128> = Table::new("*");
 const RETURN_LEAD_SECONDS: u64 = 600;
 
 /// Returns this group's budget, if it is a committee.
-pub(crate) fn own(storage: &dyn Storage) -> StdResult<Option<Budget>> {
+pub(crate) fn own_budget(storage: &dyn Storage) -> StdResult<Option<Budget>> {
     let parent = Group::load(storage)?.founder.into_string();
     let received = BUDGETS.may_load(storage, &parent)?;
     Ok(received.map(|received| Budget::new(parent, received)))
@@ -35,18 +35,18 @@ pub(crate) fn own(storage: &dyn Storage) -> StdResult<Option<Budget>> {
 
 /// Returns a committee's budget from the previous cycle if it hasn't returned yet, or else from the latest cycle.
 #[inline(never)]
-pub(crate) fn from_cycle(
+pub(crate) fn budget_from_cycle(
     storage: &dyn Storage,
     committee: &str,
 ) -> Result<Option<CycleBudget>, ContractError> {
     let Some(Coin { denom, .. }) = BUDGETS.may_load(storage, committee)? else {
         return Ok(None);
     };
-    let latest = ledger::reserved(storage, &denom)?.cycles;
+    let latest = ledger::load_reserved(storage, &denom)?.cycles;
     for number in [latest.saturating_sub(1), latest] {
         if let Some(drawn @ 1..) = FROM_POOLS.may_load(storage, (number, committee))? {
-            let cycle = stakes::cycle(storage, &denom, number)?;
-            if cycle.unsettled > 0 || stakes::knows_funders(storage, &denom, number) {
+            let cycle = stakes::load_cycle(storage, &denom, number)?;
+            if cycle.unsettled > 0 || stakes::has_settled_contributions(storage, &denom, number) {
                 let returns_at = cycle.ends_at.saturating_sub(RETURN_LEAD_SECONDS);
                 return Ok(Some(CycleBudget::new(
                     number,
@@ -61,15 +61,15 @@ pub(crate) fn from_cycle(
 
 /// Returns the budget that this group has to give back now, if it is a committee.
 #[inline(never)]
-pub(crate) fn expired(deps: Deps, env: &Env) -> StdResult<Option<CycleBudget>> {
-    let part = own(deps.storage)?
+pub(crate) fn budget_due_back(deps: Deps, env: &Env) -> StdResult<Option<CycleBudget>> {
+    let part = own_budget(deps.storage)?
         .and_then(|budget| querier::cycle_budget(&deps.querier, &budget.parent, env));
     Ok(part.filter(|part| part.returns_at <= env.block.time.seconds()))
 }
 
 /// Fails in a committee. Its members don't see the bank account, so they can't vouch for income, in joint books either.
-pub(crate) fn check_no_committee(storage: &dyn Storage) -> Result<(), ContractError> {
-    match own(storage)? {
+pub(crate) fn check_not_a_committee(storage: &dyn Storage) -> Result<(), ContractError> {
+    match own_budget(storage)? {
         Some(_) => Err(BooksError::Committee.into()),
         None => Ok(()),
     }
@@ -77,7 +77,11 @@ pub(crate) fn check_no_committee(storage: &dyn Storage) -> Result<(), ContractEr
 
 /// Makes a subgroup a committee, if some of the coins are in the books. The subgroup refuses the payment that follows if it
 /// can't be one.
-pub(super) fn open(storage: &mut dyn Storage, group: &str, coins: &[Coin]) -> StdResult<()> {
+pub(super) fn open_committee_budget(
+    storage: &mut dyn Storage,
+    group: &str,
+    coins: &[Coin],
+) -> StdResult<()> {
     if let Some(coin) = coins.iter().find(|coin| is_booked(coin))
         && BUDGETS.may_load(storage, group)?.is_none()
     {
@@ -87,7 +91,7 @@ pub(super) fn open(storage: &mut dyn Storage, group: &str, coins: &[Coin]) -> St
 }
 
 /// Passes a payment from the books on to the payee's books, if the payee is this group's committee or parent.
-pub(super) fn pass_on(
+pub(super) fn forward_to_committee_or_parent(
     deps: &mut DepsMut,
     env: &Env,
     mut response: Response,
@@ -98,15 +102,16 @@ pub(super) fn pass_on(
     for coin in coins.iter().filter(|coin| is_booked(coin)) {
         let is_return = Group::load(deps.storage)?.founder.as_str() == payee;
         if !is_return {
-            check_not_expired(deps.as_ref(), env)?;
+            check_budget_due_back_is_unspent(deps.as_ref(), env)?;
         }
         if let Some(budget) = BUDGETS.may_load(deps.storage, payee)? {
-            forget_spent(deps, &response, payee)?;
+            cap_cycle_part_at_balance(deps, &response, payee)?;
             let storage = &mut *deps.storage;
-            change(storage, payee, budget, coin, is_return)?;
+            update_budget(storage, payee, budget, coin, is_return)?;
             if let Some(cycle) = cycle {
                 let earlier = FROM_POOLS.may_load(storage, (cycle, payee))?;
-                let total = ledger::amount_of(coin)?.saturating_add(earlier.unwrap_or_default());
+                let total =
+                    ledger::nonzero_amount_of(coin)?.saturating_add(earlier.unwrap_or_default());
                 FROM_POOLS.save(storage, (cycle, payee), &total);
             }
             let amount = coin.clone();
@@ -118,9 +123,11 @@ pub(super) fn pass_on(
 }
 
 /// Fails if a payment has used money that should have returned to a cycle, so that a late relayer changes nothing.
-fn check_not_expired(deps: Deps, env: &Env) -> Result<(), ContractError> {
-    match expired(deps, env)? {
-        Some(part) if ledger::balance(deps.storage, &part.amount.denom)? < part.amount.amount => {
+fn check_budget_due_back_is_unspent(deps: Deps, env: &Env) -> Result<(), ContractError> {
+    match budget_due_back(deps, env)? {
+        Some(part)
+            if ledger::books_balance(deps.storage, &part.amount.denom)? < part.amount.amount =>
+        {
             Err(TreasuryError::CycleEnded {
                 cycle: part.cycle,
                 denom: part.amount.denom,
@@ -133,7 +140,7 @@ fn check_not_expired(deps: Deps, env: &Env) -> Result<(), ContractError> {
 }
 
 /// Lowers a cycle's part of a budget to the committee's balance. Otherwise a top-up would repay what has been spent.
-fn forget_spent(
+fn cap_cycle_part_at_balance(
     deps: &mut DepsMut,
     response: &Response,
     committee: &str,
@@ -141,9 +148,9 @@ fn forget_spent(
     // The balance lacks the earlier payments of this decision, the first of which has already lowered the part.
     let is_payment = |sent: &SubMsg| matches!(&sent.msg, CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, .. }) if contract_addr == committee);
     if !response.messages.iter().any(is_payment)
-        && let Some(part) = from_cycle(deps.storage, committee)?
+        && let Some(part) = budget_from_cycle(deps.storage, committee)?
     {
-        let left = querier::balance(&deps.querier, committee, &part.amount.denom)?;
+        let left = querier::group_balance(&deps.querier, committee, &part.amount.denom)?;
         let left = Uint128::try_from(left.min(part.amount.amount)).unwrap_or_default();
         FROM_POOLS.save(deps.storage, (part.cycle, committee), &left.u128());
     }
@@ -151,7 +158,7 @@ fn forget_spent(
 }
 
 /// A committee can't return more than it was given, even if it has replaced its code.
-fn change(
+fn update_budget(
     storage: &mut dyn Storage,
     other: &str,
     mut budget: Coin,
@@ -170,7 +177,7 @@ fn change(
 
 /// Message from a parent or a committee: adds its payment to this group's books.
 #[inline(never)]
-pub(crate) fn receive(
+pub(crate) fn receive_budget(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -179,7 +186,7 @@ pub(crate) fn receive(
     let group = info.sender.as_str();
     let is_return = Group::load(deps.storage)?.founder != info.sender;
     if !is_return {
-        Group::ready(&mut deps, env)?;
+        Group::load_active(&mut deps, env)?;
     }
     let budget = match BUDGETS.may_load(deps.storage, group)? {
         Some(budget) => budget,
@@ -190,24 +197,24 @@ pub(crate) fn receive(
             Coin::new(Uint256::zero(), amount.denom.as_str())
         }
     };
-    change(deps.storage, group, budget, amount, is_return)?;
-    ledger::record_gift(deps.storage, amount, false)?;
-    refill_pool(deps.storage, group, amount)?;
+    update_budget(deps.storage, group, budget, amount, is_return)?;
+    ledger::record_income(deps.storage, amount, false)?;
+    return_to_cycle_pool(deps.storage, group, amount)?;
     Ok(Response::new().add_event(FundingEvent::BudgetReceived { group, amount }))
 }
 
 /// Moves a committee's unspent money back to the cycle that it came from, because it still belongs to the funders.
 /// The common fund gets only what exceeds the cycle's part.
-fn refill_pool(
+fn return_to_cycle_pool(
     storage: &mut dyn Storage,
     committee: &str,
     returned: &Coin,
 ) -> Result<(), ContractError> {
-    let mut rest = ledger::amount_of(returned)?;
+    let mut rest = ledger::nonzero_amount_of(returned)?;
     while rest > 0
-        && let Some(part) = from_cycle(storage, committee)?
+        && let Some(part) = budget_from_cycle(storage, committee)?
     {
-        let drawn = ledger::amount_of(&part.amount)?;
+        let drawn = ledger::nonzero_amount_of(&part.amount)?;
         let amount = rest.min(drawn);
         rest = rest.saturating_sub(amount);
         FROM_POOLS.save(
@@ -215,11 +222,11 @@ fn refill_pool(
             (part.cycle, committee),
             &drawn.saturating_sub(amount),
         );
-        stakes::refill(storage, &returned.denom, part.cycle, amount)?;
+        stakes::refill_pool(storage, &returned.denom, part.cycle, amount)?;
     }
     Ok(())
 }
 
 fn has_books(storage: &dyn Storage) -> StdResult<bool> {
-    Ok(books_store::may_load(storage)?.is_some() || ledger::booked(storage).next().is_some())
+    Ok(books_store::may_load(storage)?.is_some() || ledger::books_denoms(storage).next().is_some())
 }

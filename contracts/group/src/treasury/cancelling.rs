@@ -13,9 +13,11 @@ use crate::treasury::{books, ledger, stakes};
 const CANCELLED: Table<&str, Coin> = Table::new("!");
 
 /// Runs the checks that need no state. The ID can't hold a sentence, because it is public even in a private group.
-pub(crate) fn check_form(cancellation: &Cancellation) -> Result<(), ContractError> {
+pub(crate) fn check_cancellation_without_state(
+    cancellation: &Cancellation,
+) -> Result<(), ContractError> {
     books::check_denom(&cancellation.amount.denom)?;
-    ledger::amount_of(&cancellation.amount)?;
+    ledger::nonzero_amount_of(&cancellation.amount)?;
     let id = cancellation.payment.as_bytes();
     let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'-';
     match (1..=MAX_TITLE).contains(&id.len()) && id.iter().all(is_plain) {
@@ -25,7 +27,7 @@ pub(crate) fn check_form(cancellation: &Cancellation) -> Result<(), ContractErro
 }
 
 /// Checks that the payment hasn't been cancelled, and that its fund has paid out at least that much.
-pub(crate) fn check(
+pub(crate) fn check_cancellable(
     storage: &dyn Storage,
     cancellation: &Cancellation,
 ) -> Result<(), ContractError> {
@@ -34,11 +36,11 @@ pub(crate) fn check(
     let latest = sums.reserved.unwrap_or_default().cycles;
     let mut paid = sums.paid;
     if let Some(number) = cancellation.cycle {
-        let cycle = stakes::cycle(storage, &amount.denom, number)?;
+        let cycle = stakes::load_cycle(storage, &amount.denom, number)?;
         paid = paid.min(cycle.pledges.saturating_sub(cycle.pool).into());
     } else {
         for number in 1..=latest {
-            let cycle = stakes::cycle(storage, &amount.denom, number)?;
+            let cycle = stakes::load_cycle(storage, &amount.denom, number)?;
             paid = paid.saturating_sub(cycle.pledges.saturating_sub(cycle.pool).into());
         }
     }
@@ -52,20 +54,20 @@ pub(crate) fn check(
 /// Action: cancels a payment. A joint group or a committee doesn't get the money back by its own decision: it could
 /// cancel a payment that has been transferred, and spend another group's money a second time.
 #[inline(never)]
-pub(crate) fn cancel(
+pub(crate) fn cancel_payment(
     storage: &mut dyn Storage,
     response: Response,
     cancellation: &Cancellation,
 ) -> Result<Response, ContractError> {
-    check(storage, cancellation)?;
+    check_cancellable(storage, cancellation)?;
     let amount = &cancellation.amount;
     CANCELLED.save(storage, &cancellation.payment, amount);
-    let returned = books::check_own_account(storage).is_ok();
+    let returned = books::check_has_own_bank_account(storage).is_ok();
     if returned {
-        ledger::take_payment_back(storage, amount)?;
+        ledger::reverse_payment(storage, amount)?;
         if let Some(cycle) = cancellation.cycle {
-            let units = ledger::amount_of(amount)?;
-            stakes::refill(storage, &amount.denom, cycle, units)?;
+            let units = ledger::nonzero_amount_of(amount)?;
+            stakes::refill_pool(storage, &amount.denom, cycle, units)?;
         }
     }
     Ok(response.add_event(FundingEvent::PaymentCancelled {

@@ -5,13 +5,13 @@ use folkmoot_rules::Moment;
 
 use crate::error::ContractError;
 use crate::lifecycle::group::Group;
-use crate::proposals::status::moment;
+use crate::proposals::status::block_moment;
 
 /// Returns the current block's moment, or the maximum time once the group's sunset has passed, because all cycles end
 /// with the group.
-pub(crate) fn clock(storage: &dyn Storage, env: &Env) -> Result<Moment, ContractError> {
-    let now = moment(env);
-    Ok(match Group::load(storage)?.is_over(env) {
+pub(crate) fn cycle_time(storage: &dyn Storage, env: &Env) -> Result<Moment, ContractError> {
+    let now = block_moment(env);
+    Ok(match Group::load(storage)?.is_past_sunset(env) {
         true => Moment {
             at: u64::MAX,
             ..now

@@ -13,7 +13,7 @@ use crate::treasury::ledger;
 use crate::wallet::written;
 
 /// Reserves the deposit that came with a proposal.
-pub(crate) fn take(
+pub(crate) fn reserve_deposit(
     storage: &mut dyn Storage,
     response: Response,
     id: ProposalId,
@@ -21,7 +21,7 @@ pub(crate) fn take(
     deposit: &Coin,
 ) -> Result<Response, ContractError> {
     let coins = std::slice::from_ref(deposit);
-    ledger::deposit(storage, coins)?;
+    ledger::reserve_deposit(storage, coins)?;
     proposal_store::save_deposit(storage, id, deposit);
     Ok(response.add_event(RoleEvent::DepositTaken {
         proposal: id,
@@ -35,7 +35,7 @@ pub(crate) fn take(
 /// # Errors
 /// There is no deposit, it was already returned, or the proposal has not ended.
 #[inline(never)]
-pub fn give_back(deps: DepsMut, env: &Env, id: ProposalId) -> Result<Response, ContractError> {
+pub fn return_deposit(deps: DepsMut, env: &Env, id: ProposalId) -> Result<Response, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
     let deposit = proposal_store::deposit(deps.storage, id)?;
     let (StoredOrigin::Outside { by, .. }, Some(deposit)) = (proposal.origin(), deposit) else {

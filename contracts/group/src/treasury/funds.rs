@@ -15,13 +15,13 @@ use crate::events::{Event, TreasuryEvent};
 use crate::joint_books::payments;
 use crate::lifecycle::group::Group;
 use crate::lifecycle::subgroups;
-use crate::links::trust::{check_trusted, is_linked};
+use crate::links::trust::{check_trusted, has_parent_or_review_link};
 use crate::msg::{Claimant, ExecuteMsg, SeatId};
 use crate::recovery::freeze;
 use crate::seats::registry;
 use crate::seats::registry::find_seat;
 use crate::seats::seat::Seat;
-use crate::treasury::cycle_time::clock;
+use crate::treasury::cycle_time::cycle_time;
 use crate::treasury::{books, budgets, ledger, payouts, stakes};
 
 /// Message: accepts a gift to the common fund.
@@ -34,11 +34,11 @@ pub fn contribute(
     env: &Env,
     info: &MessageInfo,
 ) -> Result<Response, ContractError> {
-    let group = Group::ready(&mut deps, env)?;
+    let group = Group::load_active(&mut deps, env)?;
     for coin in &info.funds {
         let stranger = !ledger::is_known(deps.storage, &coin.denom)?
-            && is_stranger(deps.storage, &group, info.sender.as_str())?;
-        ledger::record_gift(deps.storage, coin, stranger)?;
+            && is_outsider(deps.storage, &group, info.sender.as_str())?;
+        ledger::record_income(deps.storage, coin, stranger)?;
     }
     Ok(Response::new().add_event(Event::ContributionReceived {
         from: info.sender.as_str(),
@@ -47,10 +47,10 @@ pub fn contribute(
 }
 
 /// Whether the giver is not the founder, a seat holder, a linked group or a group account.
-fn is_stranger(storage: &dyn Storage, group: &Group, giver: &str) -> Result<bool, ContractError> {
+fn is_outsider(storage: &dyn Storage, group: &Group, giver: &str) -> Result<bool, ContractError> {
     let near = group.founder.as_str() == giver
         || find_seat(storage, giver)?.is_some()
-        || is_linked(storage, giver)?
+        || has_parent_or_review_link(storage, giver)?
         || charter_in_force(storage)?
             .1
             .spec()
@@ -65,7 +65,7 @@ fn is_stranger(storage: &dyn Storage, group: &Group, giver: &str) -> Result<bool
 ///
 /// # Errors
 /// The fund has too little, or the cycle doesn't exist or has ended.
-pub(crate) fn draw(
+pub(crate) fn debit(
     deps: &mut DepsMut,
     env: &Env,
     cycle: Option<u32>,
@@ -73,24 +73,27 @@ pub(crate) fn draw(
 ) -> Result<(), ContractError> {
     for coin in coins {
         if is_booked(coin) && cycle.is_none() {
-            books::check_balance(deps.storage, coin)?;
-            payments::check(deps.storage, env, coin)?;
+            books::check_common_fund_covers(deps.storage, coin)?;
+            payments::check_joint_books_can_pay(deps.storage, env, coin)?;
         }
         let querier = deps.querier;
         ledger::record_payment(deps.storage, coin, |reserved, _| match cycle {
             Some(_) => Ok(()),
             None if is_booked(coin) => Ok(()),
-            None => check_common_fund(querier, env, coin, reserved),
+            None => check_common_fund_covers(querier, env, coin, reserved),
         })?;
         if let Some(cycle) = cycle {
-            let (now, amount) = (clock(deps.storage, env)?, ledger::amount_of(coin)?);
-            stakes::spend(deps.storage, now.at, &coin.denom, cycle, amount)?;
+            let (now, amount) = (
+                cycle_time(deps.storage, env)?,
+                ledger::nonzero_amount_of(coin)?,
+            );
+            stakes::debit_pool(deps.storage, now.at, &coin.denom, cycle, amount)?;
         }
     }
     Ok(())
 }
 
-fn check_common_fund(
+fn check_common_fund_covers(
     querier: QuerierWrapper,
     env: &Env,
     coin: &Coin,
@@ -100,7 +103,7 @@ fn check_common_fund(
     if reserved == 0 {
         return Ok(());
     }
-    let balance = balance(querier, env, &coin.denom)?;
+    let balance = bank_balance(querier, env, &coin.denom)?;
     let there = balance.saturating_sub(Uint256::from(reserved));
     if coin.amount > there {
         return Err(TreasuryError::TooLittle {
@@ -115,21 +118,25 @@ fn check_common_fund(
 }
 
 /// Returns the common fund's balance in a denomination.
-pub(crate) fn common_fund(deps: Deps, env: &Env, denom: &str) -> Result<Uint256, ContractError> {
+pub(crate) fn common_fund_balance(
+    deps: Deps,
+    env: &Env,
+    denom: &str,
+) -> Result<Uint256, ContractError> {
     let reserved = ledger::reserved_total(deps.storage, denom)?;
-    Ok(held(deps, env, denom)?.saturating_sub(Uint256::from(reserved)))
+    Ok(total_balance(deps, env, denom)?.saturating_sub(Uint256::from(reserved)))
 }
 
 /// Returns the group's whole balance in a denomination, in its books or in coins.
-pub(crate) fn held(deps: Deps, env: &Env, denom: &str) -> Result<Uint256, ContractError> {
+pub(crate) fn total_balance(deps: Deps, env: &Env, denom: &str) -> Result<Uint256, ContractError> {
     match currency(denom) {
-        Some(_) => Ok(ledger::balance(deps.storage, denom)?),
-        None => balance(deps.querier, env, denom),
+        Some(_) => Ok(ledger::books_balance(deps.storage, denom)?),
+        None => bank_balance(deps.querier, env, denom),
     }
 }
 
 /// Returns the group's coins. The bank would reject a denomination of the books as malformed.
-fn balance(querier: QuerierWrapper, env: &Env, denom: &str) -> Result<Uint256, ContractError> {
+fn bank_balance(querier: QuerierWrapper, env: &Env, denom: &str) -> Result<Uint256, ContractError> {
     if currency(denom).is_some() {
         return Ok(Uint256::zero());
     }
@@ -140,7 +147,7 @@ fn balance(querier: QuerierWrapper, env: &Env, denom: &str) -> Result<Uint256, C
 /// Returns the denominations whose reserves must be checked at the end of an execution. A single action is checked as
 /// it runs. A denomination with no reserves needs only the bank's check, unless a called contract could create some
 /// meanwhile. The books change as each action runs, so they need no second check.
-pub(crate) fn denoms_at_risk(
+pub(crate) fn denoms_needing_final_check(
     storage: &dyn Storage,
     actions: &[Action],
 ) -> Result<Vec<String>, ContractError> {
@@ -174,7 +181,7 @@ pub fn check_funds(
 ) -> Result<Response, ContractError> {
     for denom in denoms {
         let reserved = ledger::reserved_total(deps.storage, &denom)?;
-        let balance = balance(deps.querier, env, &denom)?;
+        let balance = bank_balance(deps.querier, env, &denom)?;
         if balance < Uint256::from(reserved) {
             return Err(TreasuryError::Reserved {
                 reserved: reserved.into(),
@@ -188,7 +195,7 @@ pub fn check_funds(
 }
 
 /// Rejects a payment to the group itself, which would move no coins but would be recorded in the ledger.
-fn not_itself(env: &Env, payee: &Addr) -> Result<(), TreasuryError> {
+fn check_payee_is_not_self(env: &Env, payee: &Addr) -> Result<(), TreasuryError> {
     match *payee == env.contract.address {
         true => Err(TreasuryError::PaysItself),
         false => Ok(()),
@@ -205,13 +212,14 @@ pub(crate) fn spend(
     cycle: Option<u32>,
 ) -> Result<Response, ContractError> {
     let to = deps.api.addr_validate(to)?;
-    not_itself(env, &to)?;
-    draw(deps, env, cycle, &amount)?;
+    check_payee_is_not_self(env, &to)?;
+    debit(deps, env, cycle, &amount)?;
     let response = response.add_event(Event::CoinsPaid {
         to: to.as_str(),
         coins: &amount,
     });
-    let response = budgets::pass_on(deps, env, response, to.as_str(), &amount, cycle)?;
+    let response =
+        budgets::forward_to_committee_or_parent(deps, env, response, to.as_str(), &amount, cycle)?;
     // The treasurer makes a payment from the books, outside the chain.
     amount.retain(|coin| !is_booked(coin));
     if amount.is_empty() {
@@ -228,18 +236,18 @@ pub(crate) fn spend(
 /// # Errors
 /// As for [`spend`], or the denomination is [shelved](ledger::record_payment), since a payment unshelves it
 /// irreversibly. Nothing is written on an error.
-pub(crate) fn transfer_alone(
+pub(crate) fn record_single_payment(
     deps: &mut DepsMut,
     env: &Env,
     to: &str,
     coin: &Coin,
 ) -> Result<BankMsg, ContractError> {
     let to = deps.api.addr_validate(to)?;
-    not_itself(env, &to)?;
+    check_payee_is_not_self(env, &to)?;
     let querier = deps.querier;
     ledger::record_payment(deps.storage, coin, |reserved, shelved| match shelved {
-        true => Err(ledger::books(&coin.denom).into()),
-        false => check_common_fund(querier, env, coin, reserved),
+        true => Err(ledger::inconsistent_totals(&coin.denom).into()),
+        false => check_common_fund_covers(querier, env, coin, reserved),
     })?;
     Ok(BankMsg::Send {
         to_address: to.into_string(),
@@ -248,7 +256,7 @@ pub(crate) fn transfer_alone(
 }
 
 /// Action: gives to another group's common fund.
-pub(crate) fn give(
+pub(crate) fn contribute_to_group(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -257,17 +265,17 @@ pub(crate) fn give(
     cycle: Option<u32>,
 ) -> Result<Response, ContractError> {
     if group == NEW_SUBGROUP {
-        let subgroup = subgroups::newest(deps.storage)?;
-        return fund_group(deps, env, response, &subgroup, amount, cycle);
+        let subgroup = subgroups::newest_address(deps.storage)?;
+        return pay_into_group(deps, env, response, &subgroup, amount, cycle);
     }
     let group = deps.api.addr_validate(group)?;
-    not_itself(env, &group)?;
+    check_payee_is_not_self(env, &group)?;
     check_trusted(deps.as_ref(), env, group.as_str())?;
-    fund_group(deps, env, response, group.as_str(), amount, cycle)
+    pay_into_group(deps, env, response, group.as_str(), amount, cycle)
 }
 
 /// Pays into another group's common fund. Money in the books becomes its budget.
-pub(crate) fn fund_group(
+pub(crate) fn pay_into_group(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -275,13 +283,14 @@ pub(crate) fn fund_group(
     mut amount: Vec<Coin>,
     cycle: Option<u32>,
 ) -> Result<Response, ContractError> {
-    draw(deps, env, cycle, &amount)?;
+    debit(deps, env, cycle, &amount)?;
     let response = response.add_event(Event::CoinsPaid {
         to: group,
         coins: &amount,
     });
-    budgets::open(deps.storage, group, &amount)?;
-    let response = budgets::pass_on(deps, env, response, group, &amount, cycle)?;
+    budgets::open_committee_budget(deps.storage, group, &amount)?;
+    let response =
+        budgets::forward_to_committee_or_parent(deps, env, response, group, &amount, cycle)?;
     amount.retain(|coin| !is_booked(coin));
     if amount.is_empty() {
         return Ok(response);
@@ -291,7 +300,7 @@ pub(crate) fn fund_group(
 }
 
 /// Returns where a seat is repaid. For the books, the treasurer knows the seat's bank account.
-pub(super) fn repay_to(
+pub(super) fn repayment_address(
     storage: &dyn Storage,
     env: &Env,
     (id, seat): (SeatId, &Seat),
@@ -300,7 +309,7 @@ pub(super) fn repay_to(
     if currency(denom).is_some() {
         return Ok(payee(id));
     }
-    let to = payouts::address(storage, env.block.time.seconds(), id, seat)?;
+    let to = payouts::payout_address(storage, env.block.time.seconds(), id, seat)?;
     Ok(to.ok_or(TreasuryError::NoPayOut { seat: id })?)
 }
 
@@ -313,7 +322,7 @@ pub(super) fn repay(
     coin: Coin,
 ) -> Result<Response, ContractError> {
     if is_booked(&coin) {
-        draw(deps, env, None, &[coin])?;
+        debit(deps, env, None, &[coin])?;
         return Ok(response);
     }
     Ok(response.add_message(BankMsg::Send {
@@ -329,11 +338,11 @@ pub(crate) fn return_budget(
     response: Response,
     limit: Uint256,
 ) -> Result<Response, ContractError> {
-    let Some(budget) = budgets::own(deps.storage)? else {
+    let Some(budget) = budgets::own_budget(deps.storage)? else {
         return Ok(response);
     };
     let mut rest = budget.received;
-    rest.amount = ledger::balance(deps.storage, &rest.denom)?.min(limit);
+    rest.amount = ledger::books_balance(deps.storage, &rest.denom)?.min(limit);
     if rest.amount.is_zero() {
         return Ok(response);
     }
@@ -355,8 +364,8 @@ pub fn pay_claim(
     let (claimant, to) = match claimant {
         Claimant::Seat(id) => {
             let seat = registry::load(deps.storage, id)?;
-            freeze::check(deps.storage, env, id)?;
-            let to = repay_to(deps.storage, env, (id, &seat), &denom)?;
+            freeze::check_not_frozen(deps.storage, env, id)?;
+            let to = repayment_address(deps.storage, env, (id, &seat), &denom)?;
             (Claimant::Seat(id), to)
         }
         Claimant::Address(address) => {
@@ -380,7 +389,7 @@ pub fn pay_claim(
 ///
 /// # Errors
 /// The common fund is empty in all these denominations, and `response` reports nothing else.
-pub(crate) fn bequeath(
+pub(crate) fn assign_common_fund_to_heir(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -390,11 +399,11 @@ pub(crate) fn bequeath(
     let mut coins = Vec::new();
     for denom in denoms {
         let reserved = ledger::reserved_total(deps.storage, denom)?;
-        let rest = balance(deps.querier, env, denom)?.saturating_sub(Uint256::from(reserved));
+        let rest = bank_balance(deps.querier, env, denom)?.saturating_sub(Uint256::from(reserved));
         let rest = rest.min(Uint256::from(u128::MAX.saturating_sub(reserved)));
         if !rest.is_zero() {
             let coin = Coin::new(rest, denom.as_str());
-            ledger::claim(deps.storage, heir, std::slice::from_ref(&coin))?;
+            ledger::claim_from_common_fund(deps.storage, heir, std::slice::from_ref(&coin))?;
             coins.push(coin);
         }
     }

@@ -1,7 +1,7 @@
 //! The ledger: totals that have passed through the treasury, and the reserved part of its balance. The bank module
 //! knows the balance, and the common fund is whatever is not reserved.
 //!
-//! Every move between funds is one call to [`shift`], which keeps the totals in step with the records.
+//! Every move between funds is one call to [`move_between_funds`], which keeps the totals in step with the records.
 //!
 //! A denomination is **known** once a seat or a linked group has paid it in, or the group has used it. Until then it is
 //! **shelved**: kept in a separate list, in order of arrival. Anybody can create thousands of denominations, and these
@@ -16,12 +16,13 @@ use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use claims::{
-    all_claims, claim, claimant_seat, claims, hand_over, is_claimant, make_claim, take_claim,
+    all_claims, claim_from_common_fund, claimant_seat, has_claim, list_claims, move_into_claim,
+    take_claim, transfer_claims,
 };
 
 use crate::error::{ContractError, TreasuryError};
 use crate::msg::Claimant;
-use crate::storage::page;
+use crate::storage::page_size;
 use crate::table::Table;
 
 const SUMS: Table<&str, TreasurySums> = Table::new("y");
@@ -80,7 +81,7 @@ pub(crate) enum Fund {
 }
 
 impl Reserved {
-    fn side(&mut self, fund: Fund) -> &mut u128 {
+    fn fund_mut(&mut self, fund: Fund) -> &mut u128 {
         match fund {
             Fund::Stakes => &mut self.stakes,
             Fund::Pools => &mut self.pools,
@@ -105,10 +106,10 @@ impl Reserved {
 /// A denomination's totals, and where they are stored.
 struct Row {
     sums: TreasurySums,
-    place: Place,
+    place: RowLocation,
 }
 
-enum Place {
+enum RowLocation {
     /// In the table of known denominations.
     Known,
     /// On the shelf, at this position.
@@ -120,24 +121,24 @@ enum Place {
 impl Row {
     fn load(storage: &dyn Storage, denom: &str) -> StdResult<Self> {
         if let Some(sums) = SUMS.may_load(storage, denom)? {
-            let place = Place::Known;
+            let place = RowLocation::Known;
             return Ok(Self { sums, place });
         }
         Ok(match GIFTS.may_load(storage, denom)? {
             Some((place, sums)) => Self {
                 sums,
-                place: Place::Shelf(place),
+                place: RowLocation::Shelf(place),
             },
             None => Self {
                 sums: TreasurySums::default(),
-                place: Place::Nowhere,
+                place: RowLocation::Nowhere,
             },
         })
     }
 
     /// Stores the row as a known denomination, removing it from the shelf if needed.
-    fn save(self, storage: &mut dyn Storage, denom: &str) {
-        if let Place::Shelf(place) = self.place {
+    fn save_as_known(self, storage: &mut dyn Storage, denom: &str) {
+        if let RowLocation::Shelf(place) = self.place {
             GIFTS.remove(storage, denom);
             SHELF.remove(storage, place);
         }
@@ -145,15 +146,15 @@ impl Row {
     }
 
     /// Stores the row where it already is, or on the shelf if it is new.
-    fn put_by(self, storage: &mut dyn Storage, denom: &str) -> StdResult<()> {
+    fn save_or_shelve(self, storage: &mut dyn Storage, denom: &str) -> StdResult<()> {
         let place = match self.place {
-            Place::Known => {
+            RowLocation::Known => {
                 SUMS.save(storage, denom, &self.sums);
                 return Ok(());
             }
-            Place::Shelf(place) => place,
-            Place::Nowhere => {
-                let place = next_place(storage, denom)?;
+            RowLocation::Shelf(place) => place,
+            RowLocation::Nowhere => {
+                let place = next_shelf_position(storage, denom)?;
                 SHELF.save(storage, place, &denom.to_owned())?;
                 place
             }
@@ -164,7 +165,7 @@ impl Row {
 }
 
 /// Returns the next free shelf position for a denomination.
-fn next_place(storage: &dyn Storage, denom: &str) -> StdResult<u32> {
+fn next_shelf_position(storage: &dyn Storage, denom: &str) -> StdResult<u32> {
     let (first, end) = match denom.contains('/') {
         true => (MADE, Bound::inclusive(u32::MAX)),
         false => (0, Bound::exclusive(MADE)),
@@ -184,21 +185,25 @@ pub(crate) fn is_known(storage: &dyn Storage, denom: &str) -> StdResult<bool> {
 }
 
 /// Records a gift. A stranger's gift in an unknown denomination is shelved.
-pub(crate) fn record_gift(storage: &mut dyn Storage, coin: &Coin, stranger: bool) -> StdResult<()> {
+pub(crate) fn record_income(
+    storage: &mut dyn Storage,
+    coin: &Coin,
+    stranger: bool,
+) -> StdResult<()> {
     let mut row = Row::load(storage, &coin.denom)?;
     row.sums.given = row.sums.given.checked_add(coin.amount)?;
     if stranger {
-        return row.put_by(storage, &coin.denom);
+        return row.save_or_shelve(storage, &coin.denom);
     }
-    row.save(storage, &coin.denom);
+    row.save_as_known(storage, &coin.denom);
     Ok(())
 }
 
 /// Reverses income in the books. The caller must check that their balance covers it.
-pub(crate) fn take_gift_back(storage: &mut dyn Storage, coin: &Coin) -> StdResult<()> {
+pub(crate) fn reverse_income(storage: &mut dyn Storage, coin: &Coin) -> StdResult<()> {
     let mut row = Row::load(storage, &coin.denom)?;
     row.sums.given = row.sums.given.saturating_sub(coin.amount);
-    row.save(storage, &coin.denom);
+    row.save_as_known(storage, &coin.denom);
     Ok(())
 }
 
@@ -211,26 +216,23 @@ pub(crate) fn record_payment(
 ) -> Result<(), ContractError> {
     let mut row = Row::load(storage, &coin.denom)?;
     let paid = row.sums.paid.checked_add(coin.amount);
-    row.sums.paid = paid.map_err(|_| books(&coin.denom))?;
-    let shelved = matches!(row.place, Place::Shelf(_));
-    check(total(&row.sums, &coin.denom)?, shelved)?;
-    row.save(storage, &coin.denom);
+    row.sums.paid = paid.map_err(|_| inconsistent_totals(&coin.denom))?;
+    let shelved = matches!(row.place, RowLocation::Shelf(_));
+    check(reserved_total_of(&row.sums, &coin.denom)?, shelved)?;
+    row.save_as_known(storage, &coin.denom);
     Ok(())
 }
 
 /// Reverses the record of a failed payment. The denomination must not have been shelved before the payment.
-pub(crate) fn take_payment_back(
-    storage: &mut dyn Storage,
-    coin: &Coin,
-) -> Result<(), TreasuryError> {
+pub(crate) fn reverse_payment(storage: &mut dyn Storage, coin: &Coin) -> Result<(), TreasuryError> {
     let mut row = Row::load(storage, &coin.denom)?;
     let paid = row.sums.paid.checked_sub(coin.amount);
-    row.sums.paid = paid.map_err(|_| books(&coin.denom))?;
+    row.sums.paid = paid.map_err(|_| inconsistent_totals(&coin.denom))?;
     if row.sums.is_empty() {
         SUMS.remove(storage, &coin.denom);
         return Ok(());
     }
-    row.save(storage, &coin.denom);
+    row.save_as_known(storage, &coin.denom);
     Ok(())
 }
 
@@ -239,56 +241,56 @@ pub(crate) fn sums_of(storage: &dyn Storage, denom: &str) -> StdResult<TreasuryS
     Ok(Row::load(storage, denom)?.sums)
 }
 
-fn total(sums: &TreasurySums, denom: &str) -> Result<u128, TreasuryError> {
+fn reserved_total_of(sums: &TreasurySums, denom: &str) -> Result<u128, TreasuryError> {
     let total = sums.reserved.unwrap_or_default().total();
-    total.ok_or_else(|| books(denom))
+    total.ok_or_else(|| inconsistent_totals(denom))
 }
 
 /// Returns the total reserved in a denomination.
 pub(crate) fn reserved_total(storage: &dyn Storage, denom: &str) -> Result<u128, TreasuryError> {
-    total(&sums_of(storage, denom)?, denom)
+    reserved_total_of(&sums_of(storage, denom)?, denom)
 }
 
 /// Returns a denomination's reserves and the state of its cycles.
-pub(crate) fn reserved(storage: &dyn Storage, denom: &str) -> StdResult<Reserved> {
+pub(crate) fn load_reserved(storage: &dyn Storage, denom: &str) -> StdResult<Reserved> {
     Ok(sums_of(storage, denom)?.reserved.unwrap_or_default())
 }
 
-/// Updates a denomination's pledge and cycle data, and marks it as known. Use [`shift`] to change the funds.
-pub(crate) fn change(
+/// Updates a denomination's pledge and cycle data, and marks it as known. Use [`move_between_funds`] to change the funds.
+pub(crate) fn update_reserved(
     storage: &mut dyn Storage,
     denom: &str,
     change: impl FnOnce(&mut Reserved),
 ) -> StdResult<()> {
     let mut row = Row::load(storage, denom)?;
     change(row.sums.reserved.get_or_insert_default());
-    row.save(storage, denom);
+    row.save_as_known(storage, denom);
     Ok(())
 }
 
 /// Moves an amount between funds. `None` is the common fund or the outside world, which the ledger treats alike. This
 /// never makes a denomination known, because anybody can choose which one to stake for a seat, bequeath or pay out.
-pub(crate) fn shift(
+pub(crate) fn move_between_funds(
     storage: &mut dyn Storage,
     denom: &str,
     from: Option<Fund>,
     to: Option<Fund>,
     amount: u128,
 ) -> Result<(), TreasuryError> {
-    Ok(moved(storage, denom, from, to, amount)?.put_by(storage, denom)?)
+    Ok(row_after_move(storage, denom, from, to, amount)?.save_or_shelve(storage, denom)?)
 }
 
 /// Records a stake from the seat itself, which makes the denomination known.
-pub(crate) fn stake(
+pub(crate) fn record_own_stake(
     storage: &mut dyn Storage,
     denom: &str,
     amount: u128,
 ) -> Result<(), TreasuryError> {
-    moved(storage, denom, None, Some(Fund::Stakes), amount)?.save(storage, denom);
+    row_after_move(storage, denom, None, Some(Fund::Stakes), amount)?.save_as_known(storage, denom);
     Ok(())
 }
 
-fn moved(
+fn row_after_move(
     storage: &dyn Storage,
     denom: &str,
     from: Option<Fund>,
@@ -298,25 +300,29 @@ fn moved(
     let mut row = Row::load(storage, denom)?;
     let reserved = row.sums.reserved.get_or_insert_default();
     if let Some(fund) = from {
-        let side = reserved.side(fund);
-        *side = side.checked_sub(amount).ok_or_else(|| books(denom))?;
+        let side = reserved.fund_mut(fund);
+        *side = side
+            .checked_sub(amount)
+            .ok_or_else(|| inconsistent_totals(denom))?;
     }
     if let Some(fund) = to {
-        let side = reserved.side(fund);
-        *side = side.checked_add(amount).ok_or_else(|| books(denom))?;
+        let side = reserved.fund_mut(fund);
+        *side = side
+            .checked_add(amount)
+            .ok_or_else(|| inconsistent_totals(denom))?;
     }
-    total(&row.sums, denom)?;
+    reserved_total_of(&row.sums, denom)?;
     Ok(row)
 }
 
-pub(crate) fn books(denom: &str) -> TreasuryError {
+pub(crate) fn inconsistent_totals(denom: &str) -> TreasuryError {
     TreasuryError::Books {
         denom: denom.into(),
     }
 }
 
 /// Converts a coin's amount to the ledger's type. Fails if it is zero or too large.
-pub(crate) fn amount_of(coin: &Coin) -> Result<u128, TreasuryError> {
+pub(crate) fn nonzero_amount_of(coin: &Coin) -> Result<u128, TreasuryError> {
     match Uint128::try_from(coin.amount) {
         Ok(amount) if amount.is_zero() => Err(TreasuryError::Zero {
             denom: coin.denom.clone(),
@@ -330,7 +336,7 @@ pub(crate) fn amount_of(coin: &Coin) -> Result<u128, TreasuryError> {
 }
 
 /// Iterates over the known denominations in name order.
-pub(crate) fn known<'a>(
+pub(crate) fn known_denoms<'a>(
     storage: &'a dyn Storage,
     start_after: Option<&'a str>,
 ) -> impl Iterator<Item = StdResult<(String, TreasurySums)>> + 'a {
@@ -343,10 +349,10 @@ pub(crate) fn known<'a>(
 }
 
 /// Iterates over the denominations of the books.
-pub(crate) fn booked(
+pub(crate) fn books_denoms(
     storage: &dyn Storage,
 ) -> impl Iterator<Item = StdResult<(String, TreasurySums)>> {
-    known(storage, Some("books~")).take_while(|entry| {
+    known_denoms(storage, Some("books~")).take_while(|entry| {
         entry
             .as_ref()
             .map_or(true, |(denom, _)| currency(denom).is_some())
@@ -355,13 +361,16 @@ pub(crate) fn booked(
 
 /// Returns the first page of denominations, and whether more exist. The named ones come first, then known ones, then
 /// shelved ones, without duplicates.
-pub(crate) fn first(storage: &dyn Storage, named: Vec<String>) -> StdResult<(Vec<String>, bool)> {
-    let full = page(Some(u32::MAX));
+pub(crate) fn first_denoms(
+    storage: &dyn Storage,
+    named: Vec<String>,
+) -> StdResult<(Vec<String>, bool)> {
+    let full = page_size(Some(u32::MAX));
     let mut found = named;
     found.sort_unstable();
     found.dedup();
     let charter = found.len();
-    for entry in known(storage, None) {
+    for entry in known_denoms(storage, None) {
         let (denom, _) = entry?;
         let named = found.get(..charter).unwrap_or_default();
         if named.binary_search(&denom).is_err() {
@@ -371,7 +380,7 @@ pub(crate) fn first(storage: &dyn Storage, named: Vec<String>) -> StdResult<(Vec
             break;
         }
     }
-    for denom in shelf(storage, None)? {
+    for denom in shelved_denoms(storage, None)? {
         if found.len() > full {
             break;
         }
@@ -387,7 +396,7 @@ pub(crate) fn first(storage: &dyn Storage, named: Vec<String>) -> StdResult<(Vec
 }
 
 /// Iterates over the shelved denominations in order, starting after `start_after` if that is shelved.
-pub(crate) fn shelf<'a>(
+pub(crate) fn shelved_denoms<'a>(
     storage: &'a dyn Storage,
     start_after: Option<&str>,
 ) -> StdResult<impl Iterator<Item = StdResult<String>> + 'a> {
@@ -401,10 +410,13 @@ pub(crate) fn shelf<'a>(
 }
 
 /// Reserves a proposal's deposit until the proposal ends.
-pub(crate) fn deposit(storage: &mut dyn Storage, coins: &[Coin]) -> Result<(), TreasuryError> {
+pub(crate) fn reserve_deposit(
+    storage: &mut dyn Storage,
+    coins: &[Coin],
+) -> Result<(), TreasuryError> {
     coins.iter().try_for_each(|coin| {
-        let amount = amount_of(coin)?;
-        shift(storage, &coin.denom, None, Some(Fund::Deposits), amount)
+        let amount = nonzero_amount_of(coin)?;
+        move_between_funds(storage, &coin.denom, None, Some(Fund::Deposits), amount)
     })
 }
 
@@ -415,13 +427,13 @@ pub(crate) fn release_deposit(
     coins: &[Coin],
 ) -> Result<(), TreasuryError> {
     coins.iter().try_for_each(|coin| {
-        let amount = amount_of(coin)?;
-        make_claim(storage, Some(Fund::Deposits), payer, &coin.denom, amount)
+        let amount = nonzero_amount_of(coin)?;
+        move_into_claim(storage, Some(Fund::Deposits), payer, &coin.denom, amount)
     })
 }
 
 /// Returns the balance of a denomination of the books.
-pub(crate) fn balance(storage: &dyn Storage, denom: &str) -> StdResult<Uint256> {
+pub(crate) fn books_balance(storage: &dyn Storage, denom: &str) -> StdResult<Uint256> {
     let sums = sums_of(storage, denom)?;
     Ok(sums.given.saturating_sub(sums.paid))
 }

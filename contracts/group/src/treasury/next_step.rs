@@ -15,38 +15,38 @@ use crate::recovery::freeze;
 use crate::treasury::{books, budgets, ledger, pending_stakes, stakes};
 
 /// The earliest of the steps that have been offered.
-struct Earliest(Option<BooksStep>);
+struct EarliestStep(Option<BooksStep>);
 
-impl Earliest {
+impl EarliestStep {
     #[inline(never)]
-    fn offer(&mut self, at: u64, message: ExecuteMsg) {
+    fn keep_if_earlier(&mut self, at: u64, message: ExecuteMsg) {
         if self.0.as_ref().is_none_or(|step| at < step.at) {
             self.0 = Some(BooksStep::new(at, message));
         }
     }
 }
 
-pub(crate) fn next(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractError> {
+pub(crate) fn next_books_step(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractError> {
     let storage = deps.storage;
-    let mut earliest = Earliest(settlement::next_step(storage, env)?);
-    for entry in ledger::booked(storage) {
+    let mut earliest = EarliestStep(settlement::next_step(storage, env)?);
+    for entry in ledger::books_denoms(storage) {
         let (denom, sums) = entry?;
         let reserved = sums.reserved.unwrap_or_default();
         if reserved.claims > 0 {
-            offer_claim(storage, env, &mut earliest)?;
+            consider_first_claim(storage, env, &mut earliest)?;
         }
         if reserved.pools > 0 {
-            for unsettled in stakes::unsettled(storage, &denom, reserved.cycles) {
+            for unsettled in stakes::unsettled_shares(storage, &denom, reserved.cycles) {
                 let (seat, cycle) = unsettled?;
-                let at = stakes::cycle(storage, &denom, cycle)?.ends_at;
+                let at = stakes::load_cycle(storage, &denom, cycle)?.ends_at;
                 let denom = denom.clone();
-                earliest.offer(at, ExecuteMsg::Settle { seat, denom });
+                earliest.keep_if_earlier(at, ExecuteMsg::Settle { seat, denom });
             }
         }
     }
-    offer_stakes(storage, &mut earliest)?;
-    if let Some(budget) = budgets::own(storage)?
-        && !ledger::balance(storage, &budget.received.denom)?.is_zero()
+    consider_pending_stakes(storage, &mut earliest)?;
+    if let Some(budget) = budgets::own_budget(storage)?
+        && !ledger::books_balance(storage, &budget.received.denom)?.is_zero()
     {
         let end = match has_ended(storage, env)? {
             true => Some(0),
@@ -58,16 +58,19 @@ pub(crate) fn next(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractE
             .flatten()
         {
             let denoms = vec![budget.received.denom.clone()];
-            earliest.offer(at, ExecuteMsg::WindUp { denoms });
+            earliest.keep_if_earlier(at, ExecuteMsg::WindUp { denoms });
         }
     }
     Ok(earliest.0)
 }
 
 /// Offers the stakes that will count without a decision. The charter is large, so all of them share one copy.
-fn offer_stakes(storage: &dyn Storage, earliest: &mut Earliest) -> Result<(), ContractError> {
+fn consider_pending_stakes(
+    storage: &dyn Storage,
+    earliest: &mut EarliestStep,
+) -> Result<(), ContractError> {
     if pending_stakes::list(storage, None).next().is_none()
-        || books::check_own_account(storage).is_err()
+        || books::check_has_own_bank_account(storage).is_err()
     {
         return Ok(());
     }
@@ -78,26 +81,26 @@ fn offer_stakes(storage: &dyn Storage, earliest: &mut Earliest) -> Result<(), Co
             && !charter.spec().stake_needs_decision(&pending.stake.amount)
         {
             let seat = pending.stake.seat;
-            earliest.offer(counts_at, ExecuteMsg::CountStake { seat });
+            earliest.keep_if_earlier(counts_at, ExecuteMsg::CountStake { seat });
         }
     }
     Ok(())
 }
 
 /// Offers the first claim in the books that can be paid now.
-fn offer_claim(
+fn consider_first_claim(
     storage: &dyn Storage,
     env: &Env,
-    earliest: &mut Earliest,
+    earliest: &mut EarliestStep,
 ) -> Result<(), ContractError> {
     for claim in ledger::all_claims(storage) {
         let ((key, denom), _) = claim?;
         if let Some(seat) = ledger::claimant_seat(&key)
             && currency(&denom).is_some()
-            && freeze::check(storage, env, seat).is_ok()
+            && freeze::check_not_frozen(storage, env, seat).is_ok()
         {
             let claimant = Claimant::Seat(seat);
-            earliest.offer(0, ExecuteMsg::PayClaim { claimant, denom });
+            earliest.keep_if_earlier(0, ExecuteMsg::PayClaim { claimant, denom });
             break;
         }
     }

@@ -20,15 +20,15 @@ use crate::treasury::books;
 const PAID: Table<&str, u32> = Table::new("$");
 
 /// Checks everything about a payment except its amount, records its reason, and returns the limit.
-pub(super) fn authorise(
+pub(super) fn authorise_partner_payment(
     deps: &mut DepsMut,
     env: &Env,
     (seat, member): (SeatId, &Seat),
     to: &str,
     reason: &str,
 ) -> Result<Allowance, ContractError> {
-    books::check_own_account(deps.storage)?;
-    books::check_keeps_books(deps.storage, env, seat, member)?;
+    books::check_has_own_bank_account(deps.storage)?;
+    books::check_may_act_as_treasurer(deps.storage, env, seat, member)?;
     let (version, limit) = limit_in_force(deps.storage)?;
     let is_partner = uplinks::all(deps.storage)?.iter().any(|(joint, link)| {
         link.since_height.is_some() && querier::is_partner(&deps.querier, joint, to)
@@ -47,9 +47,9 @@ pub(super) fn authorise(
 fn limit_in_force(storage: &dyn Storage) -> Result<(u32, Allowance), ContractError> {
     let kind = DocumentKind::Other(PAYMENT_LIMIT.into()).key();
     let (_, charter) = charter_in_force(storage)?;
-    if let Some(version) = document_store::latest(storage, &kind)?
+    if let Some(version) = document_store::latest_version(storage, &kind)?
         && !charter.spec().has_houses()
-        && outdated::was_decided(storage, PAYMENT_LIMIT)?
+        && outdated::setting_was_set_by_decision(storage, PAYMENT_LIMIT)?
         && let Some(limit) = payment_limit(&document_store::load(storage, &kind, version)?.uri)
     {
         return Ok((version, limit));

@@ -28,7 +28,13 @@ pub fn name_pay_out(
     if address == env.contract.address {
         return Err(TreasuryError::PaysItself.into());
     }
-    pending_changes::begin(deps.storage, env, info, (id, &seat), KeyChange::PayOut)?;
+    pending_changes::record_change_by_sender(
+        deps.storage,
+        env,
+        info,
+        (id, &seat),
+        KeyChange::PayOut,
+    )?;
     let now = env.block.time.seconds();
     let from = charter_in_force(deps.storage)?
         .1

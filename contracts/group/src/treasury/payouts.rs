@@ -44,7 +44,7 @@ pub(crate) fn save(storage: &mut dyn Storage, seat: SeatId, pay_out: &PayOut) {
 
 /// Cancels an announced address, such as when the seat ends and nobody could cancel it any more. `forget` also clears
 /// the current address, for a seat that changes holder.
-pub(crate) fn cut_off(
+pub(crate) fn cancel_announced_address(
     storage: &mut dyn Storage,
     now: u64,
     seat: SeatId,
@@ -63,7 +63,7 @@ pub(crate) fn cut_off(
 }
 
 /// Moves a seat's pay-out address to the seat that records its former holder.
-pub(crate) fn hand_over(
+pub(crate) fn transfer_to_former_seat(
     storage: &mut dyn Storage,
     now: u64,
     from: SeatId,
@@ -77,17 +77,17 @@ pub(crate) fn hand_over(
 
 /// Returns where to pay a seat: its named address, or else its first Cosmos wallet. A contract is paid directly.
 /// Without a named address, returns `None` if the seat needs several signatures or has no Cosmos wallet.
-pub(crate) fn address(
+pub(crate) fn payout_address(
     storage: &dyn Storage,
     now: u64,
     id: SeatId,
     seat: &Seat,
 ) -> StdResult<Option<String>> {
-    paid_to(storage, now, id, seat, seat.wallets())
+    payout_address_with_wallets(storage, now, id, seat, seat.wallets())
 }
 
 /// Returns where a seat would be paid after all announced removals and the removal of `without`.
-pub(crate) fn lasting_address(
+pub(crate) fn payout_address_after_removals(
     storage: &dyn Storage,
     now: u64,
     id: SeatId,
@@ -95,10 +95,10 @@ pub(crate) fn lasting_address(
     without: Option<&Wallet>,
 ) -> StdResult<Option<String>> {
     let left = seat.wallets().map(|own| own.without(without));
-    paid_to(storage, now, id, seat, left.as_ref())
+    payout_address_with_wallets(storage, now, id, seat, left.as_ref())
 }
 
-fn paid_to(
+fn payout_address_with_wallets(
     storage: &dyn Storage,
     now: u64,
     id: SeatId,

@@ -5,7 +5,8 @@ use folkmoot_api::funding::{PendingStake, StakeEntry};
 
 use crate::error::{BooksError, ContractError};
 use crate::msg::SeatId;
-use crate::storage::{self, after};
+use crate::storage;
+use crate::storage::bound_after;
 use crate::table::Table;
 
 const PENDING_STAKES: Table<u32, PendingStake> = Table::new("0");
@@ -41,7 +42,7 @@ pub(super) fn list(
     storage: &dyn Storage,
     start_after: Option<SeatId>,
 ) -> impl Iterator<Item = StdResult<PendingStake>> {
-    let start = after(start_after.map(|seat| seat.0));
+    let start = bound_after(start_after.map(|seat| seat.0));
     PENDING_STAKES
         .range::<u32>(storage, start, None, Order::Ascending)
         .map(|entry| entry.map(|(_, pending)| pending))
@@ -53,7 +54,7 @@ pub(crate) fn page(
     limit: Option<u32>,
 ) -> StdResult<Vec<PendingStake>> {
     list(storage, start_after)
-        .take(storage::page(limit))
+        .take(storage::page_size(limit))
         .collect()
 }
 
@@ -70,7 +71,11 @@ pub(super) fn clear_contested(storage: &mut dyn Storage, seat: SeatId) {
 }
 
 /// Moves a waiting stake to the seat that records its former holder.
-pub(crate) fn hand_over(storage: &mut dyn Storage, from: SeatId, to: SeatId) -> StdResult<()> {
+pub(crate) fn transfer_to_former_seat(
+    storage: &mut dyn Storage,
+    from: SeatId,
+    to: SeatId,
+) -> StdResult<()> {
     if let Some(mut pending) = may_load(storage, from)? {
         remove(storage, from);
         pending.stake.seat = to;

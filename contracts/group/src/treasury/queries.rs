@@ -12,8 +12,8 @@ use crate::msg::{
     TreasurySum, TreasuryView,
 };
 use crate::seats::registry;
-use crate::storage::page;
-use crate::treasury::cycle_time::clock;
+use crate::storage::page_size;
+use crate::treasury::cycle_time::cycle_time;
 use crate::treasury::ledger::TreasurySums;
 use crate::treasury::stakes::{Committed, Cycle, Stake};
 use crate::treasury::{funds, ledger, payouts, stakes};
@@ -21,8 +21,8 @@ use crate::wallet::written;
 
 pub(crate) fn treasury(deps: Deps, env: &Env) -> Result<TreasuryView, ContractError> {
     let (_, charter) = charter_in_force(deps.storage)?;
-    let (denoms, more) = ledger::first(deps.storage, charter.spec().denoms())?;
-    let mut sums = listed(deps, env, denoms.into_iter().map(Ok))?;
+    let (denoms, more) = ledger::first_denoms(deps.storage, charter.spec().denoms())?;
+    let mut sums = sum_views(deps, env, denoms.into_iter().map(Ok))?;
     // The charter may name a denomination that the group has never held.
     sums.retain(|sum| {
         let all = [&sum.balance, &sum.given, &sum.paid];
@@ -38,8 +38,8 @@ pub(crate) fn sums(
     start_after: Option<&str>,
     limit: Option<u32>,
 ) -> Result<Vec<TreasurySum>, ContractError> {
-    let known = ledger::known(deps.storage, start_after).map(|entry| Ok(entry?.0));
-    listed(deps, env, known.take(page(limit)))
+    let known = ledger::known_denoms(deps.storage, start_after).map(|entry| Ok(entry?.0));
+    sum_views(deps, env, known.take(page_size(limit)))
 }
 
 /// Returns a page of shelved denominations, which only strangers have given.
@@ -49,11 +49,11 @@ pub(crate) fn gifts(
     start_after: Option<&str>,
     limit: Option<u32>,
 ) -> Result<Vec<TreasurySum>, ContractError> {
-    let shelf = ledger::shelf(deps.storage, start_after)?;
-    listed(deps, env, shelf.take(page(limit)))
+    let shelf = ledger::shelved_denoms(deps.storage, start_after)?;
+    sum_views(deps, env, shelf.take(page_size(limit)))
 }
 
-fn listed(
+fn sum_views(
     deps: Deps,
     env: &Env,
     denoms: impl Iterator<Item = StdResult<String>>,
@@ -61,20 +61,24 @@ fn listed(
     let sums = denoms.map(|denom| {
         let denom = denom?;
         let sums = ledger::sums_of(deps.storage, &denom)?;
-        sum(deps, env, &denom, &sums)
+        sum_view(deps, env, &denom, &sums)
     });
     sums.collect()
 }
 
-fn sum(
+fn sum_view(
     deps: Deps,
     env: &Env,
     denom: &str,
     sums: &TreasurySums,
 ) -> Result<TreasurySum, ContractError> {
-    let balance = Coin::new(funds::held(deps, env, denom)?, denom);
+    let balance = Coin::new(funds::total_balance(deps, env, denom)?, denom);
     let parts = sums.reserved.unwrap_or_default();
-    let reserved = Uint256::from(parts.total().ok_or_else(|| ledger::books(denom))?);
+    let reserved = Uint256::from(
+        parts
+            .total()
+            .ok_or_else(|| ledger::inconsistent_totals(denom))?,
+    );
     let coin = |amount: u128| Coin::new(amount, denom);
     Ok(TreasurySum {
         common_fund: Coin::new(balance.amount.saturating_sub(reserved), denom),
@@ -91,7 +95,7 @@ fn sum(
 }
 
 pub(crate) fn stakes(deps: Deps, seat: SeatId) -> Result<Vec<StakeView>, ContractError> {
-    stakes::of_seat(deps.storage, seat)?
+    stakes::stakes_of_seat(deps.storage, seat)?
         .into_iter()
         .map(|(denom, stake)| stake_view(deps, denom, &stake))
         .collect()
@@ -99,7 +103,7 @@ pub(crate) fn stakes(deps: Deps, seat: SeatId) -> Result<Vec<StakeView>, Contrac
 
 /// Describes a stake's current state, even if its record predates the opening of its cycle.
 fn stake_view(deps: Deps, denom: String, stake: &Stake) -> Result<StakeView, ContractError> {
-    let last = ledger::reserved(deps.storage, &denom)?.cycles;
+    let last = ledger::load_reserved(deps.storage, &denom)?.cycles;
     let (waiting, opened) = match stake.pledge {
         Some(pledge) if pledge.cycle <= last => (0, Some((pledge.cycle, pledge.amount))),
         Some(pledge) => (pledge.amount, None),
@@ -114,7 +118,7 @@ fn stake_view(deps: Deps, denom: String, stake: &Stake) -> Result<StakeView, Con
         pledged: waiting.into(),
         committed: committed
             .map(|(number, pledge)| {
-                let cycle = stakes::cycle(deps.storage, &denom, number)?;
+                let cycle = stakes::load_cycle(deps.storage, &denom, number)?;
                 Ok::<_, ContractError>(CommittedView {
                     cycle: number,
                     pledge: pledge.into(),
@@ -134,7 +138,7 @@ pub(crate) fn cycles(
     start_after: Option<u32>,
     limit: Option<u32>,
 ) -> Result<Vec<CycleView>, ContractError> {
-    let now = clock(deps.storage, env)?;
+    let now = cycle_time(deps.storage, env)?;
     let view = |(number, cycle): (u32, Cycle)| CycleView {
         cycle: number,
         opened_at: cycle.opened_at,
@@ -144,7 +148,7 @@ pub(crate) fn cycles(
         pool: Coin::new(cycle.pool, denom),
         unsettled: Coin::new(cycle.unsettled, denom),
     };
-    let found = stakes::cycles(deps.storage, denom, start_after, limit)?;
+    let found = stakes::list_cycles(deps.storage, denom, start_after, limit)?;
     Ok(found.into_iter().map(view).collect())
 }
 
@@ -155,10 +159,10 @@ pub(crate) fn claims(
     limit: Option<u32>,
 ) -> Result<Vec<ClaimView>, ContractError> {
     let start = start_after.map(|key| (&key.claimant, key.denom.as_str()));
-    ledger::claims(deps.storage, start, limit)?
+    ledger::list_claims(deps.storage, start, limit)?
         .into_iter()
         .map(|((key, denom), due)| {
-            let claimant = claimant(deps, &key)?;
+            let claimant = claimant_from_key(deps, &key)?;
             let pay_to = match &claimant {
                 Claimant::Seat(seat) if currency(&denom).is_some() => Some(payee(*seat)),
                 Claimant::Seat(seat) => pay_out(deps, env, *seat)?.address,
@@ -174,7 +178,7 @@ pub(crate) fn claims(
 }
 
 /// Returns what a seat would be paid if it ended now and nothing more were spent: free stakes, cycle shares and claims.
-pub(crate) fn owned(deps: Deps, seat: SeatId) -> Result<Vec<Coin>, ContractError> {
+pub(crate) fn money_due_on_leaving(deps: Deps, seat: SeatId) -> Result<Vec<Coin>, ContractError> {
     let mut coins: Vec<Coin> = Vec::new();
     let mut add =
         |amount: Uint256, denom: String| match coins.iter_mut().find(|coin| coin.denom == denom) {
@@ -187,15 +191,15 @@ pub(crate) fn owned(deps: Deps, seat: SeatId) -> Result<Vec<Coin>, ContractError
         add(stake.free.saturating_add(share).into(), stake.denom);
     }
     let own = Claimant::Seat(seat);
-    for ((key, denom), due) in ledger::claims(deps.storage, Some((&own, "")), None)? {
-        if claimant(deps, &key)? == own {
+    for ((key, denom), due) in ledger::list_claims(deps.storage, Some((&own, "")), None)? {
+        if claimant_from_key(deps, &key)? == own {
             add(due.into(), denom);
         }
     }
     Ok(coins)
 }
 
-fn claimant(deps: Deps, key: &[u8]) -> Result<Claimant, ContractError> {
+fn claimant_from_key(deps: Deps, key: &[u8]) -> Result<Claimant, ContractError> {
     Ok(match ledger::claimant_seat(key) {
         Some(seat) => Claimant::Seat(seat),
         None => Claimant::Address(written(key, deps.api)?),
@@ -207,7 +211,7 @@ pub(crate) fn pay_out(deps: Deps, env: &Env, id: SeatId) -> Result<PayOutView, C
     let now = env.block.time.seconds();
     let (next, from) = payouts::load(deps.storage, now, id)?.next.unzip();
     Ok(PayOutView {
-        address: payouts::address(deps.storage, now, id, &seat)?,
+        address: payouts::payout_address(deps.storage, now, id, &seat)?,
         next,
         from,
     })

@@ -12,12 +12,16 @@ use serde::{Deserialize, Serialize};
 
 use crate::error::TreasuryError;
 use crate::msg::{Claimant, SeatId};
-use crate::storage::page;
+use crate::storage::page_size;
 use crate::table::Table;
-use crate::treasury::ledger::{self, Fund, books, shift};
+use crate::treasury::ledger;
+use crate::treasury::ledger::{Fund, inconsistent_totals, move_between_funds};
 
-pub(crate) use pledges::{change_holder, changed_holder_since, cut_pledges, unsettled, weighing};
-pub(crate) use refunds::{knows_funders, refill};
+pub(crate) use pledges::{
+    cap_pledges_at_height, changed_holder_since, contribution_for_weight, record_holder_change,
+    unsettled_shares,
+};
+pub(crate) use refunds::{has_settled_contributions, refill_pool};
 
 const STAKES: Table<(u32, &str), Stake> = Table::new("S");
 const CYCLES: Table<(&str, u32), Cycle> = Table::new("C");
@@ -75,7 +79,7 @@ pub struct Cycle {
 impl Stake {
     /// Whether the record can be deleted. A contribution to the last cycle is still needed, because it determines the
     /// seat's weight.
-    const fn is_spent(&self, last_cycle: u32) -> bool {
+    const fn can_be_deleted(&self, last_cycle: u32) -> bool {
         let settled = match self.committed {
             None => true,
             Some(committed) => committed.settled && committed.cycle < last_cycle,
@@ -84,7 +88,7 @@ impl Stake {
     }
 
     /// Whether the holder still owns anything in this record.
-    pub(crate) fn is_owed(&self) -> bool {
+    pub(crate) fn has_money_left(&self) -> bool {
         self.free > 0 || self.committed.is_some_and(|committed| !committed.settled)
     }
 
@@ -110,28 +114,28 @@ impl Stake {
 
 /// Loads a stake and applies any cycle that has opened or ended since its last update. Also returns the amount that
 /// became a claim, if a share was settled.
-pub(crate) fn catch_up(
+pub(crate) fn load_up_to_date(
     storage: &mut dyn Storage,
     now: Moment,
     seat: SeatId,
     denom: &str,
 ) -> Result<(Stake, Option<u128>), TreasuryError> {
     let mut stake = load(storage, seat, denom)?;
-    let last = ledger::reserved(storage, denom)?.cycles;
-    let mut due = settle(storage, now.at, seat, denom, &mut stake)?;
+    let last = ledger::load_reserved(storage, denom)?.cycles;
+    let mut due = settle_share_if_cycle_ended(storage, now.at, seat, denom, &mut stake)?;
     if let Some(pledge) = stake.pledge.filter(|pledge| pledge.cycle <= last) {
         // The previous cycle must have ended for this one to open, so its share is already settled.
         stake.pledge = None;
         stake.free = stake
             .free
             .checked_sub(pledge.amount)
-            .ok_or_else(|| books(denom))?;
+            .ok_or_else(|| inconsistent_totals(denom))?;
         stake.committed = Some(Committed {
             cycle: pledge.cycle,
             amount: pledge.amount,
             settled: false,
         });
-        let more = settle(storage, now.at, seat, denom, &mut stake)?;
+        let more = settle_share_if_cycle_ended(storage, now.at, seat, denom, &mut stake)?;
         due = more.map_or(due, |more| {
             Some(due.unwrap_or_default().saturating_add(more))
         });
@@ -141,7 +145,7 @@ pub(crate) fn catch_up(
 
 /// Turns a seat's share of an ended cycle into a claim. After the last share, the rounding remainder goes to the common
 /// fund.
-fn settle(
+fn settle_share_if_cycle_ended(
     storage: &mut dyn Storage,
     now: u64,
     seat: SeatId,
@@ -157,12 +161,12 @@ fn settle(
     }
     let due = share(committed.amount, cycle.pool, cycle.pledges);
     let unsettled = cycle.unsettled.checked_sub(committed.amount);
-    cycle.unsettled = unsettled.ok_or_else(|| books(denom))?;
+    cycle.unsettled = unsettled.ok_or_else(|| inconsistent_totals(denom))?;
     cycle.shared = cycle.shared.saturating_add(due);
     CYCLES.save(storage, (denom, committed.cycle), &cycle);
     committed.settled = true;
-    refunds::remember(storage, seat, denom, committed);
-    ledger::make_claim(
+    refunds::record_settled_contribution(storage, seat, denom, committed);
+    ledger::move_into_claim(
         storage,
         Some(Fund::Pools),
         &Claimant::Seat(seat),
@@ -171,8 +175,8 @@ fn settle(
     )?;
     if cycle.unsettled == 0 {
         let dust = cycle.pool.checked_sub(cycle.shared);
-        let dust = dust.ok_or_else(|| books(denom))?;
-        shift(storage, denom, Some(Fund::Pools), None, dust)?;
+        let dust = dust.ok_or_else(|| inconsistent_totals(denom))?;
+        move_between_funds(storage, denom, Some(Fund::Pools), None, dust)?;
     }
     Ok(Some(due))
 }
@@ -191,7 +195,7 @@ pub(crate) fn save(
     denom: &str,
     stake: &Stake,
 ) -> StdResult<()> {
-    if stake.is_spent(ledger::reserved(storage, denom)?.cycles) {
+    if stake.can_be_deleted(ledger::load_reserved(storage, denom)?.cycles) {
         STAKES.remove(storage, (seat.0, denom));
         return Ok(());
     }
@@ -201,49 +205,52 @@ pub(crate) fn save(
 
 /// Adds to a seat's stake, provided that the seat then has at most `most` denominations. `itself` says whether the seat
 /// paid.
-pub(crate) fn put(
+pub(crate) fn add_to_stake(
     storage: &mut dyn Storage,
     now: Moment,
     seat: SeatId,
     (denom, amount): (&str, u128),
     (itself, most): (bool, usize),
 ) -> Result<(), TreasuryError> {
-    let others = of_seat(storage, seat)?;
+    let others = stakes_of_seat(storage, seat)?;
     let is_new = others.iter().all(|(other, _)| other != denom);
     if is_new && others.len() >= most {
         return Err(TreasuryError::TooManyDenoms { limit: most });
     }
-    let (mut stake, _) = catch_up(storage, now, seat, denom)?;
-    stake.free = stake.free.checked_add(amount).ok_or_else(|| books(denom))?;
+    let (mut stake, _) = load_up_to_date(storage, now, seat, denom)?;
+    stake.free = stake
+        .free
+        .checked_add(amount)
+        .ok_or_else(|| inconsistent_totals(denom))?;
     match itself {
-        true => ledger::stake(storage, denom, amount)?,
-        false => shift(storage, denom, None, Some(Fund::Stakes), amount)?,
+        true => ledger::record_own_stake(storage, denom, amount)?,
+        false => move_between_funds(storage, denom, None, Some(Fund::Stakes), amount)?,
     }
     Ok(save(storage, seat, denom, &stake)?)
 }
 
 /// Withdraws from a seat's stake, and reduces a pending pledge if too little remains to cover it.
-pub(crate) fn take(
+pub(crate) fn withdraw(
     storage: &mut dyn Storage,
     now: Moment,
     seat: SeatId,
     denom: &str,
     amount: u128,
 ) -> Result<(), TreasuryError> {
-    let (mut stake, _) = catch_up(storage, now, seat, denom)?;
+    let (mut stake, _) = load_up_to_date(storage, now, seat, denom)?;
     stake.free = match stake.free.checked_sub(amount) {
         Some(left) => left,
-        None => return Err(too_little(seat, stake.free, amount, denom)),
+        None => return Err(too_little_error(seat, stake.free, amount, denom)),
     };
     let kept = stake
         .pledge
         .map_or(0, |pledge| pledge.amount.min(stake.free));
     set_pledge(storage, now, (seat, denom), &mut stake, kept)?;
-    shift(storage, denom, Some(Fund::Stakes), None, amount)?;
+    move_between_funds(storage, denom, Some(Fund::Stakes), None, amount)?;
     Ok(save(storage, seat, denom, &stake)?)
 }
 
-fn too_little(seat: SeatId, there: u128, asked: u128, denom: &str) -> TreasuryError {
+fn too_little_error(seat: SeatId, there: u128, asked: u128, denom: &str) -> TreasuryError {
     TreasuryError::TooLittle {
         fund: format!("the free stake of seat {seat}"),
         there: there.into(),
@@ -261,15 +268,15 @@ fn set_pledge(
     amount: u128,
 ) -> Result<u32, TreasuryError> {
     let before = stake.pledge.map_or(0, |pledge| pledge.amount);
-    let reserved = ledger::reserved(storage, denom)?;
+    let reserved = ledger::load_reserved(storage, denom)?;
     let cycle = reserved.next_cycle();
     if before == amount {
         return Ok(cycle);
     }
     let others = reserved.pledges.checked_sub(before);
     let pledges = others.and_then(|others| others.checked_add(amount));
-    let pledges = pledges.ok_or_else(|| books(denom))?;
-    ledger::change(storage, denom, |reserved| reserved.pledges = pledges)?;
+    let pledges = pledges.ok_or_else(|| inconsistent_totals(denom))?;
+    ledger::update_reserved(storage, denom, |reserved| reserved.pledges = pledges)?;
     let key = (seat.0, denom, now.height.0);
     if PLEDGED.may_load(storage, key)?.is_none() {
         PLEDGED.save(storage, key, &stake.last_pledge());
@@ -286,9 +293,9 @@ pub(crate) fn pledge(
     denom: &str,
     amount: u128,
 ) -> Result<u32, TreasuryError> {
-    let (mut stake, _) = catch_up(storage, now, seat, denom)?;
+    let (mut stake, _) = load_up_to_date(storage, now, seat, denom)?;
     if amount > stake.free {
-        return Err(too_little(seat, stake.free, amount, denom));
+        return Err(too_little_error(seat, stake.free, amount, denom));
     }
     let cycle = set_pledge(storage, now, (seat, denom), &mut stake, amount)?;
     save(storage, seat, denom, &stake)?;
@@ -297,17 +304,17 @@ pub(crate) fn pledge(
 
 /// Whether a seat has a pledge for the next cycle.
 pub(crate) fn has_pledge(storage: &dyn Storage, seat: SeatId, denom: &str) -> StdResult<bool> {
-    let next = ledger::reserved(storage, denom)?.next_cycle();
+    let next = ledger::load_reserved(storage, denom)?.next_cycle();
     Ok(load(storage, seat, denom)?.contribution(next) > 0)
 }
 
 /// Checks that a cycle can open now, and returns the denomination's reserves.
-pub(crate) fn may_open(
+pub(crate) fn check_cycle_can_open(
     storage: &dyn Storage,
     now: u64,
     denom: &str,
 ) -> Result<ledger::Reserved, TreasuryError> {
-    let reserved = ledger::reserved(storage, denom)?;
+    let reserved = ledger::load_reserved(storage, denom)?;
     if let Some(last) = CYCLES.may_load(storage, (denom, reserved.cycles))?
         && now < last.ends_at
     {
@@ -327,13 +334,13 @@ pub(crate) fn may_open(
 
 /// Opens a cycle with all current pledges, and returns its number and pool. The tuple holds the end time and the block
 /// in which the cycle was proposed.
-pub(crate) fn open(
+pub(crate) fn open_cycle(
     storage: &mut dyn Storage,
     now: u64,
     denom: &str,
     (ends_at, proposed_height): (u64, Option<Height>),
 ) -> Result<(u32, u128), TreasuryError> {
-    let reserved = may_open(storage, now, denom)?;
+    let reserved = check_cycle_can_open(storage, now, denom)?;
     let pledges = reserved.pledges;
     let number = reserved.next_cycle();
     let cycle = Cycle {
@@ -346,14 +353,14 @@ pub(crate) fn open(
         proposed_height,
     };
     CYCLES.save(storage, (denom, number), &cycle);
-    shift(
+    move_between_funds(
         storage,
         denom,
         Some(Fund::Stakes),
         Some(Fund::Pools),
         pledges,
     )?;
-    ledger::change(storage, denom, |reserved| {
+    ledger::update_reserved(storage, denom, |reserved| {
         reserved.cycles = number;
         reserved.pledges = 0;
     })?;
@@ -361,14 +368,14 @@ pub(crate) fn open(
 }
 
 /// Debits an amount from the pool of a running cycle.
-pub(crate) fn spend(
+pub(crate) fn debit_pool(
     storage: &mut dyn Storage,
     now: u64,
     denom: &str,
     number: u32,
     amount: u128,
 ) -> Result<(), TreasuryError> {
-    let mut cycle = cycle(storage, denom, number)?;
+    let mut cycle = load_cycle(storage, denom, number)?;
     if now >= cycle.ends_at {
         return Err(TreasuryError::CycleEnded {
             cycle: number,
@@ -388,11 +395,11 @@ pub(crate) fn spend(
         }
     };
     CYCLES.save(storage, (denom, number), &cycle);
-    shift(storage, denom, Some(Fund::Pools), None, amount)
+    move_between_funds(storage, denom, Some(Fund::Pools), None, amount)
 }
 
 /// Loads a cycle, and fails if it doesn't exist.
-pub(crate) fn cycle(
+pub(crate) fn load_cycle(
     storage: &dyn Storage,
     denom: &str,
     number: u32,
@@ -405,20 +412,24 @@ pub(crate) fn cycle(
 }
 
 /// Brings a stake up to date. Returns the amount that became a claim, if a share was settled.
-pub(crate) fn settle_one(
+pub(crate) fn settle_stake(
     storage: &mut dyn Storage,
     now: Moment,
     seat: SeatId,
     denom: &str,
 ) -> Result<Option<u128>, TreasuryError> {
-    let (stake, due) = catch_up(storage, now, seat, denom)?;
+    let (stake, due) = load_up_to_date(storage, now, seat, denom)?;
     save(storage, seat, denom, &stake)?;
     Ok(due)
 }
 
 /// Moves all of a seat's stakes to the seat that records its former holder.
-pub(crate) fn hand_over(storage: &mut dyn Storage, from: SeatId, to: SeatId) -> StdResult<()> {
-    for (denom, stake) in of_seat(storage, from)? {
+pub(crate) fn transfer_to_former_seat(
+    storage: &mut dyn Storage,
+    from: SeatId,
+    to: SeatId,
+) -> StdResult<()> {
+    for (denom, stake) in stakes_of_seat(storage, from)? {
         STAKES.remove(storage, (from.0, &denom));
         STAKES.save(storage, (to.0, &denom), &stake);
     }
@@ -427,29 +438,29 @@ pub(crate) fn hand_over(storage: &mut dyn Storage, from: SeatId, to: SeatId) -> 
 
 /// Releases the stakes of an ending seat. Its free stake becomes a claim now, and its share of a running cycle does
 /// when that ends.
-pub(crate) fn release(
+pub(crate) fn release_all_as_claims(
     storage: &mut dyn Storage,
     now: Moment,
     seat: SeatId,
 ) -> Result<(), TreasuryError> {
-    for (denom, _) in of_seat(storage, seat)? {
-        release_one(storage, now, seat, &denom)?;
+    for (denom, _) in stakes_of_seat(storage, seat)? {
+        release_as_claim(storage, now, seat, &denom)?;
     }
     Ok(())
 }
 
 /// Releases a seat's stake in one denomination. Returns the amount that became a claim, if any.
-pub(crate) fn release_one(
+pub(crate) fn release_as_claim(
     storage: &mut dyn Storage,
     now: Moment,
     seat: SeatId,
     denom: &str,
 ) -> Result<Option<u128>, TreasuryError> {
-    let (mut stake, due) = catch_up(storage, now, seat, denom)?;
+    let (mut stake, due) = load_up_to_date(storage, now, seat, denom)?;
     set_pledge(storage, now, (seat, denom), &mut stake, 0)?;
     let free = std::mem::take(&mut stake.free);
     let claimant = Claimant::Seat(seat);
-    ledger::make_claim(storage, Some(Fund::Stakes), &claimant, denom, free)?;
+    ledger::move_into_claim(storage, Some(Fund::Stakes), &claimant, denom, free)?;
     save(storage, seat, denom, &stake)?;
     if free == 0 {
         return Ok(due);
@@ -458,12 +469,17 @@ pub(crate) fn release_one(
 }
 
 /// Returns all of a seat's stakes. Their number is bounded.
-pub(crate) fn of_seat(storage: &dyn Storage, seat: SeatId) -> StdResult<Vec<(String, Stake)>> {
-    STAKES.under(storage, seat.0, None).collect()
+pub(crate) fn stakes_of_seat(
+    storage: &dyn Storage,
+    seat: SeatId,
+) -> StdResult<Vec<(String, Stake)>> {
+    STAKES
+        .range_with_key_prefix(storage, seat.0, None)
+        .collect()
 }
 
 /// Returns a page of a denomination's cycles, oldest first.
-pub(crate) fn cycles(
+pub(crate) fn list_cycles(
     storage: &dyn Storage,
     denom: &str,
     start_after: Option<u32>,
@@ -471,7 +487,7 @@ pub(crate) fn cycles(
 ) -> StdResult<Vec<(u32, Cycle)>> {
     let start = start_after.map(Bound::exclusive);
     CYCLES
-        .under(storage, denom, start)
-        .take(page(limit))
+        .range_with_key_prefix(storage, denom, start)
+        .take(page_size(limit))
         .collect()
 }

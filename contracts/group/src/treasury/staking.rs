@@ -6,20 +6,20 @@ use crate::charter::charter_store::charter_in_force;
 use crate::client::GroupClient;
 use crate::error::{ContractError, TreasuryError};
 use crate::events::{Event, TreasuryEvent};
-use crate::joint_voting::upstream::{linked_above, told};
-use crate::lifecycle::ended::{has_ended, must_have_ended};
+use crate::joint_voting::upstream::{parent_msg, require_parent};
+use crate::lifecycle::ended::{check_has_ended, has_ended};
 use crate::lifecycle::group::Group;
 use crate::limits::{MAX_CYCLE_SECONDS, MAX_DENOMS_BY_OTHERS, MAX_STAKED_DENOMS};
 use crate::links::trust::check_trusted;
 use crate::msg::{ExecuteMsg, ProposalId, SeatId};
 use crate::permission::Caller;
 use crate::proposals::proposal_store;
-use crate::proposals::status::moment;
-use crate::seats::active::live;
+use crate::proposals::status::block_moment;
+use crate::seats::active::load_active;
 use crate::seats::keys::KeyChange;
 use crate::seats::seat::Seat;
 use crate::seats::{pending_changes, registry, weights};
-use crate::treasury::cycle_time::clock;
+use crate::treasury::cycle_time::cycle_time;
 use crate::treasury::{funds, ledger, payouts, stakes};
 
 /// Message: adds the attached coins to the stake of the sender's seat.
@@ -33,12 +33,12 @@ pub fn stake(
     info: &MessageInfo,
     caller: Caller,
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
+    Group::load_active(&mut deps, env)?;
     let (id, seat) = caller.seat(info)?;
-    put(deps, env, info, (id, &seat), true)
+    stake_attached_coins(deps, env, info, (id, &seat), true)
 }
 
-fn put(
+fn stake_attached_coins(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -47,18 +47,18 @@ fn put(
 ) -> Result<Response, ContractError> {
     // Without a pay-out address, the stake could never be withdrawn.
     let now = env.block.time.seconds();
-    if payouts::lasting_address(deps.storage, now, id, seat, None)?.is_none() {
+    if payouts::payout_address_after_removals(deps.storage, now, id, seat, None)?.is_none() {
         return Err(TreasuryError::NoPayOut { seat: id }.into());
     }
-    let now = clock(deps.storage, env)?;
+    let now = cycle_time(deps.storage, env)?;
     for coin in &info.funds {
-        let amount = ledger::amount_of(coin)?;
-        let most = match itself || is_ours(deps.storage, &coin.denom)? {
+        let amount = ledger::nonzero_amount_of(coin)?;
+        let most = match itself || is_known_denom(deps.storage, &coin.denom)? {
             true => MAX_STAKED_DENOMS,
             false => MAX_DENOMS_BY_OTHERS,
         };
         let coin = (coin.denom.as_str(), amount);
-        stakes::put(deps.storage, now, id, coin, (itself, most))?;
+        stakes::add_to_stake(deps.storage, now, id, coin, (itself, most))?;
     }
     Ok(Response::new().add_event(TreasuryEvent::StakeReceived {
         seat: id,
@@ -67,7 +67,7 @@ fn put(
 }
 
 /// Whether the denomination is known to the ledger or named in the charter.
-fn is_ours(storage: &dyn Storage, denom: &str) -> Result<bool, ContractError> {
+fn is_known_denom(storage: &dyn Storage, denom: &str) -> Result<bool, ContractError> {
     let (_, charter) = charter_in_force(storage)?;
     let named = charter.spec().denoms().iter().any(|one| one == denom);
     Ok(named || ledger::is_known(storage, denom)?)
@@ -85,9 +85,9 @@ pub fn stake_for(
     info: &MessageInfo,
     id: SeatId,
 ) -> Result<Response, ContractError> {
-    Group::ready(&mut deps, env)?;
-    let seat = live(deps.storage, id)?;
-    put(deps, env, info, (id, &seat), false)
+    Group::load_active(&mut deps, env)?;
+    let seat = load_active(deps.storage, id)?;
+    stake_attached_coins(deps, env, info, (id, &seat), false)
 }
 
 /// Message: withdraws free stake of the sender's seat to its pay-out address, immediately.
@@ -103,10 +103,10 @@ pub fn take_stake(
     amount: Coin,
 ) -> Result<Response, ContractError> {
     let (id, seat) = caller.seat(info)?;
-    let taken = ledger::amount_of(&amount)?;
-    let cycles_at = clock(deps.storage, env)?;
-    stakes::take(deps.storage, cycles_at, id, &amount.denom, taken)?;
-    let to = funds::repay_to(deps.storage, env, (id, &seat), &amount.denom)?;
+    let taken = ledger::nonzero_amount_of(&amount)?;
+    let cycles_at = cycle_time(deps.storage, env)?;
+    stakes::withdraw(deps.storage, cycles_at, id, &amount.denom, taken)?;
+    let to = funds::repayment_address(deps.storage, env, (id, &seat), &amount.denom)?;
     let response = Response::new().add_event(TreasuryEvent::StakeReturned {
         seat: id,
         to: &to,
@@ -130,13 +130,13 @@ pub fn pledge(
     let (id, seat) = caller.seat(info)?;
     let pledged = match amount.amount.is_zero() {
         true => 0,
-        false => ledger::amount_of(amount)?,
+        false => ledger::nonzero_amount_of(amount)?,
     };
-    let now = clock(deps.storage, env)?;
+    let now = cycle_time(deps.storage, env)?;
     let cycle = stakes::pledge(deps.storage, now, id, &amount.denom, pledged)?;
     if pledged > 0 {
         let change = KeyChange::Pledge(amount.denom.clone());
-        pending_changes::begin(deps.storage, env, info, (id, &seat), change)?;
+        pending_changes::record_change_by_sender(deps.storage, env, info, (id, &seat), change)?;
     }
     Ok(Response::new().add_event(TreasuryEvent::StakePledged {
         seat: id,
@@ -167,19 +167,20 @@ pub(crate) fn open_cycle(
         }
         .into());
     }
-    let ends_at = Group::load(deps.storage)?.ends_before(ends_at);
+    let ends_at = Group::load(deps.storage)?.cap_at_sunset(ends_at);
     let decision = proposal_store::load(deps.storage, decision)?;
-    let proposed_height = (!decision.decided_by().is_office()).then_some(decision.opened_height());
+    let proposed_height =
+        (!decision.electorate_kind().is_office()).then_some(decision.opened_height());
     let (_, charter) = charter_in_force(deps.storage)?;
     let weighs = charter.spec().weighs_by() == Some(denom);
     if weighs && let Some(height) = proposed_height {
-        weights::check_countable(registry::totals(deps.storage)?.held)?;
+        weights::check_few_enough_to_reweigh(registry::totals(deps.storage)?.held)?;
         let seats = registry::all_ids(deps.storage)?;
-        stakes::cut_pledges(deps.storage, moment(env), denom, &seats, height)?;
+        stakes::cap_pledges_at_height(deps.storage, block_moment(env), denom, &seats, height)?;
     }
-    let (cycle, pool) = stakes::open(deps.storage, now, denom, (ends_at, proposed_height))?;
+    let (cycle, pool) = stakes::open_cycle(deps.storage, now, denom, (ends_at, proposed_height))?;
     if weighs {
-        weights::weigh_all(deps.storage, env, charter.spec())?;
+        weights::recompute_all_weights(deps.storage, env, charter.spec())?;
     }
     Ok(response.add_event(TreasuryEvent::CycleOpened {
         cycle,
@@ -194,16 +195,16 @@ pub(crate) fn open_cycle(
 /// # Errors
 /// The seat has no share of an ended cycle, and no free stake in an ended group.
 #[inline(never)]
-pub fn settle(
+pub fn settle_cycle_share(
     deps: DepsMut,
     env: &Env,
     seat: SeatId,
     denom: &str,
 ) -> Result<Response, ContractError> {
-    let now = clock(deps.storage, env)?;
+    let now = cycle_time(deps.storage, env)?;
     let due = match has_ended(deps.storage, env)? {
-        true => stakes::release_one(deps.storage, now, seat, denom)?,
-        false => stakes::settle_one(deps.storage, now, seat, denom)?,
+        true => stakes::release_as_claim(deps.storage, now, seat, denom)?,
+        false => stakes::settle_stake(deps.storage, now, seat, denom)?,
     };
     let due = due.ok_or_else(|| TreasuryError::NothingToSettle {
         seat,
@@ -216,16 +217,16 @@ pub fn settle(
 }
 
 /// Action: stakes coins in a parent group. It checks the parent's code again, which may have changed since they linked.
-pub(crate) fn stake_above(
+pub(crate) fn stake_in_parent(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
     group: &str,
     amount: Vec<Coin>,
 ) -> Result<Response, ContractError> {
-    let group = linked_above(deps.as_ref(), group)?;
+    let group = require_parent(deps.as_ref(), group)?;
     check_trusted(deps.as_ref(), env, &group)?;
-    funds::draw(deps, env, None, &amount)?;
+    funds::debit(deps, env, None, &amount)?;
     let response = response.add_event(Event::CoinsPaid {
         to: &group,
         coins: &amount,
@@ -235,24 +236,24 @@ pub(crate) fn stake_above(
 }
 
 /// Action: sets how much of this group's stake in a parent group goes into the next cycle there.
-pub(crate) fn pledge_above(
+pub(crate) fn pledge_in_parent(
     deps: &mut DepsMut,
     response: Response,
     group: &str,
     amount: Coin,
 ) -> Result<Response, ContractError> {
-    let msg = told(deps.as_ref(), group, &ExecuteMsg::Pledge { amount })?;
+    let msg = parent_msg(deps.as_ref(), group, &ExecuteMsg::Pledge { amount })?;
     Ok(response.add_submessage(msg))
 }
 
 /// Action: withdraws free stake from a parent group.
-pub(crate) fn take_stake_above(
+pub(crate) fn take_stake_from_parent(
     deps: &mut DepsMut,
     response: Response,
     group: &str,
     amount: Coin,
 ) -> Result<Response, ContractError> {
-    let msg = told(deps.as_ref(), group, &ExecuteMsg::TakeStake { amount })?;
+    let msg = parent_msg(deps.as_ref(), group, &ExecuteMsg::TakeStake { amount })?;
     Ok(response.add_submessage(msg))
 }
 
@@ -268,9 +269,9 @@ pub fn take_back(
     group: &str,
     amount: Coin,
 ) -> Result<Response, ContractError> {
-    must_have_ended(deps, env)?;
+    check_has_ended(deps, env)?;
     let address = deps.api.addr_validate(group)?;
-    if linked_above(deps.as_ref(), group).is_err() {
+    if require_parent(deps.as_ref(), group).is_err() {
         check_trusted(deps.as_ref(), env, address.as_str())?;
     }
     let msg = ExecuteMsg::TakeStake { amount };

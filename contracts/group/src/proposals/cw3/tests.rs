@@ -6,13 +6,13 @@ use folkmoot_rules::{
 };
 use serde_json::json;
 
-use crate::proposals::cw3::in_words_of_cw3;
+use crate::proposals::cw3::to_cw3_threshold;
 
 const CHOICES: [Choice; 3] = [Choice::Yes, Choice::No, Choice::Abstain];
 
 /// Whether cw3 passes these votes once the proposal has expired.
 fn passes_in_cw3(rule: &Rule, electorate: Electorate, [yes, no, abstain]: [u64; 3]) -> bool {
-    let mut threshold = serde_json::to_value(in_words_of_cw3(rule, electorate)).unwrap();
+    let mut threshold = serde_json::to_value(to_cw3_threshold(rule, electorate)).unwrap();
     // A stored cw3 proposal keeps the total weight outside its threshold.
     for (_, parts) in threshold.as_object_mut().unwrap() {
         let total = parts.as_object_mut().unwrap().remove("total_weight");

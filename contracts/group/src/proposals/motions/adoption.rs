@@ -13,49 +13,49 @@ use crate::error::ContractError;
 use crate::events::Event;
 use crate::joint_books::payments;
 use crate::msg::{ProposalId, ProposalSpec};
-use crate::proposals::content::{hash, stored_text};
+use crate::proposals::content::{hash_content, to_stored_text};
 use crate::proposals::proposal::Proposal;
 use crate::proposals::status::assess;
 use crate::proposals::versions::PastVersion;
 use crate::proposals::{proposal_store, versions};
 
 /// Makes a motion's wording final. Amendments that are still blocked can no longer apply, so they end.
-pub(crate) fn settle(
+pub(crate) fn finalise_wording(
     storage: &mut dyn Storage,
     env: &Env,
     response: &mut Response,
     id: ProposalId,
     proposal: &mut Proposal,
 ) -> Result<(), ContractError> {
-    adopt_best(storage, env, response, id, proposal)?;
-    *response = schedule::end_amendments(storage, env, take(response), id)?;
+    adopt_best_amendment(storage, env, response, id, proposal)?;
+    *response = schedule::withdraw_amendments(storage, env, take(response), id)?;
     Ok(())
 }
 
 #[inline(never)]
-pub(super) fn adopt_best(
+pub(super) fn adopt_best_amendment(
     storage: &mut dyn Storage,
     env: &Env,
     response: &mut Response,
     id: ProposalId,
     proposal: &mut Proposal,
 ) -> Result<(), ContractError> {
-    if let Some(mut motion) = records::motion(storage, id)?
-        && let Some(best) = best(storage, env, &motion)?
+    if let Some(mut motion) = records::load_motion(storage, id)?
+        && let Some(best) = best_supported_amendment(storage, env, &motion)?
         && motion.adopted != Some(best)
         && let Some(Action::AmendMotion { wording, .. }) =
             proposal_store::actions(storage, best)?.pop()
     {
         motion.adopted = Some(best);
-        records::save(storage, id, &motion);
-        reword(storage, env, response, id, proposal, *wording)?;
+        records::save_motion(storage, id, &motion);
+        replace_wording(storage, env, response, id, proposal, *wording)?;
     }
     Ok(())
 }
 
 /// Returns the passed amendment with the most Yes votes, and then the fewest against. The oldest wins an exact tie.
 /// An amendment that nobody executed in time still counts.
-fn best(
+fn best_supported_amendment(
     storage: &dyn Storage,
     env: &Env,
     motion: &Motion,
@@ -73,7 +73,7 @@ fn best(
     Ok(best)
 }
 
-fn reword(
+fn replace_wording(
     storage: &mut dyn Storage,
     env: &Env,
     response: &mut Response,
@@ -88,10 +88,10 @@ fn reword(
         deadline: env.block.time.seconds(),
         seats: [0; 5],
     };
-    versions::keep(storage, id, proposal.version, &past);
-    let text = stored_text(wording.text)?;
+    versions::save(storage, id, proposal.version, &past);
+    let text = to_stored_text(wording.text)?;
     proposal.version = proposal.version.saturating_add(1);
-    proposal.content_hash = hash(
+    proposal.content_hash = hash_content(
         proposal.version,
         &proposal.title,
         text.as_ref(),
@@ -100,9 +100,9 @@ fn reword(
     proposal.acts = !wording.actions.is_empty();
     // Members who were counted as absent must be counted again for the new version.
     proposal.tally = Tally::default();
-    proposal_store::amend(storage, id, proposal);
+    proposal_store::save_new_version(storage, id, proposal);
     proposal_store::save_content(storage, id, text.as_ref(), &wording.actions);
-    payments::note(storage, env, id, &wording.actions)?;
+    payments::index_if_joint_payment(storage, env, id, &wording.actions)?;
     *response = take(response).add_event(Event::ProposalAmended {
         proposal: id,
         version: proposal.version,

@@ -15,7 +15,7 @@ pub(crate) fn min_turnout(proposal: &Proposal) -> Option<Ratio> {
 }
 
 /// Adapts a motion's round to its amendment. Alternatives are compared by their votes, so none finishes early.
-pub(crate) fn adapt(round: &mut Round, proposal: &Proposal) {
+pub(crate) fn adapt_round_for_amendment(round: &mut Round, proposal: &Proposal) {
     let Some(turnout) = min_turnout(proposal) else {
         return;
     };

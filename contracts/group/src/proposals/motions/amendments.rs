@@ -8,17 +8,17 @@ use folkmoot_api::meetings::MAX_AMENDMENTS;
 use folkmoot_rules::Ratio;
 use folkmoot_wire::to_json;
 
-use super::schedule::{announce, waiting};
+use super::schedule::{add_vote_scheduled_event, load_waiting_motion};
 use super::{adoption, records};
 use crate::action::{Action, Bill};
 use crate::bylaws::settings::check_range;
-use crate::checks::{check_given, check_title};
+use crate::checks::{check_submitted_text, check_title};
 use crate::error::{BallotError, BylawsError, ContractError, PermissionError};
 use crate::events::{Event, coin_list};
 use crate::msg::{ProposalId, ProposalSpec, SeatId};
 use crate::permission::Caller;
 use crate::proposals::action_list::check_actions;
-use crate::proposals::content::{hash, stored_text};
+use crate::proposals::content::{hash_content, to_stored_text};
 use crate::proposals::proposal::{Proposal, StoredOrigin};
 use crate::proposals::{proposal_store, voting_start};
 
@@ -27,13 +27,13 @@ const PAUSE: u64 = 60;
 /// The percentage of the voters that must take part in an amendment's short vote, unless the rules allow short votes.
 const MIN_TURNOUT_PERCENT: u64 = 51;
 
-pub(crate) fn is_among(actions: &[Action]) -> bool {
+pub(crate) fn contains_amendment(actions: &[Action]) -> bool {
     (actions.iter()).any(|action| matches!(action, Action::AmendMotion { .. }))
 }
 
 /// Opens a proposal whose only action is `amend_motion`. The motion's own vote then starts later, and ends as before.
 #[inline(never)]
-pub(crate) fn suggest(
+pub(crate) fn open_amendment(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -55,14 +55,19 @@ pub(crate) fn suggest(
     }
     let id = *id;
     let (seat, member) = caller.seat(info)?;
-    let (mut proposal, mut motion) = waiting(deps.storage, env, id)?;
-    if voting_start::current(deps.storage, env, id)?.weight_of(deps.storage, seat, &member)? == 0 {
+    let (mut proposal, mut motion) = load_waiting_motion(deps.storage, env, id)?;
+    if voting_start::load_for_voting(deps.storage, env, id)?.weight_of(
+        deps.storage,
+        seat,
+        &member,
+    )? == 0
+    {
         return Err(BallotError::NotInElectorate { seat, proposal: id }.into());
     }
-    check_wording(deps.storage, id, &proposal, wording)?;
+    check_wording_is_within_motion(deps.storage, id, &proposal, wording)?;
     check_actions(deps.as_ref(), env, &spec.actions)?;
     check_actions(deps.as_ref(), env, &wording.actions)?;
-    motion.amendments = standing(deps.storage, &motion.amendments, seat)?;
+    motion.amendments = live_amendments_if_seat_may_add(deps.storage, &motion.amendments, seat)?;
 
     let motion_opens_at = motion.meeting.after_amendments();
     let mut formalities = Box::<Formalities>::default();
@@ -77,27 +82,27 @@ pub(crate) fn suggest(
         formalities.max_proxies = found.max_proxies;
     }
     proposal_store::save_record(deps.storage, id, &proposal);
-    let response = announce(Response::new(), id, &proposal);
+    let response = add_vote_scheduled_event(Response::new(), id, &proposal);
 
-    let mut amendment = inherit(proposal, env, seat, formalities);
-    let text = stored_text(spec.text)?;
-    amendment.content_hash = hash(1, &spec.title, text.as_ref(), &spec.actions)?;
+    let mut amendment = amendment_record_from_motion(proposal, env, seat, formalities);
+    let text = to_stored_text(spec.text)?;
+    amendment.content_hash = hash_content(1, &spec.title, text.as_ref(), &spec.actions)?;
     amendment.title = spec.title;
-    let opened = proposal_store::open(deps.storage, &amendment)?;
+    let opened = proposal_store::insert(deps.storage, &amendment)?;
     proposal_store::save_content(deps.storage, opened, text.as_ref(), &spec.actions);
     motion.amendments.push(opened);
-    records::save(deps.storage, id, &motion);
+    records::save_motion(deps.storage, id, &motion);
     let response = response.add_event(Event::ProposalOpened {
         proposal: opened,
         seat: Some(seat),
         deadline: amendment.deadline,
         content_hash: &amendment.content_hash.to_string(),
     });
-    Ok(announce(response, opened, &amendment))
+    Ok(add_vote_scheduled_event(response, opened, &amendment))
 }
 
 /// Turns a motion's record into its amendment's. That keeps the procedure, and `opened_height`, which fixes the electorate.
-fn inherit(
+fn amendment_record_from_motion(
     mut record: Proposal,
     env: &Env,
     seat: SeatId,
@@ -119,14 +124,14 @@ fn inherit(
 }
 
 /// Members who stay away must be able to rely on the notice, so a new wording can only do less.
-fn check_wording(
+fn check_wording_is_within_motion(
     storage: &dyn Storage,
     id: ProposalId,
     proposal: &Proposal,
     wording: &ProposalSpec,
 ) -> Result<(), ContractError> {
     check_title(&wording.title)?;
-    check_given(&wording.text)?;
+    check_submitted_text(&wording.text)?;
     Bill::of(&wording.actions)?;
     let actions = proposal_store::actions(storage, id)?;
     // Leaving out one new member would change whom the other actions refer to. Leaving out a successor would turn a
@@ -146,7 +151,7 @@ fn check_wording(
 }
 
 /// Returns the amendments that haven't been withdrawn, if a member can add another.
-fn standing(
+fn live_amendments_if_seat_may_add(
     storage: &dyn Storage,
     amendments: &[ProposalId],
     seat: SeatId,
@@ -175,8 +180,10 @@ pub(crate) fn execute(
     id: ProposalId,
 ) -> Result<Response, ContractError> {
     let mut proposal = proposal_store::load(storage, id)?;
-    if voting_start::earliest_start(storage, env.block.time.seconds(), id, &proposal)?.is_some() {
-        adoption::adopt_best(storage, env, &mut response, id, &mut proposal)?;
+    if voting_start::earliest_start_if_waiting(storage, env.block.time.seconds(), id, &proposal)?
+        .is_some()
+    {
+        adoption::adopt_best_amendment(storage, env, &mut response, id, &mut proposal)?;
     }
     Ok(response)
 }

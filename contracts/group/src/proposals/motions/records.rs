@@ -12,21 +12,24 @@ use crate::table::{Single, Table};
 const MEETINGS: Single<MeetingsView> = Single::new("=");
 const MOTIONS: Table<u64, Motion> = Table::new("@");
 
-pub(crate) fn meetings(storage: &dyn Storage) -> StdResult<MeetingsView> {
+pub(crate) fn load_meeting_settings(storage: &dyn Storage) -> StdResult<MeetingsView> {
     Ok(MEETINGS.may_load(storage)?.unwrap_or_default())
 }
 
-pub(crate) fn motion(storage: &dyn Storage, id: ProposalId) -> StdResult<Option<Motion>> {
+pub(crate) fn load_motion(storage: &dyn Storage, id: ProposalId) -> StdResult<Option<Motion>> {
     MOTIONS.may_load(storage, id.0)
 }
 
-pub(super) fn save(storage: &mut dyn Storage, id: ProposalId, motion: &Motion) {
+pub(super) fn save_motion(storage: &mut dyn Storage, id: ProposalId, motion: &Motion) {
     MOTIONS.save(storage, id.0, motion);
 }
 
 /// Records that the group has a motion, so that readers of other groups needn't ask about each proposal.
-pub(super) fn note_motion(storage: &mut dyn Storage, response: Response) -> StdResult<Response> {
-    let mut view = meetings(storage)?;
+pub(super) fn mark_group_has_motions(
+    storage: &mut dyn Storage,
+    response: Response,
+) -> StdResult<Response> {
+    let mut view = load_meeting_settings(storage)?;
     if view.has_motions {
         return Ok(response);
     }
@@ -36,7 +39,7 @@ pub(super) fn note_motion(storage: &mut dyn Storage, response: Response) -> StdR
     Ok(response.add_event(MeetingEvent::MeetingsChanged { what }))
 }
 
-pub(crate) fn check_rules(rules: &MeetingRules) -> Result<(), ContractError> {
+pub(crate) fn check_meeting_rules(rules: &MeetingRules) -> Result<(), ContractError> {
     let (notice, voting) = (rules.notice.0, rules.voting.0);
     check_range(
         "the seconds of notice",
@@ -48,12 +51,12 @@ pub(crate) fn check_rules(rules: &MeetingRules) -> Result<(), ContractError> {
 }
 
 /// Action: replaces the rules for meetings. Motions that are already proposed keep their times.
-pub(crate) fn set_rules(
+pub(crate) fn set_meeting_rules(
     storage: &mut dyn Storage,
     response: Response,
     rules: Option<MeetingRules>,
 ) -> Result<Response, ContractError> {
-    let mut view = meetings(storage)?;
+    let mut view = load_meeting_settings(storage)?;
     view.rules = rules;
     MEETINGS.save(storage, &view);
     Ok(response.add_event(MeetingEvent::MeetingsChanged { what: "rules" }))

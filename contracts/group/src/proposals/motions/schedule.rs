@@ -20,12 +20,12 @@ use crate::proposals::proposal::Proposal;
 use crate::proposals::proposal_store;
 use crate::proposals::special::{appeals, applied};
 use crate::proposals::status::assess;
-use crate::roles::appointments::persons_seat;
+use crate::roles::appointments::check_active_personal_seat;
 
 /// Validates the meeting of a proposal that is about to open, and sets its deadline as if voting opened now. The
 /// formalities then put the notice before it.
 #[inline(never)]
-pub(crate) fn plan(
+pub(crate) fn schedule_motion(
     storage: &dyn Storage,
     proposal: &mut Proposal,
     round: &Round,
@@ -38,7 +38,7 @@ pub(crate) fn plan(
     {
         return Err(BylawsError::NoMotion.into());
     }
-    persons_seat(storage, meeting.organiser)?;
+    check_active_personal_seat(storage, meeting.organiser)?;
     let now = proposal.opened_at;
     let length = meeting.closes_at.saturating_sub(meeting.opens_at);
     check_range("the seconds of voting", length, MIN_VOTING, MAX_AHEAD)?;
@@ -50,7 +50,7 @@ pub(crate) fn plan(
         MAX_AHEAD.saturating_sub(length),
     )?;
     // Without a quorum, one member could decide alone by choosing an hour when nobody else is awake.
-    let rules = records::meetings(storage)?.rules;
+    let rules = records::load_meeting_settings(storage)?.rules;
     let closes_with_meeting = quorum_of(&round.rule).is_some_and(|quorum| quorum != Ratio::LEAST)
         && rules.is_some_and(|rules| rules.are_met_by(&meeting, now));
     let start = if closes_with_meeting {
@@ -63,7 +63,7 @@ pub(crate) fn plan(
 }
 
 /// Stores the meeting of a proposal that has just opened, if it is a motion.
-pub(crate) fn opened(
+pub(crate) fn save_new_motion(
     storage: &mut dyn Storage,
     response: Response,
     id: ProposalId,
@@ -73,16 +73,20 @@ pub(crate) fn opened(
     let Some(motion) = motion else {
         return Ok(response);
     };
-    records::save(storage, id, &motion);
-    Ok(announce(
-        records::note_motion(storage, response)?,
+    records::save_motion(storage, id, &motion);
+    Ok(add_vote_scheduled_event(
+        records::mark_group_has_motions(storage, response)?,
         id,
         proposal,
     ))
 }
 
 #[inline(never)]
-pub(super) fn announce(response: Response, id: ProposalId, proposal: &Proposal) -> Response {
+pub(super) fn add_vote_scheduled_event(
+    response: Response,
+    id: ProposalId,
+    proposal: &Proposal,
+) -> Response {
     match proposal.formalities() {
         Some(found) => response.add_event(MeetingEvent::VoteScheduled {
             proposal: id,
@@ -95,13 +99,13 @@ pub(super) fn announce(response: Response, id: ProposalId, proposal: &Proposal) 
 
 /// Loads a motion that hasn't ended, and whose meeting hasn't started voting.
 #[inline(never)]
-pub(super) fn waiting(
+pub(super) fn load_waiting_motion(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
 ) -> Result<(Proposal, Motion), ContractError> {
     let proposal = proposal_store::load(storage, id)?;
-    match records::motion(storage, id)? {
+    match records::load_motion(storage, id)? {
         Some(motion)
             if proposal.progress.ended.is_none()
                 && env.block.time.seconds() < motion.meeting.opens_at =>
@@ -117,7 +121,7 @@ pub(super) fn waiting(
 /// # Errors
 /// The sender is not a motion's organiser, its voting has opened, or the time is too early or too late.
 #[inline(never)]
-pub fn reschedule(
+pub fn postpone_or_cancel(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -134,7 +138,7 @@ pub fn reschedule(
     )?;
     let mut response = Response::new();
     for &id in motions {
-        let (proposal, mut motion) = waiting(deps.storage, env, id)?;
+        let (proposal, mut motion) = load_waiting_motion(deps.storage, env, id)?;
         if motion.meeting.organiser != sender {
             return Err(BylawsError::NotOrganiser.into());
         }
@@ -143,11 +147,11 @@ pub fn reschedule(
             None => None,
         };
         motion.is_cancelled = delay.is_none();
-        records::save(deps.storage, id, &motion);
+        records::save_motion(deps.storage, id, &motion);
         motion.amendments.push(id);
-        response = change_all(deps.storage, env, response, &motion.amendments, delay)?;
+        response = delay_or_withdraw_all(deps.storage, env, response, &motion.amendments, delay)?;
     }
-    appeals::shorten_waits(deps.storage, env, response)
+    appeals::shorten_expulsion_waits(deps.storage, env, response)
 }
 
 /// Moves the motion's meeting, and returns the delay in seconds.
@@ -165,7 +169,7 @@ fn postpone(
     let now = env.block.time.seconds();
     let counting = proposal.formalities().map_or(0, |found| found.counting.0);
     let before_sunset = Group::load(storage)?
-        .ends_before(u64::MAX)
+        .cap_at_sunset(u64::MAX)
         .saturating_sub(proposal.deadline.saturating_add(counting));
     let longest_delay = (proposal.opened_at.saturating_add(MAX_AHEAD))
         .saturating_sub(meeting.closes_at)
@@ -190,7 +194,7 @@ fn postpone(
 
 /// Delays the votes on proposals by a number of seconds, or withdraws the proposals if there is none.
 #[inline(never)]
-fn change_all(
+fn delay_or_withdraw_all(
     storage: &mut dyn Storage,
     env: &Env,
     mut response: Response,
@@ -212,12 +216,12 @@ fn change_all(
                 proposal.deadline = proposal.deadline.saturating_add(delay);
                 proposal_store::save_record(storage, id, &proposal);
                 let actions = proposal_store::actions(storage, id)?;
-                applied::note_subjects(storage, env, id, &proposal, &actions)?;
-                announce(response, id, &proposal)
+                applied::track_affected_seats_and_roles(storage, env, id, &proposal, &actions)?;
+                add_vote_scheduled_event(response, id, &proposal)
             }
             _ => {
                 proposal.end(Ended::Withdrawn, Height(env.block.height));
-                proposal_store::save(storage, id, &proposal);
+                proposal_store::save_state(storage, id, &proposal);
                 response.add_event(Event::ProposalWithdrawn { proposal: id })
             }
         };
@@ -227,14 +231,14 @@ fn change_all(
 
 /// Withdraws the undecided amendments to a proposal, if it is a motion.
 #[inline(never)]
-pub(crate) fn end_amendments(
+pub(crate) fn withdraw_amendments(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
     id: ProposalId,
 ) -> Result<Response, ContractError> {
-    match records::motion(storage, id)? {
-        Some(motion) => change_all(storage, env, response, &motion.amendments, None),
+    match records::load_motion(storage, id)? {
+        Some(motion) => delay_or_withdraw_all(storage, env, response, &motion.amendments, None),
         None => Ok(response),
     }
 }

@@ -6,51 +6,62 @@ use folkmoot_api::funding::StakeEntry;
 
 use crate::action::{Action, ActionKind, Bill};
 use crate::error::BooksError;
-use crate::proposals::preflight::{Obstacle, Outlook, Seen, never};
+use crate::proposals::preflight::{Obstacle, Preflight, PreflightResult, permanent};
 use crate::querier;
 use crate::treasury::{cancelling, pending_stakes};
 
-impl Outlook<'_> {
+impl Preflight<'_> {
     /// Fails if an office would decide the action. It adds money to the books, which one person must not be able to do.
-    fn members_decide(&self, otherwise: BooksError) -> Seen {
-        let charter = self.charter_now()?;
+    fn check_members_decide(&self, otherwise: BooksError) -> PreflightResult {
+        let charter = self.current_charter()?;
         let found = charter
             .spec()
             .procedure_for(Some(ActionKind::Cycles), &Bill::default());
         match found.is_some_and(|(_, procedure)| procedure.electorate.is_office()) {
-            true => Err(never(otherwise)),
+            true => Err(permanent(otherwise)),
             false => Ok(()),
         }
     }
 
-    pub(crate) fn cancellation(&self, cancellation: &Cancellation) -> Seen {
-        self.members_decide(BooksError::CancelNeedsMembers)?;
-        cancelling::check(self.deps.storage, cancellation).map_err(never)
+    pub(crate) fn check_payment_cancellation(
+        &self,
+        cancellation: &Cancellation,
+    ) -> PreflightResult {
+        self.check_members_decide(BooksError::CancelNeedsMembers)?;
+        cancelling::check_cancellable(self.deps.storage, cancellation).map_err(permanent)
     }
 
     /// Checks that the stake is waiting, and that the members would be the ones to decide on it.
-    pub(crate) fn stake(&self, stake: &StakeEntry) -> Seen {
-        self.members_decide(BooksError::StakeNeedsDecision)?;
+    pub(crate) fn check_stake_acceptance(&self, stake: &StakeEntry) -> PreflightResult {
+        self.check_members_decide(BooksError::StakeNeedsDecision)?;
         pending_stakes::load_exact(self.deps.storage, stake)
             .map(drop)
-            .map_err(never)
+            .map_err(permanent)
     }
 
     /// Whether an earlier action brings a pledge for the cycle. In a currency that gives weight, that pledge comes too late.
-    pub(super) fn accepts_pledge(&self, place: usize, denom: &str) -> Result<bool, Obstacle> {
+    pub(super) fn earlier_action_accepts_pledge(
+        &self,
+        place: usize,
+        denom: &str,
+    ) -> Result<bool, Obstacle> {
         let pledges = |action: &Action| matches!(action, Action::AcceptStake(stake) if stake.amount.denom == denom && !stake.pledge.is_zero());
-        let weighs = self.charter_now()?.spec().weighs_by() == Some(denom);
-        Ok(!weighs && self.earlier(place).any(pledges))
+        let weighs = self.current_charter()?.spec().weighs_by() == Some(denom);
+        Ok(!weighs && self.actions_before(place).any(pledges))
     }
 
     /// Checks that money in the books is given only to a group that this one founded.
-    pub(crate) fn budget(&self, group: &str, amount: &[Coin]) -> Seen {
+    pub(crate) fn check_budget_goes_to_subgroup(
+        &self,
+        group: &str,
+        amount: &[Coin],
+    ) -> PreflightResult {
         let Some(coin) = amount.iter().find(|coin| is_booked(coin)) else {
             return Ok(());
         };
         match querier::founder(&self.deps.querier, group) {
-            Ok(founder) if founder == self.own() => Ok(()),
-            _ => Err(never(BooksError::NotCoins {
+            Ok(founder) if founder == self.own_address() => Ok(()),
+            _ => Err(permanent(BooksError::NotCoins {
                 denom: coin.denom.clone(),
             })),
         }

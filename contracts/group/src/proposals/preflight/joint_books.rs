@@ -6,57 +6,68 @@ use crate::action::Action;
 use crate::error::{Refusal, VentureError};
 use crate::joint_books::{entries, partner, settlement, shares};
 use crate::msg::Hindrance;
-use crate::proposals::preflight::{Outlook, Seen, never, today};
+use crate::proposals::preflight::{Preflight, PreflightResult, permanent, temporary};
 use crate::treasury::budgets;
 
-impl Outlook<'_> {
+impl Preflight<'_> {
     /// Checks a share that this group would pay into a joint group.
-    pub(crate) fn share(&self, place: usize, group: &str, amount: &Coin) -> Seen {
-        budgets::check_no_committee(self.deps.storage).map_err(never)?;
+    pub(crate) fn check_share_payment(
+        &self,
+        place: usize,
+        group: &str,
+        amount: &Coin,
+    ) -> PreflightResult {
+        budgets::check_not_a_committee(self.deps.storage).map_err(permanent)?;
         let mut joins = false;
-        for action in self.earlier(place) {
+        for action in self.actions_before(place) {
             match action {
                 Action::Join { group: joined, .. } if joined == group => joins = true,
                 // Both shares would have the same reference.
                 Action::PayShare { group: paid, .. } if paid == group => {
-                    return Err(never(VentureError::TwoShares));
+                    return Err(permanent(VentureError::TwoShares));
                 }
                 _ => {}
             }
         }
         if !joins {
-            self.above(group)?;
+            self.check_linked_to_parent(group)?;
         }
         partner::check_share(self.deps, self.env, group, amount).map_err(|error| match error {
-            VentureError::Ended | VentureError::Currency { .. } => never(error),
-            _ => today(Hindrance::Link)(error),
+            VentureError::Ended | VentureError::Currency { .. } => permanent(error),
+            _ => temporary(Hindrance::Link)(error),
         })
     }
 
     /// Checks an action on this group's own joint books.
-    pub(crate) fn joint_books(&self, place: usize, action: &Action) -> Seen {
+    pub(crate) fn check_joint_books_action(
+        &self,
+        place: usize,
+        action: &Action,
+    ) -> PreflightResult {
         let storage = self.deps.storage;
         let checked = match action {
-            Action::StartBooks(terms) => shares::check_start(self.deps, self.env, terms),
+            Action::StartBooks(terms) => shares::books_after_terms(self.deps, self.env, terms),
             Action::RequestShares { denom, shares } => {
-                shares::check_request(storage, denom, shares)
+                shares::books_with_requests(storage, denom, shares)
             }
-            Action::ConfirmEntry(entry) => entries::check_decided(storage, self.env, entry),
-            _ => settlement::check_close(storage),
+            Action::ConfirmEntry(entry) => {
+                entries::check_decision_may_confirm(storage, self.env, entry)
+            }
+            _ => settlement::check_can_close(storage),
         };
         let Err(error) = checked else {
             return Ok(());
         };
         let is_admitted = |group: &str| {
-            self.earlier(place)
+            self.actions_before(place)
                 .any(|action| matches!(action, Action::AdmitSeat { seat } if seat.brings(group)))
         };
         match error.refusal() {
             Refusal::Venture(VentureError::NotAPartner { group }) if is_admitted(group) => Ok(()),
             Refusal::Venture(
                 VentureError::NoBooks | VentureError::HasBooks | VentureError::Ended,
-            ) => Err(never(error)),
-            _ => Err(today(Hindrance::Rules)(error)),
+            ) => Err(permanent(error)),
+            _ => Err(temporary(Hindrance::Rules)(error)),
         }
     }
 }

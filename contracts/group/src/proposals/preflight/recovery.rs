@@ -6,32 +6,46 @@ use crate::action::Action;
 use crate::error::{ContractError, RecoveryError, Refusal};
 use crate::events::coin_list;
 use crate::msg::{Height, Hindrance, SeatId, Warning};
-use crate::proposals::preflight::{Obstacle, Outlook, Seen, never, today};
+use crate::proposals::preflight::{Obstacle, Preflight, PreflightResult, permanent, temporary};
 use crate::recovery::{finish, start};
-use crate::treasury::queries::{owned, pay_out};
+use crate::treasury::queries::{money_due_on_leaving, pay_out};
 use crate::wallet::Wallet;
 
-impl Outlook<'_> {
-    pub(crate) fn recovery(&self, seat: SeatId, wallet: &Wallet) -> Result<Wallet, Obstacle> {
-        start::check_wallet(self.deps, self.env, seat, wallet.clone()).map_err(never)
+impl Preflight<'_> {
+    pub(crate) fn check_recovery_wallet(
+        &self,
+        seat: SeatId,
+        wallet: &Wallet,
+    ) -> Result<Wallet, Obstacle> {
+        start::check_new_wallet(self.deps, self.env, seat, wallet.clone()).map_err(permanent)
     }
 
-    pub(crate) fn settlement(&self, seat: SeatId, wallet: Option<&Wallet>) -> Seen {
-        let wallet = wallet.map(|wallet| self.recovery(seat, wallet));
+    pub(crate) fn check_recovery_settlement(
+        &self,
+        seat: SeatId,
+        wallet: Option<&Wallet>,
+    ) -> PreflightResult {
+        let wallet = wallet.map(|wallet| self.check_recovery_wallet(seat, wallet));
         let (wallet, height) = (wallet.transpose()?, Height(self.env.block.height));
-        let Err(error) = finish::check(self.deps.storage, self.env, height, seat, wallet.as_ref())
+        let Err(error) =
+            finish::check_settlement(self.deps.storage, self.env, height, seat, wallet.as_ref())
         else {
             return Ok(());
         };
         // The guardians can still name the wallet during the vote.
         Err(match error.refusal() {
-            Refusal::Recovery(RecoveryError::NotEndorsed { .. }) => today(Hindrance::Rules)(error),
-            _ => never(error),
+            Refusal::Recovery(RecoveryError::NotEndorsed { .. }) => {
+                temporary(Hindrance::Rules)(error)
+            }
+            _ => permanent(error),
         })
     }
 
     /// Adds a warning, with amount and address, for each seat with money that is removed or handed to another holder.
-    pub(crate) fn warn_of_stakes(&self, warnings: &mut Vec<Warning>) -> Result<(), ContractError> {
+    pub(crate) fn warn_of_removed_seats_money(
+        &self,
+        warnings: &mut Vec<Warning>,
+    ) -> Result<(), ContractError> {
         for (place, action) in (0..).zip(self.actions) {
             let (Action::RemoveSeat { seat }
             | Action::ChangeSeat {
@@ -43,7 +57,7 @@ impl Outlook<'_> {
                 continue;
             };
             // The treasurer repays money in the books, whatever the pay-out address.
-            let mut coins = owned(self.deps, seat)?;
+            let mut coins = money_due_on_leaving(self.deps, seat)?;
             coins.retain(|coin| !is_booked(coin));
             let coins = coin_list(&coins);
             if coins.is_empty() {

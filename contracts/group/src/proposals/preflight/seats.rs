@@ -3,85 +3,103 @@
 use crate::action::{Action, ActionError};
 use crate::checks::check_core_limit;
 use crate::error::{RoleError, SeatError};
-use crate::links::trust::check_contract;
+use crate::links::trust::check_contract_exists;
 use crate::msg::{Height, Hindrance, SeatId, SeatSpec, Standing};
-use crate::proposals::preflight::{Obstacle, Outlook, Seen, never, today};
-use crate::proposals::status::moment;
-use crate::roles::appointments::{check_apprentice, check_place, check_representative, give_way};
+use crate::proposals::preflight::{Obstacle, Preflight, PreflightResult, permanent, temporary};
+use crate::proposals::status::block_moment;
+use crate::roles::appointments::{
+    check_free_place, check_representative_limit, check_room_for_apprentice,
+    displace_holder_for_appointee,
+};
 use crate::roles::roster::Roster;
-use crate::seats::active::still_there;
-use crate::seats::membership::check_holder;
+use crate::seats::active::may_load_active;
+use crate::seats::membership::check_holder_is_eligible;
 use crate::seats::registry;
 use crate::seats::seat::Seat;
 use crate::wallet::Holder;
 
 /// Whether a new seat counts as core immediately. A group seat counts only once the group has joined.
-fn takes_place(spec: &SeatSpec) -> bool {
+fn counts_as_core_at_once(spec: &SeatSpec) -> bool {
     spec.standing == Standing::Core && !spec.holder.is_group()
 }
 
-impl Outlook<'_> {
+impl Preflight<'_> {
     /// Loads a seat. Returns `None` if an earlier action admits the seat, or if it has ended.
-    pub(crate) fn seat(&self, place: usize, id: SeatId) -> Result<Option<Seat>, Obstacle> {
+    pub(crate) fn load_seat_unless_new_or_ended(
+        &self,
+        place: usize,
+        id: SeatId,
+    ) -> Result<Option<Seat>, Obstacle> {
         let storage = self.deps.storage;
-        let next = registry::totals(storage).map_err(never)?.next_seat();
+        let next = registry::totals(storage).map_err(permanent)?.next_seat();
         let admitted = self
-            .earlier(place)
+            .actions_before(place)
             .filter(|action| matches!(action, Action::AdmitSeat { .. }));
         let newcomer = id.0.checked_sub(next.0).map(usize::try_from);
         if matches!(newcomer, Some(Ok(newcomer)) if newcomer < admitted.count()) {
             return Ok(None);
         }
         // An ended seat is rejected when the proposal opens, and is skipped at execution.
-        still_there(storage, id).map_err(never)
+        may_load_active(storage, id).map_err(permanent)
     }
 
-    pub(crate) fn admission(&self, place: usize, spec: &SeatSpec) -> Seen {
-        self.holder(place, &spec.holder, None)?;
-        match takes_place(spec) {
-            true => self.core_place(place),
+    pub(crate) fn check_admission(&self, place: usize, spec: &SeatSpec) -> PreflightResult {
+        self.check_holder_is_available(place, &spec.holder, None)?;
+        match counts_as_core_at_once(spec) {
+            true => self.check_room_for_core_seat(place),
             false => Ok(()),
         }
     }
 
     /// Checks that the holder's keys are free and that the holder is eligible for a seat.
-    fn holder(&self, place: usize, holder: &Holder, own: Option<SeatId>) -> Seen {
-        let checked = holder.clone().checked(self.deps.api).map_err(never)?;
+    fn check_holder_is_available(
+        &self,
+        place: usize,
+        holder: &Holder,
+        own: Option<SeatId>,
+    ) -> PreflightResult {
+        let checked = holder.clone().checked(self.deps.api).map_err(permanent)?;
         let freed = |id: SeatId| {
-            self.earlier(place).any(|action| {
+            self.actions_before(place).any(|action| {
                 matches!(action,
                     Action::RemoveSeat { seat } | Action::ChangeSeat { seat, holder: Some(_), .. }
                     if *seat == id)
             })
         };
         for key in checked.keys() {
-            let taken = registry::taken(self.deps.storage, key, self.now()).map_err(never)?;
-            for found in [taken, self.admitted_before(place, key)?] {
+            let taken = registry::seat_holding_key(self.deps.storage, key, self.now())
+                .map_err(permanent)?;
+            for found in [taken, self.seat_admitted_earlier_with_key(place, key)?] {
                 if let Some(seat) = found.filter(|id| Some(*id) != own && !freed(*id)) {
                     let holder = key.into();
-                    return Err(never(SeatError::Taken { holder, seat }));
+                    return Err(permanent(SeatError::Taken { holder, seat }));
                 }
             }
         }
         match &checked {
             Holder::Keys { .. } => {}
             Holder::Contract { address } => {
-                check_contract(self.deps, address).map_err(today(Hindrance::Contract))?;
+                check_contract_exists(self.deps, address)
+                    .map_err(temporary(Hindrance::Contract))?;
             }
-            Holder::Group { address, .. } => self.trusted(address)?,
+            Holder::Group { address, .. } => self.check_group_is_trusted(address)?,
         }
-        if self.amends() {
+        if self.amends_charter() {
             return Ok(());
         }
-        check_holder(&self.charter_now()?, self.deps, self.env, &checked)
-            .map_err(today(Hindrance::Rules))
+        check_holder_is_eligible(&self.current_charter()?, self.deps, self.env, &checked)
+            .map_err(temporary(Hindrance::Rules))
     }
 
     /// Returns the id that an earlier action would give to a new seat with this key.
-    fn admitted_before(&self, place: usize, key: &str) -> Result<Option<SeatId>, Obstacle> {
-        let totals = registry::totals(self.deps.storage).map_err(never)?;
+    fn seat_admitted_earlier_with_key(
+        &self,
+        place: usize,
+        key: &str,
+    ) -> Result<Option<SeatId>, Obstacle> {
+        let totals = registry::totals(self.deps.storage).map_err(permanent)?;
         let mut seat = totals.next_seat();
-        for action in self.earlier(place) {
+        for action in self.actions_before(place) {
             if let Action::AdmitSeat { seat: spec } = action {
                 if spec.brings(key) {
                     return Ok(Some(seat));
@@ -93,8 +111,8 @@ impl Outlook<'_> {
     }
 
     /// Checks that there is room for one more core seat.
-    fn core_place(&self, place: usize) -> Seen {
-        let Some(limit) = self.charter_now()?.spec().core_limit else {
+    fn check_room_for_core_seat(&self, place: usize) -> PreflightResult {
+        let Some(limit) = self.current_charter()?.spec().core_limit else {
             return Ok(());
         };
         let goes = |action: &Action| {
@@ -106,17 +124,17 @@ impl Outlook<'_> {
                     | Action::ChangeRules { .. }
             )
         };
-        if self.earlier(place).any(goes) {
+        if self.actions_before(place).any(goes) {
             return Ok(());
         }
-        let core = registry::totals(self.deps.storage).map_err(never)?.core;
-        let comes =
-            |action: &&Action| matches!(action, Action::AdmitSeat { seat } if takes_place(seat));
-        let before = u64::try_from(self.earlier(place).filter(comes).count()).unwrap_or(u64::MAX);
-        check_core_limit(limit, core.saturating_add(before)).map_err(today(Hindrance::Full))
+        let core = registry::totals(self.deps.storage).map_err(permanent)?.core;
+        let comes = |action: &&Action| matches!(action, Action::AdmitSeat { seat } if counts_as_core_at_once(seat));
+        let before =
+            u64::try_from(self.actions_before(place).filter(comes).count()).unwrap_or(u64::MAX);
+        check_core_limit(limit, core.saturating_add(before)).map_err(temporary(Hindrance::Full))
     }
 
-    pub(crate) fn change(&self, place: usize, action: &Action) -> Seen {
+    pub(crate) fn check_seat_change(&self, place: usize, action: &Action) -> PreflightResult {
         let Action::ChangeSeat {
             seat: id,
             revision,
@@ -127,12 +145,12 @@ impl Outlook<'_> {
         else {
             return Ok(());
         };
-        let Some(seat) = self.seat(place, *id)? else {
+        let Some(seat) = self.load_seat_unless_new_or_ended(place, *id)? else {
             return Ok(());
         };
         let changes =
             |action: &&Action| matches!(action, Action::ChangeSeat { seat, .. } if seat == id);
-        let changes = self.earlier(place).filter(changes).count();
+        let changes = self.actions_before(place).filter(changes).count();
         let current = u32::try_from(changes).unwrap_or_default();
         let current = seat.revision().saturating_add(current);
         let outdated = ActionError::Outdated {
@@ -141,91 +159,108 @@ impl Outlook<'_> {
             current,
         };
         if *revision < current {
-            return Err(never(outdated));
+            return Err(permanent(outdated));
         }
         if *revision > current {
-            return Err(today(Hindrance::Rules)(outdated));
+            return Err(temporary(Hindrance::Rules)(outdated));
         }
         if let Some(holder) = holder {
             if seat.is_group() || holder.is_group() {
-                return Err(never(SeatError::Change {
+                return Err(permanent(SeatError::Change {
                     seat: *id,
                     why: "a group joins and leaves by its link: remove the seat and admit another",
                 }));
             }
-            self.holder(place, holder, Some(*id))?;
+            self.check_holder_is_available(place, holder, Some(*id))?;
         }
         let raised = *standing == Some(Standing::Core) && !seat.is_core();
         match raised && seat.has_joined() {
-            true => self.core_place(place),
+            true => self.check_room_for_core_seat(place),
             false => Ok(()),
         }
     }
 
     /// Checks that the seat is not a group's, and that the role exists or that the proposal amends the charter.
-    pub(crate) fn office(&self, place: usize, id: SeatId, role: Option<&str>) -> Seen {
-        let seat = self.seat(place, id)?;
+    pub(crate) fn check_seat_can_hold_role(
+        &self,
+        place: usize,
+        id: SeatId,
+        role: Option<&str>,
+    ) -> PreflightResult {
+        let seat = self.load_seat_unless_new_or_ended(place, id)?;
         if seat.is_some_and(|seat| seat.is_group()) {
-            return Err(never(RoleError::GroupSeat { seat: id }));
+            return Err(permanent(RoleError::GroupSeat { seat: id }));
         }
         match role {
-            Some(name) if !self.amends() && self.charter_now()?.spec().role(name).is_none() => {
-                Err(never(RoleError::Unknown { role: name.into() }))
+            Some(name)
+                if !self.amends_charter()
+                    && self.current_charter()?.spec().role(name).is_none() =>
+            {
+                Err(permanent(RoleError::Unknown { role: name.into() }))
             }
             _ => Ok(()),
         }
     }
 
-    pub(crate) fn appointment(
+    pub(crate) fn check_appointment(
         &self,
         place: usize,
         id: SeatId,
         role: Option<&str>,
         apprentice: bool,
-    ) -> Seen {
-        self.office(place, id, role)?;
-        if self.turns_over(place, role) {
+    ) -> PreflightResult {
+        self.check_seat_can_hold_role(place, id, role)?;
+        if self.earlier_action_may_free_place(place, role) {
             return Ok(());
         }
         let now = self.now();
-        let mut roster = Roster::load(self.deps.storage, role).map_err(never)?;
-        for action in self.earlier(place) {
+        let mut roster = Roster::load(self.deps.storage, role).map_err(permanent)?;
+        for action in self.actions_before(place) {
             match action {
                 Action::Appoint { role: other, .. } if other.as_deref() != role => {}
                 Action::Appoint {
                     seat,
                     apprentice: false,
                     ..
-                } => roster.fill(*seat, moment(self.env), None, false),
+                } => roster.add_or_renew_holder(*seat, block_moment(self.env), None, false),
                 Action::Appoint { seat, .. } => roster.apprentices.push(*seat),
                 _ => {}
             }
         }
         let Some(name) = role else {
-            return check_representative(&roster, id, now).map_err(today(Hindrance::Full));
+            return check_representative_limit(&roster, id, now)
+                .map_err(temporary(Hindrance::Full));
         };
-        let charter = self.charter_now()?;
+        let charter = self.current_charter()?;
         let Some(role) = charter.spec().role(name) else {
             return Ok(());
         };
         match apprentice {
             false => {
-                while give_way(self.env, &mut roster, role, id, Height(u64::MAX)).is_some() {}
-                check_place(&roster, role, Some(id), now).map_err(today(Hindrance::Full))
+                while displace_holder_for_appointee(
+                    self.env,
+                    &mut roster,
+                    role,
+                    id,
+                    Height(u64::MAX),
+                )
+                .is_some()
+                {}
+                check_free_place(&roster, role, Some(id), now).map_err(temporary(Hindrance::Full))
             }
-            true if self.amends() => Ok(()),
-            true => {
-                check_apprentice(&roster, role, id, now).map_err(today(match role.apprentice {
+            true if self.amends_charter() => Ok(()),
+            true => check_room_for_apprentice(&roster, role, id, now).map_err(temporary(
+                match role.apprentice {
                     true => Hindrance::Full,
                     false => Hindrance::Rules,
-                }))
-            }
+                },
+            )),
         }
     }
 
     /// Whether an earlier action may free a place in the role.
-    fn turns_over(&self, place: usize, role: Option<&str>) -> bool {
-        self.earlier(place).any(|action| match action {
+    fn earlier_action_may_free_place(&self, place: usize, role: Option<&str>) -> bool {
+        self.actions_before(place).any(|action| match action {
             Action::Release { role: other, .. } => other.as_deref() == role,
             Action::RemoveSeat { .. }
             | Action::AmendCharter { .. }

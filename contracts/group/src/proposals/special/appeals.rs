@@ -33,7 +33,7 @@ pub(super) fn is_appealable(
 /// If a new proposal is an appeal, extends the decision's wait to the appeal's deadline. The wait is its last stage, so the
 /// time for executing the decision moves too.
 #[inline(never)]
-pub(crate) fn hold(
+pub(crate) fn hold_decision_during_appeal(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
@@ -56,13 +56,13 @@ pub(crate) fn hold(
     Ok(response.add_event(SpecialRuleEvent::DecisionAppealed {
         proposal: target,
         appeal: id,
-        role: decision.office().unwrap_or_default(),
+        role: decision.deciding_office().unwrap_or_default(),
     }))
 }
 
 /// After a withdrawal, shortens the wait of each expulsion to the recalls, elections and appeal that remain.
 #[inline(never)]
-pub(crate) fn shorten_waits(
+pub(crate) fn shorten_expulsion_waits(
     storage: &mut dyn Storage,
     env: &Env,
     mut response: Response,
@@ -71,9 +71,9 @@ pub(crate) fn shorten_waits(
         let Some(office) = &rule.office else {
             continue;
         };
-        let (history, until) = history::contests(storage, env, office)?;
+        let (history, until) = history::open_votes_on_role(storage, env, office)?;
         for &proposal in &history.tracked {
-            if shorten_wait(storage, env, proposal, until)? {
+            if shorten_expulsion_wait(storage, env, proposal, until)? {
                 response = response.add_event(SpecialRuleEvent::WaitShortened { proposal });
             }
         }
@@ -82,7 +82,7 @@ pub(crate) fn shorten_waits(
 }
 
 /// Returns whether the wait has changed. It never ends in the past, which would use up the time for executing the decision.
-fn shorten_wait(
+fn shorten_expulsion_wait(
     storage: &mut dyn Storage,
     env: &Env,
     id: ProposalId,

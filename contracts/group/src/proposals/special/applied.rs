@@ -14,7 +14,7 @@ use crate::special_rules::{history, powers};
 
 impl Proposal {
     /// Returns the role whose holders decide under a special rule.
-    pub(crate) fn office(&self) -> Option<&str> {
+    pub(crate) fn deciding_office(&self) -> Option<&str> {
         self.special.as_ref()?.office.as_deref()
     }
 
@@ -31,7 +31,7 @@ impl Proposal {
 
 /// Notes whom and which roles a proposal is about. Call this whenever its actions or its deadline change.
 #[inline(never)]
-pub(crate) fn note_subjects(
+pub(crate) fn track_affected_seats_and_roles(
     storage: &mut dyn Storage,
     env: &Env,
     id: ProposalId,
@@ -40,16 +40,16 @@ pub(crate) fn note_subjects(
 ) -> Result<(), ContractError> {
     let deadline = proposal.deadline;
     for action in actions {
-        let Some(office) = proposal.office() else {
-            history::note(storage, env, action, Step::Scheduled { id, deadline })?;
+        let Some(office) = proposal.deciding_office() else {
+            history::record_members_action(storage, env, action, Step::Scheduled { id, deadline })?;
             continue;
         };
-        if let Some(seat) = powers::removed(action) {
+        if let Some(seat) = powers::seat_suspended_or_expelled(action) {
             // The office's own vote delays nothing.
-            history::note_role(storage, env, office, Step::Scheduled { id, deadline: 0 })?;
-            history::set_removal(storage, seat, id)?;
+            history::record_role_step(storage, env, office, Step::Scheduled { id, deadline: 0 })?;
+            history::set_latest_removal(storage, seat, id)?;
         } else {
-            history::set_admission(storage, action, id);
+            history::set_latest_admission(storage, action, id);
         }
     }
     Ok(())

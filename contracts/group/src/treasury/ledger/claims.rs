@@ -3,29 +3,29 @@
 use cosmwasm_std::{Coin, Order, StdResult, Storage};
 use cw_storage_plus::Bound;
 
-use super::{Fund, amount_of, books, shift};
+use super::{Fund, inconsistent_totals, move_between_funds, nonzero_amount_of};
 use crate::error::TreasuryError;
 use crate::msg::{Claimant, SeatId};
-use crate::storage::page;
+use crate::storage::page_size;
 use crate::table::Table;
 use crate::wallet::compact;
 
 const CLAIMS: Table<(&[u8], &str), u128> = Table::new("L");
 
 /// Turns coins from the common fund into a claim. The caller must check that the fund has them.
-pub(crate) fn claim(
+pub(crate) fn claim_from_common_fund(
     storage: &mut dyn Storage,
     claimant: &Claimant,
     coins: &[Coin],
 ) -> Result<(), TreasuryError> {
     coins.iter().try_for_each(|coin| {
-        let amount = amount_of(coin)?;
-        make_claim(storage, None, claimant, &coin.denom, amount)
+        let amount = nonzero_amount_of(coin)?;
+        move_into_claim(storage, None, claimant, &coin.denom, amount)
     })
 }
 
 /// Moves an amount from a fund into a claim.
-pub(crate) fn make_claim(
+pub(crate) fn move_into_claim(
     storage: &mut dyn Storage,
     from: Option<Fund>,
     claimant: &Claimant,
@@ -35,10 +35,12 @@ pub(crate) fn make_claim(
     if amount == 0 {
         return Ok(());
     }
-    shift(storage, denom, from, Some(Fund::Claims), amount)?;
+    move_between_funds(storage, denom, from, Some(Fund::Claims), amount)?;
     let key = claim_key(claimant);
     let before = CLAIMS.may_load(storage, (&key, denom))?.unwrap_or_default();
-    let due = before.checked_add(amount).ok_or_else(|| books(denom))?;
+    let due = before
+        .checked_add(amount)
+        .ok_or_else(|| inconsistent_totals(denom))?;
     CLAIMS.save(storage, (&key, denom), &due);
     Ok(())
 }
@@ -56,19 +58,19 @@ pub(crate) fn take_claim(
         denom: denom.into(),
     })?;
     CLAIMS.remove(storage, (&key, denom));
-    shift(storage, denom, Some(Fund::Claims), None, due)?;
+    move_between_funds(storage, denom, Some(Fund::Claims), None, due)?;
     Ok(due)
 }
 
 /// Transfers all of one claimant's claims to another claimant, who must have none.
-pub(crate) fn hand_over(
+pub(crate) fn transfer_claims(
     storage: &mut dyn Storage,
     from: &Claimant,
     to: &Claimant,
 ) -> StdResult<()> {
     let (from, to) = (claim_key(from), claim_key(to));
     let claims: Vec<(String, u128)> = CLAIMS
-        .under(storage, &from, None)
+        .range_with_key_prefix(storage, &from, None)
         .collect::<StdResult<_>>()?;
     for (denom, due) in claims {
         CLAIMS.remove(storage, (&from, &denom));
@@ -78,13 +80,13 @@ pub(crate) fn hand_over(
 }
 
 /// Whether the claimant has a claim in a denomination that `counts`.
-pub(crate) fn is_claimant(
+pub(crate) fn has_claim(
     storage: &dyn Storage,
     claimant: &Claimant,
     counts: fn(&str) -> bool,
 ) -> bool {
     let key = claim_key(claimant);
-    let mut claims = CLAIMS.under::<String>(storage, &key, None);
+    let mut claims = CLAIMS.range_with_key_prefix::<String>(storage, &key, None);
     claims.any(|claim| claim.map_or(true, |(denom, _)| counts(&denom)))
 }
 
@@ -92,7 +94,7 @@ pub(crate) fn is_claimant(
 pub(crate) type Due = ((Vec<u8>, String), u128);
 
 /// Returns a page of claims in key order.
-pub(crate) fn claims(
+pub(crate) fn list_claims(
     storage: &dyn Storage,
     start_after: Option<(&Claimant, &str)>,
     limit: Option<u32>,
@@ -103,7 +105,7 @@ pub(crate) fn claims(
         .map(|(key, denom)| Bound::exclusive((key.as_slice(), *denom)));
     CLAIMS
         .range(storage, start, None, Order::Ascending)
-        .take(page(limit))
+        .take(page_size(limit))
         .collect()
 }
 

@@ -13,7 +13,7 @@ use crate::treasury::stakes::{CYCLES, PLEDGED, STAKES, load, pledge};
 const HANDED: Map<u32, Height> = Map::new("j");
 
 /// Records that a decision gives the seat to another holder.
-pub(crate) fn change_holder(
+pub(crate) fn record_holder_change(
     storage: &mut dyn Storage,
     height: Height,
     seat: SeatId,
@@ -40,7 +40,9 @@ fn pledged_before(
 ) -> StdResult<u128> {
     let now = load(storage, seat, denom)?.contribution(cycle);
     let later = Some(Bound::inclusive(height.0));
-    let first = PLEDGED.under::<u64>(storage, (seat.0, denom), later).next();
+    let first = PLEDGED
+        .range_with_key_prefix::<u64>(storage, (seat.0, denom), later)
+        .next();
     let before = match first.transpose()? {
         None => return Ok(now),
         Some((_, before)) => before.filter(|pledge| pledge.cycle == cycle),
@@ -52,14 +54,14 @@ fn pledged_before(
 }
 
 /// Reduces each pledge for the next cycle to what was pledged by the start of a block. The rest remains free stake.
-pub(crate) fn cut_pledges(
+pub(crate) fn cap_pledges_at_height(
     storage: &mut dyn Storage,
     now: Moment,
     denom: &str,
     seats: &[SeatId],
     height: Height,
 ) -> Result<(), TreasuryError> {
-    let next = ledger::reserved(storage, denom)?.next_cycle();
+    let next = ledger::load_reserved(storage, denom)?.next_cycle();
     for seat in seats.iter().copied() {
         let pledged = load(storage, seat, denom)?.contribution(next);
         let kept = match pledged {
@@ -74,7 +76,7 @@ pub(crate) fn cut_pledges(
 }
 
 /// Returns the part of a seat's contribution that gives weight, or `None` if the cycle doesn't affect weights.
-pub(crate) fn weighing(
+pub(crate) fn contribution_for_weight(
     storage: &dyn Storage,
     seat: SeatId,
     denom: &str,
@@ -91,7 +93,7 @@ pub(crate) fn weighing(
 
 /// Iterates over the seats whose share of a cycle hasn't become a claim, each with its oldest such cycle. It reads every
 /// stake, so only a query may use it.
-pub(crate) fn unsettled<'a>(
+pub(crate) fn unsettled_shares<'a>(
     storage: &'a dyn Storage,
     denom: &'a str,
     last_cycle: u32,

@@ -8,14 +8,15 @@ use folkmoot_rules::share;
 use crate::error::TreasuryError;
 use crate::msg::{Claimant, SeatId};
 use crate::table::Table;
-use crate::treasury::ledger::{self, Fund, shift};
-use crate::treasury::stakes::{CYCLES, Committed, Pledge, cycle};
+use crate::treasury::ledger;
+use crate::treasury::ledger::{Fund, move_between_funds};
+use crate::treasury::stakes::{CYCLES, Committed, Pledge, load_cycle};
 
 /// The contributions whose shares have been settled, by cycle, denomination and seat. It has the types of `PLEDGED`, so
 /// that both tables share their code in the wasm.
 const SETTLED: Table<(u32, &str, u64), Option<Pledge>> = Table::new(";");
 
-pub(super) fn remember(
+pub(super) fn record_settled_contribution(
     storage: &mut dyn Storage,
     seat: SeatId,
     denom: &str,
@@ -32,9 +33,9 @@ pub(super) fn remember(
 }
 
 /// False until a share is settled, and for a cycle that a contract before 0.4.2 settled.
-pub(crate) fn knows_funders(storage: &dyn Storage, denom: &str, number: u32) -> bool {
+pub(crate) fn has_settled_contributions(storage: &dyn Storage, denom: &str, number: u32) -> bool {
     SETTLED
-        .under::<u64>(storage, (number, denom), None)
+        .range_with_key_prefix::<u64>(storage, (number, denom), None)
         .next()
         .is_some()
 }
@@ -42,18 +43,20 @@ pub(crate) fn knows_funders(storage: &dyn Storage, denom: &str, number: u32) -> 
 /// Moves an amount from the common fund back into a cycle's pool. Each funder whose share has been settled gets a claim to
 /// the increase, so only a late return visits the funders.
 #[inline(never)]
-pub(crate) fn refill(
+pub(crate) fn refill_pool(
     storage: &mut dyn Storage,
     denom: &str,
     number: u32,
     amount: u128,
 ) -> Result<(), TreasuryError> {
-    let mut cycle = cycle(storage, denom, number)?;
+    let mut cycle = load_cycle(storage, denom, number)?;
     let pool = cycle.pool.saturating_add(amount);
     let mut rest = amount;
     let mut after = None;
     loop {
-        let next = SETTLED.under::<u64>(storage, (number, denom), after).next();
+        let next = SETTLED
+            .range_with_key_prefix::<u64>(storage, (number, denom), after)
+            .next();
         let Some((seat, Some(pledge))) = next.transpose()? else {
             break;
         };
@@ -63,7 +66,7 @@ pub(crate) fn refill(
             .saturating_sub(share_of(cycle.pool))
             .min(rest);
         let funder = Claimant::Seat(SeatId(u32::try_from(seat).unwrap_or_default()));
-        ledger::make_claim(storage, None, &funder, denom, due)?;
+        ledger::move_into_claim(storage, None, &funder, denom, due)?;
         cycle.shared = cycle.shared.saturating_add(due);
         rest = rest.saturating_sub(due);
     }
@@ -71,6 +74,6 @@ pub(crate) fn refill(
     CYCLES.save(storage, (denom, number), &cycle);
     match cycle.unsettled {
         0 => Ok(()),
-        _ => shift(storage, denom, None, Some(Fund::Pools), rest),
+        _ => move_between_funds(storage, denom, None, Some(Fund::Pools), rest),
     }
 }

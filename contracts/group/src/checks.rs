@@ -17,7 +17,7 @@ pub(crate) struct ValidationContext<'a> {
     pub(crate) api: &'a dyn Api,
     pub(crate) now: u64,
     /// The address of the group that will execute the action.
-    pub(crate) own: &'a str,
+    pub(crate) own_address: &'a str,
 }
 
 /// Checks that a name has a valid length and is a single line of visible characters.

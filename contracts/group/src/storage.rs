@@ -69,18 +69,18 @@ pub(crate) fn bound_after<'a, K: cw_storage_plus::PrimaryKey<'a>>(
 
 /// Reads pages until `wanted` items pass the filter or none are left, so that only the last page of a list is short.
 pub(crate) fn collect_filtered_page<T, U>(
-    mut behind: Option<SeatId>,
+    mut cursor: Option<SeatId>,
     wanted: usize,
     read: impl Fn(Option<SeatId>) -> Result<Vec<(SeatId, T)>, ContractError>,
     keep: impl Fn(SeatId, T) -> Result<Option<U>, ContractError>,
 ) -> Result<Vec<U>, ContractError> {
     let mut kept = Vec::new();
     while kept.len() < wanted {
-        let items = read(behind)?;
+        let items = read(cursor)?;
         let Some((last, _)) = items.last() else {
             break;
         };
-        behind = Some(*last);
+        cursor = Some(*last);
         for (id, item) in items {
             kept.extend(keep(id, item)?);
         }

@@ -73,11 +73,11 @@ pub(crate) fn list(
         .map(|entry| {
             let (key, objection) = entry?;
             let half = |bits: u64| u32::try_from(bits & u64::from(u32::MAX)).unwrap_or_default();
-            let found = ObjectionRef {
+            let reference = ObjectionRef {
                 version: half(key.wrapping_shr(32)),
                 seat: SeatId(half(key)),
             };
-            Ok((found, objection))
+            Ok((reference, objection))
         })
         .collect()
 }

@@ -19,29 +19,29 @@ pub(crate) fn objections(
     limit: Option<u32>,
 ) -> Result<Vec<ObjectionView>, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
-    let now = assess(deps.storage, env, &proposal)?;
-    let word = proposal.reviews().first().and_then(|facts| facts.word);
-    let carried_over_it = match now.outcome {
-        Outcome::Passed => now.phase == Phase::Fallback,
-        Outcome::Blocked => matches!(word, Some(HouseWord::Yes { .. })),
+    let assessment = assess(deps.storage, env, &proposal)?;
+    let review_result = proposal.reviews().first().and_then(|facts| facts.word);
+    let was_overridden = match assessment.outcome {
+        Outcome::Passed => assessment.phase == Phase::Fallback,
+        Outcome::Blocked => matches!(review_result, Some(HouseWord::Yes { .. })),
         _ => false,
     };
-    let view = |(whose, stored): (ObjectionRef, StoredObjection)| ObjectionView {
-        version: whose.version,
-        seat: whose.seat,
+    let view = |(reference, stored): (ObjectionRef, StoredObjection)| ObjectionView {
+        version: reference.version,
+        seat: reference.seat,
         reason: stored.reason,
         mirror: stored.mirror,
         raised_at: stored.at,
         state: match stored.ended {
             Some((how, _)) => how.into(),
-            None if whose.version < proposal.version() => ObjectionState::Lapsed,
-            None if carried_over_it => ObjectionState::NotUpheld,
+            None if reference.version < proposal.version() => ObjectionState::Lapsed,
+            None if was_overridden => ObjectionState::NotUpheld,
             None => ObjectionState::Raised,
         },
         ended_at: stored.ended.map(|(_, at)| at),
     };
-    let found = objections::list(deps.storage, id, start_after, limit)?;
-    Ok(found.into_iter().map(view).collect())
+    let page = objections::list(deps.storage, id, start_after, limit)?;
+    Ok(page.into_iter().map(view).collect())
 }
 
 pub(crate) fn versions(deps: Deps, id: ProposalId) -> Result<Vec<VersionView>, ContractError> {
@@ -61,6 +61,6 @@ pub(crate) fn versions(deps: Deps, id: ProposalId) -> Result<Vec<VersionView>, C
             not_cast,
         }
     };
-    let found = versions::all(deps.storage, id)?;
-    Ok(found.into_iter().map(view).collect())
+    let earlier_versions = versions::all(deps.storage, id)?;
+    Ok(earlier_versions.into_iter().map(view).collect())
 }

@@ -29,7 +29,7 @@ impl Signers {
         let mut found: Option<(SeatId, Seat)> = None;
         let mut keys: Vec<(String, Vec<u8>)> = Vec::new();
         for signature in signatures {
-            let not_its = || BallotError::NotItsWallet {
+            let not_its_wallet = || BallotError::NotItsWallet {
                 wallet: signature.wallet.to_string(),
                 what,
             };
@@ -38,12 +38,12 @@ impl Signers {
                 let wallet = signature.wallet.to_string();
                 return Err(BallotError::SignedTwice { wallet, what }.into());
             }
-            let (id, seat) = seat_of_active_key(storage, &key, now)?.ok_or_else(not_its)?;
+            let (id, seat) = seat_of_active_key(storage, &key, now)?.ok_or_else(not_its_wallet)?;
             if found.as_ref().is_some_and(|(first, _)| *first != id) {
-                return Err(not_its().into());
+                return Err(not_its_wallet().into());
             }
-            let short = compact(&key);
-            keys.push((key, short));
+            let compact_key = compact(&key);
+            keys.push((key, compact_key));
             found = Some((id, seat));
         }
         let seat = found.ok_or(BallotError::Unsigned { what })?;
@@ -77,8 +77,8 @@ impl Signers {
             .into());
         };
         let key = signature.wallet.key().to_ascii_lowercase();
-        let short = compact(&key);
-        let keys = vec![(key, short)];
+        let compact_key = compact(&key);
+        let keys = vec![(key, compact_key)];
         Ok(Self { seat, keys })
     }
 
@@ -108,8 +108,8 @@ impl Signers {
         text: impl FnOnce() -> StdResult<String>,
     ) -> Result<(), ContractError> {
         let mut proofs = Vec::with_capacity(signatures.len());
-        for (signature, (key, short)) in signatures.iter().zip(&self.keys) {
-            let signer = signer(&signature.wallet, key, short)
+        for (signature, (key, compact_key)) in signatures.iter().zip(&self.keys) {
+            let signer = signer(&signature.wallet, key, compact_key)
                 .ok_or_else(|| proof_error(key, ProofError::DoesNotFit))?;
             let proof =
                 Proof::parse(&signer, &signature.signature).map_err(|why| proof_error(key, why))?;

@@ -42,14 +42,14 @@ pub fn vote(
     reason: Option<String>,
 ) -> Result<Response, ContractError> {
     let seat = caller.seat(info)?;
-    let mut round = OpenProposal::load(deps.storage, env, id)?;
+    let mut open_proposal = OpenProposal::load(deps.storage, env, id)?;
     let mut response = Response::new();
     voting_start::finalise_wording_before_first_ballot(
         deps.storage,
         env,
         &mut response,
         id,
-        &mut round.proposal,
+        &mut open_proposal.proposal,
     )?;
     let ballot = Ballot {
         choice,
@@ -57,8 +57,8 @@ pub fn vote(
         by: vec![compact(info.sender.as_str())],
         revision: None,
     };
-    let events = round.cast(deps.storage, env, &seat, ballot)?;
-    proposal_store::save_state(deps.storage, id, &round.proposal);
+    let events = open_proposal.cast(deps.storage, env, &seat, ballot)?;
+    proposal_store::save_state(deps.storage, id, &open_proposal.proposal);
     Ok(response.add_events(events))
 }
 
@@ -77,8 +77,8 @@ pub fn resolve_objection(
     resolution: Resolution,
 ) -> Result<Response, ContractError> {
     let seat = caller.seat(info)?;
-    let mut round = OpenProposal::load(deps.storage, env, id)?;
-    if round.phase != Phase::Resolving {
+    let mut open_proposal = OpenProposal::load(deps.storage, env, id)?;
+    if open_proposal.phase != Phase::Resolving {
         return Err(BallotError::NoObjection {
             seat: seat.0,
             proposal: id,
@@ -94,8 +94,8 @@ pub fn resolve_objection(
         by: vec![compact(info.sender.as_str())],
         revision: None,
     };
-    let events = round.cast(deps.storage, env, &seat, ballot)?;
-    proposal_store::save_state(deps.storage, id, &round.proposal);
+    let events = open_proposal.cast(deps.storage, env, &seat, ballot)?;
+    proposal_store::save_state(deps.storage, id, &open_proposal.proposal);
     Ok(Response::new().add_events(events))
 }
 
@@ -118,19 +118,19 @@ pub fn cast_ballots(
         }
         .into());
     }
-    let mut round = OpenProposal::load(deps.storage, env, id)?;
+    let mut open_proposal = OpenProposal::load(deps.storage, env, id)?;
     let mut response = Response::new();
     voting_start::finalise_wording_before_first_ballot(
         deps.storage,
         env,
         &mut response,
         id,
-        &mut round.proposal,
+        &mut open_proposal.proposal,
     )?;
-    let before = *round.tally();
+    let before = *open_proposal.tally();
     let mut results = Vec::with_capacity(ballots.len());
     for (index, signed) in ballots.into_iter().enumerate() {
-        match round.cast_signed(deps.storage, deps.api, env, signed) {
+        match open_proposal.cast_signed(deps.storage, deps.api, env, signed) {
             Ok((seat, events)) => {
                 response = response.add_events(events);
                 results.push(BallotResult::Cast { seat });
@@ -146,8 +146,8 @@ pub fn cast_ballots(
             }
         }
     }
-    if *round.tally() != before {
-        proposal_store::save_state(deps.storage, id, &round.proposal);
+    if *open_proposal.tally() != before {
+        proposal_store::save_state(deps.storage, id, &open_proposal.proposal);
     }
     Ok(response.set_data(binary(&results)))
 }
@@ -236,15 +236,19 @@ impl OpenProposal {
             .into());
         }
         freeze::check_frozen_seat_may_vote(storage, env, proposal, seat_id, ballot.choice)?;
-        let turn = proposal.round_number(self.phase);
+        let round_number = proposal.round_number(self.phase);
         let before = proposal_store::ballot(storage, id, seat_id)?;
-        let lapsed = before.as_ref().is_none_or(|ballot| ballot.turn != turn);
-        let last = before.as_ref().map_or(0, |ballot| ballot.revision);
-        let live = before.filter(|_| !lapsed);
-        let next = next_revision(last, lapsed && self.phase == Phase::Fallback);
-        let chosen = live.as_ref().and_then(StoredBallot::counted_choice);
+        let lapsed = before
+            .as_ref()
+            .is_none_or(|ballot| ballot.turn != round_number);
+        let last_revision = before.as_ref().map_or(0, |ballot| ballot.revision);
+        let current_ballot = before.filter(|_| !lapsed);
+        let next = next_revision(last_revision, lapsed && self.phase == Phase::Fallback);
+        let chosen = current_ballot
+            .as_ref()
+            .and_then(StoredBallot::counted_choice);
         let own = chosen.filter(|chosen| !chosen.carried);
-        let has_voted = live.is_some() && (own.is_some() || chosen.is_none());
+        let has_voted = current_ballot.is_some() && (own.is_some() || chosen.is_none());
         let revision = self.check_revision(seat_id, has_voted, next, ballot.revision)?;
         self.check_choice(seat_id, chosen.map(|chosen| chosen.choice), &ballot)?;
         let choice = ballot.choice;
@@ -259,7 +263,7 @@ impl OpenProposal {
             by: ballot.by,
             at: self.now,
             revision,
-            turn,
+            turn: round_number,
         };
         proposal_store::save_ballot(storage, id, seat_id, &stored);
         let cast = Event::BallotCast {

@@ -119,32 +119,32 @@ fn authorise_request(
             None => Err(BylawsError::Missing.into()),
         };
     }
-    let open = match &mut outbox.cached {
-        Some(open) if open.id == proposal => open,
+    let open_proposal = match &mut outbox.cached {
+        Some(open_proposal) if open_proposal.id == proposal => open_proposal,
         cached => {
-            let open = cached.insert(OpenProposal::load(storage, env, proposal)?);
+            let open_proposal = cached.insert(OpenProposal::load(storage, env, proposal)?);
             if voting_start::finalise_wording_before_first_ballot(
                 storage,
                 env,
                 response,
                 proposal,
-                &mut open.proposal,
+                &mut open_proposal.proposal,
             )? {
                 outbox.reply_id = MAY_START_VOTE;
             }
-            open
+            open_proposal
         }
     };
     let storage: &dyn Storage = storage;
-    let open: &OpenProposal = open;
-    let formalities = open.proposal.formalities();
-    let Some(formalities) = formalities.filter(|found| !found.ballot_box.is_empty()) else {
+    let open_proposal: &OpenProposal = open_proposal;
+    let formalities = open_proposal.proposal.formalities();
+    let Some(formalities) = formalities.filter(|settings| !settings.ballot_box.is_empty()) else {
         return Err(BylawsError::NotInBox.into());
     };
-    check_no_ballot_before_meeting(storage, open, &forwarded.request)?;
+    check_no_ballot_before_meeting(storage, open_proposal, &forwarded.request)?;
     let no_vote = |seat| Err(BallotError::NotInElectorate { seat, proposal }.into());
     let check_voter = |seat: SeatId, record: &Seat| -> Result<(), ContractError> {
-        match open.proposal.weight_of(storage, seat, record)? {
+        match open_proposal.proposal.weight_of(storage, seat, record)? {
             0 => no_vote(seat),
             _ => Ok(()),
         }
@@ -156,16 +156,16 @@ fn authorise_request(
     match forwarded.request {
         Request::Stand(_) => {
             if let Some(election) = &formalities.election {
-                let opened = open.proposal.opened_height();
-                elections::check_candidate(storage, open.now, election, opened, sender)?;
+                let opened = open_proposal.proposal.opened_height();
+                elections::check_candidate(storage, open_proposal.now, election, opened, sender)?;
             }
         }
         Request::DemandSecrecy if !formalities.secret && formalities.tellers.is_some() => {
-            check_secrecy_demand(storage, open, formalities)?;
+            check_secrecy_demand(storage, open_proposal, formalities)?;
         }
         Request::Nominate(seat) => check_voter(seat, &load_active(storage, seat)?)?,
         Request::Vote { seat, .. } | Request::SecretVote { seat, .. } if seat != sender => {
-            let proxies = open.delegated_seats(storage, sender)?;
+            let proxies = open_proposal.delegated_seats(storage, sender)?;
             if proxies.iter().all(|proxy| proxy.seat != seat) {
                 no_vote(seat)?;
             }
@@ -178,7 +178,7 @@ fn authorise_request(
 /// Refuses a demand for secrecy that could stop the vote from being counted.
 fn check_secrecy_demand(
     storage: &dyn Storage,
-    open: &OpenProposal,
+    open_proposal: &OpenProposal,
     formalities: &Formalities,
 ) -> Result<(), ContractError> {
     let state = settings::load(storage)?;
@@ -187,7 +187,7 @@ fn check_secrecy_demand(
     {
         return Err(BylawsError::TellersGone.into());
     }
-    if secrecy::has_too_many_proxies(storage, formalities.opens_at, &open.proposal)? {
+    if secrecy::has_too_many_proxies(storage, formalities.opens_at, &open_proposal.proposal)? {
         return Err(BylawsError::TooManyProxies.into());
     }
     Ok(())
@@ -196,15 +196,15 @@ fn check_secrecy_demand(
 /// An older box keeps the times that it first read, and would take ballots before a postponed meeting.
 fn check_no_ballot_before_meeting(
     storage: &dyn Storage,
-    open: &OpenProposal,
+    open_proposal: &OpenProposal,
     request: &Request,
 ) -> Result<(), ContractError> {
     let is_ballot = matches!(request, Request::Vote { .. } | Request::SecretVote { .. });
     if is_ballot
-        && open.proposal.is_in_notice(open.now)
-        && records::load_motion(storage, open.id)?.is_some()
+        && open_proposal.proposal.is_in_notice(open_proposal.now)
+        && records::load_motion(storage, open_proposal.id)?.is_some()
     {
-        let (proposal, status) = (open.id, "in its notice period");
+        let (proposal, status) = (open_proposal.id, "in its notice period");
         return Err(ProposalError::NotOpen { proposal, status }.into());
     }
     Ok(())

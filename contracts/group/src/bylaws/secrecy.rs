@@ -39,15 +39,17 @@ pub(crate) fn has_too_many_proxies(
 ) -> Result<bool, ContractError> {
     const TOO_FEW: u32 = MIN_SECRET_BALLOTS - 1;
     let harmless = (proposal.electorate().seats / 2).saturating_sub(TOO_FEW);
-    let max_proxies = proposal.formalities().map_or(0, |found| found.max_proxies);
+    let max_proxies = proposal
+        .formalities()
+        .map_or(0, |formalities| formalities.max_proxies);
     if max_proxies.saturating_mul(TOO_FEW) <= harmless {
         return Ok(false);
     }
     let terms = load_terms(storage, proposal)?;
     let mut proxies: u32 = 0;
     // One page bounds the work, and has enough proxies to decide this for 200 voters.
-    for (seat, given) in delegations::list(storage, None, Some(u32::MAX))? {
-        if given.covers(given.to, &terms.name, at)
+    for (seat, delegation) in delegations::list(storage, None, Some(u32::MAX))? {
+        if delegation.covers(delegation.to, &terms.name, at)
             && proposal.weight_of(storage, seat, &registry::load(storage, seat)?)? > 0
         {
             proxies = proxies.saturating_add(1);

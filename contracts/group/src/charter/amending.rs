@@ -45,12 +45,12 @@ pub(crate) fn check_overseers_reviewed_change(
         LaterStage::Delay { .. } => None,
     });
     let reviews = proposal.reviews();
-    let word = |place: usize| reviews.get(place).and_then(|facts| facts.word);
+    let result_of = |index: usize| reviews.get(index).and_then(|facts| facts.word);
     // A review that was skipped because the house had been released doesn't count, even if that group is a house again.
-    let looked = |place| !matches!(word(place), Some(HouseWord::Released { .. }));
+    let was_reviewed = |index| !matches!(result_of(index), Some(HouseWord::Released { .. }));
     let passed: Vec<&Refer> = own
         .enumerate()
-        .filter_map(|(place, own)| looked(place).then_some(own))
+        .filter_map(|(index, own)| was_reviewed(index).then_some(own))
         .collect();
     for guard in guards {
         if !passed.iter().any(|own| own.keeps(&guard)) {

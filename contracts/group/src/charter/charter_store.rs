@@ -86,8 +86,8 @@ pub(crate) fn attach_special_rules(storage: &mut dyn Storage) -> StdResult<Versi
 /// # Errors
 /// Fails only if storage is corrupt.
 pub fn charter_in_force(storage: &dyn Storage) -> StdResult<(u32, Charter)> {
-    let found = IN_FORCE.load(storage)?;
-    Ok((found.number, found.charter))
+    let version = IN_FORCE.load(storage)?;
+    Ok((version.number, version.charter))
 }
 
 /// Returns the given version of the charter, or the current one by default.
@@ -128,8 +128,8 @@ pub(crate) fn load_replaced_version(
     storage: &dyn Storage,
     number: u32,
 ) -> Result<Version, ContractError> {
-    let found = REPLACED.may_load(storage, number)?;
-    found.ok_or_else(|| CharterError::UnknownVersion { version: number }.into())
+    let stored = REPLACED.may_load(storage, number)?;
+    stored.ok_or_else(|| CharterError::UnknownVersion { version: number }.into())
 }
 
 /// Returns the charter that was in force at the start of a block, with the sunset of the current charter. Returns
@@ -141,15 +141,15 @@ pub fn charter_at(
     storage: &dyn Storage,
     height: Height,
 ) -> StdResult<Option<(Version, Option<u64>)>> {
-    let mut found = IN_FORCE.load(storage)?;
-    let sunset = found.charter.spec().sunset;
-    while found.since_height >= height {
-        let Some(before) = found.number.checked_sub(1).filter(|number| *number > 0) else {
+    let mut version = IN_FORCE.load(storage)?;
+    let sunset = version.charter.spec().sunset;
+    while version.since_height >= height {
+        let Some(before) = version.number.checked_sub(1).filter(|number| *number > 0) else {
             return Ok(None);
         };
-        found = REPLACED
+        version = REPLACED
             .may_load(storage, before)?
             .ok_or_else(|| StdError::msg(format!("there is no charter {before}")))?;
     }
-    Ok(Some((found, sunset)))
+    Ok(Some((version, sunset)))
 }

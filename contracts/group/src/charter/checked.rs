@@ -37,9 +37,9 @@ impl Charter {
     ///
     /// # Errors
     /// The index is out of range.
-    pub(crate) fn procedure(&self, place: u32) -> Result<(&Procedure, &Round), CharterError> {
-        let place = usize::try_from(place).ok();
-        procedure_with_round(place.and_then(|place| self.0.procedures.get(place)))
+    pub(crate) fn procedure(&self, index: u32) -> Result<(&Procedure, &Round), CharterError> {
+        let index = usize::try_from(index).ok();
+        procedure_with_round(index.and_then(|index| self.0.procedures.get(index)))
     }
 
     /// Returns the procedure at an index, merged with any others of a combined decision, and its deciding round.
@@ -48,10 +48,10 @@ impl Charter {
     /// The index is out of range, or one vote can't satisfy all the procedures.
     pub(crate) fn combined_procedure(
         &self,
-        place: u32,
+        index: u32,
         others: &[u32],
     ) -> Result<(Procedure, Round), ContractError> {
-        let procedure = self.0.combine(self.procedure(place)?.0, others)?;
+        let procedure = self.0.combine(self.procedure(index)?.0, others)?;
         let round = procedure_with_round(Some(&procedure))?.1.clone();
         Ok((procedure, round))
     }
@@ -66,8 +66,10 @@ impl Charter {
     }
 }
 
-fn procedure_with_round(found: Option<&Procedure>) -> Result<(&Procedure, &Round), CharterError> {
-    found
+fn procedure_with_round(
+    candidate: Option<&Procedure>,
+) -> Result<(&Procedure, &Round), CharterError> {
+    candidate
         .and_then(|procedure| Some((procedure, procedure.round()?)))
         .ok_or(CharterError::NoProcedure)
 }

@@ -59,8 +59,8 @@ pub(crate) fn load(
     kind: &str,
     version: u32,
 ) -> Result<Document, crate::ContractError> {
-    let found = DOCUMENTS.may_load(storage, (kind, version))?;
-    found.ok_or_else(|| {
+    let document = DOCUMENTS.may_load(storage, (kind, version))?;
+    document.ok_or_else(|| {
         DocumentError::Unknown {
             kind: kind.into(),
             version: Some(version),

@@ -62,18 +62,18 @@ pub(super) fn find_share_for_entry(
     storage: &mut dyn Storage,
     entry: &Entry,
 ) -> StdResult<Option<ShareDue>> {
-    let mut found = load_share(storage, &entry.reference)?;
-    if found.is_none()
+    let mut share = load_share(storage, &entry.reference)?;
+    if share.is_none()
         && entry.reversal
         && let Some((payer, _)) = entry.reference.split_once('/')
     {
-        found = load_share(storage, payer)?;
-        if let Some(forgotten) = &mut found {
+        share = load_share(storage, payer)?;
+        if let Some(forgotten) = &mut share {
             forgotten.entry.reference.clone_from(&entry.reference);
             save_share(storage, forgotten);
         }
     }
-    Ok(found)
+    Ok(share)
 }
 
 /// Loads the books of a joint group that has started and hasn't ended.
@@ -128,11 +128,11 @@ pub(super) fn partner_mut<'a>(
     books: &'a mut JointBooks,
     group: &str,
 ) -> Result<&'a mut PartnerShare, VentureError> {
-    let found = books
+    let matching = books
         .partners
         .iter_mut()
         .find(|partner| partner.group == group);
-    found.ok_or_else(|| VentureError::NotAPartner {
+    matching.ok_or_else(|| VentureError::NotAPartner {
         group: group.into(),
     })
 }

@@ -112,13 +112,13 @@ impl Venture {
     ) -> Result<(), ContractError> {
         ledger::nonzero_amount_of(&entry.amount)?;
         let reference = &entry.reference;
-        let found = self.books.handovers.iter_mut().find(|handover| {
+        let matching = self.books.handovers.iter_mut().find(|handover| {
             handover.to == sender
                 && handover.entry.reference == *reference
                 && handover.entry.amount.amount >= entry.amount.amount
                 && !entry.reversal
         });
-        let owed = &mut found.ok_or(BooksError::NotPending)?.entry.amount.amount;
+        let owed = &mut matching.ok_or(BooksError::NotPending)?.entry.amount.amount;
         *owed = owed.saturating_sub(entry.amount.amount);
         let is_partial = !owed.is_zero();
         self.books.drop_paid_debts();

@@ -146,8 +146,8 @@ impl Venture {
         for index in 0..=current {
             let period = self.accounts.period_mut(index);
             for payment in std::mem::take(&mut period.payments) {
-                if let Some(found) = passed.iter_mut().find(|found| **found == payment) {
-                    found.amount = Uint128::zero();
+                if let Some(matching) = passed.iter_mut().find(|matching| **matching == payment) {
+                    matching.amount = Uint128::zero();
                     period.payments.push(payment);
                 } else if is_executed(storage, payment.proposal)?
                     && books::common_fund_cost_of(storage, payment.proposal, &self.books.denom)?

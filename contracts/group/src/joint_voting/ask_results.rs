@@ -30,9 +30,15 @@ pub struct AskResults(Vec<(SeatId, AskResult)>, u32);
 
 impl AskResults {
     /// Loads the asks of a round. Asks stored for an earlier round are ignored.
-    pub(crate) fn load(storage: &dyn Storage, id: ProposalId, turn: u32) -> StdResult<Self> {
-        let found = ASKS.may_load(storage, id.0)?.filter(|asks| asks.1 == turn);
-        Ok(found.unwrap_or_else(|| Self(Vec::new(), turn)))
+    pub(crate) fn load(
+        storage: &dyn Storage,
+        id: ProposalId,
+        round_number: u32,
+    ) -> StdResult<Self> {
+        let stored = ASKS
+            .may_load(storage, id.0)?
+            .filter(|asks| asks.1 == round_number);
+        Ok(stored.unwrap_or_else(|| Self(Vec::new(), round_number)))
     }
 
     pub(crate) fn save(&self, storage: &mut dyn Storage, id: ProposalId) {
@@ -40,8 +46,8 @@ impl AskResults {
     }
 
     pub(crate) fn result_for(&self, seat: SeatId) -> Option<&AskResult> {
-        let found = self.0.iter().find(|(asked, _)| *asked == seat);
-        found.map(|(_, ask)| ask)
+        let entry = self.0.iter().find(|(asked, _)| *asked == seat);
+        entry.map(|(_, ask)| ask)
     }
 
     /// Whether the group seat has opened a mirror.

@@ -35,19 +35,24 @@ pub fn fan_out(
     named: Option<Vec<SeatId>>,
 ) -> Result<Response, ContractError> {
     let mut proposal = proposal_store::load(deps.storage, id)?;
-    let now = assess_for_fan_out(deps.storage, env, id, &proposal)?;
+    let assessment = assess_for_fan_out(deps.storage, env, id, &proposal)?;
     let mut response = Response::new();
-    let mut asks = AskResults::load(deps.storage, id, proposal.round_number(now.phase))?;
+    let mut asks = AskResults::load(deps.storage, id, proposal.round_number(assessment.phase))?;
     for (seat_id, seat, weight) in seats_to_ask(deps.storage, id, &proposal, &asks, named)? {
         if weight > 0 {
-            proposal.add_asked_group(now.phase, weight);
+            proposal.add_asked_group(assessment.phase, weight);
         }
         let asked = AskResult::Asked {
             at: env.block.time.seconds(),
         };
         asks.set_result(seat_id, asked);
         response = response
-            .add_submessage(open_mirror_msg(id, &proposal, &now, (seat_id, &seat))?)
+            .add_submessage(open_mirror_msg(
+                id,
+                &proposal,
+                &assessment,
+                (seat_id, &seat),
+            )?)
             .add_event(Event::SeatAsked {
                 proposal: id,
                 seat: seat_id,
@@ -64,16 +69,16 @@ fn assess_for_fan_out(
     id: ProposalId,
     proposal: &Proposal,
 ) -> Result<Assessment, ContractError> {
-    let now = assess(storage, env, proposal)?;
-    now.check_open(id)?;
-    if env.block.time.seconds() >= now.ask_until {
+    let assessment = assess(storage, env, proposal)?;
+    assessment.check_open(id)?;
+    if env.block.time.seconds() >= assessment.ask_until {
         return Err(ProposalError::AskingOver {
-            until: now.ask_until,
+            until: assessment.ask_until,
             now: env.block.time.seconds(),
         }
         .into());
     }
-    Ok(now)
+    Ok(assessment)
 }
 
 /// Returns the group seats that have a vote in the proposal but no mirror yet, with their weights. `named` limits the
@@ -108,11 +113,14 @@ fn seats_to_ask(
     };
     let mut chosen = Vec::new();
     for (seat_id, seat) in candidates {
-        let asked = asks.was_asked(seat_id);
+        let was_asked = asks.was_asked(seat_id);
         let weight = proposal.weight_of(storage, seat_id, &seat)?;
         let is_retry =
             asks.result_for(seat_id).is_some() && proposal.silent_seats().contains(&seat_id);
-        if seat.is_group() && (weight > 0 || is_retry) && !asked && chosen.len() < MAX_ASKED_A_CALL
+        if seat.is_group()
+            && (weight > 0 || is_retry)
+            && !was_asked
+            && chosen.len() < MAX_ASKED_A_CALL
         {
             chosen.push((seat_id, seat, weight));
         }
@@ -127,16 +135,16 @@ fn seats_to_ask(
 pub(crate) fn open_mirror_msg(
     id: ProposalId,
     proposal: &Proposal,
-    now: &Assessment,
+    assessment: &Assessment,
     (seat_id, seat): (SeatId, &Seat),
 ) -> Result<SubMsg, ContractError> {
-    let fallback = now.phase == Phase::Fallback;
+    let fallback = assessment.phase == Phase::Fallback;
     let spec = MirrorSpec {
         proposal: id,
         version: proposal.version(),
         title: proposal.title().into(),
         content_hash: proposal.content_hash().into(),
-        deadline: now.ends,
+        deadline: assessment.ends,
         origin_height: proposal.electorate_height(),
         depth: proposal.depth().saturating_add(1),
         fallback,
@@ -204,14 +212,14 @@ pub fn open_mirror(
     let mut response = Response::new();
     let joint = spec.proposal;
     if let Some(before) = proposal_store::mirror_of(deps.storage, info.sender.as_str(), joint)? {
-        let asked = (spec.version, spec.fallback);
-        if !supersede_older_mirror(deps.storage, env, before, asked)? {
+        let request = (spec.version, spec.fallback);
+        if !supersede_older_mirror(deps.storage, env, before, request)? {
             return Ok(response);
         }
         response = response.add_event(Event::MirrorSuperseded { mirror: before });
     }
     let group = compact(info.sender.as_str());
-    let asked = MirrorRequest {
+    let request = MirrorRequest {
         joint_group: Some(info.sender.as_str()),
         height: spec.origin_height,
         title: spec.title,
@@ -228,7 +236,7 @@ pub fn open_mirror(
         },
         before: spec.deadline,
     };
-    let (id, deadline) = mirrors::open(deps.storage, env, asked)?;
+    let (id, deadline) = mirrors::open(deps.storage, env, request)?;
     proposal_store::save_mirror(deps.storage, info.sender.as_str(), joint, id)?;
     Ok(response.add_event(Event::MirrorOpened {
         mirror: id,

@@ -66,12 +66,12 @@ pub(crate) fn check_actions_concern_only_parties(
     for action in actions {
         match action {
             Action::Rescind { proposal } => {
-                let found = proposal_store::load(storage, *proposal)?;
-                let decided = found.parties();
-                if decided != parties {
+                let target = proposal_store::load(storage, *proposal)?;
+                let target_parties = target.parties();
+                if target_parties != parties {
                     return Err(PartyError::Rescind {
                         proposal: *proposal,
-                        parties: whose(decided),
+                        parties: whose(target_parties),
                     }
                     .into());
                 }

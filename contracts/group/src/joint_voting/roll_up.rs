@@ -69,9 +69,16 @@ pub fn roll_up(
         ballot: upstream_vote_of(&mirror, &assessment)?,
         by_group_account: assessment.terms.is_group_account(&info.sender),
     };
-    let known = verdict_without_asking(deps.storage, env, &mirror, &vote.group)?;
-    close_mirror(deps.storage, env, &mut mirror, &assessment, &vote, known)?;
-    match known {
+    let known_verdict = verdict_without_asking(deps.storage, env, &mirror, &vote.group)?;
+    close_mirror(
+        deps.storage,
+        env,
+        &mut mirror,
+        &assessment,
+        &vote,
+        known_verdict,
+    )?;
+    match known_verdict {
         Some(verdict) => Ok(rolled_up_response(&vote, verdict)),
         None => Ok(Response::new().add_submessage(upstream_vote_msg(&mirror, vote)?)),
     }
@@ -141,7 +148,7 @@ fn close_mirror(
     mirror: &mut Proposal,
     assessment: &Assessment,
     vote: &CarriedVote,
-    known: Option<Verdict>,
+    known_verdict: Option<Verdict>,
 ) -> StdResult<()> {
     let now = env.block.time.seconds();
     let moved = Moved {
@@ -151,7 +158,7 @@ fn close_mirror(
     mirror.record_outcome(moved, Height(env.block.height), vote.by_group_account);
     mirror.record_upstream_vote(RollUp {
         ballot: vote.ballot,
-        verdict: known.unwrap_or(Verdict::Counted),
+        verdict: known_verdict.unwrap_or(Verdict::Counted),
         at: now,
     });
     if let StoredOrigin::Review { proposal, .. } = mirror.origin()
@@ -169,7 +176,7 @@ fn close_mirror(
 
 /// Builds the message to the parent group. Errors are not caught, so a failure reverts the whole roll-up.
 fn upstream_vote_msg(mirror: &Proposal, vote: CarriedVote) -> Result<SubMsg, ContractError> {
-    let word = match (mirror.origin(), vote.ballot) {
+    let execute_msg = match (mirror.origin(), vote.ballot) {
         (StoredOrigin::Review { .. }, UpstreamBallot::Signal(signal)) => ExecuteMsg::HearHouse {
             proposal: vote.proposal,
             says: HouseSays::Ratification(signal),
@@ -183,7 +190,7 @@ fn upstream_vote_msg(mirror: &Proposal, vote: CarriedVote) -> Result<SubMsg, Con
             by_group_account: vote.by_group_account,
         }),
     };
-    let msg = GroupClient::new(vote.group.as_str()).execute(&word, vec![])?;
+    let msg = GroupClient::new(vote.group.as_str()).execute(&execute_msg, vec![])?;
     let awaited = Awaited::RollUp(vote);
     Ok(SubMsg::reply_on_success(msg, 0).with_payload(awaited.payload()))
 }
@@ -274,9 +281,11 @@ pub fn count_signal(
         true => Phase::Fallback,
         false => Phase::Deciding,
     };
-    let turn = proposal.round_number(asked_in);
+    let round_number = proposal.round_number(asked_in);
     let before = proposal_store::ballot(deps.storage, spec.proposal, seat_id)?;
-    let counted = before.as_ref().is_some_and(|ballot| ballot.turn == turn);
+    let counted = before
+        .as_ref()
+        .is_some_and(|ballot| ballot.turn == round_number);
     let mut response = silence::update_silence_after_vote(
         &mut deps, env, sender, seat_id, &proposal, spec, counted,
     )?;
@@ -317,7 +326,7 @@ pub fn count_signal(
         by: vec![compact(&seat.keys().concat())],
         at: env.block.time.seconds(),
         revision,
-        turn,
+        turn: round_number,
     };
     proposal_store::save_ballot(deps.storage, spec.proposal, seat_id, &ballot);
     let counted = Event::SignalCounted {
@@ -364,9 +373,9 @@ fn verdict_without_counting(
     if counted {
         return Ok(Some(Verdict::Counted));
     }
-    let runs = phase_for_ballots(storage, env, spec.proposal, proposal);
-    let runs = runs.is_ok_and(|phase| phase == asked_in);
-    Ok((!runs).then_some(Verdict::Superseded))
+    let takes_ballots = phase_for_ballots(storage, env, spec.proposal, proposal);
+    let takes_ballots = takes_ballots.is_ok_and(|phase| phase == asked_in);
+    Ok((!takes_ballots).then_some(Verdict::Superseded))
 }
 
 /// Records an objection for a group's no under a rule that treats it as a block. The mirror serves as the reason.

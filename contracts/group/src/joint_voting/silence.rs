@@ -189,9 +189,13 @@ pub(crate) fn list_silent_groups(storage: &dyn Storage) -> StdResult<Vec<Silence
 pub(crate) fn has_ballots(deps: Deps, env: &Env, id: ProposalId) -> Result<bool, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
     // Too few secret ballots are never counted, so the tally doesn't show them.
-    if let Some(found) = proposal.formalities().filter(|found| found.uses_box()) {
+    if let Some(formalities) = proposal
+        .formalities()
+        .filter(|formalities| formalities.uses_box())
+    {
         let own = env.contract.address.as_str();
-        let vote = querier::query_ballot_box(&deps.querier, &found.ballot_box, "vote", own, id)?;
+        let vote =
+            querier::query_ballot_box(&deps.querier, &formalities.ballot_box, "vote", own, id)?;
         return Ok(vote.field::<u32>("turnout").is_ok_and(|count| count > 0));
     }
     for (seat, _) in registry::group_seats(deps.storage, None, usize::MAX)? {

@@ -16,7 +16,7 @@ use crate::wallet::Holder;
 
 /// Rejects a subgroup that could never be founded, at the time it is proposed.
 pub(crate) fn check_subgroup_spec(
-    place: ValidationContext<'_>,
+    context: ValidationContext<'_>,
     spec: &SubgroupSpec,
 ) -> Result<(), ContractError> {
     check_name("group's name", &spec.name)?;
@@ -33,15 +33,16 @@ pub(crate) fn check_subgroup_spec(
         }
         .into());
     }
-    let agreed = check_seats(place, spec)?;
-    spec.charter.can_begin(place.now, "")?;
-    spec.charter.check(place.api, &agreed, Some(place.own))?;
+    let agreed = check_seats(context, spec)?;
+    spec.charter.can_begin(context.now, "")?;
+    spec.charter
+        .check(context.api, &agreed, Some(context.own_address))?;
     Ok(())
 }
 
 /// Rejects seats that the new group would reject. Returns the constraints that its group seats place on its charter.
 fn check_seats(
-    place: ValidationContext<'_>,
+    context: ValidationContext<'_>,
     spec: &SubgroupSpec,
 ) -> Result<AgreedFigures, ContractError> {
     let mut agreed = AgreedFigures::default();
@@ -49,9 +50,14 @@ fn check_seats(
     for (earlier, seat) in spec.seats.iter().enumerate() {
         check_name("seat's name", &seat.name)?;
         check_weight(seat.weight.unwrap_or(1))?;
-        let holder = seat.holder.clone().checked(place.api)?;
+        let holder = seat.holder.clone().checked(context.api)?;
         for key in holder.keys() {
-            if spec.charter.group_accounts.iter().any(|one| one == key) {
+            if spec
+                .charter
+                .group_accounts
+                .iter()
+                .any(|listed| listed == key)
+            {
                 let account = key.into();
                 return Err(SeatError::GroupAccount { account }.into());
             }
@@ -88,14 +94,14 @@ pub(crate) fn create_subgroup(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
-    (proposal, place): (ProposalId, u8),
+    (proposal, action_index): (ProposalId, u8),
     spec: SubgroupSpec,
 ) -> Result<Response, ContractError> {
     let own = env.contract.address.as_str();
     let code_id = querier::contract_info(&deps.querier, own)?.code_id;
     let checksum = querier::code_checksum(&deps.querier, code_id)?;
     let mut salt = proposal.0.to_be_bytes().to_vec();
-    salt.push(place);
+    salt.push(action_index);
     let creator = deps.api.addr_canonicalize(own)?;
     let address = instantiate2_address(&checksum, &creator, &salt)
         .map_err(|error| StdError::msg(error.to_string()))?;

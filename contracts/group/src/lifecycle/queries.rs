@@ -47,11 +47,11 @@ fn has_no_outside_admin(deps: Deps, env: &Env) -> bool {
 }
 
 pub(crate) fn charter(deps: Deps, version: Option<u32>) -> Result<CharterView, ContractError> {
-    let found = charter_version(deps.storage, version)?;
+    let stored = charter_version(deps.storage, version)?;
     Ok(CharterView {
-        version: found.number,
-        since_height: found.since_height,
-        charter: found.charter.into_spec(),
+        version: stored.number,
+        since_height: stored.since_height,
+        charter: stored.charter.into_spec(),
     })
 }
 
@@ -86,6 +86,6 @@ pub(crate) fn subgroups(
         at: subgroup.at,
         height: subgroup.height,
     };
-    let found = subgroups::list(deps.storage, start_after, limit)?;
-    Ok(found.into_iter().map(view).collect())
+    let page = subgroups::list(deps.storage, start_after, limit)?;
+    Ok(page.into_iter().map(view).collect())
 }

@@ -15,43 +15,43 @@ pub(crate) fn admission(
 ) -> Result<AdmissionView, ContractError> {
     deps.api.addr_validate(&group)?;
     let (_, charter) = charter_in_force(deps.storage)?;
-    let asked = charter.spec().admission.clone().unwrap_or_default();
-    let strange = check_trusted(deps, env, &group).err();
+    let required = charter.spec().admission.clone().unwrap_or_default();
+    let trust_error = check_trusted(deps, env, &group).err();
     // An untrusted contract could answer anything, so don't query it.
-    let is_trusted = strange.is_none();
+    let is_trusted = trust_error.is_none();
     let mut conditions = vec![condition_view(
         Condition::TrustedCode {},
         is_trusted,
-        strange.map(|error| error.to_string()),
+        trust_error.map(|error| error.to_string()),
     )];
-    for document in asked.documents {
+    for document in required.documents {
         let (kind, sha256) = (document.kind, document.sha256);
-        let found = match is_trusted {
+        let actual = match is_trusted {
             true => querier::document_hash(&deps.querier, &group, &kind).ok(),
             false => None,
         };
-        let met = found.as_ref() == Some(&sha256);
-        let found = found.filter(|_| !met).map(|found| found.to_hex());
+        let met = actual.as_ref() == Some(&sha256);
+        let actual = actual.filter(|_| !met).map(|actual| actual.to_hex());
         conditions.push(condition_view(
             Condition::Document { kind, sha256 },
             met,
-            found,
+            actual,
         ));
     }
-    if let Some(max) = asked.max_lead_time {
-        let found = match is_trusted {
+    if let Some(max) = required.max_lead_time {
+        let actual = match is_trusted {
             true => querier::lead_time(&deps.querier, &group).ok(),
             false => None,
         };
-        let met = found.is_some_and(|found| found <= max);
-        let found = found.filter(|_| !met).map(|found| found.to_string());
-        conditions.push(condition_view(Condition::LeadTime { max }, met, found));
+        let met = actual.is_some_and(|actual| actual <= max);
+        let actual = actual.filter(|_| !met).map(|actual| actual.to_string());
+        conditions.push(condition_view(Condition::LeadTime { max }, met, actual));
     }
     Ok(AdmissionView {
         group,
         met: conditions.iter().all(|condition| condition.met),
         conditions,
-        note: asked.note,
+        note: required.note,
     })
 }
 

@@ -26,24 +26,24 @@ use crate::seats::registry::find_seat;
 pub fn let_go(mut deps: DepsMut, env: &Env, group: &str) -> Result<Response, ContractError> {
     let group = deps.api.addr_validate(group)?;
     let mut sides = Vec::new();
-    for side in unlink::take_undelivered(deps.storage, group.as_str())? {
+    for own_side in unlink::take_undelivered(deps.storage, group.as_str())? {
         // Drop the farewell if the groups have linked again.
-        if !has_link_or_offer(deps.storage, side, &group)? {
-            sides.push(side);
+        if !has_link_or_offer(deps.storage, own_side, &group)? {
+            sides.push(own_side);
         }
     }
-    let owed = sides.len();
+    let retry_count = sides.len();
     let mut response = Response::new();
     if has_ended(deps.storage, env)? {
-        for side in [LinkSide::Below, LinkSide::Above, LinkSide::House] {
-            if end_link(deps.storage, env, side, &group)? {
+        for own_side in [LinkSide::Below, LinkSide::Above, LinkSide::House] {
+            if end_link(deps.storage, env, own_side, &group)? {
                 let group = group.as_str();
                 response = response.add_event(Event::LinkEnded { group });
-                sides.push(side);
+                sides.push(own_side);
             }
         }
     }
-    if sides.len() > owed {
+    if sides.len() > retry_count {
         response = settlement::settle_with_partners(&mut deps, env, response, Exit::Left)?;
     }
     if sides.is_empty() {
@@ -52,22 +52,22 @@ pub fn let_go(mut deps: DepsMut, env: &Env, group: &str) -> Result<Response, Con
         }
         .into());
     }
-    for (place, side) in sides.into_iter().enumerate() {
-        let mut word = unlink_msg(group.as_str(), side)?;
-        if place < owed {
+    for (index, own_side) in sides.into_iter().enumerate() {
+        let mut message = unlink_msg(group.as_str(), own_side)?;
+        if index < retry_count {
             // The first attempt may have run out of gas. The caller pays for the retry, so lifting the limit harms
             // nobody.
-            word.gas_limit = None;
+            message.gas_limit = None;
         }
-        response = response.add_submessage(word);
+        response = response.add_submessage(message);
     }
     Ok(response)
 }
 
-/// Whether a link or an offer exists in which this group is `side`.
-fn has_link_or_offer(storage: &dyn Storage, side: LinkSide, group: &Addr) -> StdResult<bool> {
+/// Whether a link or an offer exists in which this group is `own_side`.
+fn has_link_or_offer(storage: &dyn Storage, own_side: LinkSide, group: &Addr) -> StdResult<bool> {
     let group = group.as_str();
-    Ok(match side {
+    Ok(match own_side {
         LinkSide::Below => uplinks::load(storage, group)?.is_some(),
         LinkSide::Above => find_seat(storage, group)?.is_some_and(|(_, seat)| seat.is_group()),
         LinkSide::House => review_store::load_reviewed(storage, group)?.is_some(),
@@ -75,17 +75,17 @@ fn has_link_or_offer(storage: &dyn Storage, side: LinkSide, group: &Addr) -> Std
     })
 }
 
-/// Ends the link in which this group is `side`. Returns whether a link was ended.
+/// Ends the link in which this group is `own_side`. Returns whether a link was ended.
 fn end_link(
     storage: &mut dyn Storage,
     env: &Env,
-    side: LinkSide,
+    own_side: LinkSide,
     group: &Addr,
 ) -> Result<bool, ContractError> {
-    if !has_link_or_offer(storage, side, group)? {
+    if !has_link_or_offer(storage, own_side, group)? {
         return Ok(false);
     }
-    match side {
+    match own_side {
         LinkSide::Below => {
             // An outside caller must not be able to cancel a vote that this group still has in the parent group.
             let now = env.block.time.seconds();
@@ -99,10 +99,10 @@ fn end_link(
         LinkSide::House => review_store::remove_reviewed(storage, group.as_str()),
         LinkSide::Reviewed => review_store::remove_overseer(storage, group.as_str()),
         LinkSide::Above => {
-            let over = Group::load(storage)?.is_past_sunset(env);
+            let is_past_sunset = Group::load(storage)?.is_past_sunset(env);
             match find_seat(storage, group.as_str())? {
                 // Until the sunset, a group that was offered a seat may still join and make decisions.
-                Some((id, seat)) if over || seat.has_joined() => {
+                Some((id, seat)) if is_past_sunset || seat.has_joined() => {
                     membership::end_seat(storage, env, id, seat)?
                 }
                 _ => return Ok(false),

@@ -19,9 +19,9 @@ pub(crate) fn offer_seat_to_group(
     lead_time: Seconds,
 ) -> Result<Response, ContractError> {
     check_trusted(deps.as_ref(), env, group)?;
-    let word = own_handshake(deps.as_ref(), LinkSide::Above, lead_time)?;
+    let handshake = own_handshake(deps.as_ref(), LinkSide::Above, lead_time)?;
     let awaited = Awaited::AdmitAnswer { seat };
-    Ok(response.add_submessage(handshake_msg(group, word, &awaited)?))
+    Ok(response.add_submessage(handshake_msg(group, handshake, &awaited)?))
 }
 
 pub(crate) fn own_handshake(deps: Deps, sender: LinkSide, period: Seconds) -> StdResult<Handshake> {
@@ -32,8 +32,12 @@ pub(crate) fn own_handshake(deps: Deps, sender: LinkSide, period: Seconds) -> St
     })
 }
 
-pub(crate) fn handshake_msg(group: &str, word: Handshake, awaited: &Awaited) -> StdResult<SubMsg> {
-    let msg = GroupClient::new(group).execute(&ExecuteMsg::Link(word), vec![])?;
+pub(crate) fn handshake_msg(
+    group: &str,
+    handshake: Handshake,
+    awaited: &Awaited,
+) -> StdResult<SubMsg> {
+    let msg = GroupClient::new(group).execute(&ExecuteMsg::Link(handshake), vec![])?;
     Ok(SubMsg::reply_on_success(msg, 0).with_payload(awaited.payload()))
 }
 

@@ -57,11 +57,11 @@ pub(crate) fn join_parent(
         since_height: None,
     };
     uplinks::save(deps.storage, &group, &offer);
-    let word = own_handshake(deps.as_ref(), LinkSide::Below, lead_time)?;
+    let handshake = own_handshake(deps.as_ref(), LinkSide::Below, lead_time)?;
     let awaited = Awaited::JoinAnswer {
         group: group.to_string(),
     };
-    Ok(response.add_submessage(handshake_msg(group.as_str(), word, &awaited)?))
+    Ok(response.add_submessage(handshake_msg(group.as_str(), handshake, &awaited)?))
 }
 
 /// Message: receives another group's handshake, and completes the link if this group has decided on the same terms.
@@ -73,17 +73,17 @@ pub fn link(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
-    word: &Handshake,
+    handshake: &Handshake,
 ) -> Result<Response, ContractError> {
     Group::load_active(&mut deps, env)?;
-    let complete = match word.sender {
-        LinkSide::Below => accept_member_handshake(&mut deps, env, &info.sender, word)?,
-        LinkSide::Above => accept_parent_handshake(&mut deps, env, &info.sender, word)?,
+    let is_complete = match handshake.sender {
+        LinkSide::Below => accept_member_handshake(&mut deps, env, &info.sender, handshake)?,
+        LinkSide::Above => accept_parent_handshake(&mut deps, env, &info.sender, handshake)?,
         LinkSide::House | LinkSide::Reviewed => {
-            overseers::accept_handshake(&mut deps, env, &info.sender, word)?
+            overseers::accept_handshake(&mut deps, env, &info.sender, handshake)?
         }
     };
-    if !complete {
+    if !is_complete {
         return Ok(Response::new().set_data(binary(&HandshakeAnswer::Waiting {})));
     }
     let answer = HandshakeAnswer::Linked {
@@ -93,7 +93,7 @@ pub fn link(
     let mut response = Response::new()
         .set_data(binary(&answer))
         .add_event(Event::GroupsLinked { group });
-    if word.sender == LinkSide::Below {
+    if handshake.sender == LinkSide::Below {
         response = coop_delegates::end_replaced_delegate(deps.storage, env, response, group)?;
     }
     shares::on_partner_joined(&mut deps, env, response)
@@ -104,7 +104,7 @@ fn accept_member_handshake(
     deps: &mut DepsMut,
     env: &Env,
     sender: &Addr,
-    word: &Handshake,
+    handshake: &Handshake,
 ) -> Result<bool, ContractError> {
     let Some((seat_id, seat)) = find_seat(deps.storage, sender.as_str())? else {
         return Ok(false);
@@ -118,9 +118,9 @@ fn accept_member_handshake(
         }
         .into());
     }
-    check_same_period(sender, "lead time", word.period, lead_time)?;
+    check_same_period(sender, "lead time", handshake.period, lead_time)?;
     check_trusted(deps.as_ref(), env, sender.as_str())?;
-    activate_group_seat(deps, env, seat_id, word.members)?;
+    activate_group_seat(deps, env, seat_id, handshake.members)?;
     Ok(true)
 }
 
@@ -129,7 +129,7 @@ fn accept_parent_handshake(
     deps: &mut DepsMut,
     env: &Env,
     sender: &Addr,
-    word: &Handshake,
+    handshake: &Handshake,
 ) -> Result<bool, ContractError> {
     let Some(mut uplink) = uplinks::load(deps.storage, sender.as_str())? else {
         return Ok(false);
@@ -140,7 +140,7 @@ fn accept_parent_handshake(
         }
         .into());
     }
-    check_same_period(sender, "lead time", word.period, uplink.lead_time)?;
+    check_same_period(sender, "lead time", handshake.period, uplink.lead_time)?;
     check_trusted(deps.as_ref(), env, sender.as_str())?;
     charter_in_force(deps.storage)?
         .1

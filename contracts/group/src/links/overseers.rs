@@ -59,11 +59,11 @@ pub(crate) fn become_house(
     send_offer(deps, response, &group, LinkSide::Reviewed, response_time)
 }
 
-/// Checks that the group is trusted and not yet linked as `side`, and that the response time is valid.
+/// Checks that the group is trusted and not yet linked as `other_side`, and that the response time is valid.
 fn check_new_link(
     deps: &DepsMut,
     env: &Env,
-    side: LinkSide,
+    other_side: LinkSide,
     group: &str,
     response_time: Seconds,
 ) -> Result<Addr, ContractError> {
@@ -72,7 +72,7 @@ fn check_new_link(
         return Err(LinkError::OwnHouse.into());
     }
     check_response_time(response_time)?;
-    if load_link(deps.storage, side, &group)?.is_some() {
+    if load_link(deps.storage, other_side, &group)?.is_some() {
         return Err(LinkError::Exists {
             group: group.into(),
         }
@@ -82,12 +82,12 @@ fn check_new_link(
     Ok(group)
 }
 
-/// Checks that there is room for one more link in which the other group is `side`.
+/// Checks that there is room for one more link in which the other group is `other_side`.
 pub(crate) fn check_room_for_link(
     storage: &dyn Storage,
-    side: LinkSide,
+    other_side: LinkSide,
 ) -> Result<(), ContractError> {
-    let (count, limit, what) = match side {
+    let (count, limit, what) = match other_side {
         LinkSide::House => (
             review_store::all_overseers(storage)?.len(),
             MAX_HOUSES,
@@ -106,27 +106,27 @@ pub(crate) fn check_room_for_link(
 }
 
 fn check_agreed_periods(storage: &dyn Storage) -> Result<(), ContractError> {
-    let figures = agreed_periods(storage)?;
-    Ok(charter_in_force(storage)?.1.spec().fits(&figures)?)
+    let periods = agreed_periods(storage)?;
+    Ok(charter_in_force(storage)?.1.spec().fits(&periods)?)
 }
 
-/// Checks that the current charter fits a link in which the other group would be `side`. An offer is as binding as an
+/// Checks that the current charter fits a link in which the other group would be `other_side`. An offer is as binding as an
 /// agreement, and the charter may already name the house from an earlier link.
 pub(crate) fn check_charter_fits_link(
     storage: &dyn Storage,
-    side: LinkSide,
+    other_side: LinkSide,
     group: &str,
     response_time: Seconds,
 ) -> Result<(), ContractError> {
-    let mut figures = agreed_periods(storage)?;
-    match side {
-        LinkSide::House => figures.houses.push((group.into(), response_time)),
+    let mut periods = agreed_periods(storage)?;
+    match other_side {
+        LinkSide::House => periods.houses.push((group.into(), response_time)),
         _ => {
-            let shortest = figures.shortest_response.unwrap_or(response_time);
-            figures.shortest_response = Some(shortest.min(response_time));
+            let shortest = periods.shortest_response.unwrap_or(response_time);
+            periods.shortest_response = Some(shortest.min(response_time));
         }
     }
-    Ok(charter_in_force(storage)?.1.spec().fits(&figures)?)
+    Ok(charter_in_force(storage)?.1.spec().fits(&periods)?)
 }
 
 /// Sends the handshake for an offer to the other group.
@@ -134,28 +134,28 @@ fn send_offer(
     deps: &DepsMut,
     response: Response,
     group: &Addr,
-    side: LinkSide,
+    other_side: LinkSide,
     response_time: Seconds,
 ) -> Result<Response, ContractError> {
-    let own_side = match side {
+    let own_side = match other_side {
         LinkSide::House => LinkSide::Reviewed,
         _ => LinkSide::House,
     };
-    let word = own_handshake(deps.as_ref(), own_side, response_time)?;
+    let handshake = own_handshake(deps.as_ref(), own_side, response_time)?;
     let awaited = Awaited::HouseAnswer {
         group: group.to_string(),
-        side,
+        side: other_side,
     };
-    Ok(response.add_submessage(handshake_msg(group.as_str(), word, &awaited)?))
+    Ok(response.add_submessage(handshake_msg(group.as_str(), handshake, &awaited)?))
 }
 
-/// Loads the link or offer in which the other group is `side`.
+/// Loads the link or offer in which the other group is `other_side`.
 fn load_link(
     storage: &dyn Storage,
-    side: LinkSide,
+    other_side: LinkSide,
     group: &Addr,
 ) -> StdResult<Option<OverseerLink>> {
-    match side {
+    match other_side {
         LinkSide::House => review_store::load_overseer(storage, group.as_str()),
         _ => {
             Ok(review_store::load_reviewed(storage, group.as_str())?.map(|reviewed| reviewed.link))
@@ -167,12 +167,12 @@ fn load_link(
 fn activate_link(
     storage: &mut dyn Storage,
     env: &Env,
-    side: LinkSide,
+    other_side: LinkSide,
     group: &Addr,
     mut link: OverseerLink,
 ) -> Result<(), ContractError> {
     link.since_height = Some(Height(env.block.height));
-    match side {
+    match other_side {
         LinkSide::House => review_store::save_overseer(storage, group.as_str(), link),
         _ => {
             let mut reviewed = ReviewedGroup::new_offer(link.response_time);
@@ -189,9 +189,9 @@ pub(crate) fn accept_handshake(
     deps: &mut DepsMut,
     env: &Env,
     sender: &Addr,
-    word: &Handshake,
+    handshake: &Handshake,
 ) -> Result<bool, ContractError> {
-    let Some(link) = load_link(deps.storage, word.sender, sender)? else {
+    let Some(link) = load_link(deps.storage, handshake.sender, sender)? else {
         return Ok(false);
     };
     if link.since_height.is_some() {
@@ -200,9 +200,14 @@ pub(crate) fn accept_handshake(
         }
         .into());
     }
-    check_same_period(sender, "response time", word.period, link.response_time)?;
+    check_same_period(
+        sender,
+        "response time",
+        handshake.period,
+        link.response_time,
+    )?;
     check_trusted(deps.as_ref(), env, sender.as_str())?;
-    activate_link(deps.storage, env, word.sender, sender, link)?;
+    activate_link(deps.storage, env, handshake.sender, sender, link)?;
     Ok(true)
 }
 
@@ -211,20 +216,20 @@ pub(crate) fn on_offer_answer(
     deps: DepsMut,
     env: &Env,
     group: &str,
-    side: LinkSide,
+    other_side: LinkSide,
     answer: &HandshakeAnswer,
 ) -> Result<Response, ContractError> {
     if let HandshakeAnswer::Waiting {} = answer {
         return Ok(Response::new());
     }
     let address = Addr::unchecked(group);
-    let Some(link) = load_link(deps.storage, side, &address)? else {
+    let Some(link) = load_link(deps.storage, other_side, &address)? else {
         return Err(LinkError::None {
             group: group.into(),
         }
         .into());
     };
-    activate_link(deps.storage, env, side, &address, link)?;
+    activate_link(deps.storage, env, other_side, &address, link)?;
     Ok(Response::new().add_event(Event::GroupsLinked { group }))
 }
 
@@ -247,10 +252,10 @@ pub(crate) fn dismiss_overseer(
     if link.since_height.is_none() {
         return Ok(response.add_submessage(unlink_msg(group.as_str(), LinkSide::Reviewed)?));
     }
-    let word = ExecuteMsg::Unlink {
+    let request = ExecuteMsg::Unlink {
         sender: LinkSide::Reviewed,
     };
-    Ok(response.add_message(GroupClient::new(group.as_str()).execute(&word, vec![])?))
+    Ok(response.add_message(GroupClient::new(group.as_str()).execute(&request, vec![])?))
 }
 
 /// Action: stops reviewing a group, or withdraws the offer to review it.
@@ -276,12 +281,12 @@ pub(crate) fn handle_unlink(
     deps: DepsMut,
     env: &Env,
     sender: &Addr,
-    side: LinkSide,
+    other_side: LinkSide,
 ) -> Result<Response, ContractError> {
-    let Some(link) = load_link(deps.storage, side, sender)? else {
+    let Some(link) = load_link(deps.storage, other_side, sender)? else {
         return Ok(Response::new());
     };
-    match side {
+    match other_side {
         LinkSide::House => review_store::remove_overseer(deps.storage, sender.as_str()),
         _ => {
             let seats = registry::totals(deps.storage)?.all.seats;

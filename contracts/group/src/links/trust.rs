@@ -48,8 +48,8 @@ pub(crate) fn check_contract_exists(deps: Deps, address: &str) -> Result<(), Con
 }
 
 pub(crate) fn contract_info(deps: Deps, address: &str) -> Result<ContractInfo, LinkError> {
-    let found = querier::contract_info(&deps.querier, address);
-    found.map_err(|_| LinkError::NotAContract {
+    let info = querier::contract_info(&deps.querier, address);
+    info.map_err(|_| LinkError::NotAContract {
         address: address.into(),
     })
 }
@@ -69,15 +69,15 @@ pub(crate) fn forbidden_call_reason(
     contract: &str,
     msg: &[u8],
 ) -> Result<Option<&'static str>, ContractError> {
-    let word = from_json::<GroupMsg>(msg);
+    let group_msg = from_json::<GroupMsg>(msg);
     let seat = find_seat(deps.storage, contract)?;
-    let sits_here = seat.is_some_and(|(_, seat)| seat.is_group());
+    let is_member_group = seat.is_some_and(|(_, seat)| seat.is_group());
     Ok(if contract == env.contract.address.as_str() {
         Some("which is this group")
-    } else if sits_here || has_parent_or_review_link(deps.storage, contract)? {
+    } else if is_member_group || has_parent_or_review_link(deps.storage, contract)? {
         Some("which is linked with this group")
     } else if is_ballot_box_message(msg)
-        || word.is_ok_and(|word| word.permission() == Permission::OtherGroup)
+        || group_msg.is_ok_and(|group_msg| group_msg.permission() == Permission::OtherGroup)
     {
         Some("in words that only a group's own code says")
     } else {

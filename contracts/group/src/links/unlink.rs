@@ -10,26 +10,26 @@ use crate::links::uplinks;
 use crate::msg::{Awaited, ExecuteMsg, LinkSide};
 use crate::table::Table;
 
-const FAREWELLS: Table<&str, Vec<LinkSide>> = Table::new("F");
+const UNDELIVERED: Table<&str, Vec<LinkSide>> = Table::new("F");
 
-/// Records an undelivered farewell for the link in which this group was `side`.
+/// Records an undelivered farewell for the link in which this group was `own_side`.
 pub(crate) fn save_undelivered(
     storage: &mut dyn Storage,
     group: &str,
-    side: LinkSide,
+    own_side: LinkSide,
 ) -> StdResult<()> {
-    let mut sides = FAREWELLS.may_load(storage, group)?.unwrap_or_default();
-    if !sides.contains(&side) {
-        sides.push(side);
+    let mut sides = UNDELIVERED.may_load(storage, group)?.unwrap_or_default();
+    if !sides.contains(&own_side) {
+        sides.push(own_side);
     }
-    FAREWELLS.save(storage, group, &sides);
+    UNDELIVERED.save(storage, group, &sides);
     Ok(())
 }
 
 /// Removes and returns the undelivered farewells to a group.
 pub(crate) fn take_undelivered(storage: &mut dyn Storage, group: &str) -> StdResult<Vec<LinkSide>> {
-    let sides = FAREWELLS.may_load(storage, group)?.unwrap_or_default();
-    FAREWELLS.remove(storage, group);
+    let sides = UNDELIVERED.may_load(storage, group)?.unwrap_or_default();
+    UNDELIVERED.remove(storage, group);
     Ok(sides)
 }
 
@@ -50,9 +50,9 @@ pub(crate) fn unlink_msg(group: &str, sender: LinkSide) -> StdResult<SubMsg> {
 pub(crate) fn on_unlink_failed(
     deps: DepsMut,
     group: &str,
-    side: LinkSide,
+    own_side: LinkSide,
 ) -> Result<Response, ContractError> {
-    save_undelivered(deps.storage, group, side)?;
+    save_undelivered(deps.storage, group, own_side)?;
     Ok(Response::new().add_event(Event::AttentionNeeded {
         what: Attention::FarewellFailed,
         subject: About::Neighbour,

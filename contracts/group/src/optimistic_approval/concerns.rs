@@ -31,21 +31,21 @@ pub fn raise(
     text: String,
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
-    let mut notice = require_request(deps.storage, group, proposal)?;
-    check_window_open(&notice, env, group, proposal)?;
+    let mut request = require_request(deps.storage, group, proposal)?;
+    check_window_open(&request, env, group, proposal)?;
     check_concern_text(&text)?;
     let before = review_store::load_concern(deps.storage, group, proposal, seat)?;
     match before {
         Some(before) if !before.withdrawn => {
             return Err(HouseError::AlreadyRaised { seat, proposal }.into());
         }
-        _ if notice.open >= MAX_CONCERNS => {
+        _ if request.open >= MAX_CONCERNS => {
             return Err(HouseError::TooManyConcerns {
                 limit: MAX_CONCERNS,
             }
             .into());
         }
-        None => notice.raised = notice.raised.saturating_add(1),
+        None => request.raised = request.raised.saturating_add(1),
         Some(_) => {}
     }
     let concern = Concern {
@@ -55,17 +55,17 @@ pub fn raise(
         withdrawn: false,
     };
     review_store::save_concern(deps.storage, group, proposal, seat, &concern);
-    notice.open = notice.open.saturating_add(1);
+    request.open = request.open.saturating_add(1);
     let mut response = Response::new();
-    let extended = extend_window_if_enough_concerns(&deps, group, &mut notice)?;
+    let extended = extend_window_if_enough_concerns(&deps, group, &mut request)?;
     if extended {
-        let word = ExecuteMsg::HearHouse {
+        let msg = ExecuteMsg::HearHouse {
             proposal,
             says: HouseSays::Extend {},
         };
-        response = response.add_message(GroupClient::new(group).execute(&word, vec![])?);
+        response = response.add_message(GroupClient::new(group).execute(&msg, vec![])?);
     }
-    review_store::save_request(deps.storage, group, proposal, &notice);
+    review_store::save_request(deps.storage, group, proposal, &request);
     Ok(response.add_event(HouseEvent::ConcernRaised {
         group,
         proposal,
@@ -78,13 +78,13 @@ pub fn raise(
 fn extend_window_if_enough_concerns(
     deps: &DepsMut,
     group: &str,
-    notice: &mut ReviewRequest,
+    request: &mut ReviewRequest,
 ) -> Result<bool, ContractError> {
-    let named = charter_in_force(deps.storage)?.1.spec().concerns_to_extend;
+    let charter_count = charter_in_force(deps.storage)?.1.spec().concerns_to_extend;
     // If the charter asks for more concerns than there are seats, one from every seat is enough.
-    let needed = named.min(registry::totals(deps.storage)?.all.seats);
-    let by_notice = notice.mode == ReviewMode::Optimistic;
-    if !by_notice || notice.extended || notice.open < needed {
+    let needed = charter_count.min(registry::totals(deps.storage)?.all.seats);
+    let is_optimistic = request.mode == ReviewMode::Optimistic;
+    if !is_optimistic || request.extended || request.open < needed {
         return Ok(false);
     }
     let Some(reviewed) = review_store::load_agreed_reviewed(deps.storage, group)? else {
@@ -93,8 +93,8 @@ fn extend_window_if_enough_concerns(
         }
         .into());
     };
-    notice.extended = true;
-    notice.ends.at = reviewed.link.response_time.after(notice.ends.at);
+    request.extended = true;
+    request.ends.at = reviewed.link.response_time.after(request.ends.at);
     Ok(true)
 }
 
@@ -110,15 +110,15 @@ pub fn withdraw(
     (group, proposal): (&str, ProposalId),
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
-    let mut notice = require_request(deps.storage, group, proposal)?;
-    let found = review_store::load_concern(deps.storage, group, proposal, seat)?;
-    let Some(mut concern) = found.filter(|concern| !concern.withdrawn) else {
+    let mut request = require_request(deps.storage, group, proposal)?;
+    let stored = review_store::load_concern(deps.storage, group, proposal, seat)?;
+    let Some(mut concern) = stored.filter(|concern| !concern.withdrawn) else {
         return Err(HouseError::NoConcern { seat, proposal }.into());
     };
     concern.withdrawn = true;
-    notice.open = notice.open.saturating_sub(1);
+    request.open = request.open.saturating_sub(1);
     review_store::save_concern(deps.storage, group, proposal, seat, &concern);
-    review_store::save_request(deps.storage, group, proposal, &notice);
+    review_store::save_request(deps.storage, group, proposal, &request);
     Ok(Response::new().add_event(HouseEvent::ConcernWithdrawn {
         group,
         proposal,
@@ -139,12 +139,12 @@ pub(crate) fn send_answer(
         // The house has stopped reviewing this group, so its concerns no longer need an answer.
         return Ok(response);
     }
-    let word = ExecuteMsg::TakeAnswer {
+    let msg = ExecuteMsg::TakeAnswer {
         proposal,
         seat,
         text,
     };
-    Ok(response.add_message(GroupClient::new(house).execute(&word, vec![])?))
+    Ok(response.add_message(GroupClient::new(house).execute(&msg, vec![])?))
 }
 
 /// Message from a reviewed group: stores its answer to a concern.

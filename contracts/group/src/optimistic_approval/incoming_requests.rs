@@ -71,7 +71,7 @@ pub fn take_notice(
         reviewed.add_open_request(spec.proposal);
     }
     review_store::save_reviewed(deps.storage, group, &reviewed);
-    let notice = ReviewRequest {
+    let request = ReviewRequest {
         mode: spec.mode,
         title: spec.title,
         content_hash: content_hash.bytes(),
@@ -88,7 +88,7 @@ pub fn take_notice(
         veto: None,
         closed: false,
     };
-    review_store::save_request(deps.storage, group, spec.proposal, &notice);
+    review_store::save_request(deps.storage, group, spec.proposal, &request);
     Ok(with_answer(response, NoticeAnswer::Taken {}))
 }
 
@@ -109,9 +109,9 @@ pub fn drop_notice(
         }
         .into());
     }
-    if let Some(mut notice) = review_store::load_request(deps.storage, group, proposal)? {
-        notice.closed = true;
-        review_store::save_request(deps.storage, group, proposal, &notice);
+    if let Some(mut request) = review_store::load_request(deps.storage, group, proposal)? {
+        request.closed = true;
+        review_store::save_request(deps.storage, group, proposal, &request);
     }
     Ok(Response::new())
 }
@@ -145,7 +145,7 @@ fn open_ratification_mirror(
     group: &str,
     spec: &NoticeSpec,
 ) -> Result<(ProposalId, u64), ContractError> {
-    let asked = MirrorRequest {
+    let request = MirrorRequest {
         joint_group: None,
         height: Height(env.block.height),
         title: spec.title.clone(),
@@ -159,7 +159,7 @@ fn open_ratification_mirror(
         },
         before: spec.until,
     };
-    mirrors::open(storage, env, asked)
+    mirrors::open(storage, env, request)
 }
 
 fn with_answer(response: Response, answer: NoticeAnswer) -> Response {
@@ -172,8 +172,8 @@ pub(crate) fn require_request(
     group: &str,
     proposal: ProposalId,
 ) -> Result<ReviewRequest, ContractError> {
-    let found = review_store::load_request(storage, group, proposal)?;
-    found.ok_or_else(|| {
+    let request = review_store::load_request(storage, group, proposal)?;
+    request.ok_or_else(|| {
         HouseError::NoNotice {
             group: group.into(),
             proposal,
@@ -184,12 +184,12 @@ pub(crate) fn require_request(
 
 /// Fails unless the notice's window is still open.
 pub(crate) fn check_window_open(
-    notice: &ReviewRequest,
+    request: &ReviewRequest,
     env: &Env,
     group: &str,
     proposal: ProposalId,
 ) -> Result<(), HouseError> {
-    if notice.is_window_open(block_moment(env)) {
+    if request.is_window_open(block_moment(env)) {
         return Ok(());
     }
     Err(HouseError::WindowOver {

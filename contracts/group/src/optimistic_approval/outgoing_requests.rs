@@ -29,35 +29,35 @@ const HELD_INDEFINITELY: u64 = 253_402_128_000;
 /// A stage in which a house reviews a proposal.
 struct ReviewStage {
     /// The index among the proposal's reviews.
-    place: usize,
+    index: usize,
     refer: Refer,
     review: Review,
     /// When the stage began, in Unix seconds. `None` if it hasn't begun.
     begun: Option<u64>,
     /// Whether this is the current stage.
-    runs: bool,
+    is_current: bool,
 }
 
-fn review_stages(proposal: &Proposal, now: &Assessment) -> Vec<ReviewStage> {
-    let running = now.begun.len().checked_sub(1);
-    let is_referred = matches!(now.status, Status::Referred { .. });
-    let mut found: Vec<ReviewStage> = Vec::new();
-    for (index, stage) in now.terms.stages.iter().enumerate() {
+fn review_stages(proposal: &Proposal, assessment: &Assessment) -> Vec<ReviewStage> {
+    let running = assessment.begun.len().checked_sub(1);
+    let is_referred = matches!(assessment.status, Status::Referred { .. });
+    let mut reviews: Vec<ReviewStage> = Vec::new();
+    for (index, stage) in assessment.terms.stages.iter().enumerate() {
         let LaterStage::Refer(refer) = stage else {
             continue;
         };
-        let place = found.len();
-        found.push(ReviewStage {
-            place,
+        let review_index = reviews.len();
+        reviews.push(ReviewStage {
+            index: review_index,
             refer: refer.clone(),
-            review: now
+            review: assessment
                 .terms
-                .review_with_progress(refer, proposal.reviews().get(place)),
-            begun: now.begun.get(index).copied(),
-            runs: is_referred && running == Some(index),
+                .review_with_progress(refer, proposal.reviews().get(review_index)),
+            begun: assessment.begun.get(index).copied(),
+            is_current: is_referred && running == Some(index),
         });
     }
-    found
+    reviews
 }
 
 const fn not_referred_error(proposal: ProposalId, status: Status) -> HouseError {
@@ -87,30 +87,30 @@ pub fn refer(
     if proposal.is_mirror() {
         return Err(ProposalError::Mirror { proposal: id }.into());
     }
-    let now = finish_early_and_assess(deps.storage, env, info, id, &mut proposal)?;
-    if now.status == Status::Rescinded {
+    let assessment = finish_early_and_assess(deps.storage, env, info, id, &mut proposal)?;
+    if assessment.status == Status::Rescinded {
         // A house that missed the rescission would keep the notice open, and hold a slot for it, until its window ends.
-        let told = notify_rescinded(deps.storage, Response::new(), id, &proposal)?;
-        if !told.messages.is_empty() {
-            return Ok(told);
+        let notifications = notify_rescinded(deps.storage, Response::new(), id, &proposal)?;
+        if !notifications.messages.is_empty() {
+            return Ok(notifications);
         }
     }
-    let runs = review_stages(&proposal, &now)
+    let current_stage = review_stages(&proposal, &assessment)
         .into_iter()
-        .find(|stage| stage.runs);
-    let Some(stage) = runs else {
-        return Err(not_referred_error(id, now.status).into());
+        .find(|stage| stage.is_current);
+    let Some(stage) = current_stage else {
+        return Err(not_referred_error(id, assessment.status).into());
     };
     let house = stage.refer.house.as_str();
     if review_store::load_agreed_overseer(deps.storage, house)?.is_none() {
         let at = env.block.time.seconds();
         // A house on another site may have stopped the decision with a message that never arrived.
-        let (word, answer) = match stage.review.facts.held_until {
+        let (result, answer) = match stage.review.facts.held_until {
             Some(HELD_INDEFINITELY) => (HouseWord::Silent, "lapsed"),
             _ => (HouseWord::Released { at }, "released"),
         };
-        if let Some(facts) = proposal.review_mut(stage.place) {
-            facts.word = Some(word);
+        if let Some(facts) = proposal.review_mut(stage.index) {
+            facts.word = Some(result);
         }
         proposal_store::save_state(deps.storage, id, &proposal);
         return Ok(referred_response(id, house, answer));
@@ -136,14 +136,14 @@ fn finish_early_and_assess(
     id: ProposalId,
     proposal: &mut Proposal,
 ) -> Result<Assessment, ContractError> {
-    let now = assess(storage, env, proposal)?;
-    if now.status != Status::Open || now.outcome != Outcome::Passed {
-        return Ok(now);
+    let assessment = assess(storage, env, proposal)?;
+    if assessment.status != Status::Open || assessment.outcome != Outcome::Passed {
+        return Ok(assessment);
     }
-    let by_group_account = now.terms.is_group_account(&info.sender);
-    record_early_outcome(env, id, proposal, &now, by_group_account)?;
+    let by_group_account = assessment.terms.is_group_account(&info.sender);
+    record_early_outcome(env, id, proposal, &assessment, by_group_account)?;
     proposal_store::save_state(storage, id, proposal);
-    assess_with_terms(now.terms, env, proposal)
+    assess_with_terms(assessment.terms, env, proposal)
 }
 
 /// Notifies each house that accepted a notice of the proposal that it was rescinded.
@@ -164,10 +164,10 @@ pub(crate) fn notify_rescinded(
         }
         let msg = ExecuteMsg::DropNotice { proposal: id };
         let msg = GroupClient::new(house).execute(&msg, vec![])?;
-        let told = SubMsg::reply_on_error(msg, 0)
+        let notification = SubMsg::reply_on_error(msg, 0)
             .with_gas_limit(NEIGHBOUR_GAS)
             .with_payload(Awaited::DroppedNotice {}.payload());
-        response = response.add_submessage(told);
+        response = response.add_submessage(notification);
     }
     Ok(response)
 }
@@ -182,19 +182,19 @@ fn review_request_msg(
     by: &Addr,
 ) -> Result<SubMsg, ContractError> {
     let ReviewStage {
-        place,
+        index,
         refer,
         mut review,
         begun,
         ..
     } = stage;
-    let slept = review_store::load_missed_ratifications(
+    let has_missed_too_many = review_store::load_missed_ratifications(
         storage,
         &refer.house,
         &proposal.content_hash().bytes(),
     )?
-    .is_some_and(|silence| silence.count >= SILENCES);
-    review.facts.asleep = slept && review.mode == ReviewMode::Ratify;
+    .is_some_and(|missed| missed.count >= SILENCES);
+    review.facts.asleep = has_missed_too_many && review.mode == ReviewMode::Ratify;
     let now = env.block.time.seconds();
     let (mode, until) = if review.by_notice() {
         (ReviewMode::Optimistic, review.notice_window().after(now))
@@ -214,7 +214,7 @@ fn review_request_msg(
     let msg = GroupClient::new(refer.house).execute(&ExecuteMsg::TakeNotice(spec), vec![])?;
     let awaited = Awaited::Notice {
         proposal: id,
-        review: u32::try_from(place).unwrap_or(u32::MAX),
+        review: u32::try_from(index).unwrap_or(u32::MAX),
         asleep: review.facts.asleep,
         by: by.to_string(),
     };
@@ -232,15 +232,15 @@ pub(crate) fn on_request_reply(
     answer: Option<NoticeAnswer>,
 ) -> Result<Response, ContractError> {
     let mut proposal = proposal_store::load(deps.storage, id)?;
-    let place = usize::try_from(review).unwrap_or(usize::MAX);
-    let now = assess(deps.storage, env, &proposal)?;
-    let Some(stage) = review_stages(&proposal, &now).into_iter().nth(place) else {
-        return Err(not_referred_error(id, now.status).into());
+    let index = usize::try_from(review).unwrap_or(usize::MAX);
+    let assessment = assess(deps.storage, env, &proposal)?;
+    let Some(stage) = review_stages(&proposal, &assessment).into_iter().nth(index) else {
+        return Err(not_referred_error(id, assessment.status).into());
     };
     let house = stage.refer.house.as_str();
     let content_hash = proposal.content_hash().bytes();
-    let Some(facts) = proposal.review_mut(place) else {
-        return Err(not_referred_error(id, now.status).into());
+    let Some(facts) = proposal.review_mut(index) else {
+        return Err(not_referred_error(id, assessment.status).into());
     };
     match answer {
         Some(taken @ (NoticeAnswer::Taken {} | NoticeAnswer::Held {})) => {
@@ -282,12 +282,12 @@ pub(crate) fn on_request_reply(
             )? {
                 return Ok(unanswered);
             }
-            let by_notice = asleep || stage.refer.mode == ReviewMode::Optimistic;
+            let is_optimistic = asleep || stage.refer.mode == ReviewMode::Optimistic;
             facts.asleep = asleep;
-            if by_notice && facts.unanswered.is_none() {
+            if is_optimistic && facts.unanswered.is_none() {
                 facts.unanswered = Some(block_moment(env));
             }
-            if !by_notice {
+            if !is_optimistic {
                 let now = env.block.time.seconds();
                 let what = (id, content_hash.as_slice());
                 count_missed_ratification(deps.storage, &stage.refer, what, now, now)?;
@@ -338,12 +338,12 @@ fn count_missed_ratification(
         Some(before) => before.count.saturating_add(1),
         None => 1,
     };
-    let silence = MissedRatifications {
+    let missed = MissedRatifications {
         count,
         last_at: now,
         last: id,
     };
-    review_store::save_missed_ratifications(storage, house, content_hash, silence);
+    review_store::save_missed_ratifications(storage, house, content_hash, missed);
     Ok(())
 }
 
@@ -368,13 +368,16 @@ pub fn hear_house(
         .into());
     };
     let mut proposal = proposal_store::load(deps.storage, id)?;
-    let now = assess(deps.storage, env, &proposal)?;
-    let of_house = |stage: &ReviewStage| stage.refer.house == house;
-    let Some(stage) = review_stages(&proposal, &now).into_iter().find(of_house) else {
-        return Err(not_referred_error(id, now.status).into());
+    let assessment = assess(deps.storage, env, &proposal)?;
+    let is_senders_stage = |stage: &ReviewStage| stage.refer.house == house;
+    let Some(stage) = review_stages(&proposal, &assessment)
+        .into_iter()
+        .find(is_senders_stage)
+    else {
+        return Err(not_referred_error(id, assessment.status).into());
     };
     if let HouseSays::Ratification(signal) = says {
-        if now.status == Status::Rescinded && signal == Signal::NotCast {
+        if assessment.status == Status::Rescinded && signal == Signal::NotCast {
             // Nobody votes on a rescinded decision, so this doesn't count as silence.
             return Ok(with_verdict(Response::new(), Verdict::Superseded));
         }
@@ -383,24 +386,24 @@ pub fn hear_house(
     if !accepts_response(&stage, env, says) {
         return match says {
             HouseSays::Release {} => Ok(Response::new()),
-            _ => Err(not_referred_error(id, now.status).into()),
+            _ => Err(not_referred_error(id, assessment.status).into()),
         };
     }
     let at = env.block.time.seconds();
-    let Some(facts) = proposal.review_mut(stage.place) else {
-        return Err(not_referred_error(id, now.status).into());
+    let Some(facts) = proposal.review_mut(stage.index) else {
+        return Err(not_referred_error(id, assessment.status).into());
     };
     match says {
         HouseSays::Extend {} if facts.extension.is_zero() => facts.extension = link.response_time,
         HouseSays::Hold { until } => {
             // The agreed response time is enough for a veto, so cap the hold at that.
             let decided = until.min(link.response_time.after(at));
-            let until = now.terms.relay_buffer.after(decided);
+            let until = assessment.terms.relay_buffer.after(decided);
             facts.held_until = facts.held_until.max(Some(until));
         }
         HouseSays::Release {} => facts.held_until = facts.held_until.map(|until| until.min(at)),
         HouseSays::Veto { .. } => {
-            proposal.record_review_result(stage.place, HouseWord::Vetoed, Height(env.block.height));
+            proposal.record_review_result(stage.index, HouseWord::Vetoed, Height(env.block.height));
         }
         HouseSays::Extend {} | HouseSays::Ratification(_) => {}
     }
@@ -412,14 +415,15 @@ pub fn hear_house(
 /// if a hold keeps the stage open for longer.
 fn accepts_response(stage: &ReviewStage, env: &Env, says: HouseSays) -> bool {
     let now = block_moment(env);
-    let by_notice = stage.runs && stage.review.by_notice() && stage.review.facts.asked.is_some();
-    let window_runs = stage
+    let is_optimistic =
+        stage.is_current && stage.review.by_notice() && stage.review.facts.asked.is_some();
+    let is_window_open = stage
         .review
         .window_end()
         .is_some_and(|end| now.at < end.at || now.height < end.height);
-    by_notice
+    is_optimistic
         && match says {
-            HouseSays::Extend {} | HouseSays::Hold { .. } => window_runs,
+            HouseSays::Extend {} | HouseSays::Hold { .. } => is_window_open,
             HouseSays::Release {} | HouseSays::Veto { .. } | HouseSays::Ratification(_) => true,
         }
 }
@@ -440,22 +444,22 @@ fn apply_ratification_vote(
         return Ok(with_verdict(Response::new(), Verdict::Moot));
     };
     let now = env.block.time.seconds();
-    let word = match signal {
+    let result = match signal {
         Signal::Yes => HouseWord::Yes { at: now },
         Signal::NotCast => HouseWord::Silent,
         Signal::No | Signal::Abstain => HouseWord::No,
     };
     let content_hash = proposal.content_hash().bytes();
-    if word == HouseWord::Silent {
+    if result == HouseWord::Silent {
         let what = (id, content_hash.as_slice());
         count_missed_ratification(deps.storage, &stage.refer, what, asked.at, now)?;
     } else {
         review_store::clear_missed_ratifications(deps.storage, house, &content_hash);
     }
-    if !stage.runs {
+    if !stage.is_current {
         return Ok(with_verdict(Response::new(), Verdict::Superseded));
     }
-    proposal.record_review_result(stage.place, word, Height(env.block.height));
+    proposal.record_review_result(stage.index, result, Height(env.block.height));
     proposal_store::save_state(deps.storage, id, &proposal);
     Ok(with_verdict(
         house_spoke_response(id, house, signal.as_str()),

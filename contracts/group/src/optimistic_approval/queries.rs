@@ -8,8 +8,8 @@ use crate::optimistic_approval::review_store::{OverseerLink, ReviewRequest};
 use crate::proposals::status::block_moment;
 
 pub(crate) fn houses(deps: Deps) -> StdResult<Vec<HouseView>> {
-    let found = review_store::all_overseers(deps.storage)?;
-    Ok(found.into_iter().map(review_link_view).collect())
+    let links = review_store::all_overseers(deps.storage)?;
+    Ok(links.into_iter().map(review_link_view).collect())
 }
 
 pub(crate) fn reviewed(
@@ -17,8 +17,8 @@ pub(crate) fn reviewed(
     start_after: Option<&str>,
     limit: Option<u32>,
 ) -> StdResult<Vec<HouseView>> {
-    let found = review_store::list_reviewed(deps.storage, start_after, limit)?;
-    let links = found.into_iter().map(|(group, one)| (group, one.link));
+    let page = review_store::list_reviewed(deps.storage, start_after, limit)?;
+    let links = page.into_iter().map(|(group, record)| (group, record.link));
     Ok(links.map(review_link_view).collect())
 }
 
@@ -40,8 +40,8 @@ pub(crate) fn notice(
     group: &str,
     proposal: ProposalId,
 ) -> StdResult<Option<NoticeView>> {
-    let found = review_store::load_request(deps.storage, group, proposal)?;
-    Ok(found.map(|notice| notice_view(env, group, proposal, notice)))
+    let stored = review_store::load_request(deps.storage, group, proposal)?;
+    Ok(stored.map(|request| notice_view(env, group, proposal, request)))
 }
 
 pub(crate) fn notices(
@@ -51,28 +51,28 @@ pub(crate) fn notices(
     start_after: Option<ProposalId>,
     limit: Option<u32>,
 ) -> StdResult<Vec<NoticeView>> {
-    let found = review_store::list_requests(deps.storage, group, start_after, limit)?;
-    let view = |(proposal, notice)| notice_view(env, group, proposal, notice);
-    Ok(found.into_iter().map(view).collect())
+    let page = review_store::list_requests(deps.storage, group, start_after, limit)?;
+    let view = |(proposal, request)| notice_view(env, group, proposal, request);
+    Ok(page.into_iter().map(view).collect())
 }
 
-fn notice_view(env: &Env, group: &str, proposal: ProposalId, notice: ReviewRequest) -> NoticeView {
-    let runs = notice.is_window_open(block_moment(env));
+fn notice_view(env: &Env, group: &str, proposal: ProposalId, request: ReviewRequest) -> NoticeView {
+    let runs = request.is_window_open(block_moment(env));
     NoticeView {
         group: group.into(),
         proposal,
-        version: notice.version,
-        title: notice.title,
-        content_hash: notice.content_hash.into(),
-        mode: notice.mode,
-        taken: notice.taken,
-        ends: notice.ends,
+        version: request.version,
+        title: request.title,
+        content_hash: request.content_hash.into(),
+        mode: request.mode,
+        taken: request.taken,
+        ends: request.ends,
         runs,
-        extended: notice.extended,
-        concerns: notice.open,
-        mirror: notice.mirror,
-        veto: notice.veto,
-        closed: notice.closed,
+        extended: request.extended,
+        concerns: request.open,
+        mirror: request.mirror,
+        veto: request.veto,
+        closed: request.closed,
     }
 }
 
@@ -82,7 +82,7 @@ pub(crate) fn concerns(
     start_after: Option<SeatId>,
     limit: Option<u32>,
 ) -> StdResult<Vec<ConcernView>> {
-    let found = review_store::list_concerns(deps.storage, group, proposal, start_after, limit)?;
+    let page = review_store::list_concerns(deps.storage, group, proposal, start_after, limit)?;
     let view = |(seat, concern): (SeatId, review_store::Concern)| ConcernView {
         seat,
         text: concern.text,
@@ -90,5 +90,5 @@ pub(crate) fn concerns(
         answer: concern.answer,
         withdrawn: concern.withdrawn,
     };
-    Ok(found.into_iter().map(view).collect())
+    Ok(page.into_iter().map(view).collect())
 }

@@ -11,12 +11,12 @@ use crate::storage::{bound_after, page_size};
 use crate::table::Table;
 use crate::wallet::compact;
 
-const HOUSES: Table<&str, OverseerLink> = Table::new("H");
+const OVERSEERS: Table<&str, OverseerLink> = Table::new("H");
 const REVIEWED: Table<&str, ReviewedGroup> = Table::new("J");
-const NOTICES: Table<(&[u8], u64), ReviewRequest> = Table::new("N");
+const REQUESTS: Table<(&[u8], u64), ReviewRequest> = Table::new("N");
 const CONCERNS: Table<(&[u8], u64, u32), Concern> = Table::new("O");
-const MISSED: Table<(u64, u32), Height> = Table::new("K");
-const SILENCES: Table<(&[u8], &[u8]), MissedRatifications> = Table::new("Z");
+const MISSED_REQUESTS: Table<(u64, u32), Height> = Table::new("K");
+const MISSED_RATIFICATIONS: Table<(&[u8], &[u8]), MissedRatifications> = Table::new("Z");
 
 /// A link between a house and a group that it reviews, or an offer of such a link.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug)]
@@ -93,7 +93,7 @@ pub struct MissedRatifications {
 }
 
 pub(crate) fn load_overseer(storage: &dyn Storage, group: &str) -> StdResult<Option<OverseerLink>> {
-    HOUSES.may_load(storage, group)
+    OVERSEERS.may_load(storage, group)
 }
 
 /// Loads the link with a house, ignoring offers.
@@ -105,16 +105,16 @@ pub(crate) fn load_agreed_overseer(
 }
 
 pub(crate) fn save_overseer(storage: &mut dyn Storage, group: &str, link: OverseerLink) {
-    HOUSES.save(storage, group, &link);
+    OVERSEERS.save(storage, group, &link);
 }
 
 pub(crate) fn remove_overseer(storage: &mut dyn Storage, group: &str) {
-    HOUSES.remove(storage, group);
+    OVERSEERS.remove(storage, group);
 }
 
 /// Returns all houses and offers. Their number is bounded.
 pub(crate) fn all_overseers(storage: &dyn Storage) -> StdResult<Vec<(String, OverseerLink)>> {
-    HOUSES
+    OVERSEERS
         .range(storage, None, None, Order::Ascending)
         .collect()
 }
@@ -182,7 +182,8 @@ impl ReviewedGroup {
     ) -> StdResult<()> {
         let mut open = Vec::with_capacity(self.open.len());
         for id in &self.open {
-            if load_request(storage, group, *id)?.is_some_and(|notice| notice.is_window_open(now)) {
+            if load_request(storage, group, *id)?.is_some_and(|request| request.is_window_open(now))
+            {
                 open.push(*id);
             }
         }
@@ -199,8 +200,8 @@ impl ReviewedGroup {
     /// Returns the time until which vetoed content is refused, in Unix seconds.
     pub(crate) fn vetoed_until(&self, content_hash: &[u8; 32]) -> Option<u64> {
         let mut barred = self.barred.iter();
-        let found = barred.find(|(hash, _)| hash == content_hash);
-        found.map(|(_, until)| *until)
+        let entry = barred.find(|(hash, _)| hash == content_hash);
+        entry.map(|(_, until)| *until)
     }
 
     pub(crate) fn add_open_request(&mut self, id: ProposalId) {
@@ -221,16 +222,16 @@ pub(crate) fn load_request(
     group: &str,
     proposal: ProposalId,
 ) -> StdResult<Option<ReviewRequest>> {
-    NOTICES.may_load(storage, (&compact(group), proposal.0))
+    REQUESTS.may_load(storage, (&compact(group), proposal.0))
 }
 
 pub(crate) fn save_request(
     storage: &mut dyn Storage,
     group: &str,
     proposal: ProposalId,
-    notice: &ReviewRequest,
+    request: &ReviewRequest,
 ) {
-    NOTICES.save(storage, (&compact(group), proposal.0), notice);
+    REQUESTS.save(storage, (&compact(group), proposal.0), request);
 }
 
 pub(crate) fn list_requests(
@@ -240,7 +241,7 @@ pub(crate) fn list_requests(
     limit: Option<u32>,
 ) -> StdResult<Vec<(ProposalId, ReviewRequest)>> {
     let group = compact(group);
-    NOTICES
+    REQUESTS
         .range_with_key_prefix(storage, &group, bound_after(start_after))
         .take(page_size(limit))
         .collect()
@@ -287,9 +288,9 @@ pub(crate) fn record_missed_request(
     height: Height,
 ) -> StdResult<bool> {
     let key = (proposal.0, review);
-    let first = MISSED.may_load(storage, key)?;
+    let first = MISSED_REQUESTS.may_load(storage, key)?;
     if first.is_none() {
-        MISSED.save(storage, key, &height);
+        MISSED_REQUESTS.save(storage, key, &height);
     }
     Ok(first.is_some_and(|first| first < height))
 }
@@ -299,16 +300,16 @@ pub(crate) fn load_missed_ratifications(
     house: &str,
     content_hash: &[u8],
 ) -> StdResult<Option<MissedRatifications>> {
-    SILENCES.may_load(storage, (&compact(house), content_hash))
+    MISSED_RATIFICATIONS.may_load(storage, (&compact(house), content_hash))
 }
 
 pub(crate) fn save_missed_ratifications(
     storage: &mut dyn Storage,
     house: &str,
     content_hash: &[u8],
-    silence: MissedRatifications,
+    missed: MissedRatifications,
 ) {
-    SILENCES.save(storage, (&compact(house), content_hash), &silence);
+    MISSED_RATIFICATIONS.save(storage, (&compact(house), content_hash), &missed);
 }
 
 pub(crate) fn clear_missed_ratifications(
@@ -316,5 +317,5 @@ pub(crate) fn clear_missed_ratifications(
     house: &str,
     content_hash: &[u8],
 ) {
-    SILENCES.remove(storage, (&compact(house), content_hash));
+    MISSED_RATIFICATIONS.remove(storage, (&compact(house), content_hash));
 }

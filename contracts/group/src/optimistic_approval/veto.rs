@@ -49,16 +49,16 @@ pub(crate) fn hold_if_veto(
         return Ok(Response::new());
     };
     check_reviews_group(deps.storage, group)?;
-    let mut notice = require_request(deps.storage, group, *proposal)?;
-    if notice.mode != ReviewMode::Optimistic {
+    let mut request = require_request(deps.storage, group, *proposal)?;
+    if request.mode != ReviewMode::Optimistic {
         return Err(HouseError::Ratified {
             group: group.clone(),
             proposal: *proposal,
         }
         .into());
     }
-    check_window_open(&notice, env, group, *proposal)?;
-    if let Some(other) = notice.veto
+    check_window_open(&request, env, group, *proposal)?;
+    if let Some(other) = request.veto
         && is_unfinished(deps.storage, env, other)?
     {
         return Err(HouseError::VetoOpen {
@@ -67,8 +67,8 @@ pub(crate) fn hold_if_veto(
         }
         .into());
     }
-    notice.veto = Some(id);
-    review_store::save_request(deps.storage, group, *proposal, &notice);
+    request.veto = Some(id);
+    review_store::save_request(deps.storage, group, *proposal, &request);
     let (charter, ..) =
         charter_with_current_accounts_and_sunset(deps.storage, veto.charter_version())?;
     let whole_time = charter
@@ -101,8 +101,8 @@ fn send_to_reviewed_group(
     proposal: ProposalId,
     says: HouseSays,
 ) -> Result<Response, ContractError> {
-    let word = ExecuteMsg::HearHouse { proposal, says };
-    Ok(response.add_message(GroupClient::new(group).execute(&word, vec![])?))
+    let msg = ExecuteMsg::HearHouse { proposal, says };
+    Ok(response.add_message(GroupClient::new(group).execute(&msg, vec![])?))
 }
 
 /// Action: stops the decision. The same content is then refused for the length of one review window.
@@ -120,20 +120,20 @@ pub(crate) fn execute_veto(
         }
         .into());
     };
-    let mut notice = require_request(deps.storage, group, proposal)?;
-    let window = notice.ends.at.saturating_sub(notice.taken.at);
+    let mut request = require_request(deps.storage, group, proposal)?;
+    let window = request.ends.at.saturating_sub(request.taken.at);
     let until = env.block.time.seconds().saturating_add(window);
-    reviewed.bar_vetoed_content(notice.content_hash, until);
-    notice.closed = true;
-    review_store::save_request(deps.storage, group, proposal, &notice);
+    reviewed.bar_vetoed_content(request.content_hash, until);
+    request.closed = true;
+    review_store::save_request(deps.storage, group, proposal, &request);
     review_store::save_reviewed(deps.storage, group, &reviewed);
-    let told = HouseEvent::VetoDelivered {
+    let event = HouseEvent::VetoDelivered {
         group,
         proposal,
         ground: ground.as_str(),
     };
     send_to_reviewed_group(
-        response.add_event(told),
+        response.add_event(event),
         group,
         proposal,
         HouseSays::Veto { ground },
@@ -160,23 +160,23 @@ pub fn report_failed_veto(
     else {
         return Err(HouseError::NoVeto { proposal: id }.into());
     };
-    let notice = require_request(deps.storage, group, *proposal)?;
+    let request = require_request(deps.storage, group, *proposal)?;
     let status = assess(deps.storage, env, &veto)?.status;
-    if notice.closed || !status.is_final() {
+    if request.closed || !status.is_final() {
         return Err(HouseError::NotFailed {
             proposal: id,
             status: status.as_str(),
         }
         .into());
     }
-    if notice.veto != Some(id) {
+    if request.veto != Some(id) {
         return Ok(Response::new());
     }
-    let told = ReviewRequest {
+    let without_veto = ReviewRequest {
         veto: None,
-        ..notice
+        ..request
     };
-    review_store::save_request(deps.storage, group, *proposal, &told);
+    review_store::save_request(deps.storage, group, *proposal, &without_veto);
     let event = HouseEvent::VetoFailed {
         group,
         proposal: *proposal,

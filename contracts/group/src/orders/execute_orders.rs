@@ -84,7 +84,7 @@ fn execute_batch_from_index(
         let (seat, expires, number) = (order.seat, order.expires, order.number);
         let is_tried_once = order.act.is_tried_once();
         let must_wait = !response.messages.is_empty();
-        let tried = match validate_and_verify(deps.as_ref(), env, &group.name, &order) {
+        let result = match validate_and_verify(deps.as_ref(), env, &group.name, &order) {
             Ok((signers, _)) if matches!(order.act.base(), Some(ExecuteMsg::BallotBox { .. })) => {
                 to_ballot_box_request(order)
                     .and_then(|request| {
@@ -100,14 +100,14 @@ fn execute_batch_from_index(
                     })
                     .map(|()| InlineResult::Done(Vec::new()))
             }
-            Ok(_) if must_wait => Ok(InlineResult::Sends(order)),
+            Ok(_) if must_wait => Ok(InlineResult::NeedsSubmessage(order)),
             Ok(checked) => {
-                let tried = try_inline(&mut deps, env, checked, order, dispatch);
-                if is_tried_once && tried.is_err() {
-                    let once = (seat, expires, number);
-                    response = cancel_if_unused(deps.storage, env, response, once)?;
+                let result = try_inline(&mut deps, env, checked, order, dispatch);
+                if is_tried_once && result.is_err() {
+                    let order_id = (seat, expires, number);
+                    response = cancel_if_unused(deps.storage, env, response, order_id)?;
                 }
-                tried
+                result
             }
             Err(_) if must_wait => {
                 let retry = GroupMsg::RetryOrder { index, order };
@@ -116,9 +116,9 @@ fn execute_batch_from_index(
             }
             Err(error) => Err(error),
         };
-        response = match tried {
+        response = match result {
             Ok(InlineResult::Done(events)) => response.add_events(events),
-            Ok(InlineResult::Sends(order)) => {
+            Ok(InlineResult::NeedsSubmessage(order)) => {
                 let payload = reply_payload_for(index, &order).payload();
                 let msg = self_call_msg(env, &GroupMsg::PerformOrder { order });
                 response.add_submessage(SubMsg::reply_on_error(msg, 0).with_payload(payload))
@@ -187,7 +187,7 @@ enum InlineResult {
     /// The order was executed and produced these events.
     Done(Vec<cosmwasm_std::Event>),
     /// The order has not been executed, because it must run in a submessage.
-    Sends(Order),
+    NeedsSubmessage(Order),
 }
 
 /// Executes a verified order inline, and rolls it back if it fails or sends messages. The tuple holds its signers and
@@ -205,8 +205,8 @@ fn try_inline(
         api: deps.api,
         querier: deps.querier,
     };
-    let once = (order.seat, order.expires, order.number);
-    let done = run_action(undoable, env, signers, once, *order.act, dispatch);
+    let order_id = (order.seat, order.expires, order.number);
+    let done = run_action(undoable, env, signers, order_id, *order.act, dispatch);
     if let Ok(response) = &done
         && response.messages.is_empty()
     {
@@ -216,7 +216,7 @@ fn try_inline(
     done?;
     // Running the action consumed it, so parse it again.
     *order.act = from_json(act_json.as_bytes()).map_err(StdError::from)?;
-    Ok(InlineResult::Sends(order))
+    Ok(InlineResult::NeedsSubmessage(order))
 }
 
 /// Message from the contract itself: executes an order whose signatures are verified. Everything else is checked again,
@@ -232,8 +232,8 @@ pub fn perform_order(
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
     let (signers, _) = validate_order(deps.as_ref(), env, &order)?;
-    let once = (order.seat, order.expires, order.number);
-    run_action(deps, env, signers, once, *order.act, dispatch)
+    let order_id = (order.seat, order.expires, order.number);
+    run_action(deps, env, signers, order_id, *order.act, dispatch)
 }
 
 /// Runs an order's action, and marks the order as used under its seat, expiry and number.
@@ -241,12 +241,12 @@ fn run_action(
     deps: DepsMut,
     env: &Env,
     signers: Signers,
-    once: (SeatId, u64, u64),
+    order_id: (SeatId, u64, u64),
     act: GroupMsg,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
-    let (seat, _, number) = once;
-    replay::mark_used(deps.storage, env.block.time.seconds(), once)?;
+    let (seat, _, number) = order_id;
+    replay::mark_used(deps.storage, env.block.time.seconds(), order_id)?;
     // The submitter controls the order of the signatures, so a wallet that signs its own removal counts as the sender
     // wherever its signature appears.
     let sender = match act.base() {
@@ -352,13 +352,13 @@ fn checked_subject_title(
         Subject::None => return Ok(String::new()),
         Subject::New(title) => return Ok(title.into()),
         Subject::Proposal(id) => {
-            let found = proposal_store::load_record(deps.storage, id)?;
-            let hash = found.content_hash().bytes();
-            (id, found.title().into(), hash, found.version())
+            let record = proposal_store::load_record(deps.storage, id)?;
+            let hash = record.content_hash().bytes();
+            (id, record.title().into(), hash, record.version())
         }
         Subject::Notice(group, id) => {
-            let found = incoming_requests::require_request(deps.storage, group, id)?;
-            (id, found.title, found.content_hash, found.version)
+            let record = incoming_requests::require_request(deps.storage, group, id)?;
+            (id, record.title, record.content_hash, record.version)
         }
         Subject::Above(group, id) => {
             let group = require_parent(deps, group)?;

@@ -11,7 +11,7 @@ use crate::msg::SeatId;
 pub(crate) type OrderId = (SeatId, u64, u64);
 
 /// Keyed by seat, expiry and number, so that a seat's expired orders sort first. Includes cancelled orders.
-const CARRIED: Map<(u32, u64, u64), ()> = Map::new("z");
+const USED: Map<(u32, u64, u64), ()> = Map::new("z");
 /// The subset of orders that were cancelled. It is read only to choose the error.
 const CANCELLED: Map<(u32, u64, u64), ()> = Map::new("r");
 
@@ -32,7 +32,7 @@ pub(crate) fn check_unused_and_unexpired(
         Err(OrderError::Expired { expires, now })
     } else if expires > latest {
         Err(OrderError::TooLong { latest, expires })
-    } else if !CARRIED.has(storage, key) {
+    } else if !USED.has(storage, key) {
         Ok(())
     } else if CANCELLED.has(storage, key) {
         Err(OrderError::Cancelled { seat, number })
@@ -43,7 +43,7 @@ pub(crate) fn check_unused_and_unexpired(
 
 /// Marks an order as used, and removes some of the seat's expired orders.
 pub(crate) fn mark_used(storage: &mut dyn Storage, now: u64, order: OrderId) -> StdResult<()> {
-    prune_and_insert(&CARRIED, storage, now, order)
+    prune_and_insert(&USED, storage, now, order)
 }
 
 /// Marks an order as used until the ballot box answers. [`prune_after_box_accepts`] or [`mark_unused`] must follow.
@@ -51,7 +51,7 @@ pub(crate) fn mark_used_until_box_answers(
     storage: &mut dyn Storage,
     (seat, expires, number): OrderId,
 ) -> StdResult<()> {
-    CARRIED.save(storage, (seat.0, expires, number), &())
+    USED.save(storage, (seat.0, expires, number), &())
 }
 
 /// Keeps a seat's reserved order, and removes some of its expired orders.
@@ -60,17 +60,17 @@ pub(crate) fn prune_after_box_accepts(
     now: u64,
     seat: SeatId,
 ) -> StdResult<()> {
-    prune_expired(&CARRIED, storage, now, seat)
+    prune_expired(&USED, storage, now, seat)
 }
 
 /// Lets an order that the ballot box refused be submitted again.
 pub(crate) fn mark_unused(storage: &mut dyn Storage, (seat, expires, number): OrderId) {
-    CARRIED.remove(storage, (seat.0, expires, number));
+    USED.remove(storage, (seat.0, expires, number));
 }
 
 /// Marks an order as cancelled, so that it can never be executed.
 pub(crate) fn mark_cancelled(storage: &mut dyn Storage, now: u64, order: OrderId) -> StdResult<()> {
-    prune_and_insert(&CARRIED, storage, now, order)?;
+    prune_and_insert(&USED, storage, now, order)?;
     prune_and_insert(&CANCELLED, storage, now, order)
 }
 

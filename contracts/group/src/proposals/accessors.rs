@@ -92,7 +92,8 @@ impl Proposal {
     /// Whether the notice period is still running at `now`, in Unix seconds.
     #[must_use]
     pub fn is_in_notice(&self, now: u64) -> bool {
-        self.formalities().is_some_and(|found| now < found.opens_at)
+        self.formalities()
+            .is_some_and(|formalities| now < formalities.opens_at)
     }
 
     /// Whether voters may change their ballots.
@@ -114,18 +115,18 @@ impl Proposal {
     }
 
     /// Returns a review's progress for updating, and creates the entry if needed.
-    pub(crate) fn review_mut(&mut self, place: usize) -> Option<&mut ReviewFacts> {
+    pub(crate) fn review_mut(&mut self, index: usize) -> Option<&mut ReviewFacts> {
         let reviews = &mut self.progress.reviews;
-        if reviews.len() <= place {
-            reviews.resize(place.saturating_add(1), ReviewFacts::default());
+        if reviews.len() <= index {
+            reviews.resize(index.saturating_add(1), ReviewFacts::default());
         }
-        reviews.get_mut(place)
+        reviews.get_mut(index)
     }
 
     /// Records a house's final answer in a review.
-    pub(crate) fn record_review_result(&mut self, place: usize, word: HouseWord, height: Height) {
-        if let Some(facts) = self.review_mut(place) {
-            facts.word = Some(word);
+    pub(crate) fn record_review_result(&mut self, index: usize, result: HouseWord, height: Height) {
+        if let Some(facts) = self.review_mut(index) {
+            facts.word = Some(result);
         }
         self.progress.height = Some(height);
     }

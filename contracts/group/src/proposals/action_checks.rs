@@ -11,11 +11,11 @@ use crate::wallet::Holder;
 
 /// Validates a holder and normalises its wallets. A group can't hold a seat in itself.
 pub(crate) fn validate_holder(
-    place: ValidationContext<'_>,
+    context: ValidationContext<'_>,
     holder: &Holder,
 ) -> Result<Holder, ContractError> {
-    let holder = holder.clone().checked(place.api)?;
-    match holder.keys().contains(&place.own) {
+    let holder = holder.clone().checked(context.api)?;
+    match holder.keys().contains(&context.own_address) {
         true => Err(LinkError::Itself.into()),
         false => Ok(holder),
     }

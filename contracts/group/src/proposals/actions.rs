@@ -37,24 +37,24 @@ pub(crate) fn preflight_warnings(
     parties: &[SeatId],
     actions: &[Action],
 ) -> Result<Vec<Warning>, ContractError> {
-    let outlook = Preflight {
+    let preflight = Preflight {
         deps,
         env,
         parties,
         actions,
     };
     let mut warnings = Vec::new();
-    for obstacle in find_obstacles(&outlook) {
+    for obstacle in find_obstacles(&preflight) {
         match obstacle {
-            (_, Obstacle::Never(error)) => return Err(error),
-            (action, Obstacle::Today(what, error)) => warnings.push(Warning {
+            (_, Obstacle::Permanent(error)) => return Err(error),
+            (action, Obstacle::Temporary(what, error)) => warnings.push(Warning {
                 action: u32::try_from(action).unwrap_or(u32::MAX),
                 what,
                 reason: error.to_string(),
             }),
         }
     }
-    outlook.warn_of_removed_seats_money(&mut warnings)?;
+    preflight.warn_of_removed_seats_money(&mut warnings)?;
     Ok(warnings)
 }
 
@@ -65,106 +65,107 @@ pub(crate) fn describe_first_obstacle(
     parties: &[SeatId],
     actions: &[Action],
 ) -> Option<String> {
-    let outlook = Preflight {
+    let preflight = Preflight {
         deps,
         env,
         parties,
         actions,
     };
-    let mut found = find_obstacles(&outlook);
-    found.sort_by_key(|(action, _)| *action);
-    let first = found.into_iter().next();
-    first.map(|(_, Obstacle::Never(error) | Obstacle::Today(_, error))| error.to_string())
+    let mut obstacles = find_obstacles(&preflight);
+    obstacles.sort_by_key(|(action, _)| *action);
+    let first = obstacles.into_iter().next();
+    first.map(|(_, Obstacle::Permanent(error) | Obstacle::Temporary(_, error))| error.to_string())
 }
 
-fn find_obstacles(outlook: &Preflight<'_>) -> Vec<(usize, Obstacle)> {
-    let mut found = Vec::new();
-    for (place, action) in outlook.actions.iter().enumerate() {
-        if let Err(obstacle) = preflight_action(outlook, place, action) {
-            found.push((place, obstacle));
+fn find_obstacles(preflight: &Preflight<'_>) -> Vec<(usize, Obstacle)> {
+    let mut obstacles = Vec::new();
+    for (index, action) in preflight.actions.iter().enumerate() {
+        if let Err(obstacle) = preflight_action(preflight, index, action) {
+            obstacles.push((index, obstacle));
         }
     }
-    if let Err(obstacle) = outlook.check_common_fund_covers_all() {
-        found.push(obstacle);
+    if let Err(obstacle) = preflight.check_common_fund_covers_all() {
+        obstacles.push(obstacle);
     }
-    found
+    obstacles
 }
 
 /// Checks one action against the current state.
-fn preflight_action(outlook: &Preflight<'_>, place: usize, action: &Action) -> PreflightResult {
+fn preflight_action(preflight: &Preflight<'_>, index: usize, action: &Action) -> PreflightResult {
     match action {
         Action::Spend { amount, cycle, .. } => {
-            outlook.check_cycle_pool_covers(place, amount, *cycle)
+            preflight.check_cycle_pool_covers(index, amount, *cycle)
         }
         Action::Contribute {
             group,
             amount,
             cycle,
         } => {
-            if !Action::funds_new_subgroup(outlook.actions) {
-                outlook.check_budget_goes_to_subgroup(group, amount)?;
-                outlook.check_group_is_trusted(group)?;
+            if !Action::funds_new_subgroup(preflight.actions) {
+                preflight.check_budget_goes_to_subgroup(group, amount)?;
+                preflight.check_group_is_trusted(group)?;
             }
-            outlook.check_cycle_pool_covers(place, amount, *cycle)
+            preflight.check_cycle_pool_covers(index, amount, *cycle)
         }
         Action::Stake { group, .. }
         | Action::Pledge { group, .. }
         | Action::TakeStake { group, .. }
         | Action::WithdrawUpstream { group, .. }
-        | Action::ProposeUpstream { group, .. } => outlook.check_linked_to_parent(group),
-        Action::AdmitSeat { seat } => outlook.check_admission(place, seat),
-        Action::RemoveSeat { seat } => outlook
-            .load_seat_unless_new_or_ended(place, *seat)
+        | Action::ProposeUpstream { group, .. } => preflight.check_linked_to_parent(group),
+        Action::AdmitSeat { seat } => preflight.check_admission(index, seat),
+        Action::RemoveSeat { seat } => preflight
+            .load_seat_unless_new_or_ended(index, *seat)
             .map(|_| ()),
-        Action::ChangeSeat { .. } => outlook.check_seat_change(place, action),
+        Action::ChangeSeat { .. } => preflight.check_seat_change(index, action),
         Action::RecoverSeat { seat, wallet } => {
-            outlook.check_recovery_wallet(*seat, wallet).map(drop)
+            preflight.check_recovery_wallet(*seat, wallet).map(drop)
         }
         Action::SettleRecovery { seat, wallet } => {
-            outlook.check_recovery_settlement(*seat, wallet.as_ref())
+            preflight.check_recovery_settlement(*seat, wallet.as_ref())
         }
         Action::Appoint {
             seat,
             role,
             apprentice,
-        } => outlook.check_appointment(place, *seat, role.as_deref(), *apprentice),
+        } => preflight.check_appointment(index, *seat, role.as_deref(), *apprentice),
         Action::Release { seat, role } => {
-            outlook.check_seat_can_hold_role(place, *seat, role.as_deref())
+            preflight.check_seat_can_hold_role(index, *seat, role.as_deref())
         }
-        Action::Join { group, lead_time } => outlook.check_can_join(place, group, *lead_time),
+        Action::Join { group, lead_time } => preflight.check_can_join(index, group, *lead_time),
         Action::AppointHouse { group, .. } | Action::BecomeHouse { group, .. } => {
-            outlook.check_new_review_link(place, group, action)
+            preflight.check_new_review_link(index, group, action)
         }
         Action::AmendCharter { version, charter } => {
-            outlook.check_charter_amendment(place, *version, charter)
+            preflight.check_charter_amendment(index, *version, charter)
         }
         Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {
-            check_action(outlook.deps, outlook.env, outlook.actions, action).map_err(permanent)?;
-            let replacement = as_replacement(outlook.deps.storage, action).map_err(permanent)?;
+            check_action(preflight.deps, preflight.env, preflight.actions, action)
+                .map_err(permanent)?;
+            let replacement = as_replacement(preflight.deps.storage, action).map_err(permanent)?;
             replacement.map_or(Ok(()), |replacement| {
-                preflight_action(outlook, place, &replacement)
+                preflight_action(preflight, index, &replacement)
             })
         }
         Action::OpenCycle { denom, ends_at } => {
-            outlook.check_cycle_can_open(place, denom, *ends_at)
+            preflight.check_cycle_can_open(index, denom, *ends_at)
         }
-        Action::AcceptStake(stake) => outlook.check_stake_acceptance(stake),
-        Action::CancelPayment(cancellation) => outlook.check_payment_cancellation(cancellation),
-        Action::Upgrade { code_id } => outlook.check_upgrade(*code_id),
-        Action::Call { contract, msg, .. } => outlook.check_contract_call(contract, msg),
-        Action::AdoptDocument(document) => outlook.check_document_adoption(document),
-        Action::PayShare { group, amount } => outlook.check_share_payment(place, group, amount),
+        Action::AcceptStake(stake) => preflight.check_stake_acceptance(stake),
+        Action::CancelPayment(cancellation) => preflight.check_payment_cancellation(cancellation),
+        Action::Upgrade { code_id } => preflight.check_upgrade(*code_id),
+        Action::Call { contract, msg, .. } => preflight.check_contract_call(contract, msg),
+        Action::AdoptDocument(document) => preflight.check_document_adoption(document),
+        Action::PayShare { group, amount } => preflight.check_share_payment(index, group, amount),
         Action::StartBooks(_)
         | Action::RequestShares { .. }
         | Action::ConfirmEntry(_)
-        | Action::CloseVenture {} => outlook.check_joint_books_action(place, action),
+        | Action::CloseVenture {} => preflight.check_joint_books_action(index, action),
         Action::AdoptBylaws(bylaws) => {
-            settings::check_bylaws(outlook.deps, bylaws).map_err(Obstacle::Never)
+            settings::check_bylaws(preflight.deps, bylaws).map_err(Obstacle::Permanent)
         }
         Action::AppointTellers(tellers) => {
-            settings::check_tellers(outlook.deps.storage, tellers).map_err(Obstacle::Never)
+            settings::check_tellers(preflight.deps.storage, tellers).map_err(Obstacle::Permanent)
         }
-        Action::Elect(election) => outlook.check_role_exists(&election.role),
+        Action::Elect(election) => preflight.check_role_exists(&election.role),
         // These are checked when the proposal opens. Only a lack of funds could stop them later.
         Action::FoundSubgroup(_)
         | Action::Invite(_)

@@ -130,8 +130,8 @@ fn to_cw3_proposal(
     id: ProposalId,
     proposal: Proposal,
 ) -> Result<ProposalResponse, ContractError> {
-    let now = assess(deps.storage, env, &proposal)?;
-    let cast_above = proposal.progress.roll_up.is_some();
+    let assessment = assess(deps.storage, env, &proposal)?;
+    let is_rolled_up = proposal.progress.roll_up.is_some();
     let (description, proposer) = match &proposal.origin {
         StoredOrigin::Own { seat, .. } => (
             description_of(proposal_store::text(deps.storage, id)?),
@@ -156,9 +156,9 @@ fn to_cw3_proposal(
         title: proposal.title,
         description,
         msgs: to_cw3_messages(env, id, proposal_store::actions(deps.storage, id)?),
-        status: to_cw3_status(&now, cast_above),
-        expires: Expiration::AtTime(Timestamp::from_seconds(now.ends)),
-        threshold: to_cw3_threshold(&now.rule, proposal.electorate),
+        status: to_cw3_status(&assessment, is_rolled_up),
+        expires: Expiration::AtTime(Timestamp::from_seconds(assessment.ends)),
+        threshold: to_cw3_threshold(&assessment.rule, proposal.electorate),
         proposer,
         deposit: None,
     })
@@ -219,12 +219,12 @@ fn to_cw3_messages(env: &Env, id: ProposalId, actions: Vec<Action>) -> Vec<Messa
 }
 
 /// Maps the status to cw3, where a proposal is passed or rejected as soon as its outcome is certain.
-const fn to_cw3_status(now: &Assessment, cast_above: bool) -> Status {
-    match (now.status, now.outcome) {
+const fn to_cw3_status(assessment: &Assessment, is_rolled_up: bool) -> Status {
+    match (assessment.status, assessment.outcome) {
         (Stands::Open | Stands::Resolving { .. }, Outcome::Undecided)
         | (Stands::Referred { .. }, Outcome::Blocked) => Status::Open,
         (Stands::Executed, _) => Status::Executed,
-        (Stands::Open | Stands::Passed, Outcome::Passed) if cast_above => Status::Executed,
+        (Stands::Open | Stands::Passed, Outcome::Passed) if is_rolled_up => Status::Executed,
         (Stands::Open, Outcome::Passed)
         | (
             Stands::Delayed { .. }
@@ -240,14 +240,14 @@ const fn to_cw3_status(now: &Assessment, cast_above: bool) -> Status {
 pub(crate) fn vote(deps: Deps, id: ProposalId, voter: &str) -> Result<VoteResponse, ContractError> {
     let counted = counting_method(deps, id)?;
     let key = voter.to_ascii_lowercase();
-    let found = match find_seat(deps.storage, &key)? {
+    let cast = match find_seat(deps.storage, &key)? {
         Some((seat, _)) => {
             proposal_store::ballot(deps.storage, id, seat)?.map(|ballot| (seat, ballot))
         }
         None => find_ballot_cast_by(deps, id, &key)?,
     };
     Ok(VoteResponse {
-        vote: found.and_then(|(_, ballot)| to_cw3_vote(deps.api, id, counted, ballot)),
+        vote: cast.and_then(|(_, ballot)| to_cw3_vote(deps.api, id, counted, ballot)),
     })
 }
 
@@ -258,14 +258,14 @@ pub(crate) fn votes(
     limit: Option<u32>,
 ) -> Result<VoteListResponse, ContractError> {
     let counted = counting_method(deps, id)?;
-    let behind = match start_after {
+    let cursor = match start_after {
         Some(voter) => Some(seat_of_page_cursor(deps, id, voter)?),
         None => None,
     };
     let votes = collect_filtered_page(
-        behind,
+        cursor,
         page_size(limit),
-        |behind| Ok(proposal_store::ballots(deps.storage, id, behind, None)?),
+        |cursor| Ok(proposal_store::ballots(deps.storage, id, cursor, None)?),
         |_, ballot| Ok(to_cw3_vote(deps.api, id, counted, ballot)),
     )?;
     Ok(VoteListResponse { votes })
@@ -291,13 +291,13 @@ fn find_ballot_cast_by(
     id: ProposalId,
     voter: &str,
 ) -> Result<Option<(SeatId, StoredBallot)>, ContractError> {
-    let found = collect_filtered_page(
+    let matching = collect_filtered_page(
         None,
         1,
-        |behind| Ok(proposal_store::ballots(deps.storage, id, behind, None)?),
+        |cursor| Ok(proposal_store::ballots(deps.storage, id, cursor, None)?),
         |seat, ballot| Ok(was_cast_by(&ballot, voter).then_some((seat, ballot))),
     )?;
-    Ok(found.into_iter().next())
+    Ok(matching.into_iter().next())
 }
 
 fn was_cast_by(ballot: &StoredBallot, voter: &str) -> bool {

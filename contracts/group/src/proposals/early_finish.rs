@@ -112,14 +112,14 @@ pub fn count_absent(
     }
     let mut response = Response::new();
     for seat_id in seats {
-        let last = count_departed_seat(
+        let final_ballot = count_departed_seat(
             deps.storage,
             env,
             (id, &mut proposal),
             &assessment,
             *seat_id,
         )?;
-        proposal_store::save_ballot(deps.storage, id, *seat_id, &last);
+        proposal_store::save_ballot(deps.storage, id, *seat_id, &final_ballot);
         response = response.add_event(Event::AbsentCounted {
             proposal: id,
             seat: *seat_id,
@@ -134,24 +134,27 @@ fn count_departed_seat(
     storage: &dyn Storage,
     env: &Env,
     (id, proposal): (ProposalId, &mut Proposal),
-    now: &Assessment,
+    assessment: &Assessment,
     seat_id: SeatId,
 ) -> Result<StoredBallot, ContractError> {
-    let turn = proposal.round_number(now.phase);
+    let round_number = proposal.round_number(assessment.phase);
     let seat = registry::load(storage, seat_id)?;
     let before = proposal_store::ballot(storage, id, seat_id)?;
     let revision = before.as_ref().map_or(0, |ballot| ballot.revision);
-    let live = before.filter(|ballot| ballot.turn == turn);
-    let carried = live.as_ref().and_then(StoredBallot::counted_choice);
-    let carried = carried.filter(|chosen| chosen.carried);
-    let was_asked = !seat.is_group() || AskResults::load(storage, id, turn)?.was_asked(seat_id);
+    let current_ballot = before.filter(|ballot| ballot.turn == round_number);
+    let delegated = current_ballot
+        .as_ref()
+        .and_then(StoredBallot::counted_choice);
+    let delegated = delegated.filter(|chosen| chosen.carried);
+    let was_asked =
+        !seat.is_group() || AskResults::load(storage, id, round_number)?.was_asked(seat_id);
     let place = Place {
         weight: proposal.weight_of(storage, seat_id, &seat)?,
         has_left: seat.has_left(),
-        heard: live
+        heard: current_ballot
             .as_ref()
             .map_or(Heard::Nothing, |ballot| ballot.cast.heard()),
-        is_unasked: !was_asked && env.block.time.seconds() >= now.ask_until,
+        is_unasked: !was_asked && env.block.time.seconds() >= assessment.ask_until,
     };
     if let Err(why) = place.absence() {
         let why = why.as_str();
@@ -160,10 +163,10 @@ fn count_departed_seat(
     let weight = place.weight;
     if !was_asked {
         // Mark the seat as asked, so that it isn't counted again with the unasked seats.
-        proposal.add_asked_group(now.phase, weight);
+        proposal.add_asked_group(assessment.phase, weight);
     }
-    let tally = proposal.tally_mut(now.phase);
-    let cast = match carried {
+    let tally = proposal.tally_mut(assessment.phase);
+    let cast = match delegated {
         Some(chosen) => {
             let own = Counted::own(chosen.choice, weight);
             tally.cast(Voter::default(), Some(chosen), own)?;
@@ -181,6 +184,6 @@ fn count_departed_seat(
         by: Vec::new(),
         at: env.block.time.seconds(),
         revision: revision.saturating_add(1),
-        turn,
+        turn: round_number,
     })
 }

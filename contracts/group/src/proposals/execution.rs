@@ -123,20 +123,20 @@ fn finish_early_and_check_executable(
     id: ProposalId,
     proposal: &mut Proposal,
 ) -> Result<bool, ContractError> {
-    let mut now = assess(deps.storage, env, proposal)?;
-    let by_group_account = now.terms.is_group_account(&info.sender);
-    if now.status == Status::Open {
-        record_early_outcome(env, id, proposal, &now, by_group_account)?;
-        if now.outcome != Outcome::Passed {
+    let mut assessment = assess(deps.storage, env, proposal)?;
+    let by_group_account = assessment.terms.is_group_account(&info.sender);
+    if assessment.status == Status::Open {
+        record_early_outcome(env, id, proposal, &assessment, by_group_account)?;
+        if assessment.outcome != Outcome::Passed {
             return Err(ProposalError::Decided {
                 proposal: id,
-                outcome: now.outcome.as_str(),
+                outcome: assessment.outcome.as_str(),
             }
             .into());
         }
-        now = assess_with_terms(now.terms, env, proposal)?;
+        assessment = assess_with_terms(assessment.terms, env, proposal)?;
     }
-    match now.status {
+    match assessment.status {
         Status::Passed | Status::ExecutionFailed => Ok(by_group_account),
         Status::Referred { until } => Err(HouseError::Referred {
             proposal: id,
@@ -170,11 +170,11 @@ pub(crate) fn on_execution_failed(
     let actions = proposal_store::actions(deps.storage, id)?;
     let checked = powers::recheck_office_decision(deps.storage, env, id, &proposal, &actions)
         .and_then(|_| outdated::check_not_outdated(deps.as_ref(), env, id, &actions));
-    let found = match checked {
+    let explanation = match checked {
         Ok(()) => actions::describe_first_obstacle(deps.as_ref(), env, &proposal.parties, &actions),
         Err(error) => Some(error.to_string()),
     };
-    let reason = shorten_error_text(&found.unwrap_or(reason));
+    let reason = shorten_error_text(&explanation.unwrap_or(reason));
     proposal.progress.ended = None;
     proposal.progress.failed_attempts = proposal.progress.failed_attempts.saturating_add(1);
     proposal_store::save_state(deps.storage, id, &proposal);
@@ -210,7 +210,7 @@ pub fn perform_actions(
     let mut newcomers = Newcomers::for_execution(deps.storage, id, &actions)?;
     let exit = settlement::exit_caused_by(&actions);
     let mut response = Response::new();
-    for (place, mut action) in (0..).zip(actions) {
+    for (index, mut action) in (0..).zip(actions) {
         newcomers.resolve_seat_ids(deps.storage, &mut action)?;
         // A holder who leaves in a handover isn't recalled.
         let retires = proposal.is_handover && matches!(action, Action::Release { .. });
@@ -218,7 +218,7 @@ pub fn perform_actions(
             history::record_members_action(deps.storage, env, &action, Step::Executing)?;
         }
         let special_rules = rules_store::check_and_merge_change(deps.storage, &action)?;
-        response = execute_action(&mut deps, env, response, (id, place), action)?;
+        response = execute_action(&mut deps, env, response, (id, index), action)?;
         if let Some(rules) = &special_rules {
             response = rules_store::set(deps.storage, env, response, rules)?;
         }

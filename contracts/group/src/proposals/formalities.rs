@@ -39,21 +39,27 @@ pub(super) fn apply_bylaws(
     }
     let state = settings::load(storage)?;
     let wait = opens_at.map(|at| at.saturating_sub(proposal.opened_at));
-    let mut found = Box::<Formalities>::default();
+    let mut formalities = Box::<Formalities>::default();
     let needed = match (&state.bylaws, actions) {
-        (Some(bylaws), _) => {
-            fill_in_from_bylaws(storage, &state, bylaws, proposal, actions, wait, &mut found)?
-        }
+        (Some(bylaws), _) => fill_in_from_bylaws(
+            storage,
+            &state,
+            bylaws,
+            proposal,
+            actions,
+            wait,
+            &mut formalities,
+        )?,
         (None, [Action::Elect(_)]) => return Err(BylawsError::Missing.into()),
         (None, _) if wait.is_none() => return Ok(()),
         (None, _) => {
-            found.max_proxies = u32::try_from(MAX_DELEGATORS).unwrap_or(u32::MAX);
+            formalities.max_proxies = u32::try_from(MAX_DELEGATORS).unwrap_or(u32::MAX);
             0
         }
     };
     let notice = wait.unwrap_or(needed);
     check_range("the seconds of notice", notice, needed, MAX_AHEAD)?;
-    set_notice_and_counting_times(proposal, found, notice, sunset.unwrap_or(u64::MAX))
+    set_notice_and_counting_times(proposal, formalities, notice, sunset.unwrap_or(u64::MAX))
 }
 
 /// Fills in what the bylaws require, apart from the times. Returns the notice that they require, in seconds. `wait` is
@@ -65,11 +71,11 @@ fn fill_in_from_bylaws(
     proposal: &mut Proposal,
     actions: &[Action],
     wait: Option<u64>,
-    found: &mut Formalities,
+    formalities: &mut Formalities,
 ) -> Result<u64, ContractError> {
-    found.max_proxies = bylaws.max_proxies;
+    formalities.max_proxies = bylaws.max_proxies;
     if bylaws.recusal {
-        found.recused = recusal::recuse(storage, proposal, actions)?;
+        formalities.recused = recusal::recuse(storage, proposal, actions)?;
     }
     // Member groups are asked at once, so a joint decision can have no notice.
     let mut needs_notice =
@@ -79,7 +85,7 @@ fn fill_in_from_bylaws(
     match actions {
         _ if proposal.is_mirror() => {
             needs_notice = false;
-            found.secret =
+            formalities.secret =
                 bylaws.secret_upstream && matches!(proposal.origin, StoredOrigin::Mirror { .. });
         }
         // These must be decided before another decision takes effect.
@@ -93,36 +99,36 @@ fn fill_in_from_bylaws(
                 check_range("the number of voters", voters, 1, MAX_STV_VOTERS.into())?;
                 obstacle = Some("marks instead of rankings");
             }
-            (needs_notice, found.secret) = (true, bylaws.secret_elections);
-            found.election = Some((**election).clone());
+            (needs_notice, formalities.secret) = (true, bylaws.secret_elections);
+            formalities.election = Some((**election).clone());
             let closes_at = proposal
                 .deadline
                 .saturating_add(wait.unwrap_or(bylaws.notice.0));
             let office = Office::load(storage, proposal, &election.role, closes_at)?;
-            found.min_support = Some(office.min_support(election, bylaws.min_support));
+            formalities.min_support = Some(office.min_support(election, bylaws.min_support));
         }
-        _ => found.secret = includes_any_kind(&bylaws.secret_for, actions),
+        _ => formalities.secret = includes_any_kind(&bylaws.secret_for, actions),
     }
     let is_equal = has_equal_votes(proposal);
     let can_demand = needs_notice
         && bylaws.secret_on_demand.is_some()
         && proposal.electorate.seats >= MIN_VOTERS_TO_DEMAND;
-    if obstacle.is_none() && (found.secret || can_demand) {
+    if obstacle.is_none() && (formalities.secret || can_demand) {
         let can_count = state.key_ready && secrecy::has_enough_tellers(storage, state)?;
         obstacle = (!can_count).then_some(secrecy::NEEDS_TELLERS);
     }
     match obstacle {
-        _ if !is_equal && found.uses_box() => return Err(BylawsError::Unequal.into()),
-        Some(need) if found.secret => return Err(BylawsError::NoSecrecy(need).into()),
-        None if is_equal && (found.secret || can_demand) => {
-            found.tellers = Some(state.appointed_by);
-            found.counting = bylaws.counting;
-            found.secret_on_demand = bylaws.secret_on_demand;
+        _ if !is_equal && formalities.uses_box() => return Err(BylawsError::Unequal.into()),
+        Some(need) if formalities.secret => return Err(BylawsError::NoSecrecy(need).into()),
+        None if is_equal && (formalities.secret || can_demand) => {
+            formalities.tellers = Some(state.appointed_by);
+            formalities.counting = bylaws.counting;
+            formalities.secret_on_demand = bylaws.secret_on_demand;
         }
         _ => {}
     }
-    if found.uses_box() || found.tellers.is_some() {
-        found.ballot_box = bylaws.ballot_box.clone();
+    if formalities.uses_box() || formalities.tellers.is_some() {
+        formalities.ballot_box = bylaws.ballot_box.clone();
     }
     Ok(if needs_notice { bylaws.notice.0 } else { 0 })
 }
@@ -135,27 +141,31 @@ fn has_equal_votes(proposal: &Proposal) -> bool {
 /// Puts the notice before the voting period, and the count after it. The group's sunset shortens only the voting period.
 fn set_notice_and_counting_times(
     proposal: &mut Proposal,
-    mut found: Box<Formalities>,
+    mut formalities: Box<Formalities>,
     notice: u64,
     sunset: u64,
 ) -> Result<(), ContractError> {
-    let mut counting = if found.secret { found.counting.0 } else { 0 };
+    let mut counting = if formalities.secret {
+        formalities.counting.0
+    } else {
+        0
+    };
     if proposal.is_mirror() {
         // The joint group was promised a lead time, so the count takes up to half of the voting period instead.
         counting = counting.min(proposal.deadline.saturating_sub(proposal.opened_at) / 2);
     } else {
         // A vote that can still become secret leaves time for the count too, or the demand would be a veto.
-        let needed = notice.saturating_add(found.counting.0);
+        let needed = notice.saturating_add(formalities.counting.0);
         let left = sunset.saturating_sub(proposal.opened_at).saturating_sub(1);
         let what = "the seconds of notice and counting before the sunset";
         check_range(what, needed, 0, left)?;
-        let latest = sunset.saturating_sub(found.counting.0);
+        let latest = sunset.saturating_sub(formalities.counting.0);
         let closes_at = proposal.deadline.saturating_add(notice).min(latest);
         proposal.deadline = closes_at.saturating_add(counting);
     }
-    found.opens_at = proposal.opened_at.saturating_add(notice);
-    found.closes_at = proposal.deadline.saturating_sub(counting);
-    proposal.formalities = Some(found);
+    formalities.opens_at = proposal.opened_at.saturating_add(notice);
+    formalities.closes_at = proposal.deadline.saturating_sub(counting);
+    proposal.formalities = Some(formalities);
     Ok(())
 }
 
@@ -183,7 +193,7 @@ pub(super) fn check_amendment_keeps_formalities(
                 || !includes_any_kind(&bylaws.notice_for, actions);
             let has_recusal = proposal
                 .formalities()
-                .is_some_and(|found| found.recused.is_some());
+                .is_some_and(|required| required.recused.is_some());
             had_notice && !has_recusal && !includes_any_kind(&bylaws.secret_for, actions)
         }
     };
@@ -196,13 +206,13 @@ pub(super) fn check_amendment_keeps_formalities(
 /// Makes a vote secret on the members' demand.
 pub(crate) fn make_secret(storage: &mut dyn Storage, id: ProposalId) -> Result<(), ContractError> {
     let mut proposal = proposal_store::load(storage, id)?;
-    if let Some(found) = proposal
+    if let Some(required) = proposal
         .formalities
         .as_mut()
-        .filter(|found| found.tellers.is_some())
+        .filter(|required| required.tellers.is_some())
     {
-        found.secret = true;
-        proposal.deadline = found.counting.after(found.closes_at);
+        required.secret = true;
+        proposal.deadline = required.counting.after(required.closes_at);
     }
     proposal_store::save_record(storage, id, &proposal);
     voting_start::record_secrecy_demand(storage, id);
@@ -224,7 +234,10 @@ pub(crate) fn set_tally_from_ballot_box(
         return Err(BylawsError::NotInBox.into());
     }
     proposal.tally = equal_votes::tally_from_counts(votes);
-    if proposal.formalities().is_some_and(|found| found.secret) {
+    if proposal
+        .formalities()
+        .is_some_and(|required| required.secret)
+    {
         let outcome = outcome(
             &load_terms(storage, &proposal)?.round.rule,
             &proposal.electorate,

@@ -64,8 +64,8 @@ impl Newcomers {
             return Ok(());
         }
         if let Some(seat) = action.seat_mut()
-            && let Some(Ok(place)) = seat.0.checked_sub(first.0).map(usize::try_from)
-            && let Some(admitted) = self.admitted.get(place)
+            && let Some(Ok(index)) = seat.0.checked_sub(first.0).map(usize::try_from)
+            && let Some(admitted) = self.admitted.get(index)
         {
             *seat = *admitted;
         }

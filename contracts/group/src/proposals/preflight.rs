@@ -35,19 +35,19 @@ use crate::treasury::stakes;
 /// A reason why an action would fail.
 pub(crate) enum Obstacle {
     /// The action could never succeed.
-    Never(ContractError),
+    Permanent(ContractError),
     /// The action would fail today, but may succeed later.
-    Today(Hindrance, ContractError),
+    Temporary(Hindrance, ContractError),
 }
 
 pub(crate) type PreflightResult = Result<(), Obstacle>;
 
 pub(crate) fn permanent(error: impl Into<ContractError>) -> Obstacle {
-    Obstacle::Never(error.into())
+    Obstacle::Permanent(error.into())
 }
 
 pub(crate) fn temporary<E: Into<ContractError>>(what: Hindrance) -> impl Fn(E) -> Obstacle {
-    move |error| Obstacle::Today(what, error.into())
+    move |error| Obstacle::Temporary(what, error.into())
 }
 
 /// A proposal's actions, with the state to check them against.
@@ -90,9 +90,9 @@ impl Preflight<'_> {
         Ok(charter)
     }
 
-    /// Returns the actions before the one at `place`.
-    pub(crate) fn actions_before(&self, place: usize) -> impl Iterator<Item = &Action> {
-        self.actions.iter().take(place)
+    /// Returns the actions before the one at `index`.
+    pub(crate) fn actions_before(&self, index: usize) -> impl Iterator<Item = &Action> {
+        self.actions.iter().take(index)
     }
 
     /// Whether the proposal amends the charter.
@@ -117,7 +117,7 @@ impl Preflight<'_> {
     /// Checks that a cycle's pool covers this payment and the earlier ones.
     pub(crate) fn check_cycle_pool_covers(
         &self,
-        place: usize,
+        index: usize,
         amount: &[Coin],
         cycle: Option<u32>,
     ) -> PreflightResult {
@@ -136,9 +136,13 @@ impl Preflight<'_> {
                 }));
             }
             let mut all = coin.clone();
-            let earlier = self.actions_before(place);
+            let earlier = self.actions_before(index);
             for other in earlier.filter(|action| action.cycle() == Some(number)) {
-                for drawn in other.coins().iter().filter(|one| one.denom == coin.denom) {
+                for drawn in other
+                    .coins()
+                    .iter()
+                    .filter(|other_coin| other_coin.denom == coin.denom)
+                {
                     all.amount = all.amount.saturating_add(drawn.amount);
                 }
             }
@@ -154,7 +158,7 @@ impl Preflight<'_> {
     /// Checks that the common fund covers all actions together.
     pub(crate) fn check_common_fund_covers_all(&self) -> Result<(), (usize, Obstacle)> {
         let mut sums: Vec<(usize, Coin)> = Vec::new();
-        for (place, action) in self.actions.iter().enumerate() {
+        for (index, action) in self.actions.iter().enumerate() {
             let pooled = matches!(
                 action,
                 Action::Spend { cycle: Some(_), .. }
@@ -165,36 +169,36 @@ impl Preflight<'_> {
             for coin in coins {
                 match sums.iter_mut().find(|(_, sum)| sum.denom == coin.denom) {
                     Some((last, sum)) => {
-                        *last = place;
+                        *last = index;
                         sum.amount = sum.amount.saturating_add(coin.amount);
                     }
-                    None => sums.push((place, coin.clone())),
+                    None => sums.push((index, coin.clone())),
                 }
             }
         }
-        for (place, sum) in sums {
+        for (index, sum) in sums {
             // A failed balance query is no reason to reject the proposal.
-            if let Ok(there) = common_fund_balance(self.deps, self.env, &sum.denom) {
-                check_enough("the common fund".into(), there, &sum)
-                    .map_err(|obstacle| (place, obstacle))?;
+            if let Ok(available) = common_fund_balance(self.deps, self.env, &sum.denom) {
+                check_enough("the common fund".into(), available, &sum)
+                    .map_err(|obstacle| (index, obstacle))?;
             }
             payments::check_joint_books_can_pay(self.deps.storage, self.env, &sum)
-                .map_err(|error| (place, Obstacle::Today(Hindrance::TooLittle, error)))?;
+                .map_err(|error| (index, Obstacle::Temporary(Hindrance::TooLittle, error)))?;
         }
         Ok(())
     }
 
     pub(crate) fn check_charter_amendment(
         &self,
-        place: usize,
+        index: usize,
         version: u32,
         spec: &CharterSpec,
     ) -> PreflightResult {
         // Named changes are merged, so they can follow a change of the trusted code.
-        let is_named = matches!(self.actions.get(place), Some(Action::ChangeRules { .. }));
+        let is_named = matches!(self.actions.get(index), Some(Action::ChangeRules { .. }));
         let outdates =
             |action: &Action| action.changes_charter() && !(is_named && action.only_trusts_code());
-        if self.actions_before(place).any(outdates) {
+        if self.actions_before(index).any(outdates) {
             return Err(permanent(ActionError::Outdated {
                 what: "charter version",
                 written: version,
@@ -233,7 +237,7 @@ impl Preflight<'_> {
 
     pub(crate) fn check_cycle_can_open(
         &self,
-        place: usize,
+        index: usize,
         denom: &str,
         ends_at: u64,
     ) -> PreflightResult {
@@ -241,17 +245,17 @@ impl Preflight<'_> {
         if ends_at <= now || ends_at > now.saturating_add(MAX_CYCLE_SECONDS) {
             return Err(temporary(Hindrance::Cycle)(cycle_end_error(now, ends_at)));
         }
-        let may = stakes::check_cycle_can_open(self.deps.storage, now, denom);
-        if matches!(may, Err(TreasuryError::NoPledges { .. }))
-            && self.earlier_action_accepts_pledge(place, denom)?
+        let can_open = stakes::check_cycle_can_open(self.deps.storage, now, denom);
+        if matches!(can_open, Err(TreasuryError::NoPledges { .. }))
+            && self.earlier_action_accepts_pledge(index, denom)?
         {
             return Ok(());
         }
-        let books = may.map_err(temporary(Hindrance::Cycle))?;
+        let reserved = can_open.map_err(temporary(Hindrance::Cycle))?;
         let opens = |action: &Action| matches!(action, Action::OpenCycle { denom: other, .. } if other == denom);
-        match self.actions_before(place).any(opens) {
+        match self.actions_before(index).any(opens) {
             true => Err(permanent(TreasuryError::CycleRuns {
-                cycle: books.next_cycle(),
+                cycle: reserved.next_cycle(),
                 denom: denom.into(),
                 ends_at,
             })),
@@ -283,8 +287,8 @@ impl Preflight<'_> {
         let Some(why) =
             forbidden_call_reason(self.deps, self.env, contract, msg).map_err(permanent)?
         else {
-            let there = crate::links::trust::check_contract_exists(self.deps, contract);
-            return there.map_err(temporary(Hindrance::Contract));
+            let available = crate::links::trust::check_contract_exists(self.deps, contract);
+            return available.map_err(temporary(Hindrance::Contract));
         };
         let wrong = ActionError::CallTarget {
             contract: contract.into(),
@@ -300,13 +304,13 @@ impl Preflight<'_> {
     }
 }
 
-pub(crate) fn check_enough(fund: String, there: Uint256, asked: &Coin) -> PreflightResult {
-    if asked.amount <= there {
+pub(crate) fn check_enough(fund: String, available: Uint256, asked: &Coin) -> PreflightResult {
+    if asked.amount <= available {
         return Ok(());
     }
     Err(temporary(Hindrance::TooLittle)(TreasuryError::TooLittle {
         fund,
-        there,
+        there: available,
         asked: asked.amount,
         denom: asked.denom.clone(),
     }))

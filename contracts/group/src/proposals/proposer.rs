@@ -44,9 +44,9 @@ pub(crate) fn authorise_proposer(
     procedure: &Procedure,
     actions: &[Action],
 ) -> Result<Proposer, ContractError> {
-    let found = seat_and_standing_of(caller);
-    let core = matches!(found, Some((_, Standing::Core)));
-    if let (Proposers::Anybody { deposit }, false) = (&procedure.proposers, core) {
+    let member = seat_and_standing_of(caller);
+    let is_core = matches!(member, Some((_, Standing::Core)));
+    if let (Proposers::Anybody { deposit }, false) = (&procedure.proposers, is_core) {
         check_deposit(info, deposit)?;
         return Ok(Proposer::Outside(info.sender.clone(), deposit.clone()));
     }
@@ -56,7 +56,7 @@ pub(crate) fn authorise_proposer(
         }
         .into());
     }
-    let (id, standing) = found.ok_or_else(|| not_a_member_error(info))?;
+    let (id, standing) = member.ok_or_else(|| not_a_member_error(info))?;
     check_may_propose(storage, env, (id, standing), procedure, actions)?;
     Ok(Proposer::Seat(id))
 }
@@ -90,14 +90,14 @@ fn check_may_propose(
     actions: &[Action],
 ) -> Result<(), ContractError> {
     let now = env.block.time.seconds();
-    let core = standing == Standing::Core;
-    let may = match &procedure.proposers {
-        Proposers::CoreSeats | Proposers::Anybody { .. } => core,
+    let is_core = standing == Standing::Core;
+    let is_allowed = match &procedure.proposers {
+        Proposers::CoreSeats | Proposers::Anybody { .. } => is_core,
         Proposers::Standing(farthest) => standing_rank(standing) <= standing_rank(*farthest),
         Proposers::Representatives => Roster::load(storage, None)?.is_held_by(id, now),
         Proposers::Role(name) => Roster::load(storage, Some(name))?.is_held_by(id, now),
     };
-    if may || (core && prevents_lockout(actions)) {
+    if is_allowed || (is_core && prevents_lockout(actions)) {
         return Ok(());
     }
     Err(may_not_propose_error(id, standing, procedure).into())

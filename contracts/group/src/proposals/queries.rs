@@ -44,43 +44,47 @@ fn proposal_view(
     mut proposal: Proposal,
 ) -> Result<ProposalView, ContractError> {
     voting_start::apply_current_settings(deps.storage, env, id, &mut proposal)?;
-    let now = assess(deps.storage, env, &proposal)?;
+    let assessment = assess(deps.storage, env, &proposal)?;
     let roll_up = roll_up_view(&proposal);
     let of_consent = proposal.ballot_options != BallotOptions::Vote;
     let consent = of_consent.then_some(ConsentView {
-        phase: now.phase,
-        may_resolve: now.may_resolve,
+        phase: assessment.phase,
+        may_resolve: assessment.may_resolve,
     });
-    let ballot_options = proposal.ballot_options_in(now.phase);
-    let delay = now.terms.total_delay();
-    let stages = stage_views(now.terms.stages, &now.facts.later, &now.begun);
+    let ballot_options = proposal.ballot_options_in(assessment.phase);
+    let delay = assessment.terms.total_delay();
+    let stages = stage_views(
+        assessment.terms.stages,
+        &assessment.facts.later,
+        &assessment.begun,
+    );
     Ok(ProposalView {
         proposal: id,
         version: proposal.version,
         content_hash: proposal.content_hash.into(),
         origin: origin_view(deps.api, proposal.origin)?,
-        procedure: now.terms.name,
-        early_finish: now.terms.round.early_finish,
-        rule: now.rule,
-        translation: now.terms.translation,
+        procedure: assessment.terms.name,
+        early_finish: assessment.terms.round.early_finish,
+        rule: assessment.rule,
+        translation: assessment.terms.translation,
         revoting: proposal.revoting,
         electorate_kind: proposal.kind,
         opened_at: proposal.opened_at,
         opened_height: proposal.opened_height,
-        deadline: now.ends,
+        deadline: assessment.ends,
         delay,
         stages,
-        execution_window: now.terms.execution_window,
-        ask_until: now.ask_until,
-        status: now.status,
-        outcome: now.outcome,
+        execution_window: assessment.terms.execution_window,
+        ask_until: assessment.ask_until,
+        status: assessment.status,
+        outcome: assessment.outcome,
         electorate: proposal.electorate,
         group_electorate: proposal.groups,
-        asked: match now.phase {
+        asked: match assessment.phase {
             Phase::Fallback => proposal.contested.fallback.asked,
             Phase::Deciding | Phase::Resolving => proposal.progress.asked,
         },
-        tally: now.tally,
+        tally: assessment.tally,
         roll_up,
         by_group_account: proposal.progress.by_group_account,
         failure: proposal_store::failure(deps.storage, id)?,
@@ -88,8 +92,8 @@ fn proposal_view(
         ballot_options,
         consent,
         concerned: proposal.concerned,
-        rounds: now.rounds,
-        facts: now.facts,
+        rounds: assessment.rounds,
+        facts: assessment.facts,
         title: proposal.title,
     })
 }
@@ -191,10 +195,10 @@ pub(crate) fn ballot(
     id: ProposalId,
     seat: SeatId,
 ) -> Result<Option<BallotView>, ContractError> {
-    let turn = current_round_number(deps, env, id)?;
-    let found = proposal_store::ballot(deps.storage, id, seat)?;
-    found
-        .map(|ballot| ballot_view(deps.api, seat, ballot, turn))
+    let round_number = current_round_number(deps, env, id)?;
+    let stored = proposal_store::ballot(deps.storage, id, seat)?;
+    stored
+        .map(|ballot| ballot_view(deps.api, seat, ballot, round_number))
         .transpose()
 }
 
@@ -214,11 +218,10 @@ pub(crate) fn ballots(
     start_after: Option<SeatId>,
     limit: Option<u32>,
 ) -> Result<Vec<BallotView>, ContractError> {
-    let turn = current_round_number(deps, env, id)?;
-    let found = proposal_store::ballots(deps.storage, id, start_after, limit)?;
-    found
-        .into_iter()
-        .map(|(seat, ballot)| ballot_view(deps.api, seat, ballot, turn))
+    let round_number = current_round_number(deps, env, id)?;
+    let page = proposal_store::ballots(deps.storage, id, start_after, limit)?;
+    page.into_iter()
+        .map(|(seat, ballot)| ballot_view(deps.api, seat, ballot, round_number))
         .collect()
 }
 
@@ -226,7 +229,7 @@ fn ballot_view(
     api: &dyn Api,
     seat: SeatId,
     stored: StoredBallot,
-    counts: u32,
+    current_round: u32,
 ) -> Result<BallotView, ContractError> {
     let StoredBallot {
         cast,
@@ -235,7 +238,7 @@ fn ballot_view(
         by,
         at,
         revision,
-        turn,
+        turn: round_number,
     } = stored;
     let by = by.iter().map(|wallet| written(wallet, api));
     Ok(BallotView {
@@ -246,7 +249,7 @@ fn ballot_view(
         by: by.collect::<StdResult<Vec<_>>>()?.join(","),
         at,
         revision,
-        lapsed: turn != counts,
+        lapsed: round_number != current_round,
     })
 }
 
@@ -265,10 +268,10 @@ pub(crate) fn weight(
             .unwrap_or_default(),
         false => Vec::new(),
     };
-    let carries = carries.into_iter().map(|one| CarriedSeat {
-        seat: one.seat,
-        weight: one.weight,
-        choice: one.before.map(|before| before.choice),
+    let carries = carries.into_iter().map(|delegator| CarriedSeat {
+        seat: delegator.seat,
+        weight: delegator.weight,
+        choice: delegator.before.map(|before| before.choice),
     });
     Ok(WeightView {
         weight,
@@ -291,7 +294,7 @@ pub(crate) fn seat_votes(
         .into());
     }
     let proposal = voting_start::load_for_voting(deps.storage, env, id)?;
-    let turn = current_round_number(deps, env, id)?;
+    let round_number = current_round_number(deps, env, id)?;
     let mut votes = Vec::new();
     for &seat in seats {
         let holder = registry::load(deps.storage, seat)?;
@@ -299,7 +302,7 @@ pub(crate) fn seat_votes(
         votes.push(SeatVoteView {
             weight: proposal.weight_of(deps.storage, seat, &holder)?,
             ballot: ballot
-                .map(|ballot| ballot_view(deps.api, seat, ballot, turn))
+                .map(|ballot| ballot_view(deps.api, seat, ballot, round_number))
                 .transpose()?,
         });
     }
@@ -314,27 +317,27 @@ pub(crate) fn asks(
     limit: Option<u32>,
 ) -> Result<Vec<AskView>, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
-    let now = assess(deps.storage, env, &proposal)?;
-    let over = env.block.time.seconds() >= now.ask_until;
-    let asks = AskResults::load(deps.storage, id, proposal.round_number(now.phase))?;
+    let assessment = assess(deps.storage, env, &proposal)?;
+    let is_asking_over = env.block.time.seconds() >= assessment.ask_until;
+    let asks = AskResults::load(deps.storage, id, proposal.round_number(assessment.phase))?;
     let wanted = page_size(limit);
     collect_filtered_page(
         start_after,
         wanted,
-        |behind| Ok(registry::group_seats(deps.storage, behind, wanted)?),
+        |cursor| Ok(registry::group_seats(deps.storage, cursor, wanted)?),
         |seat_id, seat| {
             let votes = proposal.weight_of(deps.storage, seat_id, &seat)? > 0;
             Ok(votes.then(|| AskView {
                 seat: seat_id,
                 group: seat.keys().concat(),
-                state: ask_state(asks.result_for(seat_id), over),
+                state: ask_state(asks.result_for(seat_id), is_asking_over),
             }))
         },
     )
 }
 
-fn ask_state(stored: Option<&AskResult>, over: bool) -> AskState {
-    match (stored, over) {
+fn ask_state(stored: Option<&AskResult>, is_asking_over: bool) -> AskState {
+    match (stored, is_asking_over) {
         (Some(AskResult::Asked { at }), _) => AskState::Asked { at: *at },
         (None, false) => AskState::Waiting {},
         (None, true) => AskState::NotAsked { reason: None },
@@ -361,34 +364,34 @@ pub(crate) fn mirror_of(
 
 pub(crate) fn receipt(deps: Deps, env: &Env, id: ProposalId) -> Result<Receipt, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
-    let now = assess(deps.storage, env, &proposal)?;
+    let assessment = assess(deps.storage, env, &proposal)?;
     if ended_before_decision(&proposal) {
         return Err(ProposalError::NeverDecided {
             proposal: id,
-            status: now.status.as_str(),
+            status: assessment.status.as_str(),
         }
         .into());
     }
     let decided_at = match proposal.progress.moved {
         Some(moved) => moved.at,
-        None if env.block.time.seconds() >= now.ends => now.ends,
+        None if env.block.time.seconds() >= assessment.ends => assessment.ends,
         None => {
             return Err(ProposalError::Undecided {
                 proposal: id,
-                until: now.ends,
+                until: assessment.ends,
                 now: env.block.time.seconds(),
             }
             .into());
         }
     };
-    let outcome: Outcome = now.outcome;
+    let outcome: Outcome = assessment.outcome;
     Ok(Receipt {
         chain_id: env.block.chain_id.clone(),
         group: env.contract.address.to_string(),
         proposal: id,
         version: proposal.version,
         content_hash: proposal.content_hash.into(),
-        tally: now.tally,
+        tally: assessment.tally,
         electorate: proposal.electorate,
         outcome,
         decided_at,

@@ -80,7 +80,8 @@ pub(super) fn lift_if_subject_holds_proxies(
 /// all voters, counting the recused one. Always requiring that would stop a large group with a low turnout.
 #[inline(never)]
 pub(super) fn tighten_rule_if_recusal_is_decisive(round: &mut Round, proposal: &Proposal) {
-    let is_recused = matches!(&proposal.formalities, Some(found) if found.recused.is_some());
+    let is_recused =
+        matches!(&proposal.formalities, Some(formalities) if formalities.recused.is_some());
     let progress = &proposal.progress;
     let has_passed = progress.ended == Some(Ended::Executed)
         || progress

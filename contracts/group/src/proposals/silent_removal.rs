@@ -68,9 +68,10 @@ pub(super) fn open_mirrors_in_silent_groups(
     proposal: &Proposal,
 ) -> Result<Response, ContractError> {
     for &seat in proposal.silent_seats() {
-        let now = assess(storage, env, proposal)?;
+        let assessment = assess(storage, env, proposal)?;
         let holder = registry::load(storage, seat)?;
-        response = response.add_submessage(open_mirror_msg(id, proposal, &now, (seat, &holder))?);
+        response =
+            response.add_submessage(open_mirror_msg(id, proposal, &assessment, (seat, &holder))?);
     }
     Ok(response)
 }

@@ -369,9 +369,9 @@ pub(crate) fn assess_ballot_phase(
         (None, Some(_)) => "decided",
         (None, None) if proposal.ballot_options == BallotOptions::Vote => "past its deadline",
         (None, None) => {
-            let now = assess(storage, env, proposal)?;
-            match now.status {
-                Status::Open | Status::Resolving { .. } => return Ok(now.phase),
+            let assessment = assess(storage, env, proposal)?;
+            match assessment.status {
+                Status::Open | Status::Resolving { .. } => return Ok(assessment.phase),
                 _ => "past its deadline",
             }
         }

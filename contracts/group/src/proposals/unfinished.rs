@@ -35,7 +35,7 @@ pub(crate) fn unfinished_among(
     let in_force = charter_version(storage, None)?;
     let sunset = in_force.charter.spec().sunset;
     let mut earlier = in_force.clone();
-    let mut found = Vec::new();
+    let mut unfinished = Vec::new();
     for (id, proposal) in proposals {
         if !proposal.has_actions() || proposal.progress.ended.is_some() {
             continue;
@@ -46,12 +46,12 @@ pub(crate) fn unfinished_among(
         }
         let version = if is_current { &in_force } else { &earlier };
         let terms = terms_under_charter(&version.charter, Vec::new(), sunset, &proposal)?;
-        let now = assess_with_terms(terms, env, &proposal)?;
-        if !now.status.is_final() {
-            found.push((id, now.outcome));
+        let assessment = assess_with_terms(terms, env, &proposal)?;
+        if !assessment.status.is_final() {
+            unfinished.push((id, assessment.outcome));
         }
     }
-    Ok(found)
+    Ok(unfinished)
 }
 
 /// Whether a proposal has been executed, or is being executed now.

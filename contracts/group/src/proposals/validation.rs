@@ -50,13 +50,13 @@ fn check_action_against_state(
     all: &[Action],
     action: &Action,
 ) -> Result<(), ContractError> {
-    let place = ValidationContext {
+    let context = ValidationContext {
         api: deps.api,
         now: env.block.time.seconds(),
-        own: env.contract.address.as_str(),
+        own_address: env.contract.address.as_str(),
     };
     if !(Action::funds_new_subgroup(all) && matches!(action, Action::Contribute { .. })) {
-        check_action_without_state(place, action)?;
+        check_action_without_state(context, action)?;
     }
     if let Some(replacement) = as_replacement(deps.storage, action)? {
         return check_action_against_state(deps, env, all, &replacement);
@@ -81,7 +81,7 @@ fn check_action_against_state(
         }
         Action::Release { seat, role } => {
             if let Some(role) = role {
-                appointments::check_seat_holds_role(deps.storage, place.now, *seat, role)?;
+                appointments::check_seat_holds_role(deps.storage, context.now, *seat, role)?;
             }
             check_seat_has_not_ended(deps.storage, *seat)
         }
@@ -92,7 +92,7 @@ fn check_action_against_state(
         | Action::RemoveSeat { seat } => check_seat_has_not_ended(deps.storage, *seat),
         Action::AdoptBylaws(bylaws) => settings::check_bylaws(deps, bylaws),
         Action::AppointTellers(tellers) => settings::check_tellers(deps.storage, tellers),
-        Action::Elect(election) => elections::check_election(deps.storage, place.now, election),
+        Action::Elect(election) => elections::check_election(deps.storage, context.now, election),
         Action::Invite(spec) => Ok(load_active(deps.storage, spec.inviter).map(drop)?),
         Action::CancelInvitations { batch } => batches::load(deps.storage, *batch).map(drop),
         Action::Leave { group }
@@ -108,7 +108,7 @@ fn check_action_against_state(
 /// Runs the checks that don't depend on any group's state. This lets a member group validate an action for its parent
 /// before voting to propose it. Charters are checked elsewhere, where the agreed periods are known.
 fn check_action_without_state(
-    place: ValidationContext<'_>,
+    context: ValidationContext<'_>,
     action: &Action,
 ) -> Result<(), ContractError> {
     books::check_books_not_used_as_coins(action)?;
@@ -154,7 +154,7 @@ fn check_action_without_state(
         }
         Action::AcceptStake(stake) => return books::check_denom(&stake.amount.denom),
         Action::ProposeUpstream { group, proposal } => {
-            check_upstream_proposal(place, group, proposal)?;
+            check_upstream_proposal(context, group, proposal)?;
             group
         }
         Action::AnswerConcern { house, text, .. } => {
@@ -168,7 +168,7 @@ fn check_action_without_state(
         Action::AdmitSeat { seat } => {
             check_name("seat's name", &seat.name)?;
             check_weight(seat.weight.unwrap_or(1))?;
-            if let Holder::Group { lead_time, .. } = validate_holder(place, &seat.holder)? {
+            if let Holder::Group { lead_time, .. } = validate_holder(context, &seat.holder)? {
                 check_lead_time(lead_time)?;
             }
             return Ok(());
@@ -187,7 +187,7 @@ fn check_action_without_state(
             }
             // A seat can't be changed to a group seat. The check that loads the seat reports that.
             if let Some(holder) = holder.as_ref().filter(|holder| !holder.is_group()) {
-                validate_holder(place, holder)?;
+                validate_holder(context, holder)?;
             }
             return Ok(());
         }
@@ -207,8 +207,8 @@ fn check_action_without_state(
         }
         Action::OpenCycle { denom, ends_at } => {
             check_line("denomination", denom)?;
-            if *ends_at <= place.now {
-                return Err(cycle_end_error(place.now, *ends_at).into());
+            if *ends_at <= context.now {
+                return Err(cycle_end_error(context.now, *ends_at).into());
             }
             return Ok(());
         }
@@ -216,11 +216,11 @@ fn check_action_without_state(
         | Action::SettleRecovery {
             wallet: Some(wallet),
             ..
-        } => return Ok(wallet.clone().checked(place.api).map(drop)?),
+        } => return Ok(wallet.clone().checked(context.api).map(drop)?),
         Action::SetMeetingRules(Some(rules)) => return records::check_meeting_rules(rules),
         Action::AdoptDocument(document) => return Ok(document.check()?),
         Action::FoundSubgroup(subgroup) => {
-            return create_subgroup::check_subgroup_spec(place, subgroup);
+            return create_subgroup::check_subgroup_spec(context, subgroup);
         }
         Action::Invite(spec) => return Ok(invitations::check_batch_spec(spec)?),
         Action::Elect(election) => return Ok(check_line("role", &election.role)?),
@@ -238,8 +238,8 @@ fn check_action_without_state(
         | Action::CloseVenture {}
         | Action::Upgrade { .. } => return Ok(()),
     };
-    place.api.addr_validate(address)?;
-    match address == place.own {
+    context.api.addr_validate(address)?;
+    match address == context.own_address {
         true => check_action_may_target_own_group(action),
         false => Ok(()),
     }
@@ -247,7 +247,7 @@ fn check_action_without_state(
 
 /// Validates a proposal that is to be opened in a parent group.
 fn check_upstream_proposal(
-    place: ValidationContext<'_>,
+    context: ValidationContext<'_>,
     group: &str,
     proposal: &ProposalSpec,
 ) -> Result<(), ContractError> {
@@ -255,15 +255,15 @@ fn check_upstream_proposal(
     check_submitted_text(&proposal.text)?;
     Bill::of(&proposal.actions)?;
     check_actions_can_be_combined(&proposal.actions)?;
-    let above = ValidationContext {
-        own: group,
-        ..place
+    let parent_context = ValidationContext {
+        own_address: group,
+        ..context
     };
     for action in &proposal.actions {
-        check_action_without_state(above, action)?;
+        check_action_without_state(parent_context, action)?;
         if let Action::AmendCharter { charter, .. } = action {
-            charter.check(above.api, &AgreedFigures::default(), None)?;
-            charter.can_begin(above.now, group)?;
+            charter.check(parent_context.api, &AgreedFigures::default(), None)?;
+            charter.can_begin(parent_context.now, group)?;
         }
     }
     Ok(())
@@ -284,7 +284,7 @@ fn check_link_exists(
     action: &Action,
     group: &str,
 ) -> Result<(), ContractError> {
-    let is_there = match action {
+    let exists = match action {
         Action::Leave { .. } => uplinks::load(storage, group)?.is_some(),
         Action::DismissHouse { .. } => review_store::load_overseer(storage, group)?.is_some(),
         Action::EndReview { .. } => review_store::load_reviewed(storage, group)?.is_some(),
@@ -293,7 +293,7 @@ fn check_link_exists(
         }
         _ => true,
     };
-    match is_there {
+    match exists {
         true => Ok(()),
         false => Err(LinkError::None {
             group: group.into(),

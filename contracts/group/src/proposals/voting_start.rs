@@ -22,7 +22,7 @@ use crate::proposals::{proposal_store, recusal};
 use crate::roles::roster::Roster;
 use crate::table::Table;
 
-const VOTING_DAYS: Table<u64, VotingStart> = Table::new("{");
+const VOTING_STARTS: Table<u64, VotingStart> = Table::new("{");
 /// No proposal has this number. Its entry says when the group was upgraded from a contract without the table.
 const UPGRADE: ProposalId = ProposalId(0);
 
@@ -35,23 +35,23 @@ struct VotingStart {
 }
 
 fn load(storage: &dyn Storage, id: ProposalId) -> StdResult<VotingStart> {
-    Ok(VOTING_DAYS.may_load(storage, id.0)?.unwrap_or_default())
+    Ok(VOTING_STARTS.may_load(storage, id.0)?.unwrap_or_default())
 }
 
 fn record_first_ballot(storage: &mut dyn Storage, now: Moment, id: ProposalId) {
-    let day = VotingStart {
+    let start = VotingStart {
         started: Some(now),
         is_secret_on_demand: false,
     };
-    VOTING_DAYS.save(storage, id.0, &day);
+    VOTING_STARTS.save(storage, id.0, &start);
 }
 
 pub(super) fn record_secrecy_demand(storage: &mut dyn Storage, id: ProposalId) {
-    let day = VotingStart {
+    let start = VotingStart {
         started: None,
         is_secret_on_demand: true,
     };
-    VOTING_DAYS.save(storage, id.0, &day);
+    VOTING_STARTS.save(storage, id.0, &start);
 }
 
 /// Votes that are open in the ballot box during an upgrade may have ballots that the group doesn't know about.
@@ -226,7 +226,7 @@ fn update_tellers_and_secrecy(
     let has_lapsed = load(storage, id)?.is_secret_on_demand
         && secrecy::has_too_many_proxies(storage, at, proposal)?;
     let formalities = proposal.formalities.as_mut();
-    let Some(formalities) = formalities.filter(|found| found.tellers.is_some()) else {
+    let Some(formalities) = formalities.filter(|required| required.tellers.is_some()) else {
         return Ok(());
     };
     let state = settings::load(storage)?;

@@ -69,7 +69,10 @@ pub(crate) fn check_room_for_apprentice(
     now: u64,
 ) -> Result<(), RoleError> {
     let limit = if role.apprentice { role.places } else { 0 };
-    let others = roster.apprentices.iter().filter(|one| **one != seat);
+    let others = roster
+        .apprentices
+        .iter()
+        .filter(|apprentice| **apprentice != seat);
     if u32::try_from(others.count()).unwrap_or(u32::MAX) < limit && !roster.is_held_by(seat, now) {
         return Ok(());
     }
@@ -185,7 +188,7 @@ pub(crate) fn appoint(
     }
     if roster
         .joined_without_decision_since(opened_height, block_moment(env))
-        .any(|one| one == id)
+        .any(|holder| holder == id)
     {
         // The seat has since gained the role itself, so it needs no apprenticeship.
         return Ok(response);
@@ -301,11 +304,13 @@ pub(crate) fn remove_nominations(
     seat: SeatId,
 ) -> Result<(), ContractError> {
     for role in &charter.roles {
-        let mut desk = RoleActivity::load(storage, &role.name)?;
-        let before = desk.nominations.len();
-        desk.nominations.retain(|one| one.seat != seat);
-        if desk.nominations.len() < before {
-            desk.save(storage, &role.name);
+        let mut activity = RoleActivity::load(storage, &role.name)?;
+        let before = activity.nominations.len();
+        activity
+            .nominations
+            .retain(|nomination| nomination.seat != seat);
+        if activity.nominations.len() < before {
+            activity.save(storage, &role.name);
         }
     }
     Ok(())
@@ -415,10 +420,12 @@ pub fn resign(
             seat: id,
         }));
     }
-    let mut desk = RoleActivity::load(deps.storage, name)?;
-    if find_open_nomination(&mut desk, name, id, now).is_ok() {
-        desk.nominations.retain(|one| one.seat != id);
-        desk.save(deps.storage, name);
+    let mut activity = RoleActivity::load(deps.storage, name)?;
+    if find_open_nomination(&mut activity, name, id, now).is_ok() {
+        activity
+            .nominations
+            .retain(|nomination| nomination.seat != id);
+        activity.save(deps.storage, name);
         return Ok(Response::new().add_event(RoleEvent::NominationStopped {
             role: name,
             seat: id,

@@ -47,9 +47,15 @@ pub fn nominate(
     let window = objection_window(&role)?;
     check_active_personal_seat(deps.storage, id)?;
     let now = env.block.time.seconds();
-    let mut desk = RoleActivity::load(deps.storage, name)?;
-    desk.nominations.retain(|one| now < one.lapses);
-    if let Some(earlier) = desk.nominations.iter().find(|one| one.seat == id) {
+    let mut activity = RoleActivity::load(deps.storage, name)?;
+    activity
+        .nominations
+        .retain(|nomination| now < nomination.lapses);
+    if let Some(earlier) = activity
+        .nominations
+        .iter()
+        .find(|nomination| nomination.seat == id)
+    {
         return Err(RoleError::Nominated {
             role: role.name,
             seat: id,
@@ -58,9 +64,9 @@ pub fn nominate(
         }
         .into());
     }
-    let gave_way = drop_nomination_if_list_is_full(&role.name, &mut desk, by)?;
+    let gave_way = drop_nomination_if_list_is_full(&role.name, &mut activity, by)?;
     let until = window.after(now);
-    desk.nominations.push(Nomination {
+    activity.nominations.push(Nomination {
         seat: id,
         by,
         at: now,
@@ -68,7 +74,7 @@ pub fn nominate(
         lapses: window.after(until),
         objection: None,
     });
-    desk.save(deps.storage, name);
+    activity.save(deps.storage, name);
     let mut response = Response::new();
     if let Some(seat) = gave_way {
         response = response.add_event(RoleEvent::NominationStopped {
@@ -91,21 +97,27 @@ pub fn nominate(
 /// therefore can't fill the list: every core seat can nominate until all nominators have an equal share.
 fn drop_nomination_if_list_is_full(
     role: &str,
-    desk: &mut RoleActivity,
+    activity: &mut RoleActivity,
     by: SeatId,
 ) -> Result<Option<SeatId>, RoleError> {
-    if desk.open_nominations().count() < MAX_NOMINATIONS {
+    if activity.open_nominations().count() < MAX_NOMINATIONS {
         return Ok(None);
     }
-    let made = |seat| desk.open_nominations().filter(|one| one.by == seat).count();
-    let most = desk
+    let made = |seat| {
+        activity
+            .open_nominations()
+            .filter(|nomination| nomination.by == seat)
+            .count()
+    };
+    let most = activity
         .open_nominations()
-        .map(|one| one.by)
+        .map(|nomination| nomination.by)
         .max_by_key(|seat| made(*seat));
     let most = most.filter(|seat| made(*seat) > made(by).saturating_add(1));
-    let is_theirs = |one: &Nomination| Some(one.by) == most && one.objection.is_none();
-    match desk.nominations.iter().rposition(is_theirs) {
-        Some(place) => Ok(Some(desk.nominations.remove(place).seat)),
+    let is_theirs =
+        |nomination: &Nomination| Some(nomination.by) == most && nomination.objection.is_none();
+    match activity.nominations.iter().rposition(is_theirs) {
+        Some(index) => Ok(Some(activity.nominations.remove(index).seat)),
         None => Err(RoleError::TooManyNominations {
             role: role.into(),
             limit: MAX_NOMINATIONS,
@@ -131,8 +143,8 @@ pub fn object_nomination(
     check_reason(&reason)?;
     let window = objection_window(&load_role(deps.storage, name)?)?;
     let now = env.block.time.seconds();
-    let mut desk = RoleActivity::load(deps.storage, name)?;
-    let stopped = find_open_nomination(&mut desk, name, id, now)?;
+    let mut activity = RoleActivity::load(deps.storage, name)?;
+    let stopped = find_open_nomination(&mut activity, name, id, now)?;
     if now >= stopped.until {
         return Err(RoleError::WindowOver {
             until: stopped.until,
@@ -149,8 +161,8 @@ pub fn object_nomination(
     let response = Response::new().add_event(event);
     stopped.lapses = window.after(now);
     stopped.objection = Some((by, reason));
-    desk.prune_stopped_nominations();
-    desk.save(deps.storage, name);
+    activity.prune_stopped_nominations();
+    activity.save(deps.storage, name);
     Ok(response)
 }
 
@@ -180,15 +192,17 @@ pub fn acclaim(
     objection_window(&role)?;
     check_active_personal_seat(deps.storage, id)?;
     let now = env.block.time.seconds();
-    let mut desk = RoleActivity::load(deps.storage, name)?;
-    let until = find_open_nomination(&mut desk, name, id, now)?.until;
+    let mut activity = RoleActivity::load(deps.storage, name)?;
+    let until = find_open_nomination(&mut activity, name, id, now)?.until;
     if now < until {
         return Err(RoleError::WindowOpen { until, now }.into());
     }
     let roster = Roster::load(deps.storage, Some(name))?;
     check_free_place(&roster, &role, Some(id), now)?;
-    desk.nominations.retain(|one| one.seat != id);
-    desk.save(deps.storage, name);
+    activity
+        .nominations
+        .retain(|nomination| nomination.seat != id);
+    activity.save(deps.storage, name);
     fill_for_one_term(
         deps.storage,
         env,

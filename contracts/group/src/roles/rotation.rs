@@ -39,8 +39,8 @@ pub(crate) fn next_turn(
     let (_, charter) = charter_in_force(storage)?;
     let roles = &charter.spec().roles;
     let mut all = roles.iter().zip(next_turns(storage, roles, now)?);
-    let found = all.find(|(role, _)| role.name == name);
-    Ok(found.map_or(Turn::Nobody, |(_, turn)| turn))
+    let matching = all.find(|(role, _)| role.name == name);
+    Ok(matching.map_or(Turn::Nobody, |(_, turn)| turn))
 }
 
 /// Returns the next turn in each role. The role that is free first chooses first, so a successor is known in advance.
@@ -148,14 +148,14 @@ fn find_next_in_line(
     let mut line: Vec<SeatId> = Vec::new();
     for (id, seat) in &seats {
         if seat.is_core() && !seat.is_group() && !roster.is_held_by(*id, now) {
-            let place = line.partition_point(|earlier| rank(*earlier) <= rank(*id));
-            line.insert(place, *id);
+            let index = line.partition_point(|earlier| rank(*earlier) <= rank(*id));
+            line.insert(index, *id);
         }
     }
     let missed = usize::try_from(missed).unwrap_or_default();
     let next = missed
         .checked_rem(line.len())
-        .and_then(|place| line.get(place));
+        .and_then(|index| line.get(index));
     Ok(match (next, seats.last()) {
         (Some(id), _) => Turn::Of(*id),
         (None, Some((id, _))) if seats.len() >= most && Some(*id) != roster.last => {

@@ -20,8 +20,8 @@ const APPROVERS: Table<u32, String> = Table::new("9");
 pub(super) const FIRST: u32 = 1;
 
 pub(crate) fn load(storage: &dyn Storage, batch: u32) -> Result<Batch, ContractError> {
-    let found = BATCHES.may_load(storage, batch)?;
-    Ok(found.ok_or(InvitationError::Unknown { batch })?)
+    let stored = BATCHES.may_load(storage, batch)?;
+    Ok(stored.ok_or(InvitationError::Unknown { batch })?)
 }
 
 /// Loads a batch as of `now`. An officer's batch ends with the wallet that approved it, which may have been stolen. Its

@@ -65,7 +65,7 @@ pub(crate) fn members(deps: Deps, asked: &MemberPage) -> Result<Vec<Member>, Con
     collect_filtered_page(
         start,
         page_size(asked.limit),
-        |behind| Ok(registry::list(deps.storage, behind, None)?),
+        |cursor| Ok(registry::list(deps.storage, cursor, None)?),
         |_, seat| {
             Ok(is_member(&seat).then(|| Member {
                 addr: seat.address().into(),
@@ -89,7 +89,7 @@ fn seat_of_address(deps: Deps, addr: &str) -> Result<SeatId, ContractError> {
     collect_filtered_page(
         None,
         1,
-        |behind| Ok(registry::list(deps.storage, behind, None)?),
+        |cursor| Ok(registry::list(deps.storage, cursor, None)?),
         |id, seat| Ok(seat.keys().contains(&key.as_str()).then_some(id)),
     )?
     .pop()

@@ -112,7 +112,10 @@ fn check_procedures(spec: &CharterSpec, names: &mut Vec<String>) -> Result<(), D
     let is_known = |name: &str| {
         name == UPSTREAM
             || name == OWN_PROCEDURES
-            || spec.procedures.iter().any(|one| one.name == name)
+            || spec
+                .procedures
+                .iter()
+                .any(|procedure| procedure.name == name)
     };
     match names.iter().find(|name| !is_known(name)) {
         Some(name) => Err(DelegationError::Procedure { name: name.clone() }),
@@ -139,18 +142,22 @@ impl OpenProposal {
         choice: Choice,
     ) -> Result<usize, ContractError> {
         let seats = self.delegated_seats(storage, delegate)?;
-        for one in &seats {
-            self.update_tally(one.seat, one.before, Counted::carried(choice, one.weight))?;
+        for delegator in &seats {
+            self.update_tally(
+                delegator.seat,
+                delegator.before,
+                Counted::carried(choice, delegator.weight),
+            )?;
             let stored = StoredBallot {
                 cast: Cast::Carried { choice, delegate },
                 reason: String::new(),
-                weight: one.weight,
+                weight: delegator.weight,
                 by: Vec::new(),
                 at: self.now,
-                revision: one.next.saturating_sub(1),
+                revision: delegator.next.saturating_sub(1),
                 turn: self.proposal.round_number(self.phase),
             };
-            proposal_store::save_ballot(storage, self.id, one.seat, &stored);
+            proposal_store::save_ballot(storage, self.id, delegator.seat, &stored);
         }
         Ok(seats.len())
     }
@@ -174,7 +181,7 @@ impl OpenProposal {
         let mut given = Vec::new();
         for (seat, _) in delegations::delegators(storage, delegate)? {
             let delegation = delegations::load_at_height(storage, seat, as_of.height)?;
-            if delegation.is_some_and(|found| found.covers(delegate, &terms.name, as_of.at)) {
+            if delegation.is_some_and(|stored| stored.covers(delegate, &terms.name, as_of.at)) {
                 given.push(seat);
             }
         }
@@ -205,15 +212,17 @@ impl OpenProposal {
         id: SeatId,
         weight: u64,
     ) -> Result<Option<DelegatedSeat>, ContractError> {
-        let turn = self.proposal.round_number(self.phase);
+        let round_number = self.proposal.round_number(self.phase);
         let last = proposal_store::ballot(storage, self.id, id)?;
         let revision = last.as_ref().map_or(0, |ballot| ballot.revision);
-        let live = last.filter(|ballot| ballot.turn == turn);
-        let before = live.as_ref().and_then(StoredBallot::counted_choice);
-        if live.is_some() && !before.is_some_and(|before| before.carried) {
+        let current_ballot = last.filter(|ballot| ballot.turn == round_number);
+        let before = current_ballot
+            .as_ref()
+            .and_then(StoredBallot::counted_choice);
+        if current_ballot.is_some() && !before.is_some_and(|before| before.carried) {
             return Ok(None);
         }
-        let enters_fallback = live.is_none() && self.phase == Phase::Fallback;
+        let enters_fallback = current_ballot.is_none() && self.phase == Phase::Fallback;
         Ok(Some(DelegatedSeat {
             seat: id,
             weight,

@@ -50,17 +50,17 @@ pub(crate) fn load_at_height(
     seat: SeatId,
     height: Height,
 ) -> StdResult<Option<Delegation>> {
-    let is_older = |found: &Delegation| found.since_height < height;
-    let now = DELEGATIONS.may_load(storage, seat.0)?;
-    if let Some(found) = now.filter(is_older) {
-        return Ok(Some(found));
+    let is_older = |delegation: &Delegation| delegation.since_height < height;
+    let current = DELEGATIONS.may_load(storage, seat.0)?;
+    if let Some(delegation) = current.filter(is_older) {
+        return Ok(Some(delegation));
     }
     let from = Some(Bound::inclusive(height.0));
     let changed = BEFORE
         .range_with_key_prefix::<u64>(storage, seat.0.into(), from)
         .next()
         .transpose()?;
-    Ok(changed.map(|(_, found)| found).filter(is_older))
+    Ok(changed.map(|(_, delegation)| delegation).filter(is_older))
 }
 
 /// Returns a delegate's current and former delegators.
@@ -89,13 +89,13 @@ fn remove_and_keep_history(
 
 /// Ends a seat's delegation, and returns whether there was one. Proposals that are already open are unaffected, so the
 /// seat stays in the delegate's list for as long as they may run.
-pub(crate) fn end(storage: &mut dyn Storage, now: Moment, seat: SeatId) -> StdResult<bool> {
-    let Some(before) = remove_and_keep_history(storage, now.height, seat)? else {
+pub(crate) fn end(storage: &mut dyn Storage, current: Moment, seat: SeatId) -> StdResult<bool> {
+    let Some(before) = remove_and_keep_history(storage, current.height, seat)? else {
         return Ok(false);
     };
     let mut list = delegators(storage, before.to)?;
     for (_, until) in list.iter_mut().filter(|(other, _)| *other == seat) {
-        *until = now.at.min(*until);
+        *until = current.at.min(*until);
     }
     DELEGATORS.save(storage, before.to.0, &list);
     Ok(true)
@@ -104,22 +104,22 @@ pub(crate) fn end(storage: &mut dyn Storage, now: Moment, seat: SeatId) -> StdRe
 /// Replaces a seat's delegation. Returns `false` if the new delegate already has `limit` delegators.
 pub(crate) fn try_save(
     storage: &mut dyn Storage,
-    now: u64,
+    current: u64,
     seat: SeatId,
     given: &Delegation,
     limit: usize,
 ) -> StdResult<bool> {
     let given_at = Moment {
-        at: now,
+        at: current,
         height: given.since_height,
     };
     end(storage, given_at, seat)?;
     let mut list = delegators(storage, given.to)?;
     list.retain(|(other, _)| *other != seat);
-    let fits = list.len() < limit || count_active_delegators(storage, now, &list)? < limit;
+    let fits = list.len() < limit || count_active_delegators(storage, current, &list)? < limit;
     if fits {
         if list.len() >= MAX_DELEGATORS {
-            prune_ended(&mut list, now);
+            prune_ended(&mut list, current);
         }
         list.push((seat, given.until));
         DELEGATORS.save(storage, given.to.0, &list);
@@ -131,12 +131,12 @@ pub(crate) fn try_save(
 /// Counts the delegators that apply to a proposal opened now. Ended delegations don't count towards the limit.
 fn count_active_delegators(
     storage: &dyn Storage,
-    now: u64,
+    current: u64,
     list: &[(SeatId, u64)],
 ) -> StdResult<usize> {
     let mut count: usize = 0;
     for (seat, until) in list {
-        if now < *until && registry::is_core_seat(storage, *seat)? {
+        if current < *until && registry::is_core_seat(storage, *seat)? {
             count = count.saturating_add(1);
         }
     }
@@ -145,14 +145,14 @@ fn count_active_delegators(
 
 /// Prunes a delegate's list. It first removes delegations that ended over a year ago, whose proposals must be over, and
 /// then those that ended earliest.
-fn prune_ended(list: &mut Vec<(SeatId, u64)>, now: u64) {
-    list.retain(|(_, until)| now < until.saturating_add(MAX_PERIOD_SECONDS));
+fn prune_ended(list: &mut Vec<(SeatId, u64)>, current: u64) {
+    list.retain(|(_, until)| current < until.saturating_add(MAX_PERIOD_SECONDS));
     while list.len() >= MAX_REMEMBERED_DELEGATORS {
         let ended = list.iter().enumerate().min_by_key(|(_, (_, until))| *until);
-        let Some((place, _)) = ended else {
+        let Some((index, _)) = ended else {
             return;
         };
-        list.remove(place);
+        list.remove(index);
     }
 }
 

@@ -54,7 +54,9 @@ impl OwnWallets {
     #[must_use]
     pub fn without(&self, gone: Option<&Wallet>) -> Self {
         let mut left = self.wallets.clone();
-        left.retain(|one| Some(one) != gone && !self.is_removal_announced(one.key()));
+        left.retain(|candidate| {
+            Some(candidate) != gone && !self.is_removal_announced(candidate.key())
+        });
         Self::new(left, self.signatures)
     }
 
@@ -112,13 +114,14 @@ impl OwnWallets {
     /// Withdraws an offer, and returns the wallet if there was one.
     pub(super) fn withdraw_offer(&mut self, wallet: &Wallet) -> Option<Wallet> {
         let mut offered = self.offered.iter();
-        let place = offered.position(|one| one.key().eq_ignore_ascii_case(wallet.key()))?;
-        Some(self.offered.remove(place))
+        let index =
+            offered.position(|candidate| candidate.key().eq_ignore_ascii_case(wallet.key()))?;
+        Some(self.offered.remove(index))
     }
 
     /// Adds a wallet that has confirmed its offer.
     pub(super) fn accept_offer(&mut self, wallet: &Wallet, now: u64) {
-        self.offered.retain(|one| one != wallet);
+        self.offered.retain(|candidate| candidate != wallet);
         // The wallet may have belonged to this seat before, so clear any earlier removal first.
         self.delete_removed_wallets(now);
         self.wallets.push(wallet.clone());
@@ -143,8 +146,8 @@ impl OwnWallets {
     /// Finds the seat's wallet with the same key, ignoring case.
     pub(super) fn find(&self, id: SeatId, wallet: &Wallet) -> Result<Wallet, SeatError> {
         let mut own = self.wallets.iter();
-        let found = own.find(|own| own.key().eq_ignore_ascii_case(wallet.key()));
-        found.cloned().ok_or_else(|| SeatError::NotItsWallet {
+        let matching = own.find(|own| own.key().eq_ignore_ascii_case(wallet.key()));
+        matching.cloned().ok_or_else(|| SeatError::NotItsWallet {
             wallet: wallet.key().into(),
             seat: id,
         })

@@ -38,9 +38,9 @@ pub(crate) fn seat_of(
     holder: &str,
 ) -> Result<Option<SeatView>, ContractError> {
     let key = holder.to_ascii_lowercase();
-    let found = find_seat(deps.storage, &key)?
+    let acting = find_seat(deps.storage, &key)?
         .filter(|(_, seat)| seat.acts(&key, env.block.time.seconds()));
-    found
+    acting
         .map(|(id, seat)| seat_view(deps, env, id, seat))
         .transpose()
 }
@@ -48,7 +48,7 @@ pub(crate) fn seat_of(
 pub(crate) fn representatives(deps: Deps, env: &Env) -> Result<Vec<SeatView>, ContractError> {
     let roster = Roster::load(deps.storage, None)?;
     let holders = roster.holders(env.block.time.seconds());
-    let mut seats: Vec<SeatId> = holders.map(|one| one.seat).collect();
+    let mut seats: Vec<SeatId> = holders.map(|holding| holding.seat).collect();
     seats.sort_unstable();
     seats.into_iter().map(|id| seat(deps, env, id)).collect()
 }

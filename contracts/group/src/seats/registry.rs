@@ -109,9 +109,9 @@ pub(crate) fn totals(storage: &dyn Storage) -> StdResult<Totals> {
 
 /// Returns the totals as of the start of a block.
 pub(crate) fn totals_at(storage: &dyn Storage, height: Height) -> StdResult<Totals> {
-    let now = totals(storage)?;
-    if now.changed_height < height {
-        return Ok(now);
+    let current = totals(storage)?;
+    if current.changed_height < height {
+        return Ok(current);
     }
     let before = TOTALS_BEFORE
         .range::<u64>(
@@ -321,8 +321,8 @@ pub(crate) fn seat_holding_key(
     key: &str,
     now: u64,
 ) -> StdResult<Option<SeatId>> {
-    let found = find_seat(storage, key)?.filter(|(_, seat)| seat.acts(key, now));
-    Ok(found.map(|(id, _)| id))
+    let acting = find_seat(storage, key)?.filter(|(_, seat)| seat.acts(key, now));
+    Ok(acting.map(|(id, _)| id))
 }
 
 /// Checks that a key is available, and releases it if its removal from another seat has taken effect.

@@ -77,7 +77,7 @@ fn check_wallet_is_free(storage: &dyn Storage, now: u64, key: &str) -> Result<()
         .into());
     }
     match find_seat(storage, key)? {
-        Some((seat, found)) if found.acts(key, now) => Err(SeatError::Taken {
+        Some((seat, holder)) if holder.acts(key, now) => Err(SeatError::Taken {
             holder: key.into(),
             seat,
         }

@@ -33,16 +33,18 @@ pub fn refresh_weight(deps: DepsMut, env: &Env, id: SeatId) -> Result<Response, 
     let Link::Linked(members) = link else {
         return Err(PermissionError::NotLinked { seat: id }.into());
     };
-    let found = querier::core_seat_count(&deps.querier, address);
+    let member_count = querier::core_seat_count(&deps.querier, address);
     // Any code may lower its own weight, so that decreases still work while linked groups upgrade at different times.
-    let has_shrunk = found.as_ref().is_ok_and(|found| *found < members.counted);
+    let has_shrunk = member_count
+        .as_ref()
+        .is_ok_and(|member_count| *member_count < members.counted);
     if !has_shrunk && deps.storage.get(&updated_proxy_key(address)).is_none() {
         trust::check_trusted(deps.as_ref(), env, address)?;
     }
-    let found = found?;
+    let member_count = member_count?;
     let notice = charter_in_force(deps.storage)?.1.spec().weight_notice;
     let now = env.block.time.seconds();
-    let after = updated_member_count(*members, found, notice.after(now), now);
+    let after = updated_member_count(*members, member_count, notice.after(now), now);
     if after == *members {
         return Ok(Response::new());
     }
@@ -64,31 +66,31 @@ pub fn refresh_weight(deps: DepsMut, env: &Env, id: SeatId) -> Result<Response, 
     })
 }
 
-/// Returns a group seat's effective member count and announced increase, given that the group now has `found` members.
-fn updated_member_count(before: Members, found: u64, notice_end: u64, now: u64) -> Members {
+/// Returns a group seat's effective member count and announced increase, given that the group now has `member_count` members.
+fn updated_member_count(before: Members, member_count: u64, notice_end: u64, now: u64) -> Members {
     let Members { counted, announced } = before;
     let rise_to = |weight, from| Some(AnnouncedWeight { weight, from });
-    if found <= counted {
+    if member_count <= counted {
         return Members {
-            counted: found,
+            counted: member_count,
             announced: None,
         };
     }
     match announced {
         Some(rise) if rise.from <= now => {
-            let risen = rise.weight.min(found);
+            let risen = rise.weight.min(member_count);
             Members {
                 counted: risen,
-                announced: rise_to(found, notice_end).filter(|_| found > risen),
+                announced: rise_to(member_count, notice_end).filter(|_| member_count > risen),
             }
         }
         Some(rise) => Members {
             counted,
-            announced: rise_to(rise.weight.min(found), rise.from),
+            announced: rise_to(rise.weight.min(member_count), rise.from),
         },
         None => Members {
             counted,
-            announced: rise_to(found, notice_end),
+            announced: rise_to(member_count, notice_end),
         },
     }
 }
@@ -100,18 +102,18 @@ pub(crate) fn recompute_all_weights(
     charter: &CharterSpec,
 ) -> Result<(), ContractError> {
     check_few_enough_to_reweigh(registry::totals(storage)?.held)?;
-    let mut found = Vec::new();
+    let mut seats = Vec::new();
     for id in registry::all_ids(storage)? {
         let seat = registry::load(storage, id)?;
         if !seat.has_left() {
-            found.push((id, seat));
+            seats.push((id, seat));
         }
     }
     if let Some(denom) = charter.weighs_by() {
-        set_contribution_weights(storage, denom, &mut found)?;
+        set_contribution_weights(storage, denom, &mut seats)?;
     }
     let height = Height(env.block.height);
-    for (id, seat) in found {
+    for (id, seat) in seats {
         let before = registry::load(storage, id)?;
         let weight = seat.weight_under(charter.weighting);
         if weight != before.weight || seat.contributed != before.contributed {
@@ -152,15 +154,15 @@ fn set_contribution_weights(
     }
     let all = committed
         .iter()
-        .fold(0_u128, |sum, one| sum.saturating_add(*one));
-    let voiced = seats
+        .fold(0_u128, |sum, part| sum.saturating_add(*part));
+    let has_contributor = seats
         .iter()
         .zip(&committed)
         .any(|((_, seat), amount)| seat.is_core() && *amount > 0);
     for ((_, seat), amount) in seats.iter_mut().zip(committed) {
-        seat.contributed = voiced.then(|| contribution_weight(amount, all));
+        seat.contributed = has_contributor.then(|| contribution_weight(amount, all));
     }
-    ledger::update_reserved(storage, denom, |reserved| reserved.weighs = voiced)?;
+    ledger::update_reserved(storage, denom, |reserved| reserved.weighs = has_contributor)?;
     Ok(())
 }
 

@@ -35,15 +35,15 @@ pub fn spend(
         Err(_) if name == PAYMENT_LIMIT => {
             payment_limit::authorise_partner_payment(&mut deps, env, (seat, &member), to, &reason)?
         }
-        found => {
-            let role = found?;
+        lookup => {
+            let role = lookup?;
             check_holds_role(deps.storage, env, name, seat)?;
             role.allowance
                 .ok_or(RoleError::NoAllowance { role: role.name })?
         }
     };
-    let mut desk = RoleActivity::load(deps.storage, name)?;
-    let mut used = usage_in_current_period(desk.used, &allowance, now);
+    let mut activity = RoleActivity::load(deps.storage, name)?;
+    let mut used = usage_in_current_period(activity.used, &allowance, now);
     let left = allowance.amount.amount.saturating_sub(used.spent);
     if amount.denom != allowance.amount.denom || amount.amount.is_zero() || amount.amount > left {
         return Err(RoleError::Allowance {
@@ -56,8 +56,8 @@ pub fn spend(
     }
     used.spent = used.spent.saturating_add(amount.amount);
     used.spends = used.spends.saturating_add(1);
-    desk.used = Some(used);
-    desk.save(deps.storage, name);
+    activity.used = Some(used);
+    activity.save(deps.storage, name);
     let spend = AllowanceSpend {
         seat,
         to: to.into(),

@@ -194,7 +194,11 @@ pub(crate) fn add_pending(
     ledger::nonzero_amount_of(&entry.amount)?;
     let mut all = pending_entries(storage)?;
     let limit = MAX_PENDING_ENTRIES;
-    if all.len() >= limit || all.iter().any(|one| one.entry.reference == entry.reference) {
+    if all.len() >= limit
+        || all
+            .iter()
+            .any(|waiting| waiting.entry.reference == entry.reference)
+    {
         return Err(BooksError::Full { limit }.into());
     }
     let response = Response::new().add_event(BooksEvent::EntryRecorded {
@@ -309,8 +313,8 @@ pub(crate) fn take_pending_entry(
     entry: &Entry,
 ) -> Result<PendingEntry, ContractError> {
     let mut all = pending_entries(storage)?;
-    let place = all.iter().position(|one| one.entry == *entry);
-    let found = all.remove(place.ok_or(BooksError::NotPending)?);
+    let index = all.iter().position(|waiting| waiting.entry == *entry);
+    let removed = all.remove(index.ok_or(BooksError::NotPending)?);
     PENDING.save(storage, &all);
-    Ok(found)
+    Ok(removed)
 }

@@ -36,9 +36,9 @@ pub fn contribute(
 ) -> Result<Response, ContractError> {
     let group = Group::load_active(&mut deps, env)?;
     for coin in &info.funds {
-        let stranger = !ledger::is_known(deps.storage, &coin.denom)?
+        let is_from_outsider = !ledger::is_known(deps.storage, &coin.denom)?
             && is_outsider(deps.storage, &group, info.sender.as_str())?;
-        ledger::record_income(deps.storage, coin, stranger)?;
+        ledger::record_income(deps.storage, coin, is_from_outsider)?;
     }
     Ok(Response::new().add_event(Event::ContributionReceived {
         from: info.sender.as_str(),
@@ -48,7 +48,7 @@ pub fn contribute(
 
 /// Whether the giver is not the founder, a seat holder, a linked group or a group account.
 fn is_outsider(storage: &dyn Storage, group: &Group, giver: &str) -> Result<bool, ContractError> {
-    let near = group.founder.as_str() == giver
+    let is_known_giver = group.founder.as_str() == giver
         || find_seat(storage, giver)?.is_some()
         || has_parent_or_review_link(storage, giver)?
         || charter_in_force(storage)?
@@ -57,7 +57,7 @@ fn is_outsider(storage: &dyn Storage, group: &Group, giver: &str) -> Result<bool
             .group_accounts
             .iter()
             .any(|account| account == giver);
-    Ok(!near)
+    Ok(!is_known_giver)
 }
 
 /// Debits a decision's outgoing coins from the common fund, or from the pool of the named cycle. [`check_funds`]

@@ -27,11 +27,11 @@ use crate::table::Table;
 
 const SUMS: Table<&str, TreasurySums> = Table::new("y");
 /// The shelf position and totals of each shelved denomination.
-const GIFTS: Table<&str, (u32, TreasurySums)> = Table::new("Y");
+const SHELVED: Table<&str, (u32, TreasurySums)> = Table::new("Y");
 const SHELF: Map<u32, String> = Map::new("G");
 /// The first shelf position for denominations that anybody can create (`factory/…`, `ibc/…`). Native ones sort before
 /// it.
-const MADE: u32 = 1 << 31;
+const FIRST_CUSTOM_POSITION: u32 = 1 << 31;
 
 /// The totals for one denomination.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug, Default)]
@@ -106,7 +106,7 @@ impl Reserved {
 /// A denomination's totals, and where they are stored.
 struct Row {
     sums: TreasurySums,
-    place: RowLocation,
+    location: RowLocation,
 }
 
 enum RowLocation {
@@ -121,45 +121,45 @@ enum RowLocation {
 impl Row {
     fn load(storage: &dyn Storage, denom: &str) -> StdResult<Self> {
         if let Some(sums) = SUMS.may_load(storage, denom)? {
-            let place = RowLocation::Known;
-            return Ok(Self { sums, place });
+            let location = RowLocation::Known;
+            return Ok(Self { sums, location });
         }
-        Ok(match GIFTS.may_load(storage, denom)? {
-            Some((place, sums)) => Self {
+        Ok(match SHELVED.may_load(storage, denom)? {
+            Some((position, sums)) => Self {
                 sums,
-                place: RowLocation::Shelf(place),
+                location: RowLocation::Shelf(position),
             },
             None => Self {
                 sums: TreasurySums::default(),
-                place: RowLocation::Nowhere,
+                location: RowLocation::Nowhere,
             },
         })
     }
 
     /// Stores the row as a known denomination, removing it from the shelf if needed.
     fn save_as_known(self, storage: &mut dyn Storage, denom: &str) {
-        if let RowLocation::Shelf(place) = self.place {
-            GIFTS.remove(storage, denom);
-            SHELF.remove(storage, place);
+        if let RowLocation::Shelf(position) = self.location {
+            SHELVED.remove(storage, denom);
+            SHELF.remove(storage, position);
         }
         SUMS.save(storage, denom, &self.sums);
     }
 
     /// Stores the row where it already is, or on the shelf if it is new.
     fn save_or_shelve(self, storage: &mut dyn Storage, denom: &str) -> StdResult<()> {
-        let place = match self.place {
+        let position = match self.location {
             RowLocation::Known => {
                 SUMS.save(storage, denom, &self.sums);
                 return Ok(());
             }
-            RowLocation::Shelf(place) => place,
+            RowLocation::Shelf(position) => position,
             RowLocation::Nowhere => {
-                let place = next_shelf_position(storage, denom)?;
-                SHELF.save(storage, place, &denom.to_owned())?;
+                let position = next_shelf_position(storage, denom)?;
+                SHELF.save(storage, position, &denom.to_owned())?;
                 place
             }
         };
-        GIFTS.save(storage, denom, &(place, self.sums));
+        SHELVED.save(storage, denom, &(position, self.sums));
         Ok(())
     }
 }
@@ -167,8 +167,8 @@ impl Row {
 /// Returns the next free shelf position for a denomination.
 fn next_shelf_position(storage: &dyn Storage, denom: &str) -> StdResult<u32> {
     let (first, end) = match denom.contains('/') {
-        true => (MADE, Bound::inclusive(u32::MAX)),
-        false => (0, Bound::exclusive(MADE)),
+        true => (FIRST_CUSTOM_POSITION, Bound::inclusive(u32::MAX)),
+        false => (0, Bound::exclusive(FIRST_CUSTOM_POSITION)),
     };
     let from = Some(Bound::inclusive(first));
     let last = SHELF
@@ -188,11 +188,11 @@ pub(crate) fn is_known(storage: &dyn Storage, denom: &str) -> StdResult<bool> {
 pub(crate) fn record_income(
     storage: &mut dyn Storage,
     coin: &Coin,
-    stranger: bool,
+    is_from_outsider: bool,
 ) -> StdResult<()> {
     let mut row = Row::load(storage, &coin.denom)?;
     row.sums.given = row.sums.given.checked_add(coin.amount)?;
-    if stranger {
+    if is_from_outsider {
         return row.save_or_shelve(storage, &coin.denom);
     }
     row.save_as_known(storage, &coin.denom);
@@ -217,7 +217,7 @@ pub(crate) fn record_payment(
     let mut row = Row::load(storage, &coin.denom)?;
     let paid = row.sums.paid.checked_add(coin.amount);
     row.sums.paid = paid.map_err(|_| inconsistent_totals(&coin.denom))?;
-    let shelved = matches!(row.place, RowLocation::Shelf(_));
+    let shelved = matches!(row.location, RowLocation::Shelf(_));
     check(reserved_total_of(&row.sums, &coin.denom)?, shelved)?;
     row.save_as_known(storage, &coin.denom);
     Ok(())
@@ -300,14 +300,14 @@ fn row_after_move(
     let mut row = Row::load(storage, denom)?;
     let reserved = row.sums.reserved.get_or_insert_default();
     if let Some(fund) = from {
-        let side = reserved.fund_mut(fund);
-        *side = side
+        let fund_total = reserved.fund_mut(fund);
+        *fund_total = fund_total
             .checked_sub(amount)
             .ok_or_else(|| inconsistent_totals(denom))?;
     }
     if let Some(fund) = to {
-        let side = reserved.fund_mut(fund);
-        *side = side
+        let fund_total = reserved.fund_mut(fund);
+        *fund_total = fund_total
             .checked_add(amount)
             .ok_or_else(|| inconsistent_totals(denom))?;
     }
@@ -366,33 +366,33 @@ pub(crate) fn first_denoms(
     named: Vec<String>,
 ) -> StdResult<(Vec<String>, bool)> {
     let full = page_size(Some(u32::MAX));
-    let mut found = named;
-    found.sort_unstable();
-    found.dedup();
-    let charter = found.len();
+    let mut denoms = named;
+    denoms.sort_unstable();
+    denoms.dedup();
+    let charter = denoms.len();
     for entry in known_denoms(storage, None) {
         let (denom, _) = entry?;
-        let named = found.get(..charter).unwrap_or_default();
+        let named = denoms.get(..charter).unwrap_or_default();
         if named.binary_search(&denom).is_err() {
-            found.push(denom);
+            denoms.push(denom);
         }
-        if found.len() > full {
+        if denoms.len() > full {
             break;
         }
     }
     for denom in shelved_denoms(storage, None)? {
-        if found.len() > full {
+        if denoms.len() > full {
             break;
         }
         let denom = denom?;
-        let named = found.get(..charter).unwrap_or_default();
+        let named = denoms.get(..charter).unwrap_or_default();
         if named.binary_search(&denom).is_err() {
-            found.push(denom);
+            denoms.push(denom);
         }
     }
-    let more = found.len() > full;
-    found.truncate(full);
-    Ok((found, more))
+    let more = denoms.len() > full;
+    denoms.truncate(full);
+    Ok((denoms, more))
 }
 
 /// Iterates over the shelved denominations in order, starting after `start_after` if that is shelved.
@@ -401,12 +401,14 @@ pub(crate) fn shelved_denoms<'a>(
     start_after: Option<&str>,
 ) -> StdResult<impl Iterator<Item = StdResult<String>> + 'a> {
     let start = match start_after {
-        Some(denom) => GIFTS.may_load(storage, denom)?.map(|(place, _)| place),
+        Some(denom) => SHELVED
+            .may_load(storage, denom)?
+            .map(|(position, _)| position),
         None => None,
     };
     let start = start.map(Bound::exclusive);
-    let places = SHELF.range(storage, start, None, Order::Ascending);
-    Ok(places.map(|entry| entry.map(|(_, denom)| denom)))
+    let entries = SHELF.range(storage, start, None, Order::Ascending);
+    Ok(entries.map(|entry| entry.map(|(_, denom)| denom)))
 }
 
 /// Reserves a proposal's deposit until the proposal ends.

@@ -23,15 +23,15 @@ pub struct PayOut {
 
 /// Loads the record as of `now`, applying an announced address whose notice has ended.
 pub(crate) fn load(storage: &dyn Storage, now: u64, seat: SeatId) -> StdResult<PayOut> {
-    let mut found = PAY_OUTS.may_load(storage, seat.0)?.unwrap_or_default();
-    if let Some((address, from)) = found.next.take() {
+    let mut record = PAY_OUTS.may_load(storage, seat.0)?.unwrap_or_default();
+    if let Some((address, from)) = record.next.take() {
         if from <= now {
-            found.named = Some(address);
+            record.named = Some(address);
         } else {
-            found.next = Some((address, from));
+            record.next = Some((address, from));
         }
     }
-    Ok(found)
+    Ok(record)
 }
 
 pub(crate) fn save(storage: &mut dyn Storage, seat: SeatId, pay_out: &PayOut) {
@@ -53,12 +53,12 @@ pub(crate) fn cancel_announced_address(
     if PAY_OUTS.may_load(storage, seat.0)?.is_none() {
         return Ok(());
     }
-    let mut found = load(storage, now, seat)?;
-    found.next = None;
+    let mut record = load(storage, now, seat)?;
+    record.next = None;
     if forget {
-        found.named = None;
+        record.named = None;
     }
-    save(storage, seat, &found);
+    save(storage, seat, &record);
     Ok(())
 }
 

@@ -26,8 +26,8 @@ pub(crate) fn load_exact(
     storage: &dyn Storage,
     stake: &StakeEntry,
 ) -> Result<PendingStake, ContractError> {
-    let found = may_load(storage, stake.seat)?.filter(|pending| pending.stake == *stake);
-    Ok(found.ok_or(BooksError::NotPending)?)
+    let matching = may_load(storage, stake.seat)?.filter(|pending| pending.stake == *stake);
+    Ok(matching.ok_or(BooksError::NotPending)?)
 }
 
 pub(super) fn save(storage: &mut dyn Storage, pending: &PendingStake) {

@@ -111,7 +111,7 @@ fn stake_view(deps: Deps, denom: String, stake: &Stake) -> Result<StakeView, Con
     };
     let unsettled = |committed: &Committed| !committed.settled;
     let before = stake.committed.filter(unsettled);
-    let committed = opened.or_else(|| before.map(|one| (one.cycle, one.amount)));
+    let committed = opened.or_else(|| before.map(|part| (part.cycle, part.amount)));
     let in_pool = opened.map_or(0, |(_, amount)| amount);
     Ok(StakeView {
         free: stake.free.saturating_sub(in_pool).into(),
@@ -148,8 +148,8 @@ pub(crate) fn cycles(
         pool: Coin::new(cycle.pool, denom),
         unsettled: Coin::new(cycle.unsettled, denom),
     };
-    let found = stakes::list_cycles(deps.storage, denom, start_after, limit)?;
-    Ok(found.into_iter().map(view).collect())
+    let page = stakes::list_cycles(deps.storage, denom, start_after, limit)?;
+    Ok(page.into_iter().map(view).collect())
 }
 
 pub(crate) fn claims(

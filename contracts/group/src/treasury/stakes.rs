@@ -152,7 +152,7 @@ fn settle_share_if_cycle_ended(
     denom: &str,
     stake: &mut Stake,
 ) -> Result<Option<u128>, TreasuryError> {
-    let Some(committed) = stake.committed.as_mut().filter(|one| !one.settled) else {
+    let Some(committed) = stake.committed.as_mut().filter(|part| !part.settled) else {
         return Ok(None);
     };
     let mut cycle = CYCLES.load(storage, (denom, committed.cycle))?;
@@ -203,26 +203,26 @@ pub(crate) fn save(
     Ok(())
 }
 
-/// Adds to a seat's stake, provided that the seat then has at most `most` denominations. `itself` says whether the seat
+/// Adds to a seat's stake, provided that the seat then has at most `max_denoms` denominations. `is_own_payment` says whether the seat
 /// paid.
 pub(crate) fn add_to_stake(
     storage: &mut dyn Storage,
     now: Moment,
     seat: SeatId,
     (denom, amount): (&str, u128),
-    (itself, most): (bool, usize),
+    (is_own_payment, max_denoms): (bool, usize),
 ) -> Result<(), TreasuryError> {
     let others = stakes_of_seat(storage, seat)?;
     let is_new = others.iter().all(|(other, _)| other != denom);
-    if is_new && others.len() >= most {
-        return Err(TreasuryError::TooManyDenoms { limit: most });
+    if is_new && others.len() >= max_denoms {
+        return Err(TreasuryError::TooManyDenoms { limit: max_denoms });
     }
     let (mut stake, _) = load_up_to_date(storage, now, seat, denom)?;
     stake.free = stake
         .free
         .checked_add(amount)
         .ok_or_else(|| inconsistent_totals(denom))?;
-    match itself {
+    match is_own_payment {
         true => ledger::record_own_stake(storage, denom, amount)?,
         false => move_between_funds(storage, denom, None, Some(Fund::Stakes), amount)?,
     }
@@ -404,8 +404,8 @@ pub(crate) fn load_cycle(
     denom: &str,
     number: u32,
 ) -> Result<Cycle, TreasuryError> {
-    let found = CYCLES.may_load(storage, (denom, number))?;
-    found.ok_or_else(|| TreasuryError::NoCycle {
+    let stored = CYCLES.may_load(storage, (denom, number))?;
+    stored.ok_or_else(|| TreasuryError::NoCycle {
         cycle: number,
         denom: denom.into(),
     })

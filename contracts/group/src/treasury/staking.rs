@@ -43,7 +43,7 @@ fn stake_attached_coins(
     env: &Env,
     info: &MessageInfo,
     (id, seat): (SeatId, &Seat),
-    itself: bool,
+    is_own_payment: bool,
 ) -> Result<Response, ContractError> {
     // Without a pay-out address, the stake could never be withdrawn.
     let now = env.block.time.seconds();
@@ -53,12 +53,12 @@ fn stake_attached_coins(
     let now = cycle_time(deps.storage, env)?;
     for coin in &info.funds {
         let amount = ledger::nonzero_amount_of(coin)?;
-        let most = match itself || is_known_denom(deps.storage, &coin.denom)? {
+        let max_denoms = match is_own_payment || is_known_denom(deps.storage, &coin.denom)? {
             true => MAX_STAKED_DENOMS,
             false => MAX_DENOMS_BY_OTHERS,
         };
         let coin = (coin.denom.as_str(), amount);
-        stakes::add_to_stake(deps.storage, now, id, coin, (itself, most))?;
+        stakes::add_to_stake(deps.storage, now, id, coin, (is_own_payment, max_denoms))?;
     }
     Ok(Response::new().add_event(TreasuryEvent::StakeReceived {
         seat: id,
@@ -69,7 +69,7 @@ fn stake_attached_coins(
 /// Whether the denomination is known to the ledger or named in the charter.
 fn is_known_denom(storage: &dyn Storage, denom: &str) -> Result<bool, ContractError> {
     let (_, charter) = charter_in_force(storage)?;
-    let named = charter.spec().denoms().iter().any(|one| one == denom);
+    let named = charter.spec().denoms().iter().any(|listed| listed == denom);
     Ok(named || ledger::is_known(storage, denom)?)
 }
 

@@ -77,9 +77,9 @@ pub(crate) fn open_amendment(
         true => Some(Ratio::LEAST),
         false => Ratio::new(MIN_TURNOUT_PERCENT, 100).ok(),
     };
-    if let Some(found) = &mut proposal.formalities {
-        found.opens_at = motion_opens_at;
-        formalities.max_proxies = found.max_proxies;
+    if let Some(motion_formalities) = &mut proposal.formalities {
+        motion_formalities.opens_at = motion_opens_at;
+        formalities.max_proxies = motion_formalities.max_proxies;
     }
     proposal_store::save_record(deps.storage, id, &proposal);
     let response = add_vote_scheduled_event(Response::new(), id, &proposal);
@@ -139,7 +139,8 @@ fn check_wording_is_within_motion(
     let has_fixed_actions = proposal.newcomers_from.is_some() || proposal.is_handover;
     let keeps_fixed_actions = !has_fixed_actions || to_json(&actions) == to_json(&wording.actions);
     // A recusal would otherwise take a member's vote on a wording that is no longer about them.
-    let is_personal = |found: &Formalities| found.election.is_some() || found.recused.is_some();
+    let is_personal =
+        |formalities: &Formalities| formalities.election.is_some() || formalities.recused.is_some();
     if proposal.formalities().is_some_and(is_personal) {
         return Err(BylawsError::Unamendable.into());
     }
@@ -156,19 +157,19 @@ fn live_amendments_if_seat_may_add(
     amendments: &[ProposalId],
     seat: SeatId,
 ) -> Result<Vec<ProposalId>, ContractError> {
-    let mut standing = Vec::new();
+    let mut live = Vec::new();
     for &id in amendments {
         let amendment = proposal_store::load(storage, id)?;
         if amendment.progress.ended.is_none() {
             if amendment.proposer() == Some(seat) {
                 return Err(BylawsError::SecondAmendment.into());
             }
-            standing.push(id);
+            live.push(id);
         }
     }
-    let count = (standing.len() as u64).saturating_add(1);
+    let count = (live.len() as u64).saturating_add(1);
     check_range("the number of amendments", count, 1, MAX_AMENDMENTS as u64)?;
-    Ok(standing)
+    Ok(live)
 }
 
 /// Action: executing any amendment applies the best one. After the motion's first ballot, it changes nothing.

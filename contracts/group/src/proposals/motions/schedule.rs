@@ -88,10 +88,10 @@ pub(super) fn add_vote_scheduled_event(
     proposal: &Proposal,
 ) -> Response {
     match proposal.formalities() {
-        Some(found) => response.add_event(MeetingEvent::VoteScheduled {
+        Some(formalities) => response.add_event(MeetingEvent::VoteScheduled {
             proposal: id,
-            opens_at: found.opens_at,
-            closes_at: found.closes_at,
+            opens_at: formalities.opens_at,
+            closes_at: formalities.closes_at,
         }),
         None => response,
     }
@@ -167,7 +167,9 @@ fn postpone(
         return Err(BylawsError::NotLater.into());
     }
     let now = env.block.time.seconds();
-    let counting = proposal.formalities().map_or(0, |found| found.counting.0);
+    let counting = proposal
+        .formalities()
+        .map_or(0, |formalities| formalities.counting.0);
     let before_sunset = Group::load(storage)?
         .cap_at_sunset(u64::MAX)
         .saturating_sub(proposal.deadline.saturating_add(counting));
@@ -210,9 +212,9 @@ fn delay_or_withdraw_all(
             continue;
         }
         response = match (delay, &mut proposal.formalities) {
-            (Some(delay), Some(found)) => {
-                found.opens_at = found.opens_at.saturating_add(delay);
-                found.closes_at = found.closes_at.saturating_add(delay);
+            (Some(delay), Some(formalities)) => {
+                formalities.opens_at = formalities.opens_at.saturating_add(delay);
+                formalities.closes_at = formalities.closes_at.saturating_add(delay);
                 proposal.deadline = proposal.deadline.saturating_add(delay);
                 proposal_store::save_record(storage, id, &proposal);
                 let actions = proposal_store::actions(storage, id)?;

@@ -14,10 +14,10 @@ impl Preflight<'_> {
     /// Fails if an office would decide the action. It adds money to the books, which one person must not be able to do.
     fn check_members_decide(&self, otherwise: BooksError) -> PreflightResult {
         let charter = self.current_charter()?;
-        let found = charter
+        let deciding = charter
             .spec()
             .procedure_for(Some(ActionKind::Cycles), &Bill::default());
-        match found.is_some_and(|(_, procedure)| procedure.electorate.is_office()) {
+        match deciding.is_some_and(|(_, procedure)| procedure.electorate.is_office()) {
             true => Err(permanent(otherwise)),
             false => Ok(()),
         }
@@ -42,12 +42,12 @@ impl Preflight<'_> {
     /// Whether an earlier action brings a pledge for the cycle. In a currency that gives weight, that pledge comes too late.
     pub(super) fn earlier_action_accepts_pledge(
         &self,
-        place: usize,
+        index: usize,
         denom: &str,
     ) -> Result<bool, Obstacle> {
         let pledges = |action: &Action| matches!(action, Action::AcceptStake(stake) if stake.amount.denom == denom && !stake.pledge.is_zero());
         let weighs = self.current_charter()?.spec().weighs_by() == Some(denom);
-        Ok(!weighs && self.actions_before(place).any(pledges))
+        Ok(!weighs && self.actions_before(index).any(pledges))
     }
 
     /// Checks that money in the books is given only to a group that this one founded.

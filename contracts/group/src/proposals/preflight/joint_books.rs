@@ -13,13 +13,13 @@ impl Preflight<'_> {
     /// Checks a share that this group would pay into a joint group.
     pub(crate) fn check_share_payment(
         &self,
-        place: usize,
+        index: usize,
         group: &str,
         amount: &Coin,
     ) -> PreflightResult {
         budgets::check_not_a_committee(self.deps.storage).map_err(permanent)?;
         let mut joins = false;
-        for action in self.actions_before(place) {
+        for action in self.actions_before(index) {
             match action {
                 Action::Join { group: joined, .. } if joined == group => joins = true,
                 // Both shares would have the same reference.
@@ -41,7 +41,7 @@ impl Preflight<'_> {
     /// Checks an action on this group's own joint books.
     pub(crate) fn check_joint_books_action(
         &self,
-        place: usize,
+        index: usize,
         action: &Action,
     ) -> PreflightResult {
         let storage = self.deps.storage;
@@ -59,7 +59,7 @@ impl Preflight<'_> {
             return Ok(());
         };
         let is_admitted = |group: &str| {
-            self.actions_before(place)
+            self.actions_before(index)
                 .any(|action| matches!(action, Action::AdmitSeat { seat } if seat.brings(group)))
         };
         match error.refusal() {

@@ -28,7 +28,7 @@ impl Preflight<'_> {
 
     pub(crate) fn check_can_join(
         &self,
-        place: usize,
+        index: usize,
         group: &str,
         lead_time: Seconds,
     ) -> PreflightResult {
@@ -36,8 +36,8 @@ impl Preflight<'_> {
             |action: &Action| matches!(action, Action::Leave { group: left } if left == group);
         let joins = |action: &Action| matches!(action, Action::Join { group: joined, .. } if joined == group);
         let linked = uplinks::load(self.deps.storage, group).map_err(permanent)?;
-        let linked = linked.is_some() || self.actions_before(place).any(joins);
-        if linked && !self.actions_before(place).any(leaves) {
+        let linked = linked.is_some() || self.actions_before(index).any(joins);
+        if linked && !self.actions_before(index).any(leaves) {
             return Err(link_exists_obstacle(group));
         }
         let needed = self.current_charter()?.spec().lead_time();
@@ -53,25 +53,25 @@ impl Preflight<'_> {
     /// Checks an action that appoints a house or makes this group one.
     pub(crate) fn check_new_review_link(
         &self,
-        place: usize,
+        index: usize,
         group: &str,
         action: &Action,
     ) -> PreflightResult {
-        let twice = self.actions_before(place).any(|other| other == action);
+        let twice = self.actions_before(index).any(|other| other == action);
         if twice || self.has_review_link(group, action)? {
             return Err(link_exists_obstacle(group));
         }
         self.check_group_is_trusted(group)?;
-        let (side, response_time) = match action {
+        let (other_side, response_time) = match action {
             Action::AppointHouse { response_time, .. } => (LinkSide::House, *response_time),
             Action::BecomeHouse { response_time, .. } => (LinkSide::Reviewed, *response_time),
             _ => return Ok(()),
         };
-        check_room_for_link(self.deps.storage, side).map_err(temporary(Hindrance::Full))?;
+        check_room_for_link(self.deps.storage, other_side).map_err(temporary(Hindrance::Full))?;
         if self.amends_charter() {
             return Ok(());
         }
-        check_charter_fits_link(self.deps.storage, side, group, response_time)
+        check_charter_fits_link(self.deps.storage, other_side, group, response_time)
             .map_err(temporary(Hindrance::Rules))
     }
 
@@ -79,8 +79,8 @@ impl Preflight<'_> {
         let storage = self.deps.storage;
         let reviews = matches!(action, Action::BecomeHouse { .. });
         match reviews {
-            true => review_store::load_reviewed(storage, group).map(|found| found.is_some()),
-            false => review_store::load_overseer(storage, group).map(|found| found.is_some()),
+            true => review_store::load_reviewed(storage, group).map(|link| link.is_some()),
+            false => review_store::load_overseer(storage, group).map(|link| link.is_some()),
         }
         .map_err(permanent)
     }

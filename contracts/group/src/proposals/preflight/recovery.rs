@@ -46,7 +46,7 @@ impl Preflight<'_> {
         &self,
         warnings: &mut Vec<Warning>,
     ) -> Result<(), ContractError> {
-        for (place, action) in (0..).zip(self.actions) {
+        for (index, action) in (0..).zip(self.actions) {
             let (Action::RemoveSeat { seat }
             | Action::ChangeSeat {
                 seat,
@@ -72,7 +72,7 @@ impl Preflight<'_> {
                 None => RecoveryError::StakeLocked { seat, coins },
             };
             warnings.push(Warning {
-                action: place,
+                action: index,
                 what: Hindrance::Stake,
                 reason: reason.to_string(),
             });

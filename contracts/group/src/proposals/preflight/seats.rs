@@ -27,13 +27,13 @@ impl Preflight<'_> {
     /// Loads a seat. Returns `None` if an earlier action admits the seat, or if it has ended.
     pub(crate) fn load_seat_unless_new_or_ended(
         &self,
-        place: usize,
+        index: usize,
         id: SeatId,
     ) -> Result<Option<Seat>, Obstacle> {
         let storage = self.deps.storage;
         let next = registry::totals(storage).map_err(permanent)?.next_seat();
         let admitted = self
-            .actions_before(place)
+            .actions_before(index)
             .filter(|action| matches!(action, Action::AdmitSeat { .. }));
         let newcomer = id.0.checked_sub(next.0).map(usize::try_from);
         if matches!(newcomer, Some(Ok(newcomer)) if newcomer < admitted.count()) {
@@ -43,10 +43,10 @@ impl Preflight<'_> {
         may_load_active(storage, id).map_err(permanent)
     }
 
-    pub(crate) fn check_admission(&self, place: usize, spec: &SeatSpec) -> PreflightResult {
-        self.check_holder_is_available(place, &spec.holder, None)?;
+    pub(crate) fn check_admission(&self, index: usize, spec: &SeatSpec) -> PreflightResult {
+        self.check_holder_is_available(index, &spec.holder, None)?;
         match counts_as_core_at_once(spec) {
-            true => self.check_room_for_core_seat(place),
+            true => self.check_room_for_core_seat(index),
             false => Ok(()),
         }
     }
@@ -54,13 +54,13 @@ impl Preflight<'_> {
     /// Checks that the holder's keys are free and that the holder is eligible for a seat.
     fn check_holder_is_available(
         &self,
-        place: usize,
+        index: usize,
         holder: &Holder,
         own: Option<SeatId>,
     ) -> PreflightResult {
         let checked = holder.clone().checked(self.deps.api).map_err(permanent)?;
         let freed = |id: SeatId| {
-            self.actions_before(place).any(|action| {
+            self.actions_before(index).any(|action| {
                 matches!(action,
                     Action::RemoveSeat { seat } | Action::ChangeSeat { seat, holder: Some(_), .. }
                     if *seat == id)
@@ -69,8 +69,8 @@ impl Preflight<'_> {
         for key in checked.keys() {
             let taken = registry::seat_holding_key(self.deps.storage, key, self.now())
                 .map_err(permanent)?;
-            for found in [taken, self.seat_admitted_earlier_with_key(place, key)?] {
-                if let Some(seat) = found.filter(|id| Some(*id) != own && !freed(*id)) {
+            for holding_seat in [taken, self.seat_admitted_earlier_with_key(index, key)?] {
+                if let Some(seat) = holding_seat.filter(|id| Some(*id) != own && !freed(*id)) {
                     let holder = key.into();
                     return Err(permanent(SeatError::Taken { holder, seat }));
                 }
@@ -94,12 +94,12 @@ impl Preflight<'_> {
     /// Returns the id that an earlier action would give to a new seat with this key.
     fn seat_admitted_earlier_with_key(
         &self,
-        place: usize,
+        index: usize,
         key: &str,
     ) -> Result<Option<SeatId>, Obstacle> {
         let totals = registry::totals(self.deps.storage).map_err(permanent)?;
         let mut seat = totals.next_seat();
-        for action in self.actions_before(place) {
+        for action in self.actions_before(index) {
             if let Action::AdmitSeat { seat: spec } = action {
                 if spec.brings(key) {
                     return Ok(Some(seat));
@@ -111,11 +111,11 @@ impl Preflight<'_> {
     }
 
     /// Checks that there is room for one more core seat.
-    fn check_room_for_core_seat(&self, place: usize) -> PreflightResult {
+    fn check_room_for_core_seat(&self, index: usize) -> PreflightResult {
         let Some(limit) = self.current_charter()?.spec().core_limit else {
             return Ok(());
         };
-        let goes = |action: &Action| {
+        let may_free_room = |action: &Action| {
             matches!(
                 action,
                 Action::RemoveSeat { .. }
@@ -124,17 +124,17 @@ impl Preflight<'_> {
                     | Action::ChangeRules { .. }
             )
         };
-        if self.actions_before(place).any(goes) {
+        if self.actions_before(index).any(may_free_room) {
             return Ok(());
         }
         let core = registry::totals(self.deps.storage).map_err(permanent)?.core;
-        let comes = |action: &&Action| matches!(action, Action::AdmitSeat { seat } if counts_as_core_at_once(seat));
-        let before =
-            u64::try_from(self.actions_before(place).filter(comes).count()).unwrap_or(u64::MAX);
+        let adds_core_seat = |action: &&Action| matches!(action, Action::AdmitSeat { seat } if counts_as_core_at_once(seat));
+        let before = u64::try_from(self.actions_before(index).filter(adds_core_seat).count())
+            .unwrap_or(u64::MAX);
         check_core_limit(limit, core.saturating_add(before)).map_err(temporary(Hindrance::Full))
     }
 
-    pub(crate) fn check_seat_change(&self, place: usize, action: &Action) -> PreflightResult {
+    pub(crate) fn check_seat_change(&self, index: usize, action: &Action) -> PreflightResult {
         let Action::ChangeSeat {
             seat: id,
             revision,
@@ -145,12 +145,12 @@ impl Preflight<'_> {
         else {
             return Ok(());
         };
-        let Some(seat) = self.load_seat_unless_new_or_ended(place, *id)? else {
+        let Some(seat) = self.load_seat_unless_new_or_ended(index, *id)? else {
             return Ok(());
         };
         let changes =
             |action: &&Action| matches!(action, Action::ChangeSeat { seat, .. } if seat == id);
-        let changes = self.actions_before(place).filter(changes).count();
+        let changes = self.actions_before(index).filter(changes).count();
         let current = u32::try_from(changes).unwrap_or_default();
         let current = seat.revision().saturating_add(current);
         let outdated = ActionError::Outdated {
@@ -171,11 +171,11 @@ impl Preflight<'_> {
                     why: "a group joins and leaves by its link: remove the seat and admit another",
                 }));
             }
-            self.check_holder_is_available(place, holder, Some(*id))?;
+            self.check_holder_is_available(index, holder, Some(*id))?;
         }
         let raised = *standing == Some(Standing::Core) && !seat.is_core();
         match raised && seat.has_joined() {
-            true => self.check_room_for_core_seat(place),
+            true => self.check_room_for_core_seat(index),
             false => Ok(()),
         }
     }
@@ -183,11 +183,11 @@ impl Preflight<'_> {
     /// Checks that the seat is not a group's, and that the role exists or that the proposal amends the charter.
     pub(crate) fn check_seat_can_hold_role(
         &self,
-        place: usize,
+        index: usize,
         id: SeatId,
         role: Option<&str>,
     ) -> PreflightResult {
-        let seat = self.load_seat_unless_new_or_ended(place, id)?;
+        let seat = self.load_seat_unless_new_or_ended(index, id)?;
         if seat.is_some_and(|seat| seat.is_group()) {
             return Err(permanent(RoleError::GroupSeat { seat: id }));
         }
@@ -204,18 +204,18 @@ impl Preflight<'_> {
 
     pub(crate) fn check_appointment(
         &self,
-        place: usize,
+        index: usize,
         id: SeatId,
         role: Option<&str>,
         apprentice: bool,
     ) -> PreflightResult {
-        self.check_seat_can_hold_role(place, id, role)?;
-        if self.earlier_action_may_free_place(place, role) {
+        self.check_seat_can_hold_role(index, id, role)?;
+        if self.earlier_action_may_free_place(index, role) {
             return Ok(());
         }
         let now = self.now();
         let mut roster = Roster::load(self.deps.storage, role).map_err(permanent)?;
-        for action in self.actions_before(place) {
+        for action in self.actions_before(index) {
             match action {
                 Action::Appoint { role: other, .. } if other.as_deref() != role => {}
                 Action::Appoint {
@@ -259,8 +259,8 @@ impl Preflight<'_> {
     }
 
     /// Whether an earlier action may free a place in the role.
-    fn earlier_action_may_free_place(&self, place: usize, role: Option<&str>) -> bool {
-        self.actions_before(place).any(|action| match action {
+    fn earlier_action_may_free_place(&self, index: usize, role: Option<&str>) -> bool {
+        self.actions_before(index).any(|action| match action {
             Action::Release { role: other, .. } => other.as_deref() == role,
             Action::RemoveSeat { .. }
             | Action::AmendCharter { .. }

@@ -10,7 +10,7 @@ use crate::treasury::ledger::{self};
 use crate::treasury::stakes::{CYCLES, PLEDGED, STAKES, load, pledge};
 
 /// The block in which a decision last gave each seat to another holder. Earlier pledges were not the new holder's.
-const HANDED: Map<u32, Height> = Map::new("j");
+const HOLDER_CHANGES: Map<u32, Height> = Map::new("j");
 
 /// Records that a decision gives the seat to another holder.
 pub(crate) fn record_holder_change(
@@ -18,7 +18,7 @@ pub(crate) fn record_holder_change(
     height: Height,
     seat: SeatId,
 ) -> StdResult<()> {
-    HANDED.save(storage, seat.0, &height)
+    HOLDER_CHANGES.save(storage, seat.0, &height)
 }
 
 /// Whether a decision gave the seat to another holder at or after `height`.
@@ -27,7 +27,7 @@ pub(crate) fn changed_holder_since(
     seat: SeatId,
     height: Height,
 ) -> StdResult<bool> {
-    let handed = HANDED.may_load(storage, seat.0)?;
+    let handed = HOLDER_CHANGES.may_load(storage, seat.0)?;
     Ok(handed.is_some_and(|handed| height <= handed))
 }
 
@@ -38,19 +38,19 @@ fn pledged_before(
     cycle: u32,
     height: Height,
 ) -> StdResult<u128> {
-    let now = load(storage, seat, denom)?.contribution(cycle);
+    let current = load(storage, seat, denom)?.contribution(cycle);
     let later = Some(Bound::inclusive(height.0));
     let first = PLEDGED
         .range_with_key_prefix::<u64>(storage, (seat.0, denom), later)
         .next();
     let before = match first.transpose()? {
-        None => return Ok(now),
+        None => return Ok(current),
         Some((_, before)) => before.filter(|pledge| pledge.cycle == cycle),
     };
     if changed_holder_since(storage, seat, height)? {
         return Ok(0);
     }
-    Ok(before.map_or(0, |pledge| pledge.amount.min(now)))
+    Ok(before.map_or(0, |pledge| pledge.amount.min(current)))
 }
 
 /// Reduces each pledge for the next cycle to what was pledged by the start of a block. The rest remains free stake.

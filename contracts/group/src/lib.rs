@@ -1,6 +1,22 @@
-//! The group contract. A cooperative, an oversight group (house), a team (cell), a committee, a joint venture and a
-//! federation all run this one contract. They differ only in who holds the seats and in what the charter says. A joint
-//! venture is a group whose seats are held by groups, and nothing here assumes a particular depth of nesting.
+//! The group contract. It holds one group's members, rules, proposals and money.
+//!
+//! A cooperative, an oversight group, a committee, a joint venture and a federation all run this one contract. They differ
+//! only in who holds the seats, and in what the charter says. A joint group's seats are held by other groups, to any depth.
+//!
+//! Start with these four folders. Each opens with its rule, its steps and its invariants.
+//!
+//! | Folder | Idea |
+//! |---|---|
+//! | `treasury` | The group's money, and the parts of it that belong to members |
+//! | `proposals` | Proposing, voting and executing |
+//! | `optimistic_approval` | A decision takes effect unless an oversight group vetoes it in time |
+//! | `joint_voting` | Each member group votes by its own rules, and sends one upstream vote |
+//!
+//! A **mirror** is a group's internal proposal on another group's proposal. It has no actions. Its outcome becomes the group's
+//! upstream vote in a joint group, or its answer to a request for ratification.
+//!
+//! [`contract`] routes every message to its handler, after [`permission`] has checked the sender. Messages and queries have
+//! older words for some things: `house` is an overseer, `notice` a review request, and `signal` an upstream vote.
 
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 
@@ -24,6 +40,7 @@ mod proposals;
 mod querier;
 mod query;
 mod recovery;
+mod replies;
 mod roles;
 mod seats;
 mod special_rules;

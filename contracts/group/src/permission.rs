@@ -81,7 +81,7 @@ pub(crate) fn authorise(
             }
             .into())
         }
-        Permission::Proposer => match acting_seat(deps, env, info) {
+        Permission::Proposer => match require_single_signer_seat(deps, env, info) {
             Err(error) if is_not_a_member_error(&error) => Ok(Caller::Anybody),
             Err(error) => Err(error),
             Ok((id, seat)) => {
@@ -95,7 +95,7 @@ pub(crate) fn authorise(
         | Permission::AnySeat
         | Permission::KeysSeat
         | Permission::Representative => {
-            let (id, seat) = acting_seat(deps, env, info)?;
+            let (id, seat) = require_single_signer_seat(deps, env, info)?;
             check_seat_may_send(deps, env, msg, id, &seat)?;
             Ok(Caller::Seat(id, Box::new(seat)))
         }
@@ -134,7 +134,11 @@ pub(crate) fn not_a_member_error(info: &MessageInfo) -> PermissionError {
 }
 
 /// Returns the seat that the sender can act for without other signatures.
-fn acting_seat(deps: Deps, env: &Env, info: &MessageInfo) -> Result<(SeatId, Seat), ContractError> {
+fn require_single_signer_seat(
+    deps: Deps,
+    env: &Env,
+    info: &MessageInfo,
+) -> Result<(SeatId, Seat), ContractError> {
     let sender = info.sender.as_str();
     let (id, seat) = find_seat(deps.storage, sender)?
         .filter(|(_, seat)| seat.acts(sender, env.block.time.seconds()))

@@ -155,7 +155,7 @@ pub(crate) fn proxy_unanswered_since(
 }
 
 /// Returns a group's balance in a denomination, or the maximum if it isn't among the first ones.
-pub(crate) fn group_balance(
+pub(crate) fn group_balance_or_max(
     querier: &QuerierWrapper,
     group: &str,
     denom: &str,

@@ -2,7 +2,8 @@
 //!
 //! Lists are bare arrays, so the length of a page is the only sign that more follows. A page has the requested length
 //! (30 by default, 100 at most), and only the last page is shorter. A filtered list therefore keeps reading until its
-//! page is full (see [`walk`](crate::storage::collect_filtered_page)). The only entries that any list skips are seats and ballots.
+//! page is full (see [`walk`](crate::storage::collect_filtered_page)). The only entries that any list skips are seats
+//! and ballots.
 
 use cosmwasm_std::{Binary, Deps, Env, StdError};
 
@@ -26,27 +27,24 @@ pub(crate) fn dispatch_added_query(
         GroupQuery::SilentGroups {} => {
             binary(&joint_voting::silence::list_silent_groups(deps.storage)?)
         }
-        GroupQuery::Founding {} => binary(&roles::queries::founding(deps, env)?),
-        GroupQuery::HasBallots { proposal } => {
-            binary(&joint_voting::silence::has_ballots(deps, env, proposal)?)
-        }
+        GroupQuery::Founding {} => binary(&roles::queries::founding_progress(deps, env)?),
+        GroupQuery::HasBallots { proposal } => binary(
+            &joint_voting::silence::has_ballots_from_any_person(deps, env, proposal)?,
+        ),
         GroupQuery::Accounts {} => {
             binary(&crate::joint_books::venture::accounts(deps.storage, env)?)
         }
-        GroupQuery::CycleBudget { committee } => binary(&treasury::budgets::budget_from_cycle(
-            deps.storage,
-            &committee,
-        )?),
+        GroupQuery::CycleBudget { committee } => binary(
+            &treasury::budgets::outstanding_budget_from_cycle(deps.storage, &committee)?,
+        ),
         GroupQuery::SpecialRules {} => binary(&special_rules::rules_store::load(deps.storage)?),
         GroupQuery::Offices {} => binary(&special_rules::limits::office_views(
             deps.storage,
             env.block.time.seconds(),
         )?),
-        GroupQuery::AppliedRule { proposal } => binary(&proposals::special::applied::view(
-            deps.storage,
-            env,
-            proposal,
-        )?),
+        GroupQuery::AppliedRule { proposal } => binary(
+            &proposals::special::applied::applied_rule_view(deps.storage, env, proposal)?,
+        ),
         _ => return Err(StdError::msg("unknown query").into()),
     })
 }
@@ -66,13 +64,13 @@ pub(crate) fn dispatch_query(
             limit,
         )?),
         QueryMsg::Treasury {} => binary(&treasury::queries::treasury(deps, env)?),
-        QueryMsg::Sums { start_after, limit } => binary(&treasury::queries::sums(
+        QueryMsg::Sums { start_after, limit } => binary(&treasury::queries::sums_of_known_denoms(
             deps,
             env,
             start_after.as_deref(),
             limit,
         )?),
-        QueryMsg::Gifts { start_after, limit } => binary(&treasury::queries::gifts(
+        QueryMsg::Gifts { start_after, limit } => binary(&treasury::queries::shelved_gift_totals(
             deps,
             env,
             start_after.as_deref(),
@@ -96,15 +94,15 @@ pub(crate) fn dispatch_query(
             start_after.as_ref(),
             limit,
         )?),
-        QueryMsg::PayOut { seat } => binary(&treasury::queries::pay_out(deps, env, seat)?),
+        QueryMsg::PayOut { seat } => binary(&treasury::queries::pay_out_address(deps, env, seat)?),
         QueryMsg::Seat { seat } => binary(&seats::queries::seat(deps, env, seat)?),
         QueryMsg::Seats { start_after, limit } => {
             binary(&seats::queries::seats(deps, env, start_after, limit)?)
         }
         QueryMsg::SeatOf { holder } => binary(&seats::queries::seat_of(deps, env, &holder)?),
-        QueryMsg::Keys { start_after, limit } => {
-            binary(&seats::queries::keys(deps, env, start_after, limit)?)
-        }
+        QueryMsg::Keys { start_after, limit } => binary(
+            &seats::queries::keys_pending_and_recovery_views(deps, env, start_after, limit)?,
+        ),
         QueryMsg::Invitations { start_after, limit } => binary(&seats::batches::list(
             deps.storage,
             env.block.time.seconds(),
@@ -124,7 +122,8 @@ pub(crate) fn dispatch_query(
         }
         QueryMsg::Bylaws {} => binary(&bylaws::settings::load(deps.storage)?),
         QueryMsg::Formalities { proposal } => binary(
-            &proposals::voting_start::load_for_voting(deps.storage, env, proposal)?.formalities(),
+            &proposals::voting_start::load_with_current_settings(deps.storage, env, proposal)?
+                .formalities(),
         ),
         QueryMsg::Seating { proposal } => binary(&bylaws::seating::load(deps.storage, proposal)?),
         QueryMsg::Meetings {} => binary(&proposals::motions::records::load_meeting_settings(
@@ -149,9 +148,9 @@ pub(crate) fn dispatch_query(
             binary(&seats::queries::delegations(deps, start_after, limit)?)
         }
         QueryMsg::Representatives {} => binary(&seats::queries::representatives(deps, env)?),
-        QueryMsg::ProposalView { proposal } => {
-            binary(&proposals::queries::view(deps, env, proposal)?)
-        }
+        QueryMsg::ProposalView { proposal } => binary(&proposals::queries::proposal_view_by_id(
+            deps, env, proposal,
+        )?),
         QueryMsg::Proposals {
             start_after,
             limit,
@@ -190,9 +189,9 @@ pub(crate) fn dispatch_query(
             start_after,
             limit,
         )?),
-        QueryMsg::Weight { proposal, seat } => {
-            binary(&proposals::queries::weight(deps, env, proposal, seat)?)
-        }
+        QueryMsg::Weight { proposal, seat } => binary(
+            &proposals::queries::own_and_delegated_weight(deps, env, proposal, seat)?,
+        ),
         QueryMsg::SeatVotes { proposal, seats } => binary(&proposals::queries::seat_votes(
             deps, env, proposal, &seats,
         )?),
@@ -200,7 +199,7 @@ pub(crate) fn dispatch_query(
             proposal,
             start_after,
             limit,
-        } => binary(&proposals::queries::asks(
+        } => binary(&proposals::queries::asks_state_per_group_seat(
             deps,
             env,
             proposal,
@@ -235,7 +234,8 @@ pub(crate) fn dispatch_query(
             limit,
         } => binary(&optimistic_approval::queries::concerns(
             deps,
-            (&group, proposal),
+            &group,
+            proposal,
             start_after,
             limit,
         )?),
@@ -263,9 +263,9 @@ pub(crate) fn dispatch_query(
         QueryMsg::Subgroups { start_after, limit } => {
             binary(&lifecycle::queries::subgroups(deps, start_after, limit)?)
         }
-        QueryMsg::Admission { group } => {
-            binary(&crate::links::admission::admission(deps, env, group)?)
-        }
+        QueryMsg::Admission { group } => binary(
+            &crate::links::admission::admission_conditions_met_by(deps, env, group)?,
+        ),
         QueryMsg::Admin(_) => binary(&seats::cw4::admin(env)),
         QueryMsg::TotalWeight { at_height } => binary(&seats::cw4::total_weight(deps, at_height)?),
         QueryMsg::ListMembers(page) => binary(&MemberListResponse {

@@ -4,45 +4,45 @@
 //!
 //! | Module | Keys |
 //! |---|---|
-//! | [`proposals::book`](crate::proposals::proposal_store) | `p` proposals, `q` their state, `x` texts, `a` actions, `b` ballots, `m` mirrors, `e` failures, `T` deposits |
+//! | [`proposals::proposal_store`](crate::proposals::proposal_store) | `p` proposals, `q` their state, `x` texts, `a` actions, `b` ballots, `m` mirrors, `e` failures, `T` deposits |
 //! | [`ballots::objections`](crate::ballots::objections) | `o` objections |
 //! | [`proposals::versions`](crate::proposals::versions) | `v` earlier versions |
 //! | `proposals::outdated` | `7` when the bylaws last changed, `^` the latest decision on other settings |
 //! | `proposals::motions::records` | `=` the rules for meetings, `@` motions |
-//! | `proposals::voting_day` | `{` when voting started after a notice |
+//! | `proposals::voting_start` | `{` when voting started after a notice |
 //! | [`seats::registry`](crate::seats::registry) | `s` seats, `h` their holders, `w` past weights, `t` totals, `u` past totals, `g` group seats, `f` former groups |
 //! | [`roles::roster`](crate::roles::roster) | `R` office holders, `Q` nominations and the use of allowances, `A` allowance payments |
 //! | `roles::reservations` | `&` offices reserved at founding |
 //! | `special_rules` | `<` the rules, `>` the use of their limits, `?` recalls and elections by role, `[` recalls and removals by seat, `]` admissions |
 //! | `seats::offers` | `}` seats that delegates offer to their groups, `\|` the keys that signed the offers |
-//! | [`charter::charters`](crate::charter::charter_store) | `c` the current charter, `d` earlier charters |
-//! | [`cells::group`](crate::lifecycle::group) | `i` the group itself |
-//! | [`reviews::houses`](crate::optimistic_approval::review_store) | `H` houses of this group, `J` groups it reviews, `N` notices, `O` concerns, `Z` unanswered ratifications, `K` unanswered notices |
-//! | [`joint::asks`](crate::joint_voting::ask_results) | `k` asks to group seats |
-//! | [`joint::silence`](crate::joint_voting::silence) | `~` group seats that ignore or skip votes |
-//! | [`joint::farewells`](crate::links::unlink) | `F` undelivered farewells |
-//! | [`joint::decided`](crate::joint_voting::upstream_proposals) | `E` proposals in parent groups that a decision opened |
-//! | [`joint::uplinks`](crate::links::uplinks) | `l` links to parent groups |
-//! | [`documents::archive`](crate::documents::document_store) | `D` documents, `U` the latest version of each |
-//! | [`cells::subgroups`](crate::lifecycle::subgroups) | `B` groups that this one founded |
+//! | [`charter::charter_store`](crate::charter::charter_store) | `c` the current charter, `d` earlier charters |
+//! | [`lifecycle::group`](crate::lifecycle::group) | `i` the group itself |
+//! | [`optimistic_approval::review_store`](crate::optimistic_approval::review_store) | `H` overseers of this group, `J` groups it reviews, `N` review requests, `O` concerns, `Z` unanswered ratifications, `K` unanswered requests |
+//! | [`joint_voting::ask_results`](crate::joint_voting::ask_results) | `k` asks to group seats |
+//! | [`joint_voting::silence`](crate::joint_voting::silence) | `~` group seats that ignore or skip votes |
+//! | [`links::unlink`](crate::links::unlink) | `F` undelivered unlink messages |
+//! | [`joint_voting::upstream_proposals`](crate::joint_voting::upstream_proposals) | `E` proposals in parent groups that a decision opened |
+//! | [`links::uplinks`](crate::links::uplinks) | `l` links to parent groups |
+//! | [`documents::document_store`](crate::documents::document_store) | `D` documents, `U` the latest version of each |
+//! | [`lifecycle::subgroups`](crate::lifecycle::subgroups) | `B` groups that this one founded |
 //! | [`treasury::ledger`](crate::treasury::ledger) | `y` totals of known denominations, `Y` totals of shelved denominations, `G` the shelf order, `L` claims |
 //! | [`treasury::stakes`](crate::treasury::stakes) | `S` stakes and pledges, `C` cycles, `n` past pledges, `j` when a seat changed hands, `;` settled contributions |
 //! | [`treasury::payouts`](crate::treasury::payouts) | `P` pay-out addresses |
 //! | [`seats::delegations`](crate::seats::delegations) | `V` delegations, `W` past delegations, `X` each delegate's delegators |
-//! | [`orders::carried`](crate::orders::replay) | `z` used orders, `r` cancelled orders |
+//! | [`orders::replay`](crate::orders::replay) | `z` used orders, `r` cancelled orders |
 //! | [`seats::keys`](crate::seats::keys) | `I` recovery plans, recoveries, and which wallet began a pending change, `8` completed recoveries |
 //! | [`seats::batches`](crate::seats::batches) | `M` batches of invitations, `1` claimed invitations, `9` the keys that approved batches |
 //! | [`treasury::books`](crate::treasury::books) | `2` entries that are waiting to be confirmed |
 //! | `treasury::pending_stakes` | `0` stakes that don't count yet, `+` who contested them |
 //! | `treasury::cancelling` | `!` payments that a decision has cancelled |
-//! | `treasury::shared_costs` | `$` costs that were paid within the limit |
+//! | `treasury::payment_limit` | `$` costs that were paid within the limit |
 //! | `treasury::budgets` | `-` budgets of committees, `*` their parts from cycles' pools |
 //! | [`bylaws::settings`](crate::bylaws::settings) | `3` the bylaws and the tellers |
 //! | `bylaws::seating` | `6` who took office after each election |
-//! | [`ventures::state`](crate::joint_books::books_store) | `4` the joint books, `%` approved shares |
-//! | `ventures::venture` | `(` the partners' accounts |
-//! | `ventures::payment_index` | `)` unfinished payments from the joint books |
-//! | [`ventures::partner`](crate::joint_books::partner) | `5` shares paid into parent groups |
+//! | [`joint_books::books_store`](crate::joint_books::books_store) | `4` the joint books, `%` approved shares |
+//! | `joint_books::venture` | `(` the partners' accounts |
+//! | `joint_books::payment_index` | `)` unfinished payments from the joint books |
+//! | [`joint_books::partner`](crate::joint_books::partner) | `5` shares paid into parent groups |
 //! | [`crate::migrations`] | `contract_info`, as cw2 names it |
 
 use cw_storage_plus::Bound;

@@ -83,7 +83,7 @@ mod tests {
     proptest! {
         /// Writes are visible immediately, and undoing them leaves no trace.
         #[test]
-        fn changes_are_made_and_taken_back(
+        fn writes_are_visible_at_once_and_undo_leaves_no_trace(
             before in vec((0_u8..20, any::<Option<u8>>()), 0..20),
             after in vec((0_u8..20, any::<Option<u8>>()), 0..20),
         ) {

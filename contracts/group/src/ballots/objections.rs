@@ -31,7 +31,8 @@ fn pack_version_and_seat(version: u32, seat: SeatId) -> u64 {
 pub(crate) fn raise(
     storage: &mut dyn Storage,
     id: ProposalId,
-    (version, seat): (u32, SeatId),
+    version: u32,
+    seat: SeatId,
     objection: &StoredObjection,
 ) {
     OBJECTIONS.save(
@@ -45,7 +46,8 @@ pub(crate) fn raise(
 pub(crate) fn mark_resolved(
     storage: &mut dyn Storage,
     id: ProposalId,
-    (version, seat): (u32, SeatId),
+    version: u32,
+    seat: SeatId,
     how: Resolution,
     now: u64,
 ) -> StdResult<()> {

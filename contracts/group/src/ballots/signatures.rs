@@ -20,7 +20,7 @@ pub(crate) struct Signers {
 
 impl Signers {
     /// Finds the seat that all signers act for, and checks that there are as many signers as the seat requires.
-    pub(crate) fn find(
+    pub(crate) fn resolve_seat_and_check_count(
         storage: &dyn Storage,
         signatures: &[WalletSignature],
         now: u64,
@@ -64,12 +64,13 @@ impl Signers {
     /// Accepts a single signer that is not a wallet of the seat. The message's handler must check that the key is
     /// authorised.
     pub(crate) fn for_outside_signer(
-        seat: (SeatId, Seat),
+        id: SeatId,
+        holder: Seat,
         signatures: &[WalletSignature],
     ) -> Result<Self, ContractError> {
         let [signature] = signatures else {
             return Err(BallotError::Signatures {
-                seat: seat.0,
+                seat: id,
                 needed: 1,
                 found: signatures.len(),
                 what: "order",
@@ -79,7 +80,10 @@ impl Signers {
         let key = signature.wallet.key().to_ascii_lowercase();
         let compact_key = compact(&key);
         let keys = vec![(key, compact_key)];
-        Ok(Self { seat, keys })
+        Ok(Self {
+            seat: (id, holder),
+            keys,
+        })
     }
 
     /// Returns the first signer's key in text form.
@@ -115,13 +119,15 @@ impl Signers {
                 Proof::parse(&signer, &signature.signature).map_err(|why| proof_error(key, why))?;
             proofs.push((key, signer, proof));
         }
-        let typed = match proofs.iter().any(|(_, _, proof)| proof.is_typed()) {
-            true => typed(),
-            false => [0; 32],
+        let typed = if proofs.iter().any(|(_, _, proof)| proof.is_typed()) {
+            typed()
+        } else {
+            [0; 32]
         };
-        let text = match proofs.iter().all(|(_, _, proof)| proof.is_typed()) {
-            true => String::new(),
-            false => text()?,
+        let text = if proofs.iter().all(|(_, _, proof)| proof.is_typed()) {
+            String::new()
+        } else {
+            text()?
         };
         verify_proofs(api, &proofs, &typed, &text)
     }

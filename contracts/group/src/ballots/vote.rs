@@ -41,7 +41,7 @@ pub fn vote(
     choice: Choice,
     reason: Option<String>,
 ) -> Result<Response, ContractError> {
-    let seat = caller.seat(info)?;
+    let (seat_id, seat) = caller.seat(info)?;
     let mut open_proposal = OpenProposal::load(deps.storage, env, id)?;
     let mut response = Response::new();
     voting_start::finalise_wording_before_first_ballot(
@@ -57,7 +57,8 @@ pub fn vote(
         by: vec![compact(info.sender.as_str())],
         revision: None,
     };
-    let events = open_proposal.cast(deps.storage, env, &seat, ballot)?;
+    let events =
+        open_proposal.check_and_record_ballot(deps.storage, env, seat_id, &seat, ballot)?;
     proposal_store::save_state(deps.storage, id, &open_proposal.proposal);
     Ok(response.add_events(events))
 }
@@ -76,11 +77,11 @@ pub fn resolve_objection(
     id: ProposalId,
     resolution: Resolution,
 ) -> Result<Response, ContractError> {
-    let seat = caller.seat(info)?;
+    let (seat_id, seat) = caller.seat(info)?;
     let mut open_proposal = OpenProposal::load(deps.storage, env, id)?;
     if open_proposal.phase != Phase::Resolving {
         return Err(BallotError::NoObjection {
-            seat: seat.0,
+            seat: seat_id,
             proposal: id,
         }
         .into());
@@ -94,7 +95,8 @@ pub fn resolve_objection(
         by: vec![compact(info.sender.as_str())],
         revision: None,
     };
-    let events = open_proposal.cast(deps.storage, env, &seat, ballot)?;
+    let events =
+        open_proposal.check_and_record_ballot(deps.storage, env, seat_id, &seat, ballot)?;
     proposal_store::save_state(deps.storage, id, &open_proposal.proposal);
     Ok(Response::new().add_events(events))
 }
@@ -193,7 +195,7 @@ impl OpenProposal {
         env: &Env,
         id: ProposalId,
     ) -> Result<Self, ContractError> {
-        let proposal = voting_start::load_for_voting(storage, env, id)?;
+        let proposal = voting_start::load_with_current_settings(storage, env, id)?;
         let phase = phase_for_ballots(storage, env, id, &proposal)?;
         Ok(Self {
             id,
@@ -216,26 +218,20 @@ impl OpenProposal {
         self.proposal.tally_mut(self.phase)
     }
 
-    fn cast(
+    fn check_and_record_ballot(
         &mut self,
         storage: &mut dyn Storage,
         env: &Env,
-        (seat_id, seat): &(SeatId, Seat),
+        seat_id: SeatId,
+        seat: &Seat,
         ballot: Ballot,
     ) -> Result<Vec<cosmwasm_std::Event>, ContractError> {
-        let (seat_id, id) = (*seat_id, self.id);
+        let id = self.id;
         check_reason(&ballot.reason)?;
         let proposal = &self.proposal;
-        self.check_voting_is_open_here()?;
-        let weight = proposal.weight_of(storage, seat_id, seat)?;
-        if weight == 0 || self.has_left_office(storage, seat_id)? {
-            return Err(BallotError::NotInElectorate {
-                seat: seat_id,
-                proposal: id,
-            }
-            .into());
-        }
-        freeze::check_frozen_seat_may_vote(storage, env, proposal, seat_id, ballot.choice)?;
+        self.check_no_ballot_box_or_notice()?;
+        let weight = self.require_weight(storage, seat_id, seat)?;
+        freeze::check_frozen_officer_only_opposes(storage, env, proposal, seat_id, ballot.choice)?;
         let round_number = proposal.round_number(self.phase);
         let before = proposal_store::ballot(storage, id, seat_id)?;
         let lapsed = before
@@ -249,10 +245,10 @@ impl OpenProposal {
             .and_then(StoredBallot::counted_choice);
         let own = chosen.filter(|chosen| !chosen.carried);
         let has_voted = current_ballot.is_some() && (own.is_some() || chosen.is_none());
-        let revision = self.check_revision(seat_id, has_voted, next, ballot.revision)?;
+        let revision = self.checked_next_revision(seat_id, has_voted, next, ballot.revision)?;
         self.check_choice(seat_id, chosen.map(|chosen| chosen.choice), &ballot)?;
         let choice = ballot.choice;
-        voting_start::save_if_first_ballot(storage, self.moment(), id, &self.proposal)?;
+        voting_start::freeze_settings_on_first_ballot(storage, self.moment(), id, &self.proposal)?;
         self.update_tally(seat_id, chosen, Counted::own(choice, weight))?;
         let before = own.map(|own| own.choice);
         let objection = self.raise_or_resolve_objection(storage, seat_id, before, &ballot)?;
@@ -272,9 +268,10 @@ impl OpenProposal {
             choice: choice.as_str(),
             revision,
         };
-        let carried = match seat.is_delegate() {
-            true => self.cast_for_delegators(storage, seat_id, choice)?,
-            false => 0,
+        let carried = if seat.is_delegate() {
+            self.cast_for_delegators(storage, seat_id, choice)?
+        } else {
+            0
         };
         let carried = (carried > 0).then_some(Event::BallotsCarried {
             proposal: id,
@@ -288,13 +285,31 @@ impl OpenProposal {
             .collect())
     }
 
+    /// Fails if the seat has no vote on this proposal.
+    fn require_weight(
+        &self,
+        storage: &dyn Storage,
+        seat_id: SeatId,
+        seat: &Seat,
+    ) -> Result<u64, ContractError> {
+        let weight = self.proposal.weight_of(storage, seat_id, seat)?;
+        if weight == 0 || self.has_left_office(storage, seat_id)? {
+            return Err(BallotError::NotInElectorate {
+                seat: seat_id,
+                proposal: self.id,
+            }
+            .into());
+        }
+        Ok(weight)
+    }
+
     /// A recalled director must not go on to cast the group's vote in a joint group.
     fn has_left_office(&self, storage: &dyn Storage, seat: SeatId) -> StdResult<bool> {
         let office = self.proposal.deciding_office();
         Ok(office.is_some() && !Roster::load(storage, office)?.is_held_by(seat, self.now))
     }
 
-    fn check_voting_is_open_here(&self) -> Result<(), ContractError> {
+    fn check_no_ballot_box_or_notice(&self) -> Result<(), ContractError> {
         if self.proposal.uses_ballot_box() {
             return Err(BylawsError::UsesBox.into());
         }
@@ -306,7 +321,7 @@ impl OpenProposal {
     }
 
     /// Returns the seat's next revision, after checking that a signed ballot names it and that the seat may vote again.
-    fn check_revision(
+    fn checked_next_revision(
         &self,
         seat: SeatId,
         has_voted: bool,
@@ -388,7 +403,6 @@ impl OpenProposal {
         ballot: &Ballot,
     ) -> StdResult<Option<Event<'static>>> {
         let (proposal, version) = (self.id, self.proposal.version());
-        let whose = (version, seat);
         if ballot.choice == Choice::Block {
             let objection = StoredObjection {
                 reason: ballot.reason.clone(),
@@ -396,7 +410,7 @@ impl OpenProposal {
                 mirror: None,
                 ended: None,
             };
-            objections::raise(storage, proposal, whose, &objection);
+            objections::raise(storage, proposal, version, seat, &objection);
             return Ok(Some(Event::ObjectionRaised {
                 proposal,
                 version,
@@ -410,7 +424,7 @@ impl OpenProposal {
             Choice::Yes => Resolution::Integrated,
             _ => Resolution::Withdrawn,
         };
-        objections::mark_resolved(storage, proposal, whose, resolution, self.now)?;
+        objections::mark_resolved(storage, proposal, version, seat, resolution, self.now)?;
         Ok(Some(Event::ObjectionEnded {
             proposal,
             version,
@@ -434,7 +448,8 @@ impl OpenProposal {
             .into());
         }
         check_reason(&signed.reason)?;
-        let signers = Signers::find(storage, &signed.signatures, self.now, "ballot")?;
+        let signers =
+            Signers::resolve_seat_and_check_count(storage, &signed.signatures, self.now, "ballot")?;
         let fields = BallotFields {
             chain: &env.block.chain_id,
             group: env.contract.address.as_str(),
@@ -448,15 +463,15 @@ impl OpenProposal {
         };
         let text = || Ok(fields.text(&Group::load(storage)?.name));
         signers.verify(api, &signed.signatures, || fields.eip712_digest(), text)?;
-        let (seat, by) = signers.into_keys();
+        let ((seat_id, seat), by) = signers.into_keys();
         let ballot = Ballot {
             choice: signed.choice,
             reason: signed.reason,
             by,
             revision: Some(signed.revision),
         };
-        let events = self.cast(storage, env, &seat, ballot)?;
-        Ok((seat.0, events))
+        let events = self.check_and_record_ballot(storage, env, seat_id, &seat, ballot)?;
+        Ok((seat_id, events))
     }
 }
 

@@ -61,7 +61,8 @@ pub(crate) fn check_candidate(
         return Err(BylawsError::NewHolder.into());
     }
     let roster = Roster::load(storage, Some(&election.role))?;
-    let keeps_place = roster.is_held_by(seat, now) && !roster.must_yield_place(seat, opened);
+    let keeps_place =
+        roster.is_held_by(seat, now) && !roster.must_yield_to_members_choice(seat, opened);
     if keeps_place && !election.outgoing.contains(&seat) {
         return Err(BylawsError::InOffice.into());
     }

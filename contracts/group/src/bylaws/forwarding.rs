@@ -14,8 +14,9 @@ use crate::bylaws::{elections, secrecy, settings};
 use crate::error::{BallotError, BylawsError, ContractError, ProposalError};
 use crate::events::{BylawsEvent, Event};
 use crate::json::binary;
-use crate::msg::{Awaited, AwaitedRequest, SeatId};
+use crate::msg::{Awaited, AwaitedRequest, ProposalId, SeatId};
 use crate::orders::replay;
+use crate::orders::replay::OrderId;
 use crate::proposals::motions::records;
 use crate::proposals::status::block_moment;
 use crate::proposals::{formalities, voting_start};
@@ -50,14 +51,21 @@ impl Outbox {
     ) -> Result<(), ContractError> {
         let ballot_box = authorise_request(storage, env, response, self, sender, &request)?;
         if ballot_box != self.ballot_box {
-            self.flush(response);
+            self.add_ballot_box_call_if_queued(response);
             self.ballot_box = ballot_box;
         }
         let order = request.order.as_ref();
         let (number, expires) = order.map_or((0, 0), |order| (order.number, order.expires));
         if order.is_some() {
             // The rest of the batch runs before the box answers, and must find the order used.
-            replay::mark_used_until_box_answers(storage, (request.sender, expires, number))?;
+            replay::mark_used_until_box_answers(
+                storage,
+                OrderId {
+                    seat: request.sender,
+                    expires,
+                    number,
+                },
+            )?;
         }
         self.awaited.push(AwaitedRequest {
             proposal: request.proposal,
@@ -72,7 +80,7 @@ impl Outbox {
 
     /// Adds the call to the response, if any requests are waiting.
     #[inline(never)]
-    pub(crate) fn flush(&mut self, response: &mut Response) {
+    pub(crate) fn add_ballot_box_call_if_queued(&mut self, response: &mut Response) {
         if self.requests.is_empty() {
             return;
         }
@@ -97,7 +105,7 @@ pub(crate) fn forward_to_ballot_box(
 ) -> Result<Response, ContractError> {
     let (mut outbox, mut response) = (Outbox::default(), Response::new());
     outbox.authorise_and_queue(storage, env, &mut response, 0, sender, request)?;
-    outbox.flush(&mut response);
+    outbox.add_ballot_box_call_if_queued(&mut response);
     Ok(response)
 }
 
@@ -112,12 +120,7 @@ fn authorise_request(
 ) -> Result<String, ContractError> {
     let (proposal, sender) = (forwarded.proposal, forwarded.sender);
     if let Request::KeyStep { .. } = forwarded.request {
-        let state = settings::load(storage)?;
-        return match &state.bylaws {
-            Some(bylaws) if state.appointed_by == proposal => Ok(bylaws.ballot_box.clone()),
-            Some(_) => Err(BylawsError::NotInBox.into()),
-            None => Err(BylawsError::Missing.into()),
-        };
+        return ballot_box_for_key_ceremony(storage, proposal);
     }
     let open_proposal = match &mut outbox.cached {
         Some(open_proposal) if open_proposal.id == proposal => open_proposal,
@@ -161,7 +164,7 @@ fn authorise_request(
             }
         }
         Request::DemandSecrecy if !formalities.secret && formalities.tellers.is_some() => {
-            check_secrecy_demand(storage, open_proposal, formalities)?;
+            check_secret_vote_is_countable(storage, open_proposal, formalities)?;
         }
         Request::Nominate(seat) => check_voter(seat, &load_active(storage, seat)?)?,
         Request::Vote { seat, .. } | Request::SecretVote { seat, .. } if seat != sender => {
@@ -175,8 +178,21 @@ fn authorise_request(
     Ok(formalities.ballot_box.clone())
 }
 
+/// Fails unless the proposal is the one that appointed the current tellers.
+fn ballot_box_for_key_ceremony(
+    storage: &dyn Storage,
+    proposal: ProposalId,
+) -> Result<String, ContractError> {
+    let state = settings::load(storage)?;
+    match &state.bylaws {
+        Some(bylaws) if state.appointed_by == proposal => Ok(bylaws.ballot_box.clone()),
+        Some(_) => Err(BylawsError::NotInBox.into()),
+        None => Err(BylawsError::Missing.into()),
+    }
+}
+
 /// Refuses a demand for secrecy that could stop the vote from being counted.
-fn check_secrecy_demand(
+fn check_secret_vote_is_countable(
     storage: &dyn Storage,
     open_proposal: &OpenProposal,
     formalities: &Formalities,
@@ -187,7 +203,11 @@ fn check_secrecy_demand(
     {
         return Err(BylawsError::TellersGone.into());
     }
-    if secrecy::has_too_many_proxies(storage, formalities.opens_at, &open_proposal.proposal)? {
+    if secrecy::few_proxy_holders_have_majority(
+        storage,
+        formalities.opens_at,
+        &open_proposal.proposal,
+    )? {
         return Err(BylawsError::TooManyProxies.into());
     }
     Ok(())
@@ -235,13 +255,21 @@ pub(crate) fn on_ballot_box_reply(
             && last_started != Some(proposal)
             && !matches!(answer, Answer::Refused(_))
         {
-            let current = voting_start::load_for_voting(storage, env, proposal)?;
-            voting_start::save_if_first_ballot(storage, block_moment(env), proposal, &current)?;
+            let current = voting_start::load_with_current_settings(storage, env, proposal)?;
+            let now = block_moment(env);
+            voting_start::freeze_settings_on_first_ballot(storage, now, proposal, &current)?;
             last_started = Some(proposal);
         }
         match answer {
             Answer::Refused(reason) if is_order => {
-                replay::mark_unused(storage, (seat, expires, number));
+                replay::mark_unused(
+                    storage,
+                    OrderId {
+                        seat,
+                        expires,
+                        number,
+                    },
+                );
                 response = response.add_event(Event::OrderRefused {
                     index,
                     seat,

@@ -32,7 +32,7 @@ pub(crate) const fn missing_requirement(
 /// Whether four people could cast most of the ballots with the proxies that hold at a time, in Unix seconds. A count needs
 /// five people, so the minority could then demand secrecy, and stop the decision by staying away.
 #[inline(never)]
-pub(crate) fn has_too_many_proxies(
+pub(crate) fn few_proxy_holders_have_majority(
     storage: &dyn Storage,
     at: u64,
     proposal: &Proposal,

@@ -22,7 +22,12 @@ pub(crate) fn load(storage: &dyn Storage) -> StdResult<BylawsView> {
     Ok(BYLAWS.may_load(storage)?.unwrap_or_default())
 }
 
-fn save(storage: &mut dyn Storage, response: Response, state: BylawsView, what: &str) -> Response {
+fn save_and_add_changed_event(
+    storage: &mut dyn Storage,
+    response: Response,
+    state: BylawsView,
+    what: &str,
+) -> Response {
     BYLAWS.save(storage, &state);
     response.add_event(BylawsEvent::BylawsChanged { what })
 }
@@ -98,7 +103,12 @@ pub(crate) fn adopt_bylaws(
     let mut state = load(deps.storage)?;
     state.key_ready &= matches!(&state.bylaws, Some(old) if old.ballot_box == bylaws.ballot_box);
     state.bylaws = Some(*bylaws);
-    Ok(save(deps.storage, response, state, "bylaws"))
+    Ok(save_and_add_changed_event(
+        deps.storage,
+        response,
+        state,
+        "bylaws",
+    ))
 }
 
 /// No minority of the tellers may read ballots, and no single teller may prevent a count.
@@ -127,7 +137,9 @@ pub(crate) fn appoint_tellers(
     state.tellers = Some(tellers);
     state.appointed_by = proposal;
     state.key_ready = false;
-    Ok(save(storage, response, state, "tellers"))
+    Ok(save_and_add_changed_event(
+        storage, response, state, "tellers",
+    ))
 }
 
 /// Records that the tellers whom a proposal appointed have completed their key ceremony.
@@ -138,5 +150,5 @@ pub(crate) fn mark_tellers_key_ready(
 ) -> Result<Response, ContractError> {
     let mut state = load(storage)?;
     state.key_ready |= state.appointed_by == proposal;
-    Ok(save(storage, response, state, "key"))
+    Ok(save_and_add_changed_event(storage, response, state, "key"))
 }

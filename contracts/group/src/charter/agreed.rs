@@ -45,8 +45,8 @@ pub(crate) fn agreed_periods_after_actions(
     Ok(figures)
 }
 
-/// Like [`agreed_periods`], with the oversight groups that haven't answered yet. An answer arrives only after the last action of
-/// the decision that asked for it.
+/// Like [`agreed_periods`], with the oversight groups that haven't answered yet. An answer arrives only after the last
+/// action of the decision that asked for it.
 pub(super) fn agreed_or_offered_periods(storage: &dyn Storage) -> StdResult<AgreedFigures> {
     let mut figures = agreed_periods(storage)?;
     for (house, link) in review_store::all_overseers(storage)? {

@@ -1,4 +1,4 @@
-//! The action that amends the charter, and the check that the houses guarding the rules have reviewed a change.
+//! The action that amends the charter, and the check that the overseers guarding the rules have reviewed a change.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
 use folkmoot_rules::HouseWord;
@@ -18,7 +18,7 @@ use crate::roles::appointments;
 use crate::seats::registry::find_seat;
 use crate::seats::weights;
 
-/// Checks that a change to the rules or the code has passed every house that currently guards them, in a review at
+/// Checks that a change to the rules or the code has passed every overseer that currently guards them, in a review at
 /// least as strict as the current one. A guard also applies to proposals that opened before it was added.
 pub(crate) fn check_overseers_reviewed_change(
     storage: &dyn Storage,
@@ -46,7 +46,7 @@ pub(crate) fn check_overseers_reviewed_change(
     });
     let reviews = proposal.reviews();
     let result_of = |index: usize| reviews.get(index).and_then(|facts| facts.word);
-    // A review that was skipped because the house had been released doesn't count, even if that group is a house again.
+    // A review that was skipped because the overseer had been released doesn't count, even if that group is an overseer again.
     let was_reviewed = |index| !matches!(result_of(index), Some(HouseWord::Released { .. }));
     let passed: Vec<&Refer> = own
         .enumerate()

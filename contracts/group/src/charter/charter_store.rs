@@ -74,7 +74,7 @@ pub fn save_next_version(
 }
 
 /// Records that the current version has special rules of its own, and returns that version.
-pub(crate) fn attach_special_rules(storage: &mut dyn Storage) -> StdResult<Version> {
+pub(crate) fn mark_version_has_special_rules(storage: &mut dyn Storage) -> StdResult<Version> {
     let mut in_force = IN_FORCE.load(storage)?;
     in_force.special_rules = Some(in_force.number);
     IN_FORCE.save(storage, &in_force);
@@ -116,9 +116,10 @@ pub fn charter_with_current_accounts_and_sunset(
     let in_force = IN_FORCE.load(storage)?;
     let spec = in_force.charter.spec();
     let (accounts, sunset) = (spec.group_accounts.clone(), spec.sunset);
-    let charter = match in_force.number == number {
-        true => in_force.charter,
-        false => load_replaced_version(storage, number)?.charter,
+    let charter = if in_force.number == number {
+        in_force.charter
+    } else {
+        load_replaced_version(storage, number)?.charter
     };
     Ok((charter, accounts, sunset))
 }

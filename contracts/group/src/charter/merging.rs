@@ -11,7 +11,7 @@ use crate::error::{BylawsError, ContractError};
 
 /// Merges the action's changes into the current charter or bylaws. Returns `None` for any other action.
 #[inline(never)]
-pub(crate) fn as_replacement(
+pub(crate) fn merge_changes_into_full_action(
     storage: &dyn Storage,
     action: &Action,
 ) -> Result<Option<Action>, ContractError> {

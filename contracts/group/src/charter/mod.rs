@@ -1,6 +1,6 @@
 //! The current charter and its earlier versions. [`folkmoot_api::charter`] defines what a charter can contain.
 //!
-//! `charters` stores the versions, `checked` validates them, `amending` has the action, `merging` applies named
+//! `charter_store` stores the versions, `checked` validates them, `amending` has the action, `merging` applies named
 //! changes, and `agreed` has the constraints.
 
 pub(crate) mod agreed;

@@ -60,7 +60,7 @@ pub(crate) fn adopt(
     let decision = proposal_store::load(deps.storage, proposal)?;
     let parties = decision.parties().to_vec();
     check_may_replace(deps.storage, &kind, &parties, decision.opened_height())?;
-    save_new_version(deps.storage, env, response, (proposal, parties), spec)
+    save_new_version(deps.storage, env, response, proposal, parties, spec)
 }
 
 /// Adopts a document of the founder, under proposal 0.
@@ -71,7 +71,7 @@ pub(crate) fn adopt_at_founding(
     spec: DocumentSpec,
 ) -> Result<Response, ContractError> {
     spec.check()?;
-    save_new_version(storage, env, response, (ProposalId(0), Vec::new()), spec)
+    save_new_version(storage, env, response, ProposalId(0), Vec::new(), spec)
 }
 
 #[inline(never)]
@@ -79,7 +79,8 @@ fn save_new_version(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
-    (proposal, parties): (ProposalId, Vec<SeatId>),
+    proposal: ProposalId,
+    parties: Vec<SeatId>,
     spec: DocumentSpec,
 ) -> Result<Response, ContractError> {
     let kind = spec.kind.key();

@@ -58,7 +58,7 @@ pub(super) fn save_shares_of_books_without_accounts(storage: &mut dyn Storage, b
 
 /// Finds the share that an entry pays or reverses. A forgotten share is recognised by the payer's address, with which its
 /// reference starts, and is stored from then on.
-pub(super) fn find_share_for_entry(
+pub(super) fn find_or_restore_share(
     storage: &mut dyn Storage,
     entry: &Entry,
 ) -> StdResult<Option<ShareDue>> {

@@ -15,7 +15,7 @@ use crate::treasury::books;
 
 /// Message from a partner: takes a step in these books, or passes it on to the first group of `path`.
 #[inline(never)]
-pub(crate) fn partner_entry(
+pub(crate) fn take_or_forward_partner_entry(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -36,15 +36,19 @@ pub(crate) fn partner_entry(
     books_store::check_denom(&venture.books, &entry.amount.denom)?;
     venture.end_period_if_partners_changed(deps.storage, env, Exit::Left)?;
     if step != EntryStep::AcceptHandover {
-        venture.check_was_partner_for_entry(sender, &entry)?;
+        venture.check_account_holder_or_period_partner(sender, &entry)?;
     }
     match step {
-        EntryStep::AcceptHandover => venture.accept_handover(sender, &entry)?,
-        EntryStep::Record => venture.record_entry(deps.storage, env, seat, entry)?,
+        EntryStep::AcceptHandover => venture.confirm_handover_received(sender, &entry)?,
+        EntryStep::Record => venture.add_pending_entry(deps.storage, env, seat, entry)?,
         EntryStep::Confirm => {
             let recorded_by = books::take_pending_entry(deps.storage, &entry)?.seat;
             let recorder = registry::load(deps.storage, recorded_by)?;
-            check_confirmer(&venture.books, recorder.group().unwrap_or_default(), sender)?;
+            check_two_partners_one_is_holder(
+                &venture.books,
+                recorder.group().unwrap_or_default(),
+                sender,
+            )?;
             venture.confirm_entry(deps.storage, seat, &entry)?;
         }
         _ => {
@@ -57,7 +61,7 @@ pub(crate) fn partner_entry(
 }
 
 /// Only the account holder sees the bank account. Two other partners could invent money that it would have to pay out.
-fn check_confirmer(
+fn check_two_partners_one_is_holder(
     joint: &JointBooks,
     recorder: &str,
     confirmer: &str,
@@ -79,7 +83,7 @@ pub(crate) fn check_decision_may_confirm(
     entry: &Entry,
 ) -> Result<JointBooks, ContractError> {
     let joint = books_store::load_running(storage)?;
-    if let Some(mut venture) = Venture::may_load(storage, env)? {
+    if let Some(mut venture) = Venture::load_refreshed_if_started(storage, env)? {
         let index = venture.period_index_of_entry(&entry.reference);
         for account in &venture.accounts.period_mut(index).accounts {
             if !account.is_withheld && account.group != joint.account_holder {
@@ -111,7 +115,7 @@ pub(crate) fn confirm_by_decision(
 
 impl Venture {
     /// Checks that a group holds the money, or was a partner in the entry's period.
-    fn check_was_partner_for_entry(
+    fn check_account_holder_or_period_partner(
         &mut self,
         group: &str,
         entry: &Entry,
@@ -119,15 +123,15 @@ impl Venture {
         let period = self
             .accounts
             .period_mut(self.period_index_of_entry(&entry.reference));
-        match period.partner(group).is_some() || group == self.books.account_holder {
-            true => Ok(()),
-            false => Err(VentureError::NotAPartner {
-                group: group.into(),
-            }),
+        if period.partner(group).is_some() || group == self.books.account_holder {
+            return Ok(());
         }
+        Err(VentureError::NotAPartner {
+            group: group.into(),
+        })
     }
 
-    fn record_entry(
+    fn add_pending_entry(
         &mut self,
         storage: &mut dyn Storage,
         env: &Env,
@@ -139,7 +143,7 @@ impl Venture {
         }
         let period = &mut self.accounts.current;
         if period.shared_out.is_some() {
-            if entry.reversal && books_store::find_share_for_entry(storage, &entry)?.is_some() {
+            if entry.reversal && books_store::find_or_restore_share(storage, &entry)?.is_some() {
                 return Err(VentureError::Ended.into());
             }
             if period.entries.is_empty() {
@@ -182,11 +186,11 @@ impl Venture {
                 self.add_discarded_event(seat, entry);
                 return Ok(());
             }
-            self.check_reversal(storage, index, entry)?;
+            self.check_unreserved_money_covers(storage, index, entry)?;
         }
         let mut counted = entry.clone();
         let total = &mut self.accounts.period_mut(index).total;
-        match books_store::find_share_for_entry(storage, entry)? {
+        match books_store::find_or_restore_share(storage, entry)? {
             Some(share) => {
                 counted.amount.amount = self.apply_entry_to_share_due(share, index, entry)?.into()
             }
@@ -199,22 +203,27 @@ impl Venture {
             self.add_discarded_event(seat, entry);
             return Ok(());
         }
-        books::apply_entry(storage, &mut self.response, seat, &counted)
+        books::apply_entry_to_balance(storage, &mut self.response, seat, &counted)
     }
 
-    /// Whether a reversal is a cost that the oldest period can pay, so that confirming it can't fail.
-    pub(super) fn oldest_period_can_pay(
+    /// Returns true if the entry is an ordinary cost, and the oldest period has the money for it. The reversal of a share
+    /// gives false. After true, confirming the entry can't fail.
+    pub(super) fn is_cost_oldest_period_can_pay(
         &self,
         storage: &mut dyn Storage,
         entry: &Entry,
     ) -> Result<bool, ContractError> {
-        Ok(books_store::find_share_for_entry(storage, entry)?.is_none()
-            && units(&entry.amount) <= self.accounts.oldest().total
-            && self.check_reversal(storage, 0, entry).is_ok())
+        Ok(
+            books_store::find_or_restore_share(storage, entry)?.is_none()
+                && units(&entry.amount) <= self.accounts.oldest().total
+                && self
+                    .check_unreserved_money_covers(storage, 0, entry)
+                    .is_ok(),
+        )
     }
 
     /// A reversal can't defeat a passed payment, or take an earlier period's money.
-    fn check_reversal(
+    fn check_unreserved_money_covers(
         &self,
         storage: &dyn Storage,
         index: usize,

@@ -45,7 +45,7 @@ pub(super) fn change_account_holder(
     successor: &str,
 ) -> Result<Response, ContractError> {
     let mut venture = Venture::load_for_update(storage, env, response)?;
-    venture.hand_money_to_successor(storage, env, successor)?;
+    venture.replace_holder_and_record_debt(storage, env, successor)?;
     venture.save(storage);
     Ok(venture.take_response())
 }
@@ -72,7 +72,7 @@ impl Venture {
 
     /// The holder owes its successor only the money that it has received. Earlier holders owe the rest directly.
     #[inline(never)]
-    pub(super) fn hand_money_to_successor(
+    pub(super) fn replace_holder_and_record_debt(
         &mut self,
         storage: &dyn Storage,
         env: &Env,
@@ -82,7 +82,7 @@ impl Venture {
             .books
             .coin(self.balance_received_by_holder(storage)?.u128());
         let former = std::mem::replace(&mut self.books.account_holder, successor.into());
-        self.emit(VentureEvent::AccountHolderChanged {
+        self.add_event(VentureEvent::AccountHolderChanged {
             from: &former,
             to: successor,
             amount: &amount,
@@ -105,7 +105,7 @@ impl Venture {
     }
 
     /// Notes that all or some of a handover has reached the sender's bank account.
-    pub(super) fn accept_handover(
+    pub(super) fn confirm_handover_received(
         &mut self,
         sender: &str,
         entry: &Entry,
@@ -122,10 +122,10 @@ impl Venture {
         *owed = owed.saturating_sub(entry.amount.amount);
         let is_partial = !owed.is_zero();
         self.books.drop_paid_debts();
-        self.emit(VentureEvent::HandoverAccepted { reference });
+        self.add_event(VentureEvent::HandoverAccepted { reference });
         if is_partial {
             let amount = &entry.amount;
-            self.emit(VentureEvent::HandoverReduced { reference, amount });
+            self.add_event(VentureEvent::HandoverReduced { reference, amount });
         }
         Ok(())
     }

@@ -19,7 +19,7 @@ use crate::treasury::{books, budgets, funds, ledger};
 const PAID_SHARES: Table<(&str, &str), Coin> = Table::new("5");
 
 /// Checks that the joint group would accept this share now.
-pub(crate) fn check_share(
+pub(crate) fn check_joint_group_accepts_share(
     deps: Deps,
     env: &Env,
     group: &str,
@@ -44,7 +44,8 @@ pub(crate) fn pay_share(
     let own = env.contract.address.as_str();
     let reference = payment_reference(own, env.block.height, Some(proposal));
     PAID_SHARES.save(deps.storage, (group, &reference), &amount);
-    let response = funds::spend(deps, env, response, group, vec![amount.clone()], None)?;
+    let response =
+        funds::spend_from_fund_or_pool(deps, env, response, group, vec![amount.clone()], None)?;
     let promise = ExecuteMsg::PromiseShare(Entry {
         amount,
         reference,
@@ -55,7 +56,7 @@ pub(crate) fn pay_share(
 
 /// Message from a joint group: puts a cancelled share back into this group's books.
 #[inline(never)]
-pub(crate) fn return_share(
+pub(crate) fn return_share_to_own_books(
     deps: DepsMut,
     info: &MessageInfo,
     reference: &str,
@@ -74,7 +75,7 @@ pub(crate) fn return_share(
 
 /// Message: takes a step in a joint group's books on this group's behalf.
 #[inline(never)]
-pub(crate) fn joint_entry(
+pub(crate) fn forward_joint_entry(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,

@@ -15,12 +15,12 @@ use crate::table::Single;
 /// The proposals that may still pay from the joint books, newest first. No number of other proposals can hide them.
 const INDEX: Single<Vec<ProposalId>> = Single::new(")");
 
-pub(super) fn add(
+pub(super) fn add_if_within_limits(
     storage: &mut dyn Storage,
     env: &Env,
     id: ProposalId,
 ) -> Result<(), ContractError> {
-    let mut index = prune_index(storage, env)?;
+    let mut index = prune_and_list_unfinished(storage, env)?;
     if index.contains(&id) {
         return Ok(());
     }
@@ -59,11 +59,14 @@ const fn check_room(used: usize, limit: usize, what: &'static str) -> Result<(),
 }
 
 /// Removes the finished proposals from the index, and returns the others.
-pub(super) fn prune_index(
+pub(super) fn prune_and_list_unfinished(
     storage: &mut dyn Storage,
     env: &Env,
 ) -> Result<Vec<ProposalId>, ContractError> {
-    let index = Vec::from_iter(unfinished_payments(storage, env)?.iter().map(|(id, _)| *id));
+    let index: Vec<_> = unfinished_payments(storage, env)?
+        .iter()
+        .map(|(id, _)| *id)
+        .collect();
     INDEX.save(storage, &index);
     Ok(index)
 }

@@ -34,7 +34,7 @@ pub(crate) fn index_if_joint_payment(
         return Ok(());
     }
     ensure_accounts_exist(storage, env)?;
-    payment_index::add(storage, env, id)
+    payment_index::add_if_within_limits(storage, env, id)
 }
 
 /// Fails if a payment from joint books needs a former partner's money, or money that the account holder hasn't received.
@@ -47,7 +47,7 @@ pub(crate) fn check_joint_books_can_pay(
     if !is_booked(coin) {
         return Ok(());
     }
-    let Some(venture) = Venture::may_load(storage, env)? else {
+    let Some(venture) = Venture::load_refreshed_if_started(storage, env)? else {
         return Ok(());
     };
     let mut there = venture.balance_received_by_holder(storage)?;

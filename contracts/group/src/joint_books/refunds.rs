@@ -16,7 +16,7 @@ use crate::treasury::{books, ledger};
 
 impl Venture {
     #[inline(never)]
-    pub(super) fn record_refund(
+    pub(super) fn book_refund_or_assign_debt(
         &mut self,
         storage: &mut dyn Storage,
         env: &Env,
@@ -33,7 +33,7 @@ impl Venture {
             );
         }
         match &refund.debt {
-            None => self.emit(VentureEvent::PartnerSettled { group, amount }),
+            None => self.add_event(VentureEvent::PartnerSettled { group, amount }),
             Some(Debt {
                 debtor,
                 reference,
@@ -44,11 +44,11 @@ impl Venture {
                         && debtor == group
                         && share.entry.amount == *amount
                     {
-                        return cancel_share(&mut self.response, share);
+                        return cancel_and_return_share(&mut self.response, share);
                     }
                     ledger::record_income(storage, amount, false)?;
                 }
-                self.emit(VentureEvent::DebtAssigned {
+                self.add_event(VentureEvent::DebtAssigned {
                     debtor,
                     creditor: group,
                     amount,
@@ -88,7 +88,7 @@ impl Venture {
             reversal: true,
         };
         if !amount.amount.is_zero() && debt.is_none_or(|debt| !debt.is_share) {
-            books::apply_entry(storage, &mut self.response, seat, &entry)?;
+            books::apply_entry_to_balance(storage, &mut self.response, seat, &entry)?;
         }
         entry.reversal = false;
         // If too many entries wait, the treasurer can record this one later.
@@ -100,7 +100,10 @@ impl Venture {
 }
 
 /// Returns an unpaid share to its partner's books. A partner that fails to take it back holds nobody else up.
-pub(super) fn cancel_share(response: &mut Response, share: ShareDue) -> Result<(), ContractError> {
+pub(super) fn cancel_and_return_share(
+    response: &mut Response,
+    share: ShareDue,
+) -> Result<(), ContractError> {
     let Entry {
         amount, reference, ..
     } = share.entry;

@@ -27,7 +27,7 @@ use crate::treasury::{books, staking};
 /// Ends the period if the partners have changed or the group has ended, and settles whatever is due. `exit` says how any
 /// seats ended. Call it after ending a group seat, and after a decision's payments.
 #[inline(never)]
-pub(crate) fn settle_with_partners(
+pub(crate) fn settle_or_cancel_venture(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -47,8 +47,8 @@ pub(crate) fn settle_with_partners(
     }
 }
 
-/// Returns the way to [`settle_with_partners`] after a decision, if it can end a seat or a period's wait.
-pub(crate) fn exit_caused_by(actions: &[Action]) -> Option<Exit> {
+/// Returns the way to [`settle_or_cancel_venture`] after a decision, if it can end a seat or a period's wait.
+pub(crate) fn exit_if_settlement_needed(actions: &[Action]) -> Option<Exit> {
     let mut may_settle = payments::pays_from_books(actions);
     for action in actions {
         match action {
@@ -62,32 +62,35 @@ pub(crate) fn exit_caused_by(actions: &[Action]) -> Option<Exit> {
 
 /// Message from anybody: settles the joint books' periods that are due, or otherwise a seat's stake.
 #[inline(never)]
-pub(crate) fn settle_due(
+pub(crate) fn settle_periods_or_stake(
     mut deps: DepsMut,
     env: &Env,
     seat: SeatId,
     denom: &str,
 ) -> Result<Response, ContractError> {
     let is_due = |step: BooksStep| step.at <= env.block.time.seconds();
-    if currency(denom).is_some() && next_step(deps.storage, env)?.is_some_and(is_due) {
-        return settle_with_partners(&mut deps, env, Response::new(), Exit::Left);
+    if currency(denom).is_some()
+        && next_settle_or_unlink_step(deps.storage, env)?.is_some_and(is_due)
+    {
+        return settle_or_cancel_venture(&mut deps, env, Response::new(), Exit::Left);
     }
-    staking::settle_cycle_share(deps, env, seat, denom)
+    staking::settle_share_or_release_stake(deps, env, seat, denom)
 }
 
 /// Returns when the joint books will next need a message because time has passed.
 #[inline(never)]
-pub(crate) fn next_step(
+pub(crate) fn next_settle_or_unlink_step(
     storage: &dyn Storage,
     env: &Env,
 ) -> Result<Option<BooksStep>, ContractError> {
-    let Some(venture) = Venture::may_load(storage, env)? else {
+    let Some(venture) = Venture::load_refreshed_if_started(storage, env)? else {
         return next_unlink_step(storage);
     };
-    let ends_at = match venture.is_closed() {
-        false => Group::load(storage)?.sunset,
+    let ends_at = if venture.is_closed() {
         // An earlier contract stayed in its federations.
-        true => (has_ended(storage, env)? && !uplinks::all(storage)?.is_empty()).then_some(0),
+        (has_ended(storage, env)? && !uplinks::all(storage)?.is_empty()).then_some(0)
+    } else {
+        Group::load(storage)?.sunset
     };
     let at = ends_at
         .into_iter()
@@ -116,7 +119,7 @@ fn next_unlink_step(storage: &dyn Storage) -> Result<Option<BooksStep>, Contract
 }
 
 /// Gives up an ended joint group's seats in other groups, where it could never vote again.
-pub(crate) fn leave_federations(
+pub(crate) fn leave_parents_if_ended(
     deps: &mut DepsMut,
     env: &Env,
     mut response: Response,
@@ -228,7 +231,7 @@ impl Venture {
             {
                 let from = &self.books.account_holder.clone();
                 let amount = &self.books.coin(0);
-                self.emit(VentureEvent::AccountHolderChanged {
+                self.add_event(VentureEvent::AccountHolderChanged {
                     from,
                     to: own,
                     amount,
@@ -237,15 +240,15 @@ impl Venture {
                 return Ok(self.take_response());
             }
             self.refresh_accounts(deps.storage, env)?;
-            self.replace_departed_account_holder(deps, env)?;
+            self.replace_departed_holder_or_close(deps, env)?;
         }
         self.save(deps.storage);
-        leave_federations(deps, env, self.take_response())
+        leave_parents_if_ended(deps, env, self.take_response())
     }
 
     #[inline(never)]
     fn settle_oldest_period(&mut self, deps: &mut DepsMut, env: &Env) -> Result<(), ContractError> {
-        self.end_waiting_entries_and_payments(deps, env)?;
+        self.clear_oldest_entries_and_payments(deps, env)?;
         let period = binary(self.accounts.oldest());
         let event = VentureEvent::PeriodSettled {
             account_holder: &self.books.account_holder,
@@ -254,23 +257,23 @@ impl Venture {
         self.response.events.push(event.into());
         let mut total = Uint128::zero();
         for refund in &self.accounts.settle_oldest(&mut self.books) {
-            self.record_refund(deps.storage, env, refund)?;
+            self.book_refund_or_assign_debt(deps.storage, env, refund)?;
             if refund.debt.is_none() {
                 add(&mut total, refund.amount);
             }
         }
         if self.accounts.current.shared_out.is_some() {
             let amount = &self.books.coin(total.u128());
-            self.emit(VentureEvent::VentureClosed { amount });
+            self.add_event(VentureEvent::VentureClosed { amount });
         }
         Ok(())
     }
 
     /// Ends what is left of the oldest period. Its payments lapse. Money counts if the account holder has recorded its
-    /// arrival, which is against the holder's own interest. So do the costs of a partner that [ends alone](Self::is_ended_by_sole_partner).
-    /// The other entries are dropped, and stay listed in the period.
+    /// arrival, which is against the holder's own interest. So do the costs of a partner that [ends
+    /// alone](Self::is_ended_by_sole_partner). The other entries are dropped, and stay listed in the period.
     #[inline(never)]
-    fn end_waiting_entries_and_payments(
+    fn clear_oldest_entries_and_payments(
         &mut self,
         deps: &mut DepsMut,
         env: &Env,
@@ -292,7 +295,7 @@ impl Venture {
             books::take_pending_entry(deps.storage, entry)?;
             let may_count = !entry.reversal
                 || self.is_ended_by_sole_partner()
-                    && self.oldest_period_can_pay(deps.storage, entry)?;
+                    && self.is_cost_oldest_period_can_pay(deps.storage, entry)?;
             if may_count && recorder.group() == Some(&self.books.account_holder) {
                 self.confirm_entry(deps.storage, pending.seat, entry)?;
             } else {
@@ -304,7 +307,7 @@ impl Venture {
 
     /// Hands the money over once a former holder is settled with. If only vanished partners remain, the venture ends
     /// instead, and that holder owes them their refunds.
-    fn replace_departed_account_holder(
+    fn replace_departed_holder_or_close(
         &mut self,
         deps: &mut DepsMut,
         env: &Env,
@@ -318,7 +321,7 @@ impl Venture {
             return Ok(());
         }
         if let Some(successor) = self.next_account_holder(deps.as_ref(), env) {
-            return self.hand_money_to_successor(deps.storage, env, &successor);
+            return self.replace_holder_and_record_debt(deps.storage, env, &successor);
         }
         self.response = remove_partners(deps, env, self.take_response())?;
         self.end_period_if_partners_changed(deps.storage, env, Exit::Left)
@@ -333,7 +336,7 @@ pub(crate) fn check_can_close(storage: &dyn Storage) -> Result<JointBooks, Contr
     Ok(joint)
 }
 
-/// Action: ends every partner's link. The execution then [settles](settle_with_partners) with them all.
+/// Action: ends every partner's link. The execution then [settles](settle_or_cancel_venture) with them all.
 pub(crate) fn close_venture(
     deps: &mut DepsMut,
     env: &Env,
@@ -413,7 +416,7 @@ fn cancel_venture(
     joint.stage = VentureStage::CalledOff {};
     let mut response = response.add_event(VentureEvent::VentureCalledOff { group: refused_by });
     for share in std::mem::take(&mut joint.due) {
-        refunds::cancel_share(&mut response, share)?;
+        refunds::cancel_and_return_share(&mut response, share)?;
     }
     books_store::save(deps.storage, &joint);
     remove_partners(deps, env, response)

@@ -22,7 +22,7 @@ use crate::seats::registry;
 use crate::treasury::{books, budgets, ledger};
 
 /// Sets the terms of a venture that is being founded. It starts once every partner has agreed to them.
-pub(crate) fn set_terms(
+pub(crate) fn create_forming_books(
     storage: &mut dyn Storage,
     env: &Env,
     terms: &BooksTerms,
@@ -32,11 +32,11 @@ pub(crate) fn set_terms(
     check_range("the seconds to agree", seconds, 1, MAX_WAIT_SECONDS)?;
     let joint = new_books(storage, terms, VentureStage::Forming { agree_by })?;
     settlement::check_partner_count(&joint)?;
-    Ok(save_new(storage, Response::new(), &joint))
+    Ok(save_and_add_started_event(storage, Response::new(), &joint))
 }
 
 /// Returns the books that a decision on these terms would start or change.
-pub(crate) fn books_after_terms(
+pub(crate) fn checked_new_or_existing_books(
     deps: Deps,
     env: &Env,
     terms: &BooksTerms,
@@ -49,18 +49,18 @@ pub(crate) fn books_after_terms(
 }
 
 /// Action: starts the books of an existing joint group, or gives running books another account holder.
-pub(crate) fn start_books(
+pub(crate) fn start_books_or_change_holder(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
     terms: &BooksTerms,
 ) -> Result<Response, ContractError> {
-    let joint = books_after_terms(deps.as_ref(), env, terms)?;
+    let joint = checked_new_or_existing_books(deps.as_ref(), env, terms)?;
     let storage = &mut *deps.storage;
     if joint.account_holder != terms.account_holder {
         return handovers::change_account_holder(storage, env, response, &terms.account_holder);
     }
-    let response = save_new(storage, response, &joint);
+    let response = save_and_add_started_event(storage, response, &joint);
     ensure_accounts_exist(storage, env)?;
     Ok(response)
 }
@@ -85,7 +85,11 @@ fn new_books(
     Ok(joint)
 }
 
-fn save_new(storage: &mut dyn Storage, response: Response, joint: &JointBooks) -> Response {
+fn save_and_add_started_event(
+    storage: &mut dyn Storage,
+    response: Response,
+    joint: &JointBooks,
+) -> Response {
     books_store::save(storage, joint);
     response.add_event(VentureEvent::BooksStarted {
         denom: &joint.denom,
@@ -144,14 +148,17 @@ pub(crate) fn request_shares(
     let names_established =
         shares.is_empty() || shares.iter().any(|share| is_established(&share.group));
     let replaces_established =
-        names_established && outdated::try_record_replacement(storage, "shares", id)?;
+        names_established && outdated::record_replacement_unless_superseded(storage, "shares", id)?;
     let mut has_effect = false;
     for partner in &mut joint.partners {
-        let is_replaced = match is_established(&partner.group) {
-            true => replaces_established,
-            false => shares.is_empty() || shares.iter().any(|share| share.group == partner.group),
+        let is_replaced = if is_established(&partner.group) {
+            replaces_established
+        } else {
+            shares.is_empty() || shares.iter().any(|share| share.group == partner.group)
         };
-        if is_replaced && outdated::try_record_replacement(storage, &partner.group, id)? {
+        if is_replaced
+            && outdated::record_replacement_unless_superseded(storage, &partner.group, id)?
+        {
             has_effect = true;
         } else if let Ok(earlier) = books_store::partner_mut(&mut before.books, &partner.group) {
             partner.requested = earlier.requested;
@@ -168,13 +175,13 @@ pub(crate) fn request_shares(
 
 /// Message from a partner: a share has left its books, and is now due.
 #[inline(never)]
-pub(crate) fn promise_share(
+pub(crate) fn promise_share_and_record_due(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     entry: Entry,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    Group::require_active_and_seal(&mut deps, env)?;
     let group = info.sender.as_str();
     books_store::linked_seat(deps.storage, group)?;
     let mut joint = books_store::load(deps.storage)?;
@@ -195,7 +202,7 @@ pub(crate) fn promise_share(
     joint.due.push(share);
     if joint.stage != (VentureStage::Running {}) {
         books_store::save(deps.storage, &joint);
-        return on_partner_joined(&mut deps, env, response);
+        return open_account_or_start_venture(&mut deps, env, response);
     }
     let mut venture = Venture::load_for_update(deps.storage, env, response)?;
     let is_last_part = books_store::partner_mut(&mut joint, group)?
@@ -214,7 +221,7 @@ pub(crate) fn promise_share(
 
 /// Opens an account for a partner that has joined. A venture that is forming starts instead, if every partner has joined
 /// and approved its whole share in time.
-pub(crate) fn on_partner_joined(
+pub(crate) fn open_account_or_start_venture(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -223,7 +230,7 @@ pub(crate) fn on_partner_joined(
         return Ok(response);
     };
     let VentureStage::Forming { agree_by } = joint.stage else {
-        return settlement::settle_with_partners(deps, env, response, Exit::Left);
+        return settlement::settle_or_cancel_venture(deps, env, response, Exit::Left);
     };
     let storage = &mut *deps.storage;
     if env.block.time.seconds() >= agree_by {

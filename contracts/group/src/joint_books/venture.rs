@@ -34,7 +34,7 @@ pub(crate) fn accounts(
     storage: &dyn Storage,
     env: &Env,
 ) -> Result<Option<Accounts>, ContractError> {
-    Ok(Venture::may_load(storage, env)?.map(|venture| venture.accounts))
+    Ok(Venture::load_refreshed_if_started(storage, env)?.map(|venture| venture.accounts))
 }
 
 pub(super) fn has_accounts(storage: &dyn Storage) -> bool {
@@ -50,8 +50,8 @@ pub(crate) fn ensure_accounts_exist(
     if has_accounts(storage) || books_store::may_load(storage)?.is_none() {
         return Ok(());
     }
-    payment_index::prune_index(storage, env)?;
-    if let Some(venture) = Venture::may_load(storage, env)? {
+    payment_index::prune_and_list_unfinished(storage, env)?;
+    if let Some(venture) = Venture::load_refreshed_if_started(storage, env)? {
         books_store::save_shares_of_books_without_accounts(storage, &venture.books);
         venture.save(storage);
     }
@@ -61,7 +61,10 @@ pub(crate) fn ensure_accounts_exist(
 impl Venture {
     /// Returns `None` unless the group has joint books that have started.
     #[inline(never)]
-    pub fn may_load(storage: &dyn Storage, env: &Env) -> Result<Option<Box<Self>>, ContractError> {
+    pub fn load_refreshed_if_started(
+        storage: &dyn Storage,
+        env: &Env,
+    ) -> Result<Option<Box<Self>>, ContractError> {
         let has_started = |books: &JointBooks| {
             matches!(
                 books.stage,
@@ -86,8 +89,12 @@ impl Venture {
         venture.refresh_accounts(storage, env)?;
         if was_closed_earlier {
             let accounts = &mut venture.accounts;
-            let seats =
-                Vec::from_iter(accounts.current.accounts.iter().map(|account| account.seat));
+            let seats: Vec<_> = accounts
+                .current
+                .accounts
+                .iter()
+                .map(|account| account.seat)
+                .collect();
             accounts.heir = None;
             accounts.end_period(&seats, Exit::Closed, env.block.time.seconds());
             accounts.current.shared_out = Some(Uint128::zero());
@@ -102,7 +109,7 @@ impl Venture {
         response: Response,
     ) -> Result<Box<Self>, ContractError> {
         ensure_accounts_exist(storage, env)?;
-        let Some(mut venture) = Self::may_load(storage, env)? else {
+        let Some(mut venture) = Self::load_refreshed_if_started(storage, env)? else {
             return Err(books_store::not_running_error(
                 books_store::load(storage)?.stage,
             ));
@@ -124,7 +131,7 @@ impl Venture {
     }
 
     #[inline(never)]
-    pub fn emit(&mut self, event: VentureEvent) {
+    pub fn add_event(&mut self, event: VentureEvent) {
         self.response.events.push(event.into());
     }
 

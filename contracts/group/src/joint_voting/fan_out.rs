@@ -35,7 +35,7 @@ pub fn fan_out(
     named: Option<Vec<SeatId>>,
 ) -> Result<Response, ContractError> {
     let mut proposal = proposal_store::load(deps.storage, id)?;
-    let assessment = assess_for_fan_out(deps.storage, env, id, &proposal)?;
+    let assessment = check_groups_can_still_be_asked(deps.storage, env, id, &proposal)?;
     let mut response = Response::new();
     let mut asks = AskResults::load(deps.storage, id, proposal.round_number(assessment.phase))?;
     for (seat_id, seat, weight) in seats_to_ask(deps.storage, id, &proposal, &asks, named)? {
@@ -47,12 +47,7 @@ pub fn fan_out(
         };
         asks.set_result(seat_id, asked);
         response = response
-            .add_submessage(open_mirror_msg(
-                id,
-                &proposal,
-                &assessment,
-                (seat_id, &seat),
-            )?)
+            .add_submessage(open_mirror_msg(id, &proposal, &assessment, seat_id, &seat)?)
             .add_event(Event::SeatAsked {
                 proposal: id,
                 seat: seat_id,
@@ -63,7 +58,7 @@ pub fn fan_out(
     Ok(response)
 }
 
-fn assess_for_fan_out(
+fn check_groups_can_still_be_asked(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
@@ -115,8 +110,8 @@ fn seats_to_ask(
     for (seat_id, seat) in candidates {
         let was_asked = asks.was_asked(seat_id);
         let weight = proposal.weight_of(storage, seat_id, &seat)?;
-        let is_retry =
-            asks.result_for(seat_id).is_some() && proposal.silent_seats().contains(&seat_id);
+        let is_retry = asks.result_for(seat_id).is_some()
+            && proposal.groups_excluded_for_silence().contains(&seat_id);
         if seat.is_group()
             && (weight > 0 || is_retry)
             && !was_asked
@@ -136,7 +131,8 @@ pub(crate) fn open_mirror_msg(
     id: ProposalId,
     proposal: &Proposal,
     assessment: &Assessment,
-    (seat_id, seat): (SeatId, &Seat),
+    seat_id: SeatId,
+    seat: &Seat,
 ) -> Result<SubMsg, ContractError> {
     let fallback = assessment.phase == Phase::Fallback;
     let spec = MirrorSpec {
@@ -173,9 +169,10 @@ pub(crate) fn on_ask_failed(
     let mut proposal = proposal_store::load(deps.storage, id)?;
     let seat = registry::load(deps.storage, seat_id)?;
     let weight = proposal.weight_of(deps.storage, seat_id, &seat)?;
-    let phase = match fallback {
-        true => Phase::Fallback,
-        false => Phase::Deciding,
+    let phase = if fallback {
+        Phase::Fallback
+    } else {
+        Phase::Deciding
     };
     let asked = proposal.asked_groups_mut(phase);
     asked.weight = asked.weight.saturating_sub(weight);
@@ -212,8 +209,7 @@ pub fn open_mirror(
     let mut response = Response::new();
     let joint = spec.proposal;
     if let Some(before) = proposal_store::mirror_of(deps.storage, info.sender.as_str(), joint)? {
-        let request = (spec.version, spec.fallback);
-        if !supersede_older_mirror(deps.storage, env, before, request)? {
+        if !supersede_older_mirror(deps.storage, env, before, spec.version, spec.fallback)? {
             return Ok(response);
         }
         response = response.add_event(Event::MirrorSuperseded { mirror: before });
@@ -237,7 +233,7 @@ pub fn open_mirror(
         before: spec.deadline,
     };
     let (id, deadline) = mirrors::open(deps.storage, env, request)?;
-    proposal_store::save_mirror(deps.storage, info.sender.as_str(), joint, id)?;
+    proposal_store::save_mirror_id(deps.storage, info.sender.as_str(), joint, id)?;
     Ok(response.add_event(Event::MirrorOpened {
         mirror: id,
         group: info.sender.as_str(),
@@ -252,7 +248,8 @@ fn supersede_older_mirror(
     storage: &mut dyn Storage,
     env: &Env,
     id: ProposalId,
-    asked: (u32, bool),
+    asked_version: u32,
+    asked_fallback: bool,
 ) -> Result<bool, ContractError> {
     let mut mirror = proposal_store::load(storage, id)?;
     let StoredOrigin::Mirror {
@@ -261,7 +258,7 @@ fn supersede_older_mirror(
     else {
         return Ok(true);
     };
-    if (version, fallback) >= asked {
+    if (version, fallback) >= (asked_version, asked_fallback) {
         return Ok(false);
     }
     if !mirror.is_rolled_up() {

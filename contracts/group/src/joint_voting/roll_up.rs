@@ -34,7 +34,7 @@ use crate::wallet::{compact, written};
 /// # Errors
 /// The proposal is not a mirror, or is undecided.
 #[inline(never)]
-pub fn roll_up(
+pub fn roll_up_mirror_vote(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -69,7 +69,7 @@ pub fn roll_up(
         ballot: upstream_vote_of(&mirror, &assessment)?,
         by_group_account: assessment.terms.is_group_account(&info.sender),
     };
-    let known_verdict = verdict_without_asking(deps.storage, env, &mirror, &vote.group)?;
+    let known_verdict = verdict_if_late_or_unlinked(deps.storage, env, &mirror, &vote.group)?;
     close_mirror(
         deps.storage,
         env,
@@ -78,10 +78,12 @@ pub fn roll_up(
         &vote,
         known_verdict,
     )?;
-    match known_verdict {
-        Some(verdict) => Ok(rolled_up_response(&vote, verdict)),
-        None => Ok(Response::new().add_submessage(upstream_vote_msg(&mirror, vote)?)),
+    if let Some(verdict) = known_verdict {
+        // The vote is late, or the link has ended, so nothing is sent.
+        return Ok(rolled_up_response(&vote, verdict));
     }
+    let msg = upstream_vote_msg(&mirror, vote)?;
+    Ok(Response::new().add_submessage(msg))
 }
 
 /// Returns the mirror's final outcome. A split vote can be final while still assessed as undecided, once everybody has
@@ -119,7 +121,7 @@ fn upstream_vote_of(
 /// Returns the verdict if it is known without calling the other group: a vote is late from the joint deadline on, and
 /// moot without a link. Only the reviewed group can judge whether a ratification is late, because its window also
 /// counts blocks.
-fn verdict_without_asking(
+fn verdict_if_late_or_unlinked(
     storage: &dyn Storage,
     env: &Env,
     mirror: &Proposal,
@@ -277,43 +279,36 @@ pub fn count_signal(
     };
     let mut proposal = proposal_store::load(deps.storage, spec.proposal)?;
     let weight = proposal.weight_of(deps.storage, seat_id, &seat)?;
-    let asked_in = match spec.fallback {
-        true => Phase::Fallback,
-        false => Phase::Deciding,
+    let asked_in = if spec.fallback {
+        Phase::Fallback
+    } else {
+        Phase::Deciding
     };
     let round_number = proposal.round_number(asked_in);
     let before = proposal_store::ballot(deps.storage, spec.proposal, seat_id)?;
-    let counted = before
+    let has_voted = before
         .as_ref()
         .is_some_and(|ballot| ballot.turn == round_number);
     let mut response = silence::update_silence_after_vote(
-        &mut deps, env, sender, seat_id, &proposal, spec, counted,
+        &mut deps, env, sender, seat_id, &proposal, spec, has_voted,
     )?;
-    let place = (seat_id, weight, counted);
+    let member = Sender {
+        seat: seat_id,
+        weight,
+        has_voted,
+    };
     if let Some(verdict) =
-        verdict_without_counting(deps.storage, env, spec, &proposal, place, asked_in)?
+        verdict_without_counting(deps.storage, env, spec, &proposal, &member, asked_in)?
     {
         return Ok(with_verdict(response, verdict));
     }
     let revision = before.map_or(0, |ballot| ballot.revision).saturating_add(1);
     let ballot_options = proposal.ballot_options_in(asked_in);
-    let voter = proposal.consent_facts_of(seat_id);
-    // Every party must agree, so count the group's decision and not its members' split shares.
-    let counted = match proposal.parties().is_empty() {
-        true => spec.ballot,
-        false => UpstreamBallot::Signal(spec.ballot.signal()),
-    };
-    let tally = proposal.tally_mut(asked_in);
-    tally.add_upstream_on(ballot_options, voter, &counted, weight)?;
+    add_to_tally(&mut proposal, asked_in, &member, spec.ballot)?;
     proposal_store::save_state(deps.storage, spec.proposal, &proposal);
     if spec.ballot.choice_on(ballot_options) == Some(Choice::Block) {
-        response = response.add_event(raise_objection(
-            deps.storage,
-            env,
-            &proposal,
-            seat_id,
-            spec,
-        )?);
+        let objection = raise_objection(deps.storage, env, &proposal, seat_id, spec)?;
+        response = response.add_event(objection);
     }
     let ballot = StoredBallot {
         cast: Cast::Upstream {
@@ -329,48 +324,71 @@ pub fn count_signal(
         turn: round_number,
     };
     proposal_store::save_ballot(deps.storage, spec.proposal, seat_id, &ballot);
-    let counted = Event::SignalCounted {
+    let event = Event::SignalCounted {
         proposal: spec.proposal,
         seat: seat_id,
         ballot: &spec.ballot,
         by_group_account: spec.by_group_account,
     };
-    Ok(with_verdict(response.add_event(counted), Verdict::Counted))
+    Ok(with_verdict(response.add_event(event), Verdict::Counted))
+}
+
+fn add_to_tally(
+    proposal: &mut Proposal,
+    phase: Phase,
+    sender: &Sender,
+    mut vote: UpstreamBallot,
+) -> Result<(), ContractError> {
+    // Every party must agree, so count the group's decision and not its members' split shares.
+    if !proposal.parties().is_empty() {
+        vote = UpstreamBallot::Signal(vote.signal());
+    }
+    let ballot_options = proposal.ballot_options_in(phase);
+    let voter = proposal.consent_facts_of(sender.seat);
+    let tally = proposal.tally_mut(phase);
+    Ok(tally.add_upstream_on(ballot_options, voter, &vote, sender.weight)?)
 }
 
 /// Answers a sender that holds no group seat: with a verdict if it used to hold one, and otherwise with an error.
 fn answer_unlinked_sender(storage: &dyn Storage, sender: &str) -> Result<Response, ContractError> {
-    match is_former_group(storage, sender)? {
-        true => Ok(with_verdict(Response::new(), Verdict::Moot)),
-        false => Err(LinkError::None {
+    if !is_former_group(storage, sender)? {
+        return Err(LinkError::None {
             group: sender.into(),
         }
-        .into()),
+        .into());
     }
+    Ok(with_verdict(Response::new(), Verdict::Moot))
 }
 
-/// Returns the verdict for a signal that should not be counted now, or `None` if it should. The tuple holds the seat,
-/// its weight, and whether its vote was already counted.
+/// The member group that sent an upstream vote.
+struct Sender {
+    seat: SeatId,
+    weight: u64,
+    /// Whether the round already has this seat's vote.
+    has_voted: bool,
+}
+
+/// Returns the verdict for an upstream vote that must not be added to the tally, or `None` if it must be.
 fn verdict_without_counting(
     storage: &dyn Storage,
     env: &Env,
     spec: &SignalSpec,
     proposal: &Proposal,
-    (seat, weight, counted): (SeatId, u64, bool),
+    sender: &Sender,
     asked_in: Phase,
 ) -> Result<Option<Verdict>, ContractError> {
     // An unasked seat counts as not cast once the time for asking is over, so it must not be counted again.
     let asked = proposal.version() != spec.version
         || proposal.has_asked_all_groups(asked_in)
         || AskResults::load(storage, spec.proposal, proposal.round_number(asked_in))?
-            .was_asked(seat);
-    if weight == 0 || spec.version > proposal.version() || !asked {
+            .was_asked(sender.seat);
+    if sender.weight == 0 || spec.version > proposal.version() || !asked {
         return Ok(Some(Verdict::Moot));
     }
     if spec.version < proposal.version() {
         return Ok(Some(Verdict::Superseded));
     }
-    if counted {
+    if sender.has_voted {
         return Ok(Some(Verdict::Counted));
     }
     let takes_ballots = phase_for_ballots(storage, env, spec.proposal, proposal);
@@ -392,8 +410,7 @@ fn raise_objection(
         mirror: Some(spec.mirror),
         ended: None,
     };
-    let whose = (proposal.version(), seat);
-    objections::raise(storage, spec.proposal, whose, &objection);
+    objections::raise(storage, spec.proposal, proposal.version(), seat, &objection);
     Ok(Event::ObjectionRaised {
         proposal: spec.proposal,
         version: proposal.version(),

@@ -58,10 +58,11 @@ pub(crate) fn update_silence_after_vote(
     is_repeat: bool,
 ) -> StdResult<Response> {
     let has_ballots = mirror_had_voters(deps.as_ref(), group, &vote.ballot, vote.mirror);
-    let changes_nothing = match is_repeat {
+    let changes_nothing = if is_repeat {
         // A proxy repeats a vote that wasn't cast once it learns that somebody took part.
-        true => !has_ballots || vote.ballot.signal() != Signal::NotCast,
-        false => !has_ballots && has_voted_after(deps.as_ref(), group, seat, proposal.opened_at())?,
+        !has_ballots || vote.ballot.signal() != Signal::NotCast
+    } else {
+        !has_ballots && has_voted_after(deps.as_ref(), group, seat, proposal.opened_at())?
     };
     if changes_nothing {
         return Ok(Response::new());
@@ -151,7 +152,7 @@ pub(crate) fn start_or_end_silence(
 
 /// Whether a seat belongs to a group that has ignored joint votes for 90 days, or whose site has been silent as long.
 #[inline(never)]
-pub(crate) fn is_silent(deps: Deps, env: &Env, seat: SeatId) -> bool {
+pub(crate) fn is_silent_past_limit(deps: Deps, env: &Env, seat: SeatId) -> bool {
     let is_long_ago = |since: StdResult<Option<u64>>| matches!(since, Ok(Some(since)) if env.block.time.seconds() >= SILENCE.after(since));
     let Ok(holder) = registry::load(deps.storage, seat) else {
         return false;
@@ -165,7 +166,7 @@ pub(crate) fn is_silent(deps: Deps, env: &Env, seat: SeatId) -> bool {
 
 #[inline(never)]
 pub(crate) fn presence_of(deps: Deps, env: &Env, seat: SeatId) -> Presence {
-    if is_silent(deps, env, seat) {
+    if is_silent_past_limit(deps, env, seat) {
         return Presence::Vanished;
     }
     let absence = ABSENCES.may_load(deps.storage, seat.0).unwrap_or_default();
@@ -186,7 +187,11 @@ pub(crate) fn list_silent_groups(storage: &dyn Storage) -> StdResult<Vec<Silence
     Ok(all)
 }
 
-pub(crate) fn has_ballots(deps: Deps, env: &Env, id: ProposalId) -> Result<bool, ContractError> {
+pub(crate) fn has_ballots_from_any_person(
+    deps: Deps,
+    env: &Env,
+    id: ProposalId,
+) -> Result<bool, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
     // Too few secret ballots are never counted, so the tally doesn't show them.
     if let Some(formalities) = proposal

@@ -16,7 +16,7 @@ use crate::querier;
 ///
 /// # Errors
 /// There is no link with that group.
-pub(crate) fn propose(
+pub(crate) fn propose_upstream_msg(
     deps: Deps,
     group: &str,
     proposal: ProposalSpec,
@@ -25,8 +25,11 @@ pub(crate) fn propose(
     parent_msg(deps, group, &ExecuteMsg::Propose { proposal })
 }
 
-/// Like [`propose`], under one of the parent group's special rules.
-pub(crate) fn propose_under(deps: Deps, mut msg: ProposeUnder) -> Result<Response, ContractError> {
+/// Like [`propose_upstream_msg`], under one of the parent group's special rules.
+pub(crate) fn propose_under_rule_in_parent(
+    deps: Deps,
+    mut msg: ProposeUnder,
+) -> Result<Response, ContractError> {
     check_title(&msg.proposal.title)?;
     if msg.meeting.is_some() {
         return Err(SpecialRuleError::UpstreamMotion.into());
@@ -39,7 +42,7 @@ pub(crate) fn propose_under(deps: Deps, mut msg: ProposeUnder) -> Result<Respons
     }))
 }
 
-/// Action: works like [`propose`], and also records that the group decided on the proposal.
+/// Action: works like [`propose_upstream_msg`], and also records that the group decided on the proposal.
 ///
 /// # Errors
 /// There is no link with that group.
@@ -48,7 +51,7 @@ pub(crate) fn propose_by_decision(
     group: &str,
     proposal: ProposalSpec,
 ) -> Result<SubMsg, ContractError> {
-    let mut msg = propose(deps, group, proposal)?;
+    let mut msg = propose_upstream_msg(deps, group, proposal)?;
     let group = group.to_owned();
     msg.reply_on = ReplyOn::Success;
     msg.payload = Awaited::ProposedUpstream { group }.payload();
@@ -59,7 +62,7 @@ pub(crate) fn propose_by_decision(
 ///
 /// # Errors
 /// There is no link with that group, or a decision opened the proposal.
-pub(crate) fn amend(
+pub(crate) fn amend_upstream_msg(
     deps: Deps,
     group: &str,
     proposal: ProposalId,
@@ -73,7 +76,7 @@ pub(crate) fn amend(
 ///
 /// # Errors
 /// There is no link with that group, or a decision opened the proposal.
-pub(crate) fn withdraw(
+pub(crate) fn withdraw_upstream_msg(
     deps: Deps,
     group: &str,
     proposal: ProposalId,

@@ -32,11 +32,11 @@ pub(crate) fn check_not_by_decision(
     group: &str,
     proposal: ProposalId,
 ) -> Result<(), LinkError> {
-    match DECIDED.has(storage, (group, proposal.0)) {
-        false => Ok(()),
-        true => Err(LinkError::Decided {
+    if DECIDED.has(storage, (group, proposal.0)) {
+        return Err(LinkError::Decided {
             group: group.into(),
             proposal,
-        }),
+        });
     }
+    Ok(())
 }

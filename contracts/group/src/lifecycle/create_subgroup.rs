@@ -15,7 +15,7 @@ use crate::treasury::funds;
 use crate::wallet::Holder;
 
 /// Rejects a subgroup that could never be founded, at the time it is proposed.
-pub(crate) fn check_subgroup_spec(
+pub(crate) fn check_subgroup_can_be_founded(
     context: ValidationContext<'_>,
     spec: &SubgroupSpec,
 ) -> Result<(), ContractError> {
@@ -33,7 +33,7 @@ pub(crate) fn check_subgroup_spec(
         }
         .into());
     }
-    let agreed = check_seats(context, spec)?;
+    let agreed = check_seats_and_collect_lead_time(context, spec)?;
     spec.charter.can_begin(context.now, "")?;
     spec.charter
         .check(context.api, &agreed, Some(context.own_address))?;
@@ -41,7 +41,7 @@ pub(crate) fn check_subgroup_spec(
 }
 
 /// Rejects seats that the new group would reject. Returns the constraints that its group seats place on its charter.
-fn check_seats(
+fn check_seats_and_collect_lead_time(
     context: ValidationContext<'_>,
     spec: &SubgroupSpec,
 ) -> Result<AgreedFigures, ContractError> {
@@ -94,7 +94,8 @@ pub(crate) fn create_subgroup(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
-    (proposal, action_index): (ProposalId, u8),
+    proposal: ProposalId,
+    action_index: u8,
     spec: SubgroupSpec,
 ) -> Result<Response, ContractError> {
     let own = env.contract.address.as_str();

@@ -11,7 +11,10 @@ use crate::seats::registry;
 ///
 /// # Errors
 /// The group can still decide, or may yet become able to.
-pub(crate) fn check_has_ended(deps: &DepsMut, env: &Env) -> Result<Group, ContractError> {
+pub(crate) fn check_ended_or_never_started(
+    deps: &DepsMut,
+    env: &Env,
+) -> Result<Group, ContractError> {
     let group = Group::load(deps.storage)?;
     if has_ended(deps.storage, env)? {
         return Ok(group);

@@ -106,7 +106,7 @@ pub fn set_venture_terms(
     agree_by: u64,
 ) -> Result<Response, ContractError> {
     load_if_still_founding(&deps)?;
-    shares::set_terms(deps.storage, env, terms, agree_by)
+    shares::create_forming_books(deps.storage, env, terms, agree_by)
 }
 
 /// Message: completes the founding.

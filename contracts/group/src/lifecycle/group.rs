@@ -87,14 +87,14 @@ impl Group {
     ///
     /// # Errors
     /// The group is not founded, has an outside admin, is waiting for its founding members, or is past its sunset.
-    pub fn load_active(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
+    pub fn require_active_and_seal(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
         let mut group = Self::load(deps.storage)?;
         if group.founded_at.is_none() {
             return Err(FoundingError::NotFounded { name: group.name }.into());
         }
         if !group.sealed {
             check_no_outside_admin(deps.as_ref(), env)?;
-            batches::check_founders_joined(deps.storage, env)?;
+            batches::check_not_waiting_for_founders(deps.storage, env)?;
             group.sealed = true;
             group.save(deps.storage);
         }
@@ -102,13 +102,13 @@ impl Group {
         Ok(group)
     }
 
-    /// Like [`Self::load_active`], and also waits for the founding voters. They join by forming links, which therefore
+    /// Like [`Self::require_active_and_seal`], and also waits for the founding voters. They join by forming links, which therefore
     /// can't wait for them.
-    pub(crate) fn load_active_with_founding_voters(
+    pub(crate) fn require_active_with_founding_voters(
         deps: &mut DepsMut,
         env: &Env,
     ) -> Result<Self, ContractError> {
-        let mut group = Self::load_active(deps, env)?;
+        let mut group = Self::require_active_and_seal(deps, env)?;
         if let Some(count) = group.founding_voters
             && !group.has_voters
         {

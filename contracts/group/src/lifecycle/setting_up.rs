@@ -19,7 +19,11 @@ use crate::special_rules::rules_store;
 /// # Errors
 /// The group is already founded or set up, or a setting is invalid.
 #[inline(never)]
-pub(crate) fn set_up(deps: DepsMut, env: &Env, msg: SetUp) -> Result<Response, ContractError> {
+pub(crate) fn set_up_rules_and_first_offices(
+    deps: DepsMut,
+    env: &Env,
+    msg: SetUp,
+) -> Result<Response, ContractError> {
     let mut group = load_if_still_founding(&deps)?;
     let storage = deps.storage;
     let is_other_document =
@@ -34,7 +38,7 @@ pub(crate) fn set_up(deps: DepsMut, env: &Env, msg: SetUp) -> Result<Response, C
         response = records::set_meeting_rules(storage, response, Some(rules))?;
     }
     if let Some(rules) = msg.special_rules {
-        response = rules_store::set(storage, env, response, &rules)?;
+        response = rules_store::check_and_save_with_holdover(storage, env, response, &rules)?;
     }
     if let Some(purpose) = msg.purpose {
         response = adopt_at_founding(storage, env, response, purpose)?;

@@ -6,7 +6,7 @@ use folkmoot_api::accounts::Exit;
 use crate::charter::charter_store::charter_in_force;
 use crate::error::{ContractError, WindingError};
 use crate::joint_books::settlement;
-use crate::lifecycle::ended::check_has_ended;
+use crate::lifecycle::ended::check_ended_or_never_started;
 use crate::limits::MAX_DENOMS;
 use crate::msg::Claimant;
 use crate::proposals::unfinished::unfinished_proposals;
@@ -21,12 +21,12 @@ use crate::treasury::{budgets, ledger};
 /// The group can still decide, a proposal may still be executed, too many denominations are named, or the fund holds
 /// none of them.
 #[inline(never)]
-pub fn wind_up(
+pub fn wind_up_or_return_due_budget(
     mut deps: DepsMut,
     env: &Env,
     denoms: Vec<String>,
 ) -> Result<Response, ContractError> {
-    let ended = check_has_ended(&deps, env)
+    let ended = check_ended_or_never_started(&deps, env)
         .and_then(|group| check_no_unfinished_proposal(deps.storage, env).map(|()| group));
     if ended.is_err()
         && let Some(expired) = budgets::budget_due_back(deps.as_ref(), env)?
@@ -42,7 +42,8 @@ pub fn wind_up(
     let heir = charter.spec().heir.clone();
     let heir = Claimant::Address(heir.unwrap_or_else(|| group.founder.into_string()));
     let denoms = denoms_or_default(deps.storage, denoms)?;
-    let settled = settlement::settle_with_partners(&mut deps, env, Response::new(), Exit::Left)?;
+    let settled =
+        settlement::settle_or_cancel_venture(&mut deps, env, Response::new(), Exit::Left)?;
     let settled = return_budget(&mut deps, env, settled, Uint256::MAX)?;
     assign_common_fund_to_heir(&mut deps, env, settled, &heir, &denoms)
 }

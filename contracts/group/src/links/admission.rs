@@ -8,7 +8,7 @@ use crate::links::trust::check_trusted;
 use crate::msg::{AdmissionView, Condition, ConditionView};
 use crate::querier;
 
-pub(crate) fn admission(
+pub(crate) fn admission_conditions_met_by(
     deps: Deps,
     env: &Env,
     group: String,
@@ -26,9 +26,10 @@ pub(crate) fn admission(
     )];
     for document in required.documents {
         let (kind, sha256) = (document.kind, document.sha256);
-        let actual = match is_trusted {
-            true => querier::document_hash(&deps.querier, &group, &kind).ok(),
-            false => None,
+        let actual = if is_trusted {
+            querier::document_hash(&deps.querier, &group, &kind).ok()
+        } else {
+            None
         };
         let met = actual.as_ref() == Some(&sha256);
         let actual = actual.filter(|_| !met).map(|actual| actual.to_hex());
@@ -39,9 +40,10 @@ pub(crate) fn admission(
         ));
     }
     if let Some(max) = required.max_lead_time {
-        let actual = match is_trusted {
-            true => querier::lead_time(&deps.querier, &group).ok(),
-            false => None,
+        let actual = if is_trusted {
+            querier::lead_time(&deps.querier, &group).ok()
+        } else {
+            None
         };
         let met = actual.is_some_and(|actual| actual <= max);
         let actual = actual.filter(|_| !met).map(|actual| actual.to_string());

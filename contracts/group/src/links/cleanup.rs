@@ -1,4 +1,4 @@
-//! Cleans up links. Anybody may retry an undelivered farewell. Anybody may also end the links of a group that has
+//! Cleans up links. Anybody may retry an undelivered unlink message. Anybody may also end the links of a group that has
 //! ended, because that group can no longer decide to.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage};
@@ -17,17 +17,21 @@ use crate::proposals::proposal_store;
 use crate::seats::membership;
 use crate::seats::registry::find_seat;
 
-/// Message from anybody: retries undelivered farewells to a group. If this group has ended, it also gives up its seat
+/// Message from anybody: retries undelivered unlink messages to a group. If this group has ended, it also gives up its seat
 /// in that group, ends that group's seat here, and stops reviewing it.
 ///
 /// # Errors
-/// There is no farewell to retry and no link that can be ended, or this group's vote there has yet to be rolled up.
+/// There is no unlink message to retry and no link that can be ended, or this group's vote there has yet to be rolled up.
 #[inline(never)]
-pub fn let_go(mut deps: DepsMut, env: &Env, group: &str) -> Result<Response, ContractError> {
+pub fn let_go_or_retry_unlinks(
+    mut deps: DepsMut,
+    env: &Env,
+    group: &str,
+) -> Result<Response, ContractError> {
     let group = deps.api.addr_validate(group)?;
     let mut sides = Vec::new();
     for own_side in unlink::take_undelivered(deps.storage, group.as_str())? {
-        // Drop the farewell if the groups have linked again.
+        // Drop the unlink message if the groups have linked again.
         if !has_link_or_offer(deps.storage, own_side, &group)? {
             sides.push(own_side);
         }
@@ -44,7 +48,7 @@ pub fn let_go(mut deps: DepsMut, env: &Env, group: &str) -> Result<Response, Con
         }
     }
     if sides.len() > retry_count {
-        response = settlement::settle_with_partners(&mut deps, env, response, Exit::Left)?;
+        response = settlement::settle_or_cancel_venture(&mut deps, env, response, Exit::Left)?;
     }
     if sides.is_empty() {
         return Err(LinkError::NothingToEnd {
@@ -103,7 +107,7 @@ fn end_link(
             match find_seat(storage, group.as_str())? {
                 // Until the sunset, a group that was offered a seat may still join and make decisions.
                 Some((id, seat)) if is_past_sunset || seat.has_joined() => {
-                    membership::end_seat(storage, env, id, seat)?
+                    membership::end_seat_and_release_holdings(storage, env, id, seat)?
                 }
                 _ => return Ok(false),
             }

@@ -22,7 +22,7 @@ use crate::seats::registry::find_seat;
 use crate::seats::{active, coop_delegates, membership, registry, weights};
 
 /// Action: offers to join a parent group. This completes the link if that group has already admitted this one.
-pub(crate) fn join_parent(
+pub(crate) fn offer_to_join_parent(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -69,13 +69,13 @@ pub(crate) fn join_parent(
 /// # Errors
 /// The link already exists, the agreed periods differ, or the charter doesn't trust the sender.
 #[inline(never)]
-pub fn link(
+pub fn link_on_handshake(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     handshake: &Handshake,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    Group::require_active_and_seal(&mut deps, env)?;
     let is_complete = match handshake.sender {
         LinkSide::Below => accept_member_handshake(&mut deps, env, &info.sender, handshake)?,
         LinkSide::Above => accept_parent_handshake(&mut deps, env, &info.sender, handshake)?,
@@ -96,7 +96,7 @@ pub fn link(
     if handshake.sender == LinkSide::Below {
         response = coop_delegates::end_replaced_delegate(deps.storage, env, response, group)?;
     }
-    shares::on_partner_joined(&mut deps, env, response)
+    shares::open_account_or_start_venture(&mut deps, env, response)
 }
 
 /// Handles the handshake of a group that wants to join. Completes the link and returns `true` if it has been admitted.
@@ -212,14 +212,14 @@ pub(crate) fn on_admit_answer(
     let group = seat.keys().concat();
     let response = Response::new().add_event(Event::GroupsLinked { group: &group });
     let response = coop_delegates::end_replaced_delegate(deps.storage, env, response, &group)?;
-    shares::on_partner_joined(&mut deps, env, response)
+    shares::open_account_or_start_venture(&mut deps, env, response)
 }
 
 /// Message: ends a link at the request of the other group, which names its own side. Does nothing if there is no such
 /// link.
 ///
 /// # Errors
-/// A reviewed group asks this house to release it while the house still has voting seats.
+/// A reviewed group asks this overseer to release it while the overseer still has voting seats.
 #[inline(never)]
 pub fn unlink(
     mut deps: DepsMut,
@@ -227,7 +227,7 @@ pub fn unlink(
     info: &MessageInfo,
     sender: LinkSide,
 ) -> Result<Response, ContractError> {
-    // Fail if this contract isn't a group, so that the sender doesn't treat the farewell as delivered.
+    // Fail if this contract isn't a group, so that the sender doesn't treat the unlink message as delivered.
     Group::load(deps.storage)?;
     let group = info.sender.as_str();
     let ended = Event::LinkEnded { group };
@@ -238,19 +238,19 @@ pub fn unlink(
         }
         LinkSide::Above => Ok(Response::new()),
         LinkSide::House | LinkSide::Reviewed => {
-            overseers::handle_unlink(deps, env, &info.sender, sender)
+            overseers::unlink_overseer_or_reviewed(deps, env, &info.sender, sender)
         }
         LinkSide::Below => match find_seat(deps.storage, group)? {
             Some((id, seat)) if seat.is_group() => {
-                membership::end_seat(deps.storage, env, id, seat)?;
+                membership::end_seat_and_release_holdings(deps.storage, env, id, seat)?;
                 let response = Response::new().add_event(ended).add_event(Event::SeatLeft {
                     seat: id,
                     removed: false,
                 });
                 let response =
-                    settlement::settle_with_partners(&mut deps, env, response, Exit::Left)?;
+                    settlement::settle_or_cancel_venture(&mut deps, env, response, Exit::Left)?;
                 // A joint group without books can end in this way too.
-                settlement::leave_federations(&mut deps, env, response)
+                settlement::leave_parents_if_ended(&mut deps, env, response)
             }
             _ => Ok(Response::new()),
         },

@@ -1,4 +1,4 @@
-//! Creates and ends links with houses. A review begins only when both groups agree, and only the house can end it.
+//! Creates and ends links with overseers. A review begins only when both groups agree, and only the overseer can end it.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage};
 use folkmoot_rules::Seconds;
@@ -19,8 +19,8 @@ use crate::optimistic_approval::review_store;
 use crate::optimistic_approval::review_store::{OverseerLink, ReviewedGroup};
 use crate::seats::registry;
 
-/// Action: asks a group to be this group's house. This completes the link if that group has already agreed.
-pub(crate) fn appoint_overseer(
+/// Action: asks a group to be this group's overseer. This completes the link if that group has already agreed.
+pub(crate) fn ask_group_to_be_overseer(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -38,8 +38,8 @@ pub(crate) fn appoint_overseer(
     send_offer(deps, response, &group, LinkSide::House, response_time)
 }
 
-/// Action: agrees to be a group's house. This completes the link if that group has already asked.
-pub(crate) fn become_house(
+/// Action: agrees to be a group's overseer. This completes the link if that group has already asked.
+pub(crate) fn offer_to_become_house(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -105,13 +105,13 @@ pub(crate) fn check_room_for_link(
     Ok(())
 }
 
-fn check_agreed_periods(storage: &dyn Storage) -> Result<(), ContractError> {
+fn check_charter_fits_agreed_periods(storage: &dyn Storage) -> Result<(), ContractError> {
     let periods = agreed_periods(storage)?;
     Ok(charter_in_force(storage)?.1.spec().fits(&periods)?)
 }
 
 /// Checks that the current charter fits a link in which the other group would be `other_side`. An offer is as binding as an
-/// agreement, and the charter may already name the house from an earlier link.
+/// agreement, and the charter may already name the overseer from an earlier link.
 pub(crate) fn check_charter_fits_link(
     storage: &dyn Storage,
     other_side: LinkSide,
@@ -180,11 +180,11 @@ fn activate_link(
             review_store::save_reviewed(storage, group.as_str(), &reviewed);
         }
     }
-    // Check after saving, because a house counts only once its link is active.
-    check_agreed_periods(storage)
+    // Check after saving, because an overseer counts only once its link is active.
+    check_charter_fits_agreed_periods(storage)
 }
 
-/// Handles the handshake of a prospective house or reviewed group. Returns whether it completed the link.
+/// Handles the handshake of a prospective overseer or reviewed group. Returns whether it completed the link.
 pub(crate) fn accept_handshake(
     deps: &mut DepsMut,
     env: &Env,
@@ -233,9 +233,9 @@ pub(crate) fn on_offer_answer(
     Ok(Response::new().add_event(Event::GroupsLinked { group }))
 }
 
-/// Action: withdraws an offer to a house, or asks a house to release this group. The house agrees only if it has no
-/// voting seats or has ended; otherwise the execution fails. Does nothing if the house has already ended the link.
-pub(crate) fn dismiss_overseer(
+/// Action: withdraws an offer to an overseer, or asks an overseer to release this group. The overseer agrees only if it has no
+/// voting seats or has ended; otherwise the execution fails. Does nothing if the overseer has already ended the link.
+pub(crate) fn withdraw_offer_or_request_release(
     deps: &mut DepsMut,
     response: Response,
     group: &str,
@@ -259,7 +259,7 @@ pub(crate) fn dismiss_overseer(
 }
 
 /// Action: stops reviewing a group, or withdraws the offer to review it.
-pub(crate) fn end_review(
+pub(crate) fn end_review_link(
     deps: &mut DepsMut,
     response: Response,
     group: &str,
@@ -276,8 +276,8 @@ pub(crate) fn end_review(
         }))
 }
 
-/// Handles a farewell: either a house has released this group, or a reviewed group asks to be released.
-pub(crate) fn handle_unlink(
+/// Handles an unlink message: either an overseer has released this group, or a reviewed group asks to be released.
+pub(crate) fn unlink_overseer_or_reviewed(
     deps: DepsMut,
     env: &Env,
     sender: &Addr,

@@ -54,7 +54,7 @@ pub(crate) fn contract_info(deps: Deps, address: &str) -> Result<ContractInfo, L
     })
 }
 
-/// Whether the group is a parent, a house or a reviewed group of this one. Offers count too.
+/// Whether the group is a parent, an overseer or a reviewed group of this one. Offers count too.
 pub(crate) fn has_parent_or_review_link(storage: &dyn Storage, group: &str) -> StdResult<bool> {
     Ok(uplinks::load(storage, group)?.is_some()
         || review_store::load_overseer(storage, group)?.is_some()

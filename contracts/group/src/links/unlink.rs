@@ -1,4 +1,4 @@
-//! Sends farewells, the messages that end a link, and stores those that were not delivered.
+//! Sends unlink messages, the messages that end a link, and stores those that were not delivered.
 
 use cosmwasm_std::{DepsMut, Response, StdResult, Storage, SubMsg};
 
@@ -12,7 +12,7 @@ use crate::table::Table;
 
 const UNDELIVERED: Table<&str, Vec<LinkSide>> = Table::new("F");
 
-/// Records an undelivered farewell for the link in which this group was `own_side`.
+/// Records an undelivered unlink message for the link in which this group was `own_side`.
 pub(crate) fn save_undelivered(
     storage: &mut dyn Storage,
     group: &str,
@@ -26,7 +26,7 @@ pub(crate) fn save_undelivered(
     Ok(())
 }
 
-/// Removes and returns the undelivered farewells to a group.
+/// Removes and returns the undelivered unlink messages to a group.
 pub(crate) fn take_undelivered(storage: &mut dyn Storage, group: &str) -> StdResult<Vec<LinkSide>> {
     let sides = UNDELIVERED.may_load(storage, group)?.unwrap_or_default();
     UNDELIVERED.remove(storage, group);
@@ -34,7 +34,7 @@ pub(crate) fn take_undelivered(storage: &mut dyn Storage, group: &str) -> StdRes
 }
 
 /// Builds the message that ends the link in which this group was `sender`. If it fails, the link still ends here, and
-/// the farewell is stored for a retry.
+/// the unlink message is stored for a retry.
 pub(crate) fn unlink_msg(group: &str, sender: LinkSide) -> StdResult<SubMsg> {
     let awaited = Awaited::Farewell {
         group: group.into(),
@@ -46,7 +46,7 @@ pub(crate) fn unlink_msg(group: &str, sender: LinkSide) -> StdResult<SubMsg> {
         .with_payload(awaited.payload()))
 }
 
-/// Reply: stores a farewell that the other group did not accept, so that it can be retried.
+/// Reply: stores an unlink message that the other group did not accept, so that it can be retried.
 pub(crate) fn on_unlink_failed(
     deps: DepsMut,
     group: &str,

@@ -82,7 +82,7 @@ pub(crate) fn migrate(
         StdError::msg(format!("can't migrate {from} to {to}: {error}"))
     })?;
     if matches!(stored.parse_semver(), Some([0, 4, 0 | 1])) {
-        voting_start::record_contract_upgrade(deps.storage, env)?;
+        voting_start::record_upgrade_time_for_box_votes(deps.storage, env)?;
     }
     write_version(deps.storage)?;
     Ok(Response::new()
@@ -114,8 +114,8 @@ mod tests {
             contract: "x".into(),
             version: text.into(),
         };
-        assert!(version("2.10.0").numbers() > version("2.9.0").numbers());
-        assert_eq!(version("2.9").numbers(), None);
-        assert_eq!(version("2.9.0-rc").numbers(), None);
+        assert!(version("2.10.0").parse_semver() > version("2.9.0").parse_semver());
+        assert_eq!(version("2.9").parse_semver(), None);
+        assert_eq!(version("2.9.0-rc").parse_semver(), None);
     }
 }

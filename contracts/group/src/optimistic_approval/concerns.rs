@@ -1,4 +1,4 @@
-//! Public concerns that a house's seats raise about a reviewed group's decision. Concerns can't stop the decision, but
+//! Public concerns that an overseer's seats raise about a reviewed group's decision. Concerns can't stop the decision, but
 //! enough of them extend the review window once.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
@@ -20,14 +20,15 @@ use crate::seats::registry;
 /// Message: raises a concern for the sender's seat.
 ///
 /// # Errors
-/// The notice doesn't exist, its window is over, or the seat already has an open concern.
+/// The review request doesn't exist, its window is over, or the seat already has an open concern.
 #[inline(never)]
-pub fn raise(
+pub fn raise_concern_and_maybe_extend(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
-    (group, proposal): (&str, ProposalId),
+    group: &str,
+    proposal: ProposalId,
     text: String,
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
@@ -107,7 +108,8 @@ pub fn withdraw(
     deps: DepsMut,
     info: &MessageInfo,
     caller: Caller,
-    (group, proposal): (&str, ProposalId),
+    group: &str,
+    proposal: ProposalId,
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
     let mut request = require_request(deps.storage, group, proposal)?;
@@ -126,7 +128,7 @@ pub fn withdraw(
     }))
 }
 
-/// Action of a reviewed group: answers a concern raised in its house.
+/// Action of a reviewed group: answers a concern raised in its overseer.
 pub(crate) fn send_answer(
     deps: &DepsMut,
     response: Response,
@@ -136,7 +138,7 @@ pub(crate) fn send_answer(
     text: String,
 ) -> Result<Response, ContractError> {
     if review_store::load_agreed_overseer(deps.storage, house)?.is_none() {
-        // The house has stopped reviewing this group, so its concerns no longer need an answer.
+        // The overseer has stopped reviewing this group, so its concerns no longer need an answer.
         return Ok(response);
     }
     let msg = ExecuteMsg::TakeAnswer {

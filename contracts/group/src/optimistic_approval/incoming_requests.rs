@@ -1,4 +1,4 @@
-//! The house's side of a review: receives notices of decisions, and opens mirrors for those that need ratifying.
+//! The overseer's side of a review: receives review requests of decisions, and opens mirrors for those that need ratifying.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::{Moment, ReviewMode};
@@ -18,14 +18,14 @@ use crate::proposals::proposal::StoredOrigin;
 use crate::proposals::status::block_moment;
 use crate::wallet::compact;
 
-/// Message from a reviewed group: accepts the notice of a decision, and opens a mirror if it needs ratifying. A
-/// repeated call changes nothing. If too many notices are open or the content was recently vetoed, the answer is a
+/// Message from a reviewed group: accepts the review request of a decision, and opens a mirror if it needs ratifying. A
+/// repeated call changes nothing. If too many review requests are open or the content was recently vetoed, the answer is a
 /// refusal and no review starts.
 ///
 /// # Errors
-/// There is no link, the notice is invalid, or this house has no voters to ratify it.
+/// There is no link, the review request is invalid, or this overseer has no voters to ratify it.
 #[inline(never)]
-pub fn take_notice(
+pub fn take_notice_or_refuse_review(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -92,7 +92,7 @@ pub fn take_notice(
     Ok(with_answer(response, NoticeAnswer::Taken {}))
 }
 
-/// Message from a reviewed group: closes the notice of a rescinded decision, which makes room for another.
+/// Message from a reviewed group: closes the review request of a rescinded decision, which makes room for another.
 ///
 /// # Errors
 /// There is no link.
@@ -116,7 +116,7 @@ pub fn drop_notice(
     Ok(Response::new())
 }
 
-/// Returns the reason to refuse a notice, if there is one.
+/// Returns the reason to refuse a review request, if there is one.
 fn reason_to_refuse(
     reviewed: &ReviewedGroup,
     spec: &NoticeSpec,
@@ -137,7 +137,7 @@ fn reason_to_refuse(
     }
 }
 
-/// Opens the mirror in which this house decides whether to ratify. It uses the upstream policy and the electorate at
+/// Opens the mirror in which this overseer decides whether to ratify. It uses the upstream policy and the electorate at
 /// the start of this block.
 fn open_ratification_mirror(
     storage: &mut dyn Storage,
@@ -166,7 +166,7 @@ fn with_answer(response: Response, answer: NoticeAnswer) -> Response {
     response.set_data(binary(&answer))
 }
 
-/// Loads the notice of a decision, and fails if there is none.
+/// Loads the review request of a decision, and fails if there is none.
 pub(crate) fn require_request(
     storage: &dyn Storage,
     group: &str,
@@ -182,7 +182,7 @@ pub(crate) fn require_request(
     })
 }
 
-/// Fails unless the notice's window is still open.
+/// Fails unless the review request's window is still open.
 pub(crate) fn check_window_open(
     request: &ReviewRequest,
     env: &Env,

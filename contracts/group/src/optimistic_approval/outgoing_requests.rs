@@ -1,21 +1,18 @@
-//! The reviewed group's side of a review: sends a decision to a house and handles the answers. A house can only
+//! The reviewed group's side of a review: sends a decision to an overseer and handles the answers. An overseer can only
 //! approve, delay or stop a decision. It can never open, change or pay anything in this group.
 
 use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Response, Storage, SubMsg};
-use folkmoot_rules::{HouseWord, Outcome, Review, ReviewMode, SILENCES, Signal, Status};
+use folkmoot_rules::{HouseWord, Outcome, Review, ReviewMode, SILENCES, Status};
 
 use crate::charter::{LaterStage, Refer};
 use crate::client::GroupClient;
-use crate::error::{ContractError, HouseError, LinkError, ProposalError};
+use crate::error::{ContractError, HouseError, ProposalError};
 use crate::events::{About, Attention, Event, HouseEvent};
 use crate::limits::NEIGHBOUR_GAS;
-use crate::msg::{
-    Awaited, ExecuteMsg, Height, HouseSays, NoticeAnswer, NoticeSpec, ProposalId, Verdict,
-};
+use crate::msg::{Awaited, ExecuteMsg, NoticeAnswer, NoticeSpec, ProposalId};
 use crate::optimistic_approval::review_store;
 use crate::optimistic_approval::review_store::{MissedRatifications, OverseerLink};
 use crate::proposals::early_finish::record_early_outcome;
-use crate::proposals::mirrors::with_verdict;
 use crate::proposals::proposal::Proposal;
 use crate::proposals::proposal_store;
 use crate::proposals::status::{Assessment, assess, assess_with_terms, block_moment, load_terms};
@@ -26,19 +23,19 @@ use crate::storage::shorten_error_text;
 /// show as a date.
 const HELD_INDEFINITELY: u64 = 253_402_128_000;
 
-/// A stage in which a house reviews a proposal.
-struct ReviewStage {
+/// A stage in which an overseer reviews a proposal.
+pub(super) struct ReviewStage {
     /// The index among the proposal's reviews.
-    index: usize,
-    refer: Refer,
-    review: Review,
+    pub index: usize,
+    pub refer: Refer,
+    pub review: Review,
     /// When the stage began, in Unix seconds. `None` if it hasn't begun.
     begun: Option<u64>,
     /// Whether this is the current stage.
-    is_current: bool,
+    pub is_current: bool,
 }
 
-fn review_stages(proposal: &Proposal, assessment: &Assessment) -> Vec<ReviewStage> {
+pub(super) fn review_stages(proposal: &Proposal, assessment: &Assessment) -> Vec<ReviewStage> {
     let running = assessment.begun.len().checked_sub(1);
     let is_referred = matches!(assessment.status, Status::Referred { .. });
     let mut reviews: Vec<ReviewStage> = Vec::new();
@@ -60,24 +57,24 @@ fn review_stages(proposal: &Proposal, assessment: &Assessment) -> Vec<ReviewStag
     reviews
 }
 
-const fn not_referred_error(proposal: ProposalId, status: Status) -> HouseError {
+pub(super) const fn not_referred_error(proposal: ProposalId, status: Status) -> HouseError {
     HouseError::NotReferred {
         proposal,
         status: status.as_str(),
     }
 }
 
-/// Message: refers a passed or escalated proposal to the house of its current stage.
+/// Message: refers a passed or escalated proposal to the overseer of its current stage.
 ///
-/// Once the house has accepted the notice, further calls change nothing unless the house has since released this group.
-/// The call can be repeated if the house refused or didn't answer, or to tell it that the decision was rescinded. A
-/// house counts as silent only after it fails to answer in two different blocks.
+/// Once the overseer has accepted the review request, further calls change nothing unless the overseer has since
+/// released this group. The call can be repeated if the overseer refused or didn't answer, or to tell it that the
+/// decision was rescinded. A overseer counts as silent only after it fails to answer in two different blocks.
 ///
 /// # Errors
-/// The proposal is a mirror, is undecided or is not in a review stage, or the caller is a contract and the house didn't
+/// The proposal is a mirror, is undecided or is not in a review stage, or the caller is a contract and the overseer didn't
 /// answer.
 #[inline(never)]
-pub fn refer(
+pub fn refer_or_notify_overseer(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -89,8 +86,10 @@ pub fn refer(
     }
     let assessment = finish_early_and_assess(deps.storage, env, info, id, &mut proposal)?;
     if assessment.status == Status::Rescinded {
-        // A house that missed the rescission would keep the notice open, and hold a slot for it, until its window ends.
-        let notifications = notify_rescinded(deps.storage, Response::new(), id, &proposal)?;
+        // An overseer that missed the rescission would keep the review request open, and hold a slot for it, until its
+        // window ends.
+        let notifications =
+            notify_overseers_of_rescission(deps.storage, Response::new(), id, &proposal)?;
         if !notifications.messages.is_empty() {
             return Ok(notifications);
         }
@@ -104,7 +103,7 @@ pub fn refer(
     let house = stage.refer.house.as_str();
     if review_store::load_agreed_overseer(deps.storage, house)?.is_none() {
         let at = env.block.time.seconds();
-        // A house on another site may have stopped the decision with a message that never arrived.
+        // An overseer on another site may have stopped the decision with a message that never arrived.
         let (result, answer) = match stage.review.facts.held_until {
             Some(HELD_INDEFINITELY) => (HouseWord::Silent, "lapsed"),
             _ => (HouseWord::Released { at }, "released"),
@@ -146,8 +145,8 @@ fn finish_early_and_assess(
     assess_with_terms(assessment.terms, env, proposal)
 }
 
-/// Notifies each house that accepted a notice of the proposal that it was rescinded.
-pub(crate) fn notify_rescinded(
+/// Notifies each overseer that accepted a review request of the proposal that it was rescinded.
+pub(crate) fn notify_overseers_of_rescission(
     storage: &dyn Storage,
     mut response: Response,
     id: ProposalId,
@@ -172,7 +171,7 @@ pub(crate) fn notify_rescinded(
     Ok(response)
 }
 
-/// Builds the notice. It catches errors and has a gas limit, so the house can't harm this group.
+/// Builds the review request. It catches errors and has a gas limit, so the overseer can't harm this group.
 fn review_request_msg(
     storage: &dyn Storage,
     env: &Env,
@@ -223,11 +222,13 @@ fn review_request_msg(
         .with_payload(awaited.payload()))
 }
 
-/// Reply: handles a house's answer to a notice. `answer` is `None` if the call failed or the answer was malformed.
+/// Reply: handles an overseer's answer to a review request. `answer` is `None` if the call failed or the answer was malformed.
 pub(crate) fn on_request_reply(
     deps: DepsMut,
     env: &Env,
-    (id, review, asleep): (ProposalId, u32, bool),
+    id: ProposalId,
+    review: u32,
+    asleep: bool,
     by: &str,
     answer: Option<NoticeAnswer>,
 ) -> Result<Response, ContractError> {
@@ -257,42 +258,35 @@ pub(crate) fn on_request_reply(
         }
         Some(NoticeAnswer::Refused { why }) => {
             if asleep {
-                facts.asleep = true; // The house now only gets a notice, so that deadline applies.
+                // The review has become optimistic, so that deadline applies.
+                facts.asleep = true;
                 proposal_store::save_state(deps.storage, id, &proposal);
             }
             Ok(refused_response(id, house, &why))
         }
-        // A calling contract controls the call depth, so it could make the house appear silent.
+        // A calling contract controls the call depth, so it could make the overseer appear silent.
         None if querier::contract_info(&deps.querier, by).is_ok() => Err(HouseError::NotReached {
             proposal: id,
             house: house.into(),
         }
         .into()),
         None => {
-            let unanswered =
-                referred_response(id, house, "unanswered").add_event(Event::AttentionNeeded {
-                    what: Attention::NoticeUnanswered,
-                    subject: About::Proposal(id),
-                    reason: house,
-                });
-            if !review_store::record_missed_request(
-                deps.storage,
-                (id, review),
-                block_moment(env).height,
-            )? {
+            let unanswered = unanswered_response(id, house);
+            let now = block_moment(env);
+            let storage = deps.storage;
+            if !review_store::record_miss_and_report_if_repeat(storage, id, review, now.height)? {
                 return Ok(unanswered);
             }
             let is_optimistic = asleep || stage.refer.mode == ReviewMode::Optimistic;
             facts.asleep = asleep;
             if is_optimistic && facts.unanswered.is_none() {
-                facts.unanswered = Some(block_moment(env));
+                facts.unanswered = Some(now);
             }
             if !is_optimistic {
-                let now = env.block.time.seconds();
-                let what = (id, content_hash.as_slice());
-                count_missed_ratification(deps.storage, &stage.refer, what, now, now)?;
+                let refer = &stage.refer;
+                count_missed_ratification(storage, refer, id, &content_hash, now.at, now.at)?;
             }
-            proposal_store::save_state(deps.storage, id, &proposal);
+            proposal_store::save_state(storage, id, &proposal);
             Ok(unanswered)
         }
     }
@@ -306,6 +300,14 @@ fn refused_response(proposal: ProposalId, house: &str, why: &str) -> Response {
     })
 }
 
+fn unanswered_response(proposal: ProposalId, house: &str) -> Response {
+    referred_response(proposal, house, "unanswered").add_event(Event::AttentionNeeded {
+        what: Attention::NoticeUnanswered,
+        subject: About::Proposal(proposal),
+        reason: house,
+    })
+}
+
 fn referred_response(proposal: ProposalId, house: &str, answer: &str) -> Response {
     Response::new().add_event(HouseEvent::ProposalReferred {
         proposal,
@@ -314,12 +316,13 @@ fn referred_response(proposal: ProposalId, house: &str, answer: &str) -> Respons
     })
 }
 
-/// Counts a ratification that the house left unanswered. It counts once per proposal, and only if the house's response
-/// time has passed since the previous one. A house is not obliged to answer an escalation.
-fn count_missed_ratification(
+/// Counts a ratification that the overseer left unanswered. It counts once per proposal, and only if the overseer's response
+/// time has passed since the previous one. An overseer is not obliged to answer an escalation.
+pub(super) fn count_missed_ratification(
     storage: &mut dyn Storage,
     Refer { house, mode, .. }: &Refer,
-    (id, content_hash): (ProposalId, &[u8]),
+    id: ProposalId,
+    content_hash: &[u8],
     asked_at: u64,
     now: u64,
 ) -> Result<(), ContractError> {
@@ -345,132 +348,4 @@ fn count_missed_ratification(
     };
     review_store::save_missed_ratifications(storage, house, content_hash, missed);
     Ok(())
-}
-
-/// Message from a house: applies its response to a proposal that was referred to it. A response that the proposal isn't
-/// waiting for is an error, except that a failed veto is ignored and a ratification gets a verdict.
-///
-/// # Errors
-/// The sender is not a house of this group, or the proposal isn't waiting for this response.
-#[inline(never)]
-pub fn hear_house(
-    deps: DepsMut,
-    env: &Env,
-    info: &MessageInfo,
-    id: ProposalId,
-    says: HouseSays,
-) -> Result<Response, ContractError> {
-    let house = info.sender.as_str();
-    let Some(link) = review_store::load_agreed_overseer(deps.storage, house)? else {
-        return Err(LinkError::None {
-            group: house.into(),
-        }
-        .into());
-    };
-    let mut proposal = proposal_store::load(deps.storage, id)?;
-    let assessment = assess(deps.storage, env, &proposal)?;
-    let is_senders_stage = |stage: &ReviewStage| stage.refer.house == house;
-    let Some(stage) = review_stages(&proposal, &assessment)
-        .into_iter()
-        .find(is_senders_stage)
-    else {
-        return Err(not_referred_error(id, assessment.status).into());
-    };
-    if let HouseSays::Ratification(signal) = says {
-        if assessment.status == Status::Rescinded && signal == Signal::NotCast {
-            // Nobody votes on a rescinded decision, so this doesn't count as silence.
-            return Ok(with_verdict(Response::new(), Verdict::Superseded));
-        }
-        return apply_ratification_vote(deps, env, id, proposal, &stage, signal);
-    }
-    if !accepts_response(&stage, env, says) {
-        return match says {
-            HouseSays::Release {} => Ok(Response::new()),
-            _ => Err(not_referred_error(id, assessment.status).into()),
-        };
-    }
-    let at = env.block.time.seconds();
-    let Some(facts) = proposal.review_mut(stage.index) else {
-        return Err(not_referred_error(id, assessment.status).into());
-    };
-    match says {
-        HouseSays::Extend {} if facts.extension.is_zero() => facts.extension = link.response_time,
-        HouseSays::Hold { until } => {
-            // The agreed response time is enough for a veto, so cap the hold at that.
-            let decided = until.min(link.response_time.after(at));
-            let until = assessment.terms.relay_buffer.after(decided);
-            facts.held_until = facts.held_until.max(Some(until));
-        }
-        HouseSays::Release {} => facts.held_until = facts.held_until.map(|until| until.min(at)),
-        HouseSays::Veto { .. } => {
-            proposal.record_review_result(stage.index, HouseWord::Vetoed, Height(env.block.height));
-        }
-        HouseSays::Extend {} | HouseSays::Ratification(_) => {}
-    }
-    proposal_store::save_state(deps.storage, id, &proposal);
-    Ok(house_spoke_response(id, house, says.as_str()))
-}
-
-/// Whether the stage accepts this response. New holds and extensions are accepted only during the window itself, even
-/// if a hold keeps the stage open for longer.
-fn accepts_response(stage: &ReviewStage, env: &Env, says: HouseSays) -> bool {
-    let now = block_moment(env);
-    let is_optimistic =
-        stage.is_current && stage.review.by_notice() && stage.review.facts.asked.is_some();
-    let is_window_open = stage
-        .review
-        .window_end()
-        .is_some_and(|end| now.at < end.at || now.height < end.height);
-    is_optimistic
-        && match says {
-            HouseSays::Extend {} | HouseSays::Hold { .. } => is_window_open,
-            HouseSays::Release {} | HouseSays::Veto { .. } | HouseSays::Ratification(_) => true,
-        }
-}
-
-/// Handles a house's answer to a request to ratify. Silence is counted even after the stage has ended.
-fn apply_ratification_vote(
-    deps: DepsMut,
-    env: &Env,
-    id: ProposalId,
-    mut proposal: Proposal,
-    stage: &ReviewStage,
-    signal: Signal,
-) -> Result<Response, ContractError> {
-    let facts = stage.review.facts;
-    let house = stage.refer.house.as_str();
-    let is_waited_for = !stage.review.by_notice() && facts.word.is_none();
-    let Some(asked) = facts.asked.filter(|_| is_waited_for) else {
-        return Ok(with_verdict(Response::new(), Verdict::Moot));
-    };
-    let now = env.block.time.seconds();
-    let result = match signal {
-        Signal::Yes => HouseWord::Yes { at: now },
-        Signal::NotCast => HouseWord::Silent,
-        Signal::No | Signal::Abstain => HouseWord::No,
-    };
-    let content_hash = proposal.content_hash().bytes();
-    if result == HouseWord::Silent {
-        let what = (id, content_hash.as_slice());
-        count_missed_ratification(deps.storage, &stage.refer, what, asked.at, now)?;
-    } else {
-        review_store::clear_missed_ratifications(deps.storage, house, &content_hash);
-    }
-    if !stage.is_current {
-        return Ok(with_verdict(Response::new(), Verdict::Superseded));
-    }
-    proposal.record_review_result(stage.index, result, Height(env.block.height));
-    proposal_store::save_state(deps.storage, id, &proposal);
-    Ok(with_verdict(
-        house_spoke_response(id, house, signal.as_str()),
-        Verdict::Counted,
-    ))
-}
-
-fn house_spoke_response(proposal: ProposalId, house: &str, says: &str) -> Response {
-    Response::new().add_event(HouseEvent::HouseSpoke {
-        proposal,
-        house,
-        says,
-    })
 }

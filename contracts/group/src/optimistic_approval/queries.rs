@@ -1,4 +1,4 @@
-//! Queries for houses, reviewed groups, notices and concerns.
+//! Queries for overseers, reviewed groups, review requests and concerns.
 
 use cosmwasm_std::{Deps, Env, StdResult};
 
@@ -9,7 +9,10 @@ use crate::proposals::status::block_moment;
 
 pub(crate) fn houses(deps: Deps) -> StdResult<Vec<HouseView>> {
     let links = review_store::all_overseers(deps.storage)?;
-    Ok(links.into_iter().map(review_link_view).collect())
+    Ok(links
+        .into_iter()
+        .map(|(group, link)| review_link_view(group, link))
+        .collect())
 }
 
 pub(crate) fn reviewed(
@@ -18,11 +21,13 @@ pub(crate) fn reviewed(
     limit: Option<u32>,
 ) -> StdResult<Vec<HouseView>> {
     let page = review_store::list_reviewed(deps.storage, start_after, limit)?;
-    let links = page.into_iter().map(|(group, record)| (group, record.link));
-    Ok(links.map(review_link_view).collect())
+    let views = page
+        .into_iter()
+        .map(|(group, record)| review_link_view(group, record.link));
+    Ok(views.collect())
 }
 
-fn review_link_view((group, link): (String, OverseerLink)) -> HouseView {
+fn review_link_view(group: String, link: OverseerLink) -> HouseView {
     HouseView {
         group,
         response_time: link.response_time,
@@ -78,7 +83,8 @@ fn notice_view(env: &Env, group: &str, proposal: ProposalId, request: ReviewRequ
 
 pub(crate) fn concerns(
     deps: Deps,
-    (group, proposal): (&str, ProposalId),
+    group: &str,
+    proposal: ProposalId,
     start_after: Option<SeatId>,
     limit: Option<u32>,
 ) -> StdResult<Vec<ConcernView>> {

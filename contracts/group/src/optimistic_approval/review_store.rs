@@ -1,4 +1,4 @@
-//! Storage for reviews: this group's houses, and the records that this group keeps as a house of other groups.
+//! Storage for reviews: this group's overseers, and the records that this group keeps as an overseer of other groups.
 
 use cosmwasm_std::{Order, StdResult, Storage};
 use folkmoot_rules::{Height, Moment, ReviewMode, Seconds};
@@ -18,7 +18,7 @@ const CONCERNS: Table<(&[u8], u64, u32), Concern> = Table::new("O");
 const MISSED_REQUESTS: Table<(u64, u32), Height> = Table::new("K");
 const MISSED_RATIFICATIONS: Table<(&[u8], &[u8]), MissedRatifications> = Table::new("Z");
 
-/// A link between a house and a group that it reviews, or an offer of such a link.
+/// A link between an overseer and a group that it reviews, or an offer of such a link.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug)]
 pub struct OverseerLink {
     /// The agreed or offered response time.
@@ -27,17 +27,17 @@ pub struct OverseerLink {
     pub since_height: Option<Height>,
 }
 
-/// A group that this one reviews as its house.
+/// A group that this one reviews as its overseer.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct ReviewedGroup {
     pub link: OverseerLink,
-    /// The proposals whose notices were still open at the last check.
+    /// The proposals whose review requests were still open at the last check.
     open: Vec<ProposalId>,
     /// The hashes of vetoed content, each with the time until which it is refused, in Unix seconds.
     barred: Vec<([u8; 32], u64)>,
 }
 
-/// A notice of a reviewed group's decision.
+/// A review request of a reviewed group's decision.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Debug)]
 pub struct ReviewRequest {
     /// The kind of review requested.
@@ -45,7 +45,7 @@ pub struct ReviewRequest {
     pub title: String,
     pub content_hash: [u8; 32],
     pub version: u32,
-    /// When the notice was accepted.
+    /// When the review request was accepted.
     pub taken: Moment,
     /// When the review window ends.
     pub ends: Moment,
@@ -59,7 +59,7 @@ pub struct ReviewRequest {
     pub mirror: Option<ProposalId>,
     /// The veto proposal that holds or held the decision.
     pub veto: Option<ProposalId>,
-    /// Whether the review is over: this house gave its final answer, or the decision was rescinded.
+    /// Whether the review is over: this overseer gave its final answer, or the decision was rescinded.
     pub closed: bool,
 }
 
@@ -82,7 +82,7 @@ pub struct Concern {
     pub withdrawn: bool,
 }
 
-/// How often a house has failed to answer a request to ratify the same content.
+/// How often an overseer has failed to answer a request to ratify the same content.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug)]
 pub struct MissedRatifications {
     pub count: u32,
@@ -96,7 +96,7 @@ pub(crate) fn load_overseer(storage: &dyn Storage, group: &str) -> StdResult<Opt
     OVERSEERS.may_load(storage, group)
 }
 
-/// Loads the link with a house, ignoring offers.
+/// Loads the link with an overseer, ignoring offers.
 pub(crate) fn load_agreed_overseer(
     storage: &dyn Storage,
     group: &str,
@@ -112,7 +112,7 @@ pub(crate) fn remove_overseer(storage: &mut dyn Storage, group: &str) {
     OVERSEERS.remove(storage, group);
 }
 
-/// Returns all houses and offers. Their number is bounded.
+/// Returns all overseers and offers. Their number is bounded.
 pub(crate) fn all_overseers(storage: &dyn Storage) -> StdResult<Vec<(String, OverseerLink)>> {
     OVERSEERS
         .range(storage, None, None, Order::Ascending)
@@ -173,7 +173,7 @@ impl ReviewedGroup {
         }
     }
 
-    /// Removes ended notices and expired bars. Both lists are short.
+    /// Removes ended review requests and expired bars. Both lists are short.
     pub(crate) fn prune_expired(
         &mut self,
         storage: &dyn Storage,
@@ -192,7 +192,7 @@ impl ReviewedGroup {
         Ok(())
     }
 
-    /// Whether the limit on open notices is reached.
+    /// Whether the limit on open review requests is reached.
     pub(crate) const fn has_max_open_requests(&self) -> bool {
         self.open.len() >= MAX_OPEN_NOTICES
     }
@@ -280,11 +280,12 @@ pub(crate) fn list_concerns(
         .collect()
 }
 
-/// Records that a house did not answer a notice. Returns whether it also failed in an earlier block, because a single
-/// failure may be transient.
-pub(crate) fn record_missed_request(
+/// Records that an overseer did not answer a review request. Returns whether it also failed in an earlier block,
+/// because a single failure may be transient.
+pub(crate) fn record_miss_and_report_if_repeat(
     storage: &mut dyn Storage,
-    (proposal, review): (ProposalId, u32),
+    proposal: ProposalId,
+    review: u32,
     height: Height,
 ) -> StdResult<bool> {
     let key = (proposal.0, review);

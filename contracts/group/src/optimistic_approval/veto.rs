@@ -1,4 +1,4 @@
-//! The house's side of a veto: a proposal that stops a reviewed group's decision on a stated ground. The decision is on
+//! The overseer's side of a veto: a proposal that stops a reviewed group's decision on a stated ground. The decision is on
 //! hold from the moment the veto opens, so nobody can execute it before the vote ends.
 
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
@@ -33,7 +33,7 @@ pub(crate) fn contains_veto(actions: &[Action]) -> bool {
 }
 
 /// Puts the target decision on hold if a new proposal is a veto. The veto opens only if the hold succeeds.
-pub(crate) fn hold_if_veto(
+pub(crate) fn hold_target_decision_if_veto(
     deps: &mut DepsMut,
     env: &Env,
     id: ProposalId,
@@ -106,7 +106,7 @@ fn send_to_reviewed_group(
 }
 
 /// Action: stops the decision. The same content is then refused for the length of one review window.
-pub(crate) fn execute_veto(
+pub(crate) fn send_veto_and_bar_content(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,

@@ -4,8 +4,7 @@ use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage};
 
 use crate::error::ContractError;
 use crate::events::Event;
-use crate::orders::replay;
-use crate::orders::replay::OrderId;
+use crate::orders::replay::{self, OrderId};
 use crate::permission::Caller;
 
 /// Message: cancels an order of the sender's seat.
@@ -18,12 +17,35 @@ pub fn cancel_order(
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
-    (expires, number): (u64, u64),
+    expires: u64,
+    number: u64,
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
-    let order = (seat, expires, number);
+    let order = OrderId {
+        seat,
+        expires,
+        number,
+    };
     replay::check_unused_and_unexpired(deps.storage, env.block.time.seconds(), order)?;
     Ok(cancel_if_unused(deps.storage, env, Response::new(), order)?)
+}
+
+/// Reply: cancels a payment order that has failed, because its signer will probably sign another. `index` is its position
+/// in the batch.
+pub(crate) fn on_payment_order_failed(
+    deps: DepsMut,
+    env: &Env,
+    index: u32,
+    order: OrderId,
+    reason: &str,
+) -> Result<Response, ContractError> {
+    let response = cancel_if_unused(deps.storage, env, Response::new(), order)?;
+    Ok(response.add_event(Event::OrderRefused {
+        index,
+        seat: order.seat,
+        number: order.number,
+        reason,
+    }))
 }
 
 /// Cancels an order whose signatures are valid, unless a copy of it has been executed.
@@ -33,7 +55,8 @@ pub(crate) fn cancel_if_unused(
     response: Response,
     order: OrderId,
 ) -> StdResult<Response> {
-    let (now, (seat, _, number)) = (env.block.time.seconds(), order);
+    let now = env.block.time.seconds();
+    let OrderId { seat, number, .. } = order;
     if replay::check_unused_and_unexpired(storage, now, order).is_err() {
         return Ok(response);
     }

@@ -19,10 +19,11 @@ use crate::joint_voting::upstream::require_parent;
 use crate::json::binary;
 use crate::lifecycle::group::Group;
 use crate::limits::MAX_BATCH;
-use crate::msg::{Awaited, ExecuteMsg, GroupMsg, Order, OrderPlace, SeatId, Subject};
+use crate::msg::{Awaited, ExecuteMsg, GroupMsg, Order, OrderPlace, Subject};
 use crate::optimistic_approval::incoming_requests;
 use crate::orders::cancelling::cancel_if_unused;
 use crate::orders::replay;
+use crate::orders::replay::OrderId;
 use crate::permission::{Caller, check_seat_may_send};
 use crate::proposals::content_hash::ContentHash;
 use crate::proposals::proposal_store;
@@ -101,10 +102,15 @@ fn execute_batch_from_index(
                     .map(|()| InlineResult::Done(Vec::new()))
             }
             Ok(_) if must_wait => Ok(InlineResult::NeedsSubmessage(order)),
-            Ok(checked) => {
-                let result = try_inline(&mut deps, env, checked, order, dispatch);
+            Ok((signers, act_json)) => {
+                let result =
+                    execute_inline_or_roll_back(&mut deps, env, signers, act_json, order, dispatch);
                 if is_tried_once && result.is_err() {
-                    let order_id = (seat, expires, number);
+                    let order_id = OrderId {
+                        seat,
+                        expires,
+                        number,
+                    };
                     response = cancel_if_unused(deps.storage, env, response, order_id)?;
                 }
                 result
@@ -131,8 +137,16 @@ fn execute_batch_from_index(
             }),
         };
     }
-    outbox.flush(&mut response);
+    outbox.add_ballot_box_call_if_queued(&mut response);
     Ok(response)
+}
+
+const fn id_of(order: &Order) -> OrderId {
+    OrderId {
+        seat: order.seat,
+        expires: order.expires,
+        number: order.number,
+    }
 }
 
 fn self_call_msg(env: &Env, msg: &GroupMsg) -> WasmMsg {
@@ -167,18 +181,19 @@ fn to_ballot_box_request(order: Order) -> Result<Forwarded, ContractError> {
 
 fn reply_payload_for(index: u32, order: &Order) -> Awaited {
     let (seat, expires, number) = (order.seat, order.expires, order.number);
-    match order.act.is_tried_once() {
-        true => Awaited::PaymentOrder {
+    if order.act.is_tried_once() {
+        Awaited::PaymentOrder {
             index,
             seat,
             number,
             expires,
-        },
-        false => Awaited::Order {
+        }
+    } else {
+        Awaited::Order {
             index,
             seat,
             number,
-        },
+        }
     }
 }
 
@@ -190,12 +205,13 @@ enum InlineResult {
     NeedsSubmessage(Order),
 }
 
-/// Executes a verified order inline, and rolls it back if it fails or sends messages. The tuple holds its signers and
-/// its action's canonical JSON.
-fn try_inline(
+/// Executes a verified order inline, and rolls it back if it fails or sends messages.
+/// `act_json` is the canonical JSON of its action.
+fn execute_inline_or_roll_back(
     deps: &mut DepsMut,
     env: &Env,
-    (signers, act_json): (Signers, String),
+    signers: Signers,
+    act_json: String,
     mut order: Order,
     dispatch: Dispatch,
 ) -> Result<InlineResult, ContractError> {
@@ -205,8 +221,8 @@ fn try_inline(
         api: deps.api,
         querier: deps.querier,
     };
-    let order_id = (order.seat, order.expires, order.number);
-    let done = run_action(undoable, env, signers, order_id, *order.act, dispatch);
+    let order_id = id_of(&order);
+    let done = run_action_and_mark_used(undoable, env, signers, order_id, *order.act, dispatch);
     if let Ok(response) = &done
         && response.messages.is_empty()
     {
@@ -231,21 +247,21 @@ pub fn perform_order(
     order: Order,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
-    let (signers, _) = validate_order(deps.as_ref(), env, &order)?;
-    let order_id = (order.seat, order.expires, order.number);
-    run_action(deps, env, signers, order_id, *order.act, dispatch)
+    let (signers, _) = validate_except_signatures(deps.as_ref(), env, &order)?;
+    let order_id = id_of(&order);
+    run_action_and_mark_used(deps, env, signers, order_id, *order.act, dispatch)
 }
 
-/// Runs an order's action, and marks the order as used under its seat, expiry and number.
-fn run_action(
+/// Runs an order's action, and marks the order as used.
+fn run_action_and_mark_used(
     deps: DepsMut,
     env: &Env,
     signers: Signers,
-    order_id: (SeatId, u64, u64),
+    order_id: OrderId,
     act: GroupMsg,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
-    let (seat, _, number) = order_id;
+    let OrderId { seat, number, .. } = order_id;
     replay::mark_used(deps.storage, env.block.time.seconds(), order_id)?;
     // The submitter controls the order of the signatures, so a wallet that signs its own removal counts as the sender
     // wherever its signature appears.
@@ -266,7 +282,7 @@ fn run_action(
             seat,
             wallet: info.sender.to_string(),
         })?;
-        let response = wallets::complete_offer(deps.storage, env, id, wallet)?;
+        let response = wallets::add_confirmed_wallet(deps.storage, env, id, wallet)?;
         return Ok(response.add_event(Event::OrderCarried { seat, number }));
     }
     let caller = Caller::Seat(id, Box::new(holder));
@@ -281,7 +297,7 @@ fn validate_and_verify(
     group_name: &str,
     order: &Order,
 ) -> Result<(Signers, String), ContractError> {
-    let (signers, subject) = validate_order(deps, env, order)?;
+    let (signers, subject) = validate_except_signatures(deps, env, order)?;
     let act_json = order.act_json()?;
     let place = OrderPlace {
         chain: &env.block.chain_id,
@@ -312,7 +328,7 @@ fn validate_and_verify(
 }
 
 /// Validates everything about an order except its signatures. Returns the signers and the title of the order's subject.
-fn validate_order(
+fn validate_except_signatures(
     deps: Deps,
     env: &Env,
     order: &Order,
@@ -320,14 +336,17 @@ fn validate_order(
     let (seat, now) = (order.seat, env.block.time.seconds());
     // Check this before the seat, which this very order may have given up, so that a resubmitter learns that the order
     // ran.
-    replay::check_unused_and_unexpired(deps.storage, now, (seat, order.expires, order.number))?;
+    replay::check_unused_and_unexpired(deps.storage, now, id_of(order))?;
     let ordered = order.act.ordered().ok_or(OrderError::NotAnAct)?;
     let signers = match order.act.outside_signer_for() {
         Some(id) => Signers::for_outside_signer(
-            (id, active::load_active(deps.storage, id)?),
+            id,
+            active::load_active(deps.storage, id)?,
             &order.signatures,
         )?,
-        None => Signers::find(deps.storage, &order.signatures, now, "order")?,
+        None => {
+            Signers::resolve_seat_and_check_count(deps.storage, &order.signatures, now, "order")?
+        }
     };
     let (signers_seat, holder) = &signers.seat;
     if *signers_seat != seat {
@@ -335,12 +354,12 @@ fn validate_order(
         return Err(OrderError::OtherSeat { seat, signers }.into());
     }
     check_seat_may_send(deps, env, &order.act, seat, holder)?;
-    let subject = checked_subject_title(deps, order, ordered.subject)?;
+    let subject = subject_title_if_hash_matches(deps, order, ordered.subject)?;
     Ok((signers, subject))
 }
 
 /// Returns the title of the order's subject, after checking that its content is what was signed.
-fn checked_subject_title(
+fn subject_title_if_hash_matches(
     deps: Deps,
     order: &Order,
     subject: Subject<'_>,
@@ -352,7 +371,7 @@ fn checked_subject_title(
         Subject::None => return Ok(String::new()),
         Subject::New(title) => return Ok(title.into()),
         Subject::Proposal(id) => {
-            let record = proposal_store::load_record(deps.storage, id)?;
+            let record = proposal_store::load_without_tally(deps.storage, id)?;
             let hash = record.content_hash().bytes();
             (id, record.title().into(), hash, record.version())
         }

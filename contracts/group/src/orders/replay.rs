@@ -7,8 +7,15 @@ use crate::error::OrderError;
 use crate::limits::MAX_PERIOD_SECONDS;
 use crate::msg::SeatId;
 
-/// An order's seat, expiry and number.
-pub(crate) type OrderId = (SeatId, u64, u64);
+/// Identifies a signed order.
+#[derive(Clone, Copy)]
+pub(crate) struct OrderId {
+    pub seat: SeatId,
+    /// In Unix seconds.
+    pub expires: u64,
+    /// Chosen by the signer.
+    pub number: u64,
+}
 
 /// Keyed by seat, expiry and number, so that a seat's expired orders sort first. Includes cancelled orders.
 const USED: Map<(u32, u64, u64), ()> = Map::new("z");
@@ -22,7 +29,11 @@ const FORGOTTEN_AT_ONCE: usize = 2;
 pub(crate) fn check_unused_and_unexpired(
     storage: &dyn Storage,
     now: u64,
-    (seat, expires, number): OrderId,
+    OrderId {
+        seat,
+        expires,
+        number,
+    }: OrderId,
 ) -> Result<(), OrderError> {
     let (latest, key) = (
         now.saturating_add(MAX_PERIOD_SECONDS),
@@ -49,7 +60,11 @@ pub(crate) fn mark_used(storage: &mut dyn Storage, now: u64, order: OrderId) -> 
 /// Marks an order as used until the ballot box answers. [`prune_after_box_accepts`] or [`mark_unused`] must follow.
 pub(crate) fn mark_used_until_box_answers(
     storage: &mut dyn Storage,
-    (seat, expires, number): OrderId,
+    OrderId {
+        seat,
+        expires,
+        number,
+    }: OrderId,
 ) -> StdResult<()> {
     USED.save(storage, (seat.0, expires, number), &())
 }
@@ -64,7 +79,14 @@ pub(crate) fn prune_after_box_accepts(
 }
 
 /// Lets an order that the ballot box refused be submitted again.
-pub(crate) fn mark_unused(storage: &mut dyn Storage, (seat, expires, number): OrderId) {
+pub(crate) fn mark_unused(
+    storage: &mut dyn Storage,
+    OrderId {
+        seat,
+        expires,
+        number,
+    }: OrderId,
+) {
     USED.remove(storage, (seat.0, expires, number));
 }
 
@@ -78,7 +100,11 @@ fn prune_and_insert(
     orders: &Map<(u32, u64, u64), ()>,
     storage: &mut dyn Storage,
     now: u64,
-    (seat, expires, number): OrderId,
+    OrderId {
+        seat,
+        expires,
+        number,
+    }: OrderId,
 ) -> StdResult<()> {
     prune_expired(orders, storage, now, seat)?;
     orders.save(storage, (seat.0, expires, number), &())

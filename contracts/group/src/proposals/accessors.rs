@@ -123,7 +123,7 @@ impl Proposal {
         reviews.get_mut(index)
     }
 
-    /// Records a house's final answer in a review.
+    /// Records an overseer's final answer in a review.
     pub(crate) fn record_review_result(&mut self, index: usize, result: HouseWord, height: Height) {
         if let Some(facts) = self.review_mut(index) {
             facts.word = Some(result);

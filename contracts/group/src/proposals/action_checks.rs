@@ -15,10 +15,10 @@ pub(crate) fn validate_holder(
     holder: &Holder,
 ) -> Result<Holder, ContractError> {
     let holder = holder.clone().checked(context.api)?;
-    match holder.keys().contains(&context.own_address) {
-        true => Err(LinkError::Itself.into()),
-        false => Ok(holder),
+    if holder.keys().contains(&context.own_address) {
+        return Err(LinkError::Itself.into());
     }
+    Ok(holder)
 }
 
 /// Builds the error for a cycle end that is out of range.

@@ -5,7 +5,7 @@ use cosmwasm_std::{Deps, DepsMut, Env, Response};
 use crate::action::Action;
 use crate::bylaws::{seating, settings};
 use crate::charter::amending;
-use crate::charter::merging::as_replacement;
+use crate::charter::merging::merge_changes_into_full_action;
 use crate::documents::adopting;
 use crate::error::ContractError;
 use crate::joint_books;
@@ -17,7 +17,7 @@ use crate::msg::{ProposalId, SeatId, Warning};
 use crate::optimistic_approval::{concerns, veto};
 use crate::proposals::calls::{call_contract, upgrade_code};
 use crate::proposals::motions::{amendments, records};
-use crate::proposals::preflight::{Obstacle, Preflight, PreflightResult, permanent};
+use crate::proposals::preflight::{Obstacle, Preflight, PreflightResult, permanent_obstacle};
 use crate::proposals::proposal_store;
 use crate::proposals::rescind::rescind;
 use crate::proposals::validation::check_action;
@@ -140,8 +140,9 @@ fn preflight_action(preflight: &Preflight<'_>, index: usize, action: &Action) ->
         }
         Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {
             check_action(preflight.deps, preflight.env, preflight.actions, action)
-                .map_err(permanent)?;
-            let replacement = as_replacement(preflight.deps.storage, action).map_err(permanent)?;
+                .map_err(permanent_obstacle)?;
+            let replacement = merge_changes_into_full_action(preflight.deps.storage, action)
+                .map_err(permanent_obstacle)?;
             replacement.map_or(Ok(()), |replacement| {
                 preflight_action(preflight, index, &replacement)
             })
@@ -185,12 +186,13 @@ pub(crate) fn execute_action(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
-    place: (ProposalId, u8),
+    id: ProposalId,
+    action_index: u8,
     action: Action,
 ) -> Result<Response, ContractError> {
     match action {
         Action::Spend { to, amount, cycle } => {
-            funds::spend(deps, env, response, &to, amount, cycle)
+            funds::spend_from_fund_or_pool(deps, env, response, &to, amount, cycle)
         }
         Action::Contribute {
             group,
@@ -199,7 +201,7 @@ pub(crate) fn execute_action(
         } => funds::contribute_to_group(deps, env, response, &group, amount, cycle),
         Action::AdmitSeat { seat } => membership::admit(deps, env, response, seat),
         Action::RemoveSeat { seat } => membership::remove(deps, env, response, seat),
-        Action::Invite(spec) => invitations::approve(
+        Action::Invite(spec) => invitations::create_approved_batch(
             deps.storage,
             env,
             response,
@@ -228,13 +230,13 @@ pub(crate) fn execute_action(
             membership::change(deps, env, response, change)
         }
         Action::RecoverSeat { seat, wallet } => {
-            start::start_by_decision(deps, env, response, place.0, (seat, wallet))
+            start::start_by_decision(deps, env, response, id, seat, wallet)
         }
         Action::SettleRecovery { seat, wallet } => {
-            finish::settle_recovery(deps, env, response, place.0, (seat, wallet))
+            finish::settle_recovery_by_decision(deps, env, response, id, seat, wallet)
         }
         Action::Join { group, lead_time } => {
-            member_groups::join_parent(deps, env, response, &group, lead_time)
+            member_groups::offer_to_join_parent(deps, env, response, &group, lead_time)
         }
         Action::Leave { group } => crate::links::unlink::leave_parent(deps, response, &group),
         Action::AmendCharter { version, charter } => {
@@ -245,7 +247,7 @@ pub(crate) fn execute_action(
             role,
             apprentice,
         } => {
-            let proposal = proposal_store::load_record(deps.storage, place.0)?;
+            let proposal = proposal_store::load_without_tally(deps.storage, id)?;
             let role = role.as_deref();
             if let (Some(office), Some(role)) = (proposal.deciding_office(), role) {
                 return powers::appoint_by_office(deps.storage, env, response, office, seat, role);
@@ -266,23 +268,25 @@ pub(crate) fn execute_action(
         }
         Action::AdoptBylaws(bylaws) => settings::adopt_bylaws(deps, response, bylaws),
         Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {
-            match as_replacement(deps.storage, &action)? {
-                Some(replacement) => execute_action(deps, env, response, place, replacement),
+            match merge_changes_into_full_action(deps.storage, &action)? {
+                Some(replacement) => {
+                    execute_action(deps, env, response, id, action_index, replacement)
+                }
                 None => Ok(response),
             }
         }
         Action::AppointTellers(tellers) => {
-            settings::appoint_tellers(deps.storage, response, place.0, tellers)
+            settings::appoint_tellers(deps.storage, response, id, tellers)
         }
         Action::Elect(election) => {
-            seating::seat_election_winners(deps, env, response, place.0, election)
+            seating::seat_winners_and_open_runoff_if_tied(deps, env, response, id, election)
         }
-        Action::AdoptDocument(spec) => adopting::adopt(deps, env, response, place.0, *spec),
+        Action::AdoptDocument(spec) => adopting::adopt(deps, env, response, id, *spec),
         Action::FoundSubgroup(spec) => {
-            create_subgroup::create_subgroup(deps, env, response, place, *spec)
+            create_subgroup::create_subgroup(deps, env, response, id, action_index, *spec)
         }
         Action::AmendMotion { motion, .. } => {
-            amendments::execute(deps.storage, env, response, motion)
+            amendments::adopt_best_if_motion_is_waiting(deps.storage, env, response, motion)
         }
         Action::SetMeetingRules(rules) => records::set_meeting_rules(deps.storage, response, rules),
         Action::Rescind { proposal } => rescind(deps, env, response, proposal),
@@ -296,20 +300,22 @@ pub(crate) fn execute_action(
             staking::take_stake_from_parent(deps, response, &group, amount)
         }
         Action::OpenCycle { denom, ends_at } => {
-            staking::open_cycle(deps, env, response, place.0, (&denom, ends_at))
+            staking::open_cycle_and_reweigh_seats(deps, env, response, id, &denom, ends_at)
         }
         Action::AcceptStake(stake) => {
-            book_stakes::accept_stake(deps.storage, env, response, place.0, &stake)
+            book_stakes::accept_stake(deps.storage, env, response, id, &stake)
         }
         Action::CancelPayment(cancellation) => {
             cancelling::cancel_payment(deps.storage, response, &cancellation)
         }
         Action::PayShare { group, amount } => {
-            partner::pay_share(deps, env, response, place.0, &group, amount)
+            partner::pay_share(deps, env, response, id, &group, amount)
         }
-        Action::StartBooks(terms) => shares::start_books(deps, env, response, &terms),
+        Action::StartBooks(terms) => {
+            shares::start_books_or_change_holder(deps, env, response, &terms)
+        }
         Action::RequestShares { denom, shares } => {
-            shares::request_shares(deps.storage, env, response, place.0, &denom, &shares)
+            shares::request_shares(deps.storage, env, response, id, &denom, &shares)
         }
         Action::ConfirmEntry(entry) => entries::confirm_by_decision(deps, env, response, &entry),
         Action::CloseVenture {} => joint_books::settlement::close_venture(deps, env, response),
@@ -322,13 +328,15 @@ pub(crate) fn execute_action(
         Action::AppointHouse {
             group,
             response_time,
-        } => overseers::appoint_overseer(deps, env, response, &group, response_time),
-        Action::DismissHouse { group } => overseers::dismiss_overseer(deps, response, &group),
+        } => overseers::ask_group_to_be_overseer(deps, env, response, &group, response_time),
+        Action::DismissHouse { group } => {
+            overseers::withdraw_offer_or_request_release(deps, response, &group)
+        }
         Action::BecomeHouse {
             group,
             response_time,
-        } => overseers::become_house(deps, env, response, &group, response_time),
-        Action::EndReview { group } => overseers::end_review(deps, response, &group),
+        } => overseers::offer_to_become_house(deps, env, response, &group, response_time),
+        Action::EndReview { group } => overseers::end_review_link(deps, response, &group),
         Action::AnswerConcern {
             house,
             proposal,
@@ -339,6 +347,6 @@ pub(crate) fn execute_action(
             group,
             proposal,
             ground,
-        } => veto::execute_veto(deps, env, response, &group, proposal, ground),
+        } => veto::send_veto_and_bar_content(deps, env, response, &group, proposal, ground),
     }
 }

@@ -45,7 +45,7 @@ pub(super) fn call_contract(
         }
         .into());
     }
-    funds::debit(deps, env, None, &funds)?;
+    funds::debit_fund_or_pool(deps, env, None, &funds)?;
     Ok(response.add_message(WasmMsg::Execute {
         contract_addr: contract.into(),
         msg,

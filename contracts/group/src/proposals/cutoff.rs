@@ -25,12 +25,12 @@ impl Cutoff {
     }
 
     /// Whether the proposal's current version is older than the event.
-    pub(crate) fn outdates(
+    pub(crate) fn is_after_proposal_opened(
         self,
         storage: &dyn Storage,
         id: ProposalId,
     ) -> Result<bool, ContractError> {
         Ok(id <= self.last_proposal
-            && proposal_store::load_record(storage, id)?.opened_at <= self.at)
+            && proposal_store::load_without_tally(storage, id)?.opened_at <= self.at)
     }
 }

@@ -46,9 +46,10 @@ fn to_cw3_threshold(rule: &Rule, electorate: Electorate) -> ThresholdResponse {
     };
     let of_all = u128::from(rule.threshold.numerator()).saturating_mul(total_weight.into());
     let whole = u128::from(rule.threshold.denominator());
-    let needed = match rule.strict {
-        true => of_all.checked_div(whole).map(|yes| yes.saturating_add(1)),
-        false => Some(of_all.div_ceil(whole)),
+    let needed = if rule.strict {
+        of_all.checked_div(whole).map(|yes| yes.saturating_add(1))
+    } else {
+        Some(of_all.div_ceil(whole))
     };
     match rule.base {
         Base::Eligible => ThresholdResponse::AbsoluteCount {
@@ -94,10 +95,7 @@ fn ratio_to_decimal(ratio: Ratio, strict: bool) -> Decimal {
         .saturating_mul(ratio.numerator().into())
         .checked_div(ratio.denominator().into())
         .unwrap_or(whole);
-    let step = match strict {
-        true => whole / BILLIONTH,
-        false => 0,
-    };
+    let step = if strict { whole / BILLIONTH } else { 0 };
     Decimal::new(part.saturating_add(step).into())
 }
 
@@ -238,7 +236,7 @@ const fn to_cw3_status(assessment: &Assessment, is_rolled_up: bool) -> Status {
 }
 
 pub(crate) fn vote(deps: Deps, id: ProposalId, voter: &str) -> Result<VoteResponse, ContractError> {
-    let counted = counting_method(deps, id)?;
+    let method = counting_method(deps, id)?;
     let key = voter.to_ascii_lowercase();
     let cast = match find_seat(deps.storage, &key)? {
         Some((seat, _)) => {
@@ -247,7 +245,7 @@ pub(crate) fn vote(deps: Deps, id: ProposalId, voter: &str) -> Result<VoteRespon
         None => find_ballot_cast_by(deps, id, &key)?,
     };
     Ok(VoteResponse {
-        vote: cast.and_then(|(_, ballot)| to_cw3_vote(deps.api, id, counted, ballot)),
+        vote: cast.and_then(|(_, ballot)| to_cw3_vote(deps.api, id, method, ballot)),
     })
 }
 
@@ -257,7 +255,7 @@ pub(crate) fn votes(
     start_after: Option<&str>,
     limit: Option<u32>,
 ) -> Result<VoteListResponse, ContractError> {
-    let counted = counting_method(deps, id)?;
+    let method = counting_method(deps, id)?;
     let cursor = match start_after {
         Some(voter) => Some(seat_of_page_cursor(deps, id, voter)?),
         None => None,
@@ -266,7 +264,7 @@ pub(crate) fn votes(
         cursor,
         page_size(limit),
         |cursor| Ok(proposal_store::ballots(deps.storage, id, cursor, None)?),
-        |_, ballot| Ok(to_cw3_vote(deps.api, id, counted, ballot)),
+        |_, ballot| Ok(to_cw3_vote(deps.api, id, method, ballot)),
     )?;
     Ok(VoteListResponse { votes })
 }
@@ -304,31 +302,38 @@ fn was_cast_by(ballot: &StoredBallot, voter: &str) -> bool {
     ballot.by.first() == Some(&compact(voter))
 }
 
-/// The measure that a rule counts, and the function that reduces a group seat's ballot to one signal.
-type CountingMethod = (Count, fn(&UpstreamBallot) -> Signal);
+/// How a proposal's rule counts ballots.
+#[derive(Clone, Copy)]
+struct CountingMethod {
+    measure: Count,
+    /// Reduces a member group's upstream vote, which may be split, to one choice.
+    to_signal: fn(&UpstreamBallot) -> Signal,
+}
 
 /// Returns how the proposal's rule counts ballots, including split ones.
 fn counting_method(deps: Deps, id: ProposalId) -> Result<CountingMethod, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
-    Ok(match load_terms(deps.storage, &proposal)?.round.rule {
-        Rule::Threshold(rule) if proposal.parties.is_empty() => {
-            (rule.count, UpstreamBallot::stands_with)
-        }
-        Rule::Threshold(rule) => (rule.count, UpstreamBallot::signal),
-        Rule::Consent(_) => (Count::Weight, UpstreamBallot::signal),
-    })
+    let (measure, to_signal): (_, fn(&UpstreamBallot) -> Signal) =
+        match load_terms(deps.storage, &proposal)?.round.rule {
+            Rule::Threshold(rule) if proposal.parties.is_empty() => {
+                (rule.count, UpstreamBallot::stands_with)
+            }
+            Rule::Threshold(rule) => (rule.count, UpstreamBallot::signal),
+            Rule::Consent(_) => (Count::Weight, UpstreamBallot::signal),
+        };
+    Ok(CountingMethod { measure, to_signal })
 }
 
 /// Converts a ballot to a cw3 vote. Returns `None` for a ballot that was not cast.
 fn to_cw3_vote(
     api: &dyn Api,
     id: ProposalId,
-    (counted, read): CountingMethod,
+    method: CountingMethod,
     ballot: StoredBallot,
 ) -> Option<VoteInfo> {
     let signal = match ballot.cast {
         Cast::Choice(choice) | Cast::Carried { choice, .. } => choice.into(),
-        Cast::Upstream { ballot, .. } => read(&ballot),
+        Cast::Upstream { ballot, .. } => (method.to_signal)(&ballot),
         Cast::Absent {} => Signal::NotCast,
     };
     let vote = match signal {
@@ -344,7 +349,7 @@ fn to_cw3_vote(
             .first()
             .and_then(|wallet| written(wallet, api).ok())?,
         vote,
-        weight: match counted {
+        weight: match method.measure {
             Count::Seats => 1,
             Count::Weight | Count::Both => ballot.weight,
         },

@@ -18,7 +18,7 @@ use crate::seats::registry;
 /// # Errors
 /// The proposal is a mirror, is not open, or is undecided.
 #[inline(never)]
-pub fn move_on(
+pub fn move_on_to_outcome_or_resolving(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -89,7 +89,7 @@ pub(crate) fn record_early_outcome(
 /// # Errors
 /// The proposal is not open, or a seat has not left, has voted, had no vote, or is a group that can no longer be asked.
 #[inline(never)]
-pub fn count_absent(
+pub fn count_absent_departed_seats(
     deps: DepsMut,
     env: &Env,
     id: ProposalId,
@@ -103,7 +103,7 @@ pub fn count_absent(
         }
         .into());
     }
-    let mut proposal = voting_start::load_for_voting(deps.storage, env, id)?;
+    let mut proposal = voting_start::load_with_current_settings(deps.storage, env, id)?;
     let assessment = assess(deps.storage, env, &proposal)?;
     assessment.check_open(id)?;
     // Only the box knows who has voted, and its votes never wait for anybody.
@@ -112,13 +112,8 @@ pub fn count_absent(
     }
     let mut response = Response::new();
     for seat_id in seats {
-        let final_ballot = count_departed_seat(
-            deps.storage,
-            env,
-            (id, &mut proposal),
-            &assessment,
-            *seat_id,
-        )?;
+        let final_ballot =
+            count_departed_seat(deps.storage, env, id, &mut proposal, &assessment, *seat_id)?;
         proposal_store::save_ballot(deps.storage, id, *seat_id, &final_ballot);
         response = response.add_event(Event::AbsentCounted {
             proposal: id,
@@ -133,7 +128,8 @@ pub fn count_absent(
 fn count_departed_seat(
     storage: &dyn Storage,
     env: &Env,
-    (id, proposal): (ProposalId, &mut Proposal),
+    id: ProposalId,
+    proposal: &mut Proposal,
     assessment: &Assessment,
     seat_id: SeatId,
 ) -> Result<StoredBallot, ContractError> {

@@ -58,7 +58,9 @@ pub fn execute(
         return Ok(response);
     }
     let actions = proposal_store::actions(deps.storage, id)?;
-    if !has_limits && let Some((payment, paid)) = try_single_payment(&mut deps, env, id, &actions) {
+    if !has_limits
+        && let Some((payment, paid)) = pay_directly_if_single_spend(&mut deps, env, id, &actions)
+    {
         return Ok(response.add_event(paid).add_submessage(payment));
     }
     let perform = ExecuteMsg::PerformActions { proposal: id };
@@ -70,7 +72,7 @@ pub fn execute(
 /// The fast path for a proposal that only pays one coin from the common fund. Such a transfer is already atomic, so it
 /// needs no wrapping submessage: if the bank rejects it, the reply reverses the one ledger entry. Returns `None`
 /// without writing anything for any other proposal, or if the payment fails its checks.
-fn try_single_payment<'a>(
+fn pay_directly_if_single_spend<'a>(
     deps: &mut DepsMut,
     env: &Env,
     id: ProposalId,
@@ -189,7 +191,7 @@ pub(crate) fn on_execution_failed(
 /// Message from the contract itself: runs all actions in order.
 ///
 /// # Errors
-/// An action fails, which reverts them all, or a house that guards the rules or the code has not reviewed the change.
+/// An action fails, which reverts them all, or an overseer that guards the rules or the code has not reviewed the change.
 #[inline(never)]
 pub fn perform_actions(
     mut deps: DepsMut,
@@ -198,33 +200,34 @@ pub fn perform_actions(
 ) -> Result<Response, ContractError> {
     let actions = proposal_store::actions(deps.storage, id)?;
     let now = env.block.time.seconds();
-    let proposal = proposal_store::load_record(deps.storage, id)?;
+    let proposal = proposal_store::load_without_tally(deps.storage, id)?;
     if let Some(rule) = powers::recheck_office_decision(deps.storage, env, id, &proposal, &actions)?
     {
         limits::record_usage(deps.storage, now, &rule, &actions)?;
     }
     outdated::check_not_outdated(deps.as_ref(), env, id, &actions)?;
-    outdated::record_replaced_settings(deps.storage, env, id, &actions)?;
+    outdated::check_and_record_replaced_settings(deps.storage, env, id, &actions)?;
     amending::check_overseers_reviewed_change(deps.storage, id, &actions)?;
     let denoms = funds::denoms_needing_final_check(deps.storage, &actions)?;
     let mut newcomers = Newcomers::for_execution(deps.storage, id, &actions)?;
-    let exit = settlement::exit_caused_by(&actions);
+    let exit = settlement::exit_if_settlement_needed(&actions);
     let mut response = Response::new();
     for (index, mut action) in (0..).zip(actions) {
         newcomers.resolve_seat_ids(deps.storage, &mut action)?;
         // A holder who leaves in a handover isn't recalled.
         let retires = proposal.is_handover && matches!(action, Action::Release { .. });
         if proposal.deciding_office().is_none() && !retires {
-            history::record_members_action(deps.storage, env, &action, Step::Executing)?;
+            history::record_if_role_holders_change(deps.storage, env, &action, Step::Executing)?;
         }
-        let special_rules = rules_store::check_and_merge_change(deps.storage, &action)?;
-        response = execute_action(&mut deps, env, response, (id, index), action)?;
+        let special_rules = rules_store::checked_rules_after_action(deps.storage, &action)?;
+        response = execute_action(&mut deps, env, response, id, index, action)?;
         if let Some(rules) = &special_rules {
-            response = rules_store::set(deps.storage, env, response, rules)?;
+            response =
+                rules_store::check_and_save_with_holdover(deps.storage, env, response, rules)?;
         }
     }
     if let Some(exit) = exit {
-        response = settlement::settle_with_partners(&mut deps, env, response, exit)?;
+        response = settlement::settle_or_cancel_venture(&mut deps, env, response, exit)?;
     }
     if denoms.is_empty() {
         return Ok(response);

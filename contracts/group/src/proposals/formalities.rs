@@ -26,7 +26,7 @@ const MIN_VOTERS_TO_DEMAND: u32 = 2 * MIN_SECRET_BALLOTS - 1;
 /// Sets the formalities of a proposal that is about to open, and adjusts its deadline and electorate. For a motion,
 /// `opens_at` is when its meeting starts voting, in Unix seconds.
 #[inline(never)]
-pub(super) fn apply_bylaws(
+pub(super) fn set_formalities_and_voting_times(
     storage: &dyn Storage,
     proposal: &mut Proposal,
     actions: &[Action],
@@ -41,7 +41,7 @@ pub(super) fn apply_bylaws(
     let wait = opens_at.map(|at| at.saturating_sub(proposal.opened_at));
     let mut formalities = Box::<Formalities>::default();
     let needed = match (&state.bylaws, actions) {
-        (Some(bylaws), _) => fill_in_from_bylaws(
+        (Some(bylaws), _) => set_secrecy_recusal_and_get_notice(
             storage,
             &state,
             bylaws,
@@ -64,7 +64,7 @@ pub(super) fn apply_bylaws(
 
 /// Fills in what the bylaws require, apart from the times. Returns the notice that they require, in seconds. `wait` is
 /// the time until a motion's meeting.
-fn fill_in_from_bylaws(
+fn set_secrecy_recusal_and_get_notice(
     storage: &dyn Storage,
     state: &BylawsView,
     bylaws: &Bylaws,
@@ -75,7 +75,7 @@ fn fill_in_from_bylaws(
 ) -> Result<u64, ContractError> {
     formalities.max_proxies = bylaws.max_proxies;
     if bylaws.recusal {
-        formalities.recused = recusal::recuse(storage, proposal, actions)?;
+        formalities.recused = recusal::recuse_subject_if_safe(storage, proposal, actions)?;
     }
     // Member groups are asked at once, so a joint decision can have no notice.
     let mut needs_notice =
@@ -197,10 +197,10 @@ pub(super) fn check_amendment_keeps_formalities(
             had_notice && !has_recusal && !includes_any_kind(&bylaws.secret_for, actions)
         }
     };
-    match is_allowed {
-        true => Ok(()),
-        false => Err(BylawsError::Amendment.into()),
+    if !is_allowed {
+        return Err(BylawsError::Amendment.into());
     }
+    Ok(())
 }
 
 /// Makes a vote secret on the members' demand.
@@ -214,7 +214,7 @@ pub(crate) fn make_secret(storage: &mut dyn Storage, id: ProposalId) -> Result<(
         required.secret = true;
         proposal.deadline = required.counting.after(required.closes_at);
     }
-    proposal_store::save_record(storage, id, &proposal);
+    proposal_store::save_fixed_record(storage, id, &proposal);
     voting_start::record_secrecy_demand(storage, id);
     Ok(())
 }

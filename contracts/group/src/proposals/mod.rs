@@ -1,17 +1,26 @@
-//! The life cycle of a proposal: opening, amending, deciding and executing. Only this module writes a proposal's
-//! fields. Other modules use the methods in [`accessors`], and open [`mirrors`] for other groups.
+//! Proposals, from opening to execution.
 //!
-//! - Storage: [`proposal_store`] stores each [`proposal`] and its changing [`state`], and [`versions`] stores its earlier
-//!   versions.
-//! - Messages: [`propose`], [`amend`], [`early_finish`] and [`execution`].
-//! - Actions: [`actions`] validates and executes them. [`rescind`] cancels a decision, and [`newcomers`] resolves
-//!   references to seats that the same proposal admits.
-//! - Checks: [`action_checks`], [`action_list`], [`content`] and [`proposer`] validate a proposal, and [`preflight`] predicts obstacles.
-//! - Bylaws: [`formalities`] and [`recusal`] apply them, and [`runoff`] repeats a tied election.
-//! - Special rules: [`special`] replaces the vote, or hands it to an office.
-//! - Meetings: [`motions`] holds a vote until a meeting, and lets the meeting amend it. [`voting_start`] brings it up
-//!   to date when voting starts.
-//! - Status: [`status`] computes it, and [`queries`] and [`cw3`] report it.
+//! **Rule.** A proposal is decided by the charter and the voters that the group had at the start of the block in which it
+//! opened. If it passes every stage, anybody can execute it.
+//!
+//! **Steps.**
+//!
+//! 1. [`propose`] selects the [`procedure`], applies any [`special`] rule and the bylaws' [`formalities`], and validates the
+//!    actions. [`preflight`] refuses actions that could never run, and warns of those that would fail today.
+//! 2. Members vote in [`crate::ballots`]. If the vote had a notice period, [`voting_start`] first brings it up to date.
+//! 3. The vote ends at its deadline, or by an [`early_finish`]. A blocked proposal can get a new version in [`amend`].
+//! 4. The procedure's delays and [reviews](crate::optimistic_approval) follow. Until execution, members can [`rescind`] it.
+//! 5. [`execution`] checks that the decision isn't [`outdated`], and runs its [`actions`].
+//!
+//! **Invariants.**
+//!
+//! - The [`status`] is computed from the ballots and the block time, so no deadline needs a transaction.
+//! - A proposal is executed at most once. Either all of its actions take effect, or none does.
+//! - A ballot counts only for the version and the round in which it was cast.
+//! - Only this folder writes a [`proposal`]'s fields. Other folders use its [`accessors`], and [`proposal_store`] stores it.
+//!
+//! [`motions`] hold a vote until a meeting, and [`mirrors`] are opened for other groups. [`queries`] and [`cw3`] answer
+//! queries.
 
 mod accessors;
 pub(crate) mod action_checks;
@@ -49,3 +58,4 @@ pub(crate) mod unfinished;
 mod validation;
 pub(crate) mod versions;
 pub(crate) mod voting_start;
+pub(crate) mod withdraw;

@@ -15,9 +15,10 @@ pub(crate) fn first_expected_seat_id(
     storage: &dyn Storage,
     actions: &[Action],
 ) -> StdResult<Option<SeatId>> {
-    Ok(match admits_and_has_other_actions(actions) {
-        true => Some(registry::totals(storage)?.next_seat()),
-        false => None,
+    Ok(if admits_and_has_other_actions(actions) {
+        Some(registry::totals(storage)?.next_seat())
+    } else {
+        None
     })
 }
 
@@ -41,9 +42,10 @@ impl Newcomers {
         actions: &[Action],
     ) -> Result<Self, ContractError> {
         Ok(Self {
-            numbered_from: match admits_and_has_other_actions(actions) {
-                true => proposal_store::load(storage, id)?.newcomers_from,
-                false => None,
+            numbered_from: if admits_and_has_other_actions(actions) {
+                proposal_store::load(storage, id)?.newcomers_from
+            } else {
+                None
             },
             admitted: Vec::new(),
         })

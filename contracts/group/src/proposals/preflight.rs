@@ -42,11 +42,13 @@ pub(crate) enum Obstacle {
 
 pub(crate) type PreflightResult = Result<(), Obstacle>;
 
-pub(crate) fn permanent(error: impl Into<ContractError>) -> Obstacle {
+pub(crate) fn permanent_obstacle(error: impl Into<ContractError>) -> Obstacle {
     Obstacle::Permanent(error.into())
 }
 
-pub(crate) fn temporary<E: Into<ContractError>>(what: Hindrance) -> impl Fn(E) -> Obstacle {
+pub(crate) fn to_temporary_obstacle<E: Into<ContractError>>(
+    what: Hindrance,
+) -> impl Fn(E) -> Obstacle {
     move |error| Obstacle::Temporary(what, error.into())
 }
 
@@ -86,7 +88,7 @@ impl Preflight<'_> {
     }
 
     pub(crate) fn current_charter(&self) -> Result<Charter, Obstacle> {
-        let (_, charter) = charter_in_force(self.deps.storage).map_err(permanent)?;
+        let (_, charter) = charter_in_force(self.deps.storage).map_err(permanent_obstacle)?;
         Ok(charter)
     }
 
@@ -103,7 +105,7 @@ impl Preflight<'_> {
     pub(crate) fn check_role_exists(&self, name: &str) -> PreflightResult {
         appointments::load_role(self.deps.storage, name)
             .map(drop)
-            .map_err(permanent)
+            .map_err(permanent_obstacle)
     }
 
     /// A proposal that starts by changing the trusted code is checked only when it is executed.
@@ -111,7 +113,8 @@ impl Preflight<'_> {
         if self.actions.first().is_some_and(Action::only_trusts_code) {
             return Ok(());
         }
-        check_trusted(self.deps, self.env, group).map_err(temporary(Hindrance::Contract))
+        check_trusted(self.deps, self.env, group)
+            .map_err(to_temporary_obstacle(Hindrance::Contract))
     }
 
     /// Checks that a cycle's pool covers this payment and the earlier ones.
@@ -124,12 +127,12 @@ impl Preflight<'_> {
         let Some(number) = cycle else {
             return Ok(());
         };
-        let now = cycle_time(self.deps.storage, self.env).map_err(permanent)?;
+        let now = cycle_time(self.deps.storage, self.env).map_err(permanent_obstacle)?;
         for coin in amount {
             let cycle = stakes::load_cycle(self.deps.storage, &coin.denom, number)
-                .map_err(temporary(Hindrance::Cycle))?;
+                .map_err(to_temporary_obstacle(Hindrance::Cycle))?;
             if now.at >= cycle.ends_at {
-                return Err(permanent(TreasuryError::CycleEnded {
+                return Err(permanent_obstacle(TreasuryError::CycleEnded {
                     cycle: number,
                     denom: coin.denom.clone(),
                     ends_at: cycle.ends_at,
@@ -199,38 +202,37 @@ impl Preflight<'_> {
         let outdates =
             |action: &Action| action.changes_charter() && !(is_named && action.only_trusts_code());
         if self.actions_before(index).any(outdates) {
-            return Err(permanent(ActionError::Outdated {
+            return Err(permanent_obstacle(ActionError::Outdated {
                 what: "charter version",
                 written: version,
                 current: version.saturating_add(1),
             }));
         }
         spec.can_begin(self.now(), self.own_address())
-            .map_err(permanent)?;
+            .map_err(permanent_obstacle)?;
         for account in &spec.group_accounts {
             if find_seat(self.deps.storage, account)
-                .map_err(permanent)?
+                .map_err(permanent_obstacle)?
                 .is_some()
             {
-                return Err(temporary(Hindrance::Rules)(SeatError::GroupAccount {
-                    account: account.clone(),
-                }));
+                return Err(to_temporary_obstacle(Hindrance::Rules)(
+                    SeatError::GroupAccount {
+                        account: account.clone(),
+                    },
+                ));
             }
         }
-        let totals = registry::totals(self.deps.storage).map_err(permanent)?;
+        let totals = registry::totals(self.deps.storage).map_err(permanent_obstacle)?;
         let before = self.current_charter()?;
         if weights::changes_weighting(before.spec(), spec) {
             weights::check_few_enough_to_reweigh(totals.held)
-                .map_err(temporary(Hindrance::Full))?;
+                .map_err(to_temporary_obstacle(Hindrance::Full))?;
         }
         let core = totals.core;
         match spec.core_limit {
-            Some(limit) if core > u64::from(limit) => {
-                Err(temporary(Hindrance::Full)(RoleError::CoreLimit {
-                    limit,
-                    count: core,
-                }))
-            }
+            Some(limit) if core > u64::from(limit) => Err(to_temporary_obstacle(Hindrance::Full)(
+                RoleError::CoreLimit { limit, count: core },
+            )),
             _ => Ok(()),
         }
     }
@@ -243,7 +245,9 @@ impl Preflight<'_> {
     ) -> PreflightResult {
         let now = self.now();
         if ends_at <= now || ends_at > now.saturating_add(MAX_CYCLE_SECONDS) {
-            return Err(temporary(Hindrance::Cycle)(cycle_end_error(now, ends_at)));
+            return Err(to_temporary_obstacle(Hindrance::Cycle)(cycle_end_error(
+                now, ends_at,
+            )));
         }
         let can_open = stakes::check_cycle_can_open(self.deps.storage, now, denom);
         if matches!(can_open, Err(TreasuryError::NoPledges { .. }))
@@ -251,56 +255,57 @@ impl Preflight<'_> {
         {
             return Ok(());
         }
-        let reserved = can_open.map_err(temporary(Hindrance::Cycle))?;
+        let reserved = can_open.map_err(to_temporary_obstacle(Hindrance::Cycle))?;
         let opens = |action: &Action| matches!(action, Action::OpenCycle { denom: other, .. } if other == denom);
-        match self.actions_before(index).any(opens) {
-            true => Err(permanent(TreasuryError::CycleRuns {
+        if self.actions_before(index).any(opens) {
+            return Err(permanent_obstacle(TreasuryError::CycleRuns {
                 cycle: reserved.next_cycle(),
                 denom: denom.into(),
                 ends_at,
-            })),
-            false => Ok(()),
+            }));
         }
+        Ok(())
     }
 
     pub(crate) fn check_upgrade(&self, code_id: u64) -> PreflightResult {
         let querier = &self.deps.querier;
-        let own = querier::contract_info(querier, self.own_address()).map_err(permanent)?;
+        let own =
+            querier::contract_info(querier, self.own_address()).map_err(permanent_obstacle)?;
         let wrong = |why| ActionError::Code { code_id, why };
         if own.code_id == code_id {
-            return Err(temporary(Hindrance::Contract)(wrong(
+            return Err(to_temporary_obstacle(Hindrance::Contract)(wrong(
                 "is this group's already",
             )));
         }
         if own.admin.is_none() {
-            return Err(permanent(wrong(
+            return Err(permanent_obstacle(wrong(
                 "can't be this group's, which nobody can change",
             )));
         }
         match querier::code_checksum(querier, code_id) {
             Ok(_) => Ok(()),
-            Err(_) => Err(permanent(wrong("is not on this chain"))),
+            Err(_) => Err(permanent_obstacle(wrong("is not on this chain"))),
         }
     }
 
     pub(crate) fn check_contract_call(&self, contract: &str, msg: &[u8]) -> PreflightResult {
-        let Some(why) =
-            forbidden_call_reason(self.deps, self.env, contract, msg).map_err(permanent)?
+        let Some(why) = forbidden_call_reason(self.deps, self.env, contract, msg)
+            .map_err(permanent_obstacle)?
         else {
             let available = crate::links::trust::check_contract_exists(self.deps, contract);
-            return available.map_err(temporary(Hindrance::Contract));
+            return available.map_err(to_temporary_obstacle(Hindrance::Contract));
         };
         let wrong = ActionError::CallTarget {
             contract: contract.into(),
             why,
         };
-        Err(temporary(Hindrance::Link)(wrong))
+        Err(to_temporary_obstacle(Hindrance::Link)(wrong))
     }
 
     pub(crate) fn check_document_adoption(&self, document: &DocumentSpec) -> PreflightResult {
         let (storage, height) = (self.deps.storage, Height(self.env.block.height));
         check_may_replace(storage, &document.kind.key(), self.parties, height)
-            .map_err(temporary(Hindrance::Rules))
+            .map_err(to_temporary_obstacle(Hindrance::Rules))
     }
 }
 
@@ -308,12 +313,14 @@ pub(crate) fn check_enough(fund: String, available: Uint256, asked: &Coin) -> Pr
     if asked.amount <= available {
         return Ok(());
     }
-    Err(temporary(Hindrance::TooLittle)(TreasuryError::TooLittle {
-        fund,
-        there: available,
-        asked: asked.amount,
-        denom: asked.denom.clone(),
-    }))
+    Err(to_temporary_obstacle(Hindrance::TooLittle)(
+        TreasuryError::TooLittle {
+            fund,
+            there: available,
+            asked: asked.amount,
+            denom: asked.denom.clone(),
+        },
+    ))
 }
 
 pub(crate) fn no_link_error(group: &str) -> LinkError {

@@ -66,7 +66,7 @@ impl SelectedProcedure {
     /// Completes the stages after the deciding round. `None` stands for the procedure's own. A recall has no delay, during
     /// which the officers would keep their powers.
     #[inline(never)]
-    pub(crate) fn adjust_delays(
+    pub(crate) fn stages_with_adjusted_delays(
         &self,
         path: Option<Vec<LaterStage>>,
         actions: &[Action],

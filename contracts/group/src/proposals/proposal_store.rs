@@ -30,13 +30,17 @@ pub(crate) fn insert(storage: &mut dyn Storage, proposal: &Proposal) -> StdResul
 }
 
 /// Rewrites the fixed record, which changes only with a new version or a demand for a secret ballot.
-pub(crate) fn save_record(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
+pub(crate) fn save_fixed_record(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
     PROPOSALS.save(storage, id.0, proposal);
 }
 
 /// Stores a proposal's next version. The caller must then store the new content.
-pub(crate) fn save_new_version(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
-    save_record(storage, id, proposal);
+pub(crate) fn save_version_and_clear_content(
+    storage: &mut dyn Storage,
+    id: ProposalId,
+    proposal: &Proposal,
+) {
+    save_fixed_record(storage, id, proposal);
     TEXTS.remove(storage, id.0);
     ACTIONS.remove(storage, id.0);
     save_state(storage, id, proposal);
@@ -62,11 +66,15 @@ pub(crate) fn last_id(storage: &dyn Storage) -> StdResult<ProposalId> {
 }
 
 pub(crate) fn load(storage: &dyn Storage, id: ProposalId) -> Result<Proposal, ProposalError> {
-    Ok(merge_stored_state(storage, id, load_record(storage, id)?)?)
+    Ok(merge_stored_state(
+        storage,
+        id,
+        load_without_tally(storage, id)?,
+    )?)
 }
 
 /// Loads only the fixed record, with an empty tally and no progress.
-pub(crate) fn load_record(
+pub(crate) fn load_without_tally(
     storage: &dyn Storage,
     id: ProposalId,
 ) -> Result<Proposal, ProposalError> {
@@ -157,7 +165,7 @@ pub(crate) fn mirror_awaiting_roll_up(
     Ok(None)
 }
 
-pub(crate) fn save_mirror(
+pub(crate) fn save_mirror_id(
     storage: &mut dyn Storage,
     group: &str,
     proposal: ProposalId,
@@ -166,7 +174,10 @@ pub(crate) fn save_mirror(
     MIRRORS.save(storage, (&compact(group), proposal.0), &mirror)
 }
 
-pub(crate) fn failure(storage: &dyn Storage, id: ProposalId) -> StdResult<Option<String>> {
+pub(crate) fn execution_failure_reason(
+    storage: &dyn Storage,
+    id: ProposalId,
+) -> StdResult<Option<String>> {
     FAILURES.may_load(storage, id.0)
 }
 

@@ -25,7 +25,7 @@ pub(crate) enum Proposer {
 
 /// Whether any core seat may propose these actions regardless of the charter. This covers rescissions, and changes to
 /// the charter or the seats, so that a charter can't lock the group out.
-pub(crate) fn prevents_lockout(actions: &[Action]) -> bool {
+pub(crate) fn any_core_seat_may_propose(actions: &[Action]) -> bool {
     let open = |action: &Action| {
         matches!(
             action.kind(),
@@ -57,7 +57,7 @@ pub(crate) fn authorise_proposer(
         .into());
     }
     let (id, standing) = member.ok_or_else(|| not_a_member_error(info))?;
-    check_may_propose(storage, env, (id, standing), procedure, actions)?;
+    check_may_propose(storage, env, id, standing, procedure, actions)?;
     Ok(Proposer::Seat(id))
 }
 
@@ -78,14 +78,17 @@ pub(crate) fn check_may_amend(
 ) -> Result<(), ContractError> {
     match (seat_and_standing_of(caller), &procedure.proposers) {
         (_, Proposers::Anybody { .. }) | (None, _) => Ok(()),
-        (Some(seat), _) => check_may_propose(storage, env, seat, procedure, actions),
+        (Some((seat, standing)), _) => {
+            check_may_propose(storage, env, seat, standing, procedure, actions)
+        }
     }
 }
 
 fn check_may_propose(
     storage: &dyn Storage,
     env: &Env,
-    (id, standing): (SeatId, Standing),
+    id: SeatId,
+    standing: Standing,
     procedure: &Procedure,
     actions: &[Action],
 ) -> Result<(), ContractError> {
@@ -97,7 +100,7 @@ fn check_may_propose(
         Proposers::Representatives => Roster::load(storage, None)?.is_held_by(id, now),
         Proposers::Role(name) => Roster::load(storage, Some(name))?.is_held_by(id, now),
     };
-    if is_allowed || (is_core && prevents_lockout(actions)) {
+    if is_allowed || (is_core && any_core_seat_may_propose(actions)) {
         return Ok(());
     }
     Err(may_not_propose_error(id, standing, procedure).into())
@@ -207,7 +210,7 @@ pub(crate) fn procedure_electors(
     }
     let totals = registry::totals_at(storage, height)?;
     let mut kind = procedure.electorate.clone();
-    if totals.electorate(&kind).seats == 0 && prevents_lockout(actions) {
+    if totals.electorate(&kind).seats == 0 && any_core_seat_may_propose(actions) {
         kind = ElectorateKind::CoreSeats;
     }
     let all = totals.electorate(&kind);

@@ -19,7 +19,11 @@ use crate::seats::registry;
 use crate::storage::{collect_filtered_page, page_size};
 use crate::wallet::written;
 
-pub(crate) fn view(deps: Deps, env: &Env, id: ProposalId) -> Result<ProposalView, ContractError> {
+pub(crate) fn proposal_view_by_id(
+    deps: Deps,
+    env: &Env,
+    id: ProposalId,
+) -> Result<ProposalView, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
     proposal_view(deps, env, id, proposal)
 }
@@ -43,7 +47,7 @@ fn proposal_view(
     id: ProposalId,
     mut proposal: Proposal,
 ) -> Result<ProposalView, ContractError> {
-    voting_start::apply_current_settings(deps.storage, env, id, &mut proposal)?;
+    voting_start::refresh_settings_if_vote_not_started(deps.storage, env, id, &mut proposal)?;
     let assessment = assess(deps.storage, env, &proposal)?;
     let roll_up = roll_up_view(&proposal);
     let of_consent = proposal.ballot_options != BallotOptions::Vote;
@@ -87,7 +91,7 @@ fn proposal_view(
         tally: assessment.tally,
         roll_up,
         by_group_account: proposal.progress.by_group_account,
-        failure: proposal_store::failure(deps.storage, id)?,
+        failure: proposal_store::execution_failure_reason(deps.storage, id)?,
         parties: proposal.parties,
         ballot_options,
         consent,
@@ -253,20 +257,21 @@ fn ballot_view(
     })
 }
 
-pub(crate) fn weight(
+pub(crate) fn own_and_delegated_weight(
     deps: Deps,
     env: &Env,
     id: ProposalId,
     seat: SeatId,
 ) -> Result<WeightView, ContractError> {
-    let proposal = voting_start::load_for_voting(deps.storage, env, id)?;
+    let proposal = voting_start::load_with_current_settings(deps.storage, env, id)?;
     let holder = registry::load(deps.storage, seat)?;
     let weight = proposal.weight_of(deps.storage, seat, &holder)?;
-    let carries = match holder.is_delegate() && weight > 0 {
-        true => OpenProposal::load(deps.storage, env, id)
+    let carries = if holder.is_delegate() && weight > 0 {
+        OpenProposal::load(deps.storage, env, id)
             .and_then(|open| open.delegated_seats(deps.storage, seat))
-            .unwrap_or_default(),
-        false => Vec::new(),
+            .unwrap_or_default()
+    } else {
+        Vec::new()
     };
     let carries = carries.into_iter().map(|delegator| CarriedSeat {
         seat: delegator.seat,
@@ -293,7 +298,7 @@ pub(crate) fn seat_votes(
         }
         .into());
     }
-    let proposal = voting_start::load_for_voting(deps.storage, env, id)?;
+    let proposal = voting_start::load_with_current_settings(deps.storage, env, id)?;
     let round_number = current_round_number(deps, env, id)?;
     let mut votes = Vec::new();
     for &seat in seats {
@@ -309,7 +314,7 @@ pub(crate) fn seat_votes(
     Ok(votes)
 }
 
-pub(crate) fn asks(
+pub(crate) fn asks_state_per_group_seat(
     deps: Deps,
     env: &Env,
     id: ProposalId,
@@ -357,7 +362,7 @@ pub(crate) fn mirror_of(
     proposal: ProposalId,
 ) -> Result<Option<ProposalView>, ContractError> {
     match proposal_store::mirror_of(deps.storage, group, proposal)? {
-        Some(mirror) => view(deps, env, mirror).map(Some),
+        Some(mirror) => proposal_view_by_id(deps, env, mirror).map(Some),
         None => Ok(None),
     }
 }

@@ -28,7 +28,7 @@ const fn member_concerned(actions: &[Action]) -> Option<SeatId> {
 
 /// Takes the proposal's subject out of the electorate. That must not let one voter decide alone, as among two voters or
 /// with unequal weights, nor take away a right to block, nor silence the members who have delegated to the subject.
-pub(super) fn recuse(
+pub(super) fn recuse_subject_if_safe(
     storage: &dyn Storage,
     proposal: &mut Proposal,
     actions: &[Action],

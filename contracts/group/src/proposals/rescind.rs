@@ -39,9 +39,10 @@ pub(crate) fn check_rescindable(
         Status::Open | Status::Resolving { .. }
             if is_in_time && records::load_motion(storage, id)?.is_some() =>
         {
-            match is_recall_or_election(&proposal_store::actions(storage, id)?) {
-                true => Err(BylawsError::Unrescindable.into()),
-                false => Ok(Target::Motion),
+            if is_recall_or_election(&proposal_store::actions(storage, id)?) {
+                Err(BylawsError::Unrescindable.into())
+            } else {
+                Ok(Target::Motion)
             }
         }
         _ => Err(ActionError::NotRescindable {
@@ -72,5 +73,5 @@ pub(crate) fn rescind(
     target.end(Ended::Rescinded, Height(env.block.height));
     proposal_store::save_state(deps.storage, id, &target);
     let response = response.add_event(Event::ProposalRescinded { proposal: id });
-    outgoing_requests::notify_rescinded(deps.storage, response, id, &target)
+    outgoing_requests::notify_overseers_of_rescission(deps.storage, response, id, &target)
 }

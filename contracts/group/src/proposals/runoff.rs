@@ -19,11 +19,12 @@ use crate::proposals::status::load_terms;
 /// Repeats an election for its remaining places. The run-off has the same voters, rules and periods, but no
 /// notice. It inherits `opened_height`, which fixes the electorate. A secret run-off uses the current tellers, and
 /// doesn't open if they can't count it. No run-off opens if the group would end before its result.
-pub(crate) fn open(
+pub(crate) fn open_if_feasible(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
-    (tied, mut proposal): (ProposalId, Proposal),
+    tied: ProposalId,
+    mut proposal: Proposal,
     mut election: Box<Election>,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();

@@ -8,27 +8,17 @@ use cosmwasm_std::{Deps, Env, Response, Storage};
 use crate::action::Action;
 use crate::error::{ContractError, VentureError};
 use crate::joint_voting::fan_out::open_mirror_msg;
-use crate::joint_voting::silence::is_silent;
-use crate::msg::{ProposalId, SeatId};
+use crate::joint_voting::silence::is_silent_past_limit;
+use crate::msg::ProposalId;
 use crate::proposals::proposal::Proposal;
 use crate::proposals::proposal_store;
 use crate::proposals::status::assess;
 use crate::querier;
 use crate::seats::registry;
 
-impl Proposal {
-    /// Returns the silent seats that have no vote on their removal.
-    pub(crate) fn silent_seats(&self) -> &[SeatId] {
-        match self.kind.is_office() {
-            true => &[],
-            false => &self.voters,
-        }
-    }
-}
-
 /// Takes the silent seats out of a new proposal's electorate, unless it has any other action. One voter always stays.
 #[inline(never)]
-pub(super) fn exclude_silent_seats_from_electorate(
+pub(super) fn exclude_from_electorate(
     deps: Deps,
     env: &Env,
     proposal: &mut Proposal,
@@ -40,7 +30,9 @@ pub(super) fn exclude_silent_seats_from_electorate(
     let mut silent = Vec::new();
     for action in actions {
         match *action {
-            Action::RemoveSeat { seat } if is_silent(deps, env, seat) => silent.push(seat),
+            Action::RemoveSeat { seat } if is_silent_past_limit(deps, env, seat) => {
+                silent.push(seat)
+            }
             _ => return Ok(()),
         }
     }
@@ -67,11 +59,11 @@ pub(super) fn open_mirrors_in_silent_groups(
     id: ProposalId,
     proposal: &Proposal,
 ) -> Result<Response, ContractError> {
-    for &seat in proposal.silent_seats() {
+    for &seat in proposal.groups_excluded_for_silence() {
         let assessment = assess(storage, env, proposal)?;
         let holder = registry::load(storage, seat)?;
         response =
-            response.add_submessage(open_mirror_msg(id, proposal, &assessment, (seat, &holder))?);
+            response.add_submessage(open_mirror_msg(id, proposal, &assessment, seat, &holder)?);
     }
     Ok(response)
 }
@@ -87,13 +79,14 @@ pub(super) fn check_groups_are_still_silent(
     let [Action::RemoveSeat { .. }, ..] = actions else {
         return Ok(());
     };
-    for &seat in proposal_store::load_record(deps.storage, id)?.silent_seats() {
+    for &seat in proposal_store::load_without_tally(deps.storage, id)?.groups_excluded_for_silence()
+    {
         // A ballot counts even if nobody has rolled its mirror up in time.
         let group = registry::load(deps.storage, seat)?.keys().concat();
         let has_voted =
             querier::mirror_of(&deps.querier, &group, env.contract.address.as_str(), id)
                 .and_then(|mirror| querier::has_ballots(&deps.querier, &group, mirror));
-        if has_voted.unwrap_or(false) || !is_silent(deps, env, seat) {
+        if has_voted.unwrap_or(false) || !is_silent_past_limit(deps, env, seat) {
             return Err(VentureError::NoLongerSilent.into());
         }
     }

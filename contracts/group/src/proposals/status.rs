@@ -40,7 +40,7 @@ pub struct Terms {
 
 impl Terms {
     /// Replaces the vote with a special rule's. Blocks go to an oversight group only if that vote says so.
-    fn apply_special_rule(&mut self, applied: &AppliedRule) {
+    fn use_round_of_special_rule(&mut self, applied: &AppliedRule) {
         self.round = applied.round.clone();
         drop_unused_escalation(&mut self.stages, &self.round);
         if applied.office.is_some() {
@@ -48,8 +48,8 @@ impl Terms {
         }
     }
 
-    /// Combines a review stage with its progress. A decision lapses if the house isn't asked in time: within the asking
-    /// period if the house must approve, and within the execution window if it only gets a notice.
+    /// Combines a review stage with its progress. A decision lapses if the overseer isn't asked in time: within the asking
+    /// period if the overseer must approve, and within the execution window if it only gets a review request.
     pub(crate) fn review_with_progress(
         &self,
         refer: &Refer,
@@ -196,9 +196,10 @@ pub(super) fn terms_under_charter(
         },
     };
     if let Some(applied) = &proposal.special {
-        terms.apply_special_rule(applied);
+        terms.use_round_of_special_rule(applied);
     }
-    terms.round.early_finish &= !proposal.uses_ballot_box() && proposal.silent_seats().is_empty();
+    terms.round.early_finish &=
+        !proposal.uses_ballot_box() && proposal.groups_excluded_for_silence().is_empty();
     if proposal.is_mirror() {
         let granted = Seconds(proposal.deadline.saturating_sub(proposal.opened_at));
         terms.round.period = terms.round.period.max(granted);

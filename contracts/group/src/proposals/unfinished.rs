@@ -22,8 +22,8 @@ pub(crate) fn unfinished_proposals(
     )
 }
 
-/// Like [`unfinished_proposals`], for any proposals. Consecutive ones share one copy of their charter, because the wasm never frees
-/// memory.
+/// Like [`unfinished_proposals`], for any proposals. Consecutive ones share one copy of their charter, because the wasm
+/// never frees memory.
 pub(crate) fn unfinished_among(
     storage: &dyn Storage,
     env: &Env,

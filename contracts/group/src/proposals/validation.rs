@@ -8,7 +8,7 @@ use crate::action::{Action, ActionError, Bill};
 use crate::bylaws::{elections, secrecy, settings};
 use crate::charter::agreed::{agreed_periods_after_actions, check_version};
 use crate::charter::charter_store::charter_in_force;
-use crate::charter::merging::as_replacement;
+use crate::charter::merging::merge_changes_into_full_action;
 use crate::charter::{AgreedFigures, CharterSpec};
 use crate::checks::{
     ValidationContext, check_concern_text, check_lead_time, check_name, check_response_time,
@@ -40,7 +40,7 @@ pub(crate) fn check_action(
     action: &Action,
 ) -> Result<(), ContractError> {
     check_action_against_state(deps, env, all, action)?;
-    rules_store::check_and_merge_change(deps.storage, action).map(drop)
+    rules_store::checked_rules_after_action(deps.storage, action).map(drop)
 }
 
 /// Checks a change to named rules as the replacement that it amounts to, and any other action as it is.
@@ -58,7 +58,7 @@ fn check_action_against_state(
     if !(Action::funds_new_subgroup(all) && matches!(action, Action::Contribute { .. })) {
         check_action_without_state(context, action)?;
     }
-    if let Some(replacement) = as_replacement(deps.storage, action)? {
+    if let Some(replacement) = merge_changes_into_full_action(deps.storage, action)? {
         return check_action_against_state(deps, env, all, &replacement);
     }
     match action {
@@ -81,7 +81,12 @@ fn check_action_against_state(
         }
         Action::Release { seat, role } => {
             if let Some(role) = role {
-                appointments::check_seat_holds_role(deps.storage, context.now, *seat, role)?;
+                appointments::check_is_holder_or_apprentice(
+                    deps.storage,
+                    context.now,
+                    *seat,
+                    role,
+                )?;
             }
             check_seat_has_not_ended(deps.storage, *seat)
         }
@@ -220,7 +225,7 @@ fn check_action_without_state(
         Action::SetMeetingRules(Some(rules)) => return records::check_meeting_rules(rules),
         Action::AdoptDocument(document) => return Ok(document.check()?),
         Action::FoundSubgroup(subgroup) => {
-            return create_subgroup::check_subgroup_spec(context, subgroup);
+            return create_subgroup::check_subgroup_can_be_founded(context, subgroup);
         }
         Action::Invite(spec) => return Ok(invitations::check_batch_spec(spec)?),
         Action::Elect(election) => return Ok(check_line("role", &election.role)?),
@@ -239,9 +244,10 @@ fn check_action_without_state(
         | Action::Upgrade { .. } => return Ok(()),
     };
     context.api.addr_validate(address)?;
-    match address == context.own_address {
-        true => check_action_may_target_own_group(action),
-        false => Ok(()),
+    if address == context.own_address {
+        check_action_may_target_own_group(action)
+    } else {
+        Ok(())
     }
 }
 
@@ -293,11 +299,11 @@ fn check_link_exists(
         }
         _ => true,
     };
-    match exists {
-        true => Ok(()),
-        false => Err(LinkError::None {
+    if !exists {
+        return Err(LinkError::None {
             group: group.into(),
         }
-        .into()),
+        .into());
     }
+    Ok(())
 }

@@ -55,7 +55,10 @@ pub(super) fn record_secrecy_demand(storage: &mut dyn Storage, id: ProposalId) {
 }
 
 /// Votes that are open in the ballot box during an upgrade may have ballots that the group doesn't know about.
-pub(crate) fn record_contract_upgrade(storage: &mut dyn Storage, env: &Env) -> StdResult<()> {
+pub(crate) fn record_upgrade_time_for_box_votes(
+    storage: &mut dyn Storage,
+    env: &Env,
+) -> StdResult<()> {
     if settings::load(storage)?.bylaws.is_some() {
         record_first_ballot(storage, block_moment(env), UPGRADE);
     }
@@ -113,21 +116,21 @@ pub(crate) fn moment_that_fixes_proxies(
     })
 }
 
-/// Loads a proposal, and applies the [`apply_current_settings`].
+/// Loads a proposal, and applies the [`refresh_settings_if_vote_not_started`].
 #[inline(never)]
-pub(crate) fn load_for_voting(
+pub(crate) fn load_with_current_settings(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
 ) -> Result<Proposal, ContractError> {
     let mut proposal = proposal_store::load(storage, id)?;
-    apply_current_settings(storage, env, id, &mut proposal)?;
+    refresh_settings_if_vote_not_started(storage, env, id, &mut proposal)?;
     Ok(proposal)
 }
 
 /// Gives a waiting proposal the settings that it will be voted on with if nothing else changes.
 #[inline(never)]
-pub(super) fn apply_current_settings(
+pub(super) fn refresh_settings_if_vote_not_started(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
@@ -171,22 +174,22 @@ pub(crate) fn finalise_wording_before_first_ballot(
     if start == Some(now) {
         // The ballot may yet be refused, so the forecast must not be stored with the wording.
         let mut stored = proposal_store::load(storage, id)?;
-        adoption::finalise_wording(storage, env, response, id, &mut stored)?;
-        *proposal = load_for_voting(storage, env, id)?;
+        adoption::adopt_best_and_end_other_amendments(storage, env, response, id, &mut stored)?;
+        *proposal = load_with_current_settings(storage, env, id)?;
     }
     Ok(start.is_some())
 }
 
-/// Stores the [`load_for_voting`] proposal if the ballot that is about to be counted is its first.
+/// Stores the [`load_with_current_settings`] proposal if the ballot that is about to be counted is its first.
 #[inline(never)]
-pub(crate) fn save_if_first_ballot(
+pub(crate) fn freeze_settings_on_first_ballot(
     storage: &mut dyn Storage,
     now: Moment,
     id: ProposalId,
     proposal: &Proposal,
 ) -> StdResult<()> {
     if earliest_start_if_waiting(storage, now.at, id, proposal)? == Some(now.at) {
-        proposal_store::save_record(storage, id, proposal);
+        proposal_store::save_fixed_record(storage, id, proposal);
         record_first_ballot(storage, now, id);
     }
     Ok(())
@@ -202,12 +205,13 @@ fn update_office_electorate(
         ElectorateKind::Role(name) => Some(name.as_str()),
         ElectorateKind::CoreSeats | ElectorateKind::GroupSeats => return Ok(()),
     };
-    proposal.voters.clear();
+    let mut holders = Vec::new();
     for holder in Roster::load(storage, role)?.holders(at) {
-        proposal.voters.push(holder.seat);
+        holders.push(holder.seat);
     }
     // A vacant office counts as one missing voter, because clients rely on an electorate that isn't empty.
-    let seats = u32::try_from(proposal.voters.len().max(1)).unwrap_or(u32::MAX);
+    let seats = u32::try_from(holders.len().max(1)).unwrap_or(u32::MAX);
+    proposal.voters = holders;
     proposal.electorate = Electorate {
         weight: seats.into(),
         seats,
@@ -224,7 +228,7 @@ fn update_tellers_and_secrecy(
     proposal: &mut Proposal,
 ) -> Result<(), ContractError> {
     let has_lapsed = load(storage, id)?.is_secret_on_demand
-        && secrecy::has_too_many_proxies(storage, at, proposal)?;
+        && secrecy::few_proxy_holders_have_majority(storage, at, proposal)?;
     let formalities = proposal.formalities.as_mut();
     let Some(formalities) = formalities.filter(|required| required.tellers.is_some()) else {
         return Ok(());

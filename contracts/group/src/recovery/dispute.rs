@@ -4,7 +4,7 @@
 //! messages gives no advantage.
 
 use crate::msg::{Initiator, Recovery};
-use crate::seats::keys::{Dispute, SeatKeys};
+use crate::seats::keys::{Dispute, KeyChanges};
 use crate::seats::seat::Seat;
 use crate::wallet::Wallet;
 
@@ -33,7 +33,7 @@ impl Dispute {
     }
 
     /// Whether the member's own guardians or code have named the wallet with this key.
-    pub(super) fn own_party_named(&self, key: &str) -> bool {
+    pub(super) fn own_guardians_or_code_named(&self, key: &str) -> bool {
         let mut named = self.named.iter();
         named.any(|(party, wallet)| party.is_own() && wallet.key() == key)
     }
@@ -53,15 +53,21 @@ impl Dispute {
 
     /// Whether the member's guardians or code have named a wallet that contests. It must be the same wallet, or a thief
     /// could lift the freeze by contesting when the code names the member's other wallet.
-    pub(super) fn is_called_off(&self, recovery: &Recovery, seat: &Seat, now: u64) -> bool {
+    pub(super) fn is_contested_by_endorsed_wallet(
+        &self,
+        recovery: &Recovery,
+        seat: &Seat,
+        now: u64,
+    ) -> bool {
         // Contract 0.4.0 didn't record which wallet contested.
         let is_unrecorded = recovery.contested_by_seat && self.contested_by.is_empty();
         seat.keys().into_iter().any(|key| {
-            let contests = match is_unrecorded {
-                true => key != recovery.wallet.key(),
-                false => self.is_contested_by(key),
+            let contests = if is_unrecorded {
+                key != recovery.wallet.key()
+            } else {
+                self.is_contested_by(key)
             };
-            contests && seat.acts(key, now) && self.own_party_named(key)
+            contests && seat.acts(key, now) && self.own_guardians_or_code_named(key)
         })
     }
 
@@ -70,7 +76,7 @@ impl Dispute {
     }
 }
 
-impl SeatKeys {
+impl KeyChanges {
     /// Stops the member's code or guardians from starting recoveries until the plan is replaced. The plan stays in force,
     /// because without a plan the group could give the seat away.
     pub(super) fn suspend_party(&mut self, party: Initiator) {
@@ -81,10 +87,11 @@ impl SeatKeys {
 
     /// Ends a recovery without a decision. The second time suspends its initiator, which could otherwise avoid every
     /// settlement by ending its recovery and starting another.
-    pub(super) fn call_off_recovery(&mut self, initiator: Initiator) {
-        match self.called_off.contains(&initiator) {
-            true => self.suspend_party(initiator),
-            false => self.called_off.push(initiator),
+    pub(super) fn end_recovery_and_suspend_on_repeat(&mut self, initiator: Initiator) {
+        if self.called_off.contains(&initiator) {
+            self.suspend_party(initiator)
+        } else {
+            self.called_off.push(initiator)
         }
         self.end_recovery();
     }

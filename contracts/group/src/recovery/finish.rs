@@ -10,17 +10,17 @@ use crate::proposals::cutoff::Cutoff;
 use crate::proposals::proposal_store;
 use crate::recovery::start::check_new_wallet;
 use crate::seats::active::{may_load_active, report_seat_gone};
-use crate::seats::keys::{SeatKeys, mark_recovered};
+use crate::seats::keys::{KeyChanges, mark_recovered};
 use crate::seats::membership;
 use crate::wallet::Wallet;
 
 /// Loads a seat's record and takes the recovery out of it.
-fn take_recovery(
+fn load_and_detach_recovery(
     storage: &dyn Storage,
     env: &Env,
     seat: SeatId,
-) -> Result<(SeatKeys, Recovery), ContractError> {
-    let mut keys = SeatKeys::load(storage, env.block.time.seconds(), seat)?;
+) -> Result<(KeyChanges, Recovery), ContractError> {
+    let mut keys = KeyChanges::load_as_of(storage, env.block.time.seconds(), seat)?;
     let recovery = keys.recovery.take();
     Ok((keys, recovery.ok_or(RecoveryError::NotAnnounced { seat })?))
 }
@@ -32,7 +32,7 @@ fn take_recovery(
 /// # Errors
 /// No recovery is announced, or the sender has already contested it, or it is upheld.
 #[inline(never)]
-pub fn contest_recovery(
+pub fn contest_recovery_or_end_it(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -40,7 +40,7 @@ pub fn contest_recovery(
 ) -> Result<Response, ContractError> {
     let (seat, holder) = caller.seat(info)?;
     let sender = info.sender.as_str();
-    let (mut keys, mut recovery) = take_recovery(deps.storage, env, seat)?;
+    let (mut keys, mut recovery) = load_and_detach_recovery(deps.storage, env, seat)?;
     match recovery.state {
         RecoveryState::Announced => {
             recovery.state = RecoveryState::Contested(Height(env.block.height));
@@ -59,9 +59,11 @@ pub fn contest_recovery(
     let now = env.block.time.seconds();
     let mut event = RecoveryEvent::RecoveryEnded { seat };
     if recovery.initiator == Initiator::AllOthers
-        || keys.dispute.is_called_off(&recovery, &holder, now)
+        || keys
+            .dispute
+            .is_contested_by_endorsed_wallet(&recovery, &holder, now)
     {
-        keys.call_off_recovery(recovery.initiator);
+        keys.end_recovery_and_suspend_on_repeat(recovery.initiator);
     } else {
         recovery.contested_by_seat = true;
         keys.recovery = Some(recovery);
@@ -82,7 +84,7 @@ pub fn complete_recovery(
     info: &MessageInfo,
     seat: SeatId,
 ) -> Result<Response, ContractError> {
-    let (_, recovery) = take_recovery(deps.storage, env, seat)?;
+    let (_, recovery) = load_and_detach_recovery(deps.storage, env, seat)?;
     let (wallet, from, now) = (
         info.sender.as_str(),
         recovery.from,
@@ -98,7 +100,7 @@ pub fn complete_recovery(
     if now < from {
         return Err(RecoveryError::TooEarly { from, now }.into());
     }
-    membership::replace_wallets(&mut deps, env, seat, recovery.wallet)?;
+    membership::replace_wallets_and_reset_settings(&mut deps, env, seat, recovery.wallet)?;
     let completed = Cutoff::now(deps.storage, env)?;
     mark_recovered(deps.storage, seat, completed);
     Ok(Response::new().add_event(RecoveryEvent::SeatRecovered { seat, wallet }))
@@ -108,14 +110,14 @@ pub fn complete_recovery(
 ///
 /// Any recovery can be ended. To give the seat to a wallet, the proposal must be younger than the contest, so that no
 /// decision is held in reserve against one.
-pub(crate) fn check_settlement(
+pub(crate) fn load_recovery_if_settleable(
     storage: &dyn Storage,
     env: &Env,
     opened: Height,
     seat: SeatId,
     wallet: Option<&Wallet>,
-) -> Result<(SeatKeys, Recovery), ContractError> {
-    let (keys, recovery) = take_recovery(storage, env, seat)?;
+) -> Result<(KeyChanges, Recovery), ContractError> {
+    let (keys, recovery) = load_and_detach_recovery(storage, env, seat)?;
     if let Some(wallet) = wallet {
         let is_disputed = match recovery.state {
             RecoveryState::Contested(height) => height < opened,
@@ -124,7 +126,7 @@ pub(crate) fn check_settlement(
         if !is_disputed {
             return Err(RecoveryError::NotContested { seat }.into());
         }
-        if keys.plan.is_some() && !keys.dispute.own_party_named(wallet.key()) {
+        if keys.plan.is_some() && !keys.dispute.own_guardians_or_code_named(wallet.key()) {
             let wallet = wallet.key().into();
             return Err(RecoveryError::NotEndorsed { seat, wallet }.into());
         }
@@ -133,12 +135,13 @@ pub(crate) fn check_settlement(
 }
 
 /// Action: settles a recovery. The original notice still has to end before the wallet can take the seat.
-pub(crate) fn settle_recovery(
+pub(crate) fn settle_recovery_by_decision(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
     decision: ProposalId,
-    (seat, wallet): (SeatId, Option<Wallet>),
+    seat: SeatId,
+    wallet: Option<Wallet>,
 ) -> Result<Response, ContractError> {
     if may_load_active(deps.storage, seat)?.is_none() {
         return Ok(report_seat_gone(response, seat));
@@ -147,7 +150,7 @@ pub(crate) fn settle_recovery(
     let wallet = wallet.transpose()?;
     let opened = proposal_store::load(deps.storage, decision)?.opened_height();
     let (mut keys, mut recovery) =
-        check_settlement(deps.storage, env, opened, seat, wallet.as_ref())?;
+        load_recovery_if_settleable(deps.storage, env, opened, seat, wallet.as_ref())?;
     let response = match wallet {
         Some(wallet) => {
             recovery.wallet = wallet;

@@ -9,7 +9,7 @@ use crate::lifecycle::ended::has_ended;
 use crate::msg::{ExecuteMsg, GroupMsg, Initiator, SeatId};
 use crate::permission::Permission;
 use crate::proposals::proposal::Proposal;
-use crate::seats::keys::SeatKeys;
+use crate::seats::keys::KeyChanges;
 
 /// Whether this message is forbidden for a frozen seat. Every message is, unless it is listed here.
 pub(crate) const fn is_forbidden_while_frozen(msg: &GroupMsg) -> bool {
@@ -57,7 +57,7 @@ pub(crate) fn check_not_frozen(
     env: &Env,
     seat: SeatId,
 ) -> Result<(), ContractError> {
-    match SeatKeys::load(storage, env.block.time.seconds(), seat)?.recovery {
+    match KeyChanges::load_as_of(storage, env.block.time.seconds(), seat)?.recovery {
         None => Ok(()),
         Some(recovery) if recovery.initiator == Initiator::AllOthers => Ok(()),
         Some(recovery) if recovery.is_contested() && has_ended(storage, env)? => Ok(()),
@@ -67,7 +67,7 @@ pub(crate) fn check_not_frozen(
 
 /// Fails if a frozen seat's ballot could help an office's decision to pass, as even an abstention can. Its opposition
 /// counts, so that freezing a director removes no obstacle.
-pub(crate) fn check_frozen_seat_may_vote(
+pub(crate) fn check_frozen_officer_only_opposes(
     storage: &dyn Storage,
     env: &Env,
     proposal: &Proposal,

@@ -9,7 +9,7 @@ use crate::limits::{MAX_GUARDIANS, MIN_RECOVERY_NOTICE_SECONDS};
 use crate::msg::{Height, RecoveryPlan, SeatId};
 use crate::permission::Caller;
 use crate::seats::active::load_active;
-use crate::seats::keys::{DatedPlan, KeyChange, SeatKeys};
+use crate::seats::keys::{DatedPlan, KeyChange, KeyChanges};
 use crate::seats::pending_changes;
 
 /// Returns the end of a notice that begins now: the charter's key notice, but at least `least` seconds.
@@ -27,7 +27,7 @@ pub(super) fn end_of_waiting_period(
 /// # Errors
 /// A guardian is not another member, there are too few or too many, or the code is malformed or a wallet of the seat.
 #[inline(never)]
-pub fn set_recovery_plan(
+pub fn set_recovery_plan_after_notice(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -44,16 +44,17 @@ pub fn set_recovery_plan(
         }
         plan.code = Some(code);
     }
-    pending_changes::record_change_by_sender(
+    pending_changes::check_sender_and_record_change(
         deps.storage,
         env,
         info,
-        (id, &seat),
+        id,
+        &seat,
         KeyChange::Plan,
     )?;
     let from = end_of_waiting_period(deps.storage, env, MIN_RECOVERY_NOTICE_SECONDS)?;
     let named = Height(env.block.height);
-    let mut keys = SeatKeys::load(deps.storage, env.block.time.seconds(), id)?;
+    let mut keys = KeyChanges::load_as_of(deps.storage, env.block.time.seconds(), id)?;
     keys.next_plan = Some(DatedPlan { plan, named, from });
     keys.save(deps.storage, id);
     Ok(Response::new()
@@ -95,7 +96,7 @@ pub fn cancel_announced_plan(
     caller: Caller,
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
-    let mut keys = SeatKeys::load(deps.storage, env.block.time.seconds(), seat)?;
+    let mut keys = KeyChanges::load_as_of(deps.storage, env.block.time.seconds(), seat)?;
     if keys.next_plan.take().is_none() {
         return Err(RecoveryError::NoPlanChange { seat }.into());
     }

@@ -15,7 +15,7 @@ use crate::proposals::proposal_store;
 use crate::recovery::plan::end_of_waiting_period;
 use crate::roles::roster::Roster;
 use crate::seats::active::{load_active, may_load_active, report_seat_gone};
-use crate::seats::keys::SeatKeys;
+use crate::seats::keys::KeyChanges;
 use crate::seats::seat::no_wallets_error;
 use crate::seats::{membership, registry};
 use crate::treasury::stakes::changed_holder_since;
@@ -48,7 +48,8 @@ pub(crate) fn start_by_decision(
     env: &Env,
     response: Response,
     decision: ProposalId,
-    (seat, wallet): (SeatId, Wallet),
+    seat: SeatId,
+    wallet: Wallet,
 ) -> Result<Response, ContractError> {
     if may_load_active(deps.storage, seat)?.is_none() {
         return Ok(report_seat_gone(response, seat));
@@ -58,7 +59,7 @@ pub(crate) fn start_by_decision(
         return Err(RecoveryError::OtherHolder { seat }.into());
     }
     let wallet = check_new_wallet(deps.as_ref(), env, seat, wallet)?;
-    record_named_wallet(
+    start_contest_or_end_recovery(
         deps.storage,
         env,
         response,
@@ -80,14 +81,14 @@ pub fn start_by_code(
     seat: SeatId,
     wallet: Wallet,
 ) -> Result<Response, ContractError> {
-    let plan = SeatKeys::load(deps.storage, env.block.time.seconds(), seat)?.plan;
+    let plan = KeyChanges::load_as_of(deps.storage, env.block.time.seconds(), seat)?.plan;
     let (code, key) = (plan.and_then(|dated| dated.plan.code), info.sender.as_str());
     if code.is_none_or(|code| code.key() != key) {
         let key = key.into();
         return Err(RecoveryError::NotCode { key, seat }.into());
     }
     let wallet = check_new_wallet(deps.as_ref(), env, seat, wallet)?;
-    record_named_wallet(
+    start_contest_or_end_recovery(
         deps.storage,
         env,
         Response::new(),
@@ -102,17 +103,18 @@ pub fn start_by_code(
 /// # Errors
 /// The sender may not approve for this seat, or the wallet can't be the seat's.
 #[inline(never)]
-pub fn approve_recovery(
+pub fn approve_recovery_and_start_if_enough(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
-    (seat, wallet): (SeatId, Wallet),
+    seat: SeatId,
+    wallet: Wallet,
 ) -> Result<Response, ContractError> {
     let (by, approver) = caller.seat(info)?;
     let now = env.block.time.seconds();
     let wallet = check_new_wallet(deps.as_ref(), env, seat, wallet)?;
-    let mut keys = SeatKeys::load(deps.storage, now, seat)?;
+    let mut keys = KeyChanges::load_as_of(deps.storage, now, seat)?;
     let guardians = Guardians::load(deps.storage, now, seat, &keys)?;
     let others = count_other_core_seats_if_few(deps.storage, seat)?;
     let is_one_of_few = approver.is_core() && others.is_some();
@@ -154,7 +156,7 @@ pub fn approve_recovery(
     };
     keys.approvals.retain(|approval| approval.wallet != wallet);
     keys.save(deps.storage, seat);
-    record_named_wallet(deps.storage, env, response, seat, wallet, initiator)
+    start_contest_or_end_recovery(deps.storage, env, response, seat, wallet, initiator)
 }
 
 /// The member's own guardians, or else the charter's.
@@ -170,7 +172,7 @@ impl Guardians {
         storage: &dyn Storage,
         now: u64,
         seat: SeatId,
-        keys: &SeatKeys,
+        keys: &KeyChanges,
     ) -> Result<Self, ContractError> {
         let mut seats = Vec::new();
         let (named, initiator) = match &keys.plan {
@@ -211,13 +213,13 @@ fn count_other_core_seats_if_few(
 }
 
 /// A suspended party can take a side in a recovery that has frozen the seat, but can't cause a freeze.
-fn is_party_suspended(keys: &SeatKeys, party: Initiator) -> bool {
+fn is_party_suspended(keys: &KeyChanges, party: Initiator) -> bool {
     let freezes = |recovery: &Recovery| recovery.initiator != Initiator::AllOthers;
     keys.suspended.contains(&party) && !keys.recovery.as_ref().is_some_and(freezes)
 }
 
 /// Records that a party names a wallet, which starts, corrects, contests or ends a recovery.
-fn record_named_wallet(
+fn start_contest_or_end_recovery(
     storage: &mut dyn Storage,
     env: &Env,
     mut response: Response,
@@ -227,7 +229,7 @@ fn record_named_wallet(
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
     let holder = load_active(storage, seat)?;
-    let mut keys = SeatKeys::load(storage, now, seat)?;
+    let mut keys = KeyChanges::load_as_of(storage, now, seat)?;
     if is_party_suspended(&keys, party) {
         return Err(RecoveryError::Suspended { seat }.into());
     }
@@ -243,7 +245,7 @@ fn record_named_wallet(
         keys.end_recovery();
         keys.dispute.since = Cutoff::now(storage, env)?;
         keys.dispute.record_choice(party, &wallet);
-        return start_waiting_period(storage, env, response, (seat, keys), wallet, party);
+        return start_waiting_period(storage, env, response, seat, keys, wallet, party);
     };
     if recovery.state == RecoveryState::Upheld {
         return Err(RecoveryError::Upheld { seat }.into());
@@ -256,13 +258,16 @@ fn record_named_wallet(
     if recovery.wallet != wallet && !recovery.is_contested() {
         // An initiator can correct itself for as long as it is the only party.
         if keys.dispute.named.len() == 1 {
-            return start_waiting_period(storage, env, response, (seat, keys), wallet, party);
+            return start_waiting_period(storage, env, response, seat, keys, wallet, party);
         }
         recovery.state = RecoveryState::Contested(Height(env.block.height));
         response = response.add_event(RecoveryEvent::RecoveryContested { seat });
     }
-    if keys.dispute.is_called_off(&recovery, &holder, now) {
-        keys.call_off_recovery(recovery.initiator);
+    if keys
+        .dispute
+        .is_contested_by_endorsed_wallet(&recovery, &holder, now)
+    {
+        keys.end_recovery_and_suspend_on_repeat(recovery.initiator);
         response = response.add_event(RecoveryEvent::RecoveryEnded { seat });
     } else {
         recovery.endorsed = keys.dispute.best_endorsed(&recovery.wallet);
@@ -281,7 +286,8 @@ fn start_waiting_period(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
-    (seat, mut keys): (SeatId, SeatKeys),
+    seat: SeatId,
+    mut keys: KeyChanges,
     wallet: Wallet,
     initiator: Initiator,
 ) -> Result<Response, ContractError> {
@@ -289,7 +295,7 @@ fn start_waiting_period(
     if initiator != Initiator::AllOthers {
         least = MIN_RECOVERY_NOTICE_SECONDS;
         keys.next_plan = None;
-        membership::cancel_pending_key_changes(storage, env, seat)?;
+        membership::cancel_wallet_and_payout_changes(storage, env, seat)?;
     }
     let recovery = keys.recovery.insert(Recovery {
         endorsed: initiator.is_own().then(|| wallet.clone()),

@@ -98,30 +98,48 @@ pub(crate) fn check_representative_limit(
 }
 
 /// Gives a seat the role for one term.
-pub(crate) fn fill_for_one_term(
+pub(crate) fn install_holder_for_one_term(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
-    (role, roster): (&Role, Roster),
+    role: &Role,
+    roster: Roster,
     seat: SeatId,
     called: bool,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
     let until = role.term.map(|term| term.after(now));
-    fill_until(storage, env, response, (role, roster), seat, until, called)
+    let tenure = Tenure {
+        seat,
+        until,
+        called,
+    };
+    install_holder_replacing_overdue(storage, env, response, role, roster, tenure)
+}
+
+/// A new or renewed term in a role.
+pub(crate) struct Tenure {
+    pub seat: SeatId,
+    /// When the term ends, in Unix seconds.
+    pub until: Option<u64>,
+    /// Whether the seat gets the role without a decision of the members.
+    pub called: bool,
 }
 
 /// Gives a seat the role until a given time. The caller must check that a place is free. Only a decision of the members can
 /// take a place that is reserved for somebody else.
 #[inline(never)]
-pub(crate) fn fill_until(
+pub(crate) fn install_holder_replacing_overdue(
     storage: &mut dyn Storage,
     env: &Env,
     mut response: Response,
-    (role, mut roster): (&Role, Roster),
-    seat: SeatId,
-    until: Option<u64>,
-    called: bool,
+    role: &Role,
+    mut roster: Roster,
+    Tenure {
+        seat,
+        until,
+        called,
+    }: Tenure,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
     let name = Some(role.name.as_str());
@@ -184,7 +202,7 @@ pub(crate) fn appoint(
             response = add_left_office_event(response, Some(name), seat);
         }
         check_free_place(&roster, &role, Some(id), now)?;
-        return fill_for_one_term(deps.storage, env, response, (&role, roster), id, false);
+        return install_holder_for_one_term(deps.storage, env, response, &role, roster, id, false);
     }
     if roster
         .joined_without_decision_since(opened_height, block_moment(env))
@@ -203,7 +221,7 @@ pub(crate) fn appoint(
     }))
 }
 
-/// Removes and returns the latest holder who [gives way](Roster::must_yield_place), if the appointee has no empty place.
+/// Removes and returns the latest holder who [gives way](Roster::must_yield_to_members_choice), if the appointee has no empty place.
 /// Otherwise a board or a volunteer could block the members' decision by filling the place first.
 #[inline(never)]
 pub(crate) fn displace_holder_for_appointee(
@@ -219,7 +237,9 @@ pub(crate) fn displace_holder_for_appointee(
     }
     let holders = roster.holders(now.at).map(|holding| holding.seat);
     let seat = holders
-        .filter(|seat| *seat != appointee && roster.must_yield_place(*seat, opened_height))
+        .filter(|seat| {
+            *seat != appointee && roster.must_yield_to_members_choice(*seat, opened_height)
+        })
         .last()?;
     roster.vacate(seat, now);
     Some(seat)
@@ -242,14 +262,15 @@ pub(crate) fn release(
     let mut roster = Roster::load(deps.storage, name)?;
     let left = roster.vacate(id, block_moment(env));
     roster.save(deps.storage, name);
-    Ok(match left || name.is_none() {
-        true => add_left_office_event(response, name, id),
-        false => response,
+    Ok(if left || name.is_none() {
+        add_left_office_event(response, name, id)
+    } else {
+        response
     })
 }
 
 /// Rejects a proposed release if the seat neither holds the role nor is an apprentice.
-pub(crate) fn check_seat_holds_role(
+pub(crate) fn check_is_holder_or_apprentice(
     storage: &dyn Storage,
     now: u64,
     id: SeatId,
@@ -362,8 +383,12 @@ fn check_role_rotates(role: &Role) -> Result<(), RoleError> {
 /// # Errors
 /// The role doesn't rotate, all places are taken, or no core seat is available.
 #[inline(never)]
-pub fn rotate(mut deps: DepsMut, env: &Env, name: &str) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+pub fn rotate_next_seat_into_role(
+    mut deps: DepsMut,
+    env: &Env,
+    name: &str,
+) -> Result<Response, ContractError> {
+    Group::require_active_and_seal(&mut deps, env)?;
     let role = load_role(deps.storage, name)?;
     check_role_rotates(&role)?;
     let now = env.block.time.seconds();
@@ -372,11 +397,12 @@ pub fn rotate(mut deps: DepsMut, env: &Env, name: &str) -> Result<Response, Cont
     match next_turn(deps.storage, name, now)? {
         Turn::Of(seat) => {
             roster.last = Some(seat);
-            fill_for_one_term(
+            install_holder_for_one_term(
                 deps.storage,
                 env,
                 Response::new(),
-                (&role, roster),
+                &role,
+                roster,
                 seat,
                 true,
             )
@@ -397,7 +423,7 @@ pub fn rotate(mut deps: DepsMut, env: &Env, name: &str) -> Result<Response, Cont
 /// # Errors
 /// The seat has nothing to give up.
 #[inline(never)]
-pub fn resign(
+pub fn resign_decline_or_pass_turn(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,

@@ -109,17 +109,17 @@ pub(super) fn confirmations_needed(
 /// # Errors
 /// The group is waiting for its founding members, or none of the seats needs the sender's confirmation.
 #[inline(never)]
-pub(crate) fn confirm_officers(
+pub(crate) fn confirm_officers_and_install(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
     msg: &ConfirmOfficers,
 ) -> Result<Response, ContractError> {
-    let group = Group::load_active_with_founding_voters(&mut deps, env)?;
+    let group = Group::require_active_with_founding_voters(&mut deps, env)?;
     let (by, _) = caller.seat(info)?;
     let needed = confirmations_needed(deps.storage, &group, env.block.time.seconds())?;
-    let response = add_confirmations(deps.storage, env, by, &msg.seats, needed)?;
+    let response = confirm_and_install_officers(deps.storage, env, by, &msg.seats, needed)?;
     if response.events.is_empty() {
         return Err(InvitationError::NothingToConfirm.into());
     }
@@ -134,14 +134,15 @@ pub(crate) fn give_offices_to_sole_founder(
     let is_alone = reservations::founder_has_set_up(storage)
         && registry::totals(storage)?.ever == 1
         && batches::first_batch(storage)?.is_none();
-    match is_alone {
-        true => add_confirmations(storage, env, SeatId(1), &[SeatId(1)], 0),
-        false => Ok(Response::new()),
+    if is_alone {
+        confirm_and_install_officers(storage, env, SeatId(1), &[SeatId(1)], 0)
+    } else {
+        Ok(Response::new())
     }
 }
 
 #[inline(never)]
-fn add_confirmations(
+fn confirm_and_install_officers(
     storage: &mut dyn Storage,
     env: &Env,
     by: SeatId,
@@ -190,8 +191,14 @@ fn take_office(
     let role = appointments::load_role(storage, &officer.role)?;
     let until = officer.until.or(role.term.map(|term| term.after(now)));
     let roster = Roster::load(storage, Some(&role.name))?;
-    let response =
-        appointments::fill_until(storage, env, response, (&role, roster), seat, until, false)?;
+    let tenure = appointments::Tenure {
+        seat,
+        until,
+        called: false,
+    };
+    let response = appointments::install_holder_replacing_overdue(
+        storage, env, response, &role, roster, tenure,
+    )?;
     let mut roster = Roster::load(storage, Some(&role.name))?;
     roster.founders.push(seat);
     if role.filling == Filling::Rotation {

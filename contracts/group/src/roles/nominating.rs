@@ -11,7 +11,7 @@ use crate::limits::{MAX_NOMINATIONS, MAX_REASON};
 use crate::msg::SeatId;
 use crate::permission::Caller;
 use crate::roles::appointments::{
-    check_active_personal_seat, check_free_place, fill_for_one_term, load_role,
+    check_active_personal_seat, check_free_place, install_holder_for_one_term, load_role,
 };
 use crate::roles::roster::{Nomination, RoleActivity, Roster, find_open_nomination};
 
@@ -41,7 +41,7 @@ pub fn nominate(
     name: &str,
     id: SeatId,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    Group::require_active_and_seal(&mut deps, env)?;
     let (by, _) = caller.seat(info)?;
     let role = load_role(deps.storage, name)?;
     let window = objection_window(&role)?;
@@ -182,7 +182,7 @@ pub(crate) fn check_reason(reason: &str) -> Result<(), ContractError> {
 /// # Errors
 /// The nomination doesn't exist, its window is still open, somebody objected, or no place is free.
 #[inline(never)]
-pub fn acclaim(
+pub fn acclaim_unopposed_nominee(
     deps: DepsMut,
     env: &Env,
     name: &str,
@@ -203,12 +203,5 @@ pub fn acclaim(
         .nominations
         .retain(|nomination| nomination.seat != id);
     activity.save(deps.storage, name);
-    fill_for_one_term(
-        deps.storage,
-        env,
-        Response::new(),
-        (&role, roster),
-        id,
-        true,
-    )
+    install_holder_for_one_term(deps.storage, env, Response::new(), &role, roster, id, true)
 }

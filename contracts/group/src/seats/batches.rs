@@ -26,7 +26,7 @@ pub(crate) fn load(storage: &dyn Storage, batch: u32) -> Result<Batch, ContractE
 
 /// Loads a batch as of `now`. An officer's batch ends with the wallet that approved it, which may have been stolen. Its
 /// `until` then goes back to the approval.
-pub(super) fn load_at(
+pub(super) fn load_with_effective_expiry(
     storage: &dyn Storage,
     now: u64,
     number: u32,
@@ -69,16 +69,20 @@ pub(crate) fn list(
 ) -> Result<Vec<Batch>, ContractError> {
     let all = BATCHES.range::<u32>(storage, bound_after(start_after), None, Order::Ascending);
     all.take(page_size(limit))
-        .map(|entry| load_at(storage, now, entry?.0))
+        .map(|entry| load_with_effective_expiry(storage, now, entry?.0))
         .collect()
 }
 
-pub(super) fn claimed_by(storage: &dyn Storage, place: (u32, u32)) -> StdResult<Option<SeatId>> {
-    CLAIMS.may_load(storage, place)
+pub(super) fn claimed_by(
+    storage: &dyn Storage,
+    batch: u32,
+    index: u32,
+) -> StdResult<Option<SeatId>> {
+    CLAIMS.may_load(storage, (batch, index))
 }
 
-pub(super) fn mark_claimed(storage: &mut dyn Storage, place: (u32, u32), seat: SeatId) {
-    CLAIMS.save(storage, place, &seat);
+pub(super) fn mark_claimed(storage: &mut dyn Storage, batch: u32, index: u32, seat: SeatId) {
+    CLAIMS.save(storage, (batch, index), &seat);
 }
 
 /// Returns the first batch, which invites the founding members if the founder approved one.
@@ -92,11 +96,14 @@ pub(crate) fn is_unclaimed_founding_invitation(
     index: u32,
 ) -> StdResult<bool> {
     let exists = first_batch(storage)?.is_some_and(|batch| index < batch.spec.count);
-    Ok(exists && claimed_by(storage, (FIRST, index))?.is_none())
+    Ok(exists && claimed_by(storage, FIRST, index)?.is_none())
 }
 
 /// Fails while a new group is waiting for its founding members, so that the first to join can't decide for the rest.
-pub(crate) fn check_founders_joined(storage: &dyn Storage, env: &Env) -> Result<(), ContractError> {
+pub(crate) fn check_not_waiting_for_founders(
+    storage: &dyn Storage,
+    env: &Env,
+) -> Result<(), ContractError> {
     let Some(mut batch) = first_batch(storage)? else {
         return Ok(());
     };

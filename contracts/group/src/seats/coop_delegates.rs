@@ -38,7 +38,7 @@ pub fn offer_seat(
     caller: Caller,
     mut spec: SeatSpec,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    Group::require_active_and_seal(&mut deps, env)?;
     books::check_has_own_bank_account(deps.storage)?;
     let (delegate, own) = caller.seat(info)?;
     let key = info.sender.as_str();
@@ -75,7 +75,7 @@ pub(crate) fn end_replaced_delegate(
     if !can_offer(env, &delegate, &key) {
         return Err(cannot_offer_error(seat));
     }
-    membership::end_seat(storage, env, seat, delegate)?;
+    membership::end_seat_and_release_holdings(storage, env, seat, delegate)?;
     Ok(response.add_event(Event::SeatLeft {
         seat,
         removed: false,

@@ -29,13 +29,14 @@ use crate::seats::{delegations, pending_changes, registry};
 /// The sender has no vote, the charter forbids delegation, a procedure is unknown, the delegate is ineligible or has
 /// too many delegators, or the end time is out of range.
 #[inline(never)]
-pub fn delegate(
+pub fn delegate_or_end_delegation(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
     to: Option<SeatId>,
-    (procedures, until): (Vec<String>, u64),
+    procedures: Vec<String>,
+    until: u64,
 ) -> Result<Response, ContractError> {
     let (seat, giver) = caller.seat(info)?;
     let now = block_moment(env);
@@ -51,11 +52,12 @@ pub fn delegate(
                 return Err(DelegationError::NoVote { seat }.into());
             }
             validate_and_save(deps.storage, now.at, seat, given)?;
-            pending_changes::record_change_by_sender(
+            pending_changes::check_sender_and_record_change(
                 deps.storage,
                 env,
                 info,
-                (seat, &giver),
+                seat,
+                &giver,
                 KeyChange::Delegation,
             )?;
         }
@@ -73,15 +75,16 @@ fn validate_and_save(
 ) -> Result<(), ContractError> {
     let (to, until) = (given.to, given.until);
     let (_, charter) = charter_in_force(storage)?;
-    check_procedures(charter.spec(), &mut given.procedures)?;
+    dedup_and_check_procedures(charter.spec(), &mut given.procedures)?;
     let limit = now.saturating_add(MAX_PERIOD_SECONDS);
     if until <= now || until > limit {
         return Err(DelegationError::Until { now, limit, until }.into());
     }
     let mut delegate = load_active(storage, to)?;
-    let why = match delegate.is_group() {
-        true => "a group's vote is its own decision",
-        false => "it is the same",
+    let why = if delegate.is_group() {
+        "a group's vote is its own decision"
+    } else {
+        "it is the same"
     };
     if to == seat || delegate.is_group() {
         return Err(DelegationError::Delegate {
@@ -95,7 +98,7 @@ fn validate_and_save(
         Some(bylaws) => bylaws.max_proxies as usize,
         None => MAX_DELEGATORS,
     };
-    if !delegations::try_save(storage, now, seat, &given, limit)? {
+    if !delegations::end_and_replace_if_room(storage, now, seat, &given, limit)? {
         return Err(DelegationError::Full { seat: to, limit }.into());
     }
     registry::mark_as_delegate(storage, to, &mut delegate);
@@ -103,7 +106,10 @@ fn validate_and_save(
 }
 
 /// Deduplicates the procedure names, and checks that the charter allows delegation and has these procedures.
-fn check_procedures(spec: &CharterSpec, names: &mut Vec<String>) -> Result<(), DelegationError> {
+fn dedup_and_check_procedures(
+    spec: &CharterSpec,
+    names: &mut Vec<String>,
+) -> Result<(), DelegationError> {
     if spec.delegation == Delegating::Nowhere {
         return Err(DelegationError::NotAllowed);
     }
@@ -199,14 +205,14 @@ impl OpenProposal {
             let weight = self.proposal.weight_of(storage, id, &seat)?;
             if weight > 0 && !seat.has_left() {
                 proxies_left = proxies_left.saturating_sub(1);
-                seats.extend(self.delegated_seat(storage, id, weight)?);
+                seats.extend(self.delegated_seat_unless_it_voted(storage, id, weight)?);
             }
         }
         Ok(seats)
     }
 
     /// Returns the seat's details if a delegate may vote for it, or `None` if it has voted itself.
-    fn delegated_seat(
+    fn delegated_seat_unless_it_voted(
         &self,
         storage: &dyn Storage,
         id: SeatId,

@@ -102,7 +102,7 @@ pub(crate) fn end(storage: &mut dyn Storage, current: Moment, seat: SeatId) -> S
 }
 
 /// Replaces a seat's delegation. Returns `false` if the new delegate already has `limit` delegators.
-pub(crate) fn try_save(
+pub(crate) fn end_and_replace_if_room(
     storage: &mut dyn Storage,
     current: u64,
     seat: SeatId,

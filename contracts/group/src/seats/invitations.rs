@@ -46,7 +46,7 @@ fn check_hash(hash: &HexBinary) -> Result<(), InvitationError> {
 }
 
 /// Action: approves a batch. It is skipped if the inviter has left.
-pub(crate) fn approve(
+pub(crate) fn create_approved_batch(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
@@ -96,7 +96,7 @@ pub(crate) fn approve_founders(
     if wait_until > latest || batches::next_number(storage)? != batches::FIRST {
         return Err(InvitationError::Founders { latest }.into());
     }
-    approve(
+    create_approved_batch(
         storage,
         env,
         Response::new(),
@@ -117,12 +117,12 @@ pub fn approve_as_officer(
     caller: Caller,
     spec: BatchSpec,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    Group::require_active_and_seal(&mut deps, env)?;
     let seat = seat_unless_key_is_being_removed(env, info, caller)?;
     check_membership_officer(deps.storage, env, seat)?;
     let number = batches::next_number(deps.storage)?;
     batches::save_approver(deps.storage, number, info.sender.to_string());
-    approve(
+    create_approved_batch(
         deps.storage,
         env,
         Response::new(),
@@ -139,10 +139,10 @@ fn seat_unless_key_is_being_removed(
 ) -> Result<SeatId, ContractError> {
     let (id, seat) = caller.seat(info)?;
     let key = info.sender.as_str();
-    match seat.stays(key, env.block.time.seconds()) {
-        true => Ok(id),
-        false => Err(RecoveryError::Dropping { key: key.into() }.into()),
+    if !seat.stays(key, env.block.time.seconds()) {
+        return Err(RecoveryError::Dropping { key: key.into() }.into());
     }
+    Ok(id)
 }
 
 /// Whoever admits voters can take over the group, so the role doesn't count if it is filled by rotation or acclamation.
@@ -176,15 +176,17 @@ pub(crate) fn cancel(
 /// # Errors
 /// The sender isn't the inviter, the batch has ended, or its root has changed since the message was written.
 #[inline(never)]
-pub fn issue(
+pub fn issue_batch_root(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
-    (number, revision): (u32, u32),
+    number: u32,
+    revision: u32,
     root: HexBinary,
 ) -> Result<Response, ContractError> {
-    let mut batch = batches::load_at(deps.storage, env.block.time.seconds(), number)?;
+    let mut batch =
+        batches::load_with_effective_expiry(deps.storage, env.block.time.seconds(), number)?;
     let inviter = batch.spec.inviter;
     if seat_unless_key_is_being_removed(env, info, caller)? != inviter {
         let batch = number;
@@ -214,10 +216,10 @@ pub fn issue(
 }
 
 fn check_not_expired(env: &Env, until: u64) -> Result<(), InvitationError> {
-    match env.block.time.seconds() < until {
-        true => Ok(()),
-        false => Err(InvitationError::Expired { until }),
+    if env.block.time.seconds() < until {
+        return Ok(());
     }
+    Err(InvitationError::Expired { until })
 }
 
 /// Message from anybody: admits the wallet that an invitation's key has signed for.
@@ -225,16 +227,15 @@ fn check_not_expired(env: &Env, until: u64) -> Result<(), InvitationError> {
 /// # Errors
 /// The invitation is used, expired or not in the batch, the signature is wrong, or the wallet can't be admitted.
 #[inline(never)]
-pub fn claim(
+pub fn claim_invitation_and_admit(
     mut deps: DepsMut,
     env: &Env,
     claim: InvitationClaim,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
-    let mut batch = batches::load_at(deps.storage, now, claim.batch)?;
+    let mut batch = batches::load_with_effective_expiry(deps.storage, now, claim.batch)?;
     let (invitation, index) = (&claim.invitation, claim.invitation.index);
-    let place = (claim.batch, index);
-    if let Some(seat) = batches::claimed_by(deps.storage, place)? {
+    if let Some(seat) = batches::claimed_by(deps.storage, claim.batch, index)? {
         return Err(InvitationError::Used { seat }.into());
     }
     let inviter = load_active(deps.storage, batch.spec.inviter)?;
@@ -259,7 +260,7 @@ pub fn claim(
         return Err(InvitationError::Signature.into());
     }
     let seat = registry::totals(deps.storage)?.next_seat();
-    batches::mark_claimed(deps.storage, place, seat);
+    batches::mark_claimed(deps.storage, claim.batch, index, seat);
     if claim.batch == batches::FIRST {
         reservations::record_claimed_seat(deps.storage, index, seat)?;
     }

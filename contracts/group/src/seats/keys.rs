@@ -13,7 +13,7 @@ use crate::storage::{bound_after, page_size};
 use crate::table::Table;
 use crate::wallet::Wallet;
 
-const KEYS: Table<u32, SeatKeys> = Table::new("I");
+const KEYS: Table<u32, KeyChanges> = Table::new("I");
 const RECOVERED: Table<u32, Cutoff> = Table::new("8");
 
 /// Returns when the seat's latest recovery was completed.
@@ -58,7 +58,7 @@ pub(crate) struct DatedPlan {
 }
 
 #[derive(Encode, Decode, Clone, Debug, Default)]
-pub(crate) struct SeatKeys {
+pub(crate) struct KeyChanges {
     /// At most one entry for each change.
     pub begun: Vec<ChangeOrigin>,
     pub plan: Option<DatedPlan>,
@@ -84,13 +84,13 @@ pub(crate) struct Dispute {
     pub contested_by: Vec<String>,
 }
 
-impl SeatKeys {
+impl KeyChanges {
     /// Loads the record as of `now`: a plan whose notice has ended is in force, and expired approvals are gone.
-    pub(crate) fn load(storage: &dyn Storage, now: u64, seat: SeatId) -> StdResult<Self> {
+    pub(crate) fn load_as_of(storage: &dyn Storage, now: u64, seat: SeatId) -> StdResult<Self> {
         Ok(KEYS
             .may_load(storage, seat.0)?
             .unwrap_or_default()
-            .as_of(now))
+            .advanced_to(now))
     }
 
     pub(crate) fn list(
@@ -103,7 +103,7 @@ impl SeatKeys {
         let records = KEYS.range(storage, bound_after(start_after), None, Order::Ascending);
         for record in records.take(page_size(limit)) {
             let (seat, keys): (SeatId, Self) = record?;
-            all.push((seat, keys.as_of(now)));
+            all.push((seat, keys.advanced_to(now)));
         }
         Ok(all)
     }
@@ -116,7 +116,7 @@ impl SeatKeys {
         KEYS.remove(storage, seat.0);
     }
 
-    fn as_of(mut self, now: u64) -> Self {
+    fn advanced_to(mut self, now: u64) -> Self {
         if let Some(next) = self.next_plan.take_if(|next| next.from <= now) {
             self.plan = (!next.plan.is_empty()).then_some(next);
             self.called_off.clear();

@@ -18,7 +18,7 @@ use crate::permission::Caller;
 use crate::proposals::status::block_moment;
 use crate::roles::appointments;
 use crate::seats::active::{load_active, may_load_active, report_seat_gone};
-use crate::seats::keys::SeatKeys;
+use crate::seats::keys::KeyChanges;
 use crate::seats::registry::Totals;
 use crate::seats::seat::{Occupant, Seat};
 use crate::seats::weights::save_seat_with_new_weight;
@@ -40,7 +40,7 @@ pub(crate) struct Admission {
 impl Admission {
     pub(crate) fn start(storage: &mut dyn Storage, env: &Env) -> Result<Self, ContractError> {
         let (_, charter) = charter_in_force(storage)?;
-        let totals = registry::load_totals_for_update(storage, Height(env.block.height))?;
+        let totals = registry::snapshot_and_load_totals(storage, Height(env.block.height))?;
         let first = (totals.ever == 0).then(Vec::new);
         let contributed = weights::contribution_weight_of_new_seat(storage, charter.spec())?;
         Ok(Self {
@@ -57,14 +57,14 @@ impl Admission {
     }
 
     /// Checks that no other seat holds the key.
-    fn check_key_is_free(
+    fn check_and_claim_key(
         &mut self,
         storage: &mut dyn Storage,
         key: &str,
         now: Moment,
     ) -> Result<(), SeatError> {
         let Some(first) = &mut self.first else {
-            return registry::check_and_release_key(storage, key, now);
+            return registry::free_key_unless_in_use(storage, key, now);
         };
         let taken = compact(key);
         if let Some((_, seat)) = first.iter().find(|(other, _)| *other == taken) {
@@ -91,7 +91,7 @@ impl Admission {
         check_weight(fixed)?;
         let now = block_moment(env);
         for key in holder.keys() {
-            self.check_key_is_free(deps.storage, key, now)?;
+            self.check_and_claim_key(deps.storage, key, now)?;
         }
         let mut seat = Seat {
             name: spec.name,
@@ -224,7 +224,7 @@ pub(crate) fn remove(
         Some(group) => response.add_submessage(unlink_msg(group, LinkSide::Above)?),
         None => response,
     };
-    end_seat(deps.storage, env, id, seat)?;
+    end_seat_and_release_holdings(deps.storage, env, id, seat)?;
     Ok(response.add_event(Event::SeatLeft {
         seat: id,
         removed: true,
@@ -232,7 +232,7 @@ pub(crate) fn remove(
 }
 
 /// Ends a seat. It has no weight from now on, and its holder's keys become free.
-pub(crate) fn end_seat(
+pub(crate) fn end_seat_and_release_holdings(
     storage: &mut dyn Storage,
     env: &Env,
     id: SeatId,
@@ -242,8 +242,8 @@ pub(crate) fn end_seat(
     seat.end(now);
     let cycles_at = cycle_time(storage, env)?;
     stakes::release_all_as_claims(storage, cycles_at, id)?;
-    payouts::cancel_announced_address(storage, now, id, false)?;
-    SeatKeys::remove(storage, id);
+    payouts::cancel_change_or_clear_address(storage, now, id, false)?;
+    KeyChanges::remove(storage, id);
     delegations::end_all_from_and_to(storage, Height(env.block.height), id)?;
     let (_, charter) = charter_in_force(storage)?;
     appointments::vacate_all_offices(storage, env, charter.spec(), id)?;
@@ -262,7 +262,7 @@ pub(crate) struct Change {
 }
 
 /// Applies a decision about a delegate's vote to the group that was offered that vote, even if it has joined since.
-fn change_seat_offered_by(
+fn change_or_remove_offered_seat(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -298,7 +298,7 @@ pub(crate) fn change(
     change: Change,
 ) -> Result<Response, ContractError> {
     let id = change.seat;
-    let response = change_seat_offered_by(deps, env, response, &change)?;
+    let response = change_or_remove_offered_seat(deps, env, response, &change)?;
     let Some(mut seat) = may_load_active(deps.storage, id)? else {
         return Ok(report_seat_gone(response, id));
     };
@@ -319,12 +319,12 @@ pub(crate) fn change(
     }
     let mut former = None;
     if let Some(holder) = change.holder {
-        let holder = validate_new_holder(deps, env, id, &seat, holder)?;
+        let holder = check_new_holder_and_free_keys(deps, env, id, &seat, holder)?;
         former = move_assets_to_former_seat(deps.storage, env, id, &seat)?;
         let (_, charter) = charter_in_force(deps.storage)?;
         appointments::remove_nominations(deps.storage, charter.spec(), id)?;
-        payouts::cancel_announced_address(deps.storage, env.block.time.seconds(), id, true)?;
-        SeatKeys::remove(deps.storage, id);
+        payouts::cancel_change_or_clear_address(deps.storage, env.block.time.seconds(), id, true)?;
+        KeyChanges::remove(deps.storage, id);
         let height = Height(env.block.height);
         delegations::end_all_from_and_to(deps.storage, height, id)?;
         stakes::record_holder_change(deps.storage, height, id)?;
@@ -350,7 +350,7 @@ pub(crate) fn change(
 }
 
 /// Cancels a seat's wallet offers, announced removals and announced pay-out address.
-pub(crate) fn cancel_pending_key_changes(
+pub(crate) fn cancel_wallet_and_payout_changes(
     storage: &mut dyn Storage,
     env: &Env,
     id: SeatId,
@@ -358,23 +358,24 @@ pub(crate) fn cancel_pending_key_changes(
     let now = env.block.time.seconds();
     let mut seat = load_active(storage, id)?;
     seat.wallets_mut(id)?.cancel_pending_changes(now);
-    payouts::cancel_announced_address(storage, now, id, false)?;
+    payouts::cancel_change_or_clear_address(storage, now, id, false)?;
     save_seat_with_new_weight(storage, env, id, seat)?;
     Ok(())
 }
 
 /// Replaces all wallets of a seat for the same person. The pay-out address and the recovery plan are cleared, because a
 /// thief may have set them. Everything else stays.
-pub(crate) fn replace_wallets(
+pub(crate) fn replace_wallets_and_reset_settings(
     deps: &mut DepsMut,
     env: &Env,
     id: SeatId,
     wallet: Wallet,
 ) -> Result<(), ContractError> {
     let mut seat = load_active(deps.storage, id)?;
-    seat.occupant = validate_new_holder(deps, env, id, &seat, Holder::person(vec![wallet]))?.into();
-    payouts::cancel_announced_address(deps.storage, env.block.time.seconds(), id, true)?;
-    SeatKeys::remove(deps.storage, id);
+    seat.occupant =
+        check_new_holder_and_free_keys(deps, env, id, &seat, Holder::person(vec![wallet]))?.into();
+    payouts::cancel_change_or_clear_address(deps.storage, env.block.time.seconds(), id, true)?;
+    KeyChanges::remove(deps.storage, id);
     save_seat_with_new_weight(deps.storage, env, id, seat)?;
     Ok(())
 }
@@ -419,7 +420,7 @@ fn move_assets_to_former_seat(
     Ok(Some(former))
 }
 
-fn validate_new_holder(
+fn check_new_holder_and_free_keys(
     deps: &mut DepsMut,
     env: &Env,
     id: SeatId,
@@ -438,7 +439,7 @@ fn validate_new_holder(
     check_holder_is_eligible(&charter, deps.as_ref(), env, &holder)?;
     for key in holder.keys() {
         if !seat.keys().contains(&key) {
-            registry::check_and_release_key(deps.storage, key, block_moment(env))?;
+            registry::free_key_unless_in_use(deps.storage, key, block_moment(env))?;
         }
     }
     Ok(holder)
@@ -457,7 +458,7 @@ pub fn leave(
 ) -> Result<Response, ContractError> {
     let (id, seat) = caller.seat(info)?;
     let response = remove_seat_offered_by(&mut deps, env, Response::new(), id)?;
-    end_seat(deps.storage, env, id, seat)?;
+    end_seat_and_release_holdings(deps.storage, env, id, seat)?;
     Ok(response.add_event(Event::SeatLeft {
         seat: id,
         removed: false,

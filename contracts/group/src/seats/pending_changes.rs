@@ -10,7 +10,7 @@ use crate::events::{Event, TreasuryEvent};
 use crate::msg::SeatId;
 use crate::proposals::status::block_moment;
 use crate::seats::delegations;
-use crate::seats::keys::{ChangeOrigin, KeyChange, SeatKeys};
+use crate::seats::keys::{ChangeOrigin, KeyChange, KeyChanges};
 use crate::seats::own_wallets::OwnWallets;
 use crate::seats::seat::Seat;
 use crate::treasury::cycle_time::cycle_time;
@@ -20,11 +20,12 @@ use crate::treasury::{payouts, stakes};
 ///
 /// # Errors
 /// The sender's removal is announced.
-pub(crate) fn record_change_by_sender(
+pub(crate) fn check_sender_and_record_change(
     storage: &mut dyn Storage,
     env: &Env,
     info: &MessageInfo,
-    (id, seat): (SeatId, &Seat),
+    id: SeatId,
+    seat: &Seat,
     change: KeyChange,
 ) -> Result<(), ContractError> {
     let Some(own) = seat.wallets() else {
@@ -39,7 +40,7 @@ pub(crate) fn record_change_by_sender(
         return Err(RecoveryError::Dropping { key: by.into() }.into());
     }
     let (at, by) = (env.block.time.seconds(), by.into());
-    let mut keys = SeatKeys::load(storage, at, id)?;
+    let mut keys = KeyChanges::load_as_of(storage, at, id)?;
     keys.begun.retain(|begun| {
         let is_pending = match &begun.change {
             KeyChange::Offer(key) => own.offered(key).is_some(),
@@ -58,18 +59,19 @@ pub(crate) fn record_change_by_sender(
 pub(super) fn cancel_changes_begun_by(
     storage: &mut dyn Storage,
     env: &Env,
-    (id, own): (SeatId, &mut OwnWallets),
+    id: SeatId,
+    own: &mut OwnWallets,
     key: &str,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
-    let mut keys = SeatKeys::load(storage, now, id)?;
+    let mut keys = KeyChanges::load_as_of(storage, now, id)?;
     let began = |change: KeyChange| keys.origin_of(&change).map(|begun| begun.by == key);
     own.offered
         .retain(|wallet| began(KeyChange::Offer(wallet.key().into())) == Some(false));
     own.dropping
         .retain(|(wallet, _)| began(KeyChange::Removal(wallet.key().into())) != Some(true));
     if began(KeyChange::PayOut) != Some(false) {
-        payouts::cancel_announced_address(storage, now, id, false)?;
+        payouts::cancel_change_or_clear_address(storage, now, id, false)?;
     }
     let mut response = Response::new();
     if began(KeyChange::Delegation) == Some(true)
@@ -111,7 +113,7 @@ pub(crate) fn remove_expired_offers(
     if let Ok(own) = seat.wallets_mut(id)
         && !own.offered.is_empty()
     {
-        let keys = SeatKeys::load(storage, now, id)?;
+        let keys = KeyChanges::load_as_of(storage, now, id)?;
         let is_valid = |key: &str| keys.offer_expiry(key).is_none_or(|until| now < until);
         own.offered.retain(|wallet| is_valid(wallet.key()));
     }

@@ -8,7 +8,7 @@ use crate::msg::{
 };
 use crate::roles::roster::Roster;
 use crate::seats::delegations::Delegation;
-use crate::seats::keys::SeatKeys;
+use crate::seats::keys::KeyChanges;
 use crate::seats::registry::find_seat;
 use crate::seats::seat::{OccupantFields, Seat};
 use crate::seats::{delegations, pending_changes, registry};
@@ -68,7 +68,7 @@ pub(crate) fn delegations(
     Ok(given.into_iter().map(view).collect())
 }
 
-pub(crate) fn keys(
+pub(crate) fn keys_pending_and_recovery_views(
     deps: Deps,
     env: &Env,
     start_after: Option<SeatId>,
@@ -76,7 +76,7 @@ pub(crate) fn keys(
 ) -> Result<Vec<KeysView>, ContractError> {
     let now = env.block.time.seconds();
     let mut views = Vec::new();
-    for (id, keys) in SeatKeys::list(deps.storage, now, start_after, limit)? {
+    for (id, keys) in KeyChanges::list(deps.storage, now, start_after, limit)? {
         let mut pending = Vec::new();
         for wallet in seat(deps, env, id)?.offered {
             if let Some(until) = keys.offer_expiry(wallet.key()) {

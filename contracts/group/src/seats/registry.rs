@@ -188,7 +188,7 @@ pub(crate) fn save_former_holder(
     height: Height,
     mut former: Seat,
 ) -> StdResult<SeatId> {
-    let mut totals = load_totals_for_update(storage, height)?;
+    let mut totals = snapshot_and_load_totals(storage, height)?;
     let id = totals.allocate_seat_id();
     former.weight = 0;
     former.since_height = height;
@@ -224,7 +224,7 @@ pub(crate) fn save_changed_seat(
     weighting: Weighting,
 ) -> Result<Seat, SeatError> {
     let before = load(storage, id)?;
-    let mut totals = load_totals_for_update(storage, height)?;
+    let mut totals = snapshot_and_load_totals(storage, height)?;
     subtract_from_totals(&mut totals, &before)?;
     seat.weight = seat.weight_under(weighting);
     add_to_totals(&mut totals, &seat)?;
@@ -240,9 +240,10 @@ pub(crate) fn save_changed_seat(
         }
         seat.changed_height = height;
     }
-    seat.shown_height = match before.address() == seat.address() {
-        true => before.shown_height,
-        false => Some(height),
+    seat.shown_height = if before.address() == seat.address() {
+        before.shown_height
+    } else {
+        Some(height)
     };
     let kept = seat.keys();
     for key in before.keys() {
@@ -265,7 +266,7 @@ pub(crate) fn save_changed_seat(
 }
 
 /// Loads the totals for updating, after saving their value at the start of the block.
-pub(crate) fn load_totals_for_update(
+pub(crate) fn snapshot_and_load_totals(
     storage: &mut dyn Storage,
     height: Height,
 ) -> StdResult<Totals> {
@@ -326,7 +327,7 @@ pub(crate) fn seat_holding_key(
 }
 
 /// Checks that a key is available, and releases it if its removal from another seat has taken effect.
-pub(crate) fn check_and_release_key(
+pub(crate) fn free_key_unless_in_use(
     storage: &mut dyn Storage,
     key: &str,
     now: Moment,

@@ -27,7 +27,7 @@ use crate::wallet::Wallet;
 /// # Errors
 /// The wallet is invalid or taken, or the seat has too many wallets.
 #[inline(never)]
-pub fn add_wallet(
+pub fn add_wallet_offer_or_cancel_removal(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -50,7 +50,7 @@ pub fn add_wallet(
         check_wallet_is_free(deps.storage, now, key)?;
         own.add_offer(&wallet)?;
         let offer = KeyChange::Offer(key.into());
-        pending_changes::record_change_by_sender(deps.storage, env, info, (id, &seat), offer)?;
+        pending_changes::check_sender_and_record_change(deps.storage, env, info, id, &seat, offer)?;
         Response::new()
             .add_event(Event::WalletOffered {
                 seat: id,
@@ -98,14 +98,14 @@ pub fn confirm_wallet(
     id: SeatId,
 ) -> Result<Response, ContractError> {
     let wallet = Wallet::Cosmos(info.sender.to_string());
-    complete_offer(deps.storage, env, id, &wallet)
+    add_confirmed_wallet(deps.storage, env, id, &wallet)
 }
 
 /// Completes an offer that the wallet has confirmed, by transaction or by signed order.
 ///
 /// # Errors
 /// See [`confirm_wallet`].
-pub(crate) fn complete_offer(
+pub(crate) fn add_confirmed_wallet(
     storage: &mut dyn Storage,
     env: &Env,
     id: SeatId,
@@ -123,7 +123,7 @@ pub(crate) fn complete_offer(
         .into());
     }
     check_wallet_is_free(storage, now.at, key)?;
-    registry::check_and_release_key(storage, key, now)?;
+    registry::free_key_unless_in_use(storage, key, now)?;
     seat.wallets_mut(id)?.accept_offer(wallet, now.at);
     save_seat_with_new_weight(storage, env, id, seat)?;
     Ok(Response::new().add_event(Event::WalletAdded {
@@ -139,7 +139,7 @@ pub(crate) fn complete_offer(
 /// # Errors
 /// The wallet doesn't belong to the seat, or too few wallets would remain.
 #[inline(never)]
-pub fn drop_wallet(
+pub fn drop_wallet_now_or_after_notice(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -167,10 +167,17 @@ pub fn drop_wallet(
     let key = wallet.key();
     if !its_own {
         let removal = KeyChange::Removal(key.into());
-        pending_changes::record_change_by_sender(deps.storage, env, info, (id, &seat), removal)?;
+        pending_changes::check_sender_and_record_change(
+            deps.storage,
+            env,
+            info,
+            id,
+            &seat,
+            removal,
+        )?;
     }
     let own = seat.wallets_mut(id)?;
-    let response = pending_changes::cancel_changes_begun_by(deps.storage, env, (id, own), key)?;
+    let response = pending_changes::cancel_changes_begun_by(deps.storage, env, id, own, key)?;
     own.announce_removal(&wallet, from);
     own.delete_removed_wallets(now);
     save_seat_with_new_weight(deps.storage, env, id, seat)?;

@@ -25,7 +25,11 @@ use crate::treasury::{ledger, stakes};
 /// # Errors
 /// The seat is not a linked group's, or the group has not shrunk and its code is no longer trusted.
 #[inline(never)]
-pub fn refresh_weight(deps: DepsMut, env: &Env, id: SeatId) -> Result<Response, ContractError> {
+pub fn refresh_weight_from_group_size(
+    deps: DepsMut,
+    env: &Env,
+    id: SeatId,
+) -> Result<Response, ContractError> {
     let mut seat = load_active(deps.storage, id)?;
     let Occupant::Group { address, link, .. } = &mut seat.occupant else {
         return Err(SeatError::NotAGroup { seat: id }.into());
@@ -162,7 +166,9 @@ fn set_contribution_weights(
     for ((_, seat), amount) in seats.iter_mut().zip(committed) {
         seat.contributed = has_contributor.then(|| contribution_weight(amount, all));
     }
-    ledger::update_reserved(storage, denom, |reserved| reserved.weighs = has_contributor)?;
+    ledger::update_pledge_and_cycle_data(storage, denom, |reserved| {
+        reserved.weighs = has_contributor
+    })?;
     Ok(())
 }
 
@@ -212,8 +218,9 @@ pub(crate) fn save_seat_with_new_weight(
     }
     let seat =
         registry::save_changed_seat(storage, Height(env.block.height), id, seat, spec.weighting)?;
-    match fall_back_to_equal_weights(storage, env, spec)? {
-        true => Ok(registry::load(storage, id)?),
-        false => Ok(seat),
+    if fall_back_to_equal_weights(storage, env, spec)? {
+        Ok(registry::load(storage, id)?)
+    } else {
+        Ok(seat)
     }
 }

@@ -6,8 +6,8 @@ use folkmoot_api::changes::merge_special_rules;
 use folkmoot_api::special_rules::SpecialRules;
 
 use crate::action::{Action, ActionError};
-use crate::charter::charter_store::{Version, attach_special_rules, charter_version};
-use crate::charter::merging::as_replacement;
+use crate::charter::charter_store::{Version, charter_version, mark_version_has_special_rules};
+use crate::charter::merging::merge_changes_into_full_action;
 use crate::error::ContractError;
 use crate::events::SpecialRuleEvent;
 use crate::roles::holdover;
@@ -36,13 +36,13 @@ pub(crate) fn load(storage: &dyn Storage) -> Result<SpecialRules, ContractError>
 
 /// Validates and stores the special rules of the charter that has just come into force.
 #[inline(never)]
-pub(crate) fn set(
+pub(crate) fn check_and_save_with_holdover(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
     rules: &SpecialRules,
 ) -> Result<Response, ContractError> {
-    let in_force = attach_special_rules(storage)?;
+    let in_force = mark_version_has_special_rules(storage)?;
     rules.check(in_force.charter.spec())?;
     let version = in_force.number;
     RECORDS.save(storage, version, rules);
@@ -53,7 +53,7 @@ pub(crate) fn set(
 /// Checks that the special rules fit the charter after an action, whichever of the two it changes. Returns the new
 /// special rules, if it changes them.
 #[inline(never)]
-pub(crate) fn check_and_merge_change(
+pub(crate) fn checked_rules_after_action(
     storage: &dyn Storage,
     action: &Action,
 ) -> Result<Option<SpecialRules>, ContractError> {
@@ -66,7 +66,7 @@ pub(crate) fn check_and_merge_change(
     let new = merge_special_rules(&current, changes).map_err(ActionError::Change)?;
     let rules = new.as_ref().unwrap_or(&current);
     if !rules.is_empty() {
-        let replacement = as_replacement(storage, action)?;
+        let replacement = merge_changes_into_full_action(storage, action)?;
         if let Action::AmendCharter { charter, .. } = replacement.as_ref().unwrap_or(action) {
             rules.check(charter)?;
         }

@@ -13,27 +13,35 @@ use crate::roles::nominating::check_reason;
 use crate::roles::roster::{AllowanceSpend, AllowanceUse, RoleActivity, save_spend};
 use crate::treasury::{funds, payment_limit};
 
+/// The payment that a role's holder asks for.
+pub(crate) struct Payment {
+    pub to: String,
+    pub amount: Coin,
+    pub reason: String,
+}
+
 /// Message from a role holder: pays from the common fund, within the role's allowance.
 ///
 /// # Errors
 /// The sender doesn't hold the role, the role has no allowance, or too little of it is left.
 #[inline(never)]
-pub fn spend(
+pub fn spend_allowance_or_pay_partner(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
     name: &str,
-    to: &str,
-    (amount, reason): (Coin, String),
+    payment: Payment,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    let Payment { to, amount, reason } = payment;
+    let to = to.as_str();
+    Group::require_active_and_seal(&mut deps, env)?;
     let (seat, member) = caller.seat(info)?;
     check_reason(&reason)?;
     let now = env.block.time.seconds();
     let allowance = match load_role(deps.storage, name) {
         Err(_) if name == PAYMENT_LIMIT => {
-            payment_limit::authorise_partner_payment(&mut deps, env, (seat, &member), to, &reason)?
+            payment_limit::authorise_partner_payment(&mut deps, env, seat, &member, to, &reason)?
         }
         lookup => {
             let role = lookup?;
@@ -74,7 +82,7 @@ pub fn spend(
         coins: &coins,
         reason: &spend.reason,
     });
-    funds::spend(&mut deps, env, response, to, vec![amount], None)
+    funds::spend_from_fund_or_pool(&mut deps, env, response, to, vec![amount], None)
 }
 
 /// Returns how much of an allowance is used in the current period. Periods run back to back from the first payment, so

@@ -20,7 +20,7 @@ use crate::treasury::{books, ledger, pending_stakes, stakes};
 
 /// Message: records a stake. A treasurer's record of another member's stake is also its confirmation.
 #[inline(never)]
-pub(crate) fn record_stake(
+pub(crate) fn record_stake_and_maybe_confirm(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -29,7 +29,7 @@ pub(crate) fn record_stake(
     amount: Coin,
     pledge: Uint128,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    Group::require_active_and_seal(&mut deps, env)?;
     let storage = deps.storage;
     books::check_has_own_bank_account(storage)?;
     let (by, sender) = caller.seat(info)?;
@@ -85,10 +85,10 @@ fn check_new_stake(
 
 fn check_needs_no_decision(storage: &dyn Storage, stake: &StakeEntry) -> Result<(), ContractError> {
     let (_, charter) = charter_in_force(storage)?;
-    match charter.spec().stake_needs_decision(&stake.amount) {
-        true => Err(BooksError::StakeNeedsDecision.into()),
-        false => Ok(()),
+    if charter.spec().stake_needs_decision(&stake.amount) {
+        return Err(BooksError::StakeNeedsDecision.into());
     }
+    Ok(())
 }
 
 fn start_waiting_period(
@@ -119,7 +119,7 @@ pub(crate) fn confirm_stake(
     caller: Caller,
     stake: &StakeEntry,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    Group::require_active_and_seal(&mut deps, env)?;
     let storage = deps.storage;
     let (by, sender) = caller.seat(info)?;
     if by == stake.seat {
@@ -191,7 +191,7 @@ fn counts_at(storage: &dyn Storage, pending: &PendingStake) -> Result<u64, Contr
 
 /// Message from anybody: counts a stake that nobody has contested during its notice.
 #[inline(never)]
-pub(crate) fn count_stake(
+pub(crate) fn count_stake_after_notice(
     deps: DepsMut,
     env: &Env,
     seat: SeatId,
@@ -200,7 +200,7 @@ pub(crate) fn count_stake(
     if env.block.time.seconds() < counts_at(deps.storage, &pending)? {
         return Err(BooksError::StakeNotDue.into());
     }
-    add_to_books(deps.storage, env, Response::new(), &pending.stake)
+    credit_stake_and_pledge(deps.storage, env, Response::new(), &pending.stake)
 }
 
 /// Action: counts a stake at once. A stake that has counted or was discarded during the vote doesn't hold up the other
@@ -223,10 +223,10 @@ pub(crate) fn accept_stake(
     }
     books::check_has_own_bank_account(storage)?;
     pending_stakes::clear_contested(storage, stake.seat);
-    add_to_books(storage, env, response, stake)
+    credit_stake_and_pledge(storage, env, response, stake)
 }
 
-fn add_to_books(
+fn credit_stake_and_pledge(
     storage: &mut dyn Storage,
     env: &Env,
     response: Response,
@@ -238,7 +238,7 @@ fn add_to_books(
     let now = cycle_time(storage, env)?;
     pending_stakes::remove(storage, seat);
     ledger::record_income(storage, &stake.amount, false)?;
-    stakes::add_to_stake(storage, now, seat, (denom, amount), (true, usize::MAX))?;
+    stakes::add_to_stake(storage, now, seat, denom, amount, true, usize::MAX)?;
     let response = response.add_event(TreasuryEvent::StakeReceived {
         seat,
         coins: std::slice::from_ref(&stake.amount),

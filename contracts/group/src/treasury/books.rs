@@ -118,7 +118,7 @@ pub fn record_entry(
     caller: Caller,
     entry: Entry,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    Group::require_active_and_seal(&mut deps, env)?;
     check_has_own_bank_account(deps.storage)?;
     let seat = require_treasurer(deps.storage, env, info, caller)?;
     add_pending(deps.storage, seat, entry)
@@ -224,7 +224,7 @@ pub fn confirm_entry(
     caller: Caller,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    Group::require_active_and_seal(&mut deps, env)?;
     check_has_own_bank_account(deps.storage)?;
     let (seat, _) = caller.seat(info)?;
     if take_pending_entry(deps.storage, entry)?.seat == seat {
@@ -250,12 +250,12 @@ fn check_and_apply_entry(
         }
     }
     let mut response = Response::new();
-    apply_entry(storage, &mut response, seat, entry)?;
+    apply_entry_to_balance(storage, &mut response, seat, entry)?;
     Ok(response)
 }
 
 /// Changes the balance by an entry that has been checked.
-pub(crate) fn apply_entry(
+pub(crate) fn apply_entry_to_balance(
     storage: &mut dyn Storage,
     response: &mut Response,
     seat: SeatId,

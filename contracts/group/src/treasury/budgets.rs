@@ -35,7 +35,7 @@ pub(crate) fn own_budget(storage: &dyn Storage) -> StdResult<Option<Budget>> {
 
 /// Returns a committee's budget from the previous cycle if it hasn't returned yet, or else from the latest cycle.
 #[inline(never)]
-pub(crate) fn budget_from_cycle(
+pub(crate) fn outstanding_budget_from_cycle(
     storage: &dyn Storage,
     committee: &str,
 ) -> Result<Option<CycleBudget>, ContractError> {
@@ -107,7 +107,7 @@ pub(super) fn forward_to_committee_or_parent(
         if let Some(budget) = BUDGETS.may_load(deps.storage, payee)? {
             cap_cycle_part_at_balance(deps, &response, payee)?;
             let storage = &mut *deps.storage;
-            update_budget(storage, payee, budget, coin, is_return)?;
+            add_or_subtract_budget(storage, payee, budget, coin, is_return)?;
             if let Some(cycle) = cycle {
                 let earlier = FROM_POOLS.may_load(storage, (cycle, payee))?;
                 let total =
@@ -148,9 +148,9 @@ fn cap_cycle_part_at_balance(
     // The balance lacks the earlier payments of this decision, the first of which has already lowered the part.
     let is_payment = |sent: &SubMsg| matches!(&sent.msg, CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, .. }) if contract_addr == committee);
     if !response.messages.iter().any(is_payment)
-        && let Some(part) = budget_from_cycle(deps.storage, committee)?
+        && let Some(part) = outstanding_budget_from_cycle(deps.storage, committee)?
     {
-        let left = querier::group_balance(&deps.querier, committee, &part.amount.denom)?;
+        let left = querier::group_balance_or_max(&deps.querier, committee, &part.amount.denom)?;
         let left = Uint128::try_from(left.min(part.amount.amount)).unwrap_or_default();
         FROM_POOLS.save(deps.storage, (part.cycle, committee), &left.u128());
     }
@@ -158,16 +158,17 @@ fn cap_cycle_part_at_balance(
 }
 
 /// A committee can't return more than it was given, even if it has replaced its code.
-fn update_budget(
+fn add_or_subtract_budget(
     storage: &mut dyn Storage,
     other: &str,
     mut budget: Coin,
     amount: &Coin,
     is_return: bool,
 ) -> Result<(), BooksError> {
-    let changed = match is_return {
-        true => budget.amount.checked_sub(amount.amount),
-        false => budget.amount.checked_add(amount.amount),
+    let changed = if is_return {
+        budget.amount.checked_sub(amount.amount)
+    } else {
+        budget.amount.checked_add(amount.amount)
     };
     let changed = changed.ok().filter(|_| budget.denom == amount.denom);
     budget.amount = changed.ok_or(BooksError::NoBudget)?;
@@ -177,7 +178,7 @@ fn update_budget(
 
 /// Message from a parent or a committee: adds its payment to this group's books.
 #[inline(never)]
-pub(crate) fn receive_budget(
+pub(crate) fn receive_budget_or_its_return(
     mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -186,7 +187,7 @@ pub(crate) fn receive_budget(
     let group = info.sender.as_str();
     let is_return = Group::load(deps.storage)?.founder != info.sender;
     if !is_return {
-        Group::load_active(&mut deps, env)?;
+        Group::require_active_and_seal(&mut deps, env)?;
     }
     let budget = match BUDGETS.may_load(deps.storage, group)? {
         Some(budget) => budget,
@@ -197,7 +198,7 @@ pub(crate) fn receive_budget(
             Coin::new(Uint256::zero(), amount.denom.as_str())
         }
     };
-    update_budget(deps.storage, group, budget, amount, is_return)?;
+    add_or_subtract_budget(deps.storage, group, budget, amount, is_return)?;
     ledger::record_income(deps.storage, amount, false)?;
     return_to_cycle_pool(deps.storage, group, amount)?;
     Ok(Response::new().add_event(FundingEvent::BudgetReceived { group, amount }))
@@ -212,7 +213,7 @@ fn return_to_cycle_pool(
 ) -> Result<(), ContractError> {
     let mut rest = ledger::nonzero_amount_of(returned)?;
     while rest > 0
-        && let Some(part) = budget_from_cycle(storage, committee)?
+        && let Some(part) = outstanding_budget_from_cycle(storage, committee)?
     {
         let drawn = ledger::nonzero_amount_of(&part.amount)?;
         let amount = rest.min(drawn);
@@ -222,7 +223,7 @@ fn return_to_cycle_pool(
             (part.cycle, committee),
             &drawn.saturating_sub(amount),
         );
-        stakes::refill_pool(storage, &returned.denom, part.cycle, amount)?;
+        stakes::refill_pool_and_credit_funders(storage, &returned.denom, part.cycle, amount)?;
     }
     Ok(())
 }

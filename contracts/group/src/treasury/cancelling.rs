@@ -20,10 +20,10 @@ pub(crate) fn check_cancellation_without_state(
     ledger::nonzero_amount_of(&cancellation.amount)?;
     let id = cancellation.payment.as_bytes();
     let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'-';
-    match (1..=MAX_TITLE).contains(&id.len()) && id.iter().all(is_plain) {
-        true => Ok(()),
-        false => Err(BooksError::NoPayment.into()),
+    if (1..=MAX_TITLE).contains(&id.len()) && id.iter().all(is_plain) {
+        return Ok(());
     }
+    Err(BooksError::NoPayment.into())
 }
 
 /// Checks that the payment hasn't been cancelled, and that its fund has paid out at least that much.
@@ -45,10 +45,10 @@ pub(crate) fn check_cancellable(
         }
     }
     let earlier = CANCELLED.may_load(storage, &cancellation.payment)?;
-    match earlier.is_none() && amount.amount <= paid {
-        true => Ok(()),
-        false => Err(BooksError::NoPayment.into()),
+    if earlier.is_none() && amount.amount <= paid {
+        return Ok(());
     }
+    Err(BooksError::NoPayment.into())
 }
 
 /// Action: cancels a payment. A joint group or a committee doesn't get the money back by its own decision: it could
@@ -67,7 +67,7 @@ pub(crate) fn cancel_payment(
         ledger::reverse_payment(storage, amount)?;
         if let Some(cycle) = cancellation.cycle {
             let units = ledger::nonzero_amount_of(amount)?;
-            stakes::refill_pool(storage, &amount.denom, cycle, units)?;
+            stakes::refill_pool_and_credit_funders(storage, &amount.denom, cycle, units)?;
         }
     }
     Ok(response.add_event(FundingEvent::PaymentCancelled {

@@ -11,11 +11,12 @@ use crate::proposals::status::block_moment;
 /// with the group.
 pub(crate) fn cycle_time(storage: &dyn Storage, env: &Env) -> Result<Moment, ContractError> {
     let now = block_moment(env);
-    Ok(match Group::load(storage)?.is_past_sunset(env) {
-        true => Moment {
+    Ok(if Group::load(storage)?.is_past_sunset(env) {
+        Moment {
             at: u64::MAX,
             ..now
-        },
-        false => now,
+        }
+    } else {
+        now
     })
 }

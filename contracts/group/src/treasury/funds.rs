@@ -34,7 +34,7 @@ pub fn contribute(
     env: &Env,
     info: &MessageInfo,
 ) -> Result<Response, ContractError> {
-    let group = Group::load_active(&mut deps, env)?;
+    let group = Group::require_active_and_seal(&mut deps, env)?;
     for coin in &info.funds {
         let is_from_outsider = !ledger::is_known(deps.storage, &coin.denom)?
             && is_outsider(deps.storage, &group, info.sender.as_str())?;
@@ -60,12 +60,12 @@ fn is_outsider(storage: &dyn Storage, group: &Group, giver: &str) -> Result<bool
     Ok(!is_known_giver)
 }
 
-/// Debits a decision's outgoing coins from the common fund, or from the pool of the named cycle. [`check_funds`]
+/// Debits a decision's outgoing coins from the common fund, or from the pool of the named cycle. [`check_funds_cover_reserves`]
 /// accounts for the other payments of the same execution at its end.
 ///
 /// # Errors
 /// The fund has too little, or the cycle doesn't exist or has ended.
-pub(crate) fn debit(
+pub(crate) fn debit_fund_or_pool(
     deps: &mut DepsMut,
     env: &Env,
     cycle: Option<u32>,
@@ -174,7 +174,7 @@ pub(crate) fn denoms_needing_final_check(
 /// # Errors
 /// The balance is below the reserves, which reverts the whole execution.
 #[inline(never)]
-pub fn check_funds(
+pub fn check_funds_cover_reserves(
     deps: DepsMut,
     env: &Env,
     denoms: Vec<String>,
@@ -196,14 +196,14 @@ pub fn check_funds(
 
 /// Rejects a payment to the group itself, which would move no coins but would be recorded in the ledger.
 fn check_payee_is_not_self(env: &Env, payee: &Addr) -> Result<(), TreasuryError> {
-    match *payee == env.contract.address {
-        true => Err(TreasuryError::PaysItself),
-        false => Ok(()),
+    if *payee == env.contract.address {
+        return Err(TreasuryError::PaysItself);
     }
+    Ok(())
 }
 
 /// Action: pays from the common fund or from a cycle's pool.
-pub(crate) fn spend(
+pub(crate) fn spend_from_fund_or_pool(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -213,7 +213,7 @@ pub(crate) fn spend(
 ) -> Result<Response, ContractError> {
     let to = deps.api.addr_validate(to)?;
     check_payee_is_not_self(env, &to)?;
-    debit(deps, env, cycle, &amount)?;
+    debit_fund_or_pool(deps, env, cycle, &amount)?;
     let response = response.add_event(Event::CoinsPaid {
         to: to.as_str(),
         coins: &amount,
@@ -234,7 +234,7 @@ pub(crate) fn spend(
 /// Records a payment of one coin from the common fund, and returns the bank transfer.
 ///
 /// # Errors
-/// As for [`spend`], or the denomination is [shelved](ledger::record_payment), since a payment unshelves it
+/// As for [`spend_from_fund_or_pool`], or the denomination is [shelved](ledger::record_payment), since a payment unshelves it
 /// irreversibly. Nothing is written on an error.
 pub(crate) fn record_single_payment(
     deps: &mut DepsMut,
@@ -245,9 +245,12 @@ pub(crate) fn record_single_payment(
     let to = deps.api.addr_validate(to)?;
     check_payee_is_not_self(env, &to)?;
     let querier = deps.querier;
-    ledger::record_payment(deps.storage, coin, |reserved, shelved| match shelved {
-        true => Err(ledger::inconsistent_totals(&coin.denom).into()),
-        false => check_common_fund_covers(querier, env, coin, reserved),
+    ledger::record_payment(deps.storage, coin, |reserved, is_shelved| {
+        if is_shelved {
+            // The caller drops this error, and takes the path that can be reverted.
+            return Err(ledger::inconsistent_totals_error(&coin.denom).into());
+        }
+        check_common_fund_covers(querier, env, coin, reserved)
     })?;
     Ok(BankMsg::Send {
         to_address: to.into_string(),
@@ -283,7 +286,7 @@ pub(crate) fn pay_into_group(
     mut amount: Vec<Coin>,
     cycle: Option<u32>,
 ) -> Result<Response, ContractError> {
-    debit(deps, env, cycle, &amount)?;
+    debit_fund_or_pool(deps, env, cycle, &amount)?;
     let response = response.add_event(Event::CoinsPaid {
         to: group,
         coins: &amount,
@@ -303,7 +306,8 @@ pub(crate) fn pay_into_group(
 pub(super) fn repayment_address(
     storage: &dyn Storage,
     env: &Env,
-    (id, seat): (SeatId, &Seat),
+    id: SeatId,
+    seat: &Seat,
     denom: &str,
 ) -> Result<String, ContractError> {
     if currency(denom).is_some() {
@@ -314,7 +318,7 @@ pub(super) fn repayment_address(
 }
 
 /// Sends money that was reserved for its owner until now, or takes it out of the books for the treasurer to pay.
-pub(super) fn repay(
+pub(super) fn send_or_book_repayment(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
@@ -322,7 +326,7 @@ pub(super) fn repay(
     coin: Coin,
 ) -> Result<Response, ContractError> {
     if is_booked(&coin) {
-        debit(deps, env, None, &[coin])?;
+        debit_fund_or_pool(deps, env, None, &[coin])?;
         return Ok(response);
     }
     Ok(response.add_message(BankMsg::Send {
@@ -346,7 +350,7 @@ pub(crate) fn return_budget(
     if rest.amount.is_zero() {
         return Ok(response);
     }
-    spend(deps, env, response, &budget.parent, vec![rest], None)
+    spend_from_fund_or_pool(deps, env, response, &budget.parent, vec![rest], None)
 }
 
 /// Message: pays one claim. Each call covers one payee and one denomination, so a failing transfer blocks no other
@@ -365,7 +369,7 @@ pub fn pay_claim(
         Claimant::Seat(id) => {
             let seat = registry::load(deps.storage, id)?;
             freeze::check_not_frozen(deps.storage, env, id)?;
-            let to = repayment_address(deps.storage, env, (id, &seat), &denom)?;
+            let to = repayment_address(deps.storage, env, id, &seat, &denom)?;
             (Claimant::Seat(id), to)
         }
         Claimant::Address(address) => {
@@ -381,7 +385,7 @@ pub fn pay_claim(
         amount: &amount,
     };
     let response = Response::new().add_event(event);
-    repay(&mut deps, env, response, to, amount)
+    send_or_book_repayment(&mut deps, env, response, to, amount)
 }
 
 /// Turns the common fund in these denominations into claims of the heir. Reserved money stays with its owners. A later
@@ -408,9 +412,10 @@ pub(crate) fn assign_common_fund_to_heir(
         }
     }
     if coins.is_empty() {
-        return match response.events.is_empty() {
-            true => Err(WindingError::NothingLeft.into()),
-            false => Ok(response),
+        return if response.events.is_empty() {
+            Err(WindingError::NothingLeft.into())
+        } else {
+            Ok(response)
         };
     }
     Ok(response.add_event(TreasuryEvent::CommonFundBequeathed {

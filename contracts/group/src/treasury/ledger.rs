@@ -156,7 +156,7 @@ impl Row {
             RowLocation::Nowhere => {
                 let position = next_shelf_position(storage, denom)?;
                 SHELF.save(storage, position, &denom.to_owned())?;
-                place
+                position
             }
         };
         SHELVED.save(storage, denom, &(position, self.sums));
@@ -166,9 +166,10 @@ impl Row {
 
 /// Returns the next free shelf position for a denomination.
 fn next_shelf_position(storage: &dyn Storage, denom: &str) -> StdResult<u32> {
-    let (first, end) = match denom.contains('/') {
-        true => (FIRST_CUSTOM_POSITION, Bound::inclusive(u32::MAX)),
-        false => (0, Bound::exclusive(FIRST_CUSTOM_POSITION)),
+    let (first, end) = if denom.contains('/') {
+        (FIRST_CUSTOM_POSITION, Bound::inclusive(u32::MAX))
+    } else {
+        (0, Bound::exclusive(FIRST_CUSTOM_POSITION))
     };
     let from = Some(Bound::inclusive(first));
     let last = SHELF
@@ -216,7 +217,7 @@ pub(crate) fn record_payment(
 ) -> Result<(), ContractError> {
     let mut row = Row::load(storage, &coin.denom)?;
     let paid = row.sums.paid.checked_add(coin.amount);
-    row.sums.paid = paid.map_err(|_| inconsistent_totals(&coin.denom))?;
+    row.sums.paid = paid.map_err(|_| inconsistent_totals_error(&coin.denom))?;
     let shelved = matches!(row.location, RowLocation::Shelf(_));
     check(reserved_total_of(&row.sums, &coin.denom)?, shelved)?;
     row.save_as_known(storage, &coin.denom);
@@ -227,7 +228,7 @@ pub(crate) fn record_payment(
 pub(crate) fn reverse_payment(storage: &mut dyn Storage, coin: &Coin) -> Result<(), TreasuryError> {
     let mut row = Row::load(storage, &coin.denom)?;
     let paid = row.sums.paid.checked_sub(coin.amount);
-    row.sums.paid = paid.map_err(|_| inconsistent_totals(&coin.denom))?;
+    row.sums.paid = paid.map_err(|_| inconsistent_totals_error(&coin.denom))?;
     if row.sums.is_empty() {
         SUMS.remove(storage, &coin.denom);
         return Ok(());
@@ -243,7 +244,7 @@ pub(crate) fn sums_of(storage: &dyn Storage, denom: &str) -> StdResult<TreasuryS
 
 fn reserved_total_of(sums: &TreasurySums, denom: &str) -> Result<u128, TreasuryError> {
     let total = sums.reserved.unwrap_or_default().total();
-    total.ok_or_else(|| inconsistent_totals(denom))
+    total.ok_or_else(|| inconsistent_totals_error(denom))
 }
 
 /// Returns the total reserved in a denomination.
@@ -257,7 +258,7 @@ pub(crate) fn load_reserved(storage: &dyn Storage, denom: &str) -> StdResult<Res
 }
 
 /// Updates a denomination's pledge and cycle data, and marks it as known. Use [`move_between_funds`] to change the funds.
-pub(crate) fn update_reserved(
+pub(crate) fn update_pledge_and_cycle_data(
     storage: &mut dyn Storage,
     denom: &str,
     change: impl FnOnce(&mut Reserved),
@@ -303,19 +304,19 @@ fn row_after_move(
         let fund_total = reserved.fund_mut(fund);
         *fund_total = fund_total
             .checked_sub(amount)
-            .ok_or_else(|| inconsistent_totals(denom))?;
+            .ok_or_else(|| inconsistent_totals_error(denom))?;
     }
     if let Some(fund) = to {
         let fund_total = reserved.fund_mut(fund);
         *fund_total = fund_total
             .checked_add(amount)
-            .ok_or_else(|| inconsistent_totals(denom))?;
+            .ok_or_else(|| inconsistent_totals_error(denom))?;
     }
     reserved_total_of(&row.sums, denom)?;
     Ok(row)
 }
 
-pub(crate) fn inconsistent_totals(denom: &str) -> TreasuryError {
+pub(crate) fn inconsistent_totals_error(denom: &str) -> TreasuryError {
     TreasuryError::Books {
         denom: denom.into(),
     }

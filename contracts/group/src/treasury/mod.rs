@@ -1,10 +1,28 @@
-//! The treasury: funds, claims, stakes, cycles, deposits, allowances and pay-out addresses.
+//! The treasury: the group's money, and the parts of it that belong to others.
 //!
-//! [`ledger`], [`stakes`] and [`payouts`] hold the records. [`funds`], [`staking`], [`payout_changes`], [`deposits`] and
-//! [`allowance`] handle messages and actions. [`cycle_time`] gives the time for cycles, and [`queries`] answers queries.
+//! **Rule.** A decision can spend the common fund, and the pool of a running cycle. It can't spend a member's stake, a claim or
+//! a deposit. Those are *reserved*, and the common fund is the balance without the reserves.
 //!
-//! For money in a bank, [`books`] handles income, [`book_stakes`] stakes, and [`budgets`] committees. [`next_step`] finds the
-//! messages that they are waiting for, and [`cancelling`] takes back a payment that was never transferred.
+//! **Steps** of a payment:
+//!
+//! 1. A passed proposal, or a role's [`allowance`], calls [`funds::spend_from_fund_or_pool`].
+//! 2. [`funds::debit_fund_or_pool`] checks that the fund or the pool covers the amount, and the [`ledger`] records it.
+//! 3. The bank module transfers coins. Money in the [`books`] is in an ordinary bank, so a treasurer transfers that.
+//! 4. After several actions, [`funds::check_funds_cover_reserves`] checks the balance again, and reverts them all if it is too low.
+//!
+//! **Invariants.**
+//!
+//! - In each denomination, the balance is at least the total of stakes, pools, claims and deposits.
+//! - Every change of those totals goes through the [`ledger`].
+//! - Money that becomes due is a claim, which anybody can have paid on its own. A failing transfer therefore blocks
+//!   nothing else.
+//!
+//! | Topic | Modules |
+//! |---|---|
+//! | Stakes and funding cycles | [`staking`] handles the messages, [`stakes`] stores them, and [`cycle_time`] says when cycles end |
+//! | Where a member is repaid | [`payouts`] and [`payout_changes`] |
+//! | Proposers' deposits | [`deposits`] |
+//! | Money in a bank | [`book_stakes`], [`pending_stakes`], [`budgets`], [`payment_limit`], [`cancelling`] and [`next_step`] |
 
 pub(crate) mod allowance;
 pub(crate) mod book_stakes;

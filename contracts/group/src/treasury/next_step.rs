@@ -28,7 +28,7 @@ impl EarliestStep {
 
 pub(crate) fn next_books_step(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractError> {
     let storage = deps.storage;
-    let mut earliest = EarliestStep(settlement::next_step(storage, env)?);
+    let mut earliest = EarliestStep(settlement::next_settle_or_unlink_step(storage, env)?);
     for entry in ledger::books_denoms(storage) {
         let (denom, sums) = entry?;
         let reserved = sums.reserved.unwrap_or_default();
@@ -48,9 +48,10 @@ pub(crate) fn next_books_step(deps: Deps, env: &Env) -> Result<Option<BooksStep>
     if let Some(budget) = budgets::own_budget(storage)?
         && !ledger::books_balance(storage, &budget.received.denom)?.is_zero()
     {
-        let end = match has_ended(storage, env)? {
-            true => Some(0),
-            false => Group::load(storage)?.sunset,
+        let end = if has_ended(storage, env)? {
+            Some(0)
+        } else {
+            Group::load(storage)?.sunset
         };
         let from_cycle = querier::cycle_budget(&deps.querier, &budget.parent, env);
         for at in [end, from_cycle.map(|part| part.returns_at)]

@@ -23,7 +23,8 @@ const PAID: Table<&str, u32> = Table::new("$");
 pub(super) fn authorise_partner_payment(
     deps: &mut DepsMut,
     env: &Env,
-    (seat, member): (SeatId, &Seat),
+    seat: SeatId,
+    member: &Seat,
     to: &str,
     reason: &str,
 ) -> Result<Allowance, ContractError> {

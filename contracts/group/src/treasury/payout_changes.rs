@@ -16,7 +16,7 @@ use crate::treasury::payouts;
 /// # Errors
 /// The address is invalid, or is the group's own.
 #[inline(never)]
-pub fn name_pay_out(
+pub fn name_pay_out_after_notice(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
@@ -28,11 +28,12 @@ pub fn name_pay_out(
     if address == env.contract.address {
         return Err(TreasuryError::PaysItself.into());
     }
-    pending_changes::record_change_by_sender(
+    pending_changes::check_sender_and_record_change(
         deps.storage,
         env,
         info,
-        (id, &seat),
+        id,
+        &seat,
         KeyChange::PayOut,
     )?;
     let now = env.block.time.seconds();
@@ -62,7 +63,7 @@ pub fn name_pay_out(
 /// # Errors
 /// No change is announced.
 #[inline(never)]
-pub fn keep_pay_out(
+pub fn keep_pay_out_and_cancel_change(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,

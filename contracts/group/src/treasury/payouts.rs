@@ -44,7 +44,7 @@ pub(crate) fn save(storage: &mut dyn Storage, seat: SeatId, pay_out: &PayOut) {
 
 /// Cancels an announced address, such as when the seat ends and nobody could cancel it any more. `forget` also clears
 /// the current address, for a seat that changes holder.
-pub(crate) fn cancel_announced_address(
+pub(crate) fn cancel_change_or_clear_address(
     storage: &mut dyn Storage,
     now: u64,
     seat: SeatId,

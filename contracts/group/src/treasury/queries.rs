@@ -32,7 +32,7 @@ pub(crate) fn treasury(deps: Deps, env: &Env) -> Result<TreasuryView, ContractEr
 }
 
 /// Returns a page of known denominations.
-pub(crate) fn sums(
+pub(crate) fn sums_of_known_denoms(
     deps: Deps,
     env: &Env,
     start_after: Option<&str>,
@@ -43,7 +43,7 @@ pub(crate) fn sums(
 }
 
 /// Returns a page of shelved denominations, which only strangers have given.
-pub(crate) fn gifts(
+pub(crate) fn shelved_gift_totals(
     deps: Deps,
     env: &Env,
     start_after: Option<&str>,
@@ -77,7 +77,7 @@ fn sum_view(
     let reserved = Uint256::from(
         parts
             .total()
-            .ok_or_else(|| ledger::inconsistent_totals(denom))?,
+            .ok_or_else(|| ledger::inconsistent_totals_error(denom))?,
     );
     let coin = |amount: u128| Coin::new(amount, denom);
     Ok(TreasurySum {
@@ -165,7 +165,7 @@ pub(crate) fn claims(
             let claimant = claimant_from_key(deps, &key)?;
             let pay_to = match &claimant {
                 Claimant::Seat(seat) if currency(&denom).is_some() => Some(payee(*seat)),
-                Claimant::Seat(seat) => pay_out(deps, env, *seat)?.address,
+                Claimant::Seat(seat) => pay_out_address(deps, env, *seat)?.address,
                 Claimant::Address(address) => Some(address.clone()),
             };
             Ok(ClaimView {
@@ -206,7 +206,11 @@ fn claimant_from_key(deps: Deps, key: &[u8]) -> Result<Claimant, ContractError> 
     })
 }
 
-pub(crate) fn pay_out(deps: Deps, env: &Env, id: SeatId) -> Result<PayOutView, ContractError> {
+pub(crate) fn pay_out_address(
+    deps: Deps,
+    env: &Env,
+    id: SeatId,
+) -> Result<PayOutView, ContractError> {
     let seat = registry::load(deps.storage, id)?;
     let now = env.block.time.seconds();
     let (next, from) = payouts::load(deps.storage, now, id)?.next.unzip();

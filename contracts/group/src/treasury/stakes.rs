@@ -15,13 +15,13 @@ use crate::msg::{Claimant, SeatId};
 use crate::storage::page_size;
 use crate::table::Table;
 use crate::treasury::ledger;
-use crate::treasury::ledger::{Fund, inconsistent_totals, move_between_funds};
+use crate::treasury::ledger::{Fund, inconsistent_totals_error, move_between_funds};
 
 pub(crate) use pledges::{
     cap_pledges_at_height, changed_holder_since, contribution_for_weight, record_holder_change,
     unsettled_shares,
 };
-pub(crate) use refunds::{has_settled_contributions, refill_pool};
+pub(crate) use refunds::{has_settled_contributions, refill_pool_and_credit_funders};
 
 const STAKES: Table<(u32, &str), Stake> = Table::new("S");
 const CYCLES: Table<(&str, u32), Cycle> = Table::new("C");
@@ -114,7 +114,7 @@ impl Stake {
 
 /// Loads a stake and applies any cycle that has opened or ended since its last update. Also returns the amount that
 /// became a claim, if a share was settled.
-pub(crate) fn load_up_to_date(
+pub(crate) fn load_and_settle_cycles(
     storage: &mut dyn Storage,
     now: Moment,
     seat: SeatId,
@@ -129,7 +129,7 @@ pub(crate) fn load_up_to_date(
         stake.free = stake
             .free
             .checked_sub(pledge.amount)
-            .ok_or_else(|| inconsistent_totals(denom))?;
+            .ok_or_else(|| inconsistent_totals_error(denom))?;
         stake.committed = Some(Committed {
             cycle: pledge.cycle,
             amount: pledge.amount,
@@ -161,7 +161,7 @@ fn settle_share_if_cycle_ended(
     }
     let due = share(committed.amount, cycle.pool, cycle.pledges);
     let unsettled = cycle.unsettled.checked_sub(committed.amount);
-    cycle.unsettled = unsettled.ok_or_else(|| inconsistent_totals(denom))?;
+    cycle.unsettled = unsettled.ok_or_else(|| inconsistent_totals_error(denom))?;
     cycle.shared = cycle.shared.saturating_add(due);
     CYCLES.save(storage, (denom, committed.cycle), &cycle);
     committed.settled = true;
@@ -175,7 +175,7 @@ fn settle_share_if_cycle_ended(
     )?;
     if cycle.unsettled == 0 {
         let dust = cycle.pool.checked_sub(cycle.shared);
-        let dust = dust.ok_or_else(|| inconsistent_totals(denom))?;
+        let dust = dust.ok_or_else(|| inconsistent_totals_error(denom))?;
         move_between_funds(storage, denom, Some(Fund::Pools), None, dust)?;
     }
     Ok(Some(due))
@@ -203,41 +203,44 @@ pub(crate) fn save(
     Ok(())
 }
 
-/// Adds to a seat's stake, provided that the seat then has at most `max_denoms` denominations. `is_own_payment` says whether the seat
-/// paid.
+/// Adds to a seat's stake, provided that the seat then has at most `max_denoms` denominations. `is_own_payment` says
+/// whether the seat paid.
 pub(crate) fn add_to_stake(
     storage: &mut dyn Storage,
     now: Moment,
     seat: SeatId,
-    (denom, amount): (&str, u128),
-    (is_own_payment, max_denoms): (bool, usize),
+    denom: &str,
+    amount: u128,
+    is_own_payment: bool,
+    max_denoms: usize,
 ) -> Result<(), TreasuryError> {
     let others = stakes_of_seat(storage, seat)?;
     let is_new = others.iter().all(|(other, _)| other != denom);
     if is_new && others.len() >= max_denoms {
         return Err(TreasuryError::TooManyDenoms { limit: max_denoms });
     }
-    let (mut stake, _) = load_up_to_date(storage, now, seat, denom)?;
+    let (mut stake, _) = load_and_settle_cycles(storage, now, seat, denom)?;
     stake.free = stake
         .free
         .checked_add(amount)
-        .ok_or_else(|| inconsistent_totals(denom))?;
-    match is_own_payment {
-        true => ledger::record_own_stake(storage, denom, amount)?,
-        false => move_between_funds(storage, denom, None, Some(Fund::Stakes), amount)?,
+        .ok_or_else(|| inconsistent_totals_error(denom))?;
+    if is_own_payment {
+        ledger::record_own_stake(storage, denom, amount)?
+    } else {
+        move_between_funds(storage, denom, None, Some(Fund::Stakes), amount)?
     }
     Ok(save(storage, seat, denom, &stake)?)
 }
 
 /// Withdraws from a seat's stake, and reduces a pending pledge if too little remains to cover it.
-pub(crate) fn withdraw(
+pub(crate) fn withdraw_and_cap_pledge(
     storage: &mut dyn Storage,
     now: Moment,
     seat: SeatId,
     denom: &str,
     amount: u128,
 ) -> Result<(), TreasuryError> {
-    let (mut stake, _) = load_up_to_date(storage, now, seat, denom)?;
+    let (mut stake, _) = load_and_settle_cycles(storage, now, seat, denom)?;
     stake.free = match stake.free.checked_sub(amount) {
         Some(left) => left,
         None => return Err(too_little_error(seat, stake.free, amount, denom)),
@@ -245,7 +248,7 @@ pub(crate) fn withdraw(
     let kept = stake
         .pledge
         .map_or(0, |pledge| pledge.amount.min(stake.free));
-    set_pledge(storage, now, (seat, denom), &mut stake, kept)?;
+    set_pledge(storage, now, seat, denom, &mut stake, kept)?;
     move_between_funds(storage, denom, Some(Fund::Stakes), None, amount)?;
     Ok(save(storage, seat, denom, &stake)?)
 }
@@ -263,7 +266,8 @@ fn too_little_error(seat: SeatId, there: u128, asked: u128, denom: &str) -> Trea
 fn set_pledge(
     storage: &mut dyn Storage,
     now: Moment,
-    (seat, denom): (SeatId, &str),
+    seat: SeatId,
+    denom: &str,
     stake: &mut Stake,
     amount: u128,
 ) -> Result<u32, TreasuryError> {
@@ -275,8 +279,8 @@ fn set_pledge(
     }
     let others = reserved.pledges.checked_sub(before);
     let pledges = others.and_then(|others| others.checked_add(amount));
-    let pledges = pledges.ok_or_else(|| inconsistent_totals(denom))?;
-    ledger::update_reserved(storage, denom, |reserved| reserved.pledges = pledges)?;
+    let pledges = pledges.ok_or_else(|| inconsistent_totals_error(denom))?;
+    ledger::update_pledge_and_cycle_data(storage, denom, |reserved| reserved.pledges = pledges)?;
     let key = (seat.0, denom, now.height.0);
     if PLEDGED.may_load(storage, key)?.is_none() {
         PLEDGED.save(storage, key, &stake.last_pledge());
@@ -293,11 +297,11 @@ pub(crate) fn pledge(
     denom: &str,
     amount: u128,
 ) -> Result<u32, TreasuryError> {
-    let (mut stake, _) = load_up_to_date(storage, now, seat, denom)?;
+    let (mut stake, _) = load_and_settle_cycles(storage, now, seat, denom)?;
     if amount > stake.free {
         return Err(too_little_error(seat, stake.free, amount, denom));
     }
-    let cycle = set_pledge(storage, now, (seat, denom), &mut stake, amount)?;
+    let cycle = set_pledge(storage, now, seat, denom, &mut stake, amount)?;
     save(storage, seat, denom, &stake)?;
     Ok(cycle)
 }
@@ -332,13 +336,13 @@ pub(crate) fn check_cycle_can_open(
     Ok(reserved)
 }
 
-/// Opens a cycle with all current pledges, and returns its number and pool. The tuple holds the end time and the block
-/// in which the cycle was proposed.
+/// Opens a cycle with all current pledges, and returns its number and pool.
 pub(crate) fn open_cycle(
     storage: &mut dyn Storage,
     now: u64,
     denom: &str,
-    (ends_at, proposed_height): (u64, Option<Height>),
+    ends_at: u64,
+    proposed_height: Option<Height>,
 ) -> Result<(u32, u128), TreasuryError> {
     let reserved = check_cycle_can_open(storage, now, denom)?;
     let pledges = reserved.pledges;
@@ -360,7 +364,7 @@ pub(crate) fn open_cycle(
         Some(Fund::Pools),
         pledges,
     )?;
-    ledger::update_reserved(storage, denom, |reserved| {
+    ledger::update_pledge_and_cycle_data(storage, denom, |reserved| {
         reserved.cycles = number;
         reserved.pledges = 0;
     })?;
@@ -412,13 +416,13 @@ pub(crate) fn load_cycle(
 }
 
 /// Brings a stake up to date. Returns the amount that became a claim, if a share was settled.
-pub(crate) fn settle_stake(
+pub(crate) fn settle_ended_cycle_shares(
     storage: &mut dyn Storage,
     now: Moment,
     seat: SeatId,
     denom: &str,
 ) -> Result<Option<u128>, TreasuryError> {
-    let (stake, due) = load_up_to_date(storage, now, seat, denom)?;
+    let (stake, due) = load_and_settle_cycles(storage, now, seat, denom)?;
     save(storage, seat, denom, &stake)?;
     Ok(due)
 }
@@ -456,8 +460,8 @@ pub(crate) fn release_as_claim(
     seat: SeatId,
     denom: &str,
 ) -> Result<Option<u128>, TreasuryError> {
-    let (mut stake, due) = load_up_to_date(storage, now, seat, denom)?;
-    set_pledge(storage, now, (seat, denom), &mut stake, 0)?;
+    let (mut stake, due) = load_and_settle_cycles(storage, now, seat, denom)?;
+    set_pledge(storage, now, seat, denom, &mut stake, 0)?;
     let free = std::mem::take(&mut stake.free);
     let claimant = Claimant::Seat(seat);
     ledger::move_into_claim(storage, Some(Fund::Stakes), &claimant, denom, free)?;

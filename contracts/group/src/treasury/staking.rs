@@ -7,7 +7,7 @@ use crate::client::GroupClient;
 use crate::error::{ContractError, TreasuryError};
 use crate::events::{Event, TreasuryEvent};
 use crate::joint_voting::upstream::{parent_msg, require_parent};
-use crate::lifecycle::ended::{check_has_ended, has_ended};
+use crate::lifecycle::ended::{check_ended_or_never_started, has_ended};
 use crate::lifecycle::group::Group;
 use crate::limits::{MAX_CYCLE_SECONDS, MAX_DENOMS_BY_OTHERS, MAX_STAKED_DENOMS};
 use crate::links::trust::check_trusted;
@@ -33,16 +33,17 @@ pub fn stake(
     info: &MessageInfo,
     caller: Caller,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    Group::require_active_and_seal(&mut deps, env)?;
     let (id, seat) = caller.seat(info)?;
-    stake_attached_coins(deps, env, info, (id, &seat), true)
+    stake_attached_coins(deps, env, info, id, &seat, true)
 }
 
 fn stake_attached_coins(
     deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
-    (id, seat): (SeatId, &Seat),
+    id: SeatId,
+    seat: &Seat,
     is_own_payment: bool,
 ) -> Result<Response, ContractError> {
     // Without a pay-out address, the stake could never be withdrawn.
@@ -53,12 +54,20 @@ fn stake_attached_coins(
     let now = cycle_time(deps.storage, env)?;
     for coin in &info.funds {
         let amount = ledger::nonzero_amount_of(coin)?;
-        let max_denoms = match is_own_payment || is_known_denom(deps.storage, &coin.denom)? {
-            true => MAX_STAKED_DENOMS,
-            false => MAX_DENOMS_BY_OTHERS,
+        let max_denoms = if is_own_payment || is_known_denom(deps.storage, &coin.denom)? {
+            MAX_STAKED_DENOMS
+        } else {
+            MAX_DENOMS_BY_OTHERS
         };
-        let coin = (coin.denom.as_str(), amount);
-        stakes::add_to_stake(deps.storage, now, id, coin, (is_own_payment, max_denoms))?;
+        stakes::add_to_stake(
+            deps.storage,
+            now,
+            id,
+            coin.denom.as_str(),
+            amount,
+            is_own_payment,
+            max_denoms,
+        )?;
     }
     Ok(Response::new().add_event(TreasuryEvent::StakeReceived {
         seat: id,
@@ -85,9 +94,9 @@ pub fn stake_for(
     info: &MessageInfo,
     id: SeatId,
 ) -> Result<Response, ContractError> {
-    Group::load_active(&mut deps, env)?;
+    Group::require_active_and_seal(&mut deps, env)?;
     let seat = load_active(deps.storage, id)?;
-    stake_attached_coins(deps, env, info, (id, &seat), false)
+    stake_attached_coins(deps, env, info, id, &seat, false)
 }
 
 /// Message: withdraws free stake of the sender's seat to its pay-out address, immediately.
@@ -105,14 +114,14 @@ pub fn take_stake(
     let (id, seat) = caller.seat(info)?;
     let taken = ledger::nonzero_amount_of(&amount)?;
     let cycles_at = cycle_time(deps.storage, env)?;
-    stakes::withdraw(deps.storage, cycles_at, id, &amount.denom, taken)?;
-    let to = funds::repayment_address(deps.storage, env, (id, &seat), &amount.denom)?;
+    stakes::withdraw_and_cap_pledge(deps.storage, cycles_at, id, &amount.denom, taken)?;
+    let to = funds::repayment_address(deps.storage, env, id, &seat, &amount.denom)?;
     let response = Response::new().add_event(TreasuryEvent::StakeReturned {
         seat: id,
         to: &to,
         coins: std::slice::from_ref(&amount),
     });
-    funds::repay(&mut deps, env, response, to, amount)
+    funds::send_or_book_repayment(&mut deps, env, response, to, amount)
 }
 
 /// Message: sets how much of the sender's free stake goes into the next cycle. Zero cancels the pledge.
@@ -128,15 +137,23 @@ pub fn pledge(
     amount: &Coin,
 ) -> Result<Response, ContractError> {
     let (id, seat) = caller.seat(info)?;
-    let pledged = match amount.amount.is_zero() {
-        true => 0,
-        false => ledger::nonzero_amount_of(amount)?,
+    let pledged = if amount.amount.is_zero() {
+        0
+    } else {
+        ledger::nonzero_amount_of(amount)?
     };
     let now = cycle_time(deps.storage, env)?;
     let cycle = stakes::pledge(deps.storage, now, id, &amount.denom, pledged)?;
     if pledged > 0 {
         let change = KeyChange::Pledge(amount.denom.clone());
-        pending_changes::record_change_by_sender(deps.storage, env, info, (id, &seat), change)?;
+        pending_changes::check_sender_and_record_change(
+            deps.storage,
+            env,
+            info,
+            id,
+            &seat,
+            change,
+        )?;
     }
     Ok(Response::new().add_event(TreasuryEvent::StakePledged {
         seat: id,
@@ -150,12 +167,13 @@ pub fn pledge(
 /// If that denomination determines weights, each pledge is capped at its value at the start of the block in which the
 /// cycle was proposed. Later pledges remain stakes and buy no votes. A cycle opened by an office doesn't affect
 /// weights, because an office can't decide on seats.
-pub(crate) fn open_cycle(
+pub(crate) fn open_cycle_and_reweigh_seats(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,
     decision: ProposalId,
-    (denom, ends_at): (&str, u64),
+    denom: &str,
+    ends_at: u64,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
     let latest = now.saturating_add(MAX_CYCLE_SECONDS);
@@ -178,7 +196,7 @@ pub(crate) fn open_cycle(
         let seats = registry::all_ids(deps.storage)?;
         stakes::cap_pledges_at_height(deps.storage, block_moment(env), denom, &seats, height)?;
     }
-    let (cycle, pool) = stakes::open_cycle(deps.storage, now, denom, (ends_at, proposed_height))?;
+    let (cycle, pool) = stakes::open_cycle(deps.storage, now, denom, ends_at, proposed_height)?;
     if weighs {
         weights::recompute_all_weights(deps.storage, env, charter.spec())?;
     }
@@ -195,16 +213,17 @@ pub(crate) fn open_cycle(
 /// # Errors
 /// The seat has no share of an ended cycle, and no free stake in an ended group.
 #[inline(never)]
-pub fn settle_cycle_share(
+pub fn settle_share_or_release_stake(
     deps: DepsMut,
     env: &Env,
     seat: SeatId,
     denom: &str,
 ) -> Result<Response, ContractError> {
     let now = cycle_time(deps.storage, env)?;
-    let due = match has_ended(deps.storage, env)? {
-        true => stakes::release_as_claim(deps.storage, now, seat, denom)?,
-        false => stakes::settle_stake(deps.storage, now, seat, denom)?,
+    let due = if has_ended(deps.storage, env)? {
+        stakes::release_as_claim(deps.storage, now, seat, denom)?
+    } else {
+        stakes::settle_ended_cycle_shares(deps.storage, now, seat, denom)?
     };
     let due = due.ok_or_else(|| TreasuryError::NothingToSettle {
         seat,
@@ -226,7 +245,7 @@ pub(crate) fn stake_in_parent(
 ) -> Result<Response, ContractError> {
     let group = require_parent(deps.as_ref(), group)?;
     check_trusted(deps.as_ref(), env, &group)?;
-    funds::debit(deps, env, None, &amount)?;
+    funds::debit_fund_or_pool(deps, env, None, &amount)?;
     let response = response.add_event(Event::CoinsPaid {
         to: &group,
         coins: &amount,
@@ -263,13 +282,13 @@ pub(crate) fn take_stake_from_parent(
 /// # Errors
 /// This group has not ended, or the other group is neither linked nor trusted.
 #[inline(never)]
-pub fn take_back(
+pub fn take_back_stake_after_end(
     deps: &DepsMut,
     env: &Env,
     group: &str,
     amount: Coin,
 ) -> Result<Response, ContractError> {
-    check_has_ended(deps, env)?;
+    check_ended_or_never_started(deps, env)?;
     let address = deps.api.addr_validate(group)?;
     if require_parent(deps.as_ref(), group).is_err() {
         check_trusted(deps.as_ref(), env, address.as_str())?;

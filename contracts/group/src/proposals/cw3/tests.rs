@@ -37,7 +37,7 @@ fn passes_here(rule: &Rule, electorate: Electorate, votes: [u64; 3]) -> bool {
 }
 
 #[test]
-fn cw3_reckons_as_the_rules_do() {
+fn cw3_thresholds_give_the_same_outcome_as_the_rule() {
     let ratio = |part, whole| Ratio::new(part, whole).unwrap();
     let thresholds = [(1, 2), (66, 100), (2, 3), (3, 4), (5, 7), (1, 1)];
     let totals = [1_u64, 2, 3, 9, 12, 100, 9_999_999];

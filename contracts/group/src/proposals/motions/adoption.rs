@@ -20,7 +20,7 @@ use crate::proposals::versions::PastVersion;
 use crate::proposals::{proposal_store, versions};
 
 /// Makes a motion's wording final. Amendments that are still blocked can no longer apply, so they end.
-pub(crate) fn finalise_wording(
+pub(crate) fn adopt_best_and_end_other_amendments(
     storage: &mut dyn Storage,
     env: &Env,
     response: &mut Response,
@@ -100,7 +100,7 @@ fn replace_wording(
     proposal.acts = !wording.actions.is_empty();
     // Members who were counted as absent must be counted again for the new version.
     proposal.tally = Tally::default();
-    proposal_store::save_new_version(storage, id, proposal);
+    proposal_store::save_version_and_clear_content(storage, id, proposal);
     proposal_store::save_content(storage, id, text.as_ref(), &wording.actions);
     payments::index_if_joint_payment(storage, env, id, &wording.actions)?;
     *response = take(response).add_event(Event::ProposalAmended {

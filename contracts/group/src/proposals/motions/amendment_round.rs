@@ -7,7 +7,7 @@ use crate::charter::Round;
 use crate::proposals::proposal::Proposal;
 
 /// Returns the share of the voters that must take part, if the proposal is an amendment.
-pub(crate) fn min_turnout(proposal: &Proposal) -> Option<Ratio> {
+pub(crate) fn min_turnout_if_amendment(proposal: &Proposal) -> Option<Ratio> {
     let formalities = proposal.formalities()?;
     formalities
         .min_support
@@ -16,7 +16,7 @@ pub(crate) fn min_turnout(proposal: &Proposal) -> Option<Ratio> {
 
 /// Adapts a motion's round to its amendment. Alternatives are compared by their votes, so none finishes early.
 pub(crate) fn adapt_round_for_amendment(round: &mut Round, proposal: &Proposal) {
-    let Some(turnout) = min_turnout(proposal) else {
+    let Some(turnout) = min_turnout_if_amendment(proposal) else {
         return;
     };
     round.early_finish = false;

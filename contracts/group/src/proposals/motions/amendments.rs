@@ -56,7 +56,7 @@ pub(crate) fn open_amendment(
     let id = *id;
     let (seat, member) = caller.seat(info)?;
     let (mut proposal, mut motion) = load_waiting_motion(deps.storage, env, id)?;
-    if voting_start::load_for_voting(deps.storage, env, id)?.weight_of(
+    if voting_start::load_with_current_settings(deps.storage, env, id)?.weight_of(
         deps.storage,
         seat,
         &member,
@@ -73,15 +73,16 @@ pub(crate) fn open_amendment(
     let mut formalities = Box::<Formalities>::default();
     formalities.opens_at = motion.meeting.opens_at;
     formalities.closes_at = motion_opens_at.saturating_sub(PAUSE);
-    formalities.min_support = match motion.closes_with_meeting {
-        true => Some(Ratio::LEAST),
-        false => Ratio::new(MIN_TURNOUT_PERCENT, 100).ok(),
+    formalities.min_support = if motion.closes_with_meeting {
+        Some(Ratio::LEAST)
+    } else {
+        Ratio::new(MIN_TURNOUT_PERCENT, 100).ok()
     };
     if let Some(motion_formalities) = &mut proposal.formalities {
         motion_formalities.opens_at = motion_opens_at;
         formalities.max_proxies = motion_formalities.max_proxies;
     }
-    proposal_store::save_record(deps.storage, id, &proposal);
+    proposal_store::save_fixed_record(deps.storage, id, &proposal);
     let response = add_vote_scheduled_event(Response::new(), id, &proposal);
 
     let mut amendment = amendment_record_from_motion(proposal, env, seat, formalities);
@@ -144,11 +145,10 @@ fn check_wording_is_within_motion(
     if proposal.formalities().is_some_and(is_personal) {
         return Err(BylawsError::Unamendable.into());
     }
-    match keeps_fixed_actions && wording.parties.is_empty() && is_within(&actions, &wording.actions)
-    {
-        true => Ok(()),
-        false => Err(BylawsError::BeyondMotion.into()),
+    if keeps_fixed_actions && wording.parties.is_empty() && is_within(&actions, &wording.actions) {
+        return Ok(());
     }
+    Err(BylawsError::BeyondMotion.into())
 }
 
 /// Returns the amendments that haven't been withdrawn, if a member can add another.
@@ -174,7 +174,7 @@ fn live_amendments_if_seat_may_add(
 
 /// Action: executing any amendment applies the best one. After the motion's first ballot, it changes nothing.
 #[inline(never)]
-pub(crate) fn execute(
+pub(crate) fn adopt_best_if_motion_is_waiting(
     storage: &mut dyn Storage,
     env: &Env,
     mut response: Response,

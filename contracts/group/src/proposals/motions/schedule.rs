@@ -25,7 +25,7 @@ use crate::roles::appointments::check_active_personal_seat;
 /// Validates the meeting of a proposal that is about to open, and sets its deadline as if voting opened now. The
 /// formalities then put the notice before it.
 #[inline(never)]
-pub(crate) fn schedule_motion(
+pub(crate) fn check_meeting_and_set_deadline(
     storage: &dyn Storage,
     proposal: &mut Proposal,
     round: &Round,
@@ -216,7 +216,7 @@ fn delay_or_withdraw_all(
                 formalities.opens_at = formalities.opens_at.saturating_add(delay);
                 formalities.closes_at = formalities.closes_at.saturating_add(delay);
                 proposal.deadline = proposal.deadline.saturating_add(delay);
-                proposal_store::save_record(storage, id, &proposal);
+                proposal_store::save_fixed_record(storage, id, &proposal);
                 let actions = proposal_store::actions(storage, id)?;
                 applied::track_affected_seats_and_roles(storage, env, id, &proposal, &actions)?;
                 add_vote_scheduled_event(response, id, &proposal)

@@ -6,7 +6,7 @@ use folkmoot_api::funding::StakeEntry;
 
 use crate::action::{Action, ActionKind, Bill};
 use crate::error::BooksError;
-use crate::proposals::preflight::{Obstacle, Preflight, PreflightResult, permanent};
+use crate::proposals::preflight::{Obstacle, Preflight, PreflightResult, permanent_obstacle};
 use crate::querier;
 use crate::treasury::{cancelling, pending_stakes};
 
@@ -17,10 +17,10 @@ impl Preflight<'_> {
         let deciding = charter
             .spec()
             .procedure_for(Some(ActionKind::Cycles), &Bill::default());
-        match deciding.is_some_and(|(_, procedure)| procedure.electorate.is_office()) {
-            true => Err(permanent(otherwise)),
-            false => Ok(()),
+        if deciding.is_some_and(|(_, procedure)| procedure.electorate.is_office()) {
+            return Err(permanent_obstacle(otherwise));
         }
+        Ok(())
     }
 
     pub(crate) fn check_payment_cancellation(
@@ -28,7 +28,7 @@ impl Preflight<'_> {
         cancellation: &Cancellation,
     ) -> PreflightResult {
         self.check_members_decide(BooksError::CancelNeedsMembers)?;
-        cancelling::check_cancellable(self.deps.storage, cancellation).map_err(permanent)
+        cancelling::check_cancellable(self.deps.storage, cancellation).map_err(permanent_obstacle)
     }
 
     /// Checks that the stake is waiting, and that the members would be the ones to decide on it.
@@ -36,7 +36,7 @@ impl Preflight<'_> {
         self.check_members_decide(BooksError::StakeNeedsDecision)?;
         pending_stakes::load_exact(self.deps.storage, stake)
             .map(drop)
-            .map_err(permanent)
+            .map_err(permanent_obstacle)
     }
 
     /// Whether an earlier action brings a pledge for the cycle. In a currency that gives weight, that pledge comes too late.
@@ -61,7 +61,7 @@ impl Preflight<'_> {
         };
         match querier::founder(&self.deps.querier, group) {
             Ok(founder) if founder == self.own_address() => Ok(()),
-            _ => Err(permanent(BooksError::NotCoins {
+            _ => Err(permanent_obstacle(BooksError::NotCoins {
                 denom: coin.denom.clone(),
             })),
         }

@@ -6,7 +6,9 @@ use crate::action::Action;
 use crate::error::{Refusal, VentureError};
 use crate::joint_books::{entries, partner, settlement, shares};
 use crate::msg::Hindrance;
-use crate::proposals::preflight::{Preflight, PreflightResult, permanent, temporary};
+use crate::proposals::preflight::{
+    Preflight, PreflightResult, permanent_obstacle, to_temporary_obstacle,
+};
 use crate::treasury::budgets;
 
 impl Preflight<'_> {
@@ -17,14 +19,14 @@ impl Preflight<'_> {
         group: &str,
         amount: &Coin,
     ) -> PreflightResult {
-        budgets::check_not_a_committee(self.deps.storage).map_err(permanent)?;
+        budgets::check_not_a_committee(self.deps.storage).map_err(permanent_obstacle)?;
         let mut joins = false;
         for action in self.actions_before(index) {
             match action {
                 Action::Join { group: joined, .. } if joined == group => joins = true,
                 // Both shares would have the same reference.
                 Action::PayShare { group: paid, .. } if paid == group => {
-                    return Err(permanent(VentureError::TwoShares));
+                    return Err(permanent_obstacle(VentureError::TwoShares));
                 }
                 _ => {}
             }
@@ -32,10 +34,12 @@ impl Preflight<'_> {
         if !joins {
             self.check_linked_to_parent(group)?;
         }
-        partner::check_share(self.deps, self.env, group, amount).map_err(|error| match error {
-            VentureError::Ended | VentureError::Currency { .. } => permanent(error),
-            _ => temporary(Hindrance::Link)(error),
-        })
+        partner::check_joint_group_accepts_share(self.deps, self.env, group, amount).map_err(
+            |error| match error {
+                VentureError::Ended | VentureError::Currency { .. } => permanent_obstacle(error),
+                _ => to_temporary_obstacle(Hindrance::Link)(error),
+            },
+        )
     }
 
     /// Checks an action on this group's own joint books.
@@ -46,7 +50,9 @@ impl Preflight<'_> {
     ) -> PreflightResult {
         let storage = self.deps.storage;
         let checked = match action {
-            Action::StartBooks(terms) => shares::books_after_terms(self.deps, self.env, terms),
+            Action::StartBooks(terms) => {
+                shares::checked_new_or_existing_books(self.deps, self.env, terms)
+            }
             Action::RequestShares { denom, shares } => {
                 shares::books_with_requests(storage, denom, shares)
             }
@@ -66,8 +72,8 @@ impl Preflight<'_> {
             Refusal::Venture(VentureError::NotAPartner { group }) if is_admitted(group) => Ok(()),
             Refusal::Venture(
                 VentureError::NoBooks | VentureError::HasBooks | VentureError::Ended,
-            ) => Err(permanent(error)),
-            _ => Err(temporary(Hindrance::Rules)(error)),
+            ) => Err(permanent_obstacle(error)),
+            _ => Err(to_temporary_obstacle(Hindrance::Rules)(error)),
         }
     }
 }

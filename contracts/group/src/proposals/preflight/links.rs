@@ -9,18 +9,18 @@ use crate::links::uplinks;
 use crate::msg::{Hindrance, LinkSide};
 use crate::optimistic_approval::review_store;
 use crate::proposals::preflight::{
-    Obstacle, Preflight, PreflightResult, no_link_error, permanent, temporary,
+    Obstacle, Preflight, PreflightResult, no_link_error, permanent_obstacle, to_temporary_obstacle,
 };
 
 impl Preflight<'_> {
     /// Checks that this group is linked to the parent group. An offer only warns, because it may be accepted before
     /// execution.
     pub(crate) fn check_linked_to_parent(&self, group: &str) -> PreflightResult {
-        let link = uplinks::load(self.deps.storage, group).map_err(permanent)?;
-        let link = link.ok_or_else(|| permanent(no_link_error(group)))?;
+        let link = uplinks::load(self.deps.storage, group).map_err(permanent_obstacle)?;
+        let link = link.ok_or_else(|| permanent_obstacle(no_link_error(group)))?;
         match link.since_height {
             Some(_) => Ok(()),
-            None => Err(temporary(Hindrance::Link)(LinkError::Offered {
+            None => Err(to_temporary_obstacle(Hindrance::Link)(LinkError::Offered {
                 group: group.into(),
             })),
         }
@@ -35,22 +35,21 @@ impl Preflight<'_> {
         let leaves =
             |action: &Action| matches!(action, Action::Leave { group: left } if left == group);
         let joins = |action: &Action| matches!(action, Action::Join { group: joined, .. } if joined == group);
-        let linked = uplinks::load(self.deps.storage, group).map_err(permanent)?;
+        let linked = uplinks::load(self.deps.storage, group).map_err(permanent_obstacle)?;
         let linked = linked.is_some() || self.actions_before(index).any(joins);
         if linked && !self.actions_before(index).any(leaves) {
             return Err(link_exists_obstacle(group));
         }
         let needed = self.current_charter()?.spec().lead_time();
         if lead_time < needed && !self.amends_charter() {
-            return Err(temporary(Hindrance::Rules)(LinkError::LeadTime {
-                lead_time,
-                needed,
-            }));
+            return Err(to_temporary_obstacle(Hindrance::Rules)(
+                LinkError::LeadTime { lead_time, needed },
+            ));
         }
         self.check_group_is_trusted(group)
     }
 
-    /// Checks an action that appoints a house or makes this group one.
+    /// Checks an action that appoints an overseer or makes this group one.
     pub(crate) fn check_new_review_link(
         &self,
         index: usize,
@@ -67,27 +66,29 @@ impl Preflight<'_> {
             Action::BecomeHouse { response_time, .. } => (LinkSide::Reviewed, *response_time),
             _ => return Ok(()),
         };
-        check_room_for_link(self.deps.storage, other_side).map_err(temporary(Hindrance::Full))?;
+        check_room_for_link(self.deps.storage, other_side)
+            .map_err(to_temporary_obstacle(Hindrance::Full))?;
         if self.amends_charter() {
             return Ok(());
         }
         check_charter_fits_link(self.deps.storage, other_side, group, response_time)
-            .map_err(temporary(Hindrance::Rules))
+            .map_err(to_temporary_obstacle(Hindrance::Rules))
     }
 
     fn has_review_link(&self, group: &str, action: &Action) -> Result<bool, Obstacle> {
         let storage = self.deps.storage;
-        let reviews = matches!(action, Action::BecomeHouse { .. });
-        match reviews {
-            true => review_store::load_reviewed(storage, group).map(|link| link.is_some()),
-            false => review_store::load_overseer(storage, group).map(|link| link.is_some()),
-        }
-        .map_err(permanent)
+        let is_overseer = matches!(action, Action::BecomeHouse { .. });
+        let exists = if is_overseer {
+            review_store::load_reviewed(storage, group).map(|link| link.is_some())
+        } else {
+            review_store::load_overseer(storage, group).map(|link| link.is_some())
+        };
+        exists.map_err(permanent_obstacle)
     }
 }
 
 fn link_exists_obstacle(group: &str) -> Obstacle {
-    temporary(Hindrance::Link)(LinkError::Exists {
+    to_temporary_obstacle(Hindrance::Link)(LinkError::Exists {
         group: group.into(),
     })
 }

@@ -6,9 +6,11 @@ use crate::action::Action;
 use crate::error::{ContractError, RecoveryError, Refusal};
 use crate::events::coin_list;
 use crate::msg::{Height, Hindrance, SeatId, Warning};
-use crate::proposals::preflight::{Obstacle, Preflight, PreflightResult, permanent, temporary};
+use crate::proposals::preflight::{
+    Obstacle, Preflight, PreflightResult, permanent_obstacle, to_temporary_obstacle,
+};
 use crate::recovery::{finish, start};
-use crate::treasury::queries::{money_due_on_leaving, pay_out};
+use crate::treasury::queries::{money_due_on_leaving, pay_out_address};
 use crate::wallet::Wallet;
 
 impl Preflight<'_> {
@@ -17,7 +19,8 @@ impl Preflight<'_> {
         seat: SeatId,
         wallet: &Wallet,
     ) -> Result<Wallet, Obstacle> {
-        start::check_new_wallet(self.deps, self.env, seat, wallet.clone()).map_err(permanent)
+        start::check_new_wallet(self.deps, self.env, seat, wallet.clone())
+            .map_err(permanent_obstacle)
     }
 
     pub(crate) fn check_recovery_settlement(
@@ -27,17 +30,21 @@ impl Preflight<'_> {
     ) -> PreflightResult {
         let wallet = wallet.map(|wallet| self.check_recovery_wallet(seat, wallet));
         let (wallet, height) = (wallet.transpose()?, Height(self.env.block.height));
-        let Err(error) =
-            finish::check_settlement(self.deps.storage, self.env, height, seat, wallet.as_ref())
-        else {
+        let Err(error) = finish::load_recovery_if_settleable(
+            self.deps.storage,
+            self.env,
+            height,
+            seat,
+            wallet.as_ref(),
+        ) else {
             return Ok(());
         };
         // The guardians can still name the wallet during the vote.
         Err(match error.refusal() {
             Refusal::Recovery(RecoveryError::NotEndorsed { .. }) => {
-                temporary(Hindrance::Rules)(error)
+                to_temporary_obstacle(Hindrance::Rules)(error)
             }
-            _ => permanent(error),
+            _ => permanent_obstacle(error),
         })
     }
 
@@ -63,7 +70,7 @@ impl Preflight<'_> {
             if coins.is_empty() {
                 continue;
             }
-            let reason = match pay_out(self.deps, self.env, seat)?.address {
+            let reason = match pay_out_address(self.deps, self.env, seat)?.address {
                 Some(address) => RecoveryError::StakeLeaves {
                     seat,
                     coins,

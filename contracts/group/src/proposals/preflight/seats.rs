@@ -5,7 +5,9 @@ use crate::checks::check_core_limit;
 use crate::error::{RoleError, SeatError};
 use crate::links::trust::check_contract_exists;
 use crate::msg::{Height, Hindrance, SeatId, SeatSpec, Standing};
-use crate::proposals::preflight::{Obstacle, Preflight, PreflightResult, permanent, temporary};
+use crate::proposals::preflight::{
+    Obstacle, Preflight, PreflightResult, permanent_obstacle, to_temporary_obstacle,
+};
 use crate::proposals::status::block_moment;
 use crate::roles::appointments::{
     check_free_place, check_representative_limit, check_room_for_apprentice,
@@ -31,7 +33,9 @@ impl Preflight<'_> {
         id: SeatId,
     ) -> Result<Option<Seat>, Obstacle> {
         let storage = self.deps.storage;
-        let next = registry::totals(storage).map_err(permanent)?.next_seat();
+        let next = registry::totals(storage)
+            .map_err(permanent_obstacle)?
+            .next_seat();
         let admitted = self
             .actions_before(index)
             .filter(|action| matches!(action, Action::AdmitSeat { .. }));
@@ -40,14 +44,15 @@ impl Preflight<'_> {
             return Ok(None);
         }
         // An ended seat is rejected when the proposal opens, and is skipped at execution.
-        may_load_active(storage, id).map_err(permanent)
+        may_load_active(storage, id).map_err(permanent_obstacle)
     }
 
     pub(crate) fn check_admission(&self, index: usize, spec: &SeatSpec) -> PreflightResult {
         self.check_holder_is_available(index, &spec.holder, None)?;
-        match counts_as_core_at_once(spec) {
-            true => self.check_room_for_core_seat(index),
-            false => Ok(()),
+        if counts_as_core_at_once(spec) {
+            self.check_room_for_core_seat(index)
+        } else {
+            Ok(())
         }
     }
 
@@ -58,7 +63,10 @@ impl Preflight<'_> {
         holder: &Holder,
         own: Option<SeatId>,
     ) -> PreflightResult {
-        let checked = holder.clone().checked(self.deps.api).map_err(permanent)?;
+        let checked = holder
+            .clone()
+            .checked(self.deps.api)
+            .map_err(permanent_obstacle)?;
         let freed = |id: SeatId| {
             self.actions_before(index).any(|action| {
                 matches!(action,
@@ -68,11 +76,11 @@ impl Preflight<'_> {
         };
         for key in checked.keys() {
             let taken = registry::seat_holding_key(self.deps.storage, key, self.now())
-                .map_err(permanent)?;
+                .map_err(permanent_obstacle)?;
             for holding_seat in [taken, self.seat_admitted_earlier_with_key(index, key)?] {
                 if let Some(seat) = holding_seat.filter(|id| Some(*id) != own && !freed(*id)) {
                     let holder = key.into();
-                    return Err(permanent(SeatError::Taken { holder, seat }));
+                    return Err(permanent_obstacle(SeatError::Taken { holder, seat }));
                 }
             }
         }
@@ -80,7 +88,7 @@ impl Preflight<'_> {
             Holder::Keys { .. } => {}
             Holder::Contract { address } => {
                 check_contract_exists(self.deps, address)
-                    .map_err(temporary(Hindrance::Contract))?;
+                    .map_err(to_temporary_obstacle(Hindrance::Contract))?;
             }
             Holder::Group { address, .. } => self.check_group_is_trusted(address)?,
         }
@@ -88,7 +96,7 @@ impl Preflight<'_> {
             return Ok(());
         }
         check_holder_is_eligible(&self.current_charter()?, self.deps, self.env, &checked)
-            .map_err(temporary(Hindrance::Rules))
+            .map_err(to_temporary_obstacle(Hindrance::Rules))
     }
 
     /// Returns the id that an earlier action would give to a new seat with this key.
@@ -97,7 +105,7 @@ impl Preflight<'_> {
         index: usize,
         key: &str,
     ) -> Result<Option<SeatId>, Obstacle> {
-        let totals = registry::totals(self.deps.storage).map_err(permanent)?;
+        let totals = registry::totals(self.deps.storage).map_err(permanent_obstacle)?;
         let mut seat = totals.next_seat();
         for action in self.actions_before(index) {
             if let Action::AdmitSeat { seat: spec } = action {
@@ -127,11 +135,14 @@ impl Preflight<'_> {
         if self.actions_before(index).any(may_free_room) {
             return Ok(());
         }
-        let core = registry::totals(self.deps.storage).map_err(permanent)?.core;
+        let core = registry::totals(self.deps.storage)
+            .map_err(permanent_obstacle)?
+            .core;
         let adds_core_seat = |action: &&Action| matches!(action, Action::AdmitSeat { seat } if counts_as_core_at_once(seat));
         let before = u64::try_from(self.actions_before(index).filter(adds_core_seat).count())
             .unwrap_or(u64::MAX);
-        check_core_limit(limit, core.saturating_add(before)).map_err(temporary(Hindrance::Full))
+        check_core_limit(limit, core.saturating_add(before))
+            .map_err(to_temporary_obstacle(Hindrance::Full))
     }
 
     pub(crate) fn check_seat_change(&self, index: usize, action: &Action) -> PreflightResult {
@@ -159,14 +170,14 @@ impl Preflight<'_> {
             current,
         };
         if *revision < current {
-            return Err(permanent(outdated));
+            return Err(permanent_obstacle(outdated));
         }
         if *revision > current {
-            return Err(temporary(Hindrance::Rules)(outdated));
+            return Err(to_temporary_obstacle(Hindrance::Rules)(outdated));
         }
         if let Some(holder) = holder {
             if seat.is_group() || holder.is_group() {
-                return Err(permanent(SeatError::Change {
+                return Err(permanent_obstacle(SeatError::Change {
                     seat: *id,
                     why: "a group joins and leaves by its link: remove the seat and admit another",
                 }));
@@ -174,9 +185,10 @@ impl Preflight<'_> {
             self.check_holder_is_available(index, holder, Some(*id))?;
         }
         let raised = *standing == Some(Standing::Core) && !seat.is_core();
-        match raised && seat.has_joined() {
-            true => self.check_room_for_core_seat(index),
-            false => Ok(()),
+        if raised && seat.has_joined() {
+            self.check_room_for_core_seat(index)
+        } else {
+            Ok(())
         }
     }
 
@@ -189,14 +201,14 @@ impl Preflight<'_> {
     ) -> PreflightResult {
         let seat = self.load_seat_unless_new_or_ended(index, id)?;
         if seat.is_some_and(|seat| seat.is_group()) {
-            return Err(permanent(RoleError::GroupSeat { seat: id }));
+            return Err(permanent_obstacle(RoleError::GroupSeat { seat: id }));
         }
         match role {
             Some(name)
                 if !self.amends_charter()
                     && self.current_charter()?.spec().role(name).is_none() =>
             {
-                Err(permanent(RoleError::Unknown { role: name.into() }))
+                Err(permanent_obstacle(RoleError::Unknown { role: name.into() }))
             }
             _ => Ok(()),
         }
@@ -214,7 +226,7 @@ impl Preflight<'_> {
             return Ok(());
         }
         let now = self.now();
-        let mut roster = Roster::load(self.deps.storage, role).map_err(permanent)?;
+        let mut roster = Roster::load(self.deps.storage, role).map_err(permanent_obstacle)?;
         for action in self.actions_before(index) {
             match action {
                 Action::Appoint { role: other, .. } if other.as_deref() != role => {}
@@ -229,33 +241,28 @@ impl Preflight<'_> {
         }
         let Some(name) = role else {
             return check_representative_limit(&roster, id, now)
-                .map_err(temporary(Hindrance::Full));
+                .map_err(to_temporary_obstacle(Hindrance::Full));
         };
         let charter = self.current_charter()?;
         let Some(role) = charter.spec().role(name) else {
             return Ok(());
         };
-        match apprentice {
-            false => {
-                while displace_holder_for_appointee(
-                    self.env,
-                    &mut roster,
-                    role,
-                    id,
-                    Height(u64::MAX),
-                )
+        if !apprentice {
+            while displace_holder_for_appointee(self.env, &mut roster, role, id, Height(u64::MAX))
                 .is_some()
-                {}
-                check_free_place(&roster, role, Some(id), now).map_err(temporary(Hindrance::Full))
-            }
-            true if self.amends_charter() => Ok(()),
-            true => check_room_for_apprentice(&roster, role, id, now).map_err(temporary(
-                match role.apprentice {
-                    true => Hindrance::Full,
-                    false => Hindrance::Rules,
-                },
-            )),
+            {}
+            return check_free_place(&roster, role, Some(id), now)
+                .map_err(to_temporary_obstacle(Hindrance::Full));
         }
+        if self.amends_charter() {
+            return Ok(());
+        }
+        let hindrance = if role.apprentice {
+            Hindrance::Full
+        } else {
+            Hindrance::Rules
+        };
+        check_room_for_apprentice(&roster, role, id, now).map_err(to_temporary_obstacle(hindrance))
     }
 
     /// Whether an earlier action may free a place in the role.

@@ -52,7 +52,7 @@ pub(crate) fn hold_decision_during_appeal(
         *duration = Seconds(appeal.deadline.saturating_sub(*start)).max(*duration);
         applied.appeal = Some(id);
     }
-    proposal_store::save_record(storage, target, &decision);
+    proposal_store::save_fixed_record(storage, target, &decision);
     Ok(response.add_event(SpecialRuleEvent::DecisionAppealed {
         proposal: target,
         appeal: id,
@@ -71,7 +71,7 @@ pub(crate) fn shorten_expulsion_waits(
         let Some(office) = &rule.office else {
             continue;
         };
-        let (history, until) = history::open_votes_on_role(storage, env, office)?;
+        let (history, until) = history::unfinished_history_and_last_deadline(storage, env, office)?;
         for &proposal in &history.tracked {
             if shorten_expulsion_wait(storage, env, proposal, until)? {
                 response = response.add_event(SpecialRuleEvent::WaitShortened { proposal });
@@ -101,7 +101,7 @@ fn shorten_expulsion_wait(
         let needed = Seconds(until.max(now).saturating_sub(*start)).max(APPEAL_WAIT);
         if needed < *duration {
             *duration = needed;
-            proposal_store::save_record(storage, id, &decision);
+            proposal_store::save_fixed_record(storage, id, &decision);
             return Ok(true);
         }
     }

@@ -41,29 +41,39 @@ pub(crate) fn track_affected_seats_and_roles(
     let deadline = proposal.deadline;
     for action in actions {
         let Some(office) = proposal.deciding_office() else {
-            history::record_members_action(storage, env, action, Step::Scheduled { id, deadline })?;
+            history::record_if_role_holders_change(
+                storage,
+                env,
+                action,
+                Step::Scheduled { id, deadline },
+            )?;
             continue;
         };
         if let Some(seat) = powers::seat_suspended_or_expelled(action) {
             // The office's own vote delays nothing.
-            history::record_role_step(storage, env, office, Step::Scheduled { id, deadline: 0 })?;
-            history::set_latest_removal(storage, seat, id)?;
+            history::track_vote_or_change_of_holders(
+                storage,
+                env,
+                office,
+                Step::Scheduled { id, deadline: 0 },
+            )?;
+            history::set_latest_removal_proposal(storage, seat, id)?;
         } else {
-            history::set_latest_admission(storage, action, id);
+            history::set_latest_admission_proposal(storage, action, id);
         }
     }
     Ok(())
 }
 
 /// Query: returns how the special rules apply to a proposal.
-pub(crate) fn view(
+pub(crate) fn applied_rule_view(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
 ) -> Result<Option<Box<AppliedRule>>, ContractError> {
     let mut proposal = proposal_store::load(storage, id)?;
     if !proposal.is_mirror()
-        && powers::is_outdated(storage, id, &proposal)?
+        && powers::is_office_proposal_outdated(storage, id, &proposal)?
         && !assess(storage, env, &proposal)?.status.is_final()
         && let Some(applied) = &mut proposal.special
     {

@@ -3,7 +3,7 @@
 use cosmwasm_std::{Coin, Order, StdResult, Storage};
 use cw_storage_plus::Bound;
 
-use super::{Fund, inconsistent_totals, move_between_funds, nonzero_amount_of};
+use super::{Fund, inconsistent_totals_error, move_between_funds, nonzero_amount_of};
 use crate::error::TreasuryError;
 use crate::msg::{Claimant, SeatId};
 use crate::storage::page_size;
@@ -40,7 +40,7 @@ pub(crate) fn move_into_claim(
     let before = CLAIMS.may_load(storage, (&key, denom))?.unwrap_or_default();
     let due = before
         .checked_add(amount)
-        .ok_or_else(|| inconsistent_totals(denom))?;
+        .ok_or_else(|| inconsistent_totals_error(denom))?;
     CLAIMS.save(storage, (&key, denom), &due);
     Ok(())
 }

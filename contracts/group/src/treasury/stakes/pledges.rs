@@ -34,7 +34,8 @@ pub(crate) fn changed_holder_since(
 /// Returns how much of a seat's contribution to a cycle its current holder had pledged by the start of a block.
 fn pledged_before(
     storage: &dyn Storage,
-    (seat, denom): (SeatId, &str),
+    seat: SeatId,
+    denom: &str,
     cycle: u32,
     height: Height,
 ) -> StdResult<u128> {
@@ -66,7 +67,7 @@ pub(crate) fn cap_pledges_at_height(
         let pledged = load(storage, seat, denom)?.contribution(next);
         let kept = match pledged {
             0 => continue,
-            _ => pledged_before(storage, (seat, denom), next, height)?,
+            _ => pledged_before(storage, seat, denom, next, height)?,
         };
         if kept < pledged {
             pledge(storage, now, seat, denom, kept)?;
@@ -88,7 +89,7 @@ pub(crate) fn contribution_for_weight(
     let Some(height) = opened.proposed_height else {
         return Ok(None);
     };
-    Ok(Some(pledged_before(storage, (seat, denom), cycle, height)?))
+    Ok(Some(pledged_before(storage, seat, denom, cycle, height)?))
 }
 
 /// Iterates over the seats whose share of a cycle hasn't become a claim, each with its oldest such cycle. It reads every

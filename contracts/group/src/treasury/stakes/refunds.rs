@@ -43,7 +43,7 @@ pub(crate) fn has_settled_contributions(storage: &dyn Storage, denom: &str, numb
 /// Moves an amount from the common fund back into a cycle's pool. Each funder whose share has been settled gets a claim to
 /// the increase, so only a late return visits the funders.
 #[inline(never)]
-pub(crate) fn refill_pool(
+pub(crate) fn refill_pool_and_credit_funders(
     storage: &mut dyn Storage,
     denom: &str,
     number: u32,

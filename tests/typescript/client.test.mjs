@@ -21,6 +21,8 @@ async function loadContract(name, file) {
 const contracts = [
   await loadContract("Group", "folkmoot-group.json"),
   await loadContract("BallotBox", "folkmoot-ballot-box.json"),
+  await loadContract("Proxy", "folkmoot-proxy.json"),
+  await loadContract("Upgrade", "folkmoot-upgrade.json"),
 ];
 
 let folder;
@@ -83,7 +85,7 @@ test("the generated types accept every preset", async () => {
 });
 
 for (const { name, idl } of contracts) {
-  const variants = (schema) => schema.oneOf.map(({ properties }) => Object.keys(properties)[0]);
+  const variants = (schema) => schema?.oneOf.map(({ properties }) => Object.keys(properties)[0]) ?? [];
 
   test(`the ${name} client compiles in strict TypeScript`, () => {
     assert.deepEqual(compilerErrors([`${name}.types.ts`, `${name}.client.ts`, `${name}.message-composer.ts`]), []);
@@ -96,7 +98,7 @@ for (const { name, idl } of contracts) {
       return [...body.matchAll(/^ {2}(\w+): \(/gm)].map(([, method]) => method).sort();
     };
     const camel = (variant) => variant.replace(/_(\w)/g, (_, letter) => letter.toUpperCase());
-    assert.deepEqual(methods(`${name}ReadOnlyInterface`), variants(idl.query).map(camel).sort());
+    if (idl.query) assert.deepEqual(methods(`${name}ReadOnlyInterface`), variants(idl.query).map(camel).sort());
     assert.deepEqual(methods(`${name}Interface`), variants(idl.execute).map(camel).sort());
   });
 

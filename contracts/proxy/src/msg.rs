@@ -3,20 +3,21 @@
 use cosmwasm_std::HexBinary;
 use folkmoot_api::document::DocumentKind;
 use folkmoot_api::msg::{LinkSide, ProposalId};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::statement::{Answer, Signature, SignedStatement};
 use crate::terms::Terms;
 
 /// Creates a proxy at one of the two addresses in the terms, which therefore needs `instantiate2`.
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct InstantiateMsg {
     pub terms: Terms,
 }
 
 /// Anyone can send these, except where noted.
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ProxyMsg {
     /// Accepts the partner's next statement. A repeat changes nothing. A contract can't send it.
@@ -45,7 +46,7 @@ pub enum ProxyMsg {
     ReturnCoins { denom: String },
 }
 
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ProxyQuery {
     /// Returns a [`LinkView`].
@@ -110,7 +111,7 @@ pub enum ProxyQuery {
 }
 
 /// Something that the local group has sent. Each number is one of its own proposals.
-#[derive(Serialize, Deserialize, Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Subject {
     /// The latest request for the partner's vote, or the latest notice of a decision.
@@ -121,7 +122,7 @@ pub enum Subject {
 }
 
 /// A proxy serves one link. Groups that want to link again pair again.
-#[derive(Serialize, Deserialize, Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case")]
 pub enum Stage {
     /// The local group has sent no offer. A joint group sends none for a founding seat.
@@ -131,7 +132,7 @@ pub enum Stage {
     Ended,
 }
 
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 pub struct LinkView {
     pub link_id: HexBinary,
     pub terms: Terms,
@@ -143,7 +144,7 @@ pub struct LinkView {
 }
 
 /// The end of a sequence of statements.
-#[derive(Serialize, Deserialize, Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, Default, PartialEq, Eq)]
 pub struct Head {
     pub epoch: u64,
     /// 0 before the first statement.
@@ -152,7 +153,7 @@ pub struct Head {
 }
 
 /// Times are this chain's, in Unix seconds.
-#[derive(Serialize, Deserialize, Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, Default, PartialEq, Eq)]
 pub struct Position {
     pub sent: Head,
     pub accepted: Head,
@@ -165,7 +166,7 @@ pub struct Position {
     pub halted: bool,
 }
 
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 pub struct Sent {
     pub number: u64,
     /// The text to sign and send, byte for byte.
@@ -176,7 +177,7 @@ pub struct Sent {
     pub answer: Option<Answer>,
 }
 
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 pub struct Received {
     pub number: u64,
     /// Kept as evidence, unless the statement was over quota.
@@ -187,7 +188,7 @@ pub struct Received {
     pub proposal: Option<ProposalId>,
 }
 
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 pub struct RemoteProposal {
     /// The proposal's number on the partner's site. It is null for a handle that the partner hasn't answered.
     pub proposal: Option<ProposalId>,
@@ -196,7 +197,7 @@ pub struct RemoteProposal {
 }
 
 /// One of the partner's statements, with all that is needed to check it on another site.
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 pub struct Evidence {
     /// Rises with each entry, but not by 1.
     pub index: u64,
@@ -206,7 +207,7 @@ pub struct Evidence {
 }
 
 /// Evidence that the partner signed two histories in one epoch.
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 pub struct Conflict {
     /// The hash of the accepted statement, which the `received` query returns with its signatures.
     pub accepted: HexBinary,

@@ -5,20 +5,21 @@ use folkmoot_api::document::DocumentKind;
 use folkmoot_api::limits::MAX_GROUP_ACCOUNTS;
 use folkmoot_api::msg::LinkSide;
 use folkmoot_rules::{Seconds, canonical};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use crate::error::ProxyError;
 use crate::limits::{MAX_DOCUMENTS, MAX_FIELD};
 
-#[derive(Serialize, Deserialize, Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case")]
 pub enum LinkKind {
     Membership,
     Oversight,
 }
 
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct Terms {
     pub kind: LinkKind,
@@ -35,7 +36,7 @@ pub struct Terms {
 }
 
 /// One group at the time of pairing. Its name, URL and accounts can change later without changing the link ID.
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+#[derive(Serialize, Deserialize, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct Party {
     pub name: String,

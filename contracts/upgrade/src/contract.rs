@@ -13,6 +13,7 @@ use cosmwasm_std::{
 use folkmoot_api::json::{Json, binary, parse};
 use folkmoot_api::msg::MigrateMsg;
 use folkmoot_wire::{Decode, Encode, Tree, to_json};
+use schemars::JsonSchema;
 
 use crate::records::{self, SeatSummary};
 use crate::state;
@@ -28,7 +29,7 @@ const PROGRESS: &[u8] = b"upgrade";
 const PAUSED: &str = r#"this group is being upgraded; anybody can continue the upgrade by sending it {"convert":{}}"#;
 
 /// The only message that a group accepts during its upgrade.
-#[derive(Encode, Decode, Clone, Debug)]
+#[derive(Encode, Decode, JsonSchema, Clone, Debug)]
 #[serde(rename_all = "snake_case")]
 pub enum ExecuteMsg {
     /// Converts the next batch. Anybody may send it.

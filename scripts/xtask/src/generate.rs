@@ -106,6 +106,10 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
     let box_version = crate_version(root, "ballot-box")?;
     let ballot_box = ballot_box.into_idl("folkmoot-ballot-box", &box_version);
     put("folkmoot-ballot-box.json", &ballot_box)?;
+    let proxy = idl::proxy().into_idl("folkmoot-proxy", env!("CARGO_PKG_VERSION"));
+    put("folkmoot-proxy.json", &proxy)?;
+    let upgrade = idl::upgrade().into_idl("folkmoot-upgrade", env!("CARGO_PKG_VERSION"));
+    put("folkmoot-upgrade.json", &upgrade)?;
     put("vectors/orders.json", &crate::vectors::orders()?)?;
     let statement = schema_for!(folkmoot_proxy::statement::Statement);
     put("relayer/statement.json", &to_value(statement)?)?;

@@ -3,7 +3,7 @@
 use schemars::schema_for;
 use serde_json::{Value, json};
 
-/// The schemas of one contract. A contract that can't be migrated has null for `migrate`.
+/// The schemas of one contract. An entry point that accepts nothing has null.
 pub struct Interface {
     pub instantiate: Value,
     pub execute: Value,
@@ -22,9 +22,15 @@ impl Interface {
             "migrate": self.migrate, "sudo": null, "responses": self.responses,
         });
         // ts-codegen finds the messages by these titles.
-        idl["instantiate"]["title"] = "InstantiateMsg".into();
-        idl["execute"]["title"] = "ExecuteMsg".into();
-        idl["query"]["title"] = "QueryMsg".into();
+        for (entry_point, title) in [
+            ("instantiate", "InstantiateMsg"),
+            ("execute", "ExecuteMsg"),
+            ("query", "QueryMsg"),
+        ] {
+            if let Some(schema) = idl[entry_point].as_object_mut() {
+                schema.insert("title".into(), title.into());
+            }
+        }
         remove_enum_defaults(&mut idl);
         idl
     }
@@ -44,6 +50,56 @@ pub fn ballot_box() -> Interface {
             "vote": schema_for!(VoteView), "ballots": schema_for!(Vec<BoxBallot>),
             "winners": schema_for!(ElectionResult), "ceremony": schema_for!(CeremonyView),
         }),
+    }
+}
+
+/// Leaves out the group contract's messages, which only the proxy's own group can send to it.
+pub fn proxy() -> Interface {
+    use cosmwasm_std::HexBinary;
+    use folkmoot_api::joint_books::JointBooks;
+    use folkmoot_api::msg::ProposalId;
+    use folkmoot_proxy::msg;
+    use folkmoot_proxy::statement::Profile;
+
+    // These answers have only some fields of a group's answer, and no Rust type.
+    let partial =
+        json!({ "title": "PartialAnswer", "type": "object", "additionalProperties": true });
+    // ts-codegen spells the derived title, `Nullable_uint64`, in two ways.
+    let mut local_proposal = json!(schema_for!(Option<ProposalId>));
+    local_proposal["title"] = "NullableProposalId".into();
+    Interface {
+        instantiate: json!(schema_for!(msg::InstantiateMsg)),
+        execute: json!(schema_for!(msg::ProxyMsg)),
+        query: json!(schema_for!(msg::ProxyQuery)),
+        migrate: Value::Null,
+        responses: json!({
+            "link": schema_for!(msg::LinkView),
+            "position": schema_for!(msg::Position),
+            "statements": schema_for!(Vec<msg::Sent>),
+            "received": schema_for!(Option<msg::Received>),
+            "accepted_hash": schema_for!(Option<HexBinary>),
+            "progress": schema_for!(Option<msg::Sent>),
+            "remote_proposal": schema_for!(Option<msg::RemoteProposal>),
+            "local_proposal": local_proposal,
+            "profile": schema_for!(Option<Profile>),
+            "conflicts": schema_for!(Vec<msg::Conflict>),
+            "evidence": schema_for!(Vec<msg::Evidence>),
+            "readable": schema_for!(Vec<u64>),
+            "joint_books": schema_for!(JointBooks),
+            "has_ballots": schema_for!(bool),
+            "group": partial, "proposal_view": partial, "content": partial, "document": partial,
+        }),
+    }
+}
+
+/// A group reaches this contract only by a migration, and answers no query until it has left it.
+pub fn upgrade() -> Interface {
+    Interface {
+        instantiate: Value::Null,
+        execute: json!(schema_for!(folkmoot_upgrade::contract::ExecuteMsg)),
+        query: Value::Null,
+        migrate: json!(schema_for!(folkmoot_api::msg::MigrateMsg)),
+        responses: json!({}),
     }
 }
 

@@ -140,7 +140,7 @@ impl Tree {
     /// Builds the tree with its leaves in this order.
     #[must_use]
     pub fn new(invitations: &[Invitation]) -> Self {
-        let mut levels = vec![Vec::from_iter(invitations.iter().map(Invitation::leaf))];
+        let mut levels = vec![invitations.iter().map(Invitation::leaf).collect::<Vec<_>>()];
         while let Some(level) = levels.last().filter(|level| level.len() > 1) {
             let parents = level.chunks(2).filter_map(|pair| {
                 (pair.iter().copied()).reduce(|left, right| parent(&left, &right))

@@ -207,7 +207,7 @@ impl JointBooks {
     #[must_use]
     pub fn split(&self, amount: u128) -> Vec<u128> {
         let weights = self.partners.iter().map(|partner| partner.paid_in.u128());
-        split(amount, &Vec::from_iter(weights))
+        split(amount, &weights.collect::<Vec<_>>())
     }
 
     /// Returns an amount in the books' denomination.

@@ -41,7 +41,7 @@ mod tests {
     use crate::msg::{ExecuteMsg, Text};
 
     #[test]
-    fn both_doors_read_alike_what_serde_json_writes() {
+    fn both_decoders_read_the_json_that_serde_json_writes() {
         let text = Text::Stored("quotes \" and \\, \u{1F600}, \u{1}, </script>".to_owned());
         let written = cosmwasm_std::to_json_vec(&text).expect("a text has JSON");
         let read: Text = parse(&written).expect("it was written so");
@@ -51,7 +51,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_message_is_refused_with_its_reason() {
+    fn a_malformed_message_is_refused_with_the_reason() {
         let cases: [(&[u8], &str); 9] = [
             (
                 b"{\"vote\":{\"proposal\":1,\"choice\":\"yes\",\"x\":1}}",

@@ -56,8 +56,8 @@ pub fn query(deps: Deps, env: Env, Json(msg): Json<BoxQuery>) -> Result<Binary, 
 }
 
 fn refuse_coins(info: &MessageInfo) -> Result<(), BoxError> {
-    match info.funds.is_empty() {
-        true => Ok(()),
-        false => Err(BoxError::Coins),
+    if !info.funds.is_empty() {
+        return Err(BoxError::Coins);
     }
+    Ok(())
 }

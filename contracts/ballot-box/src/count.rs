@@ -31,7 +31,10 @@ pub fn add_share(
     let turnout = vote.tally.turnout;
     let (_, sum) = vote.secret()?;
     key.check_share(teller, sum, share)?;
-    let mut shares = Vec::from_iter(earlier.iter().map(|one| (one.teller, one.share.as_slice())));
+    let mut shares: Vec<_> = earlier
+        .iter()
+        .map(|one| (one.teller, one.share.as_slice()))
+        .collect();
     shares.push((teller, share));
     if shares.len() >= usize::from(tellers.threshold) {
         vote.tally.totals = key.find_totals(sum, &shares, turnout.into())?;

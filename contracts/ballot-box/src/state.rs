@@ -67,9 +67,10 @@ impl Vote {
 
     /// Returns the fewest ballots that are counted.
     pub fn min_ballots(&self) -> u32 {
-        match self.formalities.secret {
-            true => self.quorum.max(MIN_SECRET_BALLOTS),
-            false => self.quorum,
+        if self.formalities.secret {
+            self.quorum.max(MIN_SECRET_BALLOTS)
+        } else {
+            self.quorum
         }
     }
 }

@@ -29,8 +29,12 @@ pub fn count(
         None => rankings(storage, scope, &vote.candidates)?,
     };
     let winners = totals.count(ballots)?.winners;
-    let seats =
-        |indexes: &[usize]| Vec::from_iter(indexes.iter().map(|index| vote.candidates[*index]));
+    let seats = |indexes: &[usize]| {
+        indexes
+            .iter()
+            .map(|index| vote.candidates[*index])
+            .collect::<Vec<_>>()
+    };
     let elected = seats(&winners.elected);
     let tied = seats(&winners.tied);
     let mut staying = election(vote)?.outgoing.clone();

@@ -162,7 +162,7 @@ impl Totals<'_> {
         needed: u64,
     ) -> Result<Counted, CountError> {
         let is_supported = |candidate: &usize| self.support.get(*candidate) >= Some(&needed);
-        let entered = Vec::from_iter((0..self.support.len()).filter(is_supported));
+        let entered: Vec<_> = (0..self.support.len()).filter(is_supported).collect();
         if entered.len() <= self.places {
             let winners = Winners {
                 elected: entered,
@@ -186,11 +186,10 @@ impl Totals<'_> {
             }
         };
         let candidates = |positions: &[usize]| {
-            Vec::from_iter(
-                positions
-                    .iter()
-                    .filter_map(|position| entered.get(*position).copied()),
-            )
+            positions
+                .iter()
+                .filter_map(|position| entered.get(*position).copied())
+                .collect::<Vec<_>>()
         };
         let winners = Winners {
             elected: candidates(&count.winners.elected),

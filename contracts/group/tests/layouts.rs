@@ -185,7 +185,7 @@ fn number(literal: &Lit) -> &str {
 }
 
 fn join(parts: impl Iterator<Item = String>) -> String {
-    Vec::from_iter(parts).join(",")
+    parts.into_iter().collect::<Vec<_>>().join(",")
 }
 
 /// Returns the section of `layouts.txt` that describes these sources.
@@ -199,7 +199,7 @@ fn section(sources: &Sources) -> String {
     });
     format!(
         "contract {CONTRACT_VERSION}\nrecord version {version}{}",
-        String::from_iter(tables)
+        tables.collect::<String>()
     )
 }
 
@@ -208,7 +208,9 @@ fn a_changed_record_needs_a_new_contract_version() {
     let current = section(&Sources::read(&|text| text));
     let heading = format!("contract {CONTRACT_VERSION}\n");
     let sections = include_str!("layouts.txt").split("\n\n").map(str::trim);
-    let pinned = Vec::from_iter(sections.filter(|section| section.starts_with(&heading)));
+    let pinned: Vec<_> = sections
+        .filter(|section| section.starts_with(&heading))
+        .collect();
     let [pinned] = pinned[..] else {
         panic!("tests/layouts.txt needs exactly one section for this version:\n\n{current}\n");
     };
@@ -247,5 +249,5 @@ fn migrate_checks_every_table() {
         panic!("expected a byte string");
     };
     let checked = String::from_utf8(checked.value()).unwrap();
-    assert_eq!(checked, String::from_iter(tables.into_keys()));
+    assert_eq!(checked, tables.into_keys().collect::<String>());
 }

@@ -159,17 +159,19 @@ pub fn stand(
     };
     let electorate = &rounds.electorate;
     let takes_ballots = reached.outcome == Outcome::Undecided && reached.phase != Phase::Resolving;
-    let early = match early_finish && takes_ballots {
-        true => early_outcome(&rule, electorate, &tally),
-        false => Outcome::Undecided,
+    let early = if early_finish && takes_ballots {
+        early_outcome(&rule, electorate, &tally)
+    } else {
+        Outcome::Undecided
     };
     let may_resolve = moved.is_none()
         && reached.phase == Phase::Deciding
         && rounds.resolving.is_some()
         && is_contested(early, &tally);
-    let early = match may_resolve {
-        true => Outcome::Undecided,
-        false => early,
+    let early = if may_resolve {
+        Outcome::Undecided
+    } else {
+        early
     };
     let outcome = match (moved, reached.outcome) {
         (Some(moved), _) => moved.outcome,

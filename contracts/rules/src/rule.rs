@@ -413,9 +413,10 @@ impl Rule {
 impl Consent {
     /// Describes the rule in English, precisely enough for a member to check a result by counting.
     pub(crate) fn describe(&self) -> String {
-        let (block, blocks) = match self.abstain {
-            true => ("blocks", "block"),
-            false => ("objects", "objection"),
+        let (block, blocks) = if self.abstain {
+            ("blocks", "block")
+        } else {
+            ("objects", "objection")
         };
         let mut words = match self.max_objections {
             0 => format!("It passes if nobody {block}"),

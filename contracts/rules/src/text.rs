@@ -103,9 +103,10 @@ fn walk(
     while let Some(sign) = signs.next() {
         let next = signs.peek().copied().unwrap_or('\0');
         let breaks = lines && matches!((sign, next), ('\n' | '\t', _) | ('\r', '\n'));
-        marks = match is_mark(sign) {
-            true => marks.saturating_add(1),
-            false => 0,
+        marks = if is_mark(sign) {
+            marks.saturating_add(1)
+        } else {
+            0
         };
         let stands = marks == 0
             || (marks <= MAX_MARKS && !matches!(before, '\0' | ' ' | '\t' | '\n' | '\r'));

@@ -77,9 +77,10 @@ macro_rules! bytes {
 
         impl Encode for $bytes {
             fn encode(&self, sink: &mut Sink) {
-                match sink.is_for_people() {
-                    true => sink.text(&$write(self)),
-                    false => sink.bytes(self),
+                if sink.is_for_people() {
+                    sink.text(&$write(self));
+                } else {
+                    sink.bytes(self);
                 }
             }
         })+

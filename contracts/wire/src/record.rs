@@ -109,10 +109,10 @@ impl<'a> Record<'a> {
     /// Reads a length. Each item takes at least one byte, so the length can't exceed the remaining bytes.
     pub(crate) fn items(&mut self) -> Result<usize, DecodeError> {
         let length = self.small()?;
-        match length <= self.rest.len() {
-            true => Ok(length),
-            false => Err(unreadable()),
+        if length <= self.rest.len() {
+            return Ok(length);
         }
+        Err(unreadable())
     }
 
     fn small(&mut self) -> Result<usize, DecodeError> {
@@ -129,9 +129,9 @@ impl<'a> Record<'a> {
 
     pub(crate) fn variant(&mut self, names: Names) -> Result<usize, DecodeError> {
         let place = self.small()?;
-        match place < names.len() {
-            true => Ok(place),
-            false => Err(unreadable()),
+        if place < names.len() {
+            return Ok(place);
         }
+        Err(unreadable())
     }
 }

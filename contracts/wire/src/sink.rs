@@ -133,9 +133,10 @@ impl Sink {
 
     /// Writes an unsigned integer, as a varint in a record.
     pub fn unsigned(&mut self, value: u64) {
-        match self.before() {
-            true => self.bytes.extend(value.to_string().as_bytes()),
-            false => self.number(value.into()),
+        if self.before() {
+            self.bytes.extend(value.to_string().as_bytes());
+        } else {
+            self.number(value.into());
         }
     }
 
@@ -146,17 +147,19 @@ impl Sink {
 
     /// Writes an unsigned integer of up to 128 bits, as a varint in a record.
     pub fn wide(&mut self, value: u128) {
-        match self.before() {
-            true => self.bytes.extend(value.to_string().as_bytes()),
-            false => self.number(value),
+        if self.before() {
+            self.bytes.extend(value.to_string().as_bytes());
+        } else {
+            self.number(value);
         }
     }
 
     /// Writes a string, prefixed with its length in a record.
     pub fn text(&mut self, value: &str) {
-        match self.before() {
-            true => quote(value, &mut self.bytes),
-            false => self.bytes(value.as_bytes()),
+        if self.before() {
+            quote(value, &mut self.bytes);
+        } else {
+            self.bytes(value.as_bytes());
         }
     }
 

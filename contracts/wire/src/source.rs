@@ -90,9 +90,10 @@ impl<'a> Source<'a> {
 
     /// Reads the next field, which was added in version `since`, or returns its type's default if it is missing.
     pub fn or_default<T: Decode + Default>(&mut self, since: Version) -> T {
-        match self.is_there(since) {
-            true => T::decode(self),
-            false => T::default(),
+        if self.is_there(since) {
+            T::decode(self)
+        } else {
+            T::default()
         }
     }
 

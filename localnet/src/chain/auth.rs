@@ -80,7 +80,7 @@ mod tests {
     use cosmwasm_std::testing::MockStorage;
 
     #[test]
-    fn numbers_are_given_once_and_in_order() {
+    fn account_numbers_are_assigned_once_and_in_order() {
         let mut storage = MockStorage::new();
         for address in ["a", "b", "a"] {
             ensure(&mut storage, address);

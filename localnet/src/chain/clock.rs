@@ -71,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_manual_clock_moves_as_told() {
+    fn a_manual_clock_moves_by_its_step_or_when_advanced() {
         let mut clock = ChainClock::new(Clock::Manual {
             start: 100,
             step_millis: 5_000,

@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn contracts_may_be_sloppy() {
+    fn a_contracts_coins_are_merged_and_zero_amounts_dropped() {
         let coins = [
             Coin::new(2_u128, "b"),
             Coin::new(0_u128, "c"),

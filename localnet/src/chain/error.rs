@@ -282,7 +282,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn travels_through_std_error_unchanged() {
+    fn an_abci_error_round_trips_through_std_error() {
         let refusal = AbciError::new(Kind::WrongSequence, "expected 3, got 2");
         let back = from_std(&cosmwasm_std::StdError::from(refusal.clone()));
         assert_eq!(back, refusal);

@@ -166,7 +166,7 @@ mod tests {
     use std::panic::{AssertUnwindSafe, catch_unwind};
 
     #[test]
-    fn passing_the_limit_unwinds_with_the_place() {
+    fn exceeding_the_gas_limit_unwinds_with_the_location() {
         let meter = Meter::default();
         meter.start(100);
         meter.pay(100, "first");

@@ -85,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn requests_say_what_is_wrong_with_them() {
+    fn an_invalid_request_gets_its_json_rpc_error_code() {
         let code = |value: Value| {
             Request::parse(value)
                 .and_then(Request::method)
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn what_could_not_be_read_is_answered_without_an_id() {
+    fn an_unparsable_request_is_answered_without_an_id() {
         let answer = response(None, Err(RpcError::parse("x")));
         assert!(answer.get("id").is_none());
         let answer = response(Some(&Id::none()), Err(RpcError::method_not_found()));

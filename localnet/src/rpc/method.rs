@@ -269,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn parameters_come_by_name_in_order_or_not_at_all() {
+    fn parameters_can_be_named_positional_or_omitted() {
         let block = |params| Method::parse("block", params, ParamEncoding::Json).unwrap();
         let seven = Method::Block {
             height: Number(Some(7)),
@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn refusals_have_the_words_of_cometbft() {
+    fn parameter_errors_match_cometbfts_text() {
         for (params, reason) in [
             (
                 json!(["1", "2"]),

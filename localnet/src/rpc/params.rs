@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_may_be_negative_for_the_method_to_refuse() {
+    fn a_number_can_be_negative_but_a_count_cannot() {
         assert_eq!(Number::try_from(json!("-3")).unwrap().0, Some(-3));
         assert!(Number::try_from(json!("99999999999999999999")).is_err());
         assert!(Number::try_from(json!("-")).is_err());
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn pages_are_cut_at_their_edges() {
+    fn pagination_returns_the_requested_page_and_refuses_invalid_ones() {
         let page = |page, per_page, order: &str| Page {
             page: Number(Some(page)),
             per_page: Number(Some(per_page)),

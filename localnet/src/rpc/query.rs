@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn conditions_hold_or_not() {
+    fn query_conditions_match_only_the_right_events() {
         let tx = [
             ("tm.event", "Tx"),
             ("tx.height", "5"),
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn broken_queries_say_where() {
+    fn a_malformed_query_reports_the_position() {
         for (bad, position) in [
             ("", 0),
             ("a", 1),
@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn a_demanded_value_is_found() {
+    fn only_an_equality_condition_gives_a_required_value() {
         let query = Query::parse("tx.hash='AB' AND tx.height>1").unwrap();
         assert_eq!(query.required_value("tx.hash"), Some("AB"));
         assert_eq!(query.required_value("tx.height"), None);

@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_matching_notices_are_told_with_the_query_as_sent() {
+    fn a_subscriber_gets_only_matching_events_with_its_original_query() {
         let mut subscriptions = Subscriptions::default();
         subscriptions
             .add(Id::Text("a".into()), "tm.event = 'Tx'".into())

@@ -57,7 +57,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn parameters_are_read_by_what_the_method_wants() {
+    fn uri_parameters_are_parsed_by_the_methods_types() {
         for (method, name, text, read) in [
             ("block", "height", "5", json!("5")),
             ("block", "height", "\"5\"", json!("5")),

@@ -239,9 +239,10 @@ impl Accounts {
         let mut reserves = zero;
         for (account, part) in self.oldest().accounts.iter().zip(parts) {
             let seat = Some(account.seat);
-            let mut unpaid = match account.is_withheld {
-                true => zero,
-                false => self.unpaid(books, 0, &account.group),
+            let mut unpaid = if account.is_withheld {
+                zero
+            } else {
+                self.unpaid(books, 0, &account.group)
             };
             if account.exit.is_some() {
                 positions.push(Position::new(
@@ -337,5 +338,5 @@ fn set_off_handovers(
 
 fn by_claims(amount: Uint128, positions: &[Position]) -> Vec<u128> {
     let claims = positions.iter().map(|position| position.claim.u128());
-    split(amount.u128(), &Vec::from_iter(claims))
+    split(amount.u128(), &claims.collect::<Vec<_>>())
 }

@@ -271,10 +271,10 @@ fn check_escalation(name: &str, round: &Round, later: &[Stage]) -> Result<(), Ch
         Some((first, rest)) => decides(first) == escalates && !rest.iter().any(decides),
         None => !escalates,
     };
-    match fits {
-        true => Ok(()),
-        false => Err(CharterError::Escalation { name: name.into() }),
+    if !fits {
+        return Err(CharterError::Escalation { name: name.into() });
     }
+    Ok(())
 }
 
 fn check_bar(name: &str, coins: &[Coin]) -> Result<(), CharterError> {

@@ -187,9 +187,10 @@ impl CharterSpec {
         actions: &[Action],
         agreed: &AgreedFigures,
     ) -> Option<Vec<LaterStage>> {
-        let guards = match actions.iter().any(Action::releases_money) {
-            true => self.reviews_of(actions, &Bill::of(actions).ok()?, agreed),
-            false => self.guards_of(actions, agreed),
+        let guards = if actions.iter().any(Action::releases_money) {
+            self.reviews_of(actions, &Bill::of(actions).ok()?, agreed)
+        } else {
+            self.guards_of(actions, agreed)
         };
         (!guards.is_empty()).then(|| reviewed_by(procedure.later(), guards))
     }
@@ -228,9 +229,10 @@ impl CharterSpec {
         agreed: &AgreedFigures,
     ) -> Vec<Refer> {
         let mut found = self.guards_of(actions, agreed);
-        let implied = match actions.iter().any(Action::releases_money) {
-            true => Some(Some(ActionKind::Spend)),
-            false => actions.is_empty().then_some(None),
+        let implied = if actions.iter().any(Action::releases_money) {
+            Some(Some(ActionKind::Spend))
+        } else {
+            actions.is_empty().then_some(None)
         };
         for kind in actions.iter().map(Action::kind).chain(implied) {
             let covering = self.procedure_for(kind, bill);

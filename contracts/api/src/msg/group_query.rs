@@ -58,9 +58,10 @@ pub enum AnyQuery {
 
 impl Decode for AnyQuery {
     fn decode(source: &mut Source<'_>) -> Self {
-        match source.has_key_among(GroupQuery::NAMES) {
-            true => Self::Added(GroupQuery::decode(source)),
-            false => Self::Base(QueryMsg::decode(source)),
+        if source.has_key_among(GroupQuery::NAMES) {
+            Self::Added(GroupQuery::decode(source))
+        } else {
+            Self::Base(QueryMsg::decode(source))
         }
     }
 }

@@ -103,9 +103,10 @@ pub(super) struct Envelope<'a> {
 
 impl Envelope<'_> {
     pub(super) fn fields<'a>(&self, act_json: &'a str, place: &OrderPlace<'a>) -> OrderFields<'a> {
-        let details = match act_json.len() > MAX_DETAILS {
-            true => "",
-            false => act_json,
+        let details = if act_json.len() > MAX_DETAILS {
+            ""
+        } else {
+            act_json
         };
         OrderFields {
             chain: place.chain,

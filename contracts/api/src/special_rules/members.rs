@@ -210,9 +210,10 @@ impl Needs<'_> {
         if applied.rules.contains(&rule.name) {
             return;
         }
-        match applied.rules.is_empty() {
-            true => applied.round = rule.round.clone(),
-            false => tighten(&mut applied.round, &rule.round),
+        if applied.rules.is_empty() {
+            applied.round = rule.round.clone();
+        } else {
+            tighten(&mut applied.round, &rule.round);
         }
         applied.rules.push(rule.name.clone());
     }

@@ -122,10 +122,10 @@ impl OfficeView {
 
 const fn check_people(rule: &SpecialRule, used: u32, found: u32) -> Result<(), SpecialRuleError> {
     let left = rule.people_per_year.saturating_sub(used);
-    match found > left {
-        true => Err(SpecialRuleError::PeopleLimit { left, found }),
-        false => Ok(()),
+    if found > left {
+        return Err(SpecialRuleError::PeopleLimit { left, found });
     }
+    Ok(())
 }
 
 impl SpecialRules {
@@ -180,10 +180,13 @@ impl SpecialRule {
                 role: Some(role),
                 apprentice: false,
                 ..
-            } => match self.office.as_ref() == Some(role) {
-                true => self.has(&Topic::Vacancies),
-                false => self.picks(role),
-            },
+            } => {
+                if self.office.as_ref() == Some(role) {
+                    self.has(&Topic::Vacancies)
+                } else {
+                    self.picks(role)
+                }
+            }
             Action::Release {
                 role: Some(role), ..
             } => self.picks(role),

@@ -37,16 +37,18 @@ pub(super) fn count_by_preferences(mut state: State, ballots: &[Ballot]) -> Coun
                 return count;
             }
         }
-        let chosen = match choice.is_surplus {
-            true => choice.options.first(),
-            false => choice.options.last(),
+        let chosen = if choice.is_surplus {
+            choice.options.first()
+        } else {
+            choice.options.last()
         };
         let Some(&chosen) = chosen else { break };
         let tie = Tie {
             candidates: choice.options,
-            broken_by: match is_complete && search.outcomes.len() == 1 {
-                true => TieBreak::NoEffect,
-                false => TieBreak::Lot,
+            broken_by: if is_complete && search.outcomes.len() == 1 {
+                TieBreak::NoEffect
+            } else {
+                TieBreak::Lot
             },
         };
         state.advance(chosen, Some(tie));
@@ -56,7 +58,7 @@ pub(super) fn count_by_preferences(mut state: State, ballots: &[Ballot]) -> Coun
 
 /// Returns each candidate's numbers of first, second and later preferences.
 fn preferences(candidates: usize, ballots: &[Ballot]) -> Vec<Vec<u64>> {
-    let mut all = Vec::from_iter((0..candidates).map(|_| vec![0_u64; candidates]));
+    let mut all: Vec<_> = (0..candidates).map(|_| vec![0_u64; candidates]).collect();
     for ballot in ballots {
         for (rank, &candidate) in ballot.ranking.iter().enumerate() {
             if let Some(total) = all.get_mut(candidate).and_then(|ranks| ranks.get_mut(rank)) {

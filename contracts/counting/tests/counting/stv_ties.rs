@@ -57,15 +57,17 @@ fn later_preferences_break_a_tie() {
 
 #[test]
 fn a_certain_winner_is_elected_however_many_lots_there_are() {
-    let ballots = Vec::from_iter((0..40).map(|candidate| Ballot {
-        count: 1 + u64::from(candidate == 39),
-        ranking: vec![candidate],
-    }));
+    let ballots: Vec<_> = (0..40)
+        .map(|candidate| Ballot {
+            count: 1 + u64::from(candidate == 39),
+            ranking: vec![candidate],
+        })
+        .collect();
     assert_eq!(winners(Edition::Current, 40, 1, &ballots).elected, [39]);
 }
 
 fn rankings() -> impl Strategy<Value = Vec<Ballot>> {
-    let order = Just(Vec::from_iter(0..5)).prop_shuffle();
+    let order = Just((0..5).collect::<Vec<_>>()).prop_shuffle();
     let ballot = (order, 1..=3_usize).prop_map(|(order, length)| Ballot {
         count: 1,
         ranking: order[..length].to_vec(),
@@ -78,7 +80,7 @@ proptest! {
     fn any_result_of_the_runoff_is_the_result_of_some_lot(ballots in rankings(), places in 1..4_usize) {
         let count = |ties| stv::count(5, places, &ballots, ties).unwrap().winners;
         let under = |lot| BTreeSet::from_iter(count(Ties::Lot(lot)).elected);
-        let outcomes = BTreeSet::from_iter(lots(5).into_iter().map(under));
+        let outcomes: BTreeSet<_> = lots(5).into_iter().map(under).collect();
         let found = winners(Edition::Current, 5, places, &ballots);
         for order in lots(found.tied.len()) {
             let runoff = order.iter().map(|position| &found.tied[*position]);

@@ -41,7 +41,7 @@ impl Vote {
             places: self.places,
             max_marks: self.marks.map(|marks| marks.min(self.candidates)),
             is_runoff: self.is_runoff,
-            support: &Vec::from_iter(support),
+            support: &support.collect::<Vec<_>>(),
             min_votes: 1,
             turnout: self.ballots.len() as u64,
             blank: (!self.is_secret).then_some((self.ballots.len() - self.valid()) as u64),
@@ -61,7 +61,7 @@ prop_compose! {
         places in 1..5_usize,
         marks in proptest::option::of(1..8_usize),
         flags in any::<(bool, bool)>(),
-        orders in vec((Just(Vec::from_iter(0..CANDIDATES)).prop_shuffle(), 0..4_usize), 1..16),
+        orders in vec((Just((0..CANDIDATES).collect::<Vec<_>>()).prop_shuffle(), 0..4_usize), 1..16),
     ) -> Vote {
         let ballots = orders.into_iter().map(|(mut order, length)| {
             order.retain(|candidate| *candidate < candidates);

@@ -23,7 +23,7 @@ fn other_numbers_of_tellers_and_thresholds_give_the_right_totals() {
     for (tellers, threshold) in [(1, 1), (3, 1), (3, 2), (4, 4)] {
         let panel = Panel::new(CEREMONY_ID, tellers, threshold);
         let sum = panel.sum(1, &["x.", ".x", "x."]);
-        let shares = panel.shares(&sum, &Vec::from_iter(tellers - threshold..tellers));
+        let shares = panel.shares(&sum, &(tellers - threshold..tellers).collect::<Vec<_>>());
         assert_eq!(panel.key.find_totals(&sum, &shares, 2), Ok(vec![2, 1]));
     }
 }

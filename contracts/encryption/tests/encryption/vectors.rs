@@ -12,12 +12,12 @@ fn pinned() -> Value {
 }
 
 fn ceremony() -> Value {
-    let encode = |list: &[Vec<u8>]| Vec::from_iter(list.iter().map(hex::encode));
+    let encode = |list: &[Vec<u8>]| list.iter().map(hex::encode).collect::<Vec<_>>();
     json!({
         "id": hex::encode(CEREMONY_ID),
         "tellers": 5,
         "threshold": 3,
-        "codes": Vec::from_iter((0..5).map(|index| code(index).printed())),
+        "codes": (0..5).map(|index| code(index).printed()).collect::<Vec<_>>(),
         "commitments": encode(&PANEL.commitments),
         "dealings": encode(&PANEL.dealings),
         "confirmations": encode(&PANEL.confirmations),
@@ -51,7 +51,7 @@ fn vote(max_marks: u8, choices: &[&str]) -> Value {
         "max_marks": max_marks,
         "ballots": ballots,
         "sum": hex::encode(sum.to_bytes()),
-        "shares": Vec::from_iter(shares.into_iter().map(share)),
+        "shares": shares.into_iter().map(share).collect::<Vec<_>>(),
         "totals": totals.unwrap(),
     })
 }

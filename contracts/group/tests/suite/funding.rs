@@ -102,7 +102,7 @@ impl Team {
         let funders = people[5..]
             .iter()
             .map(|funder| funder.seat_as(Standing::Observer));
-        let seats = Vec::from_iter(people[..5].iter().map(Person::seat).chain(funders));
+        let seats: Vec<_> = (people[..5].iter().map(Person::seat).chain(funders)).collect();
         let group = world.group("Team").seats(seats).charter(rules).found();
         Self {
             world,

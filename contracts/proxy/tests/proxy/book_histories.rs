@@ -224,7 +224,7 @@ impl History {
     }
 
     fn pick(&mut self, entries: impl IntoIterator<Item = Entry>) -> Option<Entry> {
-        let entries = Vec::from_iter(entries);
+        let entries: Vec<_> = entries.into_iter().collect();
         entries.get(self.dice.below(entries.len().max(1))).cloned()
     }
 

@@ -59,8 +59,11 @@ impl Level {
 
 /// Returns the levels from the bottom, and the link below each of them but the first.
 fn federation(count: u32) -> (Vec<Level>, Vec<(End, End)>) {
-    let levels = Vec::from_iter((0..count).map(Level::new));
-    let links = Vec::from_iter(levels.windows(2).map(|two| two[1].admits(&two[0])));
+    let levels: Vec<_> = (0..count).map(Level::new).collect();
+    let links: Vec<_> = levels
+        .windows(2)
+        .map(|two| two[1].admits(&two[0]))
+        .collect();
     let worlds = levels.iter().map(|level| level.group.world());
     let latest = worlds.clone().map(|world| world.now()).max().unwrap();
     for world in worlds {

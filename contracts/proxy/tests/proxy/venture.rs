@@ -157,9 +157,10 @@ impl Venture {
 
     #[track_caller]
     pub fn decide(&self, mirror: &Proposal, is_yes: bool) {
-        match is_yes {
-            true => mirror.is_voted(&self.farmers, []),
-            false => mirror.is_voted([], &self.farmers),
+        if is_yes {
+            mirror.is_voted(&self.farmers, [])
+        } else {
+            mirror.is_voted([], &self.farmers)
         }
         mirror.roll_up().ok();
     }

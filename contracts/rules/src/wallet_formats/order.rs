@@ -120,9 +120,10 @@ impl OrderFields<'_> {
         for payment in payments {
             lines = lines.line("Pay", payment);
         }
-        let content = match self.content_hash == [0; 32] {
-            true => String::new(),
-            false => hex::encode(self.content_hash),
+        let content = if self.content_hash == [0; 32] {
+            String::new()
+        } else {
+            hex::encode(self.content_hash)
         };
         lines
             .line("Do", self.act)

@@ -247,10 +247,10 @@ pub fn check_proof(
         }
         _ => false,
     };
-    match fits {
-        true => Ok(()),
-        false => Err(ProofError::DoesNotFit),
+    if !fits {
+        return Err(ProofError::DoesNotFit);
     }
+    Ok(())
 }
 
 /// Verifies that a passkey signed a challenge.
@@ -270,10 +270,10 @@ pub fn check_passkey(
         return Err(ProofError::HighS);
     }
     let hash = passkey_digest(challenge, authenticator, after_origin)?;
-    match curves.verify_secp256r1(&hash, rs, key) {
-        true => Ok(()),
-        false => Err(ProofError::DoesNotFit),
+    if !curves.verify_secp256r1(&hash, rs, key) {
+        return Err(ProofError::DoesNotFit);
     }
+    Ok(())
 }
 
 fn recovers(curves: &dyn Curves, digest: &[u8; 32], rs: &[u8], v: u8, account: &[u8]) -> bool {
@@ -357,10 +357,10 @@ fn amino_escaped(text: &str) -> String {
 /// The signature is not the 65 bytes of r, s and v.
 pub fn text_proof(signature: &[u8]) -> Result<Vec<u8>, ProofError> {
     let bytes = signature.len();
-    match bytes == RS.saturating_add(1) {
-        true => Ok([&[TEXT_MARK], signature].concat()),
-        false => Err(ProofError::Ethereum { bytes }),
+    if bytes == RS.saturating_add(1) {
+        return Ok([&[TEXT_MARK], signature].concat());
     }
+    Err(ProofError::Ethereum { bytes })
 }
 
 /// Builds the proof for a Cosmos wallet's public key and signature.

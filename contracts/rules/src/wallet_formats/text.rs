@@ -116,7 +116,7 @@ mod tests {
     use super::{escaped, utc};
 
     #[test]
-    fn dates_are_those_of_the_calendar() {
+    fn timestamps_are_formatted_as_utc_calendar_dates() {
         let cases = [
             (0, "1970-01-01 00:00:00 UTC"),
             (68_169_599, "1972-02-28 23:59:59 UTC"),
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_printable_ascii_is_written_by_its_number() {
+    fn characters_outside_printable_ascii_are_escaped() {
         assert_eq!(escaped("Ann's \"plan\" ~ 100 %"), "Ann's \"plan\" ~ 100 %");
         assert_eq!(
             escaped("a\nb\\é\u{1F389}\u{202e}\u{7f}"),

@@ -30,9 +30,10 @@ fn a_mixed_case_address_must_match_its_checksum() {
 fn every_letter_is_checked() {
     for text in &CHECKED[4..] {
         for (place, letter) in text.char_indices().skip(2) {
-            let other = match letter.is_ascii_lowercase() {
-                true => letter.to_ascii_uppercase(),
-                false => letter.to_ascii_lowercase(),
+            let other = if letter.is_ascii_lowercase() {
+                letter.to_ascii_uppercase()
+            } else {
+                letter.to_ascii_lowercase()
             };
             if other == letter {
                 continue;

@@ -178,9 +178,10 @@ pub fn early_outcome(rule: &Threshold, seats: &[Seat]) -> Outcome {
         .into_iter()
         .map(|seats| outcome(rule, &seats));
     let first = outcomes.next().expect("there is always one");
-    match outcomes.all(|other| other == first) {
-        true => first,
-        false => Outcome::Undecided,
+    if outcomes.all(|other| other == first) {
+        first
+    } else {
+        Outcome::Undecided
     }
 }
 
@@ -309,9 +310,10 @@ pub mod consent {
         if choices.is_empty() || unheard || thin {
             return Outcome::NoQuorum;
         }
-        let passed_over = match seats.len() < rule.min_seats as usize {
-            true => 0,
-            false => rule.max_objections as usize,
+        let passed_over = if seats.len() < rule.min_seats as usize {
+            0
+        } else {
+            rule.max_objections as usize
         };
         let expelled = choices
             .iter()

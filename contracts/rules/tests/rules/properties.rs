@@ -145,10 +145,11 @@ proptest! {
         unmet in prop_oneof![Just(QuorumMissed::NotCast), Just(QuorumMissed::Abstain)],
         split in any::<bool>(),
     ) {
-        let translation = match split {
-            true => Translation::Split {},
-            false => Translation::Signal { threshold_missed: missed, no_quorum: unmet },
-        };
+        let translation = if split {
+Translation::Split {}
+} else {
+Translation::Signal { threshold_missed: missed, no_quorum: unmet }
+};
         let (electorate, tally) = tally(&seats);
         for threshold in rules(quorum, threshold) {
             let rule = Rule::Threshold(threshold);

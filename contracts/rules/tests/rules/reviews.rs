@@ -398,9 +398,10 @@ fn lived(facts: &Facts, decided: Moved, now: Moment) -> Status {
 /// Whether an unanswered review has ended by this second. Returns an error if that also ends the proposal.
 fn lived_review(review: &Review, begun: u64, second: u64, now: Moment) -> Result<bool, Status> {
     let silence_is_yes = review.mode == ReviewMode::Optimistic || review.facts.asleep;
-    let asked = match silence_is_yes {
-        true => review.facts.asked.or(review.facts.unanswered),
-        false => review.facts.asked,
+    let asked = if silence_is_yes {
+        review.facts.asked.or(review.facts.unanswered)
+    } else {
+        review.facts.asked
     };
     let until = waits_until(review, begun);
     match asked {

@@ -32,7 +32,7 @@ fn the_rest_of_an_earlier_budget_becomes_the_funders_claim() {
             .query_wasm_smart(group, &json!({"claims": {}}))
             .unwrap()
     };
-    let claims = Vec::from_iter(recording.groups.iter().flat_map(claims_of));
+    let claims: Vec<_> = recording.groups.iter().flat_map(claims_of).collect();
     assert_eq!(claims.len(), 1);
     assert_eq!(claims[0]["claimant"], json!({"seat": 6}));
     assert_eq!(claims[0]["amount"]["amount"], "300");

@@ -42,9 +42,10 @@ impl Chain {
     pub fn load(recording: &Recording) -> Self {
         let mut chain = Self::without_code(recording);
         for (id, checksum) in (1..).zip(&recording.codes) {
-            match recording.box_codes.contains(&id) {
-                true => chain.store_box_code(),
-                false => chain.store_group_code(*checksum),
+            if recording.box_codes.contains(&id) {
+                chain.store_box_code()
+            } else {
+                chain.store_group_code(*checksum)
             };
         }
         chain

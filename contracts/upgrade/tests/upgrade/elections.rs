@@ -139,8 +139,11 @@ impl Group {
         let tellers = [0, 1, 2].map(|index| {
             Teller::new(&TellerCode::from_entropy([index; 16]), &ceremony, index).unwrap()
         });
-        let commitments = Vec::from_iter(tellers.iter().map(Teller::commitment));
-        let dealings = Vec::from_iter(tellers.iter().map(|one| one.dealing(&commitments).unwrap()));
+        let commitments: Vec<_> = tellers.iter().map(Teller::commitment).collect();
+        let dealings: Vec<_> = tellers
+            .iter()
+            .map(|one| one.dealing(&commitments).unwrap())
+            .collect();
         let confirmations = tellers
             .iter()
             .map(|one| one.confirmation(&dealings).unwrap());

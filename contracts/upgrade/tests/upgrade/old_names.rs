@@ -16,7 +16,9 @@ use crate::recording::recordings;
 fn assert_same<T: Decode + DeserializeOwned + PartialEq + Debug>(template: &str) {
     let [old, new] = [0, 1].map(|side| {
         let parts = template.split(['<', '>']);
-        String::from_iter(parts.map(|part| part.split('|').nth(side).unwrap_or(part)))
+        parts
+            .map(|part| part.split('|').nth(side).unwrap_or(part))
+            .collect::<String>()
     });
     assert_ne!(old, new);
     let expected: T = serde_json::from_str(&new).unwrap();

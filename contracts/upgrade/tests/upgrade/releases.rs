@@ -153,7 +153,10 @@ fn a_damaged_record_stops_the_conversion_before_it_writes() {
 #[test]
 fn the_conversion_fills_in_what_the_current_contract_would_have_stored() {
     let all = recordings("26a1be1");
-    let whole = Vec::from_iter(all.iter().filter(|recording| recording.storage.is_empty()));
+    let whole: Vec<_> = all
+        .iter()
+        .filter(|recording| recording.storage.is_empty())
+        .collect();
     assert!(!whole.is_empty());
     for whole in whole {
         let mut native = Chain::load(whole);
@@ -201,7 +204,7 @@ fn the_fixtures_fill_every_table() {
                 .flat_map(|group| chain.records(group));
             filled.extend(records.map(|(key, _)| table_of(&key)));
         }
-        assert_eq!(String::from_iter(filled), tables, "{release}");
+        assert_eq!(filled.into_iter().collect::<String>(), tables, "{release}");
     }
 }
 

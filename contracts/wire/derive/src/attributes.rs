@@ -91,9 +91,10 @@ impl OfField {
             } else if meta.path.is_ident("alias") {
                 field.aliases.push(text(meta)?.value());
             } else if meta.path.is_ident("default") {
-                field.absent = Some(match meta.input.peek(syn::Token![=]) {
-                    true => Absent::Call(path(meta)?),
-                    false => Absent::Default,
+                field.absent = Some(if meta.input.peek(syn::Token![=]) {
+                    Absent::Call(path(meta)?)
+                } else {
+                    Absent::Default
                 });
             } else if meta.path.is_ident("skip_serializing_if") {
                 field.skip_if = Some(path(meta)?);

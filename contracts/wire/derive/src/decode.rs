@@ -17,9 +17,10 @@ pub(crate) fn derive(input: &DeriveInput) -> Result<TokenStream> {
                 let ident = &variant.ident;
                 let read = body(&quote!(Self::#ident), &variant.members);
                 // The source only returns valid indices, so the last variant can be the wildcard arm.
-                let pattern = match place == last {
-                    true => quote!(_),
-                    false => Literal::usize_unsuffixed(place).into_token_stream(),
+                let pattern = if place == last {
+                    quote!(_)
+                } else {
+                    Literal::usize_unsuffixed(place).into_token_stream()
                 };
                 quote!(#pattern => { #read })
             });
@@ -44,9 +45,10 @@ fn body(constructor: &TokenStream, members: &Members) -> TokenStream {
     let names = members.names();
     let fields = members.fields.iter().map(|field| {
         let member = &field.member;
-        let value = match field.of.skip {
-            true => quote!(::core::default::Default::default()),
-            false => value(field, members.style),
+        let value = if field.of.skip {
+            quote!(::core::default::Default::default())
+        } else {
+            value(field, members.style)
         };
         quote!(#member: #value)
     });

@@ -331,7 +331,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_chain_that_has_ended_is_an_error() {
+    async fn a_call_to_a_stopped_chain_is_an_error() {
         let (commands, received) = mpsc::channel();
         drop(received);
         let error = client(commands).call(Method::Health {}).await.unwrap_err();
@@ -342,7 +342,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_chain_that_ends_while_it_is_asked_is_an_error() {
+    async fn a_call_is_an_error_if_the_chain_stops_before_answering() {
         let (commands, received) = mpsc::channel();
         let actor = std::thread::spawn(move || drop(received.recv()));
         let error = client(commands).call(Method::Health {}).await.unwrap_err();

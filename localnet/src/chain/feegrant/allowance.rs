@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn a_periodic_allowance_is_filled_up_each_period_and_never_above_the_whole() {
+    fn a_periodic_allowance_refills_each_period_up_to_its_total_limit() {
         let mut allowance = Allowance::Periodic(PeriodicAllowance {
             basic: Some(BasicAllowance {
                 spend_limit: limit(15),
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn an_allowance_for_some_messages_is_for_those_only() {
+    fn an_allowance_refuses_messages_that_it_does_not_list() {
         let inner = Box::new(Allowance::Basic(BasicAllowance::default()));
         let mut allowance = Allowance::Allowed(inner, vec!["/a".to_owned()]);
         assert_eq!(

@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn odd_requests_are_answered_or_refused() {
+    fn unusual_page_requests_are_answered_or_refused() {
         let all = vec![1, 2, 3];
         let ask = |offset, limit, key: &[u8], reverse| {
             let req = PageRequest {

@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn the_prefix_after_carries() {
+    fn the_next_prefix_carries_over_a_maximum_byte() {
         assert_eq!(next_prefix(&[1, 255]), Some(vec![2]));
         assert_eq!(next_prefix(b"a"), Some(b"b".to_vec()));
         assert_eq!(next_prefix(&[255]), None);

@@ -189,7 +189,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn json_is_sorted_tight_and_escaped_as_by_go() {
+    fn amino_json_is_sorted_compact_and_escaped_as_in_go() {
         let value = json!({"b": [1, {"z": null, "a": true}], "a": "<&>\n\"é\u{2028}"});
         let mut out = String::new();
         canonical(&value, &mut out);

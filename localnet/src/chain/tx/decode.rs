@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_is_refused_by_its_code() {
+    fn an_invalid_transaction_is_refused_with_its_error_code() {
         assert!(decode(tx(|_, _, _| ()), "wasm").is_ok());
         assert_eq!(code(vec![0xff; 40]), 2);
         assert_eq!(code(vec![0; 2 * MAX_TX_BYTES]), 21);

@@ -152,7 +152,7 @@ mod tests {
     use k256::ecdsa::{Signature, SigningKey};
 
     #[test]
-    fn high_s_and_garbage_do_not_hold() {
+    fn high_s_and_malformed_signatures_are_invalid() {
         let secret = SigningKey::from_slice(&[7; 32]).unwrap();
         let key = secret.verifying_key().to_sec1_bytes();
         let digest = Sha256::digest(b"x");

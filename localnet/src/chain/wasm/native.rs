@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn archives_that_blow_up_are_refused() {
+    fn a_gzip_archive_that_expands_past_the_limit_is_refused() {
         let mut packer = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::best());
         packer.write_all(&vec![0; 8 * MAX_WASM]).unwrap();
         let bomb = packer.finish().unwrap();

@@ -107,7 +107,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn limits_hold_at_their_edges() {
+    fn values_are_accepted_at_their_limit_and_refused_beyond_it() {
         assert!(label(&"x".repeat(128)).is_ok());
         for bad in ["", " x", "x\u{7}", &"x".repeat(129)] {
             assert!(label(bad).is_err(), "{bad:?}");

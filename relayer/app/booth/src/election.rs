@@ -103,7 +103,12 @@ fn count_under(edition: Edition, vote: &VoteView, rankings: &[&[SeatId]]) -> Res
             .collect(),
     });
     let counted = totals.count(ballots.collect())?;
-    let seats = |indexes: &[usize]| Vec::from_iter(indexes.iter().map(|index| candidates[*index]));
+    let seats = |indexes: &[usize]| {
+        indexes
+            .iter()
+            .map(|index| candidates[*index])
+            .collect::<Vec<_>>()
+    };
     let elected = seats(&counted.winners.elected);
     let tied = seats(&counted.winners.tied);
     let unelected = election

@@ -96,10 +96,10 @@ impl BoothError {
 }
 
 pub(crate) const fn ensure(holds: bool, problem: &'static str) -> Result<()> {
-    match holds {
-        true => Ok(()),
-        false => Err(BoothError::Inconsistent(problem)),
+    if !holds {
+        return Err(BoothError::Inconsistent(problem));
     }
+    Ok(())
 }
 
 /// Compares a figure in a record with the booth's own.

@@ -209,13 +209,12 @@ pub(crate) fn checked_sum(
 /// Returns no totals until there are enough shares.
 fn decrypt(record: &Record, asked: &SecretQuestion, ceremony: &CeremonyRecord) -> Result<Vec<u64>> {
     let (key, sum) = checked_sum(record, asked, ceremony)?;
-    let shares = Vec::from_iter(
-        record
-            .vote
-            .shares
-            .iter()
-            .map(|one| (one.teller, one.share.as_slice())),
-    );
+    let shares: Vec<_> = record
+        .vote
+        .shares
+        .iter()
+        .map(|one| (one.teller, one.share.as_slice()))
+        .collect();
     if !shares.is_empty() {
         check_countable(record, asked)?;
     }

@@ -44,7 +44,11 @@ pub enum Warning {
 }
 
 fn list(seats: &[SeatId]) -> String {
-    Vec::from_iter(seats.iter().map(SeatId::to_string)).join(", ")
+    seats
+        .iter()
+        .map(SeatId::to_string)
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 /// Keeps a list sorted and free of repeats.

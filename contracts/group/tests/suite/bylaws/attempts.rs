@@ -114,7 +114,7 @@ impl Coop {
     }
 
     pub(super) fn holders(&self, role: &str) -> Vec<u32> {
-        let mut holders = Vec::from_iter(self.group.holders(role).iter().map(|seat| seat.0));
+        let mut holders: Vec<_> = self.group.holders(role).iter().map(|seat| seat.0).collect();
         holders.sort_unstable();
         holders
     }

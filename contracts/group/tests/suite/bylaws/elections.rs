@@ -48,7 +48,12 @@ impl Coop {
     }
 
     fn board(&self) -> Vec<u32> {
-        let mut board = Vec::from_iter(self.group.holders("board").iter().map(|seat| seat.0));
+        let mut board: Vec<_> = self
+            .group
+            .holders("board")
+            .iter()
+            .map(|seat| seat.0)
+            .collect();
         board.sort_unstable();
         board
     }
@@ -66,7 +71,11 @@ fn a_secret_election_seats_three_of_seven() {
         &[5, 7, 9],
         &[],
     ];
-    let marks = ballots.map(|marked| Vec::from_iter((3..=9).map(|seat| marked.contains(&seat))));
+    let marks = ballots.map(|marked| {
+        (3..=9)
+            .map(|seat| marked.contains(&seat))
+            .collect::<Vec<_>>()
+    });
     coop.votes_in_secret(&election, &marks.each_ref().map(Vec::as_slice));
     coop.refuses(&election, 7, vote(7, 1, &[3]), "is secret");
     let asked = coop.vote(&election).question.unwrap();
@@ -126,7 +135,10 @@ fn only_members_who_accept_are_on_the_ballot() {
     );
     let candidates = coop.vote(&election).candidates;
     assert_eq!(
-        Vec::from_iter(candidates.iter().map(|one| (one.seat, one.nominated_by))),
+        candidates
+            .iter()
+            .map(|one| (one.seat, one.nominated_by))
+            .collect::<Vec<_>>(),
         [(SeatId(2), Some(SeatId(1)))]
     );
 }

@@ -97,7 +97,7 @@ fn a_bad_ballot_does_not_spoil_its_batch_and_the_good_ones_are_published() {
             request.signed_order(&proposal.view().content_hash).unwrap()
         });
     assert_eq!(
-        Vec::from_iter(published),
+        published.collect::<Vec<_>>(),
         [orders[0].clone(), orders[2].clone()]
     );
     assert_eq!(coop.vote(&proposal).turnout, 2);

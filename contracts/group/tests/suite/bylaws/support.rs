@@ -173,10 +173,10 @@ fn secret_totals_that_could_hide_a_blank_majority_need_a_runoff() {
         election.executes();
         assert!(coop.holders("board").is_empty());
         let runoff = coop.group.newest();
-        let ballots = Vec::from_iter((0..7).map(|voter| [voter < supporters]));
+        let ballots: Vec<_> = (0..7).map(|voter| [voter < supporters]).collect();
         coop.votes_in_secret(
             &runoff,
-            &Vec::from_iter(ballots.iter().map(|marks| &marks[..])),
+            &ballots.iter().map(|marks| &marks[..]).collect::<Vec<_>>(),
         );
         coop.counts(&runoff);
         coop.runs_to_end(&runoff);

@@ -138,12 +138,13 @@ fn a_parents_consent_round_counts_a_split_groups_outcome() {
     ];
     for (below, told, word, outcome) in table {
         // A rule that overrides a block needs a resolving phase, which this test doesn't use.
-        let below_it = match below == Rule::consensus_minus_one() {
-            true => Rule::Consent(Consent {
+        let below_it = if below == Rule::consensus_minus_one() {
+            Rule::Consent(Consent {
                 max_objections: 0,
                 ..consent(below)
-            }),
-            false => below,
+            })
+        } else {
+            below
         };
         let venture = Joint::of(below_it, Rule::consensus());
         let joint = venture.opens(spec("Together", vec![]));

@@ -178,9 +178,10 @@ impl Play {
             Step::Advance(hours) if !self.in_block => self.world.advance(Seconds(hours * HOUR)),
             Step::Advance(_) => {}
             Step::Block(begins) if begins != self.in_block => {
-                match begins {
-                    true => self.world.begin_block(),
-                    false => self.world.end_block(),
+                if begins {
+                    self.world.begin_block()
+                } else {
+                    self.world.end_block()
                 }
                 self.in_block = begins;
             }
@@ -264,12 +265,15 @@ impl Play {
             assert_eq!(told, sums, "{:?} {:?}", open.ballots, open.spoken_for);
             for seat in &open.electorate {
                 let told = open.proposal.ballot_of(*seat).map(|ballot| ballot.cast);
-                let expected = open.ballots.get(seat).map(|(choice, own)| match own {
-                    true => Cast::Choice(*choice),
-                    false => Cast::Carried {
-                        choice: *choice,
-                        delegate: open.spoken_for[seat].into(),
-                    },
+                let expected = open.ballots.get(seat).map(|(choice, own)| {
+                    if *own {
+                        Cast::Choice(*choice)
+                    } else {
+                        Cast::Carried {
+                            choice: *choice,
+                            delegate: open.spoken_for[seat].into(),
+                        }
+                    }
                 });
                 assert_eq!(told, expected, "seat {seat}");
             }
@@ -317,9 +321,10 @@ impl Play {
             .iter()
             .map(|tally| outcome(&self.rule, &electorate, tally));
         let first = outcomes.next().unwrap();
-        match outcomes.all(|other| other == first) {
-            true => first,
-            false => Outcome::Undecided,
+        if outcomes.all(|other| other == first) {
+            first
+        } else {
+            Outcome::Undecided
         }
     }
 }

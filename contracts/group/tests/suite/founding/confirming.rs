@@ -71,7 +71,7 @@ fn a_simple_majority_recalls_a_false_officer_for_ninety_days() {
 fn forty_of_two_hundred_confirm_their_officers_and_decide_after_fourteen_days() {
     let coop = with_two_officers(200);
     let Coop { world, group, sue } = &coop;
-    let joined = Vec::from_iter((0..40).map(|index| coop.welcomes(index)));
+    let joined: Vec<_> = (0..40).map(|index| coop.welcomes(index)).collect();
     let officers = [sue, &joined[0]];
     joined[1]
         .confirms_officers(group, &officers)

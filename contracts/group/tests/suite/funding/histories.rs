@@ -215,13 +215,14 @@ impl History {
             reversal: true,
         };
         self.send("record_entry", 4, &ExecuteMsg::RecordEntry(entry.clone()));
-        match self.send("reversal", 5, &ExecuteMsg::ConfirmEntry(entry.clone())) {
-            true => self.in_bank -= cents,
-            false => drop(
+        if self.send("reversal", 5, &ExecuteMsg::ConfirmEntry(entry.clone())) {
+            self.in_bank -= cents
+        } else {
+            drop(
                 self.team
                     .sends(5, &ExecuteMsg::DiscardEntry(entry))
                     .outcome(),
-            ),
+            )
         }
     }
 

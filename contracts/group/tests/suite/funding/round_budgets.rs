@@ -45,7 +45,7 @@ fn spends(team: &Team, committee: &Group, cents: u128) {
 
 /// Relays the groups in this order, and returns each funder's total repayment.
 fn repaid(groups: &[&Group]) -> [u128; 2] {
-    let all = Vec::from_iter(groups.iter().copied().flat_map(relay));
+    let all: Vec<_> = groups.iter().copied().flat_map(relay).collect();
     ["seat~6", "seat~7"].map(|funder| {
         let own = all.iter().filter(|(payee, _)| payee == funder);
         own.map(|(_, cents)| cents).sum()

@@ -465,9 +465,10 @@ fn cw4_gives_a_seats_weight_to_at_most_one_wallet_at_any_height() {
         tablet.sends(&group, &drop(&phone)).ok();
         world.advance(Seconds::days(7));
         assert_eq!(voting(second), [None, None, None, Some(1), None]);
-        match taken_by_another {
-            true => ben.adds(&group, &phone),
-            false => _ = tablet.sends(&group, &drop(&phone)).ok(),
+        if taken_by_another {
+            ben.adds(&group, &phone)
+        } else {
+            _ = tablet.sends(&group, &drop(&phone)).ok()
         }
         let third = world.height();
         assert_eq!(voting(second), [None, None, None, Some(1), None]);

@@ -359,9 +359,10 @@ fn a_member_group_cannot_void_a_decision_about_its_seat() {
     assert_eq!(late.above.seat(2).standing, Standing::Observer);
     for remove in [true, false] {
         let union = Union::new(true);
-        let action = match remove {
-            true => Action::RemoveSeat { seat: SeatId(2) },
-            false => changes(&union.above, 2, None),
+        let action = if remove {
+            Action::RemoveSeat { seat: SeatId(2) }
+        } else {
+            changes(&union.above, 2, None)
         };
         let two = union.passed(action);
         union.child_decides(actions::leave(&union.above));

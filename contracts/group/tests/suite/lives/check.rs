@@ -219,9 +219,10 @@ impl Lives {
             let by_notice = refer.mode == ReviewMode::Optimistic || facts.asleep;
             assert!(yes || (by_notice && silent), "executed too early: {view:?}");
             ratified |= !by_notice || facts.asleep || yes;
-            let what = match yes {
-                true => "executed with the house's yes",
-                false => "executed after a window",
+            let what = if yes {
+                "executed with the house's yes"
+            } else {
+                "executed after a window"
             };
             self.note(what);
         }

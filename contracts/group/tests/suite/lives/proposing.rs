@@ -111,15 +111,17 @@ impl Lives {
             }
             6 => vec![appoint(seat, "bursar")],
             7 | 8 => {
-                let next = match names_a_house(&cell.charter().charter) {
-                    true => bare(self.sunset, &self.heir),
-                    false => guarded(self.sunset, &self.heir, &house),
+                let next = if names_a_house(&cell.charter().charter) {
+                    bare(self.sunset, &self.heir)
+                } else {
+                    guarded(self.sunset, &self.heir, &house)
                 };
                 vec![actions::amend(cell.charter().version, next.spec())]
             }
-            9 | 10 => vec![match cell.houses().is_empty() {
-                true => appoint_house(&house, Seconds::days(2)),
-                false => dismiss_house(&house),
+            9 | 10 => vec![if cell.houses().is_empty() {
+                appoint_house(&house, Seconds::days(2))
+            } else {
+                dismiss_house(&house)
             }],
             27 | 28 if !is_linked(&cell) => vec![
                 appoint_house(&house, Seconds::days(2)),
@@ -150,9 +152,10 @@ impl Lives {
             }],
             16 | 17 => {
                 // Other groups won't link with code that their charters don't trust.
-                let code_id = match how.is_multiple_of(7) {
-                    true => self.codes[1],
-                    false => self.world.store_group_code(crate::world::CODE),
+                let code_id = if how.is_multiple_of(7) {
+                    self.codes[1]
+                } else {
+                    self.world.store_group_code(crate::world::CODE)
                 };
                 vec![Action::Upgrade { code_id }]
             }

@@ -260,9 +260,10 @@ pub fn upstream(decision: &Decision, now: u64) -> Option<UpstreamBallot> {
                 std::cmp::Ordering::Less => Signal::No,
                 std::cmp::Ordering::Equal => Signal::Abstain,
             };
-            Some(match word == stands {
-                true => UpstreamBallot::Split(shares),
-                false => UpstreamBallot::SplitAs { word, shares },
+            Some(if word == stands {
+                UpstreamBallot::Split(shares)
+            } else {
+                UpstreamBallot::SplitAs { word, shares }
             })
         }
     }

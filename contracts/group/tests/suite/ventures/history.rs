@@ -60,9 +60,10 @@ impl History {
             club.receives(income(SAVINGS - OPENING_BALANCE, "Savings"));
         }
         let latecomers = clubs.split_off(shares.len());
-        let mut venture = match starts_later {
-            true => Venture::between(clubs, &[], &joint_charter()).agreed(&[0; CLUBS]),
-            false => Venture::between(clubs, shares, &joint_charter()).agreed(shares),
+        let mut venture = if starts_later {
+            Venture::between(clubs, &[], &joint_charter()).agreed(&[0; CLUBS])
+        } else {
+            Venture::between(clubs, shares, &joint_charter()).agreed(shares)
         };
         venture.clubs.extend(latecomers);
         let model = Model {
@@ -90,8 +91,13 @@ impl History {
     /// Plays a future, and then goes back to the present.
     pub fn imagine<T>(&mut self, future: impl FnOnce(&mut Self) -> T) -> T {
         let world = self.venture.world.clone();
-        let records =
-            || world.app(|app| Vec::from_iter(app.storage().range(None, None, Order::Ascending)));
+        let records = || {
+            world.app(|app| {
+                app.storage()
+                    .range(None, None, Order::Ascending)
+                    .collect::<Vec<_>>()
+            })
+        };
         let before = records();
         let block = world.app(|app| app.block_info());
         let model = self.model.clone();
@@ -152,9 +158,10 @@ impl History {
             .map(|item| item.cents.min(0).unsigned_abs());
         let taken = (accounts.reserved(&books) + unaccepted(&books)).u128()
             + passed.chain(charges).sum::<u128>();
-        match self.partners().contains(&self.model.holder) {
-            true => balance(&self.venture.group).saturating_sub(taken),
-            false => 0,
+        if self.partners().contains(&self.model.holder) {
+            balance(&self.venture.group).saturating_sub(taken)
+        } else {
+            0
         }
     }
 

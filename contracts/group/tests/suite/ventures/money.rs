@@ -104,7 +104,7 @@ fn closing_shares_out_every_cent() {
     venture.decides(vec![venture.pay_caterer(200)]);
     let paid = venture.decides(vec![Action::CloseVenture {}]);
     assert_eq!(
-        Vec::from_iter(paid.iter().map(|(_, cents)| *cents)),
+        paid.iter().map(|(_, cents)| *cents).collect::<Vec<_>>(),
         [34, 33, 33]
     );
     assert_eq!(venture.books().stage, VentureStage::Closed {});
@@ -127,7 +127,7 @@ fn after_the_end_date_the_partners_get_the_money_and_not_the_heir() {
         .ok()
         .events;
     let owners = venture.clubs.iter().map(Club::address);
-    assert_eq!(payments(&events), Vec::from_iter(owners.zip(SHARES)));
+    assert_eq!(payments(&events), owners.zip(SHARES).collect::<Vec<_>>());
 }
 
 #[test]

@@ -34,9 +34,11 @@ fn invite(venture: &Venture, club: usize) -> Vec<Action> {
 
 fn requested(venture: &Venture) -> Vec<u128> {
     let partners = venture.books().partners.into_iter();
-    venture.by_club(&Vec::from_iter(
-        partners.map(|partner| (partner.group, partner.requested.u128())),
-    ))
+    venture.by_club(
+        &partners
+            .map(|partner| (partner.group, partner.requested.u128()))
+            .collect::<Vec<_>>(),
+    )
 }
 
 #[test]

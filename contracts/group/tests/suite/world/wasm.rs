@@ -27,9 +27,10 @@ pub const GROUP: &str = "wasm/folkmoot_group.wasm";
 
 /// Adds the wasm only if `FOLKMOOT_SHIPPED_WASM` is 1, because the interpreter is slow.
 pub fn beside_if_asked(file: &'static str, native: Code) -> Code {
-    match std::env::var_os("FOLKMOOT_SHIPPED_WASM").is_some_and(|value| value == "1") {
-        true => beside(file, native),
-        false => native,
+    if std::env::var_os("FOLKMOOT_SHIPPED_WASM").is_some_and(|value| value == "1") {
+        beside(file, native)
+    } else {
+        native
     }
 }
 

@@ -53,7 +53,7 @@ fn founding() -> Value {
     charter.roles = from_value(json!([{"name": "board", "places": 2}])).unwrap();
     charter.delegation = Delegating::InVotes;
     let seats = (1..).zip(MEMBERS).map(|(seat, name)| json!({"name": name, "holder": Holder::person(vec![Key(seat).wallet(), account(seat)])}));
-    json!({"name": NAME, "charter": charter, "seats": Vec::from_iter(seats)})
+    json!({"name": NAME, "charter": charter, "seats": seats.collect::<Vec<_>>()})
 }
 
 impl Coop {

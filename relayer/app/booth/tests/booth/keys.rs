@@ -117,7 +117,7 @@ impl Key {
         let asked = record.vote.question.as_ref().unwrap();
         let question =
             Question::new(asked.id(), &asked.key, asked.marks(), asked.max_marks).unwrap();
-        let choice = Vec::from_iter((0..asked.marks()).map(|index| index == mark));
+        let choice: Vec<_> = (0..asked.marks()).map(|index| index == mark).collect();
         let ballot = question.encrypt(seat.0, 1, &choice, [0; 32]).unwrap();
         let content = BallotContent::Secret(ballot[..choice.len() * MARK_LEN].into());
         let mut request = Forwarded {

@@ -1,7 +1,6 @@
 //! A club with 25 voters and a board of eight. It elects in the room, and any two directors approve its bills.
 
 use cosmwasm_std::{HexBinary, coin};
-use folkmoot_api::changes::with_quorum;
 use folkmoot_api::founding::SetUp;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::special_rules::{SpecialRule, SpecialRules, Topic};

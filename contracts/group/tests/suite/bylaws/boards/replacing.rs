@@ -241,9 +241,8 @@ fn making_a_board_smaller_does_not_lower_the_votes_for_a_recall() {
     let sitting = coop.holders(BOARD);
     for (supporters, expected) in [(7, sitting.clone()), (8, vec![1, 2, 3])] {
         let election = call(&coop, 3, &sitting, &[1, 2, 3, 7]);
-        let board = vote(&coop, &election, |seat| match seat <= supporters {
-            true => &[1, 2, 3],
-            false => &[7],
+        let board = vote(&coop, &election, |seat| {
+            if seat <= supporters { &[1, 2, 3] } else { &[7] }
         });
         assert_eq!(board, expected);
     }

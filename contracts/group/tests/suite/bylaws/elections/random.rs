@@ -29,9 +29,10 @@ fn cast(coop: &Coop, election: &Proposal, batches: Vec<Vec<Ballot>>) -> Vec<Vec<
         for (seat, marked) in batch {
             let revision = last.get(&seat).map_or(1, |(revision, _)| revision + 1);
             let marks = CANDIDATES.map(|candidate| marked.contains(&candidate));
-            let request = match is_secret {
-                true => coop.secret_vote(election, seat, revision, &marks),
-                false => vote(seat, revision, &marked),
+            let request = if is_secret {
+                coop.secret_vote(election, seat, revision, &marks)
+            } else {
+                vote(seat, revision, &marked)
             };
             orders.push(coop.order(election, seat, request));
             last.insert(seat, (revision, marked));

@@ -95,7 +95,11 @@ impl Arena {
         let people = world.crowd("member", sides.len());
         let outsiders = world.crowd("outsider", 2);
         let alone = |person: &Person| world.group(&person.name).people([person]).found();
-        let partners = Vec::from_iter(people.iter().filter(|_| is_joint(preset)).map(alone));
+        let partners: Vec<_> = people
+            .iter()
+            .filter(|_| is_joint(preset))
+            .map(alone)
+            .collect();
         for side in &mut sides {
             if *side == Side::Delegates && charter.delegation == Delegating::Nowhere {
                 *side = Side::Opposes;
@@ -153,9 +157,10 @@ impl Arena {
             tale: RefCell::default(),
         };
         arena.coop.group.receives(FUND);
-        match is_joint(preset) {
-            true => arena.set_up_partners(),
-            false => arena.set_up_members(dice, has_tellers),
+        if is_joint(preset) {
+            arena.set_up_partners()
+        } else {
+            arena.set_up_members(dice, has_tellers)
         }
         arena.coop.world.take_accepted();
         arena
@@ -224,7 +229,7 @@ impl Arena {
         let proposal = self.propose_honestly(1, actions);
         self.vote_all(
             &proposal,
-            &Vec::from_iter(1..=self.sides.len() as u32),
+            &(1..=self.sides.len() as u32).collect::<Vec<_>>(),
             true,
         );
         self.coop.world.advance_to(proposal.deadline());

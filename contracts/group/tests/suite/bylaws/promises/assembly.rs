@@ -28,7 +28,7 @@ impl Cooperative {
             return self.pay_bill(dice);
         }
         let members = self.arena.seats(Side::Opposes);
-        let mut attendance = Attendance::from_iter(members.iter().map(|seat| (*seat, *seat)));
+        let mut attendance: Attendance = members.iter().map(|seat| (*seat, *seat)).collect();
         self.give_proxies(dice, &mut attendance);
         let motion = self.give_notice(dice);
         for seat in self.arena.seats(Side::Attacks) {

@@ -63,9 +63,9 @@ fn no_promise_breaks_in_a_long_search_in_which_every_kind_of_move_succeeds() {
     }
 
     let is_excused = |kind: &String| NEVER.iter().any(|(listed, _)| listed == kind);
-    let missing = Vec::from_iter(
-        moves::kinds().filter(|kind| !reached.contains_key(kind) && !is_excused(kind)),
-    );
+    let missing: Vec<_> = moves::kinds()
+        .filter(|kind| !reached.contains_key(kind) && !is_excused(kind))
+        .collect();
     assert!(missing.is_empty(), "never succeeded: {missing:#?}");
     for (kind, reason) in NEVER {
         assert!(

@@ -44,7 +44,7 @@ struct Takeover {
 /// Gives offices to the attackers, under rules that may make a recall as hard as possible.
 fn hostile_settings(charter: &CharterSpec, dice: &Dice, puppets: u32) -> SetUp {
     let mut settings = officers::set_up(charter);
-    let people = Vec::from_iter((0..puppets).map(Invited).chain([Seat(SeatId(1))]));
+    let people: Vec<_> = (0..puppets).map(Invited).chain([Seat(SeatId(1))]).collect();
     for role in ROLES.into_iter().filter(|_| !dice.one_in(3)) {
         settings
             .officers
@@ -186,12 +186,11 @@ pub(super) fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String
     }
     assert_eq!(group.view().electorate, members);
 
-    let releases = Vec::from_iter(
-        takeover
-            .offices()
-            .into_iter()
-            .map(|(seat, role)| release(seat, role)),
-    );
+    let releases: Vec<_> = takeover
+        .offices()
+        .into_iter()
+        .map(|(seat, role)| release(seat, role))
+        .collect();
     if !releases.is_empty() {
         let recall = honest[0].proposes(group, "Recall", releases);
         vote(&recall, honest, attackers);

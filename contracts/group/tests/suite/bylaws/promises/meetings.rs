@@ -59,7 +59,11 @@ pub(super) fn attack(preset: Preset, setup: &Dice, moves: &[u64]) -> Tale<String
             .coop
             .world
             .advance_to(opens_at.max(arena.coop.world.now() + 1));
-        arena.vote_all(&rules, &Vec::from_iter(1..=arena.sides.len() as u32), true);
+        arena.vote_all(
+            &rules,
+            &(1..=arena.sides.len() as u32).collect::<Vec<_>>(),
+            true,
+        );
         arena.wait(Seconds::days(30), || {});
     }
     let mut rights = Rights::of(&arena, None);

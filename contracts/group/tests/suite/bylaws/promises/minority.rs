@@ -124,9 +124,10 @@ pub(super) fn make_move(mover: &Mover<'_>, rights: &mut Rights) {
 
 fn send(mover: &Mover<'_>, rights: &mut Rights, msg: &ExecuteMsg) {
     let arena = mover.arena;
-    let sender = match mover.dice.one_in(6) {
-        true => mover.outsider(),
-        false => arena.coop.member(mover.seat).clone(),
+    let sender = if mover.dice.one_in(6) {
+        mover.outsider()
+    } else {
+        arena.coop.member(mover.seat).clone()
     };
     let partner = arena.partner(mover.seat).filter(|_| mover.dice.one_in(2));
     if arena.attempt(&sender, partner.unwrap_or(&arena.coop.group), msg) {

@@ -373,14 +373,15 @@ impl<'a> Mover<'a> {
 
     fn stake(&self) -> StakeEntry {
         let waiting = self.arena.coop.group.pending_stakes();
-        match waiting.is_empty() {
-            true => StakeEntry::new(
+        if waiting.is_empty() {
+            StakeEntry::new(
                 self.own(),
                 self.entry().amount,
                 STAKE.into(),
                 folkmoot_rules::Height(1),
-            ),
-            false => self.dice.pick(&waiting).stake,
+            )
+        } else {
+            self.dice.pick(&waiting).stake
         }
     }
 

@@ -52,7 +52,7 @@ fn the_search_finds_the_dead_ends_of_an_earlier_contract() {
     ];
     for (property, dead_end) in known {
         let is_found = (0..100)
-            .zip(Vec::from_iter(presets()).into_iter().cycle())
+            .zip(presets().collect::<Vec<_>>().into_iter().cycle())
             .any(|(seed, preset)| {
                 let code = wasm::alone("releases/0.4.2/folkmoot_group.wasm", CODE);
                 let dice = Dice::new(seed);
@@ -139,7 +139,7 @@ fn voters_appoint(club: &Club, dice: &Dice) -> Result<(), String> {
     club.end_terms(dice);
     let voters = club.voters();
     let slate = some_of(dice, &voters, club.places());
-    let actions = Vec::from_iter(slate.iter().map(|seat| appoint(*seat, BOARD)));
+    let actions: Vec<_> = slate.iter().map(|seat| appoint(*seat, BOARD)).collect();
     club.decide(actions, majority_for(&club.rules.electing, voters.len()))?;
     require_board(club, slate)
 }
@@ -186,7 +186,11 @@ fn allow_handovers(special: &mut SpecialRules) {
 /// A recall must also take effect in time, because the directors keep their powers until then.
 fn voters_recall(club: &Club, _: &Dice) -> Result<(), String> {
     let world = &club.coop.world;
-    let actions = Vec::from_iter(club.board().into_iter().map(|seat| release(seat, BOARD)));
+    let actions: Vec<_> = club
+        .board()
+        .into_iter()
+        .map(|seat| release(seat, BOARD))
+        .collect();
     if actions.is_empty() {
         return Ok(());
     }

@@ -97,9 +97,10 @@ impl Theft {
         allowed: impl Fn(&ExecuteMsg) -> bool,
     ) -> Option<ExecuteMsg> {
         let mover = Mover::new(&self.arena, dice, 1).aimed_at(ANN, &self.new_phone);
-        let msg = match dice.one_in(3) {
-            true => mover.message(),
-            false => mover.message_among(favourites),
+        let msg = if dice.one_in(3) {
+            mover.message()
+        } else {
+            mover.message_among(favourites)
         };
         let mut senders = [stolen].into_iter().chain(&self.arena.outsiders);
         (allowed(&msg) && senders.any(|sender| self.sends(sender, &msg))).then_some(msg)

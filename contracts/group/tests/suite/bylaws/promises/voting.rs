@@ -237,7 +237,7 @@ impl Arena {
             .candidates
             .iter()
             .filter(|candidate| candidate.statement.is_some());
-        let mut candidates = Vec::from_iter(standing.map(|candidate| candidate.seat));
+        let mut candidates: Vec<_> = standing.map(|candidate| candidate.seat).collect();
         let mut marks = vec![is_for, !is_for];
         if vote.formalities.election.is_some() {
             candidates.first()?;
@@ -264,10 +264,12 @@ impl Arena {
 }
 
 pub(super) fn open_ballot(view: &ProposalView, is_for: bool) -> ExecuteMsg {
-    let choice = match is_for {
-        true => Choice::Yes,
-        false if view.ballot_options == BallotOptions::Vote || is_fallback(view) => Choice::No,
-        false => Choice::Block,
+    let choice = if is_for {
+        Choice::Yes
+    } else if view.ballot_options == BallotOptions::Vote || is_fallback(view) {
+        Choice::No
+    } else {
+        Choice::Block
     };
     ExecuteMsg::Vote {
         proposal: view.proposal,

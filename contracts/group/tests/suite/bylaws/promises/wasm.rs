@@ -14,6 +14,6 @@ fn the_wasm_and_the_native_code_agree_on_every_response_and_write() {
     for (_, chore) in CHORES {
         chore(&mut coop, &dice);
     }
-    let tale = coop.live(&Vec::from_iter(0..40));
+    let tale = coop.live(&(0..40).collect::<Vec<_>>());
     assert!(tale.contains_key("meeting") && tale.contains_key("Action::Spend"));
 }

@@ -140,7 +140,13 @@ impl Club {
     }
 
     pub(super) fn board(&self) -> Vec<u32> {
-        let mut board = Vec::from_iter(self.coop.group.holders(BOARD).iter().map(|seat| seat.0));
+        let mut board: Vec<_> = self
+            .coop
+            .group
+            .holders(BOARD)
+            .iter()
+            .map(|seat| seat.0)
+            .collect();
         board.sort_unstable();
         board
     }

@@ -94,7 +94,7 @@ pub(super) fn any_method(club: &Club, dice: &Dice) -> Method {
 pub(super) fn any_ballots(club: &Club, dice: &Dice) -> Vec<Vec<u32>> {
     let voters = club.voters();
     let slate = |_| some_of(dice, &voters, 1 + dice.below(club.places()));
-    let slates = Vec::from_iter((0..dice.pick(&[2, 3])).map(slate));
+    let slates: Vec<_> = (0..dice.pick(&[2, 3])).map(slate).collect();
     let turnout = voters.len() - dice.pick(&[0, 0, 2]);
     (0..turnout).map(|_| dice.pick(&slates)).collect()
 }

@@ -133,8 +133,9 @@ pub(super) fn majority_for(round: &Round, voters: usize) -> usize {
     };
     let share = voters * threshold.numerator() as usize;
     let whole = threshold.denominator() as usize;
-    match strict {
-        true => share / whole + 1,
-        false => share.div_ceil(whole),
+    if strict {
+        share / whole + 1
+    } else {
+        share.div_ceil(whole)
     }
 }

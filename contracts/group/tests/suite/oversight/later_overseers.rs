@@ -206,11 +206,12 @@ fn an_amended_proposal_is_reviewed_by_the_overseers_of_both_charters() {
         let harmless = cell[0].proposes(tlc, "We like barbecues", vec![]);
         before.puts_in_force(before.with(ReviewMode::Optimistic, FORTNIGHT));
         let version = before.version();
-        let action = match upgrades {
-            true => Action::Upgrade {
+        let action = if upgrades {
+            Action::Upgrade {
                 code_id: before.partners.world.store_group_code(b"other code"),
-            },
-            false => before.amendment(before.bare.clone()),
+            }
+        } else {
+            before.amendment(before.bare.clone())
         };
         before.amended(&harmless, vec![action]);
         assert_eq!(reviews(&harmless), [(ReviewMode::Ratify, FORTNIGHT)]);

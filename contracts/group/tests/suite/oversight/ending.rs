@@ -43,9 +43,10 @@ fn with_an_end(of_the_house: bool) -> (u64, Partners) {
     let Partners {
         shg, tlc, world, ..
     } = &partners;
-    let (group, members, version, charter) = match of_the_house {
-        true => (shg, partners.stakeholders(), 1, shg_charter()),
-        false => (tlc, partners.everybody(), 2, tlc_charter(shg)),
+    let (group, members, version, charter) = if of_the_house {
+        (shg, partners.stakeholders(), 1, shg_charter())
+    } else {
+        (tlc, partners.everybody(), 2, tlc_charter(shg))
     };
     let (sunset, next) = until(world, 100, charter);
     let end = group.passes(
@@ -178,14 +179,16 @@ impl Seated {
         let [ann, ben] = ["Ann", "Ben"].map(|name| world.cosmos(name));
         let rules = |ends: bool| {
             let rules = slow();
-            match ends {
-                true => until(&world, 60, rules).1,
-                false => rules,
+            if ends {
+                until(&world, 60, rules).1
+            } else {
+                rules
             }
         };
-        let child_rules = match child_ends {
-            true => until(&world, 60, charter()).1,
-            false => charter(),
+        let child_rules = if child_ends {
+            until(&world, 60, charter()).1
+        } else {
+            charter()
         };
         let child = world
             .group("Child")

@@ -89,8 +89,8 @@ struct ReadFailure {
 }
 
 impl Follower {
-    /// Opens a journal and replays its events. The follower reads up to `concurrency` groups at a time, each with up to
-    /// that many concurrent requests.
+    /// Opens a journal and replays its events. The follower reads up to `concurrency` groups, blocks or proposals at a
+    /// time.
     ///
     /// # Errors
     /// The journal can't be read, or belongs to another chain.

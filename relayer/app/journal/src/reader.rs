@@ -17,7 +17,7 @@ use folkmoot_api::msg::{NoticeView, ProposalView, Receipt, StakeView, VersionVie
 use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::{Height, Moment, Phase, ProposalId, SeatId, Status, Tally};
-use futures::{StreamExt, TryStreamExt, stream};
+use futures::{StreamExt, TryStreamExt, stream, try_join};
 use tracing::warn;
 
 use self::bylaws::VoteReader;
@@ -96,7 +96,7 @@ impl Reader<'_> {
                 group: self.contract.group_view().await?,
                 ..About::clone(&state.about)
             }),
-            None => Arc::new(self.about(before, stale).await?),
+            None => Arc::new(Box::pin(self.about(before, stale)).await?),
         };
         let mut seats = match fresh(stale.seats || accounts_may_differ(before, stale)) {
             Some(state) => Arc::clone(&state.seats),
@@ -192,30 +192,51 @@ impl Reader<'_> {
     }
 
     async fn about(&self, before: Option<&State>, stale: &Stale) -> Read<About> {
-        let charter = self.contract.charter().await?;
+        let contract = self.contract;
+        // Concurrent queries can share one request.
+        let (
+            group,
+            charter,
+            uplinks,
+            houses,
+            reviewed,
+            subgroups,
+            representatives,
+            roles,
+            documents,
+        ) = try_join!(
+            contract.group_view(),
+            contract.charter(),
+            contract.uplinks(),
+            contract.houses(),
+            contract.reviewed(),
+            contract.subgroups(),
+            contract.representatives(),
+            contract.roles(),
+            contract.documents(),
+        )?;
         let mut earlier_charters = before
             .map(|state| state.about.earlier_charters.clone())
             .unwrap_or_default();
         for version in (1..charter.version).skip(earlier_charters.len()) {
             earlier_charters.push(self.contract.charter_version(Some(version)).await?);
         }
-        let representatives = self.contract.representatives().await?;
         let delegations = match before.filter(|_| !stale.delegations) {
             Some(state) => state.about.delegations.clone(),
             None => self.contract.delegations().await?,
         };
         Ok(About {
-            group: self.contract.group_view().await?,
+            group,
             charter,
             earlier_charters,
-            uplinks: self.contract.uplinks().await?,
-            houses: self.contract.houses().await?,
-            reviewed: self.contract.reviewed().await?,
-            subgroups: self.contract.subgroups().await?,
+            uplinks,
+            houses,
+            reviewed,
+            subgroups,
             representatives: representatives.iter().map(|seat| seat.seat).collect(),
-            roles: self.contract.roles().await?,
+            roles,
             delegations,
-            documents: self.contract.documents().await?,
+            documents,
         })
     }
 

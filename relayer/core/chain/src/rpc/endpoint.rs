@@ -29,7 +29,8 @@ pub(super) struct Endpoint {
     /// Set once the node has reported the expected chain id.
     checked: OnceCell<()>,
     limiter: ConcurrencyLimiter,
-    batcher: Batcher,
+    /// `None` under a configured limit, which may count each call in a batch.
+    batcher: Option<Batcher>,
 }
 
 impl Endpoint {
@@ -44,7 +45,7 @@ impl Endpoint {
             transport: Transport::new(url, max_per_second, failover_clock)?,
             checked: OnceCell::new(),
             limiter: ConcurrencyLimiter::at(max_per_second),
-            batcher: Batcher::default(),
+            batcher: max_per_second.is_none().then(Batcher::default),
         })
     }
 
@@ -69,10 +70,11 @@ impl Endpoint {
         call: &Call,
     ) -> Result<T, ChainError> {
         // Boxed, because callers hold many of these futures on their stacks.
-        let body = if lane == Lane::Background {
-            Box::pin(self.batcher.send(&self.transport, call)).await?
-        } else {
-            Box::pin(call.send_alone(&self.transport, lane)).await?
+        let body = match &self.batcher {
+            Some(batcher) if lane == Lane::Background => {
+                Box::pin(batcher.send(&self.transport, call)).await?
+            }
+            _ => Box::pin(call.send_alone(&self.transport, lane)).await?,
         };
         self.decode(call.method, &body)
     }

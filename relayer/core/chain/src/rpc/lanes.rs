@@ -25,20 +25,6 @@ pub enum Lane {
     Background,
 }
 
-impl Lane {
-    /// The number of ranks.
-    pub(super) const RANKS: usize = 3;
-
-    /// The lowest rank is served first.
-    pub(super) const fn rank(self) -> usize {
-        match self {
-            Self::Blocks | Self::Writes | Self::Jobs => 0,
-            Self::Reads => 1,
-            Self::Background => 2,
-        }
-    }
-}
-
 /// The concurrency limits of one node.
 #[derive(Debug)]
 pub(super) struct ConcurrencyLimiter {

@@ -22,10 +22,12 @@ const FIRST_GUESS: f64 = 20.0;
 const MIN_RATE: f64 = 1.0;
 /// The same for status 503, which a flaky gateway also sends at random. This is enough to follow one-second blocks.
 const MIN_RATE_AFTER_503: f64 = 4.0;
-/// How long status 503 must be a node's only answer before the node counts as down.
-const DOWN_AFTER: Duration = Duration::from_secs(3);
 /// How long a turn is kept for a more urgent request, which may have been cancelled.
 const CLAIM_TIMEOUT: Duration = Duration::from_millis(50);
+/// A background request overtakes ordinary queries this often. Steady page views would otherwise stop the journal.
+const BACKGROUND_INTERVAL: Duration = Duration::from_secs(1);
+/// The number of values of [`State::rank`].
+const RANKS: usize = 4;
 /// The share of the rate that remains after a refusal.
 const SLOWDOWN: f64 = 0.7;
 /// The requests per second that each waiting request adds. A busy client thus gains 1% a second.
@@ -46,7 +48,9 @@ struct State {
     next: Instant,
     slowed_at: Option<Instant>,
     /// For each rank, the value of `next` that a request last waited for.
-    claims: [Option<Instant>; Lane::RANKS],
+    claims: [Option<Instant>; RANKS],
+    /// When the background lane last had a turn.
+    background_at: Instant,
     /// The time of the first 429 since the last accepted request.
     limited_since: Option<Instant>,
     /// The time of the first 503 since the last accepted request, and the rate before it.
@@ -54,6 +58,16 @@ struct State {
 }
 
 impl State {
+    /// The lowest rank is served first.
+    fn rank(&self, lane: Lane) -> usize {
+        match lane {
+            Lane::Blocks | Lane::Writes | Lane::Jobs => 0,
+            Lane::Background if self.background_at.elapsed() >= BACKGROUND_INTERVAL => 1,
+            Lane::Reads => 2,
+            Lane::Background => 3,
+        }
+    }
+
     /// Requests that were refused together lower the rate only once.
     fn lower_rate(&mut self, sent_at: Instant, min_rate: f64) {
         if self.slowed_at.is_none_or(|slowed_at| slowed_at < sent_at) {
@@ -74,7 +88,8 @@ impl Throttle {
             rate: max_rate,
             next: Instant::now(),
             slowed_at: None,
-            claims: [None; Lane::RANKS],
+            claims: [None; RANKS],
+            background_at: Instant::now(),
             limited_since: None,
             unavailable_since: None,
         };
@@ -98,8 +113,9 @@ impl Throttle {
             let until = {
                 let mut state = self.state();
                 let now = Instant::now();
+                let rank = state.rank(lane);
                 let mut turn = state.next;
-                if state.claims[..lane.rank()].contains(&Some(turn)) {
+                if state.claims[..rank].contains(&Some(turn)) {
                     turn += CLAIM_TIMEOUT;
                 }
                 if turn <= now {
@@ -108,9 +124,12 @@ impl Throttle {
                         state.rate = (state.rate + SPEEDUP).min(self.max_rate);
                     }
                     state.next = now + Duration::from_secs_f64(state.rate.recip());
+                    if lane == Lane::Background {
+                        state.background_at = now;
+                    }
                     return now;
                 }
-                state.claims[lane.rank()] = Some(state.next);
+                state.claims[rank] = Some(state.next);
                 turn
             };
             sleep_until(until).await;
@@ -127,12 +146,18 @@ impl Throttle {
         state.lower_rate(sent_at, MIN_RATE);
     }
 
-    /// The same for status 503. If the node turns out to be down, this restores the earlier rate and returns false.
-    pub(super) fn slow_down_unless_down(&self, sent_at: Instant, pause: Duration) -> bool {
+    /// The same for status 503. Once that has been the only answer for `down_after`, the node counts as down: this then
+    /// restores the earlier rate, and returns false.
+    pub(super) fn slow_down_unless_down(
+        &self,
+        sent_at: Instant,
+        pause: Duration,
+        down_after: Duration,
+    ) -> bool {
         let mut state = self.state();
         let now = Instant::now();
         match state.unavailable_since {
-            Some((since, rate)) if now - since >= DOWN_AFTER => {
+            Some((since, rate)) if now - since >= down_after => {
                 state.rate = rate;
                 return false;
             }
@@ -247,17 +272,33 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn urgent_requests_overtake_those_that_are_waiting() {
-        let throttle = Throttle::new(NonZeroU32::new(10));
+        let throttle = Throttle::new(NonZeroU32::new(20));
         throttle.wait(Lane::Reads).await;
         let lanes = [Lane::Background, Lane::Reads, Lane::Jobs].repeat(3);
         let turns = join_all(lanes.iter().map(|lane| throttle.wait(*lane))).await;
 
         let mut served: Vec<_> = turns.into_iter().zip(lanes).collect();
         served.sort_by_key(|(turn, _)| *turn);
-        assert!(
-            served.is_sorted_by_key(|(_, lane)| lane.rank()),
-            "{served:?}"
+        let served: Vec<Lane> = served.into_iter().map(|(_, lane)| lane).collect();
+        assert_eq!(
+            served,
+            [[Lane::Jobs; 3], [Lane::Reads; 3], [Lane::Background; 3]].concat()
         );
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn background_work_gets_turns_among_steady_queries_but_not_among_jobs() {
+        for (busy_lane, is_served) in [(Lane::Reads, true), (Lane::Jobs, false)] {
+            let throttle = Throttle::new(NonZeroU32::new(10));
+            let busy = async {
+                for _ in 0..100 {
+                    throttle.wait(busy_lane).await;
+                }
+                Instant::now()
+            };
+            let (end, turn) = tokio::join!(busy, throttle.wait(Lane::Background));
+            assert_eq!(turn < end, is_served, "{busy_lane:?}");
+        }
     }
 
     #[tokio::test(start_paused = true)]
@@ -273,10 +314,10 @@ mod tests {
     async fn an_outage_with_status_503_leaves_the_rate_as_it_was() {
         let throttle = Throttle::new(None);
         let start = Instant::now();
-        while throttle.slow_down_unless_down(throttle.wait(Lane::Reads).await, SECOND) {
+        while throttle.slow_down_unless_down(throttle.wait(Lane::Reads).await, SECOND, 3 * SECOND) {
             assert_eq!(throttle.rate().floor(), FIRST_GUESS);
         }
-        assert_eq!(start.elapsed(), DOWN_AFTER);
+        assert_eq!(start.elapsed(), 3 * SECOND);
         assert!(throttle.rate().is_infinite());
     }
 

@@ -28,13 +28,14 @@ const FAILOVER_TIMEOUT: Duration = Duration::from_secs(5);
 /// The pause after status 429, unless the node asks for a longer one.
 const PAUSE_AFTER_429: Duration = Duration::from_secs(1);
 /// The same for status 503. nginx has room again after a fraction of a second.
-const PAUSE_AFTER_503: Duration = Duration::from_millis(250);
+const PAUSE_AFTER_503: Duration = Duration::from_millis(150);
 /// How long the only node may refuse a request, or all requests, because of its rate limit.
 const PATIENCE: Duration = Duration::from_secs(15);
 /// The same if there are other nodes.
 const SHORT_PATIENCE: Duration = Duration::from_secs(3);
-/// How often one request may be refused.
-const MAX_REFUSALS: u32 = 20;
+/// How long status 503 must be the only node's only answer before it counts as down. A command that shares a limit with a
+/// busy relayer may be refused for seconds.
+const DOWN_AFTER: Duration = Duration::from_secs(10);
 /// A node that refuses batches at this many requests per second probably counts each of their calls.
 pub(super) const MIN_RATE_FOR_BATCHES: f64 = 5.0;
 
@@ -61,7 +62,6 @@ pub(super) struct Transport {
 /// The refusals that one request has met so far.
 #[derive(Default)]
 pub(super) struct Refusals {
-    count: u32,
     paused: Duration,
     /// A gateway may send status 503 after it has passed the request on.
     pub may_have_arrived: bool,
@@ -182,9 +182,13 @@ impl Transport {
         if pause >= self.patience() {
             return false;
         }
+        let down_after = DOWN_AFTER.min(self.patience());
         if !is_503 {
             self.throttle.slow_down(sent_at, pause);
-        } else if !self.throttle.slow_down_unless_down(sent_at, pause) {
+        } else if !self
+            .throttle
+            .slow_down_unless_down(sent_at, pause, down_after)
+        {
             return false;
         }
         self.limit_warning.call_once(|| {
@@ -194,9 +198,8 @@ impl Transport {
                 status, "the node seems to have a rate limit, so requests will be slower"
             );
         });
-        refusals.count += 1;
         refusals.paused += pause;
-        refusals.count < MAX_REFUSALS && refusals.paused < self.patience()
+        refusals.paused < self.patience()
     }
 
     async fn exchange_in_time(&self, json: &str) -> Result<Response, ChainError> {

@@ -23,19 +23,22 @@ const PATIENCE_MS = 60_000;
  * Calls `attempt` until it returns something.
  * @template T
  * @param {() => Promise<T | undefined>} attempt
- * @param {string} advice Is printed if that takes long.
+ * @param {string} advice Is printed if the attempts keep failing.
  * @returns {Promise<T>}
  */
 export async function waitFor(attempt, advice) {
-  const reminder = setTimeout(() => console.error(`${advice}\nStill waiting. Press Ctrl-C to stop.`), ADVICE_MS);
-  try {
-    for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(POLL_MS)) {
-      const result = await attempt();
-      if (result) return result;
+  const start = Date.now();
+  let hasAdvised = false;
+  for (;;) {
+    const result = await attempt();
+    if (result) return result;
+    const waited = Date.now() - start;
+    if (waited >= PATIENCE_MS) throw new Error(advice);
+    if (waited >= ADVICE_MS && !hasAdvised) {
+      console.error(`${advice}\nStill waiting. Press Ctrl-C to stop.`);
+      hasAdvised = true;
     }
-    throw new Error(advice);
-  } finally {
-    clearTimeout(reminder);
+    await sleep(POLL_MS);
   }
 }
 

@@ -105,3 +105,34 @@ tests:
     exp_alerts:
     - exp_labels: {severity: ticket, instance: "a:8080", check: backups}
       exp_annotations: {summary: "The backups check of a:8080 has a warning", runbook: docs/hosting/monitoring.md#folkmootcheckwarning}
+
+- name: a missed deadline is reported for a day, although the series begins with it
+  interval: 1m
+  input_series:
+  - {series: 'folkmoot_duties_last_missed_seconds{instance="a:8080", group="wasm1g", kind="roll_up"}', values: '_x10 600x1500'}
+  - {series: 'folkmoot_duties_last_missed_seconds{instance="a:8080", group="wasm1g", kind="execute"}', values: '_x10 600x1500'}
+  - {series: 'folkmoot_peer_up{instance="a:8080", peer="http://b:8080"}', values: '1x10 0x50'}
+  alert_rule_test:
+  - {eval_time: 9m, alertname: FolkmootDeadlineMissed, exp_alerts: []}
+  - eval_time: 11m
+    alertname: FolkmootDeadlineMissed
+    exp_alerts:
+    - exp_labels: {severity: page, instance: "a:8080", group: wasm1g, kind: roll_up}
+      exp_annotations:
+        summary: "A job of kind roll_up for group wasm1g missed its deadline"
+        runbook: docs/hosting/monitoring.md#folkmootdeadlinemissed
+  - eval_time: 11m
+    alertname: FolkmootDecisionExpired
+    exp_alerts:
+    - exp_labels: {severity: ticket, instance: "a:8080", group: wasm1g, kind: execute}
+      exp_annotations:
+        summary: "A decision of group wasm1g expired before it was executed"
+        runbook: docs/hosting/monitoring.md#folkmootdecisionexpired
+  - {eval_time: 25h, alertname: FolkmootDeadlineMissed, exp_alerts: []}
+  - eval_time: 30m
+    alertname: FolkmootPeerRelayerDown
+    exp_alerts:
+    - exp_labels: {severity: ticket, instance: "a:8080", peer: "http://b:8080"}
+      exp_annotations:
+        summary: "The peer http://b:8080 of a:8080 does not answer"
+        runbook: docs/hosting/monitoring.md#folkmootpeerrelayerdown

@@ -50,6 +50,7 @@ mod cli {
     mod recovery;
     pub mod relay;
     mod relay_control;
+    mod relay_missed;
     mod releases;
     mod serve;
     mod subgroups;

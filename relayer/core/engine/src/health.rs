@@ -88,7 +88,11 @@ pub async fn examine(context: &Context) -> Health {
     } else {
         Part::failed("the groups are still being read".to_owned())
     };
-    let groups = groups(&now);
+    let mut groups = groups(&now);
+    // A relayer does all jobs by itself, so it stays ready.
+    for (peer, why) in context.peers.down().iter() {
+        groups.detail = format!("{}; the peer {peer} doesn't answer: {why}", groups.detail);
+    }
     let fees = fees(&context.accounts);
     Health {
         ready: node.ready && database.ready && chain.ready && groups.ready && fees.ready,

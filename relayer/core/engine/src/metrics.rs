@@ -83,6 +83,21 @@ pub struct LinkLabels {
     group: String,
 }
 
+/// Internal. The labels of jobs that missed their deadline.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
+pub struct MissedLabels {
+    group: String,
+    kind: String,
+}
+
+/// Internal. The labels of another relayer.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
+pub struct PeerLabels {
+    pub(crate) peer: String,
+}
+
 /// Histogram buckets for a roll-up's lag in blocks.
 const LAG_BLOCKS: [f64; 8] = [1.0, 2.0, 3.0, 5.0, 10.0, 50.0, 500.0, 5_000.0];
 /// Histogram buckets for a roll-up's lag in seconds.
@@ -160,6 +175,15 @@ metrics! {
     duties_done: Family<DutyLabels, Counter> = "duties_done";
     /// Failed attempts at jobs, by kind.
     duties_failed: Family<DutyLabels, Counter> = "duties_failed";
+    /// Jobs that missed their deadline, by group and kind.
+    #[doc(hidden)]
+    duties_missed: Family<MissedLabels, Counter> = "duties_missed";
+    /// When a job was last found to have missed its deadline, as a Unix timestamp in seconds, by group and kind.
+    #[doc(hidden)]
+    last_missed: Family<MissedLabels, Gauge> = "duties_last_missed_seconds";
+    /// Whether a peer relayer answered at the last attempt: 1 if so, and otherwise 0.
+    #[doc(hidden)]
+    peer_up: Family<PeerLabels, Gauge> = "peer_up";
     /// Jobs that are due but not complete, by kind.
     duties_undone: Family<DutyLabels, Gauge> = "duties_undone";
     /// How long the oldest incomplete job has been due, in seconds, by kind.
@@ -264,6 +288,17 @@ impl Metrics {
     pub fn duty_failed(&self, kind: &str) {
         let kind = kind.to_owned();
         self.duties_failed.get_or_create(&DutyLabels { kind }).inc();
+    }
+
+    /// Counts a job that missed its deadline. Alerts use the time, because Prometheus can't see a counter's first increase.
+    pub(crate) fn duty_missed(&self, group: &str, kind: &str, now: u64) {
+        let labels = MissedLabels {
+            group: group.to_owned(),
+            kind: kind.to_owned(),
+        };
+        self.duties_missed.get_or_create(&labels).inc();
+        let now = i64::try_from(now).unwrap_or(i64::MAX);
+        self.last_missed.get_or_create(&labels).set(now);
     }
 
     /// Counts a rejected request or connection.
@@ -391,6 +426,9 @@ mod tests {
         let metrics = Metrics::new();
         metrics.duty_done("roll_up");
         metrics.duty_failed("roll_up");
+        metrics.duty_missed("wasm1g", "roll_up", 5);
+        let peer = "http://b:1".to_owned();
+        metrics.peer_up.get_or_create(&PeerLabels { peer }).set(1);
         metrics.undone("roll_up", 1, 5);
         metrics.decided("passed");
         metrics.checked("mail", 1);

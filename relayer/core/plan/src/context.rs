@@ -25,7 +25,12 @@ impl Context<'_> {
     /// them.
     pub(crate) fn can_relay_ballots(&self, group: &Group, proposal: &Proposal) -> bool {
         let key = self.carry_key(group, proposal);
-        self.can_pay(group) && !self.tracker.is_backing_off(&key)
+        // A batch that a restart interrupted has no delay.
+        let is_interrupted = matches!(
+            self.tracker.progress(&key),
+            Some(Progress::BackingOff { since, until }) if since == until
+        );
+        self.can_pay(group) && (is_interrupted || !self.tracker.is_backing_off(&key))
     }
 
     fn carry_key(&self, group: &Group, proposal: &Proposal) -> Key {

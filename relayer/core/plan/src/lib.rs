@@ -11,6 +11,7 @@ mod ballots;
 mod compat;
 mod context;
 mod duty;
+mod overdue;
 mod planner;
 mod time;
 mod timed;
@@ -25,6 +26,9 @@ pub use ballots::accepts_ballots;
 #[doc(hidden)]
 pub use compat::*;
 pub use duty::{Duty, Key, KeyError, Kind, Refused};
+/// Internal.
+#[doc(hidden)]
+pub use overdue::overdue_jobs;
 pub use planner::{URGENT_BEFORE, URGENT_WAIT, due, plan};
 pub use time::Now;
 /// Internal.

@@ -22,7 +22,7 @@ pub enum DutyState {
     Running,
     /// Completed, by this relayer or by anyone else.
     Done,
-    /// Abandoned. Only an operator or a change on chain reopens it.
+    /// Abandoned, or too late. Only an operator or a change on chain reopens it.
     Failed,
 }
 
@@ -105,6 +105,19 @@ pub struct FailedAttempt<'a> {
     pub foreseen: bool,
 }
 
+/// Internal. What became of a duty.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct DutyOutcome {
+    /// The duty's key.
+    pub key: String,
+    /// Names the group, and its vote or its loss.
+    pub sentence: String,
+    /// When the duty was found to have missed its deadline, in Unix seconds.
+    pub missed_at: Option<u64>,
+}
+
 /// The result of planning a duty.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Planned {
@@ -178,5 +191,31 @@ pub trait DutyRepository: Send {
     async fn count(&mut self, state: DutyState) -> Result<u64, StoreError>;
 
     /// Deletes up to `limit` done or failed duties that last changed before `before`, and returns the number deleted.
+    /// It keeps the duties that missed their deadline, so that none is reported twice.
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError>;
+
+    /// Internal. Records that a stored duty has missed its deadline, and returns false if that was already known. The duty
+    /// is failed from then on, except while it runs: a late vote is still submitted.
+    #[doc(hidden)]
+    async fn miss(&mut self, key: &str, sentence: &str, now: u64) -> Result<bool, StoreError> {
+        self.fail(key, sentence, now).await.map(|()| true)
+    }
+
+    /// Internal. Stores the outcome of a duty that has met its deadline.
+    #[doc(hidden)]
+    async fn describe(&mut self, _key: &str, _sentence: &str) -> Result<(), StoreError> {
+        Ok(())
+    }
+
+    /// Internal. Returns what [`Self::miss`] or [`Self::describe`] stored.
+    #[doc(hidden)]
+    async fn outcome(&mut self, _key: &str) -> Result<Option<DutyOutcome>, StoreError> {
+        Ok(None)
+    }
+
+    /// Internal. Lists the duties that were found to have missed their deadline at `since` or later, latest first.
+    #[doc(hidden)]
+    async fn missed_since(&mut self, _since: u64) -> Result<Vec<DutyOutcome>, StoreError> {
+        Ok(Vec::new())
+    }
 }

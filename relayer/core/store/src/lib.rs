@@ -33,6 +33,9 @@ pub use ballot::{
 #[doc(hidden)]
 pub use compat::*;
 pub use cursor::CursorRepository;
+/// Internal.
+#[doc(hidden)]
+pub use duty::DutyOutcome;
 pub use duty::{Duty, DutyFilter, DutyRepository, DutyState, FailedAttempt, NewDuty, Planned};
 pub use error::StoreError;
 /// Internal.

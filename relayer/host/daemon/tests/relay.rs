@@ -28,6 +28,7 @@ mod relay {
     mod large_groups;
     mod links;
     mod members;
+    mod missed_deadlines;
     mod openapi;
     mod operator_requests;
     mod orders;

@@ -5,6 +5,7 @@ mod budget;
 pub(crate) mod grants;
 mod groups;
 mod nodes;
+mod peers;
 
 use folkmoot_daemon::config::Config;
 
@@ -21,6 +22,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
         let unreadable = groups::check(config, client, &mut found).await;
         accounts::check(config, client, &unreadable, &mut found).await;
     }
+    found.extend(peers::check(config).await);
     let chain = client.as_ref().map(|client| client.chain_id());
     found.push(checks::database(config, chain).await);
     found.push(disk::check(&config.database));

@@ -1,5 +1,7 @@
 //! `folkmoot relay duties`.
 
+use std::collections::BTreeMap;
+
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_daemon::config::Config;
 use folkmoot_plan::Kind;
@@ -13,6 +15,9 @@ use crate::{CliError, Output, display};
 #[derive(Debug, Serialize)]
 struct DutyList {
     duties: Vec<Duty>,
+    /// A sentence for each upstream vote and each missed deadline, by key.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    outcomes: BTreeMap<String, String>,
     /// The keys of the jobs that the operator has skipped, whether or not they were ever tried.
     skipped: Vec<String>,
     /// Whether `--limit` cut the list short.
@@ -36,6 +41,7 @@ pub async fn run(
     let wanted = usize::try_from(limit).unwrap_or(usize::MAX);
     let mut list = DutyList {
         duties: Vec::new(),
+        outcomes: BTreeMap::new(),
         skipped: Vec::new(),
         more: true,
     };
@@ -47,15 +53,21 @@ pub async fn run(
         list.more = found.next.is_some();
         page = found.next.map_or(page, |mark| page.after(mark));
     }
-    repository.cancel().await?;
     list.more |= list.duties.len() > wanted;
     list.duties.truncate(wanted);
+    for duty in &list.duties {
+        if let Some(outcome) = repository.duties().outcome(&duty.key).await? {
+            list.outcomes.insert(outcome.key, outcome.sentence);
+        }
+    }
+    repository.cancel().await?;
     output.print(&list)
 }
 
 impl Report for DutyList {
     fn words(&self) -> String {
-        let mut lines: Vec<String> = self.duties.iter().map(duty).collect();
+        let describe = |one: &Duty| duty(one, self.outcomes.get(&one.key));
+        let mut lines: Vec<String> = self.duties.iter().map(describe).collect();
         if lines.is_empty() {
             lines.push("No duties found.".to_owned());
         }
@@ -79,7 +91,7 @@ pub(super) fn attempts(duty: &Duty) -> String {
     }
 }
 
-fn duty(duty: &Duty) -> String {
+fn duty(duty: &Duty, outcome: Option<&String>) -> String {
     let state = match duty.state {
         DutyState::Done => good(duty.state.name()),
         DutyState::Failed => bad(duty.state.name()),
@@ -89,11 +101,12 @@ fn duty(duty: &Duty) -> String {
         .proposal
         .map(|proposal| format!(" #{proposal}"))
         .unwrap_or_default();
+    let subject = match outcome {
+        Some(sentence) => display::line(sentence),
+        None => format!("{}{proposal}", duty.group),
+    };
     let attempts = attempts(duty);
-    let mut lines = vec![format!(
-        "{state}  {}  {}{proposal}  {attempts}",
-        duty.kind, duty.group
-    )];
+    let mut lines = vec![format!("{state}  {}  {subject}  {attempts}", duty.kind)];
     lines.push(format!(
         "{}, last change {}",
         duty.key,
@@ -103,7 +116,11 @@ fn duty(duty: &Duty) -> String {
     if duty.state == DutyState::Planned && duty.not_before > now {
         lines.push(format!("next try {}", display::until(duty.not_before, now)));
     }
-    lines.extend(duty.last_error.clone());
+    lines.extend(
+        duty.last_error
+            .clone()
+            .filter(|error| Some(error) != outcome),
+    );
     let (head, rest) = (lines.remove(0), lines.join("\n"));
     format!("{head}\n{}", indent(&rest))
 }

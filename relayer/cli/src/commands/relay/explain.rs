@@ -8,14 +8,15 @@ use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::{Survey, survey};
 use folkmoot_plan::{Key, Kind};
 use folkmoot_rules::ProposalId;
-use folkmoot_store::{Duty, DutyState};
+use folkmoot_store::{Duty, DutyState, Store};
 use serde::Serialize;
 
 use super::duties::attempts;
 use super::plan::{JobRecords, Next, next};
+use super::storage;
 use super::watch_only::watch_only_signers;
 use crate::chain::reader::Reader;
-use crate::output::{Report, bold};
+use crate::output::{Report, bad, bold};
 use crate::{CliError, Output, display};
 
 #[derive(Debug, Serialize)]
@@ -27,6 +28,9 @@ struct Explained {
     /// Why the job isn't due.
     #[serde(skip_serializing_if = "Option::is_none")]
     why_not: Option<String>,
+    /// The group's upstream vote, or what it lost by a missed deadline.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    outcome: Option<String>,
     /// The job's record in the database.
     entry: Option<Duty>,
     /// The cost of the job's last transaction, if it can be looked up.
@@ -45,8 +49,22 @@ pub async fn run(config: &Config, key: &str, output: &mut Output) -> Result<(), 
     let seen = survey(config, watch_only_signers(config)?, Arc::new(SystemClock))
         .await
         .map_err(|error| CliError::other("the groups can't be read", error))?;
-    let key =
-        Key::on(&seen.view.chain, key).map_err(|error| CliError::refused(error.to_string()))?;
+    let (entry, outcome) = stored_outcome(config, &seen.view.chain, key).await?.unzip();
+    let key = match Key::on(&seen.view.chain, key) {
+        Ok(key) => key,
+        // A signed action has a record only if it has expired, and the planner doesn't know its kind.
+        Err(_) if entry.is_some() => {
+            return output.print(&Explained {
+                key: key.to_owned(),
+                next: None,
+                why_not: None,
+                outcome,
+                entry,
+                cost: None,
+            });
+        }
+        Err(error) => return Err(CliError::refused(error.to_string())),
+    };
     let (entry, is_skipped) = JobRecords::open(config).await?.of(&key).await?;
     let mut due = seen.due.iter();
     let is_due = due.any(|duty| duty.key(&seen.view.chain) == key);
@@ -59,10 +77,29 @@ pub async fn run(config: &Config, key: &str, output: &mut Output) -> Result<(), 
     output.print(&Explained {
         next: is_due.then(|| next(entry.as_ref(), is_skipped, SystemClock.now())),
         why_not,
+        outcome,
         cost: cost(config, &client, entry.as_ref()).await,
         entry,
         key: key.without_chain(),
     })
+}
+
+/// Returns a job's record and outcome, if it has an outcome. `key` may leave out the chain.
+async fn stored_outcome(
+    config: &Config,
+    chain: &str,
+    key: &str,
+) -> Result<Option<(Duty, String)>, CliError> {
+    let Some(store) = storage::existing_database(config).await? else {
+        return Ok(None);
+    };
+    let prefix = format!("{chain}/");
+    let key = format!("{prefix}{}", key.strip_prefix(&prefix).unwrap_or(key));
+    let mut repository = store.read().await?;
+    let entry = repository.duties().lookup(&key).await?;
+    let outcome = repository.duties().outcome(&key).await?;
+    repository.cancel().await?;
+    Ok(entry.zip(outcome.map(|outcome| outcome.sentence)))
 }
 
 async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Duty>) -> String {
@@ -126,6 +163,15 @@ impl Report for Explained {
             (None, None) => "not due".to_owned(),
         };
         let mut lines = vec![format!("{} is {stands}.", bold(&self.key))];
+        let is_failed = (self.entry.as_ref()).is_some_and(|entry| entry.state == DutyState::Failed);
+        let error = (self.entry.as_ref()).and_then(|entry| entry.last_error.as_ref());
+        match (error, &self.outcome) {
+            (Some(error), _) if is_failed => {
+                lines.push(format!("  {} {}", bad("Failed:"), display::line(error)));
+            }
+            (_, Some(outcome)) => lines.push(format!("  {}", display::line(outcome))),
+            _ => {}
+        }
         lines.push(match &self.entry {
             Some(entry) if entry.kind == Kind::CarryBallots.as_str() => format!(
                 "  Tried {}, last change {}.",

@@ -8,14 +8,16 @@ use serde::Serialize;
 
 use super::storage;
 use crate::output::Report;
-use crate::{CliError, Output};
+use crate::{CliError, Output, display};
 
 #[derive(Debug, Serialize)]
 struct Reopened {
     keys: Vec<String>,
+    #[serde(skip)]
+    too_late: usize,
 }
 
-/// Reopens one job, or every failed job.
+/// Reopens one job, or every failed job that hasn't missed its deadline.
 pub async fn run(
     config: &Config,
     key: Option<String>,
@@ -26,9 +28,17 @@ pub async fn run(
     let mut keys = Vec::new();
     let chain = store.chain_id().await?.unwrap_or_default();
     let mut repository = store.begin().await?;
+    let missed = repository.duties().missed_since(0).await?;
+    let find_missed = |key: &str| missed.iter().find(|job| job.key == key);
     match key {
         Some(key) => {
             let key = key_on(chain, key);
+            if let Some(job) = find_missed(&key) {
+                let sentence = display::line(&job.sentence);
+                return Err(CliError::refused(format!(
+                    "it is too late to try again: {sentence}"
+                )));
+            }
             repository.duties().reopen(&key, now, now).await?;
             keys.push(key);
         }
@@ -37,22 +47,21 @@ pub async fn run(
                 state: Some(DutyState::Failed),
                 ..DutyFilter::default()
             };
-            // A reopened job leaves the list, so the first page always holds the next ones.
-            loop {
-                let request = PageRequest::first(MAX_PAGE);
-                let page = repository.duties().list(&filter, request).await?;
-                for duty in &page.items {
-                    repository.duties().reopen(&duty.key, now, now).await?;
-                }
+            let mut request = Some(PageRequest::first(MAX_PAGE));
+            while let Some(current) = request {
+                let page = repository.duties().list(&filter, current).await?;
+                request = page.next.map(|mark| current.after(mark));
                 keys.extend(page.items.into_iter().map(|duty| duty.key));
-                if page.next.is_none() {
-                    break;
-                }
+            }
+            keys.retain(|key| find_missed(key).is_none());
+            for key in &keys {
+                repository.duties().reopen(key, now, now).await?;
             }
         }
     }
     repository.save().await?;
-    output.print(&Reopened { keys })
+    let too_late = missed.len();
+    output.print(&Reopened { keys, too_late })
 }
 
 /// Adds the chain ID to a job's key. An invalid key is returned unchanged, and is later reported as unknown.
@@ -63,6 +72,7 @@ fn key_on(chain: String, key: String) -> String {
 impl Report for Reopened {
     fn words(&self) -> String {
         let mut lines = vec![match self.keys.len() {
+            0 if self.too_late > 0 => "The failed duties have missed their deadlines.".to_owned(),
             0 => "No duty has failed.".to_owned(),
             _ => "Will be tried again:".to_owned(),
         }];

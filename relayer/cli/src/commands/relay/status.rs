@@ -7,7 +7,7 @@ use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::{Client, Node, UnsavedBlocks};
 use folkmoot_daemon::config::Config;
 use folkmoot_daemon::health::Health;
-use folkmoot_store::{BallotState, DutyState, Store};
+use folkmoot_store::{BallotState, DutyOutcome, DutyState, Store};
 use serde::Serialize;
 
 use super::storage;
@@ -18,6 +18,8 @@ use crate::{CliError, Output, display};
 const HEALTH_TIMEOUT: Duration = Duration::from_secs(10);
 /// A chain with no new block for this many seconds is reported as stalled.
 const STALL_SECONDS: u64 = 300;
+/// For how many seconds a missed deadline is listed.
+const MISSED_SHOWN_FOR: u64 = 30 * 86_400;
 
 #[derive(Debug, Serialize)]
 #[doc(hidden)]
@@ -42,6 +44,9 @@ pub struct Progress {
     pub duties: BTreeMap<&'static str, u64>,
     pub ballots: BTreeMap<&'static str, u64>,
     pub next_due: Option<u64>,
+    /// The jobs that missed their deadline in the last 30 days, latest first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub missed: Vec<DutyOutcome>,
 }
 
 /// Prints the status. If no node answers, the report comes from the database alone.
@@ -67,6 +72,8 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
         ballots.insert(state.name(), repository.ballots().count(state).await?);
     }
     let next_due = repository.duties().next_due().await?;
+    let since = SystemClock.now().saturating_sub(MISSED_SHOWN_FOR);
+    let missed = repository.duties().missed_since(since).await?;
     repository.cancel().await?;
     let health = health(config).await;
     if health.is_some()
@@ -92,6 +99,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
         duties,
         ballots,
         next_due,
+        missed,
     })
 }
 
@@ -178,8 +186,13 @@ impl Report for Progress {
                 .collect();
             words.join(", ")
         };
+        let missed = self.missed.iter().map(|job| {
+            let line = format!("Missed: {}", display::line(&job.sentence));
+            format!("\n    {}", bad(&line))
+        });
+        let missed: String = missed.collect();
         format!(
-            "{} {running}{troubles}\n  {read}\n  Duties: {}\n  Ballots: {}",
+            "{} {running}{troubles}\n  {read}\n  Duties: {}{missed}\n  Ballots: {}",
             bold(&format!("Relayer of {}", self.chain_id)),
             counts(&self.duties),
             counts(&self.ballots)

@@ -19,6 +19,7 @@ fn a_rollback_is_reported() {
         duties: BTreeMap::new(),
         ballots: BTreeMap::new(),
         next_due: None,
+        missed: Vec::new(),
     };
     assert!(progress(74, 75).words().contains("the last one"));
     let words = progress(10, 75).words();

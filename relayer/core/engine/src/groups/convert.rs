@@ -8,11 +8,13 @@ use std::collections::BTreeSet;
 use folkmoot_api::charter::Basis;
 use folkmoot_api::msg::{
     BallotView, GroupView, HouseView, LinkState, Origin, ProposalView, SeatView, SignedBallot,
-    Standing, UplinkView,
+    Standing, UplinkView, Verdict,
 };
 use folkmoot_api::wallet::Holder;
 use folkmoot_chain::{ChainError, Node, Status as NodeStatus};
-use folkmoot_plan::{Announced, Group, GroupSeat, Mirror, Proposal, WaitingBallot};
+use folkmoot_plan::{
+    Announced, Group, GroupSeat, Kind, Mirror, Proposal, WaitingBallot, overdue_jobs,
+};
 use folkmoot_protocol::seats::{SeatChanges, SeatTable};
 use folkmoot_rules::{
     Heard, Height, Moment, Phase, Place, ProposalId, SeatId, Seconds, Status, next_revision,
@@ -302,6 +304,13 @@ pub(super) fn is_over(proposal: &Proposal, as_of: u64) -> bool {
         Some(mirror) => mirror.rolled_up || proposal.facts.ended.is_some(),
         None => status.is_final() && !proposal.holds,
     }
+}
+
+/// Unlike the planner, the contract's view knows whether a vote was rolled up in time.
+pub(super) fn may_have_missed_deadline(view: &ProposalView, proposal: &Proposal) -> bool {
+    let is_late = (view.roll_up.as_ref()).is_some_and(|vote| vote.verdict == Verdict::Late);
+    let jobs = overdue_jobs(proposal, proposal.as_of);
+    is_late || jobs.iter().any(|kind| *kind != Kind::RollUp)
 }
 
 async fn to_ask(contract: Contract<'_>, proposal: ProposalId) -> Result<Vec<SeatId>, ChainError> {

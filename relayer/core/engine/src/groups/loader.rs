@@ -13,7 +13,7 @@ use tokio::task::{Id, JoinError, JoinSet};
 use tracing::warn;
 
 use super::convert;
-use super::convert::{GroupFacts, Structure, is_over, proposal_of};
+use super::convert::{GroupFacts, Structure, is_over, may_have_missed_deadline, proposal_of};
 use super::events::Touched;
 use super::former_seats::FormerSeats;
 use crate::context::Context;
@@ -238,6 +238,7 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
         let listed = list.read(contract, newest, &known.reviewed, since).await;
         unread = listed.err().map(|error| (Stale::except_seats(), error));
     }
+    list.open.append(&mut list.overdue);
     wanted.extend(list.open.keys().chain(&list.vetoes));
     let mut found = Found {
         structure,
@@ -279,6 +280,8 @@ async fn check_seats(
 struct List {
     finished_through: ProposalId,
     open: BTreeMap<ProposalId, ProposalView>,
+    /// Finished proposals with a job that may have missed its deadline.
+    overdue: BTreeMap<ProposalId, ProposalView>,
     newer: BTreeSet<ProposalId>,
     /// An oversight group's proposals that may be holding up another group's decision.
     vetoes: BTreeSet<ProposalId>,
@@ -289,6 +292,7 @@ impl List {
         Self {
             finished_through,
             open: BTreeMap::new(),
+            overdue: BTreeMap::new(),
             newer: BTreeSet::new(),
             vetoes: BTreeSet::new(),
         }
@@ -314,6 +318,8 @@ impl List {
                     let proposal = proposal_of(&view, since.height.0, since.at);
                     if !is_over(&proposal, since.at) {
                         self.open.insert(number, *view);
+                    } else if may_have_missed_deadline(&view, &proposal) {
+                        self.overdue.insert(number, *view);
                     }
                 }
                 Listed::Newer(_) => {

@@ -7,6 +7,7 @@ mod events;
 mod failed_reads;
 mod former_seats;
 mod loader;
+mod overdue;
 mod persistence;
 mod ventures;
 
@@ -14,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use folkmoot_chain::ChainError;
-use folkmoot_plan::{DutyTracker, Group, Proposal, View, assess};
+use folkmoot_plan::{DutyTracker, Group, Proposal, View, assess, overdue_jobs};
 use folkmoot_protocol::seats::SeatTable;
 use folkmoot_rules::{Moment, Outcome, ProposalId, SeatId};
 use folkmoot_store::Ballot;
@@ -93,6 +94,9 @@ struct CachedGroup {
     books_due_at: Option<u64>,
     /// Proposals of a kind that this release doesn't know.
     newer: BTreeSet<ProposalId>,
+    /// Finished proposals that the scheduler has yet to check for missed deadlines.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    overdue: BTreeSet<ProposalId>,
     /// All proposals up to this one are finished.
     #[serde(rename = "over")]
     finished_through: ProposalId,
@@ -358,6 +362,7 @@ impl GroupCache {
                 venture_end: fresh.venture_end,
                 books_due_at: fresh.books_due_at,
                 newer: BTreeSet::new(),
+                overdue: BTreeSet::new(),
                 finished_through: ProposalId::default(),
             };
             match self.groups.remove(address) {
@@ -366,6 +371,7 @@ impl GroupCache {
                     known.group.ballots = before.group.ballots;
                     known.former = before.former;
                     known.newer = before.newer;
+                    known.overdue = before.overdue;
                     known.finished_through = before.finished_through;
                 }
                 None => {
@@ -466,6 +472,8 @@ impl CachedGroup {
         let is_over = !is_waited_for && is_over(&fresh, fresh.as_of);
         if !is_over {
             proposals.push(fresh);
+        } else if !overdue_jobs(&fresh, fresh.as_of).is_empty() {
+            self.overdue.insert(number);
         }
         is_over
     }

@@ -4,12 +4,13 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{TxHash, TxOutcome, TxResult, tx_outcome};
-use folkmoot_plan::Kind;
+use folkmoot_plan::{Key, Kind};
 use folkmoot_store::{Ballot, BallotFilter, BallotState, Duty, PageRequest, SignedTx};
 use tracing::{info, warn};
 
 use super::error::JobError;
 use super::results::{decode_results, pair_results, save_results};
+use super::upstream_vote::UpstreamVote;
 use crate::context::Context;
 
 const PAGE: u32 = 500;
@@ -46,10 +47,17 @@ async fn check_transaction(context: &Context, duty: &Duty) -> Result<(), JobErro
         return Ok(());
     };
     let fate = tx_outcome(&context.client, hash, tx.from_height, tx.timeout_height).await;
-    info!(%hash, ?fate, "looked for a transaction from before the restart");
+    let is_included = matches!(fate, Ok(TxOutcome::Included(_)));
+    info!(%hash, is_included, "looked for a transaction from before the restart");
     match fate {
         Ok(TxOutcome::Included(found)) => {
             context.mark_paid(&tx.hash).await;
+            if let Ok(key) = duty.key.parse::<Key>()
+                && key.kind == Kind::RollUp
+                && let Some(vote) = UpstreamVote::in_own_transaction(context, &key, &found.events)
+            {
+                vote.report(context, &key, found.height).await;
+            }
             let has_ballot_results = duty.kind == Kind::CarryBallots.as_str() && found.code == 0;
             if has_ballot_results {
                 write_results(context, duty, tx, &found).await

@@ -9,6 +9,7 @@ use prost::Message;
 use serde::{Deserialize, Serialize};
 
 use super::error::{JobError, Reason};
+use super::find_transactions::{Wanted, find_transactions, signed_tx};
 use super::record::JobRecord;
 use crate::context::Context;
 use crate::contract::Contract;
@@ -171,11 +172,12 @@ async fn load(context: &Context, receipt: &ReceiptId) -> Result<Option<Ballot>, 
 /// Writes results to the receipts in one transaction. A receipt that already has a result keeps it.
 pub(crate) async fn save_results(
     context: &Context,
-    results: Vec<(ReceiptId, ReceiptResult)>,
+    mut results: Vec<(ReceiptId, ReceiptResult)>,
 ) -> Result<(), JobError> {
     if results.is_empty() {
         return Ok(());
     }
+    add_peers_transactions(context, &mut results).await?;
     let store = context.store.begin().await?;
     commit_results(context, store, results, None).await
 }
@@ -187,10 +189,11 @@ pub(crate) async fn save_results(
 /// this process continues.
 pub(super) async fn settle_and_finish(
     context: &Context,
-    results: Vec<(ReceiptId, ReceiptResult)>,
+    mut results: Vec<(ReceiptId, ReceiptResult)>,
     record: &JobRecord,
     is_database_shared: bool,
 ) -> Result<(), JobError> {
+    add_peers_transactions(context, &mut results).await?;
     let is_cast = |(_, result): &(_, ReceiptResult)| matches!(result, ReceiptResult::Cast { .. });
     let store = if !is_database_shared && results.iter().all(is_cast) {
         context.store.begin_light().await?
@@ -200,6 +203,61 @@ pub(super) async fn settle_and_finish(
     commit_results(context, store, results, Some(record)).await?;
     record.mark_finished();
     Ok(())
+}
+
+/// Gives the ballots that a peer submitted their transaction and its height.
+async fn add_peers_transactions(
+    context: &Context,
+    results: &mut [(ReceiptId, ReceiptResult)],
+) -> Result<(), JobError> {
+    if !context.peers.has_any() {
+        return Ok(());
+    }
+    let mut incomplete = Vec::new();
+    for (receipt, result) in results {
+        if let ReceiptResult::Cast { height, .. } = result
+            && height.is_none()
+            && let Some(wanted) = load(context, receipt).await?.and_then(cast_event)
+        {
+            incomplete.push((receipt.clone(), height, wanted));
+        }
+    }
+    if incomplete.is_empty() {
+        return Ok(());
+    }
+    let wanted: Vec<&Wanted> = incomplete.iter().map(|(.., wanted)| wanted).collect();
+    let found = find_transactions(context, &wanted).await;
+    let mut store = context.store.begin_light().await?;
+    for (receipt, height, wanted) in incomplete {
+        let Some(tx) = found.iter().find(|tx| wanted.is_in(tx)) else {
+            continue;
+        };
+        let (receipts, signed) = ([receipt], signed_tx(tx));
+        match store
+            .ballots()
+            .signed(&receipts, &signed, context.stamp())
+            .await
+        {
+            Ok(()) => *height = Some(tx.height),
+            Err(StoreError::Conflict { .. } | StoreError::Unknown { .. }) => {}
+            Err(error) => return Err(error.into()),
+        }
+    }
+    Ok(store.save().await?)
+}
+
+fn cast_event(ballot: Ballot) -> Option<Wanted> {
+    let signed = SignedBallot::deserialize(&ballot.payload).ok()?;
+    Some(Wanted {
+        event: "ballot_cast",
+        attributes: vec![
+            ("proposal", ballot.proposal.to_string()),
+            ("seat", ballot.seat?.to_string()),
+            ("revision", signed.revision.to_string()),
+        ],
+        received_at: ballot.received_at,
+        group: ballot.group,
+    })
 }
 
 async fn commit_results(

@@ -12,6 +12,7 @@ use super::error::{JobError, Reason};
 use super::events::events_of;
 use super::perform::{Done, Job};
 use super::transactions::call;
+use super::upstream_vote::UpstreamVote;
 use crate::context::Context;
 
 /// It is retried after any failure, for as long as the vote can count.
@@ -29,22 +30,24 @@ impl Job for RollUp {
             .write_unless(&writer, key, vec![message], self.redundancy_check())
             .await;
         let (height, undone) = match written {
-            Ok(included) if self.is_rolled_up(&included.events) => {
-                return Ok(Done {
-                    height: included.height,
-                });
+            Ok(included) => {
+                let height = included.height;
+                if let Some(vote) = UpstreamVote::in_own_transaction(context, key, &included.events)
+                {
+                    vote.report(context, key, height).await;
+                    return Ok(Done { height });
+                }
+                (height, self.not_rolled_up_error())
             }
-            Ok(included) => (included.height, self.not_rolled_up_error()),
             Err(error @ JobError::Retry(Reason::Write(WriteError::Foreseen(_)))) => {
                 (context.height().await?, error)
             }
             Err(error) => return Err(error),
         };
         let view = context.contract(&self.group).proposal(mirror).await?;
-        match view.roll_up {
-            Some(_) => Ok(Done { height }),
-            None => Err(undone),
-        }
+        let vote = UpstreamVote::of_mirror(&view).ok_or(undone)?;
+        vote.report(context, key, height).await;
+        Ok(Done { height })
     }
 }
 

@@ -16,10 +16,13 @@ use folkmoot_store::{BallotState, ReceiptId, SignedOrder as StoredOrder};
 use serde::Deserialize;
 use tracing::warn;
 
+use super::elsewhere::{carried_elsewhere, carried_event};
 use super::outcome::{OrderOutcome, opened_proposal, order_events};
 use crate::accounts::{CARRY_ORDERS, budget_kind};
 use crate::context::Context;
-use crate::jobs::{JobError, Purpose, Reason, ReceiptResult, TxRecorder};
+use crate::jobs::{
+    JobError, MissedJob, Purpose, Reason, ReceiptResult, TxRecorder, group_name, signed_tx,
+};
 use crate::settings::ProposalIdFn;
 
 /// The most orders in one transaction. It is small because one order can cost as much as a proposal.
@@ -36,7 +39,7 @@ pub(super) async fn submit_all(
     let submitting = async {
         let now = context.client.status().await?.time;
         let orders = resolve_sent(&context, &group, orders, now, proposal_id).await?;
-        let orders = reject_expired(&context, orders, now).await?;
+        let orders = reject_expired(&context, orders, now, proposal_id).await?;
         submit_in_batches(&context, &group, orders, &mut wasted, proposal_id).await
     };
     if let Err(error) = submitting.await {
@@ -50,24 +53,84 @@ async fn reject_expired(
     context: &Context,
     orders: Vec<StoredOrder>,
     now: u64,
+    proposal_id: ProposalIdFn,
 ) -> Result<Vec<StoredOrder>, JobError> {
     let (late, good): (Vec<_>, Vec<_>) = orders.into_iter().partition(|order| order.expires <= now);
-    let late = late.iter().map(|order| {
+    let mut results = Vec::new();
+    for order in &late {
         // A contract doesn't reveal whether an expired order was applied.
         let before = order.result.as_deref().and_then(ReceiptResult::of_text);
-        if let Some(said @ ReceiptResult::Cast { height: None, .. }) = before {
+        let outcome = if let Some(said @ ReceiptResult::Cast { height: None, .. }) = before {
             // The contract confirmed the order before an apparent rollback, and no block contradicts that.
-            return (order, said.into());
-        }
-        let reason = format!(
-            "the order expired at {} and this relayer has not seen it carried; it is {now} now. Somebody else may have \
-             carried it: look at the group before you sign it again",
-            order.expires
-        );
-        (order, refused(reason, None).into())
-    });
-    settle(context, late.collect()).await?;
+            said.into()
+        } else if let Some(outcome) = outcome_elsewhere(context, order, proposal_id).await? {
+            outcome
+        } else {
+            missed(context, order).await.report(context).await?;
+            let reason = format!(
+                "the order expired at {} and this relayer has not seen it carried; it is {now} now. Somebody else may \
+                 have carried it: look at the group before you sign it again",
+                order.expires
+            );
+            refused(reason, None).into()
+        };
+        results.push((order, outcome));
+    }
+    settle(context, results).await?;
     Ok(good)
+}
+
+async fn missed(context: &Context, order: &StoredOrder) -> MissedJob {
+    let (chain, group) = (context.client.chain_id(), &order.group);
+    // After a restart, orders are handled before their groups have been read.
+    let view = context.contract(group).group_view().await;
+    let name = view.map_or_else(|_| group_name(context, group), |view| view.name);
+    MissedJob {
+        key: format!("{chain}/{group}/{}/{CARRY_ORDERS}", number_of(order)),
+        kind: CARRY_ORDERS,
+        group: group.clone(),
+        proposal: None,
+        sentence: format!(
+            "{name} lost a signed action of member {}: not submitted before the deadline",
+            order.seat
+        ),
+    }
+}
+
+/// Looks for the transaction in which somebody else submitted an order, and records it with the order's receipt.
+async fn outcome_elsewhere(
+    context: &Context,
+    order: &StoredOrder,
+    proposal_id: ProposalIdFn,
+) -> Result<Option<OrderOutcome>, JobError> {
+    let Some(tx) = carried_elsewhere(context, order, number_of(order)).await else {
+        return Ok(None);
+    };
+    let (receipts, signed) = ([order.receipt.clone()], signed_tx(&tx));
+    let mut store = context.store.begin_light().await?;
+    store
+        .orders()
+        .signed(&receipts, &signed, context.stamp())
+        .await?;
+    store.save().await?;
+    let said = result_of(order, None, Some(tx.height));
+    Ok(Some(outcome(order, said, &tx.events, proposal_id)))
+}
+
+/// Like [`outcome`], but looks for another transaction if the group says that it has applied the order before.
+async fn complete_outcome(
+    context: &Context,
+    order: &StoredOrder,
+    said: ReceiptResult,
+    events: &[Event],
+    proposal_id: ProposalIdFn,
+) -> Result<OrderOutcome, JobError> {
+    if matches!(said, ReceiptResult::Cast { height: None, .. })
+        && let Some(found) = outcome_elsewhere(context, order, proposal_id).await?
+    {
+        return Ok(found);
+    }
+    Ok(outcome(order, said, events, proposal_id))
 }
 
 /// Splits a batch that the chain rejects, so that a failing order only delays later orders from the same seat.
@@ -160,12 +223,13 @@ async fn resolve_sent(
                 context.mark_paid(&tx.hash).await;
                 if found.code == 0 {
                     let refusals = refusals(group, &found.events);
-                    let said = result_of(&order, refusals.get(&tx.place), Some(found.height));
-                    settle(
-                        context,
-                        vec![(&order, outcome(&order, said, &found.events, proposal_id))],
-                    )
-                    .await?;
+                    // An order's place in a peer's transaction isn't known.
+                    let is_carried = carried_event(&order, number_of(&order)).is_in(&found);
+                    let refusal = refusals.get(&tx.place).filter(|_| !is_carried);
+                    let said = result_of(&order, refusal, Some(found.height));
+                    let outcome =
+                        complete_outcome(context, &order, said, &found.events, proposal_id).await?;
+                    settle(context, vec![(&order, outcome)]).await?;
                     continue;
                 }
             }
@@ -222,11 +286,12 @@ async fn submit(
         }
         Err(error) => return Err(error.into()),
     };
-    let result = |(index, order)| {
+    let mut results = Vec::with_capacity(orders.len());
+    for (index, order) in (0..).zip(orders) {
         let said = result_of(order, refusals.get(&index), height);
-        (order, outcome(order, said, &events, proposal_id))
-    };
-    let results = (0..).zip(orders).map(result).collect();
+        let outcome = complete_outcome(context, order, said, &events, proposal_id).await?;
+        results.push((order, outcome));
+    }
     settle(context, results).await
 }
 

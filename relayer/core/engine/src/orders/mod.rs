@@ -2,6 +2,7 @@
 //! submitted in the order they arrived, except that first ballots and tellers' counts go ahead.
 
 mod batch;
+mod elsewhere;
 mod outcome;
 
 use std::collections::{BTreeMap, BTreeSet};

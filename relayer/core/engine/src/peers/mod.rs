@@ -7,13 +7,15 @@
 mod rotation;
 pub(crate) mod sync;
 
-use std::sync::Arc;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use folkmoot_store::ReceiptId;
+use reqwest::StatusCode;
 use reqwest::header::HeaderMap;
 use serde_json::Value;
-use tracing::{debug, warn};
+use tracing::{debug, info, warn};
 
 use crate::settings::PeerAddresses;
 pub(crate) use rotation::{HeightAndTime, Rotation};
@@ -31,6 +33,8 @@ const LATE: &str = "late";
 pub struct Peers {
     addresses: Arc<PeerAddresses>,
     http: Option<reqwest::Client>,
+    /// Why peers didn't answer the last probe, by address.
+    down: Arc<Mutex<BTreeMap<String, String>>>,
 }
 
 impl Peers {
@@ -41,6 +45,7 @@ impl Peers {
         Ok(Self {
             addresses: Arc::new(addresses.clone()),
             http: has_any.then(client).transpose()?,
+            down: Arc::default(),
         })
     }
 
@@ -54,6 +59,32 @@ impl Peers {
 
     pub(crate) fn others(&self) -> &[String] {
         &self.addresses.others
+    }
+
+    /// Checks that a peer is running, and logs any change.
+    pub(crate) async fn probe(&self, peer: &str) -> bool {
+        let Some(http) = &self.http else {
+            return false;
+        };
+        let answer = http.get(format!("{peer}/healthz")).send().await;
+        let Err(error) = answer.and_then(reqwest::Response::error_for_status) else {
+            if self.down().remove(peer).is_some() {
+                info!(peer, "the peer answers again");
+            }
+            return true;
+        };
+        let error = error.without_url().to_string();
+        if self.down().insert(peer.to_owned(), error.clone()).is_none() {
+            warn!(
+                peer,
+                error, "the peer doesn't answer; this relayer does its jobs"
+            );
+        }
+        false
+    }
+
+    pub(crate) fn down(&self) -> MutexGuard<'_, BTreeMap<String, String>> {
+        self.down.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns the most blocks for which this relayer leaves a job to its peers.
@@ -73,8 +104,16 @@ impl Peers {
             return;
         }
         let passing = self.others().iter().map(|peer| async move {
-            if let Err(error) = self.send_to(peer, path, body.to_vec(), FRESH).await {
-                warn!(peer, %error, "can't copy a submission to a peer; it is stored locally");
+            match self.send_to(peer, path, body.to_vec(), FRESH).await {
+                Ok(()) => {}
+                Err(error) if error.status() == Some(StatusCode::NOT_FOUND) => warn!(
+                    peer,
+                    path,
+                    "a peer doesn't know this group or proposal; if that continues, add the group to its [[groups]]"
+                ),
+                Err(error) => {
+                    warn!(peer, %error, "can't copy a submission to a peer; it is stored locally");
+                }
             }
         });
         futures::future::join_all(passing).await;

@@ -13,6 +13,7 @@ use tracing::debug;
 
 use super::{ballots_path, orders_path};
 use crate::context::Context;
+use crate::metrics::PeerLabels;
 use crate::orders;
 
 const INTERVAL: Duration = Duration::from_secs(10);
@@ -43,6 +44,12 @@ async fn sync_peer(context: &Context, peer: &str) {
             Ok(waiting) => taken = send_missing(context, peer, waiting, &taken).await,
             Err(error) => debug!(%error, "can't sync pending submissions; will retry"),
         }
+        let is_up = context.peers.probe(peer).await;
+        let labels = PeerLabels {
+            peer: peer.to_owned(),
+        };
+        let gauge = &context.metrics.peer_up;
+        gauge.get_or_create(&labels).set(i64::from(is_up));
     }
 }
 

@@ -67,12 +67,6 @@ pub(super) fn span(key: &Key, attempt: u32) -> Span {
     traces::about(&about, key.kind.as_str(), span)
 }
 
-/// Logs and counts a completed job. Call it in the job's [`span`].
-pub(super) fn report_done(context: &Context, key: &Key, height: u64) {
-    info!(height, "done");
-    context.metrics.duty_done(key.kind.as_str());
-}
-
 /// A job's history before the current attempt.
 struct History {
     /// Consecutive attempts since startup, including this one.
@@ -92,7 +86,11 @@ fn classify(
     let (kind, since) = (key.kind.as_str(), context.clock.now());
     match result {
         Ok(Done { height }) => {
-            report_done(context, key, height);
+            // A roll-up reports its own vote, which may have come too late.
+            if key.kind != Kind::RollUp {
+                info!(height, "done");
+                context.metrics.duty_done(kind);
+            }
             (AttemptResult::Done, Progress::Done { height })
         }
         Err(error) if error.is_retry() => {
@@ -153,15 +151,20 @@ pub(super) async fn recover_job(
     let span = info_span!("duty", key = duty.key, "recovering");
     async {
         recover(&context, &duty).await;
+        let now = context.clock.now();
         let ending = AttemptResult::Retry {
-            not_before: context.clock.now(),
+            not_before: now,
             reason: "the relayer was started again".to_owned(),
             cost: Cost::default(),
         };
         close(&context, &duty.key, &ending).await;
         Finished {
             key,
-            progress: None,
+            // Like any job that waits, it is closed if the planner no longer wants it.
+            progress: Some(Progress::BackingOff {
+                since: now,
+                until: now,
+            }),
         }
     }
     .instrument(span)

@@ -7,10 +7,11 @@ use std::time::Duration;
 use folkmoot_chain::{BlockView, Event, TxResult};
 use folkmoot_plan::{DutyTracker, Key, Kind, Progress};
 use folkmoot_store::{DutyState, NewDuty, Planned, StoreError};
-use tracing::warn;
+use tracing::{Instrument, warn};
 
-use super::attempt::{report_done, span};
+use super::attempt::span;
 use crate::context::Context;
+use crate::jobs::UpstreamVote;
 
 /// Lists, logs and counts each roll-up in a block that this relayer sent with ballots.
 pub(super) async fn record(context: &Context, tracker: &mut DutyTracker, block: &BlockView) {
@@ -83,7 +84,10 @@ async fn record_one(context: &Context, key: &Key, tx: &TxResult) -> Result<bool,
     store.duties().finish(&text, now).await?;
     store.save().await?;
 
-    span(key, claimed.attempts).in_scope(|| report_done(context, key, tx.height));
+    if let Some(vote) = UpstreamVote::in_own_transaction(context, key, &tx.events) {
+        let reporting = vote.report(context, key, tx.height);
+        reporting.instrument(span(key, claimed.attempts)).await;
+    }
     let lag = Duration::from_secs(context.clock.now().saturating_sub(batch.not_before));
     let blocks = tx.height.saturating_sub(signed.from_height);
     context.metrics.observe_roll_up(lag, blocks);

@@ -3,10 +3,12 @@
 mod attempt;
 mod backlog;
 mod batched_roll_ups;
+mod deadlines;
 mod idle;
 mod obsolete;
 mod operator;
 mod outages;
+mod planning;
 mod pool;
 mod queue;
 mod recheck;
@@ -18,9 +20,9 @@ mod status;
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_chain::clock::{Backoff, Pace};
+use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{BlockReader, BlockView, ChainError, Client};
-use folkmoot_plan::{Duty, DutyTracker, Kind, Now, Progress, plan_with_timed_jobs};
+use folkmoot_plan::{DutyTracker, Kind, Progress};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::Waiting;
 use tokio::sync::{mpsc, oneshot};
@@ -32,14 +34,15 @@ use crate::faults::FaultPoint;
 use crate::follower::BlockFollower;
 use crate::groups::{GroupCache, touched};
 use crate::handle::Command;
-use crate::jobs::{Handover, JobError};
+use crate::jobs::JobError;
 use crate::leadership::Leadership;
 use crate::links::signals::{BlockNews, LinkSignals};
 use crate::orders::OrderSubmitter;
-use crate::peers::{HeightAndTime, Rotation};
+use crate::peers::Rotation;
 use crate::settings::Settings;
 use crate::status::Rollback;
 use backlog::Backlog;
+use deadlines::Deadlines;
 use idle::IdleWaiters;
 use operator::{OperatorRequest, OperatorRequests};
 use pool::{Ended, JobPool};
@@ -65,6 +68,7 @@ pub(crate) struct Scheduler {
     rechecks: Rechecks,
     operator: OperatorRequests,
     backlog: Backlog,
+    deadlines: Deadlines,
     waiters: Vec<oneshot::Sender<()>>,
     idle: IdleWaiters,
     backoff: Backoff,
@@ -100,6 +104,7 @@ impl Scheduler {
             tracker: DutyTracker::default(),
             rechecks: Rechecks::default(),
             backlog: Backlog::default(),
+            deadlines: Deadlines::default(),
             waiters: Vec::new(),
             backoff: Backoff::new(BACKOFF.0, BACKOFF.1),
             reopened: None,
@@ -306,69 +311,6 @@ impl Scheduler {
                 return Ok(outage);
             }
         }
-    }
-
-    /// Plans and starts jobs, and returns how many were started.
-    async fn plan(&mut self) -> Result<usize, JobError> {
-        if !self.is_leading {
-            return Ok(0);
-        }
-        let clock = self.context.clock.now();
-        let uptime = self.context.clock.uptime();
-        let (chain, is_guess) = match uptime.pace {
-            Pace::Running => self.follower.time(clock).await?,
-            Pace::Paused | Pace::CatchingUp => (self.follower.last_time(), false),
-        };
-        let view = self.cache.view(&self.context);
-        let now = Now { chain, clock };
-        let timed = self.cache.timed_jobs();
-        let mut duties = plan_with_timed_jobs(&view, &timed, &self.tracker, now);
-        {
-            let is_skipped = |duty: &Duty| {
-                self.operator.skips(duty) || outages::holds_back(&uptime, &view, duty)
-            };
-            duties.retain(|duty| !is_skipped(duty));
-            self.backlog
-                .count(&self.context.metrics, &view, &timed, now, is_skipped);
-        }
-        obsolete::close_all(
-            &self.context,
-            &mut self.tracker,
-            view,
-            &timed,
-            &self.cache.unread(),
-            now,
-        )
-        .await;
-        // Only a real block time can expire a ballot.
-        duties.retain(|duty| !(is_guess && duty.kind() == Kind::RefuseBallots));
-        let height = self.follower.next_height();
-        duties = self.rotation.keep(
-            duties,
-            self.context.client.chain_id(),
-            HeightAndTime { height, clock },
-        );
-        duties = self.pool.admit(duties);
-        if duties.is_empty() {
-            return Ok(0);
-        }
-        let jobs = queue::claim_jobs(&self.context, &mut self.tracker, duties).await?;
-        self.context.faults.reach(FaultPoint::Claimed).await;
-        let started = jobs.len();
-        for mut job in jobs {
-            if let Duty::CarryBallots {
-                group, proposal, ..
-            } = &job.duty
-            {
-                job.handover = Some(Handover {
-                    record: Arc::clone(&job.record),
-                    pending: self.cache.take_ballots(group, *proposal),
-                    is_database_shared: self.leadership.is_shared(),
-                });
-            }
-            self.pool.start(job);
-        }
-        Ok(started)
     }
 
     /// Answers the waiters if no job is running, nothing is stale and all blocks are read.

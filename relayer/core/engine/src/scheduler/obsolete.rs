@@ -1,15 +1,16 @@
 //! Closes jobs that wait for a retry but are no longer needed, because their deadline passed or someone else did them.
+//!
+//! A job that missed its deadline stays failed: see `deadlines.rs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use folkmoot_api::msg::AskState;
 use folkmoot_plan::{DutyTracker, Key, Kind, Now, Progress, TimedJob, View, plan_with_timed_jobs};
-use folkmoot_rules::{ProposalId, Status};
+use folkmoot_store::StoreError;
 use tracing::{debug, info};
 
 use super::queue::{AttemptResult, write};
 use crate::context::Context;
-use crate::jobs::JobError;
+use crate::groups::pending_ballots;
 
 /// Closes all obsolete jobs. Skips the groups in `unread`, whose cached state is stale.
 pub(super) async fn close_all(
@@ -21,17 +22,35 @@ pub(super) async fn close_all(
     now: Now,
 ) {
     for key in obsolete_keys(tracker, view, timed, unread, now) {
-        let closed = async {
-            let ending = ending(context, &key).await?;
-            info!(%key, ?ending, "the job is no longer needed");
-            Ok::<_, JobError>(write(context, &key.to_string(), &ending).await?)
-        };
-        match closed.await {
-            Ok(()) => tracker.forget(&key),
+        match close(context, &key).await {
+            Ok(true) => tracker.forget(&key),
+            Ok(false) => {}
             // The next planning round tries again.
             Err(error) => debug!(%key, %error, "not closed yet"),
         }
     }
+}
+
+/// Returns false if the job is still needed, for ballots that the cache hasn't read yet.
+async fn close(context: &Context, key: &Key) -> Result<bool, StoreError> {
+    if is_of_ballots(key) {
+        let pending = pending_ballots(context).await?;
+        let mut proposals = pending.iter().map(|one| (&one.group, one.proposal));
+        if proposals.any(|one| one == (&key.group, key.subject)) {
+            return Ok(false);
+        }
+    }
+    match write(context, &key.to_string(), &AttemptResult::Done).await {
+        Ok(()) => info!(%key, "the job is no longer needed"),
+        // It is already closed, or was never recorded.
+        Err(StoreError::Conflict { .. } | StoreError::Unknown { .. }) => {}
+        Err(error) => return Err(error),
+    }
+    Ok(true)
+}
+
+const fn is_of_ballots(key: &Key) -> bool {
+    matches!(key.kind, Kind::CarryBallots | Kind::RefuseBallots)
 }
 
 fn obsolete_keys(
@@ -47,14 +66,18 @@ fn obsolete_keys(
             Progress::BackingOff { .. } | Progress::Stuck { .. }
         )
     };
-    let mut waiting = tracker.iter().filter(|(key, progress)| {
-        // Pending ballots are closed by their own rule.
-        let is_of_ballots = matches!(key.kind, Kind::CarryBallots | Kind::RefuseBallots);
-        waits(*progress) && !is_of_ballots && !unread.contains_key(&key.group)
-    });
-    let Some(first) = waiting.next() else {
-        return Vec::new();
+    let has_ballots = |key: &Key| {
+        let groups = view.groups.iter().filter(|one| one.address == key.group);
+        let mut ballots = groups.flat_map(|group| &group.ballots);
+        is_of_ballots(key) && ballots.any(|ballot| ballot.proposal.0 == key.subject)
     };
+    let waiting = tracker.iter().filter(|(key, progress)| {
+        waits(*progress) && !has_ballots(key) && !unread.contains_key(&key.group)
+    });
+    let mut waiting: Vec<Key> = waiting.map(|(key, _)| key.clone()).collect();
+    if waiting.is_empty() {
+        return waiting;
+    }
     // A job that is only held back until ballots are submitted is still needed.
     for group in &mut view.groups {
         group.ballots.clear();
@@ -62,35 +85,6 @@ fn obsolete_keys(
     let groups: BTreeSet<&str> = view.groups.iter().map(|one| one.address.as_str()).collect();
     let duties = plan_with_timed_jobs(&view, timed, &DutyTracker::default(), now);
     let wanted: BTreeSet<Key> = duties.iter().map(|duty| duty.key(&view.chain)).collect();
-    let waiting = std::iter::once(first).chain(waiting).map(|(key, _)| key);
-    let obsolete =
-        waiting.filter(|key| groups.contains(key.group.as_str()) && !wanted.contains(key));
-    obsolete.cloned().collect()
-}
-
-/// Asks the contract whether the job was done or missed its deadline.
-async fn ending(context: &Context, key: &Key) -> Result<AttemptResult, JobError> {
-    let contract = context.contract(&key.group);
-    let proposal = ProposalId(key.subject);
-    let missed = match key.kind {
-        Kind::RefreshWeight | Kind::EndVenture | Kind::SettleBooks => None,
-        Kind::FanOut => {
-            let asks = contract.asks(proposal).await?;
-            let unasked = asks.into_iter().find_map(|ask| match ask.state {
-                AskState::NotAsked { reason } => Some((ask.seat, reason.unwrap_or_default())),
-                _ => None,
-            });
-            unasked.map(|(seat, reason)| format!("seat {seat} was not asked in time: {reason}"))
-        }
-        _ => {
-            let status = contract.proposal(proposal).await?.status;
-            let is_late = matches!(status, Status::Expired | Status::Lapsed);
-            is_late.then(|| format!("proposal {proposal} is {status}"))
-        }
-    };
-    Ok(
-        missed.map_or(AttemptResult::Done, |reason| AttemptResult::Failed {
-            reason,
-        }),
-    )
+    waiting.retain(|key| groups.contains(key.group.as_str()) && !wanted.contains(key));
+    waiting
 }

@@ -10,8 +10,8 @@ use super::columns::{
 };
 use super::listing::Listing;
 use crate::{
-    Duty, DutyFilter, DutyRepository, DutyState, FailedAttempt, MAX_PAGE, NewDuty, Page,
-    PageRequest, Planned, SignedTx, StoreError,
+    Duty, DutyFilter, DutyOutcome, DutyRepository, DutyState, FailedAttempt, MAX_PAGE, NewDuty,
+    Page, PageRequest, Planned, SignedTx, StoreError,
 };
 
 pub(super) struct Duties<'a> {
@@ -34,6 +34,14 @@ fn duty(row: &AnyRow) -> Result<Duty, StoreError> {
         tx: signed_tx(row)?,
         created_at: get_u64(row, "created_at")?,
         updated_at: get_u64(row, "updated_at")?,
+    })
+}
+
+fn outcome(row: &AnyRow) -> Result<DutyOutcome, StoreError> {
+    Ok(DutyOutcome {
+        key: row.try_get("unique_key")?,
+        sentence: row.try_get("outcome")?,
+        missed_at: get_u64_option(row, "missed_at")?,
     })
 }
 
@@ -147,7 +155,8 @@ impl DutyRepository for Duties<'_> {
 
     async fn finish(&mut self, key: &str, now: u64) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET state = 'done', last_error = NULL, failures = 0, updated_at = $1 \
+            "UPDATE duties SET state = CASE WHEN missed_at IS NULL THEN 'done' ELSE 'failed' END, \
+             last_error = CASE WHEN missed_at IS NULL THEN NULL ELSE outcome END, failures = 0, updated_at = $1 \
              WHERE unique_key = $2 AND state IN ('planned', 'running')",
         )
         .bind(to_i64("now", now)?)
@@ -164,7 +173,8 @@ impl DutyRepository for Duties<'_> {
         now: u64,
     ) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET state = 'planned', not_before = $1, last_error = $2, failures = failures + $3, \
+            "UPDATE duties SET state = CASE WHEN missed_at IS NULL THEN 'planned' ELSE 'failed' END, not_before = $1, \
+             last_error = CASE WHEN missed_at IS NULL THEN $2 ELSE outcome END, failures = failures + $3, \
              foreseen = $4, updated_at = $5 WHERE unique_key = $6 AND state = 'running'",
         )
         .bind(to_i64("not before", attempt.not_before)?)
@@ -180,8 +190,8 @@ impl DutyRepository for Duties<'_> {
 
     async fn fail(&mut self, key: &str, error: &str, now: u64) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET state = 'failed', last_error = $1, updated_at = $2 \
-             WHERE unique_key = $3 AND state IN ('planned', 'running')",
+            "UPDATE duties SET state = 'failed', last_error = CASE WHEN missed_at IS NULL THEN $1 ELSE outcome END, \
+             updated_at = $2 WHERE unique_key = $3 AND state IN ('planned', 'running')",
         )
         .bind(printable(error))
         .bind(to_i64("now", now)?)
@@ -230,12 +240,54 @@ impl DutyRepository for Duties<'_> {
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError> {
         let done = sqlx::query(
             "DELETE FROM duties WHERE id IN (SELECT id FROM duties \
-             WHERE state IN ('done', 'failed') AND updated_at < $1 LIMIT $2)",
+             WHERE state IN ('done', 'failed') AND missed_at IS NULL AND updated_at < $1 LIMIT $2)",
         )
         .bind(to_i64("before", before)?)
         .bind(i64::from(limit))
         .execute(&mut *self.db)
         .await?;
         Ok(done.rows_affected())
+    }
+
+    async fn miss(&mut self, key: &str, sentence: &str, now: u64) -> Result<bool, StoreError> {
+        let before = self.outcome(key).await?;
+        let done = sqlx::query(
+            "UPDATE duties SET state = CASE WHEN state = 'running' THEN state ELSE 'failed' END, outcome = $1, \
+             last_error = $1, missed_at = COALESCE(missed_at, $2), updated_at = $2 WHERE unique_key = $3",
+        )
+        .bind(printable(sentence))
+        .bind(to_i64("now", now)?)
+        .bind(key)
+        .execute(&mut *self.db)
+        .await?;
+        self.check_changed(key, "stored", &done).await?;
+        Ok(before.is_none_or(|before| before.missed_at.is_none()))
+    }
+
+    async fn describe(&mut self, key: &str, sentence: &str) -> Result<(), StoreError> {
+        sqlx::query("UPDATE duties SET outcome = $1 WHERE unique_key = $2 AND missed_at IS NULL")
+            .bind(printable(sentence))
+            .bind(key)
+            .execute(&mut *self.db)
+            .await?;
+        Ok(())
+    }
+
+    async fn outcome(&mut self, key: &str) -> Result<Option<DutyOutcome>, StoreError> {
+        let row = sqlx::query("SELECT * FROM duties WHERE unique_key = $1 AND outcome IS NOT NULL")
+            .bind(key)
+            .fetch_optional(&mut *self.db)
+            .await?;
+        row.as_ref().map(outcome).transpose()
+    }
+
+    async fn missed_since(&mut self, since: u64) -> Result<Vec<DutyOutcome>, StoreError> {
+        let rows = sqlx::query(
+            "SELECT * FROM duties WHERE missed_at >= $1 ORDER BY missed_at DESC, id DESC",
+        )
+        .bind(to_i64("since", since)?)
+        .fetch_all(&mut *self.db)
+        .await?;
+        rows.iter().map(outcome).collect()
     }
 }

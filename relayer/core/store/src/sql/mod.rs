@@ -50,7 +50,8 @@ pub fn schema() -> Schema {
                 "0009_shared_transactions.sql",
                 "0010_group_seats.sql",
                 "0011_links.sql",
-                "0012_partner_releases.sql"
+                "0012_partner_releases.sql",
+                "0013_outcomes.sql"
             ]
         ),
         postgres: migrations!(
@@ -59,7 +60,8 @@ pub fn schema() -> Schema {
                 "0001_relayer.sql",
                 "0002_group_seats.sql",
                 "0003_links.sql",
-                "0004_partner_releases.sql"
+                "0004_partner_releases.sql",
+                "0005_outcomes.sql"
             ]
         ),
         pragmas: PRAGMAS,

@@ -105,6 +105,15 @@ async fn the_roll_up_shares_a_transaction_with_the_deciding_ballots() {
     relay.settle().await.unwrap();
     assert_eq!(roll_ups(&relay).await.len(), 2);
     assert_roll_ups_counted(&relay, 2);
+
+    let mut store = relay.store().read().await.unwrap();
+    let votes = [("south", "voted no"), ("north", "cast no vote")];
+    for (job, (group, vote)) in roll_ups(&relay).await.iter().zip(votes) {
+        let signer = world.address(&format!("{group}'s relayer"));
+        let outcome = store.duties().outcome(&job.key).await.unwrap().unwrap();
+        let sentence = format!("{group} {vote} in joint #{id}: counted, signed by {signer}");
+        assert_eq!(outcome.sentence, sentence);
+    }
 }
 
 pub(super) async fn roll_ups(relay: &Relay) -> Vec<Duty> {

@@ -233,3 +233,23 @@ async fn a_veto_that_failed_is_reported_after_a_restart() {
     relay.settle().await.unwrap();
     assert_eq!(oversight.held_by(id).await, None);
 }
+
+#[tokio::test]
+async fn a_decision_that_lapses_before_its_referral_is_reported() {
+    let oversight = Oversight::new(ReviewMode::Optimistic).await;
+    let world = &oversight.world;
+    let id = oversight.passes_a_spend().await;
+    world.advance(60 * DAY).await;
+    assert_eq!(
+        world.proposal(&oversight.cell, id).await.status,
+        Status::Lapsed
+    );
+    let relay = world.relay(&[("cell", &oversight.cell)]).await;
+    relay.settle().await.unwrap();
+    let lost =
+        format!("cell #{id} has lapsed: not sent to its oversight group before the deadline");
+    assert_eq!(
+        super::missed_deadlines::failures(&relay, "refer").await,
+        [lost]
+    );
+}

@@ -239,6 +239,8 @@ async fn an_order_is_kept_by_both_and_paid_for_once() {
             loop {
                 let found = world.receipt(relay, receipt.as_str()).await;
                 if found["state"] == "carried" {
+                    let is_complete = found["tx"].is_string() && found["height"].is_u64();
+                    assert!(is_complete && found["opened"].is_object(), "{found}");
                     break;
                 }
                 world.clock.advance(Duration::from_secs(BLOCK));
@@ -254,6 +256,46 @@ async fn an_order_is_kept_by_both_and_paid_for_once() {
         "{made} transactions for {} orders",
         receipts.len()
     );
+}
+
+#[tokio::test]
+async fn both_relayers_name_the_transaction_of_a_ballot() {
+    let pair = Pair::new().await;
+    let (world, north) = (&pair.world, &pair.north);
+    let id = world.propose("Ann", north, "A tent", vec![]).await;
+    let first = pair.start(0, "first.db", Arc::new(NoFaults)).await;
+    let second = pair.start(1, "second.db", Arc::new(NoFaults)).await;
+    pair.next_block(&[&first, &second]).await;
+    let receipt = world.cast(&first, "Eve", north, id, Choice::Yes).await;
+    for _ in 0..5 {
+        pair.next_block(&[&first, &second]).await;
+    }
+    let here = world.receipt(&first, &receipt).await;
+    let there = world.receipt(&second, &receipt).await;
+    for field in ["tx", "height"] {
+        assert!(
+            !here[field].is_null() && here[field] == there[field],
+            "{here} {there}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_dead_peer_is_reported_and_the_relayer_stays_ready() {
+    let pair = Pair::new().await;
+    let first = pair.start(0, "first.db", Arc::new(NoFaults)).await;
+    let reports = async |level: u8| {
+        let line = format!("folkmoot_peer_up{{peer=\"{}\"}} {level}", pair.url(1));
+        let is_reported = async || {
+            pair.next_block(&[&first]).await;
+            first.metrics().text().unwrap().contains(&line)
+        };
+        eventually("the peer's state is in the metrics", is_reported).await;
+    };
+    reports(0).await;
+    pair.world.ready(&first).await;
+    let _second = pair.start(1, "second.db", Arc::new(NoFaults)).await;
+    reports(1).await;
 }
 
 #[tokio::test]

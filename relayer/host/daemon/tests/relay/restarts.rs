@@ -9,6 +9,7 @@ use folkmoot_chain::Node;
 use folkmoot_daemon::duty::{Faults, NoFaults, Point};
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::{Choice, Status};
+use folkmoot_store::DutyState;
 use futures::future::BoxFuture;
 use harness::builders::spend;
 use harness::world::World;
@@ -190,6 +191,12 @@ async fn play(point: Point, nth: u32, memory: Database) -> u32 {
     if memory == Database::Kept {
         let recorded = super::decisions::roll_ups(relay.relay.as_ref().unwrap()).await;
         assert_eq!(recorded.len(), 2, "{point:?} {nth}: {recorded:?}");
+        let mut store = relay.relay.as_ref().unwrap().store().read().await.unwrap();
+        let planned = store.duties().count(DutyState::Planned).await.unwrap();
+        assert_eq!(
+            planned, 0,
+            "{point:?} {nth}: a finished job is still planned"
+        );
     }
     relay.deaths
 }

@@ -1,0 +1,78 @@
+//! One planning round: starts the jobs that are due, and closes those that are too late or no longer needed.
+
+use std::sync::Arc;
+
+use folkmoot_chain::clock::Pace;
+use folkmoot_plan::{Duty, Kind, Now, plan_with_timed_jobs};
+
+use super::{Scheduler, obsolete, outages, queue};
+use crate::faults::FaultPoint;
+use crate::jobs::{Handover, JobError};
+use crate::peers::HeightAndTime;
+
+impl Scheduler {
+    /// Plans and starts jobs, and returns how many were started.
+    pub(super) async fn plan(&mut self) -> Result<usize, JobError> {
+        if !self.is_leading {
+            return Ok(0);
+        }
+        let clock = self.context.clock.now();
+        let uptime = self.context.clock.uptime();
+        let (chain, is_guess) = match uptime.pace {
+            Pace::Running => self.follower.time(clock).await?,
+            Pace::Paused | Pace::CatchingUp => (self.follower.last_time(), false),
+        };
+        let view = self.cache.view(&self.context);
+        let now = Now { chain, clock };
+        let timed = self.cache.timed_jobs();
+        let mut duties = plan_with_timed_jobs(&view, &timed, &self.tracker, now);
+        {
+            let is_skipped = |duty: &Duty| {
+                self.operator.skips(duty) || outages::holds_back(&uptime, &view, duty)
+            };
+            duties.retain(|duty| !is_skipped(duty));
+            self.backlog
+                .count(&self.context.metrics, &view, &timed, now, is_skipped);
+        }
+        // Only a real block time can expire a ballot.
+        duties.retain(|duty| !(is_guess && duty.kind() == Kind::RefuseBallots));
+        let height = self.follower.next_height();
+        duties = self.rotation.keep(
+            duties,
+            self.context.client.chain_id(),
+            HeightAndTime { height, clock },
+        );
+        let started = self.start(self.pool.admit(duties)).await;
+        // These come last, so that they delay no job.
+        let block_time = self.follower.last_time();
+        let (context, tracker) = (&self.context, &mut self.tracker);
+        (self.deadlines)
+            .check(context, &mut self.cache, &view, tracker, block_time)
+            .await;
+        obsolete::close_all(context, tracker, view, &timed, &self.cache.unread(), now).await;
+        started
+    }
+
+    async fn start(&mut self, duties: Vec<Duty>) -> Result<usize, JobError> {
+        if duties.is_empty() {
+            return Ok(0);
+        }
+        let jobs = queue::claim_jobs(&self.context, &mut self.tracker, duties).await?;
+        self.context.faults.reach(FaultPoint::Claimed).await;
+        let started = jobs.len();
+        for mut job in jobs {
+            if let Duty::CarryBallots {
+                group, proposal, ..
+            } = &job.duty
+            {
+                job.handover = Some(Handover {
+                    record: Arc::clone(&job.record),
+                    pending: self.cache.take_ballots(group, *proposal),
+                    is_database_shared: self.leadership.is_shared(),
+                });
+            }
+            self.pool.start(job);
+        }
+        Ok(started)
+    }
+}

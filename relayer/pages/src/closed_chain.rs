@@ -48,6 +48,9 @@ impl Pages {
         if !head.headers.contains_key(header::AUTHORIZATION) {
             let mut req = RequestContext::new(self, &head);
             req.load_session().await;
+            if req.is_session_unknown {
+                return Err(Refusal::try_later());
+            }
             return Ok(req);
         }
         if let Some(bearer) = password_as_bearer(&head.headers) {

@@ -32,6 +32,10 @@ impl Refusal {
         }
     }
 
+    pub(crate) fn try_later() -> Self {
+        Self::new(StatusCode::SERVICE_UNAVAILABLE, "try-later")
+    }
+
     pub(crate) fn missing(slug: &str) -> Self {
         Self::new(StatusCode::NOT_FOUND, slug)
     }

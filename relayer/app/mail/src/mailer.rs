@@ -3,7 +3,7 @@
 //! A mail is retried until a server accepts it, always with the same Message-ID so that mail clients can detect duplicates.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use folkmoot_protocol::intake::Problem;
@@ -32,6 +32,8 @@ pub struct Mailer {
     pub edited_groups: EditedGroups,
     /// Locked for a whole round, so that rounds never overlap.
     up_to_date: Mutex<UpToDate>,
+    /// Whether this process sent the mail in the last round. It is false before the first.
+    is_leader: AtomicBool,
     visits: AtomicU64,
     list_visits: AtomicU64,
 }
@@ -65,6 +67,7 @@ impl Mailer {
 
     /// Sends all mail that is due. Errors are logged.
     pub async fn send_due(&self, site: Arc<dyn Site>) {
+        self.is_leader.store(true, Ordering::Relaxed);
         let mut up_to_date = self.up_to_date.lock().await;
         let chain = Arc::clone(&site.chain().borrow());
         let now = chain.now.at;
@@ -102,8 +105,17 @@ impl Mailer {
 
     /// A process that doesn't lead calls this instead of [`Self::send_due`].
     pub async fn leave_to_leader(&self, site: &dyn Site) {
+        self.is_leader.store(false, Ordering::Relaxed);
         *self.up_to_date.lock().await = UpToDate::default();
-        if site.outbox().is_enabled() {
+        self.share_edits(site).await;
+    }
+
+    /// Passes a standby's edits to the leader. Call this before a request is answered, so that stopping the process
+    /// holds back no mail.
+    pub async fn share_edits(&self, site: &dyn Site) {
+        let can_have_standby = site.db().dialect().pick(false, true);
+        let is_standby = can_have_standby && !self.is_leader.load(Ordering::Relaxed);
+        if is_standby && site.outbox().is_enabled() {
             self.edited_groups
                 .share(site.db(), site.outbox().now())
                 .await;

@@ -85,7 +85,10 @@ async fn run(
     if head.headers.contains_key(header::AUTHORIZATION) {
         pages.0.catch_up().await;
     }
-    let req = RequestContext::of_bearer(&pages, &mut head).await?;
+    let req = match RequestContext::of_bearer(&pages, &mut head).await {
+        Ok(req) => req,
+        Err(refusal) => return Err(explain(&RequestContext::new(&pages, &head), refusal)),
+    };
     authorize(&operation, &req)?;
     if operation.is_new_action() {
         let active = req.services().require_active(req.segment("group"));
@@ -98,10 +101,9 @@ async fn run(
     let work = async move {
         let result = (operation.handler)(&req, body).await;
         if is_edit {
-            req.site
-                .mailer
-                .edited_groups
-                .note(req.services(), req.segment("group"));
+            let mailer = &req.site.mailer;
+            (mailer.edited_groups).note(req.services(), req.segment("group"));
+            Box::pin(mailer.share_edits(&*req.site)).await;
         }
         result.map_err(|refusal| explain(&req, refusal))
     };

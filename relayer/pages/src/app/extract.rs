@@ -18,6 +18,7 @@ impl FromRequest<Pages> for RequestContext {
         if is_invitation_command(&head.uri) {
             pages.0.catch_up().await;
         }
+        Box::pin(pages.0.wait_for_seen(&head.headers)).await;
         let mut req = Self::new(pages, &head);
         if let Ok(Path(segments)) = Path::from_request_parts(&mut head, pages).await {
             req.segments = segments;

@@ -13,6 +13,7 @@ use crate::register::archive_stream;
 use crate::request::answer::{Answer, NothingDeleted, Reply};
 use crate::request::compression::{accepts_gzip, gzip};
 use crate::request::context::{CSRF, RequestContext};
+use crate::request::is_secret;
 use crate::signing::{ask_member_to_sign_in, keep_form_and_ask_for_wallet};
 use crate::ui::Page;
 
@@ -50,8 +51,25 @@ impl RequestContext {
         self.respond(page.html())
     }
 
+    /// Refuses a form while the session is unknown. The site can't store the form, but the browser can send it again.
+    pub(super) fn ask_to_send_again(&self) -> Response {
+        let mut page = Page::new(self, say!(self.words, "page-problem"));
+        page.refusal(&Refusal::try_later());
+        page.warning(self.t("send-again"));
+        let mut typed = self.posted.clone();
+        typed.retain(|name, _| !is_secret(name));
+        page.quote_fields(&typed);
+        self.respond(page.html())
+    }
+
     pub(crate) fn respond(&self, reply: Reply) -> Response {
-        let answer = reply.or_else(|refusal| {
+        let answer = reply.or_else(|mut refusal| {
+            let needs_session = refusal.status == StatusCode::FORBIDDEN
+                || refusal.needs_member()
+                || refusal.has_code("upload-signed-out");
+            if self.is_session_unknown && needs_session {
+                refusal = Refusal::try_later();
+            }
             let mut page = Page::new(self, say!(self.words, "page-problem"));
             if refusal.is_members_only() {
                 ask_member_to_sign_in(&mut page, &refusal);
@@ -98,6 +116,7 @@ impl RequestContext {
             "no-store"
         };
         self.add_renewed_cookies(&mut cookies);
+        cookies.extend(self.seen_cookie());
         let cookies = self.cookie_headers(&cookies);
         (
             policy,

@@ -393,7 +393,7 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     {
         return response;
     }
-    let req = RequestContext::new(&pages, &head);
+    let mut req = RequestContext::new(&pages, &head);
     if req.wants_problem_details() {
         return response;
     }
@@ -405,6 +405,7 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     let problem = serde_json::from_slice(&problem).unwrap_or_default();
     let mut refusal = Refusal::of_problem(&problem);
     if is_too_large && upload.is_none() && Upload::group(&head).is_some() {
+        Box::pin(req.load_session()).await;
         refusal = Refusal::new(refusal.status, "upload-signed-out").because(refusal.detail);
     }
     if is_too_large && let Some(upload) = upload {
@@ -418,6 +419,12 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
 async fn render(mut req: RequestContext, page: Handler) -> Response {
     if let Some(response) = Box::pin(super::former_address::intercept(&req)).await {
         return response;
+    }
+    if req.is_session_unknown && !req.posted.is_empty() {
+        return req.ask_to_send_again();
+    }
+    if req.is_session_unknown && req.uri.path() == "/wallet" {
+        return req.respond(Err(Refusal::try_later()));
     }
     req.renew_session().await;
     let is_action = !req.posted.is_empty() && req.form_value("form") != "sign-in";
@@ -442,10 +449,9 @@ async fn render(mut req: RequestContext, page: Handler) -> Response {
         let reply = page(&req).await;
         // A ballot is noticed when it reaches the chain.
         if is_action && !reply.as_ref().is_ok_and(Answer::is_voting_step) {
-            req.site
-                .mailer
-                .edited_groups
-                .note(req.services(), req.segment("group"));
+            let mailer = &req.site.mailer;
+            (mailer.edited_groups).note(req.services(), req.segment("group"));
+            Box::pin(mailer.share_edits(&*req.site)).await;
         }
         req.keep_file(&reply).await;
         let reply = req.give_step_an_address(reply).await;

@@ -53,6 +53,8 @@ pub(crate) struct RequestContext {
     pub(crate) wallet: Option<Wallet>,
     /// Set by [`Self::load_session`].
     pub(crate) session: Option<Session>,
+    /// Whether the database failed to say who has this session cookie. The visitor then sees only public data.
+    pub(crate) is_session_unknown: bool,
     /// Set by [`Self::renew_session`].
     pub(super) is_renewed: bool,
     /// Set if a script calls the REST API with a member's token.
@@ -114,6 +116,7 @@ impl RequestContext {
         Self {
             wallet: folkmoot_wallets::wallet_of(value(&cookies, "wallet")).ok(),
             session: None,
+            is_session_unknown: false,
             is_renewed: false,
             grant: None,
             csrf: cookies
@@ -183,7 +186,7 @@ impl RequestContext {
         Ok(req)
     }
 
-    /// Looks up the session cookie. If the database fails, the visitor counts as signed out, so public pages still work.
+    /// Looks up the session cookie. If the database fails, the session is unknown, and public pages still work.
     pub(crate) async fn load_session(&mut self) {
         let tokens = &self.site.tokens;
         let found = tokens.session(self.cookie("session"), &self.chain, self.clock());
@@ -193,10 +196,13 @@ impl RequestContext {
         if is_unknown && (self.is_stranger() || self.has_demo_wallet()) {
             self.wallet = None;
         }
+        let has_failed = found.is_err();
         let (session, sum_of_versions) = found.unwrap_or_default().unzip();
         self.session = session;
-        if self.load_registers(sum_of_versions).await.is_err() {
+        if has_failed || self.load_registers(sum_of_versions).await.is_err() {
             self.session = None;
+            self.is_session_unknown = !self.cookie("session").is_empty();
+            return;
         }
         self.remember_credential(self.cookie("session"));
     }

@@ -18,6 +18,8 @@ pub(crate) const SEED_COOKIE: &str = "invitation-seed";
 pub(crate) const RETURN_COOKIE: &str = "founded-for";
 /// Holds the public key of the passkey that this browser last created for a new address.
 pub(crate) const NEW_PASSKEY_COOKIE: &str = "new-passkey";
+/// See `seen.rs`.
+pub(super) const SEEN_COOKIE: &str = "seen";
 
 impl Site {
     fn is_secure(&self, headers: &HeaderMap) -> bool {
@@ -45,6 +47,7 @@ impl Site {
         let age = match name {
             _ if value.is_empty() => Seconds::ZERO,
             "csrf" | "language" | "zone" => PREFERENCE_LIFETIME,
+            SEEN_COOKIE => Seconds(60),
             _ if is_for_card => CARD_LIFETIME,
             "session" => SESSION_LIFETIME,
             SEED_COOKIE | RETURN_COOKIE | NEW_PASSKEY_COOKIE => Seconds::days(1),

@@ -11,6 +11,7 @@ mod kept_file;
 mod member_counts;
 mod registers;
 mod renewal;
+mod seen;
 mod steps;
 mod unsent;
 pub(crate) mod uploaded_archive;

@@ -78,6 +78,10 @@ impl<'a> Layout<'a> {
             notices: pause_notice(req)
                 .into_iter()
                 .chain(restore_notices(req))
+                .chain(
+                    (req.is_session_unknown && page.status.is_success())
+                        .then(|| req.t("session-unknown")),
+                )
                 .collect(),
             as_of: say!(
                 words,
@@ -141,6 +145,11 @@ impl Page<'_> {
     }
 
     pub(crate) fn html(&self) -> Reply {
+        let is_public = self.group.is_some() && self.screen.is_some();
+        let is_refused = self.req.is_session_unknown && self.status == StatusCode::FORBIDDEN;
+        if is_refused || (self.needs_session && !is_public) {
+            return Err(Refusal::try_later());
+        }
         if !self.status.is_success() && self.req.wants_problem_details() {
             return Ok(Answer::Problem(self.status, self.error_text()));
         }

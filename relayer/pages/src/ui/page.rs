@@ -65,6 +65,8 @@ pub(crate) struct Page<'v> {
     /// Added to the query of each export link.
     pub(crate) export_parameters: Vec<(&'static str, &'static str)>,
     pub(super) is_live: bool,
+    /// Whether the page would ask the visitor to sign in, if it knew that they haven't.
+    pub(super) needs_session: bool,
     /// Whether the page needs permission to run WebAssembly.
     pub(crate) runs_booth: bool,
     /// Whether tables show all their rows instead of being paginated.
@@ -92,6 +94,7 @@ impl<'v> Page<'v> {
             exports: Vec::new(),
             export_parameters: Vec::new(),
             is_live: false,
+            needs_session: false,
             runs_booth: false,
             shows_all_rows: false,
             status: StatusCode::OK,
@@ -161,7 +164,11 @@ impl<'v> Page<'v> {
     }
 
     pub(crate) fn notice(&mut self, notice: Notice<'v>) {
-        self.notices.push(notice);
+        if self.req.is_session_unknown && matches!(notice, Notice::Prompt(..)) {
+            self.needs_session = true;
+        } else {
+            self.notices.push(notice);
+        }
     }
 
     pub(crate) fn warning(&mut self, text: String) {

@@ -27,6 +27,7 @@ mod committees;
 mod complete_group;
 mod coop;
 mod corrections;
+mod database_down;
 mod delegating;
 mod devices;
 mod discussions;

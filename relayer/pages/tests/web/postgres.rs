@@ -212,7 +212,30 @@ async fn the_leader_mails_a_meeting_that_was_called_through_the_other_process() 
     club.mail().await;
     let meeting = [("title", "Assembly"), ("when", "2026-01-09T19:30")];
     eve.via(&second).send("meeting", &meeting).await;
-    second.pages().unwrap().leave_mail_to_leader().await;
+    // The standby is killed before its next round.
+    drop(second);
     let mail = club.mail().await.concat();
     assert!(mail.contains("Assembly"), "{mail}");
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: scripts/commons-tests"]
+async fn a_member_sees_her_vote_on_a_process_that_lags() {
+    let club = Club::open().await;
+    let second = second_process(&club).await;
+    let mut eve = club.member("Eve").await;
+    let page = club.at("proposals/1");
+    (club.world)
+        .cast(&club.relay, "Eve", &club.group, ProposalId(1), Choice::Yes)
+        .await;
+    club.settles().await;
+    eve.open(&page).await.shows(200, "You voted");
+
+    // The second process reads the block only after her request has arrived.
+    let catch_up = async {
+        tokio::time::sleep(Duration::from_millis(300)).await;
+        second.refresh_pages().await.unwrap();
+    };
+    let (eve, ()) = tokio::join!(eve.via(&second).open(&page), catch_up);
+    eve.shows(200, "You voted");
 }

@@ -56,6 +56,8 @@ to-what-needs-me = Back to my to-do list
 
 problem-paused = The site is paused, so this wasn't sent. Nothing was lost. Try again later.
 problem-try-later = We can't do this right now. Nothing was lost. Try again in a minute.
+send-again = Your form wasn't sent. To send it again, reload this page.
+session-unknown = The site has a problem, so this page has only public information. Try again in a minute.
 problem-refused = This was refused, and nothing has changed.
 problem-would-be-refused = This can't be done, so you haven't been asked to sign.
 problem-would-need-upgrade = The group must vote for a software update before it can do this.

@@ -56,6 +56,8 @@ to-what-needs-me = Volver a mis tareas pendientes
 
 problem-paused = El sitio está en pausa, así que esto no se ha enviado. No se ha perdido nada: inténtalo de nuevo más tarde.
 problem-try-later = Ahora mismo no es posible. No se ha perdido nada: inténtalo de nuevo en un minuto.
+send-again = Tu formulario no se ha enviado. Para enviarlo de nuevo, recarga esta página.
+session-unknown = El sitio tiene un problema y esta página solo muestra información pública. Inténtalo de nuevo en un minuto.
 problem-refused = Se ha rechazado y nada ha cambiado.
 problem-would-be-refused = Esto no se puede hacer, así que no se te ha pedido firmar.
 problem-would-need-upgrade = El grupo debe votar su actualización antes de poder hacer esto.

@@ -1,5 +1,6 @@
 //! The receipt page, which shows the status of a submitted ballot or order.
 
+use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
@@ -59,9 +60,9 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     if state == State::Counted && token == USED_RECOVERY_CODE && !is_poll {
         return Ok(Answer::redirect(after_recovery_code(req, group)));
     }
-    let mut page = Page::named(req, "receipt");
     let screen = ReceiptScreen {
         req,
+        heading: None,
         state,
         is_vote: receipt.proposal.is_some(),
         summary: match request.as_ref().map(|request| &request.kind) {
@@ -100,7 +101,21 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
         facts: facts(req, &receipt),
     };
     let carried = request.as_ref().filter(|_| state == State::Counted);
-    match carried.and_then(|request| Crossing::of(req, &model, request)) {
+    show(req, screen, &model, carried)
+}
+
+/// `carried` is the request behind an order that has been carried out.
+fn show(
+    req: &RequestContext,
+    mut screen: ReceiptScreen<'_>,
+    model: &Model,
+    carried: Option<&SigningRequest>,
+) -> Reply {
+    let mut page = Page::named(req, "receipt");
+    if let Some(request) = carried {
+        lead_to_vote_on_veto(&mut screen, request);
+    }
+    match carried.and_then(|request| Crossing::of(req, model, request)) {
         Some(crossing) => screen.show_crossing(&mut page, crossing),
         None => screen.show_on(&mut page),
     }
@@ -123,8 +138,23 @@ const fn state_of(receipt: &Receipt) -> State {
     }
 }
 
+fn is_veto(act: &GroupMsg) -> bool {
+    (act.proposal()).is_some_and(|proposal| matches!(proposal.actions[..], [Action::Veto { .. }]))
+}
+
+/// A veto that was only proposed isn't done. Its vote comes next, and not another review of the same decision.
+fn lead_to_vote_on_veto(screen: &mut ReceiptScreen<'_>, request: &SigningRequest) {
+    if matches!(&request.kind, SigningKind::Order { order, .. } if is_veto(&order.act)) {
+        screen.heading = Some(screen.req.t("receipt-veto-heading"));
+        screen.links.truncate(1);
+    }
+}
+
 /// Describes an order that was carried out. Its `name` is enough unless the member would wonder what happens next.
 fn outcome(req: &RequestContext, group: Option<&Group>, act: &GroupMsg, name: &str) -> String {
+    if is_veto(act) {
+        return req.t("receipt-veto-proposed");
+    }
     if let Some(proposal) = act.proposal() {
         let title = req
             .words

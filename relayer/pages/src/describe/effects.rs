@@ -14,7 +14,7 @@ use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::reserved::{is_about_federation, is_name, is_payment_limit};
 use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::Status;
+use folkmoot_rules::{ProposalId, Status};
 use folkmoot_services::deciding::offices::is_outdated;
 use folkmoot_services::invitations::{about_list, hands_over_register};
 use folkmoot_services::rules::Rulebook;
@@ -249,8 +249,7 @@ impl<'a> Effect<'a> {
             Action::Veto {
                 group, proposal, ..
             } => {
-                let link = |group| Some(req.proposal_link(group, group.proposal(*proposal)?));
-                effect.details.extend(model.group(group).and_then(link));
+                effect.describe_veto(req, group, *proposal);
             }
             _ => effect.describe_members(req, &words, group, action),
         }
@@ -259,6 +258,23 @@ impl<'a> Effect<'a> {
             effect.fold_summary(req);
         }
         effect
+    }
+
+    /// Links to the decision that a veto would stop, and says what that decision does.
+    fn describe_veto(&mut self, req: &RequestContext, team: &str, id: ProposalId) {
+        let Some(team) = req.model.group(team) else {
+            return;
+        };
+        let Some(decision) = team.proposal(id) else {
+            return;
+        };
+        self.details.push(req.proposal_link(team, decision));
+        // Two proposed vetoes could name each other.
+        if decision.content.veto().is_none() {
+            let effects = Effects::listing(req, team.address(), &decision.content.actions);
+            let summaries = effects.actions.into_iter().map(|effect| effect.summary);
+            self.details.extend(summaries.map(Text::from));
+        }
     }
 
     fn describe_document(&mut self, req: &RequestContext, group: &str, document: &DocumentSpec) {

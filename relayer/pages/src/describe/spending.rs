@@ -43,9 +43,11 @@ fn has_empty_books(group: &Group) -> bool {
 pub(super) fn what_is_left(req: &RequestContext, group: &Group, actions: &[Action]) -> Vec<Text> {
     let words = &req.words;
     let warning = |text: String| Text::from(text).styled("warning");
-    let is_elsewhere = req
-        .group()
-        .is_ok_and(|here| here.address() != group.address());
+    // The page for signing has no group in its path, and is headed by the group that the member votes in.
+    let is_elsewhere = match req.group() {
+        Ok(here) => here.address() != group.address(),
+        Err(_) => req.seat_in(group).is_none(),
+    };
     let (treasury, mut notes) = (&group.state.treasury, Vec::new());
     let others = group
         .approved()

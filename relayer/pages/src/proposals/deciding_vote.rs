@@ -132,7 +132,7 @@ fn voter(vote: &Proposal, seat: SeatId) -> Voter {
 }
 
 /// Returns the weight that a seat without a ballot had when the vote opened, unless it may have changed since.
-fn weight_of(group: &Group, vote: &Proposal, seat: SeatId) -> Option<u64> {
+pub(super) fn weight_of(group: &Group, vote: &Proposal, seat: SeatId) -> Option<u64> {
     let electorate = vote.view.electorate;
     if let (units, 1) = vote.view.tally.silent(&electorate) {
         return u64::try_from(units / UNITS_PER_WEIGHT).ok();

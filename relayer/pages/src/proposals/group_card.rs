@@ -3,12 +3,12 @@
 use askama::Template;
 use folkmoot_api::msg::Cast;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{Base, Choice, Count, Rule, UNITS_PER_WEIGHT};
+use folkmoot_rules::{Base, Choice, Rule, UNITS_PER_WEIGHT};
 use folkmoot_words::{Words, say};
 
 use crate::describe::status;
 use crate::request::RequestContext;
-use crate::ui::{Bar, Chip, Dots, Link, Tone};
+use crate::ui::{Bar, Chip, Dots, Link, Meter, Tone};
 
 #[derive(Clone, Template)]
 #[template(path = "screens/group_card.html")]
@@ -21,6 +21,8 @@ pub(super) struct GroupCard {
     bar: Option<Bar>,
     /// The text equivalent of the dots or the bar.
     figures: Vec<String>,
+    /// The group's votes in the group above it, if groups have different weights there.
+    pub(super) weight: Option<String>,
     pub(super) notes: Vec<String>,
     pub(super) chip: Option<Chip>,
 }
@@ -37,6 +39,7 @@ impl GroupCard {
             dots: None,
             bar: None,
             figures: Vec::new(),
+            weight: None,
             notes: Vec::new(),
             chip: None,
         }
@@ -65,6 +68,15 @@ impl GroupCard {
             card.figures.push(meter.label);
         }
         card.figures.extend(totals(&req.words, vote));
+        if let Some(units) = Meter::weight_to_come(vote).filter(|_| status::has_tally(vote)) {
+            let votes = req.words.weight(units);
+            let key = if units == UNITS_PER_WEIGHT {
+                "flow-one-to-come"
+            } else {
+                "flow-to-come"
+            };
+            card.figures.push(say!(req.words, key, votes = votes));
+        }
         card
     }
 
@@ -93,24 +105,11 @@ impl GroupCard {
     }
 }
 
-/// Whether every ballot counts the same, so that a count of voters tells the whole story.
-fn counts_heads(vote: &Proposal) -> bool {
-    let view = &vote.view;
-    let Rule::Threshold(rule) = &view.rule else {
-        return true;
-    };
-    let is_one_each = view.electorate.weight == u64::from(view.electorate.seats);
-    // A group can split its one vote.
-    let is_whole = view.tally.weight.yes == view.tally.seats.yes * UNITS_PER_WEIGHT
-        && view.tally.weight.no == view.tally.seats.no * UNITS_PER_WEIGHT;
-    rule.count == Count::Seats || (is_one_each && is_whole)
-}
-
 fn rule(words: &Words, vote: &Proposal) -> String {
     let Rule::Threshold(rule) = &vote.view.rule else {
         return say!(words, "meter-consent");
     };
-    if rule.base == Base::Cast || !counts_heads(vote) {
+    if rule.base == Base::Cast || !Meter::counts_heads(vote) {
         return say!(words, "meter-needs", needed = words.required_share(rule));
     }
     let all = u128::from(vote.view.electorate.seats);
@@ -123,7 +122,7 @@ fn rule(words: &Words, vote: &Proposal) -> String {
 
 /// A secret ballot gets no dots, because a dot looks like a person.
 fn dots(vote: &Proposal) -> Option<Dots> {
-    if vote.uses_box() || !status::has_tally(vote) || !counts_heads(vote) {
+    if vote.uses_box() || !status::has_tally(vote) || !Meter::counts_heads(vote) {
         return None;
     }
     let counts = status::counts(vote).into_iter();
@@ -145,13 +144,25 @@ fn own_class(req: &RequestContext, group: &Group, vote: &Proposal) -> Option<&'s
     }
 }
 
-/// Mentions abstentions only if there are any.
+/// Counts a weighted or split vote in votes, like its bar. Mentions abstentions only if there are any.
 fn totals(words: &Words, vote: &Proposal) -> Option<String> {
     let mut counts = status::counts(vote);
     counts.retain(|(choice, count)| {
         *count > 0 || !matches!(choice, Choice::Abstain | Choice::StandAside)
     });
-    let label = |(choice, count)| status::count_label(words, vote, choice, count);
+    let weight = &vote.view.tally.weight;
+    let label = |(choice, count)| {
+        let units = match choice {
+            _ if Meter::counts_heads(vote) => {
+                return status::count_label(words, vote, choice, count);
+            }
+            Choice::Yes => weight.yes,
+            Choice::No | Choice::Block => weight.no,
+            Choice::Abstain | Choice::StandAside => weight.abstain,
+        };
+        let choice = words.choice(choice, vote.view.ballot_options);
+        format!("{choice}: {}", words.weight(units))
+    };
     let labels: Vec<_> = counts.into_iter().map(label).collect();
     (!labels.is_empty()).then(|| labels.join(", "))
 }

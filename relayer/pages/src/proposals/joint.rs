@@ -8,6 +8,7 @@ use folkmoot_rules::{Signal, UpstreamBallot};
 use folkmoot_services::remote::{self, Delivery};
 use folkmoot_words::say;
 
+use super::deciding_vote::weight_of;
 use super::group_card::GroupCard;
 use super::outcome::banner;
 use crate::describe::unpaid::UnpaidReason;
@@ -109,7 +110,12 @@ impl Builder<'_> {
         }
         let children: Vec<_> = asks
             .iter()
-            .map(|ask| self.child(group, proposal, ask))
+            .map(|ask| {
+                let mut child = self.child(group, proposal, ask);
+                child.card.weight = weight(req, group, proposal, ask);
+                child.facts.extend(child.card.weight.clone());
+                child
+            })
             .collect();
         Node {
             concerns_reader: is_current
@@ -168,6 +174,22 @@ impl Builder<'_> {
             children: Vec::new(),
         }
     }
+}
+
+/// Says how many votes a member group has, unless every group has one.
+fn weight(req: &RequestContext, group: &Group, joint: &Proposal, ask: &AskView) -> Option<String> {
+    let electorate = joint.view.electorate;
+    if electorate.weight == u64::from(electorate.seats) {
+        return None;
+    }
+    let count = match group.ballot(joint, ask.seat) {
+        Some(ballot) => ballot.weight,
+        None if joint.electorate.contains(ask.seat) => weight_of(group, joint, ask.seat)?,
+        None => return None,
+    };
+    let votes = say!(req.words, "count-votes", count = count);
+    let group = req.group_label(group);
+    Some(say!(req.words, "flow-weight", votes = votes, group = group))
 }
 
 fn members(req: &RequestContext, proposal: &Proposal, is_own: bool) -> String {

@@ -7,6 +7,7 @@ mod deciders;
 mod deciding_vote;
 mod flow;
 mod group_card;
+mod group_votes;
 mod joint;
 pub(crate) mod list;
 pub(crate) mod outages;

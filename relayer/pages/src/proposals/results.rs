@@ -160,7 +160,10 @@ fn notes(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String
         (Status::Open, Outcome::Undecided)
             if proposal.asks.len() == view.electorate.seats as usize =>
         {
-            words.missing_yes_of_groups(&view.rule, &view.electorate, &view.tally)
+            // Groups of different weights vote in blocks, and the picture shows those.
+            let is_one_each = view.electorate.weight == u64::from(view.electorate.seats);
+            let missing = words.missing_yes_of_groups(&view.rule, &view.electorate, &view.tally);
+            missing.filter(|_| is_one_each)
         }
         (Status::Open, Outcome::Undecided) => {
             words.missing_yes(&view.rule, &view.electorate, &view.tally)

@@ -314,33 +314,31 @@ pub(super) fn objections(page: &mut Page<'_>, group: &Group, proposal: &Proposal
     )
 }
 
-/// Lists each step with its sender and transaction.
+/// Lists each step and each member group's vote, with its sender and transaction.
 pub(super) fn steps(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Table {
-    let (req, steps) = (
-        page.req,
-        group
-            .timeline(proposal.view.proposal)
-            .into_iter()
-            .flat_map(|one| &one.steps),
-    );
-    page.table(
-        "steps",
-        ["when", "what", "sender", "transaction"],
-        steps,
-        |step| {
-            let place = step.place.as_ref().map(|place| {
-                (
-                    req.address_link(group, &place.sender),
-                    req.transaction(step.height, place.tx),
-                )
-            });
-            let (sender, tx) = place.unwrap_or_default();
-            [
-                req.full_instant(step.at),
-                status::step(req, group, proposal, step.kind).into(),
-                sender,
-                tx,
-            ]
-        },
-    )
+    let req = page.req;
+    let timeline = group.timeline(proposal.view.proposal);
+    let mut rows = Vec::new();
+    for step in timeline.into_iter().flat_map(|one| &one.steps) {
+        let what = status::step(req, group, proposal, step.kind);
+        rows.push((step.at, what, Some(step)));
+    }
+    for vote in super::group_votes::of(req, group, proposal)
+        .into_iter()
+        .rev()
+    {
+        let times = rows.iter().map(|(at, ..)| *at);
+        let place = super::group_votes::position(times, vote.at, vote.is_lost);
+        rows.insert(place, (vote.at, vote.sentence, vote.step));
+    }
+    let columns = ["when", "what", "sender", "transaction"];
+    page.table("steps", columns, rows, |(at, what, step)| {
+        let place = step.and_then(|step| {
+            let place = step.place.as_ref()?;
+            let sender = req.address_link(group, &place.sender);
+            Some((sender, req.transaction(step.height, place.tx)))
+        });
+        let (sender, tx) = place.unwrap_or_default();
+        [req.full_instant(at), what.into(), sender, tx]
+    })
 }

@@ -2,13 +2,14 @@
 
 use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::charter::LaterStage;
-use folkmoot_api::msg::Origin;
+use folkmoot_api::msg::{Origin, Verdict};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{HouseWord, Status};
 use folkmoot_services::oversight::is_linked;
 use folkmoot_services::remote::held_by;
 use folkmoot_words::say;
 
+use super::group_votes;
 use crate::describe::unpaid::UnpaidReason;
 use crate::describe::{other_sites, own_votes, status};
 use crate::request::RequestContext;
@@ -16,6 +17,8 @@ use crate::ui::{Progress, Timeline};
 
 /// The kind of step in which an oversight group responds.
 const RESPONSE: &str = "house_spoke";
+/// With more member groups, only lost votes are listed. The table of steps has all.
+const MAX_GROUP_VOTES: usize = 12;
 
 pub(super) fn of(
     req: &RequestContext,
@@ -76,17 +79,37 @@ fn past(
     let steps = timeline.map_or(&[][..], |timeline| &timeline.steps);
     // Extensions, holds and verdicts are all recorded alike, so only the last of them can be named.
     let last_response = steps.iter().rposition(|step| step.kind == RESPONSE);
+    let is_late =
+        (proposal.view.roll_up.as_ref()).is_some_and(|vote| vote.verdict == Verdict::Late);
     let mut past = Vec::new();
     for (place, step) in steps.iter().enumerate() {
         let (progress, label) = match step.kind {
             RESPONSE if Some(place) != last_response => continue,
             RESPONSE => verdict(req, proposal),
+            "rolled_up" if is_late => (Progress::Stopped, req.t("step-rolled_up-late")),
             "proposal_executed" if unpaid.is_some() => (Progress::Done, req.t("payment-booked")),
             kind => (Progress::Done, status::step(req, group, proposal, kind)),
         };
-        past.push((progress, label, req.words.moment(step.at, req.now())));
+        let when = req.words.moment(step.at, req.now());
+        past.push((step.at, (progress, label, when)));
     }
-    past
+    let mut votes = group_votes::of(req, group, proposal);
+    votes.retain(|vote| vote.is_lost || proposal.asks.len() <= MAX_GROUP_VOTES);
+    for vote in votes.into_iter().take(MAX_GROUP_VOTES).rev() {
+        let progress = if vote.is_lost {
+            Progress::Stopped
+        } else {
+            Progress::Done
+        };
+        let when = req.words.moment(vote.at, req.now());
+        let detail: Vec<_> = [when].into_iter().chain(vote.signer).collect();
+        let place = group_votes::position(past.iter().map(|(at, _)| *at), vote.at, vote.is_lost);
+        past.insert(
+            place,
+            (vote.at, (progress, vote.sentence, detail.join(", "))),
+        );
+    }
+    past.into_iter().map(|(_, row)| row).collect()
 }
 
 fn verdict(req: &RequestContext, proposal: &Proposal) -> (Progress, String) {

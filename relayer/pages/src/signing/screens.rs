@@ -76,6 +76,8 @@ pub(crate) struct ReceiptScreen<'v> {
     pub(crate) req: &'v RequestContext,
     pub(crate) state: State,
     pub(crate) is_vote: bool,
+    /// Replaces the usual heading for the state.
+    pub(crate) heading: Option<String>,
     /// One sentence on what was signed.
     pub(crate) summary: Option<String>,
     /// The reason for a refusal.
@@ -155,6 +157,7 @@ impl ReceiptScreen<'_> {
 
     fn heading(&self) -> String {
         let topic = if self.is_vote { "voted" } else { "acted" };
-        self.req.words.term(topic, self.state.as_str())
+        let usual = || self.req.words.term(topic, self.state.as_str());
+        self.heading.clone().unwrap_or_else(usual)
     }
 }

@@ -108,6 +108,7 @@ fn receipt(
     page.shows_section = false;
     let screen = ReceiptScreen {
         req,
+        heading: None,
         state: State::Counted,
         is_vote: matches!(message, ExecuteMsg::Vote { .. }),
         summary: None,

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use folkmoot_journal::Proposal;
-use folkmoot_rules::{Base, Count, Measure, Rule, Threshold, UNITS_PER_WEIGHT};
+use folkmoot_rules::{Base, Count, Measure, Rule, Status, Threshold, UNITS_PER_WEIGHT};
 use folkmoot_words::{Words, say};
 
 use super::components::Bar;
@@ -26,6 +26,8 @@ struct Counted<'a> {
     all: u128,
     /// The size of one member or one vote, in the units of `measure`.
     unit: u128,
+    /// The part of `all` for which the bar leaves room, because one ballot may outweigh all that have been cast.
+    to_come: u128,
 }
 
 impl Meter {
@@ -41,6 +43,7 @@ impl Meter {
             measure: &tally.seats,
             all: electorate.seats.into(),
             unit: 1,
+            to_come: 0,
         };
         let Rule::Threshold(rule) = &view.rule else {
             return vec![Self::consent(words, &seats)];
@@ -51,6 +54,7 @@ impl Meter {
             measure: &tally.weight,
             all: electorate.units(),
             unit: UNITS_PER_WEIGHT,
+            to_come: Self::weight_to_come(proposal).unwrap_or_default(),
         };
         let counted = match rule.count {
             Count::Weight => vec![(weight, rule.base)],
@@ -66,6 +70,26 @@ impl Meter {
         counted.into_iter().flat_map(meters).collect()
     }
 
+    /// Whether every ballot counts the same, so that a count of voters tells the whole story.
+    pub(crate) fn counts_heads(proposal: &Proposal) -> bool {
+        let view = &proposal.view;
+        let Rule::Threshold(rule) = &view.rule else {
+            return true;
+        };
+        let is_one_each = view.electorate.weight == u64::from(view.electorate.seats);
+        // A group can split its one vote.
+        let is_whole = view.tally.weight.yes == view.tally.seats.yes * UNITS_PER_WEIGHT
+            && view.tally.weight.no == view.tally.seats.no * UNITS_PER_WEIGHT;
+        rule.count == Count::Seats || (is_one_each && is_whole)
+    }
+
+    /// Returns the units that an open vote still waits for, if it is weighted or split.
+    pub(crate) fn weight_to_come(proposal: &Proposal) -> Option<u128> {
+        let view = &proposal.view;
+        let (units, _) = view.tally.silent(&view.electorate);
+        (view.status == Status::Open && units > 0 && !Self::counts_heads(proposal)).then_some(units)
+    }
+
     /// The percentage is rounded down, so that it never appears to reach a threshold that it misses.
     fn support(words: &Words, rule: &Threshold, base: Base, counted: &Counted<'_>) -> Self {
         let Counted { by, measure, .. } = counted;
@@ -75,13 +99,22 @@ impl Meter {
         };
         let percent = measure.yes.saturating_mul(100).checked_div(whole);
         let (part, of) = (rule.threshold.numerator(), rule.threshold.denominator());
+        let is_partial = base == Base::Cast && counted.to_come > 0;
+        let width = if is_partial {
+            whole + counted.to_come
+        } else {
+            whole
+        };
         Self {
             label: match percent {
+                Some(percent) if is_partial => {
+                    say!(words, "meter-support-so-far", percent = percent)
+                }
                 Some(percent) => say!(words, format!("{key}-{by}"), percent = percent),
                 None => say!(words, "meter-no-votes"),
             },
             needs: say!(words, "meter-needs", needed = words.required_share(rule)),
-            bar: Bar::new(&[("yes", measure.yes), ("no", measure.no)], whole)
+            bar: Bar::new(&[("yes", measure.yes), ("no", measure.no)], width)
                 .with_mark(part.into(), of.into()),
         }
     }

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use folkmoot_daemon::config::{Config, Site};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Basis, CharterSpec};
-use folkmoot_group::msg::{ExecuteMsg, SeatSpec, Standing};
+use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, SeatSpec, Standing, Text};
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{Choice, ProposalId, Ratio, Rule, Seconds};
-use harness::builders::account;
+use harness::builders::{account, spend};
 
 use super::partners::BARBECUE;
 use super::remote_steps::save_page;
@@ -187,6 +187,103 @@ async fn large_and_weighted_groups_get_a_bar_and_many_or_nested_groups_fold() {
     for name in names {
         assert!(in_words.contains(name), "{name} is missing in {in_words}");
     }
+}
+
+#[tokio::test]
+async fn a_weighted_vote_shows_each_weight_and_the_history_has_each_groups_vote() {
+    let names = ["Large", "Small", "Stall"];
+    let relayers = names.map(|name| format!("{name}'s relayer"));
+    let mut accounts = vec!["founder", "carrier", "Ann"];
+    accounts.extend(relayers.iter().map(String::as_str));
+    let world = World::with(&accounts).await;
+    let large = vec![member("Ann"), signer("Eve")];
+    let large = world.create_group("Large", lenient(3), large).await;
+    let small = world
+        .create_group("Small", lenient(3), vec![member("Ann")])
+        .await;
+    let lead_time = Seconds::days(3);
+    let seats =
+        [("Large", &large, 50), ("Small", &small, 4)].map(|(name, address, weight)| SeatSpec {
+            name: name.to_owned(),
+            holder: Holder::Group {
+                address: address.clone(),
+                lead_time,
+            },
+            standing: Standing::Core,
+            weight: Some(weight),
+        });
+    let mut weighted = charter(7);
+    weighted.weighting.basis = Basis::Fixed;
+    let stall = world.create_group("Stall", weighted, seats.into()).await;
+    for address in [&large, &small] {
+        let group = stall.clone();
+        let join = vec![Action::Join { group, lead_time }];
+        let proposal = world.propose("Ann", address, "Join", join).await;
+        world.vote("Ann", address, proposal, Choice::Yes).await;
+    }
+    world.advance(3 * DAY).await;
+    let groups: Vec<_> = names
+        .into_iter()
+        .zip([&large, &small, &stall].map(String::as_str))
+        .collect();
+    let config = Config {
+        pages: Some(Site::default()),
+        ..world.config("relay.db")
+    };
+    let relay = world.relay_from(&config, &groups).await;
+    relay.settle().await.unwrap();
+    let upstream = Action::ProposeUpstream {
+        group: stall.clone(),
+        proposal: Box::new(ProposalSpec {
+            title: "A fair".to_owned(),
+            text: Text::None,
+            actions: vec![spend(&world.address("Ann"), 40)],
+            parties: Vec::new(),
+        }),
+    };
+    let id = world
+        .propose("Ann", &small, "Propose", vec![upstream])
+        .await;
+    world.vote("Ann", &small, id, Choice::Yes).await;
+    relay.settle().await.unwrap();
+    world.vote("Ann", &small, ProposalId(3), Choice::No).await;
+    world.vote("Ann", &large, ProposalId(2), Choice::Yes).await;
+    relay.settle().await.unwrap();
+    relay.refresh_pages().await.unwrap();
+
+    let page = format!("/groups/{stall}/proposals/1");
+    let mut eve = Browser::of(&relay, "Eve").await;
+    eve.open(&page).await;
+    save_page(&eve, "weighted-vote");
+    for (group, text) in [
+        ("Large", "50 votes in Stall"),
+        ("Small", "4 votes in Stall"),
+        ("Stall", "no: 4"),
+        ("Stall", "50 votes still to come"),
+        ("Stall", "class=\"no\" x=\"0.0%\" y=\"3\" width=\"7.4%\""),
+    ] {
+        let card = card(&eve, group).replace(['\u{2068}', '\u{2069}'], "");
+        assert!(card.contains(text), "{text} is missing in {card}");
+    }
+    eve.shows(200, "Small voted: no").lacks("more Yes votes");
+    let own_vote = format!("/groups/{large}/proposals/2");
+    eve.sign_in(&format!("/groups/{large}/talk")).await;
+    eve.open(&own_vote).await;
+    eve.send("vote1", &[("choice", "yes")]).await;
+    eve.shows(200, "Stall has only").lacks("The group has");
+
+    relay.stop().await.unwrap();
+    world.advance(8 * DAY).await;
+    let relay = world.relay_from(&config, &groups).await;
+    relay.settle().await.unwrap();
+    relay.refresh_pages().await.unwrap();
+    let late = "Large voted: yes. It arrived too late to count";
+    eve.via(&relay).open(&page).await.shows(200, late);
+    save_page(&eve, "late-vote");
+    eve.open(&format!("{page}/record")).await.shows(200, late);
+    eve.shows(200, &world.address("Large's relayer"));
+    eve.open(&own_vote).await;
+    eve.shows(200, "Result arrived too late to count");
 }
 
 /// Returns the address that the open page polls, and how often.

@@ -401,6 +401,16 @@ async fn a_veto_is_named_after_its_decision_and_cannot_be_withdrawn() {
     let veto = site
         .submit(&mut overseers[0], &site.swimmers, "veto", &fields)
         .await;
+    let receipt = overseers[0].path.clone();
+    overseers[0]
+        .open(&receipt)
+        .await
+        .shows(200, "Now vote on your veto")
+        .lacks("Next:");
+    overseers[0]
+        .open(&veto)
+        .await
+        .shows(200, "<li>Pay $80 to “Timber Yard”");
     for page in ["/", &veto] {
         overseers[0]
             .open(page)

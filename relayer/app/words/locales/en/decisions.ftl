@@ -90,6 +90,7 @@ meter-no-votes = No votes for or against
 meter-support-members = { $percent }% in favour
 meter-support-groups = { $percent }% in favour
 meter-support-votes = { $percent }% of votes in favour
+meter-support-so-far = { $percent }% of votes in favour so far
 meter-support-all-members = { $percent }% of all members in favour
 meter-support-all-groups = { $percent }% of all groups in favour
 meter-support-all-votes = { $percent }% of all possible votes in favour
@@ -152,6 +153,9 @@ delivery-sent = Sent { $at }, and not counted yet
 ## The picture of a joint decision
 
 flow-needs = needs { $needed } of { $all }
+flow-weight = { $votes } in { $group }
+flow-to-come = { $votes } votes still to come
+flow-one-to-come = { $votes } vote still to come
 flow-more-groups = { $count } more groups
 flow-more-groups-votes = yes: { $yes }, no: { $no }
 flow-show-others = Show the other { $count } groups
@@ -417,6 +421,8 @@ code-check-matches = The code matches the new passkey.
 code-check-differs = The code doesn't match. Check for typos. If it is right, the new passkey may be somebody else's, so don't vote yes.
 verify-action = Verify the exact action
 receipt-proposed = You proposed { $title }. Proposing isn't voting, so remember to vote on it.
+receipt-veto-heading = Now vote on your veto
+receipt-veto-proposed = The decision is on hold. It is stopped only if your group votes for the veto.
 verify-payee = Verify the payee's address
 groups-voted = How the groups voted
 count-groups = { $count ->

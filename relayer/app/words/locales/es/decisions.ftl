@@ -90,6 +90,7 @@ meter-no-votes = Sin votos a favor ni en contra
 meter-support-members = { $percent } % a favor
 meter-support-groups = { $percent } % a favor
 meter-support-votes = { $percent } % de los votos a favor
+meter-support-so-far = { $percent } % de los votos a favor por ahora
 meter-support-all-members = { $percent } % de todos los miembros a favor
 meter-support-all-groups = { $percent } % de todos los grupos a favor
 meter-support-all-votes = { $percent } % de todos los votos posibles a favor
@@ -152,6 +153,9 @@ delivery-sent = Enviado: { $at }. Aún no se ha contado
 ## The picture of a joint decision
 
 flow-needs = necesita { $needed } de { $all }
+flow-weight = { $votes } en { $group }
+flow-to-come = faltan { $votes } votos
+flow-one-to-come = falta { $votes } voto
 flow-more-groups = { $count } grupos más
 flow-more-groups-votes = sí: { $yes }, no: { $no }
 flow-show-others = Mostrar los otros { $count } grupos
@@ -417,6 +421,8 @@ code-check-matches = El código coincide con la nueva llave de acceso.
 code-check-differs = El código no coincide. Comprueba que lo has escrito bien. Si es así, la nueva llave de acceso puede ser de otra persona, así que no votes a favor.
 verify-action = Verificar la acción exacta
 receipt-proposed = Has propuesto { $title }. Proponer no es votar, así que recuerda votar.
+receipt-veto-heading = Ahora vota tu veto
+receipt-veto-proposed = La decisión está en suspenso. Solo se detiene si tu grupo vota a favor del veto.
 verify-payee = Verificar la dirección del beneficiario
 groups-voted = Cómo votaron los grupos
 count-groups = { $count ->

@@ -1,6 +1,7 @@
 //! Chaos tests for the relayer. A random tree of groups makes a joint decision while faults hit its relayer: crashes,
 //! lost or full disks, wrong clocks, chain rollbacks and misbehaving nodes. Afterwards, nothing may be lost,
-//! duplicated, wrong or late. Each relayer is a separate process, so a crash is a real `kill -9`.
+//! duplicated, wrong or late. After an outage past the deadline, each lost vote must be reported instead. Each relayer
+//! is a separate process, so a crash is a real `kill -9`.
 //!
 //! A run has four stages:
 //!

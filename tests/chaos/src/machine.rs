@@ -57,6 +57,10 @@ pub struct Machine<'a> {
     first_reads_fail: bool,
     wrong_by: i64,
     old: Option<Vec<(String, Vec<u8>)>>,
+    /// Whether a rate limit is active.
+    is_limited: bool,
+    /// Whether the process may have lowered its rate, which it keeps after the limit is gone.
+    pub is_throttled: bool,
     /// The number of crashes so far.
     pub deaths: u32,
 }
@@ -92,6 +96,8 @@ impl<'a> Machine<'a> {
             first_reads_fail: false,
             wrong_by: 0,
             old: None,
+            is_limited: false,
+            is_throttled: false,
             deaths: 0,
             folder,
         }
@@ -109,8 +115,10 @@ impl<'a> Machine<'a> {
 
     /// Injects a fault, which stays active until [`Self::recovers`].
     pub async fn suffers(&mut self, trouble: &Trouble) {
+        self.is_limited = trouble.is_rate_limit();
+        self.is_throttled |= self.is_limited;
         match trouble.kind {
-            Kind::Nothing | Kind::SetBack => {}
+            Kind::Nothing | Kind::SetBack | Kind::Outage => {}
             Kind::Death(point, nth) => {
                 let place = Point::ALL.iter().position(|place| *place == point);
                 self.arm(place.map(|place| (place, nth)));
@@ -158,6 +166,7 @@ impl<'a> Machine<'a> {
 
     /// Clears all faults. If the step's fault was an old backup, restarts the relayer from that backup.
     pub fn recovers(&mut self) {
+        self.is_limited = false;
         self.arm(None);
         self.last_moment = None;
         self.proxy.clear();
@@ -177,16 +186,16 @@ impl<'a> Machine<'a> {
 
     fn arm(&mut self, place: Option<(usize, u32)>) {
         self.place_to_die = place;
-        self.tell(Order::Die(place));
+        self.tell(&Order::Die(place));
     }
 
     fn be_wrong(&mut self, by: i64) {
         self.wrong_by = by;
-        self.tell(Order::BeWrong(by));
+        self.tell(&Order::BeWrong(by));
     }
 
     /// Sends a command to the process, if it is running.
-    pub fn tell(&self, order: Order) {
+    pub fn tell(&self, order: &Order) {
         if let Some(process) = &self.process {
             process.tell(order);
         }
@@ -220,6 +229,7 @@ impl<'a> Machine<'a> {
         self.gate = None;
         self.last_moment = None;
         self.place_to_die = None;
+        self.is_throttled = self.is_limited;
     }
 
     /// Starts the process unless it is running.
@@ -242,8 +252,8 @@ impl<'a> Machine<'a> {
             file.unwrap()
         });
         let process = Process::start(&self.stage.program, &config, &start, log);
-        process.tell(Order::BeWrong(self.wrong_by));
-        process.tell(Order::Die(self.place_to_die));
+        process.tell(&Order::BeWrong(self.wrong_by));
+        process.tell(&Order::Die(self.place_to_die));
         self.process = Some(process);
     }
 

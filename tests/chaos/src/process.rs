@@ -23,7 +23,7 @@ pub struct Process {
 /// The state that is built from the process's standard output.
 struct Said {
     /// The callers that are waiting for a command to finish, by command number.
-    waiting: Mutex<BTreeMap<u64, oneshot::Sender<()>>>,
+    waiting: Mutex<BTreeMap<u64, oneshot::Sender<bool>>>,
     state: watch::Sender<State>,
 }
 
@@ -64,21 +64,28 @@ impl Process {
     }
 
     /// Sends a command without waiting for it.
-    pub fn tell(&self, order: Order) {
-        let line = serde_json::to_string(&order).unwrap();
+    pub fn tell(&self, order: &Order) {
+        let line = serde_json::to_string(order).unwrap();
         // The write fails if the process has exited.
         let _ = writeln!(self.orders.lock().unwrap(), "{line}");
     }
 
-    /// Sends a command and waits for it to finish. Never returns if the process exits first.
-    async fn has_done(&self, order: impl FnOnce(u64) -> Order) {
+    /// Sends a command and waits for its reply. Never returns if the process exits first.
+    async fn has_done(&self, order: impl FnOnce(u64) -> Order) -> bool {
         let number = self.number.fetch_add(1, Ordering::SeqCst);
         let (done, obeyed) = oneshot::channel();
         self.said.waiting.lock().unwrap().insert(number, done);
-        self.tell(order(number));
-        if obeyed.await.is_err() {
-            std::future::pending::<()>().await;
+        self.tell(&order(number));
+        match obeyed.await {
+            Ok(reply) => reply,
+            Err(_) => std::future::pending().await,
         }
+    }
+
+    /// Whether the relayer's database lists the job with this key as having missed its deadline.
+    pub async fn has_missed(&self, key: &str) -> bool {
+        self.has_done(|number| Order::HasMissed(number, key.to_owned()))
+            .await
     }
 
     /// Waits until the relayer has no jobs due.
@@ -121,16 +128,19 @@ impl Drop for Process {
 }
 
 impl Said {
+    fn reply(&self, number: u64, reply: bool) {
+        let waiting = self.waiting.lock().unwrap().remove(&number);
+        // The caller may have stopped waiting.
+        let _ = waiting.map(|waiting| waiting.send(reply));
+    }
+
     fn listen(&self, answers: ChildStdout) {
         let mut last_words = None;
         for line in BufReader::new(answers).lines().map_while(Result::ok) {
             match serde_json::from_str(&line) {
                 Ok(Answer::Started(api)) => drop(self.state.send_replace(State::Started(api))),
-                Ok(Answer::Done(number)) => {
-                    let waiting = self.waiting.lock().unwrap().remove(&number);
-                    // The caller may have stopped waiting.
-                    let _ = waiting.map(|waiting| waiting.send(()));
-                }
+                Ok(Answer::Done(number)) => self.reply(number, true),
+                Ok(Answer::Missed(number, is_missed)) => self.reply(number, is_missed),
                 Ok(Answer::Ended(words)) => last_words = Some(words),
                 Err(_) => last_words = Some(line),
             }

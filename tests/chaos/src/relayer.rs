@@ -20,12 +20,14 @@ use tokio::sync::mpsc;
 use crate::world::account;
 
 /// A command from the parent, sent as one line of JSON.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub enum Order {
     /// Reply with [`Answer::Done`] once no jobs are due.
     Settle(u64),
     /// Reply with [`Answer::Done`] once the other runnable tasks have had a chance to run.
     TakeTurn(u64),
+    /// Reply with [`Answer::Missed`] about the job with this key.
+    HasMissed(u64, String),
     /// Advance the manual clock by this many seconds.
     Pass(u64),
     /// Skew the clock by this many seconds.
@@ -41,6 +43,8 @@ pub enum Answer {
     Started(String),
     /// The command with this number has finished.
     Done(u64),
+    /// Whether the job that the command with this number asked about has missed its deadline.
+    Missed(u64, bool),
     /// The relayer stopped, or failed to start, with this error.
     Ended(String),
 }
@@ -79,7 +83,7 @@ pub async fn serve(config: &Path, start: &str) -> anyhow::Result<()> {
             },
             order = orders.recv() => match order {
                 Some(Order::TakeTurn(number)) => say(&Answer::Done(number)),
-                Some(order) => change(order, &clock, &death),
+                Some(order) => change(&order, &clock, &death),
                 None => return Ok(()),
             },
         }
@@ -92,7 +96,10 @@ pub async fn serve(config: &Path, start: &str) -> anyhow::Result<()> {
                 take_turn(&relay).await;
                 say(&Answer::Done(number));
             }
-            order => change(order, &clock, &death),
+            Order::HasMissed(number, key) => {
+                say(&Answer::Missed(number, has_missed(&relay, &key).await?));
+            }
+            order => change(&order, &clock, &death),
         }
     }
     Ok(())
@@ -128,12 +135,21 @@ async fn take_turn(relay: &Relay) {
     }
 }
 
-fn change(order: Order, clock: &Told, death: &Death) {
-    match order {
+async fn has_missed(relay: &Relay, key: &str) -> anyhow::Result<bool> {
+    let mut store = relay.store().read().await?;
+    let job = store.duties().lookup(key).await?;
+    store.cancel().await?;
+    let failed = job.filter(|job| job.state.name() == "failed");
+    let reason = failed.and_then(|job| job.last_error);
+    Ok(reason.is_some_and(|reason| reason.contains("deadline")))
+}
+
+fn change(order: &Order, clock: &Told, death: &Death) {
+    match *order {
         Order::Pass(seconds) => clock.pass(seconds),
         Order::BeWrong(by) => clock.wrong_by.store(by, Ordering::SeqCst),
         Order::Die(place) => *death.0.lock().unwrap() = place,
-        Order::Settle(_) | Order::TakeTurn(_) => {}
+        Order::Settle(_) | Order::TakeTurn(_) | Order::HasMissed(..) => {}
     }
 }
 

@@ -22,6 +22,8 @@ const BETWEEN_LOOKS: Duration = Duration::from_millis(15);
 const TURN: u64 = 60;
 /// The number of consecutive idle checks that must pass before time advances.
 const QUIET: u32 = 2;
+/// The same after a rate limit. The relayer then waits up to a second of real time between requests.
+const QUIET_IF_THROTTLED: u32 = 80;
 /// The minimum timeout on real nodes, where days are shortened but a relayer's retry delays aren't. For example, a
 /// transaction that is lost with its node is resent after 15 s.
 const REAL_PATIENCE: Duration = Duration::from_secs(25);
@@ -75,11 +77,18 @@ impl<'a> Relayers<'a> {
         &mut self.machines[0]
     }
 
+    /// Kills every relayer. They start again when one of them is needed.
+    pub fn kill_all(&mut self) {
+        for machine in &mut self.machines {
+            machine.dies();
+        }
+    }
+
     /// Advances time for the chain and every relayer.
     pub async fn pass(&self, seconds: u64) {
         self.town.world.pass(seconds).await;
         for machine in &self.machines {
-            machine.tell(Order::Pass(seconds));
+            machine.tell(&Order::Pass(seconds));
         }
     }
 
@@ -188,7 +197,12 @@ impl<'a> Relayers<'a> {
                 .sum::<u64>()
         };
         let (mut seen, mut quiet) = (requests(), 0);
-        while quiet < QUIET {
+        let needed = if self.machines.iter().any(|machine| machine.is_throttled) {
+            QUIET_IF_THROTTLED
+        } else {
+            QUIET
+        };
+        while quiet < needed {
             tokio::time::sleep(BETWEEN_LOOKS).await;
             if requests() == seen {
                 self.town.world.take_turn().await;

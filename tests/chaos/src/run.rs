@@ -39,6 +39,10 @@ pub struct Run<'a> {
     /// The joint proposal's ID in the root group.
     pub joint: ProposalId,
     one_unreadable: bool,
+    /// Whether this step's fault is an outage.
+    is_down: bool,
+    /// Whether an outage has let the deadlines pass, so that votes may be lost.
+    pub had_outage: bool,
     /// The people who have voted or were too late, by group index and person index.
     heard: BTreeMap<(usize, usize), Heard>,
     /// The signed order's receipt, once a relayer has accepted it.
@@ -84,6 +88,8 @@ impl<'a> Run<'a> {
             relayers,
             joint: ProposalId(0),
             one_unreadable: false,
+            is_down: false,
+            had_outage: false,
             heard: BTreeMap::new(),
             order: None,
             snapshot: None,
@@ -117,7 +123,7 @@ impl<'a> Run<'a> {
             run.relayers.pass(DAY - PATIENCE).await;
             run.settles("with what waited").await?;
         }
-        if plan.poor && plan.decides(0).0 == Outcome::Passed {
+        if plan.poor && !run.had_outage && plan.decides(0).0 == Outcome::Passed {
             run.waits_for_coins().await?;
         }
         Ok(run)
@@ -164,6 +170,10 @@ impl<'a> Run<'a> {
             });
         }
         self.one_unreadable = matches!(trouble.kind, Kind::Unreadable(_));
+        self.is_down = matches!(trouble.kind, Kind::Outage);
+        if self.is_down {
+            self.relayers.kill_all();
+        }
         self.relayers.first().suffers(trouble).await;
         if self.one_unreadable {
             // Open a proposal in that group, so that the relayer tries to read it.
@@ -175,10 +185,16 @@ impl<'a> Run<'a> {
 
     /// Lets the relayers work under the fault, and checks that an unreadable group doesn't hold up the others.
     async fn struggles(&mut self) -> Result<(), Broken> {
+        if self.is_down {
+            // A voter's request has started them again.
+            self.relayers.kill_all();
+            self.relayers.pass(self.plan.groups[0].period().0).await;
+            self.had_outage = true;
+        }
         self.relayers.first().is_struck();
         // A timeout is fine here, because the remaining jobs run after recovery.
         let _ = self.relayers.settle(TROUBLED).await;
-        if !self.one_unreadable {
+        if !self.one_unreadable || self.had_outage {
             return Ok(());
         }
         let unreadable = self.plan.groups.len() - 1;
@@ -298,7 +314,8 @@ impl<'a> Run<'a> {
     /// Requests a draft order from the relayer, signs it and posts it.
     async fn somebody_orders(&mut self, step: usize) -> Result<(), Broken> {
         let orderer = self.plan.orderer();
-        let is_due = |person: &Person| person.step <= step && self.order.is_none();
+        let is_due =
+            |person: &Person| person.step <= step && self.order.is_none() && !self.had_outage;
         let Some((group, person, kind)) = orderer.filter(|(_, person, _)| is_due(person)) else {
             return Ok(());
         };
@@ -422,6 +439,20 @@ impl<'a> Run<'a> {
             Ok((status, answer)) => Err(format!("a receipt was answered by {status} {answer}")),
             Err(stuck) => Err(format!("no answer about a receipt: {stuck:?}")),
         }
+    }
+
+    /// Whether the first relayer reports that a group's job missed its deadline.
+    pub async fn has_missed(
+        &mut self,
+        group: usize,
+        proposal: ProposalId,
+        kind: &str,
+    ) -> Result<bool, Broken> {
+        let chain = self.town.world.client.chain_id();
+        let key = format!("{chain}/{}/{proposal}/{kind}", self.town.groups[group]);
+        let ask = async |process: &Process, _: &str| process.has_missed(&key).await;
+        let answer = self.relayers.does(0, PATIENCE, ask).await;
+        answer.map_err(|stuck| format!("no answer about a job: {stuck:?}"))
     }
 
     /// What each voter knows about their ballot, by group index and person index.

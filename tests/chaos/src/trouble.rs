@@ -39,6 +39,8 @@ pub enum Kind {
     Clock(i64),
     /// The chain is rolled back to the start of the step, losing the step's blocks and their effects.
     SetBack,
+    /// Every relayer is down until the joint proposal's deadline has passed.
+    Outage,
     /// The relayer's node misbehaves.
     Node(Sick),
     /// The last group can't be queried. This must not hold up the other groups.
@@ -57,11 +59,23 @@ const FORK: (&str, Sick) = ("node of a fork", |from, _| {
     Rule::of(Fault::Rollback { from, to })
 });
 
-const NODES: [(&str, Sick); 24] = [
+const GONE: (&str, Sick) = ("node gone", |_, _| Rule::of(Fault::Gone));
+
+const NODES: [(&str, Sick); 28] = [
     ("node gone now and then", |_, _| {
         Rule::of(Fault::Gone).odds(0.3)
     }),
-    ("node gone", |_, _| Rule::of(Fault::Gone)),
+    GONE,
+    ("rate limit", |_, _| {
+        Rule::of(Fault::Limited { a_second: 10 })
+    }),
+    ("rate limit of nginx", |_, _| {
+        Rule::of(Fault::Nginx { a_second: 10 })
+    }),
+    ("mempool full", |_, _| Rule::of(Fault::MempoolFull)),
+    ("blocks pruned", |height, _| {
+        Rule::of(Fault::Pruned { below: height + 3 })
+    }),
     ("answers late", |_, _| {
         Rule::of(Fault::Late(Duration::from_millis(10))).odds(0.3)
     }),
@@ -151,7 +165,7 @@ const OTHERS: [(&str, Kind); 9] = [
 impl Trouble {
     /// Picks a random fault, which may be [`Kind::Nothing`].
     pub fn draw(rng: &mut StdRng) -> Self {
-        let (name, kind) = match rng.gen_range(0..14) {
+        let (name, kind) = match rng.gen_range(0..15) {
             0..=1 => ("nothing", Kind::Nothing),
             2..=4 => {
                 let (name, point) = *DEATHS.choose(rng).expect("there are six");
@@ -167,6 +181,7 @@ impl Trouble {
                 let (name, sick) = *UNREADABLE.choose(rng).expect("there are two");
                 (name, Kind::Unreadable(sick))
             }
+            14 => ("outage past the deadline", Kind::Outage),
             _ => {
                 let (name, sick) = *NODES.choose(rng).expect("there are some");
                 (name, Kind::Node(sick))
@@ -175,16 +190,25 @@ impl Trouble {
         Self { name, kind }
     }
 
-    /// Replaces a rollback with the closest fault that works on a shared chain, which no run may roll back.
+    /// Replaces a rollback or an outage with the closest fault that works on a shared chain, which no run may roll back
+    /// or move forward.
     #[must_use]
     pub const fn on_real_nodes(self) -> Self {
-        match self.kind {
-            Kind::SetBack => Self {
-                name: FORK.0,
-                kind: Kind::Node(FORK.1),
-            },
-            _ => self,
+        let (name, sick) = match self.kind {
+            Kind::SetBack => FORK,
+            Kind::Outage => GONE,
+            _ => return self,
+        };
+        Self {
+            name,
+            kind: Kind::Node(sick),
         }
+    }
+
+    /// Whether the fault makes the relayer space its requests, which it does in real time.
+    #[must_use]
+    pub fn is_rate_limit(&self) -> bool {
+        self.name.starts_with("rate limit")
     }
 
     /// The name that appears in plans and in the results table.

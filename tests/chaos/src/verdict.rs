@@ -26,11 +26,42 @@ const ONCE: [&str; 5] = [
 /// # Errors
 /// Describes the first thing that was lost, duplicated, wrong or late.
 pub async fn check(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
-    votes(plan, run).await?;
+    counted_or_reported(plan, run).await?;
+    if !run.had_outage {
+        votes(plan, run).await?;
+    }
     receipts(plan, run).await?;
     order(plan, run).await?;
     spent(plan, run).await?;
-    doubled(run.town).await
+    doubled(run).await
+}
+
+/// Checks that each group's vote either arrived in time or is reported as missed, and never both.
+async fn counted_or_reported(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
+    for (group, about) in plan.groups.iter().enumerate() {
+        let Some(above) = about.above else { continue };
+        // If the parent was never asked, its own turn in this loop checks the report.
+        let Some(joint) = run.town.asked(plan, above, run.joint).await else {
+            continue;
+        };
+        let Some(mirror) = run.town.asked(plan, group, run.joint).await else {
+            if run.has_missed(above, joint.proposal, "fan_out").await? {
+                continue;
+            }
+            return Err(format!(
+                "group {group} was not asked, and that is not reported"
+            ));
+        };
+        let verdict = mirror.roll_up.map(|roll_up| roll_up.verdict);
+        let is_lost = verdict.is_none_or(|verdict| verdict == Verdict::Late);
+        let is_reported = run.has_missed(group, mirror.proposal, "roll_up").await?;
+        if is_lost != is_reported {
+            return Err(format!(
+                "the vote of group {group} was {verdict:?}, and reported as missed: {is_reported}"
+            ));
+        }
+    }
+    Ok(())
 }
 
 /// Checks that each group's vote was rolled up in time and matches its members' ballots, and that the joint proposal
@@ -94,9 +125,14 @@ async fn order(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     let Some((group, ..)) = plan.orderer() else {
         return Ok(());
     };
+    if run.had_outage && run.order.is_none() {
+        return Ok(());
+    }
     let receipt = run.order.clone().ok_or("the order was never taken")?;
     match (run.receipt(&receipt).await?, run.town.ordered(group).await) {
         (Some(found), 1) if found["state"] == "carried" => Ok(()),
+        // The contract doesn't reveal whether an expired order was executed.
+        (Some(found), 0 | 1) if run.had_outage && found["state"] == "refused" => Ok(()),
         (None, 0 | 1) if may_forget(plan) => Ok(()),
         (found, times) => Err(format!(
             "the order was done {times} times, and is {found:?}"
@@ -154,7 +190,8 @@ async fn spent(plan: &Plan, run: &Run<'_>) -> Result<(), Broken> {
 }
 
 /// Checks that none of the [`ONCE`] events occurred twice.
-async fn doubled(town: &Town) -> Result<(), Broken> {
+async fn doubled(run: &Run<'_>) -> Result<(), Broken> {
+    let town = run.town;
     for group in &town.groups {
         let mut calls = town.world.calls(group).await;
         // A failed execution also emits `proposal_executed`, next to an `execution_failed` alert, so skip those calls.
@@ -169,7 +206,7 @@ async fn doubled(town: &Town) -> Result<(), Broken> {
                 return Err(format!("{kind} {about:?} happened twice in {group}"));
             }
         }
-        if seen.is_empty() {
+        if seen.is_empty() && !run.had_outage {
             return Err(format!("nothing is found of what happened in {group}"));
         }
     }

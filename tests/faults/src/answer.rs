@@ -50,6 +50,9 @@ pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Cal
         ),
         Fault::ErrorBody => call.error("upstream request failed"),
         Fault::Closed => call.error("endpoint is closed while node is catching up"),
+        Fault::MempoolFull => call.error(
+            "mempool is full: number of txs 5000 (max: 5000), total txs bytes 1650000 (max: 1073741824)",
+        ),
         Fault::OtherJson => Answer::json(200, &json!({"error": "no upstream", "path": "/"})),
         Fault::Refused { code, log } => refused(node, &call, *code, log).await,
         Fault::Newer => {

@@ -52,6 +52,8 @@ pub enum Fault {
     /// A node that rejects transactions while it catches up, as CometBFT does from 0.39. Responds with status 200 and
     /// JSON-RPC error −32603.
     Closed,
+    /// A node whose mempool is full. Rejects each transaction with CometBFT's JSON-RPC error −32603.
+    MempoolFull,
     /// A gateway with its own error format. Responds with status 200 and JSON that isn't JSON-RPC.
     OtherJson,
 
@@ -151,6 +153,6 @@ pub enum Fault {
     },
     /// A node with `indexer = "null"`. Every lookup by hash fails with an error that says indexing is disabled.
     NoIndex,
-    /// A full or restarted mempool. Transactions are checked and accepted, but never included.
+    /// A mempool that evicts transactions, or restarts. Transactions are checked and accepted, but never included.
     Swallowed,
 }

@@ -188,7 +188,7 @@ impl Fault {
             Self::NewerNode => matches!(method, "status" | "block" | "block_results"),
             Self::HiddenTx { .. } => method == "tx",
             Self::NoIndex => matches!(method, "tx" | "tx_search" | "status"),
-            Self::Swallowed | Self::Closed => is_broadcast,
+            Self::Swallowed | Self::Closed | Self::MempoolFull => is_broadcast,
         }
     }
 }

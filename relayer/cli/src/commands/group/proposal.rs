@@ -248,6 +248,10 @@ pub fn summary(
             &view.electorate,
             &view.tally,
         )));
+        // Otherwise "rejected" could appear above "100% in favour" without a reason.
+        if view.status == Status::Rejected {
+            lines.push(indent(&display::locale().rule(&view.rule)));
+        }
         let missing = display::locale().missing_yes(&view.rule, &view.electorate, &view.tally);
         lines.extend(
             missing

@@ -54,7 +54,7 @@ pub(crate) fn review() -> Chapter {
         heading: "A team goes ahead, unless its funders stop it",
         paragraphs: vec![format!(
             "The {TEAM} has decided on \"{}\", for {}. It needs nobody's approval, but the {FUNDERS} have \
-             {REVIEW_DAYS} days to veto the payment.",
+             less than {REVIEW_DAYS} days left to veto the payment.",
             purchase.title,
             euros(purchase.euros.into())
         )],

@@ -3,7 +3,7 @@
 use folkmoot_api::msg::{AskState, AskView, Cast, Verdict};
 use folkmoot_journal::{Group, Proposal, Step};
 use folkmoot_rules::{Signal, UpstreamBallot};
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use crate::request::RequestContext;
 
@@ -81,16 +81,6 @@ fn of_one<'a>(
             (vote.ballot, vote.at, vote.verdict, vote.by_group_account)
         }
     };
-    let voted = if ballot == UpstreamBallot::Signal(Signal::NotCast) {
-        say!(words, "history-no-vote", group = name)
-    } else {
-        say!(
-            words,
-            "history-voted",
-            group = name,
-            vote = words.upstream_ballot(&ballot)
-        )
-    };
     let timeline = below
         .zip(mirror)
         .and_then(|(below, mirror)| below.timeline(mirror.view.proposal));
@@ -101,17 +91,27 @@ fn of_one<'a>(
     };
     Some(GroupVote {
         at,
-        sentence: match verdict {
-            Verdict::Counted => voted,
-            Verdict::Late => say!(words, "history-late", voted = voted),
-            Verdict::Superseded | Verdict::Moot => say!(words, "history-uncounted", voted = voted),
-        },
+        sentence: sentence(words, &name, &ballot, verdict),
         // Only the other site knows who signed there.
         signer: below.map(|_| req.t(signer)),
         is_lost: verdict == Verdict::Late,
         step: timeline
             .and_then(|timeline| timeline.steps.iter().rfind(|step| step.kind == "rolled_up")),
     })
+}
+
+fn sentence(words: &Words, group: &str, ballot: &UpstreamBallot, verdict: Verdict) -> String {
+    let voted = if *ballot == UpstreamBallot::Signal(Signal::NotCast) {
+        say!(words, "history-no-vote", group = group)
+    } else {
+        let vote = words.upstream_ballot(ballot);
+        say!(words, "history-voted", group = group, vote = vote)
+    };
+    match verdict {
+        Verdict::Counted => voted,
+        Verdict::Late => say!(words, "history-late", voted = voted),
+        Verdict::Superseded | Verdict::Moot => say!(words, "history-uncounted", voted = voted),
+    }
 }
 
 /// Returns where a vote at this time belongs among a proposal's steps, given each step's time: before the decision that

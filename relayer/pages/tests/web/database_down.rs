@@ -1,6 +1,7 @@
 //! While the web app's database fails, a member is asked to try again, and is never told that she is signed out.
 
 use super::Club;
+use super::coop::Coop;
 
 const TRY_AGAIN: &str = "Try again in a minute";
 
@@ -42,4 +43,17 @@ async fn private_pages_answer_503_and_keep_what_was_typed() {
     eve.send_to(&talk, "post", &[("words", "Is it waterproof?")])
         .await;
     eve.shows(200, "Is it waterproof?");
+}
+
+#[tokio::test]
+async fn a_member_of_a_private_group_is_not_taken_for_a_stranger() {
+    let (coop, [mut ada, ..]) = Coop::with_members("members").await;
+    let group = format!("/groups/{}", coop.group);
+    rename_table(&coop.club, "tokens", "unreachable").await;
+    for page in ["/", &group, &format!("{group}/proposals/1")] {
+        ada.open(page).await.shows(503, TRY_AGAIN);
+        ada.lacks("signed out").lacks("members only");
+    }
+    rename_table(&coop.club, "unreachable", "tokens").await;
+    ada.open(&group).await.shows(200, "");
 }

@@ -21,7 +21,7 @@ const FIRST_GUESS: f64 = 20.0;
 /// Refusals never lower the rate below this many requests per second.
 const MIN_RATE: f64 = 1.0;
 /// The same for status 503, which a flaky gateway also sends at random. This is enough to follow one-second blocks.
-const MIN_RATE_AFTER_503: f64 = 4.0;
+pub(super) const MIN_RATE_AFTER_503: f64 = 4.0;
 /// How long a turn is kept for a more urgent request, which may have been cancelled.
 const CLAIM_TIMEOUT: Duration = Duration::from_millis(50);
 /// A background request overtakes ordinary queries this often. Steady page views would otherwise stop the journal.

@@ -16,7 +16,7 @@ use tracing::warn;
 use super::credentials;
 use super::http::{gunzip, http};
 use super::lanes::Lane;
-use super::throttle::Throttle;
+use super::throttle::{MIN_RATE_AFTER_503, Throttle};
 use crate::clock::Clock;
 use crate::node_url::{connection_failure, no_scheme, redacted};
 use crate::{ChainError, in_process};
@@ -36,8 +36,9 @@ const SHORT_PATIENCE: Duration = Duration::from_secs(3);
 /// How long status 503 must be the only node's only answer before it counts as down. A command that shares a limit with a
 /// busy relayer may be refused for seconds.
 const DOWN_AFTER: Duration = Duration::from_secs(10);
-/// A node that refuses batches at this many requests per second probably counts each of their calls.
-pub(super) const MIN_RATE_FOR_BATCHES: f64 = 5.0;
+/// A node whose refusals of batches push the rate below this probably counts each of their calls. nginx counts requests,
+/// and its status 503 never does so.
+pub(super) const MIN_RATE_FOR_BATCHES: f64 = MIN_RATE_AFTER_503;
 
 /// A node's HTTP client, throttle and request counters.
 #[derive(Debug)]

@@ -62,7 +62,7 @@ settings! {
     /// The RPC addresses of chain nodes. The relayer uses the first one that responds.
     nodes: Vec<String>, Refused ["http://127.0.0.1:26657"];
     /// The maximum number of requests per second to each node. Without it, the relayer slows down by itself when a
-    /// node answers with status 429. Set it if your provider signals its limit in another way.
+    /// node answers with status 429 or 503. Set it if your provider signals its limit in another way.
     requests_per_second: Option<u32>, Nothing 5;
     /// The expected chain ID. If set, nodes of other chains are rejected.
     chain_id: Option<String>, Nothing "folkmoot-local-1";

@@ -21,7 +21,8 @@ use crate::contract::{Contract, Listed, VentureEnd};
 
 /// The most concurrent reads, not counting slow ones.
 const MAX_CONCURRENT: usize = 16;
-/// The timeout for reading one group.
+/// The timeout for reading one group. It grows by as much for each [`MAX_CONCURRENT`] other reads, because under a rate
+/// limit they all share the node, and would all time out together.
 const READ_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The parts of a group that are stale.
@@ -140,15 +141,18 @@ impl Loader {
         }
     }
 
-    pub(super) fn begin(&mut self, context: &Context, request: ReadRequest) {
+    /// `waiting` is the number of groups whose reads have yet to begin.
+    pub(super) fn begin(&mut self, context: &Context, request: ReadRequest, waiting: usize) {
+        let rounds = 1 + (self.groups.len() + waiting) / MAX_CONCURRENT;
+        let timeout = READ_TIMEOUT.saturating_mul(u32::try_from(rounds).unwrap_or(u32::MAX));
         let (group, stale) = (request.group.clone(), request.stale.clone());
         let context = context.clone();
         let task = async move {
             tokio::select! {
                 found = read(&context, request) => found,
-                () = context.clock.sleep(READ_TIMEOUT) => Err(ChainError::Transport {
+                () = context.clock.sleep(timeout) => Err(ChainError::Transport {
                     node: context.client.node_host().to_owned(),
-                    reason: format!("it took more than {} s to read the group", READ_TIMEOUT.as_secs()),
+                    reason: format!("it took more than {} s to read the group", timeout.as_secs()),
                 }),
             }
         };

@@ -298,7 +298,7 @@ impl GroupCache {
                 group,
                 since,
             };
-            self.loader.begin(context, request);
+            self.loader.begin(context, request, self.stale.len());
         }
     }
 

@@ -4,6 +4,7 @@
 //! - `ballots`: the number of blocks that a large vote takes.
 //! - `town`: one relayer serving a thousand groups.
 //! - `small`: a relayer of five groups on a rate-limited node.
+//! - `requests [VENTURES]`: the requests of a relayer with the web app, and its first start under a rate limit.
 //! - `crowd [SECONDS]`: voting during a flood of junk requests, for ten minutes by default.
 //! - `journal`, `pages`: building the journal, and serving the web app.
 //! - `history [PROPOSALS]`: the web app for a group with a long history.
@@ -52,11 +53,12 @@ use scale::Scale;
 use vote_cost::Sizes;
 
 /// Each benchmark's name and arguments.
-const BENCHMARKS: [(&str, &str); 23] = [
+const BENCHMARKS: [(&str, &str); 24] = [
     ("throughput", ""),
     ("ballots", ""),
     ("town", ""),
     ("small", ""),
+    ("requests", "[VENTURES]"),
     ("crowd", "[SECONDS]"),
     ("journal", ""),
     ("pages", ""),
@@ -193,6 +195,8 @@ async fn run(words: &[&str], scale: Scale) -> Result<(), Failure> {
         ["search"] => commons::measure_search(scale.choose(100_000, 100)).await,
         ["search", resources] => commons::measure_search(resources.parse()?).await,
         ["small"] => relayer::measure_small(block_time).await,
+        ["requests"] => relayer::measure_requests(scale.choose(17, 1), scale.choose(30, 1)).await,
+        ["requests", ventures] => relayer::measure_requests(ventures.parse()?, 30).await,
         ["ballots"] => ballots::measure_many(scale.choose(5_000, 20)).await,
         ["crowd"] => crowd::measure(Duration::from_secs(scale.choose(600, 2)), scale).await,
         ["crowd", seconds] => crowd::measure(Duration::from_secs(seconds.parse()?), scale).await,

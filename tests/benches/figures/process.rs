@@ -158,7 +158,8 @@ impl Process {
         process.admin = started.admin;
         while !process.is_ready().await? {
             process.wait()?;
-            tokio::time::sleep(Duration::from_millis(50)).await;
+            // Each probe sends a request to the node, so a long start is probed less often.
+            tokio::time::sleep(Duration::from_millis(50).max(begun.elapsed() / 30)).await;
         }
         process.ready = begun.elapsed();
         Ok(process)

@@ -12,9 +12,12 @@ use crate::Fault;
 use crate::cache::Kept;
 use crate::call::{Answer, Call, Node, hash_of, unsent};
 use crate::heights::{Heights, real_height};
+use crate::rule::Variant;
 
 /// The ABCI query path for simulating a transaction.
 const SIMULATE: &str = "/cosmos.tx.v1beta1.Service/Simulate";
+const MEMPOOL_FULL: &str =
+    "mempool is full: number of txs 5000 (max: 5000), total txs bytes 1650000 (max: 1073741824)";
 /// A name that no version of the contract uses.
 const UNKNOWN_FIELD: &str = "not_known_to_anybody_yet";
 
@@ -30,8 +33,19 @@ pub(crate) enum Reply {
 }
 
 /// Responds to `call` as a node with `fault` would.
-pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Call) -> Reply {
+pub(crate) async fn misbehave(
+    node: &Node,
+    kept: &Kept,
+    fault: &Fault,
+    variant: Option<Variant>,
+    call: Call,
+) -> Reply {
     let answer = match fault {
+        _ if matches!(variant, Some(Variant::MempoolFull)) => call.error(MEMPOOL_FULL),
+        _ if matches!(variant, Some(Variant::NewerNode)) => {
+            let answer = call.ask(node).await;
+            answer.map(|result| of_a_newer_node(&call.method, result))
+        }
         Fault::Gone => return Reply::None,
         Fault::Cut => return Reply::Half(call.ask(node).await),
         Fault::Twice => {
@@ -41,8 +55,6 @@ pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Cal
         Fault::Late(_) | Fault::Held(_) => kept.keep(&call, call.ask(node).await),
         Fault::Status(status) => of_status(*status),
         Fault::Limited { .. } => too_many_requests(1),
-        Fault::Nginx { .. } => of_status(503),
-        Fault::NoBatches => of_status(400),
         Fault::Html => Answer::text(
             200,
             "text/html",
@@ -50,9 +62,6 @@ pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Cal
         ),
         Fault::ErrorBody => call.error("upstream request failed"),
         Fault::Closed => call.error("endpoint is closed while node is catching up"),
-        Fault::MempoolFull => call.error(
-            "mempool is full: number of txs 5000 (max: 5000), total txs bytes 1650000 (max: 1073741824)",
-        ),
         Fault::OtherJson => Answer::json(200, &json!({"error": "no upstream", "path": "/"})),
         Fault::Refused { code, log } => refused(node, &call, *code, log).await,
         Fault::Newer => {
@@ -73,10 +82,6 @@ pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Cal
         }
         Fault::Underestimated if call.params.get("path") == Some(&SIMULATE.into()) => {
             call.ask(node).await.map(underestimated)
-        }
-        Fault::NewerNode => {
-            let answer = call.ask(node).await;
-            answer.map(|result| of_a_newer_node(&call.method, result))
         }
         Fault::Swallowed => swallowed(node, call).await,
         other => of_the_chain(node, kept, other, call).await,

@@ -37,14 +37,6 @@ pub enum Fault {
         /// The maximum number of requests in any one second.
         a_second: usize,
     },
-    /// nginx's `limit_req` with its defaults. A request that follows the last accepted one too soon gets a 503, without
-    /// a `retry-after`. The limit uses real time, and counts a batch once.
-    Nginx {
-        /// The configured `rate`.
-        a_second: u32,
-    },
-    /// A provider that answers a batch of calls with status 400.
-    NoBatches,
     /// A captive portal or login page in front of the node. Responds with status 200 and an HTML page.
     Html,
     /// A gateway that can't reach its node. Responds with status 200 and JSON-RPC error −32603.
@@ -52,8 +44,6 @@ pub enum Fault {
     /// A node that rejects transactions while it catches up, as CometBFT does from 0.39. Responds with status 200 and
     /// JSON-RPC error −32603.
     Closed,
-    /// A node whose mempool is full. Rejects each transaction with CometBFT's JSON-RPC error −32603.
-    MempoolFull,
     /// A gateway with its own error format. Responds with status 200 and JSON that isn't JSON-RPC.
     OtherJson,
 
@@ -137,9 +127,6 @@ pub enum Fault {
     /// A chain that calls contracts without emitting events, as some modules' messages do. Block results have no
     /// events.
     Eventless,
-    /// A later release of CometBFT. Its status, blocks and results have unknown types of keys and evidence, in fields
-    /// that say nothing about transactions.
-    NewerNode,
     /// Block results whose list of transactions has an unknown form. The JSON is valid, but no client can use it.
     Unparsable {
         /// The heights whose results are affected.

@@ -73,7 +73,7 @@ async fn the_journal_sends_batches_unless_the_node_refuses_them() {
     assert!(calls(&behind, "batch") > 10);
 
     let behind = ProxiedChain::new().await;
-    behind.proxy.set(Fault::NoBatches);
+    behind.proxy.set(Rule::no_batches());
     let relay = relay_with_pages(&behind).await;
     catch_up(&relay).await;
     assert_pages_answer(&behind, &relay).await;

@@ -578,7 +578,7 @@ why-you-have-founded-already-at = you have founded { $name } already, at { $addr
 why-founding-of-at-was-begun = the founding of { $name } at { $address } was begun with { $found } in seat { $seat }, not { $wanted }: found it with the same members, or another one with a --salt
 why-founding-of-at-has-seats = the founding of { $name } at { $address } has { $seats } seats already, more than the { $named } named now
 
-## contracts/group/src/cells/descent.rs
+## contracts/group/src/lifecycle/create_subgroup.rs
 
 why-groups-name = group's name
 why-seats-name = seat's name
@@ -592,12 +592,12 @@ why-charter-version = charter version
 why-group-below = the group below
 why-house = the house
 
-## contracts/group/src/joint/links.rs
+## contracts/group/src/links/member_groups.rs
 
 why-groups-above = groups above
 why-lead-time-plain = lead time
 
-## contracts/group/src/joint/trust.rs
+## contracts/group/src/links/trust.rs
 
 why-which-this-group = which is this group
 why-which-linked-with-this-group = which is linked with this group
@@ -611,13 +611,13 @@ why-list-of-actions = list of actions
 
 why-content-hash-has-32-bytes = a content hash has 32 bytes
 
-## contracts/group/src/proposals/decision.rs
+## contracts/group/src/proposals/status.rs
 
 why-past-its-deadline = past its deadline
 why-word-ended = ended
 why-word-decided = decided
 
-## contracts/group/src/proposals/foresight.rs
+## contracts/group/src/proposals/preflight.rs
 
 why-pool-of-cycle = the pool of cycle { $number }
 why-common-fund = the common fund
@@ -625,7 +625,7 @@ why-this-groups-already = is this group's already
 why-cant-be-this-groups-which = can't be this group's, which nobody can change
 why-not-on-this-chain = is not on this chain
 
-## contracts/group/src/proposals/foresight/seats.rs
+## contracts/group/src/proposals/preflight/seats.rs
 
 why-only-voting-delegate-in-federation = only a voting delegate in a federation can offer its seat, and only to a group
 why-group-joins-leaves-by-its = a group joins and leaves by its link: remove the seat and admit another
@@ -637,12 +637,12 @@ why-holders-of-role = holders of role '{ $name }'
 why-role-plain = role '{ $name }'
 why-representatives-office = the representatives' office
 
-## contracts/group/src/reviews/linking.rs
+## contracts/group/src/links/overseers.rs
 
 why-reviewed-groups = reviewed groups
 why-response-time-plain = response time
 
-## contracts/group/src/reviews/notices.rs
+## contracts/group/src/optimistic_approval/incoming_requests.rs
 
 why-same-was-vetoed-not-before = the same was vetoed: not before { $until_at } (unix seconds)
 why-notices-are-open = { $max_open_notices } notices are open
@@ -653,7 +653,7 @@ why-window-shorter-than = the window is shorter than { $response_time }
 why-groups-vote-its-own-decision = a group's vote is its own decision
 why-same = it is the same
 
-## contracts/group/src/seats/live.rs
+## contracts/group/src/seats/active.rs
 
 why-decision-about-seat-that-none = a decision is about a seat that is none any more
 

@@ -578,7 +578,7 @@ why-you-have-founded-already-at = ya has fundado { $name }, en { $address }: ind
 why-founding-of-at-was-begun = la fundación de { $name } en { $address } se empezó con { $found } en el puesto { $seat }, no con { $wanted }: fúndalo con los mismos miembros, o funda otro con un --salt
 why-founding-of-at-has-seats = la fundación de { $name } en { $address } ya tiene { $seats } puestos, más que los { $named } indicados ahora
 
-## contracts/group/src/cells/descent.rs
+## contracts/group/src/lifecycle/create_subgroup.rs
 
 why-groups-name = el nombre del grupo
 why-seats-name = el nombre del puesto
@@ -592,12 +592,12 @@ why-charter-version = la versión de las reglas
 why-group-below = el grupo inferior
 why-house = la cámara
 
-## contracts/group/src/joint/links.rs
+## contracts/group/src/links/member_groups.rs
 
 why-groups-above = grupos superiores
 why-lead-time-plain = el plazo de decisión
 
-## contracts/group/src/joint/trust.rs
+## contracts/group/src/links/trust.rs
 
 why-which-this-group = que es este grupo
 why-which-linked-with-this-group = que está vinculado con este grupo
@@ -611,13 +611,13 @@ why-list-of-actions = la lista de acciones
 
 why-content-hash-has-32-bytes = una huella de contenido tiene 32 bytes
 
-## contracts/group/src/proposals/decision.rs
+## contracts/group/src/proposals/status.rs
 
 why-past-its-deadline = fuera de plazo
 why-word-ended = terminada
 why-word-decided = decidida
 
-## contracts/group/src/proposals/foresight.rs
+## contracts/group/src/proposals/preflight.rs
 
 why-pool-of-cycle = la bolsa del ciclo { $number }
 why-common-fund = el dinero del grupo
@@ -625,7 +625,7 @@ why-this-groups-already = ya es el de este grupo
 why-cant-be-this-groups-which = no puede ser el de este grupo, que nadie puede cambiar
 why-not-on-this-chain = no está en esta cadena
 
-## contracts/group/src/proposals/foresight/seats.rs
+## contracts/group/src/proposals/preflight/seats.rs
 
 why-only-voting-delegate-in-federation = solo un delegado con voto en una federación puede ofrecer su puesto, y solo a un grupo
 why-group-joins-leaves-by-its = un grupo entra y sale por su vínculo: suprime el puesto y admite otro
@@ -637,12 +637,12 @@ why-holders-of-role = titulares del cargo «{ $name }»
 why-role-plain = el cargo «{ $name }»
 why-representatives-office = el cargo de representante
 
-## contracts/group/src/reviews/linking.rs
+## contracts/group/src/links/overseers.rs
 
 why-reviewed-groups = grupos de los que es cámara
 why-response-time-plain = el plazo de respuesta
 
-## contracts/group/src/reviews/notices.rs
+## contracts/group/src/optimistic_approval/incoming_requests.rs
 
 why-same-was-vetoed-not-before = ya se vetó lo mismo: no antes del { $until_at }
 why-notices-are-open = hay { $max_open_notices } avisos abiertos
@@ -653,7 +653,7 @@ why-window-shorter-than = el plazo es menor que { $response_time }
 why-groups-vote-its-own-decision = el voto de un grupo es su propia decisión
 why-same = es el mismo
 
-## contracts/group/src/seats/live.rs
+## contracts/group/src/seats/active.rs
 
 why-decision-about-seat-that-none = una decisión se refiere a un puesto que ya no existe
 

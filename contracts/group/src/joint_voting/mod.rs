@@ -1,12 +1,12 @@
 //! Joint voting: each member group decides by its own rules, and casts one *upstream vote* in its parent group.
 //!
 //! **Rule.** The contract computes a group's upstream vote from its members' ballots. Anybody can trigger each step, so a
-//! relayer can neither forge a vote nor withhold one.
+//! relayer can neither forge a vote nor withhold one. Only a partner on another site is trusted to report its own vote.
 //!
 //! **Steps.**
 //!
 //! 1. A representative or a decision opens a proposal in the parent group, through [`upstream`].
-//! 2. [`fan_out`] asks each member group, which opens a mirror. [`ask_results`] records who was asked.
+//! 2. [`fan_out`] asks each member group, which opens a *mirror*: its own proposal on the same question. [`ask_results`] records who was asked.
 //! 3. The members vote on the mirror, which ends before the joint proposal does.
 //! 4. [`roll_up`] turns the mirror's outcome into the upstream vote, and sends it to the parent.
 //! 5. The parent answers with a verdict: counted, late, superseded or moot.

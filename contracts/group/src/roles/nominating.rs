@@ -161,7 +161,7 @@ pub fn object_nomination(
     let response = Response::new().add_event(event);
     stopped.lapses = window.after(now);
     stopped.objection = Some((by, reason));
-    activity.prune_stopped_nominations();
+    activity.cap_stopped_nominations();
     activity.save(deps.storage, name);
     Ok(response)
 }

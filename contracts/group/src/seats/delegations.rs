@@ -119,7 +119,7 @@ pub(crate) fn end_and_replace_if_room(
     let fits = list.len() < limit || count_active_delegators(storage, current, &list)? < limit;
     if fits {
         if list.len() >= MAX_DELEGATORS {
-            prune_ended(&mut list, current);
+            drop_oldest_ended(&mut list, current);
         }
         list.push((seat, given.until));
         DELEGATORS.save(storage, given.to.0, &list);
@@ -145,7 +145,7 @@ fn count_active_delegators(
 
 /// Prunes a delegate's list. It first removes delegations that ended over a year ago, whose proposals must be over, and
 /// then those that ended earliest.
-fn prune_ended(list: &mut Vec<(SeatId, u64)>, current: u64) {
+fn drop_oldest_ended(list: &mut Vec<(SeatId, u64)>, current: u64) {
     list.retain(|(_, until)| current < until.saturating_add(MAX_PERIOD_SECONDS));
     while list.len() >= MAX_REMEMBERED_DELEGATORS {
         let ended = list.iter().enumerate().min_by_key(|(_, (_, until))| *until);

@@ -107,7 +107,7 @@ pub(super) fn forward_to_committee_or_parent(
         if let Some(budget) = BUDGETS.may_load(deps.storage, payee)? {
             cap_cycle_part_at_balance(deps, &response, payee)?;
             let storage = &mut *deps.storage;
-            add_or_subtract_budget(storage, payee, budget, coin, is_return)?;
+            record_grant_or_return(storage, payee, budget, coin, is_return)?;
             if let Some(cycle) = cycle {
                 let earlier = FROM_POOLS.may_load(storage, (cycle, payee))?;
                 let total =
@@ -158,7 +158,7 @@ fn cap_cycle_part_at_balance(
 }
 
 /// A committee can't return more than it was given, even if it has replaced its code.
-fn add_or_subtract_budget(
+fn record_grant_or_return(
     storage: &mut dyn Storage,
     other: &str,
     mut budget: Coin,
@@ -198,7 +198,7 @@ pub(crate) fn receive_budget_or_its_return(
             Coin::new(Uint256::zero(), amount.denom.as_str())
         }
     };
-    add_or_subtract_budget(deps.storage, group, budget, amount, is_return)?;
+    record_grant_or_return(deps.storage, group, budget, amount, is_return)?;
     ledger::record_income(deps.storage, amount, false)?;
     return_to_cycle_pool(deps.storage, group, amount)?;
     Ok(Response::new().add_event(FundingEvent::BudgetReceived { group, amount }))

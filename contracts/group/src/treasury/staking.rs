@@ -213,7 +213,7 @@ pub(crate) fn open_cycle_and_reweigh_seats(
 /// # Errors
 /// The seat has no share of an ended cycle, and no free stake in an ended group.
 #[inline(never)]
-pub fn settle_share_or_release_stake(
+pub fn claim_share_of_ended_cycle(
     deps: DepsMut,
     env: &Env,
     seat: SeatId,

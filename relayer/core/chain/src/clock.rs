@@ -255,7 +255,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_eager_clock_jumps() {
+    async fn an_eager_clock_advances_instead_of_sleeping() {
         let clock = ManualClock::eager(5);
         clock.sleep(Duration::from_secs(3600)).await;
         assert_eq!(clock.now(), 3605);

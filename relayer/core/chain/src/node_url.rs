@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_in_a_text_are_cut_down() {
+    fn urls_in_a_text_lose_their_path_and_credentials() {
         let text =
             "error sending request for url (http://h:1/v1/KEY): \"https://me:pass@h/KEY\", no more";
         let output = "error sending request for url (http://h:1): \"https://h\", no more";

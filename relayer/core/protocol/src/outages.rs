@@ -51,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_review_stands_if_enough_of_it_is_left() {
+    fn a_review_is_interrupted_only_by_a_long_outage_or_one_near_its_end() {
         let hours = |from: u64, to: u64| from * 3_600..to * 3_600;
         let review = hours(100, 200);
         let restart = review.end - 60..review.end + 60;

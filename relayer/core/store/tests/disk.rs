@@ -20,7 +20,7 @@ async fn keep(store: &SqlStore, number: u64) -> Result<(), StoreError> {
 }
 
 #[tokio::test]
-async fn a_full_disk_refuses_and_heals_by_itself() {
+async fn a_full_disk_refuses_writes_until_space_is_freed() {
     let folder = tempfile::tempdir().unwrap();
     let Some(disk) = Disk::at(folder.path(), "1m") else {
         eprintln!("skipped: no disk can be mounted here");

@@ -145,7 +145,7 @@ impl Passkey {
 }
 
 #[test]
-fn a_passkeys_answer_is_taken_as_the_browser_gives_it() {
+fn a_passkeys_answer_is_accepted_in_the_browsers_format() {
     let key = Passkey(SigningKey::from_slice(&[3; 32]).unwrap());
     let wallet = key.wallet();
     let signed = normalize_signature(&wallet, &key.answer(TEXT, false), &TYPED, TEXT).unwrap();

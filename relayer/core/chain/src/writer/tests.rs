@@ -189,7 +189,7 @@ async fn a_wrong_sequence_is_corrected() {
 }
 
 #[tokio::test]
-async fn a_transaction_whose_place_was_taken_is_signed_again() {
+async fn a_transaction_whose_sequence_was_taken_is_signed_again() {
     let suite = Suite::with(|config| config.timeout_blocks = 1_000);
     suite.write().await.unwrap();
     suite.node.forget_next(1);
@@ -341,7 +341,7 @@ async fn rejections_keep_the_chains_message_and_say_whether_to_retry() {
 }
 
 #[tokio::test]
-async fn an_account_that_is_not_there_can_be_funded_later() {
+async fn a_missing_account_can_send_once_it_is_funded() {
     let suite = Suite::new();
     let signer = Arc::new(LocalSigner::from_hex(&"11".repeat(32).into()).unwrap());
     let config = WriterConfig::new("wasm", "1ustake".parse().unwrap());

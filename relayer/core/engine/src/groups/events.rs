@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn a_founding_document_is_about_no_proposal() {
+    fn a_founding_documents_event_names_no_proposal() {
         let event = Event {
             kind: format!("{PREFIX}document_adopted"),
             attributes: vec![("proposal".to_owned(), "0".to_owned())],

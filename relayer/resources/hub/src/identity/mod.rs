@@ -1,6 +1,7 @@
 //! Sign-in, roles and members' personal data.
 
 mod authenticator;
+mod jwt_backend;
 mod member_keys;
 mod members;
 mod oidc;

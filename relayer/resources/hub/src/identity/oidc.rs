@@ -53,6 +53,7 @@ pub(crate) struct OidcClient {
 
 impl OidcClient {
     pub fn new(provider: Option<Provider>, http: &reqwest::Client, clock: &Arc<dyn Clock>) -> Self {
+        super::jwt_backend::install();
         Self {
             provider,
             options: watch::Sender::default(),

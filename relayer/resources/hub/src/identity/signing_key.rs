@@ -30,6 +30,7 @@ pub(super) struct SigningKey {
 
 impl SigningKey {
     pub fn new(database: &Database) -> Self {
+        super::jwt_backend::install();
         Self {
             id: rand::random(),
             pkcs8: [PKCS8_PREFIX, rand::random::<[u8; 32]>().as_slice()].concat(),

@@ -39,10 +39,10 @@ pub use node::Node;
 #[doc(hidden)]
 pub use node_url::connection_failure;
 pub use node_url::{no_connection, no_scheme};
-pub use rpc::{Client, Page, from_value_lenient, http};
 /// Internal.
 #[doc(hidden)]
-pub use rpc::{Lane, set_token_source, token_for};
+pub use rpc::{Access, Lane, UploadRules, set_token_source, token_for};
+pub use rpc::{Client, Page, from_value_lenient, http};
 pub use signer::{COSMOS_PATH, LocalSigner, Signer, SignerError};
 pub(crate) use signer::{derive, derive_accounts, key_of_hex};
 pub use text::{folded, read_text};

@@ -22,7 +22,7 @@ use prost::{Message, Name};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::lenient_json;
+use super::{Access, lenient_json};
 use crate::{Account, ChainError, Checksum, Client, CodeInfo, ContractInfo, GasPrice, Refusal};
 
 /// The page size for paginated queries.
@@ -118,6 +118,13 @@ impl Client {
 
     /// Lists all codes stored on the chain.
     pub async fn codes(&self) -> Result<Vec<CodeInfo>, ChainError> {
+        let codes = self.codes_with_access().await?;
+        Ok(codes.into_iter().map(|(code, _)| code).collect())
+    }
+
+    /// Internal. Like [`Self::codes`], and says who may instantiate each code, or migrate to it.
+    #[doc(hidden)]
+    pub async fn codes_with_access(&self) -> Result<Vec<(CodeInfo, Access)>, ChainError> {
         const PATH: &str = "/cosmwasm.wasm.v1.Query/Codes";
         let mut codes = Vec::new();
         let mut pages = Pages::new();
@@ -127,11 +134,12 @@ impl Client {
             };
             let answer: QueryCodesResponse = self.query(PATH, &request).await?;
             for info in answer.code_infos {
-                codes.push(CodeInfo {
+                let code = CodeInfo {
                     id: info.code_id,
                     creator: info.creator,
                     checksum: checksum(PATH, &info.data_hash)?,
-                });
+                };
+                codes.push((code, Access::of(info.instantiate_permission)));
             }
             pages.advance(answer.pagination);
         }

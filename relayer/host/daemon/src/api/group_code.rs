@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use folkmoot_chain::{Checksum, Client, gzipped, store_code};
+use folkmoot_chain::{Access, Checksum, Client, gzipped, store_code};
 use folkmoot_engine::intake::Intake;
 use folkmoot_engine::intake::problems::{node_error, refused};
 use folkmoot_protocol::intake::Problem;
@@ -66,10 +66,11 @@ async fn has_checksum(client: &Client, id: u64, checksum: Checksum) -> Result<bo
     Ok(code.is_some_and(|code| code.checksum == checksum))
 }
 
+/// Prefers a copy that everybody may use, because each group migrates itself.
 async fn find(client: &Client) -> Result<Option<u64>, Problem> {
-    let codes = client.codes().await.map_err(node_error)?;
-    Ok(codes
-        .iter()
-        .find(|code| code.checksum == *CHECKSUM)
-        .map(|code| code.id))
+    let codes = client.codes_with_access().await.map_err(node_error)?;
+    let mut copies = codes.iter().filter(|(code, _)| code.checksum == *CHECKSUM);
+    let first = copies.clone().next();
+    let open = copies.find(|(_, access)| *access == Access::Everybody);
+    Ok(open.or(first).map(|(code, _)| code.id))
 }

@@ -6,6 +6,7 @@
 mod address;
 mod ballot_box;
 mod error;
+mod groups_wait;
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
@@ -28,6 +29,9 @@ pub use self::ballot_box::{StandardBox, all_groups, is_ballot_box};
 #[doc(hidden)]
 pub use self::ballot_box::{is_group, is_proxy};
 pub use self::error::FoundingError;
+/// Internal.
+#[doc(hidden)]
+pub use self::groups_wait::GroupsWait;
 
 /// How long a new group waits for most of its invited founding members.
 pub const FOUNDING_WAIT: Seconds = MEMBERS_WAIT;
@@ -113,7 +117,19 @@ impl Founding {
         done: Option<usize>,
         bylaws: Option<&Bylaws>,
     ) -> Result<Vec<Batch>, FoundingError> {
-        let mut batches = self.founding_batches(done, bylaws)?;
+        self.batches_with_set_up(done, bylaws, None)
+    }
+
+    /// Internal. Like [`Self::batches_with_bylaws`], and sends `set_up` in the last transaction.
+    #[doc(hidden)]
+    pub fn batches_with_set_up(
+        &self,
+        done: Option<usize>,
+        bylaws: Option<&Bylaws>,
+        set_up: Option<SetUp>,
+    ) -> Result<Vec<Batch>, FoundingError> {
+        let last_steps: Vec<_> = last_steps(bylaws, set_up).collect();
+        let mut batches = self.founding_batches(done, &last_steps)?;
         if let (Some(last), false) = (batches.last_mut(), self.deposit.is_empty()) {
             let coins = self.deposit.iter();
             let coins = coins
@@ -124,6 +140,16 @@ impl Founding {
             last.messages.push(gift);
         }
         Ok(batches)
+    }
+
+    /// Internal. Returns the transaction that creates the contract without seats, and leaves its founding unfinished.
+    #[doc(hidden)]
+    pub fn begin(&self) -> Result<Vec<Any>, FoundingError> {
+        Ok(vec![self.instantiate(
+            &self.address()?,
+            Vec::new(),
+            false,
+        )?])
     }
 
     /// Returns the messages of one transaction that creates the group and approves the invitations of its founding members.
@@ -203,7 +229,7 @@ impl Founding {
     fn founding_batches(
         &self,
         done: Option<usize>,
-        bylaws: Option<&Bylaws>,
+        last_steps: &[GroupMsg],
     ) -> Result<Vec<Batch>, FoundingError> {
         let address = self.address()?;
         let all = &self.group.seats;
@@ -213,7 +239,8 @@ impl Founding {
         if done.is_none() {
             let first: Vec<SeatSpec> = next(0).collect();
             seats = first.len();
-            let founded = seats == all.len() && bylaws.is_none();
+            // Without settings, the only last step is `found`, which the first message can include.
+            let founded = seats == all.len() && last_steps.len() == 1;
             batches.push(Batch {
                 messages: vec![self.instantiate(&address, first, founded)?],
                 seats,
@@ -233,8 +260,8 @@ impl Founding {
             }
             let last = seats == all.len();
             if last {
-                for step in last_steps(bylaws, None) {
-                    messages.push(self.execute_message(&address, &step)?);
+                for step in last_steps {
+                    messages.push(self.execute_message(&address, step)?);
                 }
             }
             batches.push(Batch { messages, seats });

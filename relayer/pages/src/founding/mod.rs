@@ -21,7 +21,7 @@ mod summary;
 
 use askama::Template;
 use folkmoot_api::msg::InstantiateMsg;
-use folkmoot_founding::Founding;
+use folkmoot_founding::{Founding, GroupsWait};
 use folkmoot_services::founding::Planned;
 
 use crate::error::Refusal;
@@ -53,6 +53,8 @@ struct Plan<'a> {
     /// Links for choosing other sides.
     alternatives: Buttons,
     groups: Vec<PlannedGroup>,
+    /// Says whether a joint group waits for its founding groups.
+    wait: Option<String>,
     /// Names the groups that have no heir.
     without_heir: String,
     confirm: Form<'a>,
@@ -108,7 +110,13 @@ async fn plan(req: &RequestContext, group: InstantiateMsg, partners: &[&Planned]
     )?;
     let next = paths::below(&last.address()?, "invitations?founded=yes");
     let all = [partners, &[&last]].concat();
+    let wait = match usual_wait(&last.founding) {
+        Some(wait) if can_wait(req, &last.founding).await? => Some(wait.in_words(&req.words)),
+        Some(_) => Some(GroupsWait::warning(&req.words)),
+        None => None,
+    };
     let plan = Plan {
+        wait,
         back: Some(Submission::of(req).edit_button(req, "change")),
         ..Plan::new(req, &all)
     };
@@ -130,6 +138,7 @@ impl<'a> Plan<'a> {
             sides: Facts::default(),
             alternatives: Buttons::default(),
             groups: groups.collect(),
+            wait: None,
             without_heir: words
                 .list(without_heir.map(|one| words.foreign(&one.founding.group.name))),
             confirm: Submission::of(req).confirm_button(req, "found"),
@@ -158,6 +167,29 @@ fn named_heir(founding: &Founding) -> Option<&str> {
     heir.filter(|heir| !folkmoot_words::is_nobody(heir))
 }
 
+fn usual_wait(founding: &Founding) -> Option<GroupsWait> {
+    GroupsWait::of(&founding.group.seats, GroupsWait::USUAL)
+}
+
+async fn can_wait(req: &RequestContext, founding: &Founding) -> Result<bool, Refusal> {
+    match req.site.intake.is_current_code(founding.code.id).await {
+        // An embedding program's intake may not know.
+        Err(refusal) if !refusal.status.is_server_error() => Ok(false),
+        answer => answer,
+    }
+}
+
+async fn create(req: &RequestContext, founding: &Founding) -> Result<(), Refusal> {
+    let intake = &req.site.intake;
+    match usual_wait(founding) {
+        Some(wait) if can_wait(req, founding).await? => {
+            let set_up = wait.set_up(req.now());
+            intake.found_with_set_up(founding, None, None, set_up).await
+        }
+        _ => intake.found(founding).await,
+    }
+}
+
 /// Creates the groups in order, because a group must exist before it can hold a seat.
 async fn found(req: &RequestContext, all: &[&Planned]) -> Result<(), Refusal> {
     for one in all {
@@ -166,7 +198,7 @@ async fn found(req: &RequestContext, all: &[&Planned]) -> Result<(), Refusal> {
             .await?;
         transaction.commit().await?;
         req.site.registers.refresh(&req.site.db).await?;
-        req.site.intake.found(&one.founding).await?;
+        create(req, &one.founding).await?;
         req.site.model_with(&one.address()?).await;
     }
     Ok(())

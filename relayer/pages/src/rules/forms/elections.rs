@@ -8,6 +8,7 @@ use folkmoot_api::msg::ProposalSpec;
 use folkmoot_presets::officers;
 use folkmoot_rules::{Ratio, Seconds};
 use folkmoot_services::rules::Edit;
+use folkmoot_services::rules::parse_share;
 
 use super::draft::Draft;
 use super::fields;
@@ -136,7 +137,7 @@ fn percent(
     form.preset(name, &shown);
     let typed = form.text(name);
     let is_whole = typed.parse::<u64>().is_ok();
-    if !is_whole && fields::parse_share(&typed).is_some_and(|share| share != Ratio::LEAST) {
+    if !is_whole && parse_share(&typed).is_some_and(|share| share != Ratio::LEAST) {
         let words = &form.req.words;
         let share = form.field(name, Control::Number, |typed| match old {
             Some(old) if typed == shown => Ok(old),

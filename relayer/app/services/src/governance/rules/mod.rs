@@ -12,6 +12,7 @@ mod room_elections;
 pub mod routes;
 mod rulebook;
 mod table;
+mod typed_shares;
 
 pub use advice::{suggested_people_per_year, warnings};
 pub use edit::{Edit, ProcedureEdit};
@@ -21,3 +22,4 @@ pub use matter::Matter;
 pub use proposal::{actions, propose, show};
 pub use rulebook::Rulebook;
 pub use table::{RuleId, RuleRow, rows};
+pub use typed_shares::parse_share;

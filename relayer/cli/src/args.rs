@@ -21,6 +21,10 @@ pub use self::key_cache::KeyCache;
 use crate::keystore::prompt_secret;
 use crate::{CliError, parse};
 
+pub const DEFAULT_NODE: &str = "http://127.0.0.1:26657";
+pub const DEFAULT_PREFIX: &str = "wasm";
+pub const DEFAULT_DENOM: &str = "ustake";
+
 /// The environment variable that may hold a mnemonic to sign with, for tests and test chains.
 const MNEMONIC_VARIABLE: &str = "FOLKMOOT_MNEMONIC";
 /// The environment variable that overrides that mnemonic's derivation path.
@@ -37,12 +41,12 @@ pub struct ChainArgs {
         long,
         env = "FOLKMOOT_NODE",
         value_name = "URL",
-        default_value = "http://127.0.0.1:26657",
+        default_value = DEFAULT_NODE,
         hide_env_values = true
     )]
     pub node: String,
     /// The chain's address prefix
-    #[arg(long, env = "FOLKMOOT_PREFIX", default_value = "wasm", hide = true)]
+    #[arg(long, env = "FOLKMOOT_PREFIX", default_value = DEFAULT_PREFIX, hide = true)]
     pub prefix: String,
 }
 
@@ -179,7 +183,7 @@ pub struct SignerArgs {
     #[arg(long, env = "FOLKMOOT_GAS_PRICE", value_name = "NUMBER", hide = true)]
     pub gas_price: Option<String>,
     /// The denomination to pay fees in
-    #[arg(long, env = "FOLKMOOT_DENOM", default_value = "ustake", hide = true)]
+    #[arg(long, env = "FOLKMOOT_DENOM", default_value = DEFAULT_DENOM, hide = true)]
     pub denom: String,
     /// The gas limit, as a percentage of the simulated gas [default: 150]
     #[arg(long, env = "FOLKMOOT_GAS_PERCENT", value_name = "NUMBER", hide = true, value_parser = clap::value_parser!(u64).range(100..=1_000))]

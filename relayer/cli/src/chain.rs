@@ -6,6 +6,7 @@ pub mod errors;
 pub mod events;
 mod fees;
 pub mod nodes;
+pub mod permissions;
 mod preflight;
 pub mod reader;
 pub mod secrecy;

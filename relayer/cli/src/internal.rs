@@ -1,7 +1,7 @@
 //! Internal: private items that the integration tests check directly.
 
 pub use crate::argv::resolve::value_kind;
-pub use crate::chain::code::{choose, other_codes_note};
+pub use crate::chain::code::{choose, in_order_of_use, other_codes_note};
 pub use crate::chain::errors::contract_message;
 pub use crate::commands::carry::Carried;
 pub use crate::commands::carry::outcome::FileOutcome;
@@ -10,6 +10,7 @@ pub use crate::commands::commons::reports::RecordReport;
 pub use crate::commands::definition::program_for;
 pub use crate::commands::delegate::describe as describe_delegation;
 pub use crate::commands::deploy::decisions::Decision;
+pub use crate::commands::deploy::instructions::MemberOptions;
 pub use crate::commands::relay::check::grants::{Limits, limits};
 pub use crate::commands::relay::plan::{Next, next};
 pub use crate::commands::relay::status::Progress;

@@ -2,6 +2,7 @@
 
 pub(crate) mod amount;
 mod error;
+mod voting;
 
 use std::convert::Infallible;
 use std::str::FromStr;
@@ -16,9 +17,7 @@ use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_chain::is_denom;
 use folkmoot_input::members::{has_email, has_full_email, split_wallets};
 use folkmoot_presets::{House, Preset, UnknownPreset};
-use folkmoot_rules::{
-    self as rules, AddressError, Choice, ChoiceError, ProposalId, Rule, Seconds, ethereum_account,
-};
+use folkmoot_rules::{AddressError, Choice, ChoiceError, ProposalId, Seconds, ethereum_account};
 use folkmoot_wallets::passkey;
 
 use self::error::invalid;
@@ -26,6 +25,7 @@ use crate::{display, input};
 
 pub use amount::{coin, coin_or_none, coins, money};
 pub use error::ParseError;
+pub use voting::{quorum, rule};
 
 /// The length of an account's address, in bytes. A contract's address is longer.
 const ACCOUNT_BYTES: usize = 20;
@@ -395,15 +395,6 @@ pub fn standing(text: &str) -> Result<Standing, ParseError> {
             text,
             format!("choose from {}", names.join(", ")),
         )
-    })
-}
-
-/// Parses the name of a voting rule. Hyphens and underscores are interchangeable.
-pub fn rule(text: &str) -> Result<Rule, ParseError> {
-    let preset = text.replace('-', "_").parse::<rules::Preset>();
-    preset.map(rules::Preset::rule).map_err(|_| {
-        let names = rules::Preset::ALL.map(|preset| preset.as_str().replace('_', "-"));
-        invalid("rule", text, format!("choose from {}", names.join(", ")))
     })
 }
 

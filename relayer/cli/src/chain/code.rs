@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use folkmoot_chain::{Checksum, Client, CodeInfo, attribute, gzipped, store_code};
+use folkmoot_chain::{Access, Checksum, Client, CodeInfo, attribute, gzipped, store_code};
 use folkmoot_founding::StandardBox;
 use sha2::{Digest, Sha256};
 
@@ -68,11 +68,20 @@ pub fn is_native(code: &CodeInfo) -> bool {
 
 /// Whether this is the group contract as a release has shipped it.
 pub fn is_released(code: &CodeInfo) -> bool {
+    is_current(code) || earlier_version(code).is_some()
+}
+
+/// Whether this is the group contract of this release.
+pub fn is_current(code: &CodeInfo) -> bool {
+    is_native(code) || code.checksum == checksum_of(folkmoot_embedded::GROUP_WASM)
+}
+
+/// Returns the group contract's name and version, if an earlier release shipped this code.
+pub fn earlier_version(code: &CodeInfo) -> Option<String> {
     let earlier = folkmoot_embedded::earlier_releases().into_iter().flatten();
     let mut groups = earlier.filter(|released| released.name == "folkmoot-group");
-    is_native(code)
-        || code.checksum == checksum_of(folkmoot_embedded::GROUP_WASM)
-        || groups.any(|released| released.checksum == code.checksum.0)
+    let found = groups.find(|released| released.checksum == code.checksum.0)?;
+    Some(format!("{} {}", found.name, found.version))
 }
 
 fn checksum_of(wasm: &[u8]) -> Checksum {
@@ -82,11 +91,16 @@ fn checksum_of(wasm: &[u8]) -> Checksum {
 /// Finds the code of existing groups. Returns the first that applies: `--code`, the embedded chain's own, `--wasm`, the
 /// chain's only code, the built-in wasm.
 pub async fn group_code(client: &Client, args: &CodeArgs) -> Result<CodeInfo, CliError> {
+    if let Some(id) = args.code {
+        return by_id(client, id).await;
+    }
     let only_code = |codes: &[CodeInfo]| match codes {
         [only] => Some(only.clone()),
         _ => None,
     };
-    match find_preferring(client, args, only_code).await? {
+    let codes = possible_codes(client).await?.into_iter();
+    let codes = codes.map(|(code, _)| code).collect();
+    match find_among(codes, args, only_code)? {
         Code::Stored(code) => Ok(code),
         Code::Missing { checksum, .. } => Err(CliError::refused(format!(
             "chain {} has no code {checksum}: upload it with `folkmoot deploy` or `folkmoot group create`, or choose \
@@ -102,7 +116,7 @@ pub async fn code_to_search(client: &Client, args: &CodeArgs) -> Result<CodeInfo
     let code = group_code(client, args).await?;
     if args.code.is_none() {
         let codes = possible_codes(client).await?;
-        let ids: Vec<u64> = codes.iter().map(|one| one.id).collect();
+        let ids: Vec<u64> = codes.iter().map(|(code, _)| code.id).collect();
         if let Some(note) = other_codes_note(code.id, &ids) {
             print_stderr(&note);
         }
@@ -129,21 +143,49 @@ pub fn other_codes_note(searched: u64, all: &[u64]) -> Option<String> {
 
 /// Finds the code for a new group, which may still have to be uploaded. An unknown code is never chosen unless an option
 /// names it, because the new contract gets the group's deposit.
-pub async fn find(client: &Client, args: &CodeArgs) -> Result<Code, CliError> {
-    find_preferring(client, args, |_| None).await
+pub async fn find(session: &Session, args: &CodeArgs) -> Result<Code, CliError> {
+    find_preferring(session, args, |_| None).await
 }
 
-/// Like [`find`], but `preferred` may pick any stored code if no option names one. A chain that runs the contract
-/// natively never needs a wasm.
+/// Like [`find`], but `preferred` may pick any stored code if no option names one.
 pub async fn find_preferring(
-    client: &Client,
+    session: &Session,
     args: &CodeArgs,
     preferred: impl FnOnce(&[CodeInfo]) -> Option<CodeInfo>,
 ) -> Result<Code, CliError> {
+    let (client, founder) = (&session.client, &session.address);
     if let Some(id) = args.code {
         return by_id(client, id).await.map(Code::Stored);
     }
-    let codes = possible_codes(client).await?;
+    let stored = possible_codes(client).await?;
+    let all: Vec<_> = stored.iter().map(|(code, _)| code.clone()).collect();
+    let preferred = preferred(&all);
+    let rules = client.upload_rules(founder).await?;
+    let can_store_own = rules.upload.allows(founder) && rules.instantiate.allows(founder);
+    let codes = in_order_of_use(stored, founder, can_store_own);
+    find_among(codes, args, |_| preferred)
+}
+
+/// Puts the codes that everybody may instantiate first. Anybody can store a copy that nobody may use, so those that
+/// `founder` can't use are left out if the founder can store another.
+pub fn in_order_of_use(
+    mut stored: Vec<(CodeInfo, Access)>,
+    founder: &str,
+    can_store_own: bool,
+) -> Vec<CodeInfo> {
+    if can_store_own {
+        stored.retain(|(_, access)| access.allows(founder));
+    }
+    stored.sort_by_key(|(_, access)| (*access != Access::Everybody, !access.allows(founder)));
+    stored.into_iter().map(|(code, _)| code).collect()
+}
+
+/// A chain that runs the contract natively never needs a wasm.
+fn find_among(
+    codes: Vec<CodeInfo>,
+    args: &CodeArgs,
+    preferred: impl FnOnce(&[CodeInfo]) -> Option<CodeInfo>,
+) -> Result<Code, CliError> {
     if let Some(code) = codes.iter().find(|code| is_native(code)) {
         return Ok(Code::Stored(code.clone()));
     }
@@ -156,11 +198,11 @@ pub async fn find_preferring(
 }
 
 /// Lists the chain's codes, except for the ballot box's and the proxy's.
-async fn possible_codes(client: &Client) -> Result<Vec<CodeInfo>, CliError> {
+async fn possible_codes(client: &Client) -> Result<Vec<(CodeInfo, Access)>, CliError> {
     let ballot_box = StandardBox::new(folkmoot_embedded::BALLOT_BOX_WASM);
-    let mut codes = client.codes().await?;
+    let mut codes = client.codes_with_access().await?;
     let proxy = folkmoot_embedded::proxy_code().checksum;
-    codes.retain(|code| !ballot_box.is_code(code) && code.checksum.0 != proxy);
+    codes.retain(|(code, _)| !ballot_box.is_code(code) && code.checksum.0 != proxy);
     Ok(codes)
 }
 
@@ -183,6 +225,12 @@ async fn by_id(client: &Client, id: u64) -> Result<CodeInfo, CliError> {
         let chain = client.chain_id();
         CliError::refused(format!("there is no code {id} on chain {chain}"))
     })
+}
+
+/// Has the node simulate the upload, which shows whether it accepts the wasm.
+pub async fn simulate_upload(dry_run: &Session, wasm: &[u8]) -> Result<(), CliError> {
+    let upload = store_code(&dry_run.address, gzipped(wasm)?);
+    dry_run.send(vec![upload]).await.map(drop)
 }
 
 /// Uploads the code if it is missing.

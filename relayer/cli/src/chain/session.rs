@@ -179,7 +179,16 @@ impl Session {
                     .filter(|warning| !warning.is_reported)
                     .for_each(preflight::print);
                 let call = execute(&self.address, group, &message, Vec::new())?;
-                self.send(vec![call]).await
+                match self.send(vec![call]).await {
+                    Err(_) if self.lacks_account().await && !self.dry_run => {
+                        Err(CliError::refused(format!(
+                            "{} can't pay: the chain has no such account. Add --relayer URL to have your group's \
+                             relayer pay, or send the account some coins (see `folkmoot keys fund --help`)",
+                            self.address
+                        )))
+                    }
+                    sent => sent,
+                }
             }
             (Route::Relayer(relayer), _) => {
                 let file = relayer.draft(&reader, &self.address, message).await?;
@@ -194,6 +203,10 @@ impl Session {
                 }
             }
         }
+    }
+
+    async fn lacks_account(&self) -> bool {
+        matches!(self.client.account(&self.address).await, Ok(None))
     }
 
     /// Signs an order and submits it from the same account. Tellers can check an order's signature without trusting a node.

@@ -3,21 +3,28 @@
 //! Everything is checked before anything is sent, and every address is known before its group is created. Progress is
 //! read from the chain, so the same command resumes an interrupted deployment, and does nothing once it is complete.
 
+mod accounts;
 mod charter;
+mod checks;
 pub(crate) mod decisions;
 mod deployment;
+mod earlier_chain;
 mod federation;
+mod fee_grants;
 mod file;
 mod group;
+pub(crate) mod instructions;
 mod localnet;
 mod manifest;
 mod ordering;
 mod oversight;
+mod plan;
 mod relayer;
 mod reports;
 mod seat;
 mod simulation;
 mod test_accounts;
+mod wait;
 
 use std::path::{Path, PathBuf};
 
@@ -26,6 +33,7 @@ use folkmoot_chain::CodeInfo;
 
 use self::deployment::Deployment;
 use self::federation::{Federation, in_group};
+use self::instructions::MemberOptions;
 use self::manifest::Manifest;
 use self::relayer::Relayer;
 use self::reports::Step;
@@ -65,19 +73,24 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
         site_discovery::adapt_charter(&mut group.charter, &args.sign);
     }
     let session = open_session(&args).await?;
-    let relayer = open_relayer(&mut federation, base, &session, &args.sign).await?;
+    let chain_id = session.client.chain_id();
+    let path = args.manifest.clone();
+    let path = path.unwrap_or_else(|| args.file.with_extension("manifest.json"));
+    let manifest = Manifest::read(&path)?;
+    let code = find_code(&session, &args.code, manifest.as_ref()).await?;
+    if let Some(manifest) = &manifest {
+        manifest.check_same(&path, chain_id, &session.address, code.checksum())?;
+    }
+    let relayer = open_relayer(&mut federation, base, &session, &code, &args).await;
+    let relayer = relayer.map_err(|error| in_relayer(&error))?;
     for group in &federation.groups {
         let checked = check_charter(&session.client, &group.charter).await;
         checked.map_err(|error| in_group(&group.name, &error))?;
     }
     test_accounts::warn(&federation, &session.client, &args.sign.chain.prefix).await?;
-    let chain_id = session.client.chain_id();
     simulation::simulate(&federation, &args.sign.chain.prefix, chain_id)?;
-    let path = args.manifest.clone();
-    let path = path.unwrap_or_else(|| args.file.with_extension("manifest.json"));
-    let code = find_code(&session, &args.code, &path).await?;
-    let mut deployment = Deployment::of(&session, &federation, path, &code)?;
-    deployment.check(relayer.as_ref()).await?;
+    let mut deployment = Deployment::of(&session, &federation, &code, path, manifest)?;
+    deployment.check(&code, relayer.as_ref()).await?;
     if !output.is_json() {
         output.line(&format!(
             "The plan (steps that are already done will be skipped):\n{}\n",
@@ -97,7 +110,9 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
         let served = deployment.serve(relayer, &args.sign, output).await;
         served.map_err(|error| in_relayer(&error))?;
     }
-    let complete = deployment.decide(output).await?;
+    let relayer_url = relayer.as_ref().map(Relayer::url);
+    let options = MemberOptions::new(&args.sign, relayer_url.as_deref());
+    let complete = deployment.decide(&options, output).await?;
     output.print(&Step::Done {
         manifest: deployment.end(),
         complete,
@@ -120,25 +135,25 @@ async fn open_session(args: &DeployArgs) -> Result<Session, CliError> {
     Session::open(&args.sign).await
 }
 
-/// Opens the relayer that the file asks for, if any, and names its account in every group's rules.
+/// Opens the relayer that the file asks for, if any, and names one of its accounts in every group's rules.
 async fn open_relayer(
     federation: &mut Federation,
     base: &Path,
     session: &Session,
-    sign: &SignArgs,
+    code: &Code,
+    args: &DeployArgs,
 ) -> Result<Option<Relayer>, CliError> {
     let Some(entry) = &federation.relayer else {
         return Ok(None);
     };
-    let opened = Relayer::open(entry, base, session, &sign.chain.prefix).await;
-    let relayer = opened.map_err(|error| in_relayer(&error))?;
-    if let Some(account) = &relayer.account {
-        for group in &mut federation.groups {
-            if !group.charter.group_accounts.contains(account) {
-                group.charter.group_accounts.push(account.clone());
-            }
-        }
-    }
+    let prefix = &args.sign.chain.prefix;
+    let has_pages = args.localnet;
+    let mut relayer = Relayer::open(entry, base, session, prefix, has_pages).await?;
+    let addresses = federation.addresses(&session.address, &code.info())?;
+    let groups = &mut federation.groups;
+    relayer
+        .assign_accounts(session, groups, &addresses, prefix)
+        .await?;
     Ok(Some(relayer))
 }
 
@@ -147,14 +162,11 @@ fn in_relayer(error: &CliError) -> CliError {
 }
 
 /// A deployment that has begun continues with the code that its manifest names.
-async fn find_code(session: &Session, args: &CodeArgs, manifest: &Path) -> Result<Code, CliError> {
-    let manifest = Manifest::read(manifest)?;
-    let recorded = |codes: &[CodeInfo]| {
-        let checksum = manifest?.code.checksum;
-        let mut codes = codes.iter();
-        codes
-            .find(|code| code.checksum.to_string() == checksum)
-            .cloned()
-    };
-    find_preferring(&session.client, args, recorded).await
+async fn find_code(
+    session: &Session,
+    args: &CodeArgs,
+    manifest: Option<&Manifest>,
+) -> Result<Code, CliError> {
+    let recorded = |codes: &[CodeInfo]| manifest?.code.find_in(codes).cloned();
+    find_preferring(session, args, recorded).await
 }

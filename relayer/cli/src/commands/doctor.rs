@@ -2,6 +2,7 @@
 
 mod args;
 pub mod checks;
+mod code;
 pub mod disk;
 mod files;
 pub mod report;

@@ -1,5 +1,7 @@
 //! Charter presets and plain-language explanations. Only a group's own charter needs a chain.
 
+use folkmoot_api::charter::{CharterSpec, Round};
+use folkmoot_rules::{QuorumMissed, Ratio, Rule, ThresholdMissed, Translation};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -245,5 +247,42 @@ fn a_request_for_a_payment_from_the_books_names_a_board_that_could_decide_it() {
     club.decide();
     for line in [&preview, request] {
         assert_has(&club.text(line), &["directors", "at a time"]);
+    }
+}
+
+#[test]
+fn options_state_a_threshold_a_quorum_and_the_vote_after_a_miss() {
+    let folder = TempDir::new().unwrap();
+    let line = "charter show --preset majority --json --rule 50% --quorum 2/5 --upstream-rule 60% --upstream-quorum 66.7% \
+                --threshold-missed no --no-quorum abstain";
+    let charter = run(&folder, line).json()["charter"].clone();
+    let charter: CharterSpec = serde_json::from_value(charter).unwrap();
+    let summary = |round: &Round| match round.rule {
+        Rule::Threshold(rule) => (rule.threshold, rule.strict, rule.quorum),
+        Rule::Consent(_) => panic!("{round:?}"),
+    };
+    let ratio = |part, whole| Ratio::new(part, whole).unwrap();
+    let own = charter.procedures.last().unwrap().round().unwrap();
+    assert_eq!(summary(own), (Ratio::HALF, true, ratio(2, 5)));
+    let upstream = summary(&charter.upstream.round);
+    assert_eq!(upstream, (ratio(60, 100), false, Ratio::TWO_THIRDS));
+    let expected = Translation::Signal {
+        threshold_missed: ThresholdMissed::No,
+        no_quorum: QuorumMissed::Abstain,
+    };
+    assert_eq!(charter.upstream.translation, expected);
+
+    for (options, error) in [
+        ("--rule 40%", "at least 50%"),
+        ("--rule 0.6", "such as 60% or 3/5"),
+        ("--rule 101%", "from 50% to 100%"),
+        ("--quorum 120%", "at most 100%"),
+        ("--split --threshold-missed no", "cannot be used with"),
+    ] {
+        let refused = run(
+            &folder,
+            &format!("charter show --preset majority {options}"),
+        );
+        assert_has(&refused.stderr, &[error]);
     }
 }

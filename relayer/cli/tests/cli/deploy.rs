@@ -1,6 +1,9 @@
 //! `folkmoot deploy`: creating a federation from one file, and resuming after an interruption.
 
+mod accounts;
+mod joint_groups;
 mod oversight;
+mod permissions;
 mod relayer;
 
 use std::fmt::Write;

@@ -27,9 +27,9 @@ pub struct ChangeArgs {
     #[arg(long, value_name = "NAME")]
     procedure: Option<String>,
     /// The minimum turnout, such as 3/5 or 60%
-    #[arg(long, value_name = "SHARE", value_parser = share, required_unless_present_any = ["rule", "period", "file"])]
+    #[arg(long, value_name = "SHARE", value_parser = parse::quorum, required_unless_present_any = ["rule", "period", "file"])]
     quorum: Option<Ratio>,
-    /// The voting rule, such as majority, two-thirds or consensus
+    /// The voting rule, such as majority, two-thirds, 60% or consensus
     #[arg(long, value_parser = parse::rule)]
     rule: Option<Rule>,
     /// The voting period, such as 10d
@@ -43,21 +43,6 @@ pub struct ChangeArgs {
     title: String,
     #[command(flatten)]
     sign: ActingArgs,
-}
-
-fn share(text: &str) -> Result<Ratio, String> {
-    let (part, whole) = text
-        .strip_suffix('%')
-        .map(|percent| (percent, "100"))
-        .or_else(|| text.split_once('/'))
-        .unwrap_or_default();
-    let (part, whole) = part
-        .trim()
-        .parse()
-        .ok()
-        .zip(whole.trim().parse().ok())
-        .ok_or("write a share such as 3/5 or 60%")?;
-    Ratio::new(part, whole).map_err(|error| error.to_string())
 }
 
 pub async fn run(args: ChangeArgs, output: &mut Output) -> Result<(), CliError> {

@@ -8,6 +8,7 @@ use rand::rngs::OsRng;
 
 use crate::args::SignerArgs;
 use crate::chain::code::{CodeArgs, ensure_stored, find};
+use crate::chain::permissions::check_can_create;
 use crate::chain::session::Session;
 use crate::{CliError, display, input};
 
@@ -64,7 +65,8 @@ impl ChainChoiceArgs {
             edition: edition()?,
         };
         check_funds(&session, &chain_config, story).await?;
-        let code = find(&session.client, &self.code).await?;
+        let code = find(&session, &self.code).await?;
+        check_can_create(&session.client, &session.address, &code).await?;
         chain_config.code_id = ensure_stored(&session, code).await?.id;
         Ok(Some(chain_config))
     }

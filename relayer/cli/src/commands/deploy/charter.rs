@@ -5,12 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use clap::Parser;
 use clap::error::{ContextKind, ErrorKind};
 use folkmoot_api::charter::CharterSpec;
-use folkmoot_api::msg::SeatSpec;
-use folkmoot_api::wallet::Holder;
 
 use super::file::OptionValue;
 use super::oversight::{Oversight, parse_house};
-use super::seat::{Seat, SeatHolder};
+use super::seat::Seat;
 use crate::CliError;
 use crate::commands::group::PresetArgs;
 
@@ -48,7 +46,7 @@ pub fn build_charter(
     }
     let mut parsed = CharterOptions::try_parse_from(options)
         .map_err(|error| CliError::refused(format!("charter: {}", explain(&error, table))))?;
-    let seats: Vec<_> = seats.iter().map(spec).collect();
+    let seats: Vec<_> = seats.iter().map(Seat::without_address).collect();
     parsed.preset.house.clone_from(&house);
     let mut charter = parsed.preset.charter(&seats)?;
     let oversight = house.map(|house| Oversight::take_from(&mut charter, house));
@@ -89,21 +87,4 @@ fn explain(error: &clap::Error, table: &BTreeMap<String, OptionValue>) -> String
         }
     }
     first
-}
-
-/// Converts a seat for computing a charter's periods. Only the lead time matters, so a name stands in for the address.
-fn spec(seat: &Seat) -> SeatSpec {
-    let holder = match &seat.holder {
-        SeatHolder::Known(holder) => holder.clone(),
-        SeatHolder::Group { name, lead_time } => Holder::Group {
-            address: name.clone(),
-            lead_time: *lead_time,
-        },
-    };
-    SeatSpec {
-        name: seat.name.clone(),
-        holder,
-        standing: seat.standing,
-        weight: seat.weight,
-    }
 }

@@ -16,6 +16,7 @@ use folkmoot_rules::{Choice, Outcome, Status};
 
 use super::federation::Federation;
 use super::group::Group;
+use super::instructions::{MemberOptions, how_to_vote};
 use super::reports::DecisionState;
 use crate::ballot_box::progress;
 use crate::chain::events::attribute;
@@ -157,13 +158,20 @@ async fn appointments(
 
 impl Decision {
     /// Proposes, votes and executes, as far as the deployer is able to.
-    pub async fn advance(&self, session: &Session) -> Result<Progress, CliError> {
+    pub async fn advance(
+        &self,
+        session: &Session,
+        options: &MemberOptions,
+    ) -> Result<Progress, CliError> {
         let reader = Reader::new(&session.client, &self.address);
         let seat = reader.seat_of(&session.address).await?.filter(can_vote);
         let id = match (self.proposal(&reader).await?, &seat) {
             (Some(id), _) => id,
             (None, Some(_)) => self.propose(session).await?,
-            (None, None) => return Ok((None, DecisionState::Waits(self.instructions()))),
+            (None, None) => {
+                let how = self.how_to_propose(&reader, options).await?;
+                return Ok((None, DecisionState::Waits(how)));
+            }
         };
         if let Some(seat) = &seat {
             self.vote(session, &reader, id, seat).await?;
@@ -178,26 +186,10 @@ impl Decision {
                 "Its members have voted on proposal {id}, and the vote runs until {}.",
                 display::instant(view.deadline)
             ),
-            Status::Open => format!(
-                "Its members need to vote on proposal {id}: folkmoot vote {} {id} yes",
-                self.address
-            ),
+            Status::Open => how_to_vote(&reader, id, options).await?,
             status => format!("Its proposal {id} is {}.", status.as_str()),
         };
         Ok((Some(id), DecisionState::Waits(how)))
-    }
-
-    /// Returns the command with which a member can open the proposal.
-    pub fn instructions(&self) -> String {
-        let actions = self.actions.iter().map(|action| {
-            let json = serde_json::to_string(action).unwrap_or_default();
-            format!(" --action '{json}'")
-        });
-        let actions: String = actions.collect();
-        let (address, title) = (&self.address, display::shell_word(&self.title));
-        format!(
-            "One of its members needs to propose it: folkmoot propose {address} --title {title}{actions}"
-        )
     }
 
     /// Finds a live proposal with the same actions, whatever its title.
@@ -262,12 +254,13 @@ impl Decision {
         reader: &Reader<'_>,
         proposal: ProposalId,
     ) -> Result<Progress, CliError> {
-        self.send(session, &ExecuteMsg::Execute { proposal })
-            .await?;
+        let sent = self.send(session, &ExecuteMsg::Execute { proposal }).await;
         let view = reader.proposal(proposal).await?;
         let state = match view.status {
+            // A relayer may have been faster, so that the transaction was refused.
             Status::Executed => DecisionState::Done,
             _ => {
+                sent?;
                 let reason = view.failure.unwrap_or_default();
                 DecisionState::Waits(format!(
                     "Its proposal {proposal} can't be executed: {reason}"

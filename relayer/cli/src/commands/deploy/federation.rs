@@ -1,20 +1,28 @@
 //! Validates a federation file: every name resolves, no group is indirectly its own member, and the groups are sorted
 //! into the order in which they can be created.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::limits::{MAX_NAME, MAX_REPRESENTATIVES};
+use folkmoot_api::msg::InstantiateMsg;
+use folkmoot_chain::CodeInfo;
+use folkmoot_founding::{Founding, GroupsWait};
+use folkmoot_rules::Seconds;
 
 use super::charter::{FirstRules, build_charter};
 use super::file::{FederationFile, GroupEntry, RelayerEntry};
 use super::group::Group;
 use super::ordering::{check_lead_times, sort_members_first};
 use super::seat::{Seat, seat};
+use super::wait::parse_wait;
 use crate::commands::group::read_members;
 use crate::input::read_charter;
 use crate::{CliError, parse};
+
+/// The groups' addresses, by name.
+pub type Addresses = BTreeMap<String, String>;
 
 #[derive(Debug, Clone)]
 pub struct Federation {
@@ -34,10 +42,12 @@ impl Federation {
             ));
         }
         let names = names(&file.groups)?;
+        let wait = file.wait_for_groups.as_ref();
+        let wait = wait.map_or(Ok(GroupsWait::USUAL), parse_wait)?;
         let mut groups = Vec::new();
         for entry in file.groups {
             let name = entry.name.clone();
-            let group = group(entry, base, &names);
+            let group = group(entry, base, &names, wait);
             groups.push(group.map_err(|error| in_group(&name, &error))?);
         }
         let groups = sort_members_first(groups)?;
@@ -50,6 +60,38 @@ impl Federation {
             groups,
             relayer: file.relayer,
         })
+    }
+
+    /// Plans a group's founding. `addresses` needs those of its member groups.
+    pub fn founding(
+        &self,
+        group: &Group,
+        founder: &str,
+        code: &CodeInfo,
+        addresses: &Addresses,
+    ) -> Result<Founding, CliError> {
+        Ok(Founding {
+            group: InstantiateMsg {
+                name: group.name.clone(),
+                charter: group.charter.clone(),
+                seats: group.seats_at(addresses)?,
+                founded: false,
+            },
+            founder: founder.to_owned(),
+            code: code.clone(),
+            salt: self.salt.clone(),
+            deposit: group.deposit.clone(),
+        })
+    }
+
+    /// Computes every group's address, which depends on neither its seats nor its rules.
+    pub fn addresses(&self, founder: &str, code: &CodeInfo) -> Result<Addresses, CliError> {
+        let mut addresses = Addresses::new();
+        for group in &self.groups {
+            let address = self.founding(group, founder, code, &addresses)?.address()?;
+            addresses.insert(group.name.clone(), address);
+        }
+        Ok(addresses)
     }
 }
 
@@ -93,27 +135,13 @@ pub fn in_group(name: &str, error: &CliError) -> CliError {
     CliError::refused(format!("group {name}: {}", error.chain()))
 }
 
-fn group(entry: GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Group, CliError> {
-    let mut seats = Vec::new();
-    for (index, seat) in entry.seats.iter().enumerate() {
-        let place = index.saturating_add(1);
-        let checked = self::seat(seat, names);
-        let named =
-            |error: CliError| CliError::refused(format!("member {place}: {}", error.chain()));
-        seats.push(checked.map_err(named)?);
-    }
-    if let Some(path) = &entry.members_file {
-        seats.extend(
-            read_members(&base.join(path), None)?
-                .into_iter()
-                .map(Seat::from),
-        );
-    }
-    if seats.is_empty() {
-        return Err(CliError::refused(
-            "it needs at least one member: add a [[groups.seats]] table",
-        ));
-    }
+fn group(
+    entry: GroupEntry,
+    base: &Path,
+    names: &BTreeSet<String>,
+    usual_wait: Seconds,
+) -> Result<Group, CliError> {
+    let seats = seats(&entry, base, names)?;
     let rules = match &entry.charter_file {
         Some(_) if !entry.charter.is_empty() => {
             return Err(CliError::refused(
@@ -142,7 +170,17 @@ fn group(entry: GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Gro
         })?);
     }
     check_representatives(&entry.representatives, &seats)?;
+    let own_wait = entry.wait_for_groups.as_ref().map(parse_wait).transpose()?;
+    let specs: Vec<_> = seats.iter().map(Seat::without_address).collect();
+    let longest_wait = own_wait.unwrap_or(usual_wait);
+    let wait = GroupsWait::of(&specs, longest_wait);
+    if wait.is_none() && own_wait.is_some_and(|wait| wait != Seconds(0)) {
+        return Err(CliError::refused(
+            "wait_for_groups applies only if it has several voters, and all of them are groups",
+        ));
+    }
     Ok(Group {
+        wait: wait.filter(|_| longest_wait != Seconds(0)),
         name: entry.name,
         charter,
         oversight: rules.oversight,
@@ -152,6 +190,30 @@ fn group(entry: GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Gro
         representatives: entry.representatives,
         deposit: entry.deposit.as_deref().map_or(Ok(vec![]), parse::coins)?,
     })
+}
+
+fn seats(entry: &GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Vec<Seat>, CliError> {
+    let mut seats = Vec::new();
+    for (index, seat) in entry.seats.iter().enumerate() {
+        let place = index.saturating_add(1);
+        let checked = self::seat(seat, names);
+        let named =
+            |error: CliError| CliError::refused(format!("member {place}: {}", error.chain()));
+        seats.push(checked.map_err(named)?);
+    }
+    if let Some(path) = &entry.members_file {
+        seats.extend(
+            read_members(&base.join(path), None)?
+                .into_iter()
+                .map(Seat::from),
+        );
+    }
+    if seats.is_empty() {
+        return Err(CliError::refused(
+            "it needs at least one member: add a [[groups.seats]] table",
+        ));
+    }
+    Ok(seats)
 }
 
 fn check_representatives(representatives: &[String], seats: &[Seat]) -> Result<(), CliError> {

@@ -18,6 +18,8 @@ pub struct FederationFile {
     #[serde(default)]
     pub groups: Vec<GroupEntry>,
     pub relayer: Option<RelayerEntry>,
+    /// The default for each group's key of this name.
+    pub wait_for_groups: Option<OptionValue>,
 }
 
 /// A relayer that serves every group in the file.
@@ -57,9 +59,11 @@ pub struct GroupEntry {
     pub representatives: Vec<String>,
     /// The amount that the deployer gives to the treasury at the founding, such as `400ustake`.
     pub deposit: Option<String>,
+    /// The longest that a joint group waits for its founding groups, or 0.
+    pub wait_for_groups: Option<OptionValue>,
 }
 
-/// The value of a charter option.
+/// A value that may be written with or without quotes.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(untagged)]
 pub enum OptionValue {

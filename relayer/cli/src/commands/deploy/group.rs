@@ -6,6 +6,7 @@ use cosmwasm_std::Coin;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
+use folkmoot_founding::GroupsWait;
 use folkmoot_rules::Seconds;
 
 use super::oversight::Oversight;
@@ -26,6 +27,8 @@ pub struct Group {
     pub representatives: Vec<String>,
     /// The opening balance of its treasury.
     pub deposit: Vec<Coin>,
+    /// How it waits for its founding groups, if it does.
+    pub wait: Option<GroupsWait>,
 }
 
 impl Group {

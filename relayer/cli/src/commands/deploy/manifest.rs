@@ -6,7 +6,7 @@ use std::io::Write;
 use std::path::Path;
 
 use folkmoot_api::action::Action;
-use folkmoot_chain::Checksum;
+use folkmoot_chain::{Checksum, CodeInfo};
 use folkmoot_input::document::{self, Format};
 use folkmoot_rules::ProposalId;
 use serde::{Deserialize, Serialize};
@@ -30,6 +30,17 @@ pub struct CodeRecord {
     /// The code ID, once the code has been uploaded.
     pub id: Option<u64>,
     pub checksum: String,
+}
+
+impl CodeRecord {
+    /// Of several copies, returns the one with the recorded ID.
+    pub fn find_in<'c>(&self, codes: &'c [CodeInfo]) -> Option<&'c CodeInfo> {
+        let mut copies = codes
+            .iter()
+            .filter(|code| code.checksum.to_string() == self.checksum);
+        let first = copies.clone().next();
+        copies.find(|code| Some(code.id) == self.id).or(first)
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

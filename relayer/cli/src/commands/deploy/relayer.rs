@@ -1,18 +1,24 @@
 //! Sets up the relayer that a file's `[relayer]` table asks for: its key, its coins and its configuration.
 
+use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use cosmwasm_std::Coin;
-use folkmoot_chain::keystore::{KeyInfo, KeyKind, KeyName, Keystore};
-use folkmoot_chain::{Node, private_files, send};
-use folkmoot_daemon::config::{Config, Home, UncheckedGroup, example};
+use folkmoot_chain::keystore::{
+    KeyInfo, KeyKind, KeyName, Keystore, passphrase_of_environment, passphrase_of_file,
+};
+use folkmoot_chain::{private_files, send};
+use folkmoot_daemon::config::{Config, GroupAccount, Home, UncheckedGroup, example};
 use folkmoot_input::document::{self, Format};
 use folkmoot_site::{RELAYER_KEY, SiteHome};
-use folkmoot_store::{Lock, StoreError};
 use secrecy::SecretString;
 
+use super::accounts::{Mnemonic, OwnAccount};
+use super::federation::Addresses;
 use super::file::RelayerEntry;
+use super::group::Group;
+use super::{earlier_chain, fee_grants};
 use crate::args::SignArgs;
 use crate::chain::session::Session;
 use crate::commands::relay::init;
@@ -20,6 +26,8 @@ use crate::keystore::address_of;
 use crate::output::print_stderr;
 use crate::{CliError, parse};
 
+/// Where a relayer listens unless its configuration says otherwise.
+const DEFAULT_URL: &str = "http://127.0.0.1:8080";
 const PASSPHRASE_FILE: &str = "passphrase";
 /// The cost of scrypt for the generated passphrase, whose 256 random bits need no stretching.
 const WORK_FACTOR: u8 = 10;
@@ -28,7 +36,7 @@ const WORK_FACTOR: u8 = 10;
 pub struct Relayer {
     /// The home folder, as the user would type it.
     pub folder: PathBuf,
-    /// The address of the account that signs for the groups. A dry run has none if it would create the key.
+    /// The main account, which pays all fees. A dry run has none if it would create the key.
     pub account: Option<String>,
     /// The coins that the deployer has yet to send to that account.
     pub deposit: Vec<Coin>,
@@ -36,6 +44,13 @@ pub struct Relayer {
     key: KeyName,
     /// The configuration that the folder already had.
     config: Option<Config>,
+    /// Whether a new configuration turns on the web app.
+    has_pages: bool,
+    /// `None` if the key is locked, or has no mnemonic.
+    mnemonic: Option<Mnemonic>,
+    own_accounts: Vec<OwnAccount>,
+    /// What the configuration needs for the file's groups.
+    entries: Vec<UncheckedGroup>,
 }
 
 impl Relayer {
@@ -45,6 +60,7 @@ impl Relayer {
         base: &Path,
         session: &Session,
         prefix: &str,
+        has_pages: bool,
     ) -> Result<Self, CliError> {
         let deposit = entry.deposit.as_deref().map(parse::coins).transpose()?;
         let folder = base.join(&entry.home);
@@ -61,7 +77,7 @@ impl Relayer {
         };
         let account = info.map(|info| address_of(&info, prefix)).transpose()?;
         let is_funded = match &account {
-            Some(account) => session.client.account(account).await?.is_some(),
+            Some(account) => has_coins(session, account).await?,
             None => false,
         };
         Ok(Self {
@@ -71,51 +87,158 @@ impl Relayer {
             home,
             key,
             config,
+            has_pages,
+            mnemonic: None,
+            own_accounts: Vec::new(),
+            entries: Vec::new(),
         })
     }
 
-    /// Renames the database if the chain has none of its groups. A new development chain gives the groups the same
-    /// addresses again, so the relayer would mistake it for a rollback, and submit the earlier chain's votes.
-    pub async fn forget_earlier_chain(&self, session: &Session) -> Result<(), CliError> {
-        let Some(config) = &self.config else {
+    /// Gives each group its account, and names that account in the group's rules.
+    pub async fn assign_accounts(
+        &mut self,
+        session: &Session,
+        groups: &mut [Group],
+        addresses: &Addresses,
+        prefix: &str,
+    ) -> Result<(), CliError> {
+        let Some(shared) = self.account.clone() else {
             return Ok(());
         };
-        let database = &config.database;
-        if session.dry_run || config.groups.is_empty() || !database.exists() {
-            return Ok(());
+        self.mnemonic = self.unlock(groups.len(), addresses, prefix)?;
+        if let Some(mnemonic) = &self.mnemonic {
+            let can_add =
+                self.can_pay_for_all() && fee_grants::are_offered(&session.client, &shared).await?;
+            let assigned = mnemonic.assign(session, groups, addresses, &shared, can_add);
+            self.own_accounts = assigned.await?;
         }
-        for group in &config.groups {
-            if session
-                .client
-                .contract_info(&group.address)
-                .await?
-                .is_some()
-            {
-                return Ok(());
+        for group in groups {
+            let own = self.own_accounts.iter().find(|own| own.group == group.name);
+            let account = own.map_or(&shared, |own| &own.account);
+            if !group.charter.group_accounts.contains(account) {
+                group.charter.group_accounts.push(account.clone());
             }
+            self.entries
+                .extend(addresses.get(&group.name).map(|address| UncheckedGroup {
+                    address: address.clone(),
+                    key: self.key.to_string(),
+                    account: own.map(|own| own.number),
+                }));
         }
-        let _lock = Lock::take(database, "folkmoot deploy").map_err(|error| match error {
-            StoreError::InUse { holder, .. } => CliError::refused(format!(
-                "it is still running for an earlier chain: stop it ({holder}), and deploy again"
-            )),
-            error => CliError::other("its database can't be locked", error),
-        })?;
-        let old = database.with_added_extension("old");
-        set_aside(database, &old)?;
-        print_stderr(&format!(
-            "note: the relayer's database is from an earlier chain, and has been renamed to {}",
-            old.display()
-        ));
         Ok(())
     }
 
-    /// Sends the deposit, unless the account has received coins before. Returns whether it has any now.
+    /// Returns `None` if all groups have to share the main account. It never asks for the passphrase, because a prompt
+    /// would be mistaken for the deployer's own.
+    fn unlock(
+        &self,
+        group_count: usize,
+        addresses: &Addresses,
+        prefix: &str,
+    ) -> Result<Option<Mnemonic>, CliError> {
+        let config = self.config.as_ref();
+        let unlocked = self.keystore().and_then(|keystore| {
+            Mnemonic::unlock(&keystore, &self.key, config, group_count, prefix)
+        });
+        let is_needed = config
+            .iter()
+            .flat_map(|config| &config.groups)
+            .any(|entry| {
+                let is_in_file = addresses.values().any(|address| *address == entry.address);
+                is_in_file && entry.account.is_some() && self.pays_for_others()
+            });
+        match unlocked {
+            Err(error) if !is_needed => {
+                print_stderr(&format!(
+                    "note: new groups share the relayer's account, because its key can't be unlocked: {}",
+                    error.chain()
+                ));
+                Ok(None)
+            }
+            unlocked => unlocked,
+        }
+    }
+
+    fn keystore(&self) -> Result<Keystore, CliError> {
+        let (folder, _) = key_location(&self.home, self.config.as_ref())?;
+        let file = match &self.config {
+            Some(config) => config.passphrase_file.clone(),
+            None => self.passphrase_file(),
+        };
+        let passphrase = match file {
+            Some(file) => passphrase_of_file(&file)?,
+            None => passphrase_of_environment()?.ok_or_else(|| {
+                CliError::refused(format!(
+                    "set FOLKMOOT_PASSPHRASE, or `passphrase_file` in {}",
+                    self.home.config().display()
+                ))
+            })?,
+        };
+        Ok(Keystore::open(&folder, passphrase)?)
+    }
+
+    fn passphrase_file(&self) -> Option<PathBuf> {
+        Some(self.home.folder().join(PASSPHRASE_FILE)).filter(|file| file.exists())
+    }
+
+    /// Whether the configuration has the main account pay all fees.
+    fn pays_for_others(&self) -> bool {
+        let granter = self
+            .config
+            .as_ref()
+            .and_then(|config| config.fees.granter.as_ref());
+        granter.is_some() && granter == self.account.as_ref()
+    }
+
+    /// Whether the main account can become the fee granter without changing who pays for the configured groups.
+    fn can_pay_for_all(&self) -> bool {
+        let Some(config) = &self.config else {
+            return true;
+        };
+        let is_shared = |entry: &GroupAccount| entry.key == self.key && entry.account.is_none();
+        let pays_already = config.fees.granter.is_none() && config.groups.iter().all(is_shared);
+        pays_already || self.pays_for_others()
+    }
+
+    /// Whether any group has its own account, or will have once a dry run's key exists.
+    pub fn has_own_accounts(&self) -> bool {
+        self.account.is_none() || !self.own_accounts.is_empty()
+    }
+
+    pub fn own_accounts(&self) -> Vec<OwnAccount> {
+        self.own_accounts.clone()
+    }
+
+    /// Returns the address at which members reach the relayer.
+    pub fn url(&self) -> String {
+        let Some(config) = &self.config else {
+            return DEFAULT_URL.to_owned();
+        };
+        if !config.peers.own.is_empty() {
+            return config.peers.own.clone();
+        }
+        let mut address = config.listen;
+        if address.ip().is_unspecified() {
+            address.set_ip(Ipv4Addr::LOCALHOST.into());
+        }
+        let scheme = config.tls.identity.as_ref().map_or("http", |_| "https");
+        format!("{scheme}://{address}")
+    }
+
+    pub async fn forget_earlier_chain(&self, session: &Session) -> Result<(), CliError> {
+        match &self.config {
+            Some(config) => earlier_chain::set_aside_data(config, session).await,
+            None => Ok(()),
+        }
+    }
+
+    /// Sends the deposit, unless the account has coins. Returns whether it has any now.
     pub async fn fund(&self, session: &Session) -> Result<bool, CliError> {
         let Some(account) = &self.account else {
             return Ok(false);
         };
         if self.deposit.is_empty() {
-            return Ok(session.client.account(account).await?.is_some());
+            return has_coins(session, account).await;
         }
         let coins = self.deposit.iter().map(|coin| ProtoCoin {
             denom: coin.denom.clone(),
@@ -126,84 +249,103 @@ impl Relayer {
         Ok(true)
     }
 
+    /// Has the main account pay the fees of the groups' own accounts.
+    pub async fn grant_fees(&self, session: &Session, sign: &SignArgs) -> Result<(), CliError> {
+        let Some(mnemonic) = self.mnemonic.as_ref().filter(|_| self.grants_fees()) else {
+            return Ok(());
+        };
+        let grantees: Vec<_> = self
+            .own_accounts
+            .iter()
+            .map(|own| own.account.as_str())
+            .collect();
+        fee_grants::ensure(session, sign, &mnemonic.main, &grantees).await
+    }
+
+    fn grants_fees(&self) -> bool {
+        !self.own_accounts.is_empty() && self.can_pay_for_all()
+    }
+
     /// Writes the configuration, or adds the missing groups to it. Returns whether a running relayer needs a restart.
-    pub async fn configure(
-        &self,
-        session: &Session,
-        sign: &SignArgs,
-        mut groups: Vec<String>,
-    ) -> Result<bool, CliError> {
+    pub async fn configure(&self, session: &Session, sign: &SignArgs) -> Result<bool, CliError> {
+        let granter = self.account.as_deref().filter(|_| self.grants_fees());
         let Some(config) = &self.config else {
-            self.write_config(session, sign, groups).await?;
+            self.write_config(session, sign, granter).await?;
             return Ok(false);
         };
-        groups.retain(|address| config.groups.iter().all(|known| known.address != *address));
-        if !groups.is_empty() {
-            self.append_groups(&groups)?;
+        let mut missing = self.entries.clone();
+        missing.retain(|entry| {
+            config
+                .groups
+                .iter()
+                .all(|known| known.address != entry.address)
+        });
+        if missing.is_empty() {
+            return Ok(false);
         }
-        Ok(!groups.is_empty())
+        let new_granter = granter.filter(|_| !self.pays_for_others());
+        add_groups(&self.home.config(), &missing, new_granter)?;
+        Ok(true)
     }
 
     async fn write_config(
         &self,
         session: &Session,
         sign: &SignArgs,
-        groups: Vec<String>,
+        granter: Option<&str>,
     ) -> Result<(), CliError> {
         let (mut known, _) = init::chain_settings(&session.client, &sign.chain).await?;
         if known.values.iter().all(|(key, _)| *key != "denom") {
             known.text("denom", &sign.signer.denom);
         }
-        if self.home.folder().join(PASSPHRASE_FILE).exists() {
+        if self.passphrase_file().is_some() {
             known.text("passphrase_file", PASSPHRASE_FILE);
         }
+        if let Some(granter) = granter {
+            known.text("fee_granter", granter);
+        }
+        if self.has_pages {
+            known.values.push(("pages", true.to_string()));
+        }
         known.text("carrier", self.key.as_str());
-        let entries = groups.into_iter().map(|address| UncheckedGroup {
-            address,
-            key: self.key.to_string(),
-            account: None,
-        });
-        known.groups = entries.collect();
+        known.groups.clone_from(&self.entries);
         init::write(&self.home.config(), &example(&known))
-    }
-
-    fn append_groups(&self, groups: &[String]) -> Result<(), CliError> {
-        let path = self.home.config();
-        let mut text = std::fs::read_to_string(&path).map_err(CliError::file(&path))?;
-        for address in groups {
-            let key = &self.key;
-            text.push_str(&format!(
-                "\n[[groups]]\naddress = \"{address}\"\nkey = \"{key}\"\n"
-            ));
-        }
-        // TOML can't add tables to a list that is written as `groups = […]`.
-        if document::parse::<serde_json::Value>(Format::Toml, &text).is_err() {
-            return Err(CliError::refused(format!(
-                "add these addresses to `groups` in {}, with the key {}: {}",
-                path.display(),
-                self.key,
-                groups.join(", ")
-            )));
-        }
-        private_files::replace(&path, text.as_bytes()).map_err(CliError::file(&path))
     }
 }
 
-/// Renames a SQLite database together with its log, replacing any at `to`.
-fn set_aside(from: &Path, to: &Path) -> Result<(), CliError> {
-    for suffix in ["-wal", "-shm", ""] {
-        let [from, to] = [from, to].map(|path| {
-            let mut name = path.as_os_str().to_owned();
-            name.push(suffix);
-            PathBuf::from(name)
-        });
-        if from.exists() {
-            std::fs::rename(&from, &to).map_err(CliError::file(&from))?;
-        } else if to.exists() {
-            std::fs::remove_file(&to).map_err(CliError::file(&to))?;
+async fn has_coins(session: &Session, account: &str) -> Result<bool, CliError> {
+    Ok(!session.client.balances(account).await?.is_empty())
+}
+
+/// Adds to a configuration file as text, which keeps its comments.
+fn add_groups(
+    path: &Path,
+    groups: &[UncheckedGroup],
+    granter: Option<&str>,
+) -> Result<(), CliError> {
+    let before = folkmoot_input::read_file(path)
+        .map_err(CliError::file(path))?
+        .text;
+    // A setting must come before the first table.
+    let setting = granter.map(|granter| format!("fee_granter = \"{granter}\"\n"));
+    let setting = setting.unwrap_or_default();
+    let mut tables = String::new();
+    for group in groups {
+        let (address, key) = (&group.address, &group.key);
+        tables += &format!("\n[[groups]]\naddress = \"{address}\"\nkey = \"{key}\"\n");
+        if let Some(number) = group.account {
+            tables += &format!("account = {number}\n");
         }
     }
-    Ok(())
+    let text = format!("{setting}{before}{tables}");
+    // TOML can't add tables to a list that is written as `groups = […]`.
+    if document::parse::<serde_json::Value>(Format::Toml, &text).is_err() {
+        return Err(CliError::refused(format!(
+            "add these settings and `groups` to {}:\n{setting}{tables}",
+            path.display()
+        )));
+    }
+    private_files::replace(path, text.as_bytes()).map_err(CliError::file(path))
 }
 
 fn existing_config(home: &Home, chain_id: &str) -> Result<Option<Config>, CliError> {
@@ -251,7 +393,7 @@ fn create_key(home: &Home, key: &KeyName) -> Result<KeyInfo, CliError> {
         private_files::create_folder(folder).map_err(CliError::file(folder))?;
         private_files::create(&file, line.as_bytes()).map_err(CliError::file(&file))?;
     }
-    let passphrase = folkmoot_chain::keystore::passphrase_of_file(&file)?;
+    let passphrase = passphrase_of_file(&file)?;
     let mut keystore = Keystore::open(&home.keystore()?, passphrase)?;
     if is_generated {
         keystore = keystore.with_work_factor(WORK_FACTOR);

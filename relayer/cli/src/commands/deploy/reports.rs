@@ -3,6 +3,7 @@
 use folkmoot_rules::ProposalId;
 use serde::Serialize;
 
+use super::accounts::OwnAccount;
 use crate::chain::transaction::Transaction;
 use crate::display;
 use crate::output::{Report, bold, good, warn};
@@ -32,12 +33,15 @@ pub enum Step {
     Relayer {
         /// Its home folder.
         home: String,
-        /// The account that signs for the groups.
+        /// The account that pays all fees, and signs for the groups that have none of their own.
         account: String,
         /// Whether that account has received coins for its fees.
         funded: bool,
         /// Whether groups were added to an existing configuration, which a running relayer doesn't read again.
         needs_restart: bool,
+        /// The groups that have their own account.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        group_accounts: Vec<OwnAccount>,
     },
     /// A group has made a decision, or still has to.
     Decision {
@@ -121,7 +125,12 @@ impl Report for Step {
                 account,
                 funded,
                 needs_restart,
-            } => relayer_words(home, account, *funded, *needs_restart),
+                group_accounts,
+            } => {
+                let mut lines: Vec<_> = group_accounts.iter().map(own_account_words).collect();
+                lines.push(relayer_words(home, account, *funded, *needs_restart));
+                lines.join("\n")
+            }
             Self::Decision {
                 group,
                 title,
@@ -147,11 +156,17 @@ impl Report for Step {
     }
 }
 
+fn own_account_words(own: &OwnAccount) -> String {
+    let group = bold(&display::line(&own.group));
+    format!("The relayer signs for {group} as {}.", own.account)
+}
+
 fn relayer_words(home: &str, account: &str, is_funded: bool, needs_restart: bool) -> String {
     let start = if needs_restart { "Restart" } else { "Start" };
     let home = display::shell_word(home);
-    let mut text =
-        format!("The relayer signs as {account}. {start} it with: folkmoot relay --home {home}");
+    let mut text = format!(
+        "The relayer pays all fees from {account}. {start} it with: folkmoot relay --home {home}"
+    );
     if !is_funded {
         let advice =
             "The relayer can't pay fees yet: send coins to its account, or set its `deposit`.";

@@ -27,6 +27,25 @@ pub enum SeatHolder {
     Group { name: String, lead_time: Seconds },
 }
 
+impl Seat {
+    /// Converts the seat for computing rules. A member group's name stands in for its address.
+    pub fn without_address(&self) -> SeatSpec {
+        let holder = match &self.holder {
+            SeatHolder::Known(holder) => holder.clone(),
+            SeatHolder::Group { name, lead_time } => Holder::Group {
+                address: name.clone(),
+                lead_time: *lead_time,
+            },
+        };
+        SeatSpec {
+            name: self.name.clone(),
+            holder,
+            standing: self.standing,
+            weight: self.weight,
+        }
+    }
+}
+
 /// Validates a seat. `names` are the names of the federation's groups.
 pub fn seat(entry: &SeatEntry, names: &BTreeSet<String>) -> Result<Seat, CliError> {
     let holder = holder(entry, names)?;

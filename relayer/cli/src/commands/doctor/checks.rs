@@ -12,10 +12,10 @@ use folkmoot_store::{Source, SqlStore, Store, StoreError};
 use folkmoot_words::Words;
 
 use super::args::DoctorArgs;
+use super::code::code;
 use super::report::Check;
 use super::{disk, files, server};
 use crate::args::KeystoreArgs;
-use crate::chain::code::{group_code, is_released};
 use crate::chain::nodes;
 use crate::chain::reader::Reader;
 use crate::display;
@@ -209,28 +209,6 @@ async fn node(args: &DoctorArgs, checks: &mut Vec<Check>) -> Option<Client> {
 pub fn no_first_block() -> Check {
     let fix = "wait for the first block: a new network makes it once more than two thirds of its validators have started and reached each other";
     Check::broken("blocks", "the node has no blocks yet", fix)
-}
-
-async fn code(client: &Client, args: &DoctorArgs) -> Check {
-    let is_named = args.code.code.is_some() || args.code.wasm.is_some();
-    match group_code(client, &args.code).await {
-        Ok(code) if !is_named && !is_released(&code) => Check::warning(
-            "group code",
-            format!(
-                "the chain's only code, {} ({}), is no release of the group contract",
-                code.id, code.checksum
-            ),
-            "`folkmoot deploy` stores the group contract; if this code is your own build of it, name it with --code",
-        ),
-        Ok(code) => Check::ok(
-            "group code",
-            format!("code {} ({})", code.id, code.checksum),
-        ),
-        Err(error) => {
-            let fix = "store the group's code on the chain, or name it with --code";
-            Check::broken("group code", error.chain(), fix)
-        }
-    }
 }
 
 pub async fn clock(client: &Client) -> Check {

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::Args;
+use clap::{Arg, Args};
 use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec};
@@ -18,6 +18,7 @@ use super::member_list::{People, core_seat, read_members, read_people};
 use super::preset::PresetArgs;
 use crate::args::SignArgs;
 use crate::chain::code::{Code, CodeArgs, ensure_stored, find, is_native};
+use crate::chain::permissions::check_can_create;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
@@ -36,7 +37,9 @@ const MAX_DRY_RUN_BYTES: usize = 1_000_000;
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot group create --name 'Swim Buddies' --members-file club.csv --me ann@example.org --currency USD\n\n\
-                  On a site, email addresses, --me, --currency or --link make the group private. Otherwise names go on the chain, permanently."
+                  On a site, email addresses, --me, --currency or --link make the group private. Otherwise names go on the chain, permanently.\n\
+                  `folkmoot charter show --help` lists further options for the rules, which work here too.",
+    mut_args = hide_detailed_rules
 )]
 pub struct CreateArgs {
     /// A JSON file with `name`, `charter` and `seats` in the contract's format. Each field is optional
@@ -77,6 +80,19 @@ pub struct CreateArgs {
     salt: String,
     #[command(flatten, next_help_heading = None)]
     sign: SignArgs,
+}
+
+/// Keeps the help on one screen.
+fn hide_detailed_rules(arg: Arg) -> Arg {
+    const DETAILED: [&str; 5] = [
+        "whole_period",
+        "no_quorum",
+        "relay_buffer",
+        "execution_window",
+        "by_contribution",
+    ];
+    let is_hidden = arg.is_hide_set() || DETAILED.contains(&arg.get_id().as_str());
+    arg.hide(is_hidden)
 }
 
 /// The content of `--file`.
@@ -143,7 +159,9 @@ pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> 
     site_discovery::adapt_charter(&mut group.charter, &args.sign);
     let session = Session::open(&args.sign).await?;
     check_charter(&session.client, &group.charter).await?;
-    let code = match find(&session.client, &args.code).await? {
+    let code = find(&session, &args.code).await?;
+    check_can_create(&session.client, &session.address, &code).await?;
+    let code = match code {
         missing @ Code::Missing { .. } if session.dry_run => missing.info(),
         code => ensure_stored(&session, code).await?,
     };

@@ -6,8 +6,8 @@ use folkmoot_api::books;
 use folkmoot_api::charter::{Basis, CharterSpec, Delegating, Procedure, Round, Stage};
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
-use folkmoot_presets::{BUDGET, House, Preset, Setting, decide_by, round};
-use folkmoot_rules::{Rule, Seconds, Translation};
+use folkmoot_presets::{Adjustment, BUDGET, House, Preset, Setting, decide_by, round};
+use folkmoot_rules::{QuorumMissed, Ratio, Rule, Seconds, ThresholdMissed, Translation};
 
 use crate::{CliError, display, parse};
 
@@ -21,9 +21,12 @@ pub struct PresetArgs {
     /// The ready-made rules to start from; see `folkmoot charter presets` [default: majority]
     #[arg(long, value_parser = parse::preset)]
     pub preset: Option<Preset>,
-    /// The voting rule for matters that no other procedure covers, such as two-thirds or consensus
+    /// The voting rule for matters that no other procedure covers, such as two-thirds, 60% or consensus
     #[arg(long, value_parser = parse::rule)]
     pub rule: Option<Rule>,
+    /// The minimum turnout in all of the group's own votes, such as 60% or 3/5 [default: each rule's, usually 50%]
+    #[arg(long, value_name = "SHARE", value_parser = parse::quorum)]
+    pub quorum: Option<Ratio>,
     /// The voting period [default: the preset's, or as long as the member groups need]
     #[arg(long, value_name = "DURATION", value_parser = parse::period)]
     pub period: Option<Seconds>,
@@ -42,6 +45,29 @@ pub struct PresetArgs {
     /// The voting rule for this group's votes on joint decisions [default: the preset's]
     #[arg(long, value_name = "RULE", alias = "upstream-preset", value_parser = parse::rule)]
     pub upstream_rule: Option<Rule>,
+    /// The minimum turnout for this group's votes on joint decisions [default: the rule's, usually 50%]
+    #[arg(long, value_name = "SHARE", value_parser = parse::quorum)]
+    pub upstream_quorum: Option<Ratio>,
+    /// The group's vote on a joint decision if Yes leads but misses the threshold: abstain or no [default: abstain]
+    #[arg(
+        long,
+        value_name = "VOTE",
+        value_enum,
+        ignore_case = true,
+        hide_possible_values = true,
+        conflicts_with = "split"
+    )]
+    pub threshold_missed: Option<ThresholdMissedArg>,
+    /// The group's vote on a joint decision if too few members take part: not-cast or abstain [default: not-cast]
+    #[arg(
+        long,
+        value_name = "VOTE",
+        value_enum,
+        ignore_case = true,
+        hide_possible_values = true,
+        conflicts_with = "split"
+    )]
+    pub no_quorum: Option<NoQuorumArg>,
     /// The voting period for this group's votes on joint decisions [default: 3d, or as long as the member groups need]
     #[arg(long, value_name = "DURATION", value_parser = parse::period)]
     pub upstream_period: Option<Seconds>,
@@ -69,6 +95,21 @@ pub struct PresetArgs {
     /// An account that a relayer operates for the group; may be repeated
     #[arg(long, value_name = "ADDRESS", value_parser = parse::address)]
     pub group_account: Vec<String>,
+}
+
+/// A group's vote on a joint decision if Yes leads but misses the threshold.
+#[derive(ValueEnum, Debug, Clone, Copy)]
+pub enum ThresholdMissedArg {
+    Abstain,
+    No,
+}
+
+/// A group's vote on a joint decision if too few members take part.
+#[derive(ValueEnum, Debug, Clone, Copy)]
+pub enum NoQuorumArg {
+    #[value(alias = "not_cast")]
+    NotCast,
+    Abstain,
 }
 
 /// Where a member can delegate their vote.
@@ -151,9 +192,7 @@ impl PresetArgs {
             charter.weighting.basis = Basis::ByContribution;
             charter.contribution_denom = Some(denom.clone());
         }
-        if self.split {
-            charter.upstream.translation = Translation::Split {};
-        }
+        self.set_translation(&mut charter.upstream.translation);
         if let Some(window) = self.execution_window {
             charter.execution_window = window;
         }
@@ -205,7 +244,7 @@ impl PresetArgs {
         }
         for procedure in &mut charter.procedures {
             for decide in procedure.stages.iter_mut().filter_map(round_of) {
-                decide.period = self.period.unwrap_or(decide.period);
+                adjust(decide, self.quorum, self.period);
                 decide.early_finish &= !self.whole_period;
             }
             if let Some(duration) = self.delay {
@@ -219,9 +258,49 @@ impl PresetArgs {
         if let Some(rule) = self.upstream_rule {
             *upstream = round(rule, upstream.period);
         }
-        upstream.period = self.upstream_period.unwrap_or(upstream.period);
+        adjust(upstream, self.upstream_quorum, self.upstream_period);
         upstream.early_finish &= !self.whole_period;
     }
+
+    fn set_translation(&self, translation: &mut Translation) {
+        if self.split {
+            *translation = Translation::Split {};
+        } else if self.threshold_missed.is_some() || self.no_quorum.is_some() {
+            *translation = self.signal(*translation);
+        }
+    }
+
+    /// Keeps what the preset says about a case that no option names.
+    fn signal(&self, preset: Translation) -> Translation {
+        let (threshold_missed, no_quorum) = match preset {
+            Translation::Signal {
+                threshold_missed,
+                no_quorum,
+            } => (threshold_missed, no_quorum),
+            Translation::Split {} => Default::default(),
+        };
+        Translation::Signal {
+            threshold_missed: match self.threshold_missed {
+                Some(ThresholdMissedArg::Abstain) => ThresholdMissed::Abstain,
+                Some(ThresholdMissedArg::No) => ThresholdMissed::No,
+                None => threshold_missed,
+            },
+            no_quorum: match self.no_quorum {
+                Some(NoQuorumArg::NotCast) => QuorumMissed::NotCast,
+                Some(NoQuorumArg::Abstain) => QuorumMissed::Abstain,
+                None => no_quorum,
+            },
+        }
+    }
+}
+
+fn adjust(round: &mut Round, quorum: Option<Ratio>, period: Option<Seconds>) {
+    let adjustment = Adjustment {
+        rule: None,
+        quorum,
+        period,
+    };
+    adjustment.apply(round);
 }
 
 fn is_reviewed(procedure: &Procedure) -> bool {

@@ -3,12 +3,11 @@
 use std::fs;
 
 use folkmoot_store::Lock;
-use serde_json::json;
 
 use super::{deploy, manifest, steps_of_kind, write_file};
 use crate::cli::harness::{CommandOutput, Net, assert_has};
 
-fn write_groups(net: &Net, deposit: &str, names: &[&str]) {
+pub fn write_groups(net: &Net, deposit: &str, names: &[&str]) {
     let mut text = format!("[relayer]\nhome = \"relayer\"\ndeposit = \"{deposit}\"\n");
     let wallet = net.address(1);
     for name in names {
@@ -38,11 +37,9 @@ fn the_relayer_is_set_up_once_and_serves_groups_that_are_added_later() {
     for group in manifest(&net)["groups"].as_array().unwrap() {
         let address = group["address"].as_str().unwrap();
         assert_eq!(config.matches(address).count(), 1, "{config}");
-        let charter = &net.json(0, &["charter", "show", address])["charter"];
-        assert_eq!(charter["group_accounts"], json!([relayer["account"]]));
     }
-    let checked = net.run(0, &["relay", "check", "--home", "relayer"]);
-    assert_has(&checked.stdout, &["7654321"]);
+    let checked = net.text(0, &["relay", "check", "--home", "relayer"]);
+    assert_has(&checked, &["7654321"]);
 
     fs::remove_dir_all(home).unwrap();
     let error = net.error(0, &["deploy", "federation.toml"]);
@@ -77,6 +74,11 @@ fn a_new_development_chain_does_not_get_the_relayers_earlier_votes() {
     deploy(&net, &["--localnet"]);
     let database = net.folder.path().join("relayer/folkmoot.sqlite");
     fs::write(&database, "votes").unwrap();
+    let companions = ["journal.sqlite", "journal.snapshot", "pages.sqlite"]
+        .map(|extension| database.with_extension(extension));
+    for file in &companions {
+        fs::write(file, "earlier").unwrap();
+    }
     deploy(&net, &["--localnet"]);
     assert!(database.exists());
 
@@ -89,4 +91,7 @@ fn a_new_development_chain_does_not_get_the_relayers_earlier_votes() {
     assert!(!database.exists());
     let kept = fs::read_to_string(database.with_added_extension("old"));
     assert_eq!(kept.unwrap(), "votes");
+    for file in companions {
+        assert!(!file.exists() && file.with_added_extension("old").exists());
+    }
 }

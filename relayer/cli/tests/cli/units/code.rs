@@ -1,7 +1,7 @@
 //! Choosing the group contract's code.
 
-use folkmoot::internal::{choose, other_codes_note};
-use folkmoot_chain::{Checksum, CodeInfo};
+use folkmoot::internal::{choose, in_order_of_use, other_codes_note};
+use folkmoot_chain::{Access, Checksum, CodeInfo};
 use sha2::{Digest, Sha256};
 
 #[test]
@@ -35,5 +35,30 @@ fn the_built_in_wasm_is_found_or_stored_when_no_file_is_named() {
         };
         let chosen = choose((1..).zip(stored).map(code).collect(), None).unwrap();
         assert_eq!((chosen.info().id, chosen.checksum()), (id, checksum));
+    }
+}
+
+#[test]
+fn a_copy_that_everybody_may_instantiate_comes_before_restricted_ones() {
+    let built_in = Checksum(Sha256::digest(folkmoot_embedded::GROUP_WASM).into());
+    let nobody = || Access::Only(vec![]);
+    let ann = || Access::Only(vec!["ann".to_owned()]);
+    for (copies, can_store_own, id) in [
+        (vec![nobody(), ann(), Access::Everybody], false, 3),
+        (vec![nobody(), ann()], false, 2),
+        (vec![nobody()], false, 1),
+        (vec![nobody()], true, 0),
+    ] {
+        let copy = |(id, access)| {
+            let code = CodeInfo {
+                id,
+                creator: String::new(),
+                checksum: built_in,
+            };
+            (code, access)
+        };
+        let stored = (1..).zip(copies).map(copy).collect();
+        let codes = in_order_of_use(stored, "ann", can_store_own);
+        assert_eq!(choose(codes, None).unwrap().info().id, id);
     }
 }

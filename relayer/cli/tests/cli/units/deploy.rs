@@ -1,6 +1,6 @@
 //! The commands that `deploy` suggests.
 
-use folkmoot::internal::Decision;
+use folkmoot::internal::{Decision, MemberOptions};
 
 #[test]
 fn a_suggested_command_keeps_the_title_in_one_argument() {
@@ -14,7 +14,8 @@ fn a_suggested_command_keeps_the_title_in_one_argument() {
             title: title.to_owned(),
             actions: Vec::new(),
         };
-        let words = shlex::split(&decision.instructions()).unwrap();
+        let command = decision.propose_command(&MemberOptions::default());
+        let words = shlex::split(&command).unwrap();
         assert_eq!(words[words.len() - 2..], ["--title", title]);
     }
 }

@@ -57,6 +57,8 @@ pub async fn check(
     if let Some(granter) = granter {
         checks.push(check_balance(config, client, "the fee granter", granter).await);
     }
+    // The granter pays its own fees.
+    named.retain(|address, _| Some(address.as_str()) != granter);
     for (address, key) in named {
         checks.push(match granter {
             Some(granter) => grants::check(config, client, granter, (key, &address)).await,

@@ -1,0 +1,68 @@
+//! A new joint group's wait for its founding groups.
+
+use folkmoot_api::founding::{SetUp, VOTERS_WAIT};
+use folkmoot_chain::CodeInfo;
+use folkmoot_founding::GroupsWait;
+use folkmoot_protocol::reader::is_contract_before;
+use folkmoot_rules::Seconds;
+
+use super::file::OptionValue;
+use crate::chain::code::{earlier_version, is_current};
+use crate::chain::reader::Reader;
+use crate::output::print_stderr;
+use crate::{CliError, display, parse};
+
+/// Parses `wait_for_groups`.
+pub fn parse_wait(value: &OptionValue) -> Result<Seconds, CliError> {
+    let text = match value {
+        OptionValue::Switch(switch) => switch.to_string(),
+        OptionValue::Number(number) => number.to_string(),
+        OptionValue::Text(text) => text.clone(),
+    };
+    if text.trim() == "0" {
+        return Ok(Seconds(0));
+    }
+    let wait = parse::period(&text).map_err(|_| {
+        CliError::refused(format!(
+            "wait_for_groups {text:?}: write a duration such as \"14d\", or 0 for no wait"
+        ))
+    })?;
+    if wait > VOTERS_WAIT {
+        return Err(CliError::refused(format!(
+            "wait_for_groups can be at most {VOTERS_WAIT}, but is {wait}"
+        )));
+    }
+    Ok(wait)
+}
+
+/// Returns the plan's sentences about the wait.
+pub fn describe(wait: GroupsWait, code: &CodeInfo) -> String {
+    let words = display::locale();
+    if is_current(code) {
+        return wait.in_words(words);
+    }
+    match earlier_version(code) {
+        Some(contract) if is_contract_before(&contract, GroupsWait::INTRODUCED) => {
+            format!("Warning: {}", GroupsWait::warning(words))
+        }
+        Some(_) => wait.in_words(words),
+        None => format!(
+            "{} That needs version 0.4.4 of the contract, or a later one.",
+            wait.in_words(words)
+        ),
+    }
+}
+
+/// Returns the message that starts the wait of an unfinished group, unless its contract is too old.
+pub async fn set_up(wait: GroupsWait, reader: &Reader<'_>) -> Result<Option<SetUp>, CliError> {
+    let group = reader.group().await?;
+    if is_contract_before(&group.contract, GroupsWait::INTRODUCED) {
+        let warning = GroupsWait::warning(display::locale());
+        print_stderr(&format!(
+            "warning: {}: {warning}",
+            display::line(&group.name)
+        ));
+        return Ok(None);
+    }
+    Ok(Some(wait.set_up(reader.now().await?)))
+}

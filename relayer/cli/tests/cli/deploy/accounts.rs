@@ -1,0 +1,117 @@
+//! The accounts with which the relayer signs for the groups of a deployment.
+
+use std::fs;
+
+use serde_json::Value;
+
+use super::relayer::write_groups;
+use super::{deploy, manifest, steps_of_kind};
+use crate::cli::harness::{Net, assert_has};
+
+const DEPOSIT: &str = "5000000ustake";
+
+/// Returns the account that a group's rules name.
+fn account_of(net: &Net, name: &str) -> Value {
+    let manifest = manifest(net);
+    let mut groups = manifest["groups"].as_array().unwrap().iter();
+    let group = groups.find(|group| group["name"] == name).unwrap();
+    let shown = net.json(0, &["charter", "show", group["address"].as_str().unwrap()]);
+    let accounts = shown["charter"]["group_accounts"].as_array().unwrap();
+    assert_eq!(accounts.len(), 1);
+    accounts[0].clone()
+}
+
+/// Deploys the groups, and returns the name and number of each that has its own account.
+fn numbers(net: &Net, names: &[&str]) -> Vec<(String, u64)> {
+    write_groups(net, DEPOSIT, names);
+    let steps = deploy(net, &[]);
+    let relayer = steps_of_kind(&steps, "relayer")[0];
+    let mut numbers = Vec::new();
+    for own in relayer["group_accounts"].as_array().into_iter().flatten() {
+        let name = own["group"].as_str().unwrap();
+        assert_eq!(account_of(net, name), own["account"]);
+        assert_ne!(own["account"], relayer["account"]);
+        numbers.push((name.to_owned(), own["number"].as_u64().unwrap()));
+    }
+    numbers.sort();
+    numbers
+}
+
+fn named(numbers: &[(&str, u64)]) -> Vec<(String, u64)> {
+    let numbers = numbers.iter();
+    numbers
+        .map(|(name, number)| ((*name).to_owned(), *number))
+        .collect()
+}
+
+fn check(net: &Net) -> String {
+    net.text(0, &["relay", "check", "--home", "relayer"])
+}
+
+/// Sets up the folder as an operator would by hand, with a key from `secret`.
+fn import_key(net: &Net, secret: &str) {
+    let home = net.folder.path().join("relayer");
+    fs::create_dir(&home).unwrap();
+    fs::write(home.join("passphrase"), "correct horse").unwrap();
+    fs::write(net.folder.path().join("secret"), secret).unwrap();
+    let keys = "--home relayer --passphrase-file relayer/passphrase";
+    let import = format!("keys import relayer --from-file secret --work-factor 10 {keys}");
+    for line in [import, format!("relay init {keys}")] {
+        net.text(0, &line.split(' ').collect::<Vec<_>>());
+    }
+}
+
+#[test]
+fn each_group_keeps_its_own_account_when_the_file_is_reordered_or_the_settings_are_lost() {
+    let net = Net::start();
+    let first = named(&[("North", 1), ("South", 2)]);
+    assert_eq!(numbers(&net, &["North", "South"]), first);
+
+    let all = named(&[("East", 3), ("North", 1), ("South", 2)]);
+    assert_eq!(numbers(&net, &["East", "South", "North"]), all);
+    fs::remove_file(net.folder.path().join("relayer/relay.toml")).unwrap();
+    assert_eq!(numbers(&net, &["South", "East", "North"]), all);
+
+    let checked = check(&net);
+    assert_has(&checked, &["5000000"]);
+    assert_eq!(checked.matches(" pays for ").count(), 3, "{checked}");
+}
+
+#[test]
+fn a_relayer_without_a_deposit_needs_only_one_top_up() {
+    let net = Net::start();
+    write_groups(&net, DEPOSIT, &["North", "South"]);
+    let file = net.folder.path().join("federation.toml");
+    let text = fs::read_to_string(&file).unwrap();
+    fs::write(&file, text.replace("deposit =", "# deposit =")).unwrap();
+    let steps = deploy(&net, &[]);
+    let relayer = steps_of_kind(&steps, "relayer")[0];
+    assert_eq!(relayer["funded"], false);
+
+    let account = relayer["account"].as_str().unwrap();
+    net.text(0, &["keys", "fund", account]);
+    assert_eq!(check(&net).matches(" pays for ").count(), 2);
+}
+
+#[test]
+fn groups_of_a_key_without_a_mnemonic_share_its_account() {
+    let net = Net::start();
+    import_key(&net, &"17".repeat(32));
+    assert_eq!(numbers(&net, &["North", "South"]), []);
+    assert_eq!(account_of(&net, "North"), account_of(&net, "South"));
+    assert!(!check(&net).contains(" pays for "));
+}
+
+#[test]
+fn a_group_that_was_created_with_the_shared_account_keeps_it() {
+    let net = Net::start();
+    import_key(&net, &format!("{}junk", "test ".repeat(11)));
+    // Without its passphrase, the key's other accounts are unknown.
+    let passphrase = net.folder.path().join("relayer/passphrase");
+    fs::write(&passphrase, "forgotten").unwrap();
+    assert_eq!(numbers(&net, &["North"]), []);
+
+    fs::write(&passphrase, "correct horse").unwrap();
+    assert_eq!(numbers(&net, &["South", "North"]), named(&[("South", 1)]));
+    assert_eq!(check(&net).matches(" pays for ").count(), 1);
+}

@@ -1,0 +1,187 @@
+//! Joint groups in a deployment: their wait for the founding groups, and the commands that members are told to run.
+
+use std::fs;
+use std::process::Command;
+
+use harness::http;
+use serde_json::Value;
+
+use super::{deploy, manifest, steps_of_kind, write_file};
+use crate::cli::harness::{CommandOutput, Daemon, Net, assert_has, program};
+
+fn club(name: &str, wallet: &str) -> String {
+    format!(
+        "[[groups]]\nname = \"{name}\"\nseats = [{{ name = \"Ann\", wallet = \"{wallet}\" }}]\n"
+    )
+}
+
+fn joint(name: &str, members: [&str; 2], lead_time: &str) -> String {
+    let seats =
+        members.map(|member| format!("{{ group = \"{member}\", lead_time = \"{lead_time}\" }}"));
+    format!(
+        "[[groups]]\nname = \"{name}\"\ncharter = {{ preset = \"equal-partnership\" }}\nseats = [{}]\n",
+        seats.join(", ")
+    )
+}
+
+fn address(net: &Net, name: &str) -> String {
+    let manifest = manifest(net);
+    let mut groups = manifest["groups"].as_array().unwrap().iter();
+    let group = groups.find(|group| group["name"] == name).unwrap();
+    group["address"].as_str().unwrap().to_owned()
+}
+
+/// The deployer's club joins at once, and the other never does.
+fn write_stall(net: &Net, more: &str) {
+    let clubs = club("Mill", &net.address(0)) + &club("Farm", &net.address(1));
+    write_file(
+        net,
+        &(clubs + &joint("Stall", ["Mill", "Farm"], "3d") + more),
+    );
+}
+
+/// Has the deployer's club decide to open a proposal in the joint group, and returns how many that has then.
+fn proposes_alone(net: &Net) -> usize {
+    let (mill, stall) = (address(net, "Mill"), address(net, "Stall"));
+    let propose = ["propose", &mill, "--upstream", &stall, "--by-decision"];
+    let opened = net.json(0, &[&propose[..], &["--title", "Ours"]].concat());
+    let number = opened["proposal"].to_string();
+    net.text(0, &["vote", &mill, &number, "yes"]);
+    net.run(0, &["execute", &mill, &number]);
+    let shown = net.json(0, &["group", "show", &stall, "--proposals", "--all"]);
+    shown["proposals"].as_array().map_or(0, Vec::len)
+}
+
+#[test]
+fn the_first_group_to_join_waits_thirty_days_of_block_time() {
+    let net = Net::start();
+    net.text(0, &["localnet", "time", "forward", "200d"]);
+    write_stall(&net, "");
+    let plan = net.text(0, &["deploy", "federation.toml"]);
+    assert_has(
+        &plan,
+        &[
+            "once 2 of its 2 groups have joined, or after 30 d",
+            "Its rules:",
+        ],
+    );
+
+    net.text(0, &["localnet", "time", "forward", "29d"]);
+    assert_eq!(proposes_alone(&net), 0);
+    net.text(0, &["localnet", "time", "forward", "1d"]);
+    assert_eq!(proposes_alone(&net), 1);
+}
+
+#[test]
+fn a_file_can_turn_the_wait_off_but_not_beyond_ninety_days() {
+    let net = Net::start();
+    for (value, error) in [
+        (
+            "\"91d\"",
+            "group Stall: wait_for_groups can be at most 90 d, but is 91 d",
+        ),
+        ("30", "wait_for_groups \"30\": write a duration"),
+    ] {
+        write_stall(&net, &format!("wait_for_groups = {value}"));
+        assert_has(&net.error(0, &["deploy", "federation.toml"]), &[error]);
+    }
+    write_stall(&net, "wait_for_groups = 0");
+    deploy(&net, &[]);
+    assert_eq!(proposes_alone(&net), 1);
+}
+
+/// A member with a new key and no coins, whose variables name only her keystore.
+fn member(net: &Net) -> Command {
+    let mut command = program(net.folder.path());
+    command.env("FOLKMOOT_KEYSTORE", "anns-keys");
+    command.env("FOLKMOOT_PASSPHRASE", "correct horse");
+    command
+}
+
+/// Starts the relayer, and records the address that it got in its settings.
+fn start_relayer(net: &Net) -> (Daemon, String) {
+    let mut relay = program(net.folder.path());
+    relay
+        .args(["relay", "--home", "relayer", "--json"])
+        .env("FOLKMOOT_LISTEN", "127.0.0.1:0")
+        .env("FOLKMOOT_ADMIN_LISTEN", "127.0.0.1:0");
+    let (daemon, started) = Daemon::start(relay);
+    let url = started["api"].as_str().unwrap().to_owned();
+    let path = net.folder.path().join("relayer/relay.toml");
+    let settings = fs::read_to_string(&path).unwrap();
+    fs::write(path, format!("public_url = \"{url}\"\n{settings}")).unwrap();
+    (daemon, url)
+}
+
+/// Runs the command in a step's advice, if it has one that acts.
+fn follow(net: &Net, step: &Value) {
+    let how = step["state"]["how"].as_str().unwrap_or_default();
+    let Some((_, command)) = how.split_once(": folkmoot ") else {
+        return;
+    };
+    let output = member(net).args(shlex::split(command).unwrap()).output();
+    CommandOutput::of(&output.unwrap()).text();
+}
+
+/// Votes Yes on a club's open votes for a joint group.
+fn vote_on_joint_proposals(net: &Net, club: &str, relayer: &str) {
+    let club = address(net, club);
+    let shown = net.json(0, &["group", "show", &club, "--proposals"]);
+    for proposal in shown["proposals"].as_array().into_iter().flatten() {
+        if proposal["status"] == "open" && proposal["title"] == "Join Union" {
+            let number = proposal["proposal"].to_string();
+            let vote = ["vote", &club, &number, "yes", "--relayer", relayer];
+            let node = ["--node", net.started["rpc"].as_str().unwrap()];
+            member(net).args(vote).args(node).output().unwrap();
+        }
+    }
+}
+
+#[test]
+fn a_member_without_coins_completes_three_levels_with_the_printed_commands() {
+    // Rounds in which the relayer is still at work change nothing.
+    const MAX_ROUNDS: usize = 300;
+    let net = Net::start();
+    let new_key = ["keys", "new", "ann", "--work-factor", "10", "--json"];
+    let key = CommandOutput::of(&member(&net).args(new_key).output().unwrap()).json();
+    let wallet = key["address"].as_str().unwrap();
+    let file = [
+        "[relayer]\nhome = \"relayer\"\ndeposit = \"900000000ustake\"\n".to_owned(),
+        club("Ann's Mill", wallet),
+        club("Farm", wallet),
+        club("Shop", wallet),
+        joint("Stall", ["Ann's Mill", "Farm"], "3d"),
+        joint("Union", ["Stall", "Shop"], "7d"),
+    ];
+    write_file(&net, &file.concat());
+    deploy(&net, &["--localnet"]);
+
+    let mut alone = member(&net);
+    alone.args(["propose", &address(&net, "Farm"), "--title", "Hello"]);
+    alone.args(["--node", net.started["rpc"].as_str().unwrap()]);
+    let error = CommandOutput::of(&alone.output().unwrap()).error();
+    assert_has(&error, &["can't pay", "--relayer"]);
+
+    let (relayer, url) = start_relayer(&net);
+    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let page = runtime.block_on(async { http::client().get(&url).send().await?.text().await });
+    assert_has(&page.unwrap(), &["<html"]);
+
+    let mut steps = Vec::new();
+    for _ in 0..MAX_ROUNDS {
+        steps = deploy(&net, &["--localnet"]);
+        if steps.last().unwrap()["complete"] == true {
+            break;
+        }
+        for step in steps_of_kind(&steps, "decision") {
+            follow(&net, step);
+        }
+        for club in ["Ann's Mill", "Farm"] {
+            vote_on_joint_proposals(&net, club, &url);
+        }
+    }
+    assert_eq!(steps.last().unwrap()["complete"], true, "{steps:#?}");
+    let union = net.json(0, &["group", "show", &address(&net, "Union")]);
+    assert_eq!(union["group"]["electorate"]["seats"], 2);
+    relayer.stop();
+}

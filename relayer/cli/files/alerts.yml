@@ -47,6 +47,27 @@ groups:
     annotations:
       summary: "A group's vote hasn't reached its joint group, and {{ $value | humanizePercentage }} of the time for it has passed"
       runbook: docs/hosting/monitoring.md#folkmoothalfthebufferused
+  - alert: FolkmootDeadlineMissed
+    # A vote or a decision is lost. The alert lasts for a day, or until the relayer restarts.
+    expr: time() - folkmoot_duties_last_missed_seconds{kind!="execute"} < 86400
+    labels: {severity: page}
+    annotations:
+      summary: "A job of kind {{ $labels.kind }} for group {{ $labels.group }} missed its deadline"
+      runbook: docs/hosting/monitoring.md#folkmootdeadlinemissed
+  - alert: FolkmootDecisionExpired
+    # Usually the group lacked the money.
+    expr: time() - folkmoot_duties_last_missed_seconds{kind="execute"} < 86400
+    labels: {severity: ticket}
+    annotations:
+      summary: "A decision of group {{ $labels.group }} expired before it was executed"
+      runbook: docs/hosting/monitoring.md#folkmootdecisionexpired
+  - alert: FolkmootPeerRelayerDown
+    expr: folkmoot_peer_up == 0
+    for: 15m
+    labels: {severity: ticket}
+    annotations:
+      summary: "The peer {{ $labels.peer }} of {{ $labels.instance }} does not answer"
+      runbook: docs/hosting/monitoring.md#folkmootpeerrelayerdown
   - alert: FolkmootDutyUndone
     # a decision that can't be carried out yet is the members' business for a day
     expr: folkmoot_duties_undone_oldest_seconds{kind!="execute"} > 1800 or folkmoot_duties_undone_oldest_seconds{kind="execute"} > 86400

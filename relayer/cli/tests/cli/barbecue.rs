@@ -221,7 +221,8 @@ fn call_a_meeting(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str, now: i6
         &shown,
         &[
             "Review",
-            "sam Quillfeather (Swim Buddies)",
+            // On a shared network, another test's club may have this name. Its founding date then follows.
+            "sam Quillfeather (Swim Buddies",
             "https://meet.example.org",
         ],
     );

@@ -6,6 +6,7 @@
 mod accounts;
 mod charter;
 mod checks;
+mod deciding;
 pub(crate) mod decisions;
 mod deployment;
 mod earlier_chain;
@@ -90,11 +91,13 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
     test_accounts::warn(&federation, &session.client, &args.sign.chain.prefix).await?;
     simulation::simulate(&federation, &args.sign.chain.prefix, chain_id)?;
     let mut deployment = Deployment::of(&session, &federation, &code, path, manifest)?;
-    deployment.check(&code, relayer.as_ref()).await?;
+    let unfounded = deployment.check(&code, relayer.as_ref()).await?;
     if !output.is_json() {
         output.line(&format!(
             "The plan (steps that are already done will be skipped):\n{}\n",
-            deployment.plan(&code, relayer.as_ref())?.join("\n")
+            deployment
+                .plan(&unfounded, &code, relayer.as_ref())?
+                .join("\n")
         ))?;
     }
     if let Some(relayer) = relayer.as_ref().filter(|_| args.localnet) {
@@ -110,7 +113,7 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
         let served = deployment.serve(relayer, &args.sign, output).await;
         served.map_err(|error| in_relayer(&error))?;
     }
-    let relayer_url = relayer.as_ref().map(Relayer::url);
+    let relayer_url = relayer.as_ref().and_then(Relayer::url);
     let options = MemberOptions::new(&args.sign, relayer_url.as_deref());
     let complete = deployment.decide(&options, output).await?;
     output.print(&Step::Done {

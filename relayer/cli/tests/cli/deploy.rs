@@ -290,6 +290,18 @@ fn deployment_errors_are_reported_before_anything_is_sent() {
             "representative \"Sam\" matches 0 members",
         ),
         (
+            group("A", "representatives = [\"joe\"]", &seat),
+            "did you mean \"Joe\"?",
+        ),
+        (
+            group("A", "", &format!("{seat}weight = 50")),
+            "member \"Joe\" has a weight, which its rules would ignore",
+        ),
+        (
+            group("A", "[groups.charter]\nweighting = \"proportional\"", &seat),
+            "choose from equal, by-members, fixed",
+        ),
+        (
             group("A", "deposit = \"many\"", &seat),
             "amount \"many\": write a whole number",
         ),

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use clap::Parser;
-use clap::error::{ContextKind, ErrorKind};
+use clap::error::{ContextKind, ContextValue, ErrorKind};
 use folkmoot_api::charter::CharterSpec;
 
 use super::file::OptionValue;
@@ -86,5 +86,10 @@ fn explain(error: &clap::Error, table: &BTreeMap<String, OptionValue>) -> String
             first = format!("{before}`{key}`{after}");
         }
     }
-    first
+    match error.get(ContextKind::ValidValue) {
+        Some(ContextValue::Strings(choices)) if !choices.is_empty() => {
+            format!("{first}: choose from {}", choices.join(", "))
+        }
+        _ => first,
+    }
 }

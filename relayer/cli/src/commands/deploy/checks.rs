@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use cosmwasm_std::{Coin, Uint256};
-use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::charter::{Basis, CharterSpec};
 use folkmoot_chain::Node;
 use folkmoot_embedded::BALLOT_BOX_WASM;
 use folkmoot_founding::StandardBox;
@@ -19,7 +19,12 @@ use crate::chain::reader::Reader;
 
 impl Deployment<'_> {
     /// Checks that existing groups match the file, and that the deployer may create the others and can pay for them.
-    pub async fn check(&self, code: &Code, relayer: Option<&Relayer>) -> Result<(), CliError> {
+    /// Returns those others.
+    pub async fn check(
+        &self,
+        code: &Code,
+        relayer: Option<&Relayer>,
+    ) -> Result<Vec<&Group>, CliError> {
         let (client, deployer) = (&self.session.client, &self.session.address);
         let mut unfounded = Vec::new();
         let mut creates_any = false;
@@ -28,7 +33,10 @@ impl Deployment<'_> {
             checked.map_err(|error| in_group(&group.name, &error))?;
             let address = self.address(group)?;
             let exists = client.contract_info(address).await?.is_some();
-            creates_any |= !exists;
+            if !exists {
+                creates_any = true;
+                check_weights(group).map_err(|error| in_group(&group.name, &error))?;
+            }
             if !(exists && self.check_founded(group, address).await?) {
                 unfounded.push(group);
             }
@@ -48,7 +56,7 @@ impl Deployment<'_> {
                 "{deployer} can't pay: the chain has no such account, so send it some coins"
             )));
         }
-        Ok(())
+        Ok(unfounded)
     }
 
     async fn check_ballot_box(&self) -> Result<(), CliError> {
@@ -118,6 +126,23 @@ impl Deployment<'_> {
             )));
         }
         Ok(is_founded)
+    }
+}
+
+/// The contract ignores a weight unless the rules use it.
+fn check_weights(group: &Group) -> Result<(), CliError> {
+    let weighted = group
+        .seats
+        .iter()
+        .find(|seat| seat.weight.is_some_and(|weight| weight != 1));
+    match weighted {
+        Some(seat) if group.charter.weighting.basis != Basis::Fixed => {
+            Err(CliError::refused(format!(
+                "member {:?} has a weight, which its rules would ignore: remove it, or add `weighting = \"fixed\"` to `charter`",
+                seat.name
+            )))
+        }
+        _ => Ok(()),
     }
 }
 

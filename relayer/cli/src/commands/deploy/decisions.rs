@@ -1,29 +1,17 @@
 //! The steps of a deployment that need a vote: accepting a seat in a joint group, appointing representatives, and
 //! agreeing on oversight.
-//!
-//! If the deployer has a seat, it opens the proposal and votes yes. If that decides the proposal, it also executes it.
 
 use std::collections::BTreeMap;
 
 use folkmoot_api::action::Action;
 use folkmoot_api::limits::MAX_TITLE;
-use folkmoot_api::msg::{
-    ExecuteMsg, LinkState, ProposalId, ProposalSpec, ProposalView, SeatView, Standing, Text,
-};
-use folkmoot_api::wallet::Holder;
-use folkmoot_chain::execute;
-use folkmoot_rules::{Choice, Outcome, Status};
+use folkmoot_api::msg::LinkState;
 
 use super::federation::Federation;
 use super::group::Group;
-use super::instructions::{MemberOptions, how_to_vote};
-use super::reports::DecisionState;
-use crate::ballot_box::progress;
-use crate::chain::events::attribute;
+use crate::CliError;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
-use crate::chain::transaction::Sent;
-use crate::{CliError, display};
 
 /// A proposal that a group has to pass to complete the deployment.
 #[derive(Debug, Clone)]
@@ -34,9 +22,6 @@ pub struct Decision {
     pub title: String,
     pub actions: Vec<Action>,
 }
-
-/// A decision's proposal, if it has been opened, and its state.
-pub type Progress = (Option<ProposalId>, DecisionState);
 
 /// Returns the decisions that the groups still have to make.
 pub async fn pending_decisions(
@@ -154,136 +139,4 @@ async fn appointments(
     Ok(missing
         .map(|seat| (seat.name.clone(), Action::appoint(seat.seat)))
         .unzip())
-}
-
-impl Decision {
-    /// Proposes, votes and executes, as far as the deployer is able to.
-    pub async fn advance(
-        &self,
-        session: &Session,
-        options: &MemberOptions,
-    ) -> Result<Progress, CliError> {
-        let reader = Reader::new(&session.client, &self.address);
-        let seat = reader.seat_of(&session.address).await?.filter(can_vote);
-        let id = match (self.proposal(&reader).await?, &seat) {
-            (Some(id), _) => id,
-            (None, Some(_)) => self.propose(session).await?,
-            (None, None) => {
-                let how = self.how_to_propose(&reader, options).await?;
-                return Ok((None, DecisionState::Waits(how)));
-            }
-        };
-        if let Some(seat) = &seat {
-            self.vote(session, &reader, id, seat).await?;
-        }
-        let view = reader.proposal(id).await?;
-        if is_executable(&view) {
-            return self.execute_proposal(session, &reader, id).await;
-        }
-        let have_all_voted = view.tally.seats.present() >= u128::from(view.electorate.seats);
-        let how = match view.status {
-            Status::Open if have_all_voted => format!(
-                "Its members have voted on proposal {id}, and the vote runs until {}.",
-                display::instant(view.deadline)
-            ),
-            Status::Open => how_to_vote(&reader, id, options).await?,
-            status => format!("Its proposal {id} is {}.", status.as_str()),
-        };
-        Ok((Some(id), DecisionState::Waits(how)))
-    }
-
-    /// Finds a live proposal with the same actions, whatever its title.
-    async fn proposal(&self, reader: &Reader<'_>) -> Result<Option<ProposalId>, CliError> {
-        for view in reader.proposals(false).await? {
-            let content = reader.content(view.proposal).await?;
-            if content.actions == self.actions {
-                return Ok(Some(view.proposal));
-            }
-        }
-        Ok(None)
-    }
-
-    async fn propose(&self, session: &Session) -> Result<ProposalId, CliError> {
-        let proposal = ProposalSpec {
-            title: self.title.clone(),
-            text: Text::None,
-            actions: self.actions.clone(),
-            parties: vec![],
-        };
-        let msg = ExecuteMsg::Propose { proposal };
-        let sent = self.send(session, &msg).await?;
-        let id = attribute(sent.events(), &self.address, "proposal_opened", "proposal");
-        id.and_then(|id| id.parse().ok()).ok_or_else(|| {
-            CliError::refused(format!(
-                "\"{}\" was opened, but the chain did not report its number",
-                self.title
-            ))
-        })
-    }
-
-    async fn vote(
-        &self,
-        session: &Session,
-        reader: &Reader<'_>,
-        proposal: ProposalId,
-        seat: &SeatView,
-    ) -> Result<(), CliError> {
-        let view = reader.proposal(proposal).await?;
-        let has_not_voted = reader.ballot(proposal, seat.seat).await?.is_none();
-        if view.status != Status::Open || view.outcome != Outcome::Undecided || !has_not_voted {
-            return Ok(());
-        }
-        // The deployer can't vote during a notice period, and must not vote openly in a secret ballot.
-        if progress::Progress::read(reader, proposal)
-            .await?
-            .is_some_and(|vote| vote.replaces_tally())
-        {
-            return Ok(());
-        }
-        let msg = ExecuteMsg::Vote {
-            proposal,
-            choice: Choice::Yes,
-            reason: None,
-        };
-        self.send(session, &msg).await.map(|_| ())
-    }
-
-    async fn execute_proposal(
-        &self,
-        session: &Session,
-        reader: &Reader<'_>,
-        proposal: ProposalId,
-    ) -> Result<Progress, CliError> {
-        let sent = self.send(session, &ExecuteMsg::Execute { proposal }).await;
-        let view = reader.proposal(proposal).await?;
-        let state = match view.status {
-            // A relayer may have been faster, so that the transaction was refused.
-            Status::Executed => DecisionState::Done,
-            _ => {
-                sent?;
-                let reason = view.failure.unwrap_or_default();
-                DecisionState::Waits(format!(
-                    "Its proposal {proposal} can't be executed: {reason}"
-                ))
-            }
-        };
-        Ok((Some(proposal), state))
-    }
-
-    async fn send(&self, session: &Session, msg: &ExecuteMsg) -> Result<Sent, CliError> {
-        let call = execute(&session.address, &self.address, msg, Vec::new())?;
-        session.send(vec![call]).await
-    }
-}
-
-/// Whether this seat can propose and vote with a single signature.
-fn can_vote(seat: &SeatView) -> bool {
-    let signs = matches!(seat.holder, Holder::Keys { signatures: 1, .. });
-    signs && seat.standing == Standing::Core && seat.left_at.is_none()
-}
-
-/// Whether the proposal can be executed now.
-fn is_executable(view: &ProposalView) -> bool {
-    let early = view.status == Status::Open && view.outcome == Outcome::Passed && view.early_finish;
-    early || matches!(view.status, Status::Passed | Status::ExecutionFailed)
 }

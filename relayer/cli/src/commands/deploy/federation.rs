@@ -226,8 +226,13 @@ fn check_representatives(representatives: &[String], seats: &[Seat]) -> Result<(
     for name in representatives {
         let holders = seats.iter().filter(|seat| &seat.name == name).count();
         if holders != 1 {
+            let similar = seats
+                .iter()
+                .find(|seat| holders == 0 && seat.name.to_lowercase() == name.to_lowercase());
+            let hint = similar.map(|seat| format!(": did you mean {:?}?", seat.name));
             return Err(CliError::refused(format!(
-                "representative {name:?} matches {holders} members, but must match exactly one"
+                "representative {name:?} matches {holders} members, but must match exactly one{}",
+                hint.unwrap_or_default()
             )));
         }
     }

@@ -14,14 +14,19 @@ const BYLAWS_HINT: &str = "The bylaws of its preset are not included, and electi
     the group is created, or adopt them later with `folkmoot bylaws propose`.";
 
 impl Deployment<'_> {
-    /// Describes a full deployment, for the user to read before anything is signed.
-    pub fn plan(&self, code: &Code, relayer: Option<&Relayer>) -> Result<Vec<String>, CliError> {
+    /// Describes the founding of these groups and the relayer, for the user to read before anything is signed.
+    pub fn plan(
+        &self,
+        groups: &[&Group],
+        code: &Code,
+        relayer: Option<&Relayer>,
+    ) -> Result<Vec<String>, CliError> {
         let (words, deployer) = (display::locale(), &self.session.address);
         let mut lines = Vec::new();
-        for group in &self.federation.groups {
+        for group in groups {
             let founding = self.founding(group, &code.info())?;
             let mut own = founding.in_words(words);
-            own.extend(group.wait.map(|wait| wait::describe(wait, &code.info())));
+            own.extend(wait::describe(group.wait, &founding));
             own.push("Its rules:".to_owned());
             let rules = indent(&display::charter(words, &group.charter));
             own.extend(rules.lines().map(str::to_owned));
@@ -56,7 +61,14 @@ impl Deployment<'_> {
             if !relayer.deposit.is_empty() {
                 let coins = display::coins(&relayer.deposit);
                 lines.push(format!("  {deployer} gives it {coins} for its fees."));
+            } else if !relayer.is_funded {
+                lines.push(
+                    "  It has no coins for fees, and the file gives it no `deposit`.".to_owned(),
+                );
             }
+        }
+        if lines.is_empty() {
+            lines.push("All groups exist already.".to_owned());
         }
         Ok(lines)
     }

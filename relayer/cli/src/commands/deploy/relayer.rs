@@ -26,8 +26,6 @@ use crate::keystore::address_of;
 use crate::output::print_stderr;
 use crate::{CliError, parse};
 
-/// Where a relayer listens unless its configuration says otherwise.
-const DEFAULT_URL: &str = "http://127.0.0.1:8080";
 const PASSPHRASE_FILE: &str = "passphrase";
 /// The cost of scrypt for the generated passphrase, whose 256 random bits need no stretching.
 const WORK_FACTOR: u8 = 10;
@@ -40,6 +38,8 @@ pub struct Relayer {
     pub account: Option<String>,
     /// The coins that the deployer has yet to send to that account.
     pub deposit: Vec<Coin>,
+    /// Whether that account had coins before this run.
+    pub is_funded: bool,
     home: Home,
     key: KeyName,
     /// The configuration that the folder already had.
@@ -84,6 +84,7 @@ impl Relayer {
             folder,
             account,
             deposit: deposit.filter(|_| !is_funded).unwrap_or_default(),
+            is_funded,
             home,
             key,
             config,
@@ -209,20 +210,18 @@ impl Relayer {
         self.own_accounts.clone()
     }
 
-    /// Returns the address at which members reach the relayer.
-    pub fn url(&self) -> String {
-        let Some(config) = &self.config else {
-            return DEFAULT_URL.to_owned();
-        };
+    /// Returns the address at which members reach the relayer, once its configuration has been written.
+    pub fn url(&self) -> Option<String> {
+        let config = Config::read(None, &self.home).ok()?;
         if !config.peers.own.is_empty() {
-            return config.peers.own.clone();
+            return Some(config.peers.own);
         }
         let mut address = config.listen;
         if address.ip().is_unspecified() {
             address.set_ip(Ipv4Addr::LOCALHOST.into());
         }
         let scheme = config.tls.identity.as_ref().map_or("http", |_| "https");
-        format!("{scheme}://{address}")
+        Some(format!("{scheme}://{address}"))
     }
 
     pub async fn forget_earlier_chain(&self, session: &Session) -> Result<(), CliError> {
@@ -238,7 +237,7 @@ impl Relayer {
             return Ok(false);
         };
         if self.deposit.is_empty() {
-            return has_coins(session, account).await;
+            return Ok(self.is_funded);
         }
         let coins = self.deposit.iter().map(|coin| ProtoCoin {
             denom: coin.denom.clone(),

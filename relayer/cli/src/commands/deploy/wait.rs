@@ -2,7 +2,7 @@
 
 use folkmoot_api::founding::{SetUp, VOTERS_WAIT};
 use folkmoot_chain::CodeInfo;
-use folkmoot_founding::GroupsWait;
+use folkmoot_founding::{Founding, GroupsWait};
 use folkmoot_protocol::reader::is_contract_before;
 use folkmoot_rules::Seconds;
 
@@ -35,8 +35,17 @@ pub fn parse_wait(value: &OptionValue) -> Result<Seconds, CliError> {
     Ok(wait)
 }
 
-/// Returns the plan's sentences about the wait.
-pub fn describe(wait: GroupsWait, code: &CodeInfo) -> String {
+/// Returns the plan's sentences about the wait, if the group is one that could wait.
+pub fn describe(wait: Option<GroupsWait>, founding: &Founding) -> Option<String> {
+    const NO_WAIT: &str = "Warning: It doesn't wait for its groups. The first to join can decide alone, and spend its \
+        money, until the others join.";
+    match wait {
+        Some(wait) => Some(describe_for_code(wait, &founding.code)),
+        None => GroupsWait::of(&founding.group.seats, Seconds(0)).map(|_| NO_WAIT.to_owned()),
+    }
+}
+
+fn describe_for_code(wait: GroupsWait, code: &CodeInfo) -> String {
     let words = display::locale();
     if is_current(code) {
         return wait.in_words(words);

@@ -86,7 +86,8 @@ fn a_file_can_turn_the_wait_off_but_not_beyond_ninety_days() {
         assert_has(&net.error(0, &["deploy", "federation.toml"]), &[error]);
     }
     write_stall(&net, "wait_for_groups = 0");
-    deploy(&net, &[]);
+    let plan = net.text(0, &["deploy", "federation.toml"]);
+    assert_has(&plan, &["The first to join can decide alone"]);
     assert_eq!(proposes_alone(&net), 1);
 }
 

@@ -58,12 +58,11 @@ fn deploy_applies_bylaws_only_on_request() {
         Value::Null
     );
 
-    for state in ["was created", "already exists"] {
-        assert_has(
-            &deploy("Club", "bylaws = true").text(),
-            &[state, "Ballots are secret for elections"],
-        );
-    }
+    assert_has(
+        &deploy("Club", "bylaws = true").text(),
+        &["was created", "Ballots are secret for elections"],
+    );
+    assert_has(&deploy("Club", "bylaws = true").text(), &["already exists"]);
     assert_eq!(
         net.json(0, &["bylaws", "show", "Club"])["standard_box"],
         true

@@ -41,7 +41,7 @@ pub async fn check(
 ) -> Check {
     let denom = config.fees.gas_price.denom();
     let fix = format!(
-        "grant it: `wasmd tx feegrant grant {granter} {address}`, or the same with the chain's own program"
+        "if `folkmoot deploy` set up this relayer, run it again; otherwise grant it: `wasmd tx feegrant grant {granter} {address}`, or the same with the chain's own program"
     );
     let limits = match client.fee_allowance(granter, address).await {
         Ok(Some(allowance)) => limits(&allowance, denom),

@@ -9,7 +9,7 @@ use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::{
-    Account, Client, Draft, GasPrice, Job, LocalSigner, Node, Signer, Simulation, Writer,
+    Account, Client, Draft, Gas, GasPrice, Job, LocalSigner, Node, Signer, Simulation, Writer,
     WriterConfig, execute,
 };
 use folkmoot_wallets::sign_adr036;
@@ -278,6 +278,23 @@ impl Session {
             return Ok(Sent::DryRun(self.simulate(payer, messages).await?));
         }
         let written = payer.writer.write(Job::of(messages)).await;
+        written.map(Sent::Included).map_err(errors::explain)
+    }
+
+    /// Like [`Self::send`], for messages that need very little gas. A simulation leaves out the gas for paying the fee,
+    /// and their usual margin is too small to cover that.
+    pub async fn send_small(&self, messages: Vec<Any>) -> Result<Sent, CliError> {
+        /// On wasmd, paying a fee takes about 20,000 gas, and more through a grant.
+        const FEE_GAS: u64 = 60_000;
+        let payer = self.payer()?;
+        let simulated = self.simulate(payer, messages.clone()).await?;
+        if self.dry_run {
+            return Ok(Sent::DryRun(simulated));
+        }
+        let with_margin = simulated.cost.gas.saturating_mul(payer.config.gas_percent) / 100;
+        let mut job = Job::of(messages);
+        job.gas = Gas::Fixed(with_margin.saturating_add(FEE_GAS));
+        let written = payer.writer.write(job).await;
         written.map(Sent::Included).map_err(errors::explain)
     }
 

@@ -53,13 +53,13 @@ pub async fn ensure(
     let mut deployer_pays = is_granted(client, &deployer.address, &relayer.address).await?;
     if !missing.is_empty() && !deployer_pays {
         let loan = grant(&deployer.address, &relayer.address);
-        deployer.send(vec![loan]).await?;
+        deployer.send_small(vec![loan]).await?;
         deployer_pays = true;
     }
     let sent = send_all(&relayer, &missing).await;
     if deployer_pays {
         let end = revoke(&deployer.address, &relayer.address);
-        deployer.send(vec![end]).await?;
+        deployer.send_small(vec![end]).await?;
     }
     sent
 }
@@ -70,7 +70,7 @@ async fn is_granted(client: &Client, granter: &str, grantee: &str) -> Result<boo
 
 async fn send_all(sender: &Session, grants: &[Any]) -> Result<(), CliError> {
     for some in grants.chunks(GRANTS_PER_TRANSACTION) {
-        sender.send(some.to_vec()).await?;
+        sender.send_small(some.to_vec()).await?;
     }
     Ok(())
 }

@@ -41,7 +41,7 @@ impl GroupsWait {
             "plan-waits-for-groups",
             needed = self.groups / 2 + 1,
             groups = self.groups,
-            time = self.longest
+            time = words.time(self.longest)
         )
     }
 

@@ -126,7 +126,8 @@ impl Proxy {
         self.state.switches().requests.clone()
     }
 
-    /// Returns the number of HTTP requests received. A batch counts once.
+    /// Internal. Returns the number of HTTP requests received. A batch counts once.
+    #[doc(hidden)]
     pub fn http_requests(&self) -> u64 {
         self.state.switches().http_requests
     }

@@ -388,20 +388,9 @@ async fn open_in(
             proposal,
         },
     };
-    let sent = match session.act(group, message).await {
-        Err(why) if target == group && view.max_lead_time.is_some() && why.is_not_a_member() => {
-            return Err(CliError::refused(format!(
-                "{why}. To propose on behalf of a member group, run `folkmoot propose YOUR_GROUP --upstream {group}`"
-            )));
-        }
-        // Deployed contracts report this only as a sentence.
-        Err(CliError::Refused(why)) if why.contains("is not a representative") => {
-            return Err(CliError::refused(format!(
-                "{why}. Add --by-decision to have your group vote on opening it, or propose a representative with --appoint"
-            )));
-        }
-        sent => sent?,
-    };
+    let is_joint = view.max_lead_time.is_some();
+    let sent = session.act(group, message).await;
+    let sent = sent.map_err(|why| upstream::with_advice(why, is_joint.then_some(target)))?;
     let (number, deadline) = number_and_deadline(&sent, &view)?;
     let opened = deadline.map(|_| number);
     let procedure = special_rules::apply(&reader, procedure, &actions, opened).await;

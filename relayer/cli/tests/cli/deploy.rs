@@ -155,6 +155,10 @@ fn example(net: Net) {
         error.contains("was created at") && error.contains("with different rules"),
         "{error}"
     );
+    assert!(
+        error.contains("The file has “Passes if at least 66%"),
+        "{error}"
+    );
 }
 
 /// Writes a deployment file with a small group, and a large one that takes three messages to create.

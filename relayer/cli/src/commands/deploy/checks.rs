@@ -12,10 +12,10 @@ use super::deployment::Deployment;
 use super::federation::in_group;
 use super::group::Group;
 use super::relayer::Relayer;
-use crate::CliError;
 use crate::chain::code::Code;
 use crate::chain::permissions::{check_can_create, check_can_upload};
 use crate::chain::reader::Reader;
+use crate::{CliError, display};
 
 impl Deployment<'_> {
     /// Checks that existing groups match the file, and that the deployer may create the others and can pay for them.
@@ -112,9 +112,10 @@ impl Deployment<'_> {
         }
         if first != group.charter {
             return Err(CliError::refused(format!(
-                "group {}: it was created at {address} with different rules from those in the file. To change \
+                "group {}: it was created at {address} with different rules from those in the file.{} To change \
                  the rules, propose that in the group. To deploy a separate federation, use a different salt",
-                group.name
+                group.name,
+                first_difference(&first, &group.charter).unwrap_or_default()
             )));
         }
         let is_founded = reader.group().await?.founded_at.is_some();
@@ -144,6 +145,19 @@ fn check_weights(group: &Group) -> Result<(), CliError> {
         }
         _ => Ok(()),
     }
+}
+
+/// Quotes the first line in which the descriptions of the two rules differ.
+fn first_difference(on_chain: &CharterSpec, in_file: &CharterSpec) -> Option<String> {
+    let [on_chain, in_file] =
+        [on_chain, in_file].map(|rules| display::charter(display::locale(), rules));
+    let mut pairs = on_chain.lines().zip(in_file.lines());
+    let (then, now) = pairs.find(|(then, now)| then != now)?;
+    Some(format!(
+        " It has “{}” The file has “{}”",
+        then.trim(),
+        now.trim()
+    ))
 }
 
 fn differ_only_in_accounts(one: &CharterSpec, other: &CharterSpec) -> bool {

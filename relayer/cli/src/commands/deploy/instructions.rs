@@ -93,7 +93,7 @@ impl Decision {
         }
         Ok(match below.iter().find(|group| group.has_own_voters) {
             Some(group) => format!(
-                "A member of {} needs to propose it there: {}",
+                "A member of {} needs to propose it there. A representative can leave out --by-decision: {}",
                 display::line(&group.name),
                 self.command_for(&group.address, options)
             ),

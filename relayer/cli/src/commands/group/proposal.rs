@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use folkmoot_api::charter::ElectorateKind;
 use folkmoot_api::msg::{
     AskState, AskView, BallotView, ContentView, ProposalId, ProposalView, SeatView, TextView,
+    Verdict,
 };
 use folkmoot_journal::{BoxBallotSummary, Notice};
 use folkmoot_rules::{SeatId, Status, visible};
@@ -38,6 +39,9 @@ pub struct ProposalReport {
     asks: Vec<Named<AskView>>,
     /// The seats in the electorate that haven't voted.
     not_voted: Vec<Named<NonVoter>>,
+    /// The member groups whose vote arrived after the deadline.
+    #[serde(skip)]
+    late: Vec<SeatId>,
     /// For a mirror, the original's content, if it matches the hash that is being voted on.
     #[serde(skip_serializing_if = "Option::is_none")]
     original: Option<ContentView>,
@@ -104,6 +108,7 @@ pub async fn read(
             .silent()
             .map(|seat| Named::new(&named, seat, NonVoter { seat }))
             .collect(),
+        late: late_groups(reader, number, &read.asks).await,
         original: read
             .mirrors()
             .and(model.content(group, read))
@@ -121,7 +126,30 @@ pub async fn read(
     })
 }
 
+/// Only the member group itself stores that its vote was late. One that can't be read is left out.
+async fn late_groups(joint: &Reader<'_>, number: ProposalId, asks: &[AskView]) -> Vec<SeatId> {
+    let mut late = Vec::new();
+    for ask in asks {
+        let member = joint.of(&ask.group);
+        let mirror = member.mirror_of(joint.address(), number).await;
+        let roll_up = mirror.ok().flatten().and_then(|mirror| mirror.roll_up);
+        if roll_up.is_some_and(|roll_up| roll_up.verdict == Verdict::Late) {
+            late.push(ask.seat);
+        }
+    }
+    late
+}
+
 impl ProposalReport {
+    fn non_voter(&self, named: &Words, seat: SeatId) -> String {
+        let member = format!("member {}", named.seat(seat));
+        if self.late.contains(&seat) {
+            format!("{member}: its vote arrived late, and wasn't counted")
+        } else {
+            member
+        }
+    }
+
     /// Adds the payees and any cancellation, which only the text for people shows.
     pub fn read_payments(&mut self) {
         let actions = &self.original.as_ref().unwrap_or(&self.content).actions;
@@ -381,7 +409,7 @@ impl Report for ProposalReport {
                 "Not voted",
                 self.not_voted
                     .iter()
-                    .map(|one| format!("member {}", named.seat(one.of.seat)))
+                    .map(|one| self.non_voter(&named, one.of.seat))
                     .collect(),
             ),
         ];

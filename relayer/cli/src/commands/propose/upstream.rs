@@ -51,3 +51,20 @@ async fn groups_between(own: &Reader<'_>, target: &str) -> Result<Vec<String>, C
     }
     Ok(Vec::new())
 }
+
+/// Says how a member reaches the `joint` group, if that is why her proposal was refused.
+pub fn with_advice(why: CliError, joint: Option<&str>) -> CliError {
+    match (why, joint) {
+        (why, Some(joint)) if why.is_not_a_member() => CliError::refused(format!(
+            "{why}. To propose on behalf of a member group, run `folkmoot propose YOUR_GROUP --upstream {joint}`, \
+             even if your own group is several levels below"
+        )),
+        // Deployed contracts report this only as a sentence.
+        (CliError::Refused(why), _) if why.contains("is not a representative") => {
+            CliError::refused(format!(
+                "{why}. Add --by-decision to have your group vote on opening it, or propose a representative with --appoint"
+            ))
+        }
+        (why, _) => why,
+    }
+}

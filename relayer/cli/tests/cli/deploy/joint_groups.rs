@@ -91,6 +91,30 @@ fn a_file_can_turn_the_wait_off_but_not_beyond_ninety_days() {
     assert_eq!(proposes_alone(&net), 1);
 }
 
+#[test]
+fn a_joint_proposal_says_whose_vote_came_too_late() {
+    let net = Net::start();
+    let clubs = club("Mill", &net.address(0)) + &club("Farm", &net.address(0));
+    write_file(&net, &(clubs + &joint("Stall", ["Mill", "Farm"], "3d")));
+    deploy(&net, &[]);
+    assert_eq!(proposes_alone(&net), 1);
+    let (farm, stall) = (address(&net, "Farm"), address(&net, "Stall"));
+    net.text(0, &["execute", &stall, "1", "--fan-out"]);
+    net.text(0, &["vote", &farm, "2", "yes"]);
+    net.text(0, &["localnet", "time", "forward", "8d"]);
+    net.run(0, &["execute", &farm, "2", "--roll-up"]);
+
+    let shown = net.text(0, &["group", "show", &stall, "--proposal", "1"]);
+    let late: Vec<_> = shown
+        .lines()
+        .filter(|line| line.contains("arrived late"))
+        .collect();
+    assert!(late.len() == 1 && late[0].contains("Farm"), "{shown}");
+
+    let error = net.error(0, &["propose", &stall, "--title", "Mine"]);
+    assert_has(&error, &["--upstream", "several levels below"]);
+}
+
 /// A member with a new key and no coins, whose variables name only her keystore.
 fn member(net: &Net) -> Command {
     let mut command = program(net.folder.path());

@@ -2,6 +2,7 @@
 
 use std::num::NonZeroU32;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use reqwest::StatusCode;
@@ -9,7 +10,7 @@ use serde::de::DeserializeOwned;
 use tendermint_rpc::Method;
 use tendermint_rpc::endpoint::status;
 use tendermint_rpc::response::Wrapper;
-use tokio::sync::{OnceCell, SemaphorePermit};
+use tokio::sync::SemaphorePermit;
 
 use super::batch::{Batcher, Call};
 use super::decode::{Abci, AbciQuery, BroadcastResponse, StatusResponse};
@@ -27,7 +28,7 @@ const LAG_RETRY_DELAYS: (Duration, Duration) =
 pub(super) struct Endpoint {
     pub transport: Transport,
     /// Set once the node has reported the expected chain id.
-    checked: OnceCell<()>,
+    checked: AtomicBool,
     limiter: ConcurrencyLimiter,
     /// `None` under a configured limit, which may count each call in a batch.
     batcher: Option<Batcher>,
@@ -43,7 +44,7 @@ impl Endpoint {
     ) -> Result<Self, ChainError> {
         Ok(Self {
             transport: Transport::new(url, max_per_second, failover_clock)?,
-            checked: OnceCell::new(),
+            checked: AtomicBool::new(false),
             limiter: ConcurrencyLimiter::at(max_per_second),
             batcher: max_per_second.is_none().then(Batcher::default),
         })
@@ -140,9 +141,15 @@ impl Endpoint {
     }
 
     /// Verifies the chain id on first use, so that a node of another chain is never trusted.
+    ///
+    /// No caller waits for another's check. The block reader keeps its pending request without polling it while the
+    /// engine makes other requests, so those would wait for ever.
     pub(super) async fn check(&self, chain_id: &str) -> Result<(), ChainError> {
-        let check = || async { self.status_of(Lane::Blocks, chain_id).await.map(drop) };
-        self.checked.get_or_try_init(check).await.map(|_| ())
+        if !self.checked.load(Ordering::Relaxed) {
+            self.status_of(Lane::Blocks, chain_id).await?;
+            self.checked.store(true, Ordering::Relaxed);
+        }
+        Ok(())
     }
 
     /// Repeats a query until it is answered from `height` or later, or `timeout` passes.
@@ -176,5 +183,27 @@ impl Endpoint {
             tokio::time::sleep(pause).await;
             waited = waited.saturating_add(pause);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::pin::pin;
+
+    use futures::FutureExt;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn a_check_that_is_not_being_polled_holds_up_no_other() {
+        let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let url = format!("http://{}", listener.local_addr().unwrap());
+        let node = Endpoint::of(&url, None, None).unwrap();
+        let mut parked = pin!(node.check("one-1"));
+        assert!(parked.as_mut().now_or_never().is_none());
+        drop(listener);
+
+        let other = tokio::time::timeout(Duration::from_secs(60), node.check("one-1")).await;
+        assert!(matches!(other, Ok(Err(_))), "{other:?}");
     }
 }

@@ -26,8 +26,8 @@ pub use base::{
     health, mail, member_names, membership, paging, paths, permissions, proposal_content, query,
     register, restores, restrictions, secret, sessions, site_names,
 };
-pub use books::accounts::dues_cache;
-pub use books::ledger::cache as ledger_cache;
+pub use books::account_lines::dues_cache;
+pub use books::history::cache as ledger_cache;
 pub use forum::{deletion, discussion, meetings, subscriptions};
 pub use governance::{
     borrowers, delegations, federation, founding, groups, invitations, members, oversight, rules,

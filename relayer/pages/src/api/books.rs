@@ -1,10 +1,10 @@
 //! The books of a group or a joint venture.
 
 use folkmoot_protocol::site_api::Done;
-use folkmoot_services::books::balances::{self, VentureBalances};
 use folkmoot_services::books::bank_ledger::{self, BankLedgerRow};
 use folkmoot_services::books::former::{self, FormerLine};
 use folkmoot_services::books::funding::{self, FundingSummary, OwnMoney};
+use folkmoot_services::books::joint_steps::{self, VentureBalances};
 use folkmoot_services::books::opening_entry::{self, OpeningEntry};
 use folkmoot_services::books::routes::{
     self, BankDetailsForm, BankDetailsSignature, BooksItemId, BooksProposal, BooksStep,
@@ -35,9 +35,9 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::LEDGER, ledger),
         operation!(bank_ledger::LIST, bank_rows),
         operation!(former::LEDGER, former_ledger),
-        operation!(balances::routes::VIEW, venture_balances),
-        operation!(balances::routes::CORRECT, correct_books),
-        operation!(balances::routes::CONFIRM_DEBT, confirm_debt),
+        operation!(joint_steps::routes::VIEW, venture_balances),
+        operation!(joint_steps::routes::CORRECT, correct_books),
+        operation!(joint_steps::routes::CONFIRM_DEBT, confirm_debt),
         operation!(routes::RECORD_INCOME, record_income),
         operation!(routes::REVERSIBLE, reversible),
         operation!(routes::REVERSE, reverse),
@@ -113,16 +113,16 @@ async fn former_ledger(
 }
 
 async fn venture_balances(req: &RequestContext, (): ()) -> Result<VentureBalances, Refusal> {
-    Ok(balances::view(req.services(), req.group()?, req.segment("id")).await?)
+    Ok(joint_steps::view(req.services(), req.group()?, req.segment("id")).await?)
 }
 
 async fn correct_books(req: &RequestContext, _: Done) -> Prepared {
-    let draft = balances::correct_books(req.services(), req.group()?, &random_token()).await?;
+    let draft = joint_steps::correct_books(req.services(), req.group()?, &random_token()).await?;
     prepare_entry(req, draft).await
 }
 
 async fn confirm_debt(req: &RequestContext, partner: BooksItemId) -> Result<Done, Refusal> {
-    balances::confirm_debt(req.services(), req.group()?, req.segment("id"), &partner.id).await?;
+    joint_steps::confirm_debt(req.services(), req.group()?, req.segment("id"), &partner.id).await?;
     Ok(Done {})
 }
 

@@ -1,7 +1,7 @@
 //! Each partner's balance with a venture, as a short sum.
 
 use askama::Template;
-use folkmoot_services::books::balances::{self, PartnerBalance, VentureBalances};
+use folkmoot_services::books::joint_steps::{self, PartnerBalance, VentureBalances};
 use folkmoot_words::say;
 
 use super::actions::sign_entry;
@@ -55,10 +55,10 @@ async fn submit(req: &RequestContext, venture: &str) -> Reply {
     let cx = req.services();
     let here = Answer::redirect(req.uri.path());
     if let Some(partner) = req.form_value("form").strip_prefix(CONFIRM) {
-        balances::confirm_debt(cx, req.group()?, venture, partner).await?;
+        joint_steps::confirm_debt(cx, req.group()?, venture, partner).await?;
         return Ok(here);
     }
-    let draft = balances::correct_books(cx, cx.group(venture)?, &req.csrf).await?;
+    let draft = joint_steps::correct_books(cx, cx.group(venture)?, &req.csrf).await?;
     Ok(sign_entry(req, draft, "submit-correct-books")
         .await?
         .unwrap_or(here))
@@ -67,7 +67,7 @@ async fn submit(req: &RequestContext, venture: &str) -> Reply {
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let venture = req.segment("id");
-    let view = balances::view(req.services(), group, venture).await?;
+    let view = joint_steps::view(req.services(), group, venture).await?;
     let title = say!(
         req.words,
         "balance-title",

@@ -1,4 +1,5 @@
-//! Checks that the parts of the web app, and the layers of the services, import each other in one direction only.
+//! Checks that the parts of the web app, the layers of the services and the folders of the books import each other in
+//! one direction only.
 
 use std::path::Path;
 
@@ -20,6 +21,31 @@ const LAYERS: &[&str] = &[
     "sites",
     "overview",
     "internal",
+];
+
+/// The folders of `books`, from the lowest.
+const BOOKS: &[&str] = &[
+    "history",
+    "common",
+    "ledger",
+    "bank_account",
+    "bank_transfers",
+    "joint",
+    "obligations",
+    "balances",
+    "account_lines",
+    "corrections",
+    "dues",
+    "accounts",
+    "debts",
+    "recording",
+    "funding",
+    "joint_steps",
+    "payments",
+    "statements",
+    "reports",
+    "views",
+    "routes",
 ];
 
 /// The web app's top-level modules. Each may import only those that are listed before it.
@@ -71,31 +97,42 @@ const PARTS: &[&str] = &[
 ];
 
 pub fn check(root: &Path, problems: &mut Vec<String>) -> Result<()> {
-    for (folder, order) in [(WEB_APP, PARTS), (SERVICES, LAYERS)] {
-        for problem in misplaced(&root.join(folder), order)? {
+    for (folder, parent, order) in [
+        (WEB_APP, None, PARTS),
+        (SERVICES, None, LAYERS),
+        (SERVICES, Some("books"), BOOKS),
+    ] {
+        for problem in misplaced(&root.join(folder), parent, order)? {
             problems.push(format!("{folder}: {problem} (see {})", file!()));
         }
     }
     Ok(())
 }
 
-fn misplaced(src: &Path, parts: &[&str]) -> Result<Vec<String>> {
-    let rank = |path: &[String]| {
-        let first = path.first()?;
-        parts.iter().position(|part| part == first)
-    };
+/// Checks the order of the modules in `parent`, or in the crate's root. A name that `parent` itself exports counts as
+/// later than every part, because it may stand for any of them.
+fn misplaced(src: &Path, parent: Option<&str>, parts: &[&str]) -> Result<Vec<String>> {
+    let depth = usize::from(parent.is_some());
+    let is_inside =
+        |path: &[String]| path.len() > depth && parent.is_none_or(|parent| path[0] == parent);
+    let rank = |path: &[String]| parts.iter().position(|part| *part == path[depth]);
     let mut problems = Vec::new();
     for (module, imports) in local_imports(src)? {
+        if !is_inside(&module) {
+            continue;
+        }
         let name = module.join("::");
         let Some(own) = rank(&module) else {
-            if module.len() == 1 {
+            if module.len() == depth + 1 {
                 problems.push(format!("{name} is not listed"));
             }
             continue;
         };
-        for path in imports.iter().filter(|path| rank(path) > Some(own)) {
-            let item = path.join("::");
-            problems.push(format!("{name} imports {item} from a later part"));
+        for path in imports.iter().filter(|path| is_inside(path)) {
+            if rank(path).map_or(parent.is_some(), |other| other > own) {
+                let item = path.join("::");
+                problems.push(format!("{name} imports {item} from a later part"));
+            }
         }
     }
     Ok(problems)
@@ -114,7 +151,7 @@ mod tests {
         ] {
             std::fs::write(src.path().join(name), text).unwrap();
         }
-        misplaced(src.path(), parts).unwrap()
+        misplaced(src.path(), None, parts).unwrap()
     }
 
     #[test]
@@ -132,6 +169,27 @@ mod tests {
                 "{low}"
             );
         }
+    }
+
+    #[test]
+    fn a_folder_imports_nothing_later_through_its_parent() {
+        let src = tempfile::tempdir().unwrap();
+        std::fs::create_dir(src.path().join("books")).unwrap();
+        for (name, text) in [
+            ("lib.rs", "mod books;"),
+            ("books/mod.rs", "mod high; mod low; pub use high::High;"),
+            ("books/high.rs", "use super::low::Low;"),
+            ("books/low.rs", "use super::High; use super::high::Other;"),
+        ] {
+            std::fs::write(src.path().join(name), text).unwrap();
+        }
+        assert_eq!(
+            misplaced(src.path(), Some("books"), &["low", "high"]).unwrap(),
+            [
+                "books::low imports books::High from a later part",
+                "books::low imports books::high::Other from a later part"
+            ]
+        );
     }
 
     #[test]

@@ -62,9 +62,9 @@ fn check_movements(root: &Path, problems: &mut Vec<String>) -> Result<()> {
     for file in files(&books, &["rs"])? {
         let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
         let code: String = text.split_whitespace().collect();
-        if code.contains(".history.movements") && file != books.join("ledger/movements.rs") {
+        if code.contains(".history.movements") && file != books.join("history/movements.rs") {
             problems.push(format!(
-                "{}: read a group's movements through books/ledger/movements.rs",
+                "{}: read a group's movements through books/history/movements.rs",
                 file.display()
             ));
         }

@@ -1,18 +1,26 @@
 //! A group's books: income, payments, debts between groups, joint books and the bank's statement.
 //!
 //! The contract keeps the balance and enforces the rules. Names, descriptions and receipts are private records, which
-//! the chain refers to by hash. Each folder has one topic, which its first line names. Only `ledger::movements` reads
-//! the journal's list of movements.
+//! the chain refers to by hash. Each folder has one topic, and imports only the folders before it in
+//! `scripts/xtask/src/tidy/layers.rs`. Only `history::movements` reads the journal's list of movements.
 
+pub(crate) mod account_lines;
 pub mod accounts;
 pub mod balances;
 pub mod bank_account;
+pub(crate) mod bank_transfers;
 pub(crate) mod common;
+mod corrections;
+mod debts;
+mod dues;
 pub mod funding;
-pub(crate) mod joint;
-pub(crate) mod ledger;
-pub(crate) mod obligations;
+pub(crate) mod history;
+mod joint;
+pub mod joint_steps;
+mod ledger;
+mod obligations;
 mod payments;
+mod recording;
 mod reports;
 pub mod routes;
 mod statements;
@@ -23,51 +31,52 @@ pub use accounts::{
     DuesAccount, DuesRate, DuesTerms, Frequency, NewDues, OwnDues, arrears_page, has_dues,
     own_dues, set_dues,
 };
+pub use balances::former;
+pub use balances::parts::joint_summary;
+pub(crate) use bank_transfers::side::written_off;
+pub use bank_transfers::types::*;
 pub use common::access::{denom, require_recorder, require_running, require_statement};
 pub use common::category::{Category, LedgerPart, ReportRow};
+pub use common::decisions::propose;
 pub(crate) use common::decisions::titled;
-pub use common::decisions::{decision, partners_denom, propose};
 pub(crate) use common::input::check_line;
 pub use common::input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, iban_fault, past_date};
 pub(crate) use common::store::Setting;
 pub use common::types::*;
 pub use common::unreadable;
-pub use joint::former;
-pub use joint::handover_steps::accept_handover;
-pub use joint::parts::joint_summary;
-pub use joint::periods::awaits_holder;
-pub(crate) use joint::ratio::newcomer_fraction;
+pub(crate) use debts::list::has_to_transfer;
+pub use debts::transfer_steps::update_transfers;
+pub use debts::views::{obligation_path, obligation_view, obligations_page};
+pub(crate) use history::movements::{ENTRY, movements_for, names_partner};
+pub use history::periods::awaits_holder;
+pub(crate) use history::periods::newcomer_fraction;
 pub use joint::shares::partners;
-pub use joint::to_check;
-pub use ledger::discards::discard_with_reason;
-pub use ledger::entries::{confirm_entry, discard_entry};
-pub use ledger::income::{
-    record_charge, record_income, reverse_income, reversible, reversible_page,
-};
+pub use joint_steps::decisions::{decision, partners_denom};
+pub use joint_steps::handover_steps::accept_handover;
+pub use joint_steps::to_check;
 pub use ledger::lines::{Line, itemise, latest_lines};
-pub(crate) use ledger::movements::{ENTRY, movements_for, names_partner};
-pub use ledger::opening;
 pub use ledger::opening_entry;
+pub(crate) use ledger::payee_seat::{is_payee_seat, payee_name_of};
 pub use ledger::records::Payment;
 pub(crate) use ledger::records::names_payer;
 pub use obligations::adjustment::describe_adjustment;
-pub use obligations::differences::{enter_difference, propose_paying_claim, propose_write_off};
-pub(crate) use obligations::list::has_to_transfer;
-pub(crate) use obligations::side::written_off;
-pub use obligations::transfer_steps::update_transfers;
-pub use obligations::types::*;
-pub use obligations::views::{obligation_path, obligation_view, obligations_page};
 pub use payments::bank_details;
 pub use payments::cancelling::{
     cancel_own, cancellation_notices, is_payment_cancelled, propose_cancellation, return_payment,
 };
 pub use payments::debts::{preview_debt, record_debt, unconfirmed_payments};
-pub(crate) use payments::payee_seat::{is_payee_seat, payee_name_of};
 pub use payments::paying::{is_unpaid, mark_paid, receipt, require_payer};
 pub use payments::request::{
     allowances, can_pay_group, erase_payee_names, payment_proposal, receipt_warning,
     request_payment,
 };
+pub use recording::differences::{enter_difference, propose_paying_claim, propose_write_off};
+pub use recording::discards::discard_with_reason;
+pub use recording::entries::{confirm_entry, discard_entry};
+pub use recording::income::{
+    record_charge, record_income, reverse_income, reversible, reversible_page,
+};
+pub use recording::opening;
 pub use reports::bank_ledger;
 pub use reports::bank_position::{BankPosition, StatementCheck};
 pub use reports::ledger::{ledger, ledger_page};

@@ -5,15 +5,15 @@ use folkmoot_protocol::site::BankDetails;
 use folkmoot_protocol::site_api::{Done, Route};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use super::accounts::{DuesAccount, NewDues, OwnDues};
+use super::bank_transfers::types::{ObligationSide, ObligationView, TransferUpdate};
+pub use super::common::bodies::*;
 use super::common::types::{
     Decision, LedgerRow, NewCharge, NewIncome, PaymentRequest, ReversibleIncome,
 };
 use super::funding::{FundingSummary, OwnMoney, StakeStep};
 use super::ledger::opening_entry::OpeningEntry;
-use super::obligations::types::{ObligationSide, ObligationView, TransferUpdate};
 use super::reports::year::{FinancialYear, ReportQuery, YearReport};
 use super::statements::types::{Correction, RowSelection, RowUpdate, StatementView};
 use super::views::status::Status;
@@ -290,51 +290,6 @@ impl From<BankDetails> for OwnBankDetails {
             announced: saved.announced,
         }
     }
-}
-
-#[derive(Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-pub struct NewBankDetails {
-    /// The account's holder and number, in at most 500 bytes.
-    pub details: String,
-}
-
-#[derive(Serialize, Deserialize, JsonSchema)]
-pub struct BankDetailsForm {
-    /// Identifies the change for a day. Other signers can also use the page `/sign/{request}`.
-    pub request: String,
-    /// The message to sign.
-    pub text: String,
-}
-
-#[derive(Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-pub struct BankDetailsSignature {
-    pub request: String,
-    /// The wallet's response, unchanged.
-    pub signature: Value,
-}
-
-#[derive(Serialize, Deserialize, JsonSchema)]
-pub struct MissingSignatures {
-    /// How many more of the member's keys must sign. The change is saved when this is 0.
-    pub missing: usize,
-}
-
-#[derive(Debug, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-pub struct BooksItemId {
-    pub id: String,
-}
-
-#[derive(Debug, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-pub struct BooksStep {
-    /// The ID of an item in the books' status.
-    pub id: String,
-    /// Only check it. The result must not be signed.
-    #[serde(default)]
-    pub dry_run: bool,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

@@ -1,6 +1,6 @@
 //! Money that is recorded late or twice. Neither may change a fair amount.
 
-use folkmoot_services::books::balances::VentureBalances;
+use folkmoot_services::books::joint_steps::VentureBalances;
 use serde_json::json;
 
 use super::History;

@@ -4,19 +4,19 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::directory::has_accounts;
-use super::ledger::Ledger;
-use super::line::{Event, Line};
-use super::load::{Purpose, load};
-use super::review::open_questions;
 use super::views::account_path;
-use super::waiting::visible;
-use super::wording;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::notices::notice::{Notice, RECENT};
 use crate::base::paths;
 use crate::base::permissions::Operation;
+use crate::books::account_lines::directory::{accounts_of_group, has_accounts, with_ventures};
+use crate::books::account_lines::ledger::Ledger;
+use crate::books::account_lines::line::{Event, Line};
+use crate::books::account_lines::load::{Purpose, load};
+use crate::books::account_lines::wording;
+use crate::books::corrections::waiting::visible;
+use crate::books::dues::review::open_questions;
 
 /// Returns the tasks to confirm a correction, and to say whose a payment is.
 pub(in crate::books) async fn review_tasks(
@@ -186,4 +186,33 @@ pub(crate) async fn after_leaving(cx: Context<'_>) -> Result<Vec<Notice>, Error>
         }
     }
     Ok(all)
+}
+
+/// Covers the caller's own account, and for a treasurer the accounts that the group has in other groups.
+pub(crate) async fn note_next_charges(cx: Context<'_>, home: &Group) -> Result<(), Error> {
+    note(cx, home, cx.member_of(home)?.seat).await?;
+    if cx.may(home, Operation::KeepBooks) {
+        for member in with_ventures(cx, home) {
+            for (parent, account) in accounts_of_group(cx, member) {
+                note(cx, parent, account).await?;
+            }
+        }
+    }
+    Ok(())
+}
+
+async fn note(cx: Context<'_>, group: &Group, account: SeatId) -> Result<(), Error> {
+    // Another site reports its charges itself.
+    if !has_accounts(cx, group) || group.remote().is_some() {
+        return Ok(());
+    }
+    let ledger = load(cx, group, Purpose::Balances).await?;
+    let today = ledger.offset.day_of(cx.now());
+    let next_day = ledger.rates.next_day(Some(account), today);
+    cx.note_deadline(next_day.map(|day| ledger.offset.start_of(day)));
+    // The rest of a period is charged when a waiver ends.
+    for charge in ledger.charges(account) {
+        cx.note_deadline(ledger.offset.start_of(charge.period.end));
+    }
+    Ok(())
 }

@@ -4,12 +4,13 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use sqlx::AnyConnection;
 
-use super::line::{Event, Line};
-use super::load::{Purpose, load};
-use super::types::AccountLine;
-use super::{store, views};
+use super::views;
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::books::account_lines::line::{Event, Line};
+use crate::books::account_lines::load::{Purpose, load};
+use crate::books::account_lines::store;
+use crate::books::account_lines::types::AccountLine;
 
 pub(crate) async fn export_lines(
     cx: Context<'_>,

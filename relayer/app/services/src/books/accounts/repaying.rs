@@ -6,20 +6,20 @@ use folkmoot_api::msg::Text;
 use folkmoot_journal::Group;
 use folkmoot_words::{Words, say};
 
-use super::directory::require_account;
-use super::ledger::Ledger;
-use super::load::{Purpose, load};
-use super::reading::{Repayment, proposed};
-use super::types::{AccountAmount, Fund};
-use super::wording::money;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::register::{PrivateText, Reference};
+use crate::books::account_lines::directory::require_account;
+use crate::books::account_lines::ledger::Ledger;
+use crate::books::account_lines::load::{Purpose, load};
+use crate::books::account_lines::reading::{Repayment, proposed};
+use crate::books::account_lines::types::{AccountAmount, Fund};
+use crate::books::account_lines::wording::money;
 use crate::books::common::access::require_running;
-use crate::books::common::amounts::{total, units};
 use crate::books::common::decisions::{proposal_of, propose};
 use crate::books::common::input::invalid;
 use crate::books::common::types::Order;
+use crate::books::history::amounts::{total, units};
 use crate::books::ledger::records::{Party, Payment};
 use crate::signing::preflight::require_proposer;
 

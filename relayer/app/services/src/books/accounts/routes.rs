@@ -2,11 +2,11 @@
 
 use folkmoot_protocol::site_api::Route;
 
-use super::types::{
+use crate::base::paging::{PageQuery, Paged};
+use crate::books::account_lines::types::{
     AccountAmount, Corrected, CorrectionAnswer, DuesAccount, MemberAccount, MemberPayment,
     NewCorrection, StakesSwitch, WaitingCorrection,
 };
-use crate::base::paging::{PageQuery, Paged};
 use crate::signing::preflight::routes::PreparedAct;
 
 pub const ACCOUNTS: Route<PageQuery, Paged<DuesAccount>> = Route::get(

@@ -3,14 +3,14 @@
 use folkmoot_journal::Group;
 use folkmoot_words::{Language, Words};
 
-use super::directory::has_accounts;
-use super::load::{Purpose, load};
-use super::shared_dues::SharedDues;
-use super::types::MemberAccount;
 use super::views::view;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::has_joined;
+use crate::books::account_lines::directory::has_accounts;
+use crate::books::account_lines::load::{Purpose, load};
+use crate::books::account_lines::received::SharedDues;
+use crate::books::account_lines::types::MemberAccount;
 
 /// Writes the charges that have fallen due, and returns a number that changes with every line.
 pub(crate) async fn current_revision(cx: Context<'_>, group: &Group) -> Result<i64, Error> {

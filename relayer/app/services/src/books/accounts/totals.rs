@@ -7,14 +7,14 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use jiff::civil::Date;
 
-use super::directory::accounts_of_group;
-use super::ledger::Ledger;
-use super::line::Event;
-use super::load::{Purpose, load};
-use super::received;
-use super::types::{AccountAmount, Fund};
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::books::account_lines::directory::accounts_of_group;
+use crate::books::account_lines::ledger::Ledger;
+use crate::books::account_lines::line::Event;
+use crate::books::account_lines::load::{Purpose, load};
+use crate::books::account_lines::received;
+use crate::books::account_lines::types::{AccountAmount, Fund};
 use crate::books::common::access::denom;
 use crate::books::ledger::position::LinePosition;
 

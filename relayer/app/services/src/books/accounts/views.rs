@@ -8,19 +8,19 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use jiff::civil::Date;
 
-use super::directory::{Directory, own_accounts, require_account};
-use super::item::{Basis, Item};
-use super::ledger::Ledger;
-use super::line::{Event, Line};
-use super::load::{Purpose, load};
-use super::types::{AccountLine, Fund, MemberAccount};
-use super::{received, unconfirmed, wording};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::member_names::member_name;
 use crate::base::membership::stands_for_coop;
 use crate::base::paths;
 use crate::base::permissions::Operation;
+use crate::books::account_lines::directory::{Directory, own_accounts, require_account};
+use crate::books::account_lines::item::{Basis, Item};
+use crate::books::account_lines::ledger::Ledger;
+use crate::books::account_lines::line::{Event, Line};
+use crate::books::account_lines::load::{Purpose, load};
+use crate::books::account_lines::types::{AccountLine, Fund, MemberAccount};
+use crate::books::account_lines::{received, unconfirmed, wording};
 use crate::books::bank_account;
 use crate::books::common::access::denom;
 

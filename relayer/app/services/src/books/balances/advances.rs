@@ -5,11 +5,11 @@ use folkmoot_words::say;
 
 use crate::base::context::Context;
 use crate::books::common::input::date_of;
-use crate::books::ledger::movements::was_confirmed;
+use crate::books::history::movements::was_confirmed;
 use crate::books::ledger::records::{EntryKind, Income, IncomeItem};
 
 /// Builds the record of a correction, which lowers the balance if the amount is negative.
-pub(super) fn correction(cx: Context<'_>, amount: i64, description: String) -> Income {
+pub(crate) fn correction(cx: Context<'_>, amount: i64, description: String) -> Income {
     let item = IncomeItem {
         date: date_of(cx, cx.now()).to_string(),
         amount: amount.unsigned_abs(),
@@ -38,7 +38,7 @@ pub(crate) fn before(cx: Context<'_>, charge: Income, missing: i64) -> Income {
 }
 
 /// Returns the charge or the reversal for which the latest entry is an advance.
-pub(super) fn waiting_charge(cx: Context<'_>, joint: &Group) -> Option<Income> {
+pub(crate) fn waiting_charge(cx: Context<'_>, joint: &Group) -> Option<Income> {
     let latest = joint.history.entries().last()?;
     let stands = latest.ended.is_none() || was_confirmed(joint, latest);
     let advance = Income::find(cx, joint, &latest.entry.reference, &latest.entry.amount)?;

@@ -6,13 +6,13 @@ use std::collections::BTreeMap;
 
 use folkmoot_journal::{Group, Movement};
 
-use crate::books::common::amounts::{total, units};
-use crate::books::ledger::key::{CLAIM, Key};
-use crate::books::ledger::movements::{self, ENTRY};
+use crate::books::bank_transfers::side::Side;
+use crate::books::bank_transfers::transfers::{Transfer, TransferKind, Transfers, standing};
+use crate::books::bank_transfers::types::{ObligationKind, Role};
+use crate::books::history::amounts::{total, units};
+use crate::books::history::key::{CLAIM, Key};
+use crate::books::history::movements::{self, ENTRY};
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::side::Side;
-use crate::books::obligations::transfers::{Transfer, TransferKind, Transfers, standing};
-use crate::books::obligations::types::{ObligationKind, Role};
 
 fn is_unlisted_refund(joint: &Group, partner: &Group, key: &Key<'_>) -> bool {
     let mut alike = movements::with_reference(joint, partner.address())

@@ -5,18 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use folkmoot_balance::{Fair, Item, period_of};
 use folkmoot_journal::{Group, Model, Movement, RecordedEntry};
 
-use super::claim::Claim;
 use super::origins::{Origin, OriginKind, Origins, first_decided_at};
-use super::timeline::{Timeline, partners_of};
 use super::types::{DatedItem, FairPeriod, Outcome};
 use crate::base::register::{Reference, Register};
-use crate::books::common::amounts::units;
-use crate::books::joint::periods;
-use crate::books::ledger::key::{CLAIM, DISCARD, Key};
-use crate::books::ledger::movements::{self, was_confirmed};
+use crate::books::bank_transfers::claim::Claim;
+use crate::books::bank_transfers::side::written_off;
+use crate::books::bank_transfers::transfers::{Transfer, TransferKind, Transfers};
+use crate::books::history::amounts::units;
+use crate::books::history::key::{CLAIM, DISCARD, Key};
+use crate::books::history::movements::{self, was_confirmed};
+use crate::books::history::periods;
+use crate::books::history::timeline::{Timeline, partners_of};
 use crate::books::ledger::records::Payment;
-use crate::books::obligations::side::written_off;
-use crate::books::obligations::transfers::{Transfer, TransferKind, Transfers};
 
 pub(super) struct Fact {
     pub(super) item: Item,

@@ -1,17 +1,19 @@
 //! Loads a joint group's balances. It checks no permission.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError, Weak};
 
-use folkmoot_journal::{Group, Remote};
+use folkmoot_journal::{Group, Model, Remote};
 use serde::Deserialize;
+use tokio::sync::OnceCell;
 
 use super::facts::Facts;
 use super::netting::Netting;
-use super::timeline::{Timeline, has_balances};
 use super::types::Balances;
 use super::upgrade;
 use crate::base::context::Context;
-use crate::books::obligations::transfer_cache::{cached_transfers, transfers_of};
+use crate::base::register::Register;
+use crate::books::bank_transfers::transfer_cache::{cached_transfers, transfers_of};
+use crate::books::history::timeline::{Timeline, has_balances};
 
 /// A former partner can't read later records, so the joint group's own site calculates for everybody.
 fn received(remote: &Remote) -> Balances {
@@ -33,7 +35,7 @@ pub(crate) async fn balances_of(cx: Context<'_>, joint: &Group) -> sqlx::Result<
 async fn calculate(cx: Context<'_>, joint: &Group) -> sqlx::Result<Arc<Balances>> {
     let transfers = transfers_of(cx, joint).await?;
     let register = cx.registers.load(cx.db, joint.address()).await?;
-    let cache = &transfers.balances;
+    let cache = transfers.derived.get::<BalancesCache>();
     let upgraded_at = *cache
         .upgraded_at
         .get_or_try_init(|| upgrade::time(cx))
@@ -68,4 +70,39 @@ pub(crate) fn preview(cx: Context<'_>, joint: &Group) -> Balances {
     let timeline = Timeline::of(joint);
     let facts = Facts::read(cx.chain, joint, &timeline, register, &transfers);
     Netting::new(cx, &facts).finish()
+}
+
+/// Belongs to one revision of the group's transfers.
+#[derive(Default)]
+pub struct BalancesCache {
+    computed: Mutex<Computed>,
+    pub(crate) upgraded_at: OnceCell<Option<u64>>,
+}
+
+#[derive(Default)]
+struct Computed {
+    chain: Weak<Model>,
+    register: Weak<Register>,
+    balances: Arc<Balances>,
+}
+
+impl BalancesCache {
+    pub fn get(
+        &self,
+        chain: &Arc<Model>,
+        register: &Arc<Register>,
+        compute: impl FnOnce() -> Balances,
+    ) -> Arc<Balances> {
+        let chain = Arc::downgrade(chain);
+        let register = Arc::downgrade(register);
+        let mut known = self.computed.lock().unwrap_or_else(PoisonError::into_inner);
+        if !known.chain.ptr_eq(&chain) || !known.register.ptr_eq(&register) {
+            *known = Computed {
+                chain,
+                register,
+                balances: Arc::new(compute()),
+            };
+        }
+        Arc::clone(&known.balances)
+    }
 }

@@ -4,29 +4,22 @@
 //! into one debt for each partner in `netting`. Other sites get the result. `obligations` lists it on every site.
 
 pub(super) mod advances;
-pub(crate) mod cache;
-pub(crate) mod claim;
-pub(super) mod corrections;
+pub(super) mod claims;
 mod earlier_receipts;
 mod facts;
+pub mod former;
 pub(crate) mod load;
 mod netting;
 pub(super) mod notes;
 pub(super) mod obligations;
 mod origins;
+pub(super) mod parts;
 mod released_claims;
-pub mod routes;
-mod sides;
-pub(super) mod timeline;
+pub(super) mod settlement_notes;
+pub(super) mod sides;
 pub(crate) mod types;
 pub(super) mod unbooked;
-mod upgrade;
-mod view;
+pub(super) mod upgrade;
 
-pub use corrections::correct_books;
-pub(crate) use corrections::require_free_shares;
+pub use super::history::timeline::has_balances;
 pub use notes::path;
-pub use timeline::has_balances;
-pub use view::{
-    BalanceLine, BooksCorrection, LateEntry, PartnerBalance, VentureBalances, confirm_debt, view,
-};

@@ -8,19 +8,20 @@ use std::collections::BTreeSet;
 use folkmoot_balance::{Fair, Transfer};
 use folkmoot_journal::{Group, Movement};
 
-use super::claim::{Claim, Purpose};
 use super::facts::Facts;
 use super::sides::{self, cleared, is_given_up, most_cleared};
-use super::timeline::last_settled_at;
 use super::types::{Balances, Change, Standing};
 use crate::base::context::Context;
+use crate::books::bank_transfers::claim::{Claim, Purpose};
+use crate::books::bank_transfers::types::Role;
 use crate::books::common::access::is_running;
-use crate::books::common::amounts::{total, units};
-use crate::books::joint::{handovers, periods};
-use crate::books::ledger::key::{CLAIM, Key};
-use crate::books::ledger::movements::{self, positions_to};
+use crate::books::history::amounts::{total, units};
+use crate::books::history::key::{CLAIM, Key};
+use crate::books::history::movements::{self, positions_to};
+use crate::books::history::periods;
+use crate::books::history::timeline::last_settled_at;
+use crate::books::joint::handovers;
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::types::Role;
 
 /// One of the contract's refunds or handovers.
 struct Booked<'a> {

@@ -8,16 +8,16 @@ use folkmoot_words::say;
 use super::load::{balances_of, preview};
 use super::netting::is_on_old_site;
 use super::origins::{OriginKind, Origins};
+use super::parts;
 use super::sides::coin;
-use super::timeline::{Timeline, has_balances, partners_of};
 use super::types::{Balances, DatedItem, Outcome, Standing};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::notices::notice::{Notice, RECENT};
 use crate::base::paths;
-use crate::books::common::amounts::{signed, total};
 use crate::books::common::names::{partner_named, quoted};
-use crate::books::joint::parts;
+use crate::books::history::amounts::{signed, total};
+use crate::books::history::timeline::{Timeline, has_balances, partners_of};
 
 /// A vote names the entries that were discarded within this time.
 const RECENT_DISCARD: Seconds = Seconds::days(90);
@@ -27,17 +27,17 @@ pub fn path(home: &Group, venture: &str) -> String {
     paths::below(home.address(), &format!("books/balances/{venture}"))
 }
 
-pub(super) fn name(cx: Context<'_>, joint: &Group, partner: &str) -> String {
+pub(crate) fn name(cx: Context<'_>, joint: &Group, partner: &str) -> String {
     cx.words.quoted(&partner_named(cx, joint, partner).name)
 }
 
 /// Leaves out the sign.
-pub(super) fn money(cx: Context<'_>, joint: &Group, amount: i64) -> String {
+pub(crate) fn money(cx: Context<'_>, joint: &Group, amount: i64) -> String {
     cx.words.money(&coin(cx, joint, amount))
 }
 
 /// Such as `“Hikers” 2/3 and “Swimmers” 1/3`.
-pub(super) fn fractions(cx: Context<'_>, joint: &Group, ratio: &[(String, i64)]) -> String {
+pub(crate) fn fractions(cx: Context<'_>, joint: &Group, ratio: &[(String, i64)]) -> String {
     let sum = total(ratio.iter().map(|(_, number)| *number));
     let sharing = ratio.iter().filter(|(_, number)| *number > 0);
     cx.words
@@ -72,7 +72,7 @@ pub(crate) fn on_entry(cx: Context<'_>, joint: &Group, recorded: &RecordedEntry)
 }
 
 /// Describes an entry that never counted.
-pub(super) fn on_uncounted(cx: Context<'_>, joint: &Group, item: &DatedItem) -> Option<String> {
+pub(crate) fn on_uncounted(cx: Context<'_>, joint: &Group, item: &DatedItem) -> Option<String> {
     let words = cx.words;
     let (message, reason) = match &item.outcome {
         Outcome::Discarded { reason } if reason.is_empty() => ("balance-discarded", ""),
@@ -90,7 +90,7 @@ pub(super) fn on_uncounted(cx: Context<'_>, joint: &Group, item: &DatedItem) -> 
     ))
 }
 
-pub(super) fn on_old_claims(cx: Context<'_>, joint: &Group, standing: &Standing) -> Option<String> {
+pub(crate) fn on_old_claims(cx: Context<'_>, joint: &Group, standing: &Standing) -> Option<String> {
     let message = match standing.deferred {
         0 => return None,
         1.. => "balance-deferred-received",

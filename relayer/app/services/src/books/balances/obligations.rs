@@ -3,15 +3,15 @@
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::claim::{Claim, Purpose};
 use super::types::{Balances, Standing};
 use super::{earlier_receipts, sides};
 use crate::base::context::Context;
-use crate::books::common::amounts::total;
+use crate::books::bank_transfers::claim::{Claim, Purpose};
+use crate::books::bank_transfers::transfers::{TransferKind, Transfers};
+use crate::books::bank_transfers::types::{ObligationKind, Role};
 use crate::books::common::names::quoted;
+use crate::books::history::amounts::total;
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::transfers::{TransferKind, Transfers};
-use crate::books::obligations::types::{ObligationKind, Role};
 
 /// Changes the amount of one of the contract's refunds or handovers, if its partner's balance differs.
 pub(crate) fn adjust(cx: Context<'_>, balances: &Balances, obligation: &mut Obligation<'_>) {

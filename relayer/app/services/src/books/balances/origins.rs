@@ -5,11 +5,11 @@ use std::collections::HashMap;
 use folkmoot_journal::{Group, Model, Movement, RecordedEntry};
 use jiff::tz::TimeZone;
 
-use super::timeline::{Timeline, end_of_day};
 use crate::base::register::{Reference, Register};
-use crate::books::common::amounts::units;
-use crate::books::ledger::key::Key;
-use crate::books::ledger::movements::{self, payments_at};
+use crate::books::history::amounts::units;
+use crate::books::history::key::Key;
+use crate::books::history::movements::{self, payments_at};
+use crate::books::history::timeline::{Timeline, end_of_day};
 use crate::books::ledger::records::{EntryKind, Income, IncomeItem, ItemId};
 
 #[derive(Clone, Copy, PartialEq, Eq)]

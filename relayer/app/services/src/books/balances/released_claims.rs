@@ -8,10 +8,10 @@ use folkmoot_api::accounts::{Account, Period};
 use folkmoot_api::joint_books::split;
 use folkmoot_balance::Item;
 
-use super::claim::Claim;
 use super::facts::Facts;
-use crate::books::common::amounts::signed;
-use crate::books::ledger::key::CLAIM;
+use crate::books::bank_transfers::claim::Claim;
+use crate::books::history::amounts::signed;
+use crate::books::history::key::CLAIM;
 
 /// Returns how much more each partner should have had of an amount.
 fn differences<'p>(

@@ -3,22 +3,22 @@
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 
-use super::claim::{Claim, Purpose};
 use crate::base::context::Context;
+use crate::books::bank_transfers::claim::{Claim, Purpose};
+use crate::books::bank_transfers::side::Side;
+use crate::books::bank_transfers::transfers::{TransferKind, Transfers};
+use crate::books::bank_transfers::types::{ObligationKind, Role};
 use crate::books::common::access::denom;
-use crate::books::common::amounts::total;
 use crate::books::common::custody::bank_of;
+use crate::books::history::amounts::total;
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::side::Side;
-use crate::books::obligations::transfers::{TransferKind, Transfers};
-use crate::books::obligations::types::{ObligationKind, Role};
 
-pub(super) fn coin(cx: Context<'_>, joint: &Group, amount: i64) -> Coin {
+pub(crate) fn coin(cx: Context<'_>, joint: &Group, amount: i64) -> Coin {
     Coin::new(amount.unsigned_abs(), denom(cx, joint).unwrap_or_default())
 }
 
 /// Returns the claims that have rows, with nothing due.
-pub(super) fn stored_claims(joint: &Group, transfers: &Transfers) -> Vec<Claim> {
+pub(crate) fn stored_claims(joint: &Group, transfers: &Transfers) -> Vec<Claim> {
     let claims = transfers.unmatched.iter().filter_map(|key| {
         let at = transfers.rows(key).iter().map(|row| row.at).min()?;
         Some(Claim {
@@ -29,7 +29,7 @@ pub(super) fn stored_claims(joint: &Group, transfers: &Transfers) -> Vec<Claim> 
     claims.collect()
 }
 
-pub(super) fn of_claim<'a>(
+pub(crate) fn of_claim<'a>(
     cx: Context<'a>,
     joint: &'a Group,
     claim: &Claim,
@@ -69,12 +69,12 @@ pub(super) fn of_claim<'a>(
 }
 
 /// Whether a side has given up the rest, or has settled it outside the site.
-pub(super) fn is_given_up(side: &Side<'_>) -> bool {
+pub(crate) fn is_given_up(side: &Side<'_>) -> bool {
     side.settlement().is_some() || side.sum(TransferKind::WrittenOff) != 0
 }
 
 /// Returns the amount that a side has transferred or given up.
-pub(super) fn cleared(side: &Side<'_>) -> i64 {
+pub(crate) fn cleared(side: &Side<'_>) -> i64 {
     match side.settlement() {
         // Earlier releases stored no amount.
         Some(row) if row.amount == 0 && side.due != 0 => side.due,
@@ -87,6 +87,6 @@ pub(super) fn cleared(side: &Side<'_>) -> i64 {
 }
 
 /// Returns the highest amount that either side has cleared, so that no transfer is asked for again.
-pub(super) fn most_cleared(obligation: &Obligation<'_>) -> i64 {
+pub(crate) fn most_cleared(obligation: &Obligation<'_>) -> i64 {
     obligation.sides.iter().map(cleared).max().unwrap_or(0)
 }

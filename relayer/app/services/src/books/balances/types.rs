@@ -7,7 +7,7 @@ use folkmoot_api::accounts::{Accounts, Period};
 use folkmoot_journal::LateClaim;
 use serde::{Deserialize, Serialize};
 
-use super::claim::Claim;
+use crate::books::bank_transfers::claim::Claim;
 
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
@@ -29,7 +29,7 @@ pub struct Balances {
     pub(crate) unpaid_dues: Vec<UnpaidDues>,
     /// The claims on itself by which a holder on release 0.1.2 enters the costs of closed books.
     #[serde(skip)]
-    pub(super) old_costs: Vec<Claim>,
+    pub(crate) old_costs: Vec<Claim>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -43,14 +43,14 @@ pub(crate) struct FairPeriod {
 pub(crate) struct DatedItem {
     /// Such as `2027-01-04`.
     pub(crate) date: String,
-    pub(super) recorded_at: u64,
+    pub(crate) recorded_at: u64,
     pub(crate) description: String,
     /// Negative for a cost.
     pub(crate) amount: i64,
     /// The partners of its period, with their numbers in the ratio.
-    pub(super) ratio: Vec<(String, i64)>,
+    pub(crate) ratio: Vec<(String, i64)>,
     /// The partners of that period and of every later one.
-    pub(super) readers: Vec<String>,
+    pub(crate) readers: Vec<String>,
     pub(crate) outcome: Outcome,
 }
 
@@ -69,14 +69,14 @@ pub(crate) enum Outcome {
 }
 
 impl DatedItem {
-    pub(super) const fn counts(&self) -> bool {
+    pub(crate) const fn counts(&self) -> bool {
         matches!(
             self.outcome,
             Outcome::Late | Outcome::PaidAfterClosing { .. }
         )
     }
 
-    pub(super) fn concerns(&self, group: &str) -> bool {
+    pub(crate) fn concerns(&self, group: &str) -> bool {
         self.readers.iter().any(|reader| reader == group)
     }
 }
@@ -94,40 +94,40 @@ pub(crate) struct UnpaidDues {
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Standing {
-    pub(super) group: String,
-    pub(super) has_left: bool,
-    pub(super) booked_refunds: i64,
-    pub(super) adjustment: i64,
-    pub(super) borne: i64,
+    pub(crate) group: String,
+    pub(crate) has_left: bool,
+    pub(crate) booked_refunds: i64,
+    pub(crate) adjustment: i64,
+    pub(crate) borne: i64,
     /// The amount that has yet to be transferred to it. Negative if it owes money.
-    pub(super) owed: i64,
+    pub(crate) owed: i64,
     /// Whether a claim has replaced the unpaid part of the contract's refunds.
-    pub(super) is_netted: bool,
+    pub(crate) is_netted: bool,
     /// The amount that its own books must enter without a transfer, because it holds or held the money.
-    pub(super) own_gain: i64,
+    pub(crate) own_gain: i64,
     /// The amount that it has received for old claims, which counts once it leaves.
-    pub(super) deferred: i64,
+    pub(crate) deferred: i64,
     /// A debt that only the upgrade created, and that doesn't count yet.
-    pub(super) unconfirmed: i64,
+    pub(crate) unconfirmed: i64,
     /// The two treasurers confirm that debt under this claim's key.
-    pub(super) confirmation: Option<Claim>,
+    pub(crate) confirmation: Option<Claim>,
     /// Set if the upgrade changed how its money is counted.
-    pub(super) upgraded_at: Option<u64>,
+    pub(crate) upgraded_at: Option<u64>,
     /// The open claims of release 0.1.2 that its balance has replaced.
-    pub(super) replaced: Vec<Claim>,
+    pub(crate) replaced: Vec<Claim>,
 }
 
 /// How much more is due for one of the contract's refunds or handovers.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Change {
-    pub(super) key: String,
-    pub(super) from: String,
-    pub(super) to: String,
-    pub(super) amount: i64,
+    pub(crate) key: String,
+    pub(crate) from: String,
+    pub(crate) to: String,
+    pub(crate) amount: i64,
 }
 
 impl Balances {
-    pub(super) fn standing(&self, group: &str) -> Option<&Standing> {
+    pub(crate) fn standing(&self, group: &str) -> Option<&Standing> {
         self.partners
             .iter()
             .find(|standing| standing.group == group)

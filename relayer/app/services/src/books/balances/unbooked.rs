@@ -4,12 +4,12 @@ use folkmoot_journal::Group;
 use jiff::civil::Date;
 
 use super::load::balances_of;
-use super::timeline::{has_balances, last_settled_at};
 use super::types::Outcome;
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::books::common::amounts::total;
 use crate::books::common::input::date_of;
+use crate::books::history::amounts::total;
+use crate::books::history::timeline::{has_balances, last_settled_at};
 use crate::books::ledger::index::{self, around, signed};
 use crate::books::ledger::lines::Source;
 

@@ -3,23 +3,23 @@
 use folkmoot_balance::{HeldPeriod, Item};
 use serde_json::json;
 
-use super::claim::{Claim, Purpose};
 use super::facts::Facts;
 use super::netting::{Netting, transfer_for};
 use super::types::Balances;
 use super::{released_claims, sides};
 use crate::base::context::Context;
-use crate::books::common::amounts::total;
+use crate::books::bank_transfers::claim::{Claim, Purpose};
+use crate::books::bank_transfers::side::Side;
+use crate::books::bank_transfers::transfers::TransferKind;
 use crate::books::common::store::Setting;
-use crate::books::ledger::movements::was_confirmed;
-use crate::books::obligations::side::Side;
-use crate::books::obligations::transfers::TransferKind;
+use crate::books::history::amounts::total;
+use crate::books::history::movements::was_confirmed;
 
 /// The setting belongs to no group.
 const SITE: &str = "";
 
 /// Returns the Unix time from which this site has kept balances, unless it always has.
-pub(super) async fn time(cx: Context<'_>) -> sqlx::Result<Option<u64>> {
+pub(crate) async fn time(cx: Context<'_>) -> sqlx::Result<Option<u64>> {
     let stored = Setting::BalancesSince.load(cx.db, SITE).await?;
     // A migration can't read the chain's time, so it writes 0.
     if stored != Some(0) {
@@ -30,7 +30,7 @@ pub(super) async fn time(cx: Context<'_>) -> sqlx::Result<Option<u64>> {
     Ok(Some(now))
 }
 
-pub(super) fn has_confirmed(side: &Side<'_>) -> bool {
+pub(crate) fn has_confirmed(side: &Side<'_>) -> bool {
     side.rows.iter().any(|row| row.kind == TransferKind::Agreed)
 }
 

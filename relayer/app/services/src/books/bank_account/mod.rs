@@ -3,16 +3,14 @@
 //! A first account applies at once, but only to dues until a second member has signed it. A change needs two members'
 //! signatures, and then waits at least seven days. One objection leaves it to a vote.
 
-mod debtor;
-mod notices;
-mod published;
+pub(crate) mod notices;
+pub(super) mod published;
 pub mod routes;
 mod state;
 mod steps;
 mod view;
 mod vote;
 
-pub(super) use debtor::{code, for_debtor, of_creditors, reference};
 pub(crate) use notices::notices;
 pub use published::{PayTo, pay_to};
 pub(crate) use published::{Published, published, receive};

@@ -40,7 +40,7 @@ pub struct PayTo {
     /// Set shortly before and after a change.
     pub warning: Option<String>,
     /// The Unix time of the change that `warning` is about.
-    pub(super) change_at: Option<u64>,
+    pub(crate) change_at: Option<u64>,
 }
 
 pub(crate) async fn published(db: &Database, group: &Group, now: u64) -> sqlx::Result<Published> {

@@ -3,7 +3,7 @@
 use folkmoot_protocol::site_api::Route;
 
 use super::view::BankAccounts;
-use crate::books::routes::{
+use crate::books::common::bodies::{
     BankDetailsForm, BankDetailsSignature, BooksItemId, BooksStep, MissingSignatures,
     NewBankDetails,
 };

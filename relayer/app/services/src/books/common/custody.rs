@@ -6,8 +6,8 @@
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_journal::{Group, Model};
 
-use crate::books::joint::periods::debt_for;
-use crate::books::ledger::movements;
+use crate::books::history::movements;
+use crate::books::history::periods::debt_for;
 
 /// A height after every block, which selects the present account holder.
 pub(crate) const NOW: u64 = u64::MAX;

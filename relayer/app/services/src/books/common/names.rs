@@ -8,6 +8,7 @@ use super::types::NamedGroup;
 use crate::base::context::Context;
 use crate::base::group_names::label;
 use crate::base::member_names::member_name;
+use crate::base::secret::id_of;
 
 pub(crate) fn member_names(words: &Words, group: &Group, seats: &[SeatId]) -> String {
     let names = seats.iter().map(|seat| member_name(words, group, *seat));
@@ -36,4 +37,9 @@ pub(crate) fn partner_named(cx: Context<'_>, joint: &Group, address: &str) -> Na
         address: address.to_owned(),
         name: name.unwrap_or_default().to_owned(),
     }
+}
+
+/// Returns an ID that is short enough to type.
+pub(crate) fn short_id(source: &str) -> String {
+    id_of(source)[..12].to_owned()
 }

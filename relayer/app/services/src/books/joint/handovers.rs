@@ -5,11 +5,11 @@ use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::payment_reference;
 use folkmoot_journal::{DirectDebtKind, Group, HolderChange, Model};
 
-use super::periods::debts_under;
-use crate::books::common::amounts::{total, units};
 use crate::books::common::custody::{bank_at, holders, is_same, with_held};
-use crate::books::ledger::key::{HANDOVER, Key};
-use crate::books::ledger::movements::{self, was_confirmed};
+use crate::books::history::amounts::{total, units};
+use crate::books::history::key::{HANDOVER, Key};
+use crate::books::history::movements::{self, was_confirmed};
+use crate::books::history::periods::debts_under;
 
 pub(crate) struct Handover<'a> {
     pub(crate) joint: &'a Group,

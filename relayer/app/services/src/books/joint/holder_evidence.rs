@@ -10,9 +10,9 @@ use folkmoot_rules::{ProposalId, Signal};
 
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::books::common::amounts::{total, units};
 use crate::books::common::custody::{bank_for, is_same};
-use crate::books::ledger::movements;
+use crate::books::history::amounts::{total, units};
+use crate::books::history::movements;
 use crate::books::ledger::records::{EntryKind, Income, Payment};
 use crate::links::trust::approvals::{self, Cause};
 use crate::links::ventures::agreed;

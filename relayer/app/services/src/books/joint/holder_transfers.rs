@@ -8,15 +8,15 @@ use folkmoot_journal::{Group, Movement};
 use super::{handovers, holder_evidence};
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::books::balances::claim::Purpose;
-use crate::books::common::amounts::total;
+use crate::books::bank_transfers::claim::Purpose;
+use crate::books::bank_transfers::transfer_cache::transfers_of;
+use crate::books::bank_transfers::transfers::{TransferKind, standing};
 use crate::books::common::custody::{bank_for, is_same};
-use crate::books::ledger::key::{Key, key};
-use crate::books::ledger::movements::all_payments;
+use crate::books::history::amounts::total;
+use crate::books::history::key::{Key, key};
+use crate::books::history::movements::all_payments;
+use crate::books::ledger::cancellations::key_in;
 use crate::books::ledger::records::{EntryKind, Income};
-use crate::books::obligations::transfer_cache::transfers_of;
-use crate::books::obligations::transfers::{TransferKind, standing};
-use crate::books::payments::cancellations::key_in;
 
 /// Returns what has left the holder's bank account for each of a joint group's payments, by key.
 pub(super) async fn paid(

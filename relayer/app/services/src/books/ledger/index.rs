@@ -7,13 +7,13 @@ use folkmoot_journal::{Group, Movement};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
-use super::dated::{DatedEntry, DatedLedger, DatedMovement, Times, spanning};
-use super::key::PaymentPosition;
 use super::lines::{Line, Source, lines_at};
-use super::movements::{self, positioned};
 use crate::base::context::Context;
 use crate::base::register::Reference;
-use crate::books::common::amounts::{total, units};
+use crate::books::history::amounts::{total, units};
+use crate::books::history::dated::{DatedEntry, DatedLedger, DatedMovement, Times, spanning};
+use crate::books::history::key::PaymentPosition;
+use crate::books::history::movements::{self, positioned};
 
 /// Returns a range that includes these days in every time zone. The caller compares the dates within it.
 pub(crate) fn around(first: Date, last: Date) -> Times {

@@ -10,8 +10,7 @@ use folkmoot_journal::{Group, Movement};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::key::PaymentPosition;
-use super::movements::{self, find_payment, is_payment, latest_blocks, positioned};
+use super::committee_returns;
 use super::records::{
     EntryKind, Income, IncomeItem, ItemId, Party, Payer, Payment, describe, payer_of,
 };
@@ -19,7 +18,8 @@ use crate::base::context::Context;
 use crate::base::register::Reference;
 use crate::books::common::custody::share_budget;
 use crate::books::common::names::quoted;
-use crate::books::payments::committee_returns;
+use crate::books::history::key::PaymentPosition;
+use crate::books::history::movements::{self, find_payment, is_payment, latest_blocks, positioned};
 
 pub struct Line<'a> {
     /// For an item of income, a copy with the item's date and amount, and its payer's key.

@@ -11,14 +11,15 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
+use super::index;
 use super::lines::{self, Line, Source};
 use super::records::{EntryKind, Income, IncomeItem, ItemId, public_id};
-use super::{index, movements};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::common::access::require_statement;
 use crate::books::common::input::invalid;
 use crate::books::common::store::Setting;
+use crate::books::history::movements;
 
 /// How many of the earliest items the treasurer chooses from.
 const MAX_CANDIDATES: usize = 30;
@@ -82,7 +83,7 @@ fn income_in(line: Line<'_>) -> Option<(ItemId, IncomeItem)> {
 }
 
 /// Whether a waiting or confirmed entry was recorded as an opening balance.
-pub(super) fn is_in_entry(cx: Context<'_>, group: &Group, entry: &Entry) -> bool {
+pub(crate) fn is_in_entry(cx: Context<'_>, group: &Group, entry: &Entry) -> bool {
     let record = Income::find(cx, group, &entry.reference, &entry.amount);
     record.is_some_and(|record| {
         !record.lowers_balance() && record.items.iter().any(IncomeItem::is_opening_balance)

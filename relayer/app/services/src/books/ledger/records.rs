@@ -12,7 +12,7 @@ use crate::base::context::Context;
 use crate::base::permissions::Operation;
 use crate::base::register::Reference;
 use crate::base::register::members::{self, MemberList};
-use crate::books::accounts::dues_reference;
+use crate::books::common::dues_reference;
 use crate::books::common::types::ReceiptFile;
 
 /// The descriptions by which releases up to 0.1.2 marked an opening balance.

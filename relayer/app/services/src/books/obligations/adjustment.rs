@@ -4,18 +4,18 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 
-use super::types::Role;
 use crate::base::context::Context;
 use crate::base::register::Reference;
+use crate::books::bank_transfers::types::Role;
 use crate::books::ledger::records::Payment;
 
 #[derive(Serialize, Deserialize)]
-pub(super) struct Adjustment {
+pub(crate) struct Adjustment {
     #[serde(flatten)]
-    pub(super) payment: Payment,
+    pub(crate) payment: Payment,
     /// The side that gives up an amount: a payer that has paid too much, or a payee that has received too little.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) waived_by: Option<Role>,
+    pub(crate) waived_by: Option<Role>,
 }
 
 /// Says what a payment to this address does, if it is a write-off or approves a higher invoice.

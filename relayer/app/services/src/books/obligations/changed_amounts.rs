@@ -3,10 +3,10 @@
 use folkmoot_journal::Group;
 
 use super::obligation::Obligation;
-use super::side::Side;
-use super::transfers::TransferKind;
-use super::types::{ObligationKind, Role};
-use crate::books::common::amounts::units;
+use crate::books::bank_transfers::side::Side;
+use crate::books::bank_transfers::transfers::TransferKind;
+use crate::books::bank_transfers::types::{ObligationKind, Role};
+use crate::books::history::amounts::units;
 
 impl<'a> Obligation<'a> {
     pub(crate) fn change_by(&mut self, change: i64) {

@@ -4,14 +4,14 @@ use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 
 use super::obligation::Obligation;
-use super::side::Side;
-use super::transfers::{Transfer, Transfers};
-use super::types::{ObligationKind, Role};
 use crate::base::context::Context;
+use crate::books::bank_transfers::side::Side;
+use crate::books::bank_transfers::transfers::{Transfer, Transfers};
+use crate::books::bank_transfers::types::{ObligationKind, Role};
 use crate::books::common::access::denom;
 use crate::books::common::custody::{bank_for, bank_of, is_same, with_held};
-use crate::books::ledger::key::{DISCARD, HANDOVER, Key};
-use crate::books::ledger::movements::{self, REPEAT_WINDOW, entries_for, net_amount};
+use crate::books::history::key::{DISCARD, HANDOVER, Key};
+use crate::books::history::movements::{self, REPEAT_WINDOW, entries_for, net_amount};
 
 /// Returns an obligation for each side that has rows, and that none of the payer's `known` obligations has.
 pub(crate) fn beside<'a>(

@@ -10,25 +10,25 @@ use folkmoot_journal::{Group, Movement};
 use folkmoot_rules::SeatId;
 
 use super::partial_shares::part_to_enter;
-use super::side::Side;
-use super::transfers::{TransferKind, Transfers};
-use super::types::{ObligationKind, Role};
 use crate::base::context::Context;
 use crate::base::secret::id_of;
 use crate::books::bank_account::PayTo;
+use crate::books::bank_transfers::side::Side;
+use crate::books::bank_transfers::transfers::{TransferKind, Transfers};
+use crate::books::bank_transfers::types::{ObligationKind, Role};
 use crate::books::common::access::{has_own_account, is_running, payment_id, takes_late_income};
-use crate::books::common::amounts::{total, units};
 use crate::books::common::custody::{NOW, bank_for, holders, is_same};
+use crate::books::history::amounts::{total, units};
+use crate::books::history::key::{Key, PaymentPosition, key};
+use crate::books::history::movements;
+use crate::books::history::periods::debt_for;
 use crate::books::joint::confirmation::Check;
 use crate::books::joint::handovers::Handover;
-use crate::books::joint::periods::debt_for;
-use crate::books::ledger::key::{Key, PaymentPosition, key};
-use crate::books::ledger::movements;
+use crate::books::ledger::cancellable::is_cancelled;
+use crate::books::ledger::cancellations::has_return_entry;
+use crate::books::ledger::committee_returns;
+use crate::books::ledger::group_payment::{GroupPayment, earlier_entry};
 use crate::books::ledger::records::Payment;
-use crate::books::payments::cancellable::is_cancelled;
-use crate::books::payments::cancellations::has_return_entry;
-use crate::books::payments::committee_returns;
-use crate::books::payments::group_payment::{GroupPayment, earlier_entry};
 
 /// The member who owes dues.
 pub(crate) struct Debtor {

@@ -2,12 +2,12 @@
 
 use cosmwasm_std::Uint256;
 
-use super::side::Side;
 use crate::base::context::Context;
 use crate::base::membership::group_in_seat;
+use crate::books::bank_transfers::side::Side;
 use crate::books::common::custody::{bank_of, is_same};
-use crate::books::joint::periods::spendable;
-use crate::books::payments::group_payment::GroupPayment;
+use crate::books::history::periods::spendable;
+use crate::books::ledger::group_payment::GroupPayment;
 use crate::links::releases::may_run_old_release;
 
 /// Returns the part of a share that has arrived and isn't in the books, or a negative amount if it has bounced.

@@ -5,14 +5,14 @@ use std::sync::{Arc, PoisonError};
 use folkmoot_journal::Group;
 
 use super::obligation::Obligation;
-use super::transfers::{Transfer, Transfers};
-use super::types::Role;
 use crate::base::context::Context;
-use crate::books::common::amounts::total;
+use crate::books::bank_transfers::transfers::{Transfer, Transfers};
+use crate::books::bank_transfers::types::Role;
 use crate::books::common::custody::{bank_for, is_same};
-use crate::books::ledger::dated::{Completed, PaymentsToGroup, Times, spanning};
-use crate::books::ledger::key::PaymentPosition;
-use crate::books::ledger::movements::{self, positions_to};
+use crate::books::history::amounts::total;
+use crate::books::history::dated::{Completed, PaymentsToGroup, Times, spanning};
+use crate::books::history::key::PaymentPosition;
+use crate::books::history::movements::{self, positions_to};
 
 /// Every selection has the payments that aren't complete.
 #[derive(Default)]

@@ -10,28 +10,29 @@ use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 
-use super::cancellable::{is_cancellable, is_cancelled};
 use super::paying::{self as payments, Due};
-use super::{cancellations, committee_returns};
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::books::bank_transfers::transfer_cache::transfers_of;
+use crate::books::bank_transfers::transfers::{self, TransferKind};
+use crate::books::bank_transfers::types::Role;
 use crate::books::common::access::{
     belongs_to, has_own_account, is_running, payment_id, recorder, require_books, takes_late_income,
 };
-use crate::books::common::amounts::units;
 use crate::books::common::custody::{NOW, holders, is_same, with_held};
 use crate::books::common::decisions::{proposal_of, propose};
 use crate::books::common::input::date_of;
 use crate::books::common::types::{DraftEntry, Order, PaymentToReturn};
-use crate::books::ledger::key::PaymentPosition;
+use crate::books::debts::list as obligations;
+use crate::books::history::amounts::units;
+use crate::books::history::key::PaymentPosition;
+use crate::books::history::movements;
+use crate::books::ledger::cancellable::{is_cancellable, is_cancelled};
 use crate::books::ledger::records::{EntryKind, Income, IncomeItem};
-use crate::books::ledger::{income, lines, movements};
-use crate::books::obligations::list as obligations;
+use crate::books::ledger::{cancellations, committee_returns, lines};
 use crate::books::obligations::obligation::Obligation;
 use crate::books::obligations::payment_selection::Selection;
-use crate::books::obligations::transfer_cache::transfers_of;
-use crate::books::obligations::transfers::{self, TransferKind};
-use crate::books::obligations::types::Role;
+use crate::books::recording::income;
 use crate::signing::preflight::require_proposer;
 
 /// Cancels a payment to the caller. From then on it can't be marked as paid.

@@ -4,25 +4,25 @@ use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
-use super::group_payment::GroupPayment;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::secret::random_token;
+use crate::books::bank_transfers::types::{ObligationSide, Role};
 use crate::books::common::access::{
     acts_for, is_running, not_the_treasurer, record_order, recorder, require_books,
 };
 use crate::books::common::custody::is_same;
 use crate::books::common::names::{named, quoted};
 use crate::books::common::types::{Debt, DebtStep, Order};
-use crate::books::joint::periods::awaits_holder;
-use crate::books::ledger::movements::positions_to;
-use crate::books::obligations::after_restore::Repeats;
-use crate::books::obligations::differences::{enter, enter_difference};
+use crate::books::debts::after_restore::Repeats;
+use crate::books::debts::transfer_steps::Target;
+use crate::books::debts::views::progress;
+use crate::books::debts::{list as obligations, transfer_steps};
+use crate::books::history::movements::positions_to;
+use crate::books::history::periods::awaits_holder;
+use crate::books::ledger::group_payment::GroupPayment;
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::transfer_steps::Target;
-use crate::books::obligations::types::{ObligationSide, Role};
-use crate::books::obligations::views::progress;
-use crate::books::obligations::{list as obligations, transfer_steps};
+use crate::books::recording::differences::{enter, enter_difference};
 
 /// Returns the payment if it is from or to this group, and the payee's books still lack it.
 fn open<'a>(group: &Group, obligation: &'a Obligation<'a>) -> Option<&'a GroupPayment<'a>> {

@@ -2,24 +2,21 @@
 
 use std::collections::HashMap;
 
-use cosmwasm_std::Uint256;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
-use folkmoot_api::funding::payee_seat;
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_journal::{Group, Movement, Proposal};
 use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::say;
 
-use super::cancellable::is_cancellable;
-use super::group_payment::GroupPayment;
+use super::bank_details;
 use super::repeats::Receipts;
-use super::{bank_details, cancellations};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
-use crate::base::register::Reference;
 use crate::books::accounts::repayment_warning;
+use crate::books::bank_transfers::transfer_cache::transfers_of;
+use crate::books::bank_transfers::types::{ObligationKind, Role};
 use crate::books::common::access::{
     belongs_to, is_running, keeper, not_the_treasurer, recorder, require_books,
 };
@@ -27,17 +24,18 @@ use crate::books::common::input::{check_line, iban_fault};
 use crate::books::common::names::{named, partner_named};
 use crate::books::common::store;
 use crate::books::common::types::PaymentToMake;
-use crate::books::ledger::key::PaymentPosition;
+use crate::books::debts::after_restore::Repeats;
+use crate::books::debts::list as obligations;
+use crate::books::debts::transfer_steps::Target;
+use crate::books::debts::views::progress;
+use crate::books::history::key::PaymentPosition;
+use crate::books::history::movements;
+use crate::books::ledger::cancellable::is_cancellable;
+use crate::books::ledger::cancellations;
+use crate::books::ledger::group_payment::GroupPayment;
 use crate::books::ledger::lines::{self, Source};
-use crate::books::ledger::movements;
 use crate::books::ledger::records::Payment;
-use crate::books::obligations::after_restore::Repeats;
-use crate::books::obligations::list as obligations;
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::transfer_cache::transfers_of;
-use crate::books::obligations::transfer_steps::Target;
-use crate::books::obligations::types::{ObligationKind, Role};
-use crate::books::obligations::views::progress;
 use crate::links::trust::findings;
 use crate::signing::preflight::require_proposer;
 
@@ -112,33 +110,6 @@ pub(crate) fn due<'a>(group: &Group, list: &'a [Obligation<'a>]) -> Vec<Due<'a>>
     list.iter()
         .filter_map(|obligation| Due::of(group, obligation))
         .collect()
-}
-
-/// Returns the total that the treasurer has yet to transfer to one member: repayments, and approved expenses.
-pub(crate) async fn owed_to(
-    cx: Context<'_>,
-    group: &Group,
-    seat: SeatId,
-    denom: &str,
-) -> Result<Uint256, Error> {
-    let mut unpaid = obligations::open(cx, group).await?;
-    unpaid.retain(|obligation| {
-        obligation.payer.address() == group.address() && obligation.amount.denom == denom
-    });
-    if unpaid.is_empty() {
-        return Ok(Uint256::zero());
-    }
-    let requests = store::requests_for(cx.db, group.address(), seat).await?;
-    let is_own = |to: &str| {
-        payee_seat(to) == Some(seat)
-            || Reference::from_address(to).is_some_and(|record| requests.contains(&record.hex()))
-    };
-    let own = unpaid
-        .iter()
-        .filter(|obligation| is_own(obligation.payee_address()));
-    Ok(own
-        .map(|obligation| Uint256::from(obligation.to_pay().unsigned_abs()))
-        .sum())
 }
 
 /// Returns a warning for each partner whose vote on a payment has no matching record.

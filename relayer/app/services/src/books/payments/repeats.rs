@@ -8,10 +8,10 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 use sha2::{Digest, Sha256};
 
-use super::cancellable::is_cancelled;
 use crate::base::context::Context;
-use crate::books::ledger::key::key;
-use crate::books::ledger::movements::{self, is_payment, positioned};
+use crate::books::history::key::key;
+use crate::books::history::movements::{self, is_payment, positioned};
+use crate::books::ledger::cancellable::is_cancelled;
 use crate::books::ledger::records::Payment;
 use crate::signing::deciding::offices;
 

@@ -8,14 +8,12 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use sqlx::AnyConnection;
 
-use super::payee_seat::{WITHHELD, payee_name_of};
 use super::repeats;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::proposer;
 use crate::base::photos;
 use crate::base::register::{PrivateText, TextKind, add_texts};
-use crate::books::balances::corrections::require_free;
 use crate::books::common::access::{denom, is_running, own_order, require_running};
 use crate::books::common::custody::{is_same, share_budget};
 use crate::books::common::decisions::propose;
@@ -25,6 +23,8 @@ use crate::books::common::input::{
 use crate::books::common::store;
 use crate::books::common::types::{NewReceipt, Order, Payee, PaymentRequest};
 use crate::books::funding::running_round;
+use crate::books::joint_steps::corrections::require_free;
+use crate::books::ledger::payee_seat::{WITHHELD, payee_name_of};
 use crate::books::ledger::records::{Party, PayeeSeat, Payment};
 use crate::links::releases::require_room;
 use crate::signing::preflight::require_proposer;

@@ -13,17 +13,17 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
 use crate::books::accounts::{Credits, Directory, Fund, repaid_fund};
+use crate::books::bank_transfers::types::Role;
 use crate::books::common::category::{Category, LedgerPart};
-use crate::books::ledger::dated::DatedLedger;
+use crate::books::debts::list::difference_entries;
+use crate::books::history::dated::DatedLedger;
+use crate::books::history::key::{Key, key};
+use crate::books::history::movements::{self, ENTRY};
 use crate::books::ledger::index::{self, signed};
-use crate::books::ledger::key::{Key, key};
 use crate::books::ledger::lines::{Line, Source};
-use crate::books::ledger::movements::{self, ENTRY};
 use crate::books::ledger::opening_entry::OpeningMarks;
 use crate::books::ledger::position::LinePosition;
 use crate::books::ledger::records::{EntryKind, Payer, payer_of};
-use crate::books::obligations::list::difference_entries;
-use crate::books::obligations::types::Role;
 
 pub(super) struct Part {
     pub(super) category: Category,

@@ -7,18 +7,18 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::paging::{PageQuery, PageRequest, Paged};
 use crate::books::accounts::Directory;
+use crate::books::bank_transfers::transfer_cache::transfers_of;
+use crate::books::bank_transfers::transfers::Transfers;
+use crate::books::bank_transfers::types::Role;
 use crate::books::common::access::require_books;
 use crate::books::common::category::LedgerPart;
 use crate::books::common::input::date_of;
 use crate::books::common::types::{LedgerKind, LedgerRow};
+use crate::books::history::movements::{ENTRY, is_payment};
 use crate::books::ledger::lines::{Line, itemise, lines_from};
-use crate::books::ledger::movements::{ENTRY, is_payment};
 use crate::books::ledger::position::LinePosition;
 use crate::books::ledger::records::{EntryKind, Party};
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::transfer_cache::transfers_of;
-use crate::books::obligations::transfers::Transfers;
-use crate::books::obligations::types::Role;
 
 pub async fn ledger(cx: Context<'_>, group: &Group) -> Result<Vec<LedgerRow>, Error> {
     let denom = require_books(cx, group)?;

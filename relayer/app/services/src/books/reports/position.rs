@@ -14,16 +14,16 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::accounts::{Credits, Fund, balances_elsewhere};
 use crate::books::balances::unbooked;
-use crate::books::common::amounts::{total, units};
+use crate::books::bank_transfers::types::Role;
 use crate::books::common::category::ReportRow;
 use crate::books::common::custody::is_same;
 use crate::books::common::input::date_of;
 use crate::books::common::names::quoted;
+use crate::books::debts::list as obligations;
+use crate::books::history::amounts::{total, units};
+use crate::books::history::movements;
 use crate::books::ledger::index::{around, signed};
-use crate::books::ledger::movements;
-use crate::books::obligations::list as obligations;
 use crate::books::obligations::payment_selection::Selection;
-use crate::books::obligations::types::Role;
 
 /// Amounts are in the currency's smallest unit. The books know nothing of equipment, stock or loans.
 #[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]

@@ -3,14 +3,14 @@
 use jiff::civil::Date;
 
 use crate::base::context::Context;
-use crate::books::common::amounts::total;
+use crate::books::bank_transfers::side::Side;
+use crate::books::bank_transfers::transfers::Transfer;
+use crate::books::bank_transfers::types::Role;
 use crate::books::common::input::date_of;
-use crate::books::ledger::movements;
+use crate::books::history::amounts::total;
+use crate::books::history::movements;
+use crate::books::ledger::group_payment::GroupPayment;
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::side::Side;
-use crate::books::obligations::transfers::Transfer;
-use crate::books::obligations::types::Role;
-use crate::books::payments::group_payment::GroupPayment;
 
 pub(super) struct SideOnDay {
     /// The amount that had yet to be transferred.

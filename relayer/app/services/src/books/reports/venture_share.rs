@@ -8,15 +8,14 @@ use jiff::civil::Date;
 use super::classification::Classifier;
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::books::common::amounts::{total, units};
+use crate::books::balances::parts::joint_summary;
 use crate::books::common::category::Category;
 use crate::books::common::custody::joint_groups;
 use crate::books::common::input::date_of;
 use crate::books::common::types::{AccountingPeriod, CapitalAccount};
-use crate::books::joint::parts::joint_summary;
-use crate::books::joint::periods;
+use crate::books::history::amounts::{total, units};
+use crate::books::history::{movements, periods};
 use crate::books::ledger::index::{self, around};
-use crate::books::ledger::movements;
 
 pub(super) async fn all<'a>(
     cx: Context<'a>,

@@ -18,14 +18,14 @@ use crate::base::error::Error;
 use crate::books::common::access::{
     acts_for, has_own_account, not_the_treasurer, recorder, require_books,
 };
-use crate::books::common::amounts::total;
 use crate::books::common::category::{Category, ReportRow};
 use crate::books::common::input::{date_of, invalid};
 use crate::books::common::store::Setting;
 use crate::books::common::unreadable;
+use crate::books::history::amounts::total;
+use crate::books::history::movements::ENTRY;
 use crate::books::ledger::index::{self as ledger_index, around, signed};
 use crate::books::ledger::lines::{Line, Source};
-use crate::books::ledger::movements::ENTRY;
 use crate::books::ledger::records::EntryKind;
 
 const MONTHS: usize = 12;

@@ -6,8 +6,9 @@ use folkmoot_input::statement::{
 use folkmoot_input::{DecodeError, WorkbookError};
 use folkmoot_words::{Words, say};
 
-use super::statement::{Understood, short_id};
+use super::statement::Understood;
 use super::types::{AnswerOption, QuestionRow, ReaderAnswer, ReaderQuestion};
+use crate::books::common::names::short_id;
 
 pub(crate) fn price(words: &Words, denom: &str, units: i64) -> String {
     words.price(units, words.decimals(denom), &words.denomination(denom))

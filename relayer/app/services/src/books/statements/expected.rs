@@ -10,29 +10,30 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use jiff::civil::Date;
 
-use super::statement::{day_number, short_id};
+use super::statement::day_number;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::balances::advances::recorded_corrections;
 use crate::books::balances::load::balances_of;
 use crate::books::balances::types::{Balances, Outcome};
-use crate::books::bank_account;
-use crate::books::common::amounts::units;
+use crate::books::bank_transfers::side::Side;
+use crate::books::bank_transfers::types::Role;
 use crate::books::common::custody::{bank_for, bank_of, is_same, with_held};
 use crate::books::common::input::date_of;
-use crate::books::ledger::dated::Times;
+use crate::books::common::names::short_id;
+use crate::books::debts::list as obligations;
+use crate::books::history::amounts::units;
+use crate::books::history::dated::Times;
+use crate::books::history::key::Key;
+use crate::books::history::movements::{self, is_payment};
 use crate::books::ledger::index as ledger_index;
-use crate::books::ledger::key::Key;
 use crate::books::ledger::lines::{self, Line, Source};
-use crate::books::ledger::movements::{self, is_payment};
 use crate::books::ledger::opening_entry::OpeningMarks;
 use crate::books::ledger::position::LinePosition;
 use crate::books::ledger::records::{EntryKind, Income, IncomeItem};
-use crate::books::obligations::list as obligations;
+use crate::books::obligations::debtor;
 use crate::books::obligations::obligation::Obligation;
 use crate::books::obligations::payment_selection::Selection;
-use crate::books::obligations::side::Side;
-use crate::books::obligations::types::Role;
 
 /// How many days the bank's date may differ from the recorded one.
 pub(crate) const TOLERANCE: i32 = 5;
@@ -457,7 +458,7 @@ impl Account<'_> {
         books.address().clone_into(&mut expected.books);
         expected.role = Some(side.role);
         expected.line = line_of(obligation, side);
-        expected.code = bank_account::code(obligation).map(|code| (code, obligation.id()));
+        expected.code = debtor::code(obligation).map(|code| (code, obligation.id()));
         let arose = (date_of(cx, obligation.at) - expected.date)
             .get_days()
             .min(0);

@@ -15,14 +15,15 @@ use serde_json::json;
 
 use super::bank_balances;
 use super::doubts::{self, DATE_ORDERS, SIGNS};
-use super::payer::Payers;
-use super::statement::{KEEP_DAYS, Row, Statement, Understood, assign_ids, day_number, short_id};
+use super::statement::{KEEP_DAYS, Row, Statement, Understood, assign_ids, day_number};
 use super::types::Correction;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
 use crate::books::common::access::require_statement;
 use crate::books::common::input::{date_of, invalid};
+use crate::books::common::names::short_id;
+use crate::books::common::payer::Payers;
 use crate::books::common::store::{self, Setting};
 
 /// The most transactions in one statement, and the most that are kept of earlier ones.

@@ -7,8 +7,8 @@ use folkmoot_input::statement::REFERENCE_LABEL;
 use folkmoot_rules::SeatId;
 
 use super::expected::Expected;
-use super::payer::words_in_order;
 use super::statement::{Choice, Row};
+use crate::books::common::payer::words_in_order;
 
 /// Shorter words, such as "to", say nothing about a match.
 const MIN_WORD: usize = 3;

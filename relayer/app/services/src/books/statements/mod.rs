@@ -6,7 +6,6 @@ pub(super) mod expected;
 pub(super) mod import;
 mod matching;
 mod opening_day;
-pub(super) mod payer;
 pub(super) mod reconcile;
 pub(super) mod review;
 pub(super) mod statement;

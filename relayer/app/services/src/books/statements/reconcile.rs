@@ -12,7 +12,6 @@ use super::doubts::{self, price};
 use super::expected::{self, Expectations, Expected, TOLERANCE};
 use super::matching::Pairing;
 use super::opening_day::OpeningDay;
-use super::payer::words_in_order;
 use super::statement::{Choice, OPENING_BALANCE, Row, Statement, parse_day};
 use super::suggestions::Suggester;
 use super::types::{OpenEntry, RowState};
@@ -21,6 +20,7 @@ use crate::base::error::Error;
 use crate::base::permissions::Operation;
 use crate::base::register::members::MemberList;
 use crate::books::common::access::keeper;
+use crate::books::common::payer::words_in_order;
 use crate::books::common::types::Reconciliation;
 use crate::books::ledger::index::around;
 

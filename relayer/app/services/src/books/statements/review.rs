@@ -10,7 +10,6 @@ use folkmoot_words::say;
 use serde_json::json;
 
 use super::doubts::{self, DATE_ORDERS, SIGNS, name_in, price};
-use super::payer::{by_reference, words_in_order};
 use super::reconcile::{Checked, Comparison};
 use super::statement::{Choice, Statement};
 use super::types::{
@@ -19,15 +18,17 @@ use super::types::{
 };
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::books::accounts::{self, Directory};
+use crate::books::accounts::Directory;
 use crate::books::common::access::{is_running, require_statement};
 use crate::books::common::custody::{bank_of, is_same, with_held};
 use crate::books::common::input::invalid;
 use crate::books::common::names::named;
+use crate::books::common::payer::{by_reference, words_in_order};
 use crate::books::common::store;
 use crate::books::common::types::{DraftEntry, NamedGroup};
-use crate::books::ledger::income::{self, check_payer};
+use crate::books::dues::review::protect;
 use crate::books::ledger::records::{EntryKind, Income, IncomeItem};
+use crate::books::recording::income::{self, check_payer};
 
 fn totals(statement: &Statement) -> Option<StatementTotals> {
     let (first_day, last_day) = statement.period()?;
@@ -394,6 +395,6 @@ async fn items_of(
             unanswered.push(item);
         }
     }
-    accounts::protect(cx, books, unanswered, are_charges).await?;
+    protect(cx, books, unanswered, are_charges).await?;
     Ok(items)
 }

@@ -11,14 +11,12 @@ use folkmoot_rules::SeatId;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use super::payer::suggests_dues;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
-use crate::base::secret::id_of;
-use crate::books::accounts::dues_reference;
-use crate::books::common::store;
-use crate::books::common::unreadable;
+use crate::books::common::names::short_id;
+use crate::books::common::payer::suggests_dues;
+use crate::books::common::{dues_reference, store, unreadable};
 use crate::books::ledger::records::IncomeItem;
 
 /// How many days before a statement the books are still checked against earlier ones.
@@ -38,11 +36,6 @@ pub(crate) fn day_number(date: Date) -> i32 {
 
 pub(crate) fn parse_day(date: &str) -> i32 {
     day_number(date.parse().unwrap_or_default())
-}
-
-/// Returns an ID that is short enough to type.
-pub(crate) fn short_id(source: &str) -> String {
-    id_of(source)[..12].to_owned()
 }
 
 /// What the treasurer has said that a row is.

@@ -8,8 +8,8 @@ use folkmoot_rules::SeatId;
 
 use super::expected::{Expected, TOLERANCE};
 use super::matching::{Pairing, has_other_payer};
-use super::payer::Payers;
 use super::statement::{Choice, Row};
+use crate::books::common::payer::Payers;
 
 /// How many days cash may wait before somebody takes it to the bank.
 const BANKING_DELAY: i32 = 14;

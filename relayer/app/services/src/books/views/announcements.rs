@@ -10,9 +10,9 @@ use crate::base::error::Error;
 use crate::base::notices::notice::{Notice, RECENT};
 use crate::base::paths;
 use crate::books::common::access::require_books;
-use crate::books::ledger::movements::{self, ENTRY};
+use crate::books::debts::list::difference_entries;
+use crate::books::history::movements::{self, ENTRY};
 use crate::books::ledger::records::{EntryKind, Income, describe};
-use crate::books::obligations::list::difference_entries;
 
 /// The most items of one entry that an announcement names.
 const MAX_ITEMS: usize = 3;

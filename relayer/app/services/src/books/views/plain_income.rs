@@ -7,9 +7,9 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::register::{Reference, Register};
 use crate::books::accounts::credited_since;
-use crate::books::ledger::movements::{self, ENTRY, was_confirmed};
+use crate::books::debts::list::difference_entries;
+use crate::books::history::movements::{self, ENTRY, was_confirmed};
 use crate::books::ledger::records::Income;
-use crate::books::obligations::list::difference_entries;
 
 pub(crate) struct PlainIncome {
     /// The recorders, and the accounts that were credited.

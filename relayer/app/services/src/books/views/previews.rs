@@ -12,17 +12,17 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::accounts::unpaid_by;
 use crate::books::balances::load::{balances_of, preview};
-use crate::books::balances::notes;
+use crate::books::balances::{notes, parts, settlement_notes};
 use crate::books::common::access::{belongs_to, is_running, require_books};
-use crate::books::common::amounts::total;
 use crate::books::common::names::partner_named;
 use crate::books::funding::proposals;
-use crate::books::joint::ratio::ratio;
+use crate::books::history::amounts::total;
+use crate::books::history::periods;
 use crate::books::joint::shares::partners;
-use crate::books::joint::{parts, periods, settlement_notes};
-use crate::books::ledger::entries;
+use crate::books::ledger::cancellations;
 use crate::books::ledger::records::Income;
-use crate::books::payments::{cancellations, repeats};
+use crate::books::payments::repeats;
+use crate::books::recording::entries;
 
 /// Says what an action of a group would do to the books today: the refunds of a departure, or the income to confirm.
 pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<String> {
@@ -162,7 +162,7 @@ fn paying_in(cx: Context<'_>, joint: &Group, partner: &Group, share: &Coin) -> O
     let before = accounts.current.parts().get(index)?.kept;
     accounts.approve(partner.address(), amount, cx.now());
     let after = accounts.current.parts().get(index)?.kept;
-    let ratio = ratio(&accounts.current);
+    let ratio = periods::ratio(&accounts.current);
     let fraction = format!("{}/{}", ratio.get(index)?, total(ratio.iter().copied()));
     let mut all = vec![say!(
         words,

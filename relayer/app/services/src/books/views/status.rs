@@ -12,8 +12,9 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::accounts::Directory;
 use crate::books::balances::load::balances_of;
+use crate::books::balances::{claims, parts, settlement_notes};
+use crate::books::bank_transfers::types::{ObligationView, Role};
 use crate::books::common::access::{recorder, require_books};
-use crate::books::common::amounts::{total, units};
 use crate::books::common::custody::{bank_of, is_same, with_held};
 use crate::books::common::names::named;
 use crate::books::common::types::{
@@ -21,15 +22,16 @@ use crate::books::common::types::{
     PaymentToReturn, Reconciliation, RequestToPayIn,
 };
 use crate::books::common::unreadable;
+use crate::books::debts::after_restore::Repeats;
+use crate::books::debts::{list as obligations, views as obligation_views};
+use crate::books::history::amounts::{total, units};
 use crate::books::joint::confirmation::PaymentToCheck;
-use crate::books::joint::{claims, handover_steps, parts, settlement_notes, shares};
-use crate::books::ledger::entries;
-use crate::books::obligations::after_restore::Repeats;
+use crate::books::joint::shares;
+use crate::books::joint_steps::handover_steps;
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::types::{ObligationView, Role};
-use crate::books::obligations::{list as obligations, views as obligation_views};
 use crate::books::payments::paying::Due;
 use crate::books::payments::{cancelling, debts, paying as payments};
+use crate::books::recording::entries;
 use crate::books::statements::reconcile;
 
 /// The outstanding work in a group's books.

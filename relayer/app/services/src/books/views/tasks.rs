@@ -11,25 +11,28 @@ use crate::base::membership::group_in_seat;
 use crate::base::notices::notice::Notice;
 use crate::base::paths;
 use crate::base::permissions::Operation;
+use crate::books::accounts;
 use crate::books::accounts::Directory;
 use crate::books::balances::load::balances_of;
-use crate::books::balances::{corrections, notes};
+use crate::books::balances::notes;
+use crate::books::bank_transfers::side::Side;
+use crate::books::bank_transfers::transfers;
+use crate::books::bank_transfers::types::{ObligationKind, Role};
 use crate::books::common::access::{acts_for, denom, keeper, own_partners};
 use crate::books::common::custody::{bank_of, is_same, joint_groups};
 use crate::books::common::input::date_of;
 use crate::books::common::types::DebtStep;
 use crate::books::common::unreadable;
-use crate::books::joint::{handover_steps, shares, to_check};
-use crate::books::ledger::entries;
+use crate::books::debts::list as obligations;
+use crate::books::debts::views::{heading, may_confirm_settlement, obligation_path, parties};
+use crate::books::joint::shares;
+use crate::books::joint_steps::{corrections, handover_steps, to_check};
 use crate::books::ledger::records::{Payer, payer_of};
+use crate::books::obligations::debtor;
 use crate::books::obligations::obligation::{Debtor, Obligation};
-use crate::books::obligations::side::Side;
-use crate::books::obligations::types::{ObligationKind, Role};
-use crate::books::obligations::views::{heading, may_confirm_settlement, obligation_path, parties};
-use crate::books::obligations::{list as obligations, transfers};
 use crate::books::payments::paying::Due;
 use crate::books::payments::{bank_details, cancelling, debts};
-use crate::books::{accounts, bank_account};
+use crate::books::recording::entries;
 
 struct Tasks<'a> {
     cx: Context<'a>,
@@ -266,7 +269,7 @@ impl Tasks<'_> {
         let open = obligations::open(cx, home).await?;
         self.in_books(home, &open);
         self.all.extend(to_check::notices(cx, home, &open).await?);
-        self.all.extend(bank_account::of_creditors(cx, home, &open));
+        self.all.extend(debtor::of_creditors(cx, home, &open));
         for joint in joint_groups(cx.model).collect::<Vec<_>>() {
             // Somebody who keeps the books of two partners gets the joint group's tasks once.
             let first = own_partners(cx, joint).first().copied();

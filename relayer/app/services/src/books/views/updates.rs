@@ -9,18 +9,18 @@ use crate::base::error::Error;
 use crate::base::notices::notice::{Notice, RECENT};
 use crate::base::{group_names, paths};
 use crate::books::balances::load::balances_of;
-use crate::books::balances::notes;
 use crate::books::balances::obligations::adjust;
+use crate::books::balances::{notes, settlement_notes};
+use crate::books::bank_transfers::transfer_cache::transfers_of;
+use crate::books::bank_transfers::types::Role;
 use crate::books::common::access::denom;
 use crate::books::common::custody::joint_groups;
-use crate::books::joint::settlement_notes;
-use crate::books::ledger::key::key;
+use crate::books::debts::list as obligations;
+use crate::books::history::key::key;
+use crate::books::history::movements;
 use crate::books::ledger::records::{Party, Payment};
-use crate::books::ledger::{discards, movements};
-use crate::books::obligations::list as obligations;
 use crate::books::obligations::obligation::Obligation;
-use crate::books::obligations::transfer_cache::transfers_of;
-use crate::books::obligations::types::Role;
+use crate::books::recording::discards;
 
 /// Returns the news from a group's own books, and from those of its present and former joint groups.
 pub async fn updates(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> {

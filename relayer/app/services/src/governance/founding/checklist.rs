@@ -12,7 +12,7 @@ use crate::base::error::Error;
 use crate::base::paths;
 use crate::base::permissions::{Office, Operation};
 use crate::books;
-use crate::books::ledger::opening;
+use crate::books::opening;
 
 /// How long the list is shown. It stays longer while an office is reserved, or the books have drafts.
 const FIRST_WEEKS: Seconds = Seconds::days(30);

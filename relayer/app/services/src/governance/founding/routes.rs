@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::types::{
     Checklist, CompleteGroupRequest, FirstOfficers, NewJoiningDates, OfficerConfirmation,
 };
-use crate::books::ledger::opening::{Opening, OpeningChanges};
+use crate::books::opening::{Opening, OpeningChanges};
 use crate::signing::preflight::routes::PreparedAct;
 
 pub const CREATE_COMPLETE: Route<CompleteGroupRequest, CreatedGroup> = Route::post(

@@ -14,7 +14,7 @@ use crate::base::error::Error;
 use crate::base::people::invited;
 use crate::base::register::{Privacy, PrivateText, Profile, TextKind, add_texts};
 use crate::books::accounts::{AccountAmount, Fund};
-use crate::books::ledger::opening::{self, OpeningMoney};
+use crate::books::opening::{self, OpeningMoney};
 
 /// Where the people of a founder's lists are on the chain.
 pub(super) struct Positions<'a> {

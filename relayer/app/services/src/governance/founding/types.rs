@@ -7,7 +7,7 @@ use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::books::ledger::opening::OpeningMoney;
+use crate::books::opening::OpeningMoney;
 
 #[derive(Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]

@@ -19,7 +19,7 @@ use crate::base::register::Reference;
 use crate::base::register::members::{Entry, ListKind, ListRecord, ListedFigures, MemberList};
 use crate::base::secret::random_token;
 use crate::books::accounts::{AccountAmount, Fund};
-use crate::books::ledger::opening::check_part;
+use crate::books::opening::check_part;
 use crate::governance::founding::{ListTerms, NewList, Person, SHUFFLED_SALT_PREFIX, check_length};
 
 pub struct ProposedList {

@@ -14,7 +14,7 @@ use crate::base::permissions::Operation;
 use crate::base::query::Query;
 use crate::base::register::members::{ChangeRow, Counts, Entry, MemberList, Status};
 use crate::books::accounts;
-use crate::books::ledger::opening;
+use crate::books::opening;
 
 fn shown(entry: &Entry<'_>, is_keeper: bool) -> ListEntry {
     ListEntry {

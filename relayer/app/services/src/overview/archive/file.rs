@@ -18,7 +18,7 @@ use crate::base::file_store::{Owner, staging};
 use crate::base::register::members::{ChangeRow, WishRow};
 use crate::base::register::{Profile, TextKind};
 use crate::base::secret::random_token;
-use crate::books::obligations::transfers::{self, Transfer, TransferKind};
+use crate::books::bank_transfers::transfers::{self, Transfer, TransferKind};
 use crate::books::{Payment, accounts, bank_account};
 
 pub(super) const FORMAT: &str = "folkmoot-group/1";

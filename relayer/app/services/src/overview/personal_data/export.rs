@@ -14,7 +14,7 @@ use crate::base::posts::post::Post;
 use crate::base::register::members::MemberList;
 use crate::base::register::{Reference, is_erased, unsigned};
 use crate::books::accounts;
-use crate::books::ledger::opening;
+use crate::books::opening;
 use crate::overview::archive::awaits_import;
 
 /// The caller's latest seat in a group, which may have ended.

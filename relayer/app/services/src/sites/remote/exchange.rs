@@ -18,7 +18,7 @@ use crate::base::caches::Caches;
 use crate::base::database::Database;
 use crate::base::membership::filled_roles;
 use crate::base::register::Registers;
-use crate::books::obligations::transfers::revision_of;
+use crate::books::bank_transfers::transfers::revision_of;
 use crate::governance::ventures::forwarding::items::SharedAnswer;
 use crate::governance::ventures::{forwarding, silence};
 use crate::links::json::to_json;

@@ -13,7 +13,7 @@ use super::scope::Scope;
 use crate::base::database::Database;
 use crate::base::membership::has_joined;
 use crate::base::secret::id_of;
-use crate::books::ledger::key::Key;
+use crate::books::history::key::Key;
 use crate::books::{ENTRY, movements_for, names_partner};
 use crate::links::json::{from_json, to_json};
 

@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 use crate::base::posts::post::Kind;
 use crate::books::accounts::SharedDues;
 use crate::books::balances::types::Balances;
-use crate::books::obligations::transfers::TransferKind;
+use crate::books::bank_transfers::transfers::TransferKind;
 use crate::governance::ventures::forwarding::items::SharedAnswer;
 use crate::links::json::from_json;
 

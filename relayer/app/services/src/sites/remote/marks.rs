@@ -9,7 +9,7 @@ use super::items::{Item, PaidMark, Place};
 use super::scope::Scope;
 use crate::base::database::Database;
 use crate::base::secret::id_of;
-use crate::books::obligations::transfers::{Transfer, TransferKind, concerning, marks};
+use crate::books::bank_transfers::transfers::{Transfer, TransferKind, concerning, marks};
 use crate::links::addresses::{local_address, partner_address, replace_in_text};
 use crate::links::json::to_json;
 

@@ -11,7 +11,7 @@ use crate::base::context::Context;
 use crate::books::balances::has_balances;
 use crate::books::balances::load::balances_of;
 use crate::books::balances::types::Balances;
-use crate::books::ledger::movements::movements_for;
+use crate::books::history::movements::movements_for;
 use crate::links::addresses::{Incoming, local_address, replace_in};
 use crate::links::json::to_json;
 

@@ -11,9 +11,11 @@ use super::marks::{MAX_KEY, groups, has_held};
 use super::scope::Scope;
 use crate::base::database::Database;
 use crate::base::secret::id_of;
-use crate::books::balances::claim::is_debtor;
-use crate::books::ledger::key::{HANDOVER, Key};
-use crate::books::obligations::transfers::{MAX_ROWS, Transfer, TransferKind, by_side, concerning};
+use crate::books::bank_transfers::claim::is_debtor;
+use crate::books::bank_transfers::transfers::{
+    MAX_ROWS, Transfer, TransferKind, by_side, concerning,
+};
+use crate::books::history::key::{HANDOVER, Key};
 use crate::books::written_off;
 use crate::links::addresses::local_address;
 use crate::links::json::to_json;

@@ -285,8 +285,12 @@ impl<'a> Club<'a> {
             if entry.needs_decision {
                 pass(&[self]).await;
             }
-        } else if let Ok(draft) =
-            Box::pin(books::balances::correct_books(cx, group, &random_token())).await
+        } else if let Ok(draft) = Box::pin(books::joint_steps::correct_books(
+            cx,
+            group,
+            &random_token(),
+        ))
+        .await
         {
             self.sign(draft.order).await;
         } else if chair.to_confirm.iter().any(|entry| entry.may_confirm) {

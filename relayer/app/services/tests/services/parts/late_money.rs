@@ -3,7 +3,7 @@
 use folkmoot_api::charter::Stage;
 use folkmoot_rules::{Choice, Seconds};
 use folkmoot_services::books::accounts;
-use folkmoot_services::books::balances::{self, VentureBalances};
+use folkmoot_services::books::joint_steps::{self, VentureBalances};
 use folkmoot_services::books::{self, Decision, ObligationKind};
 use folkmoot_services::ventures;
 use harness::builders::DAY;
@@ -21,7 +21,7 @@ impl Club<'_> {
     async fn balances(self) -> VentureBalances {
         let visit = self.site.visit(self.members[0]).await;
         let (cx, club) = visit.in_group(self.address);
-        Box::pin(balances::view(cx, club, self.venture))
+        Box::pin(joint_steps::view(cx, club, self.venture))
             .await
             .unwrap()
     }
@@ -322,7 +322,7 @@ async fn a_debt_that_only_the_upgrade_creates_waits_for_both_treasurers() {
         for (member, may_confirm) in [(club.members[1], false), (club.members[0], true)] {
             let visit = venture.site.visit(member).await;
             let (cx, group) = visit.in_group(club.address);
-            let result = Box::pin(balances::confirm_debt(
+            let result = Box::pin(joint_steps::confirm_debt(
                 cx,
                 group,
                 club.venture,

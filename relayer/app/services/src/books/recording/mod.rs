@@ -1,0 +1,7 @@
+//! Prepares, confirms and discards the entries of the books.
+
+pub(super) mod differences;
+pub(super) mod discards;
+pub(super) mod entries;
+pub(super) mod income;
+pub mod opening;

@@ -14,10 +14,11 @@ use crate::books::balances::obligations::apply;
 use crate::books::bank_transfers::transfer_cache::transfers_of;
 use crate::books::bank_transfers::transfers::{self, Transfer, TransferKind, Transfers};
 use crate::books::bank_transfers::types::{ObligationKind, Role};
+use crate::books::common::access::payment_id;
 use crate::books::common::custody::{is_same, with_held};
 use crate::books::common::second_member::Endorsements;
 use crate::books::history::dated::ALL_TIMES;
-use crate::books::history::movements::positions_to;
+use crate::books::history::movements::{find_payment, positions_to};
 use crate::books::history::timeline::has_balances;
 use crate::books::joint::confirmation::{Check, Checks};
 use crate::books::joint::handovers;
@@ -58,6 +59,45 @@ pub(crate) async fn open<'a>(
     Ok(found)
 }
 
+/// Returns the open obligation with this [`Obligation::payment_id`], if there is one. It loads only that payment, unless
+/// it is a refund or a balance, whose amount depends on its partner's other refunds.
+pub(crate) async fn open_payment<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    id: &str,
+) -> Result<Vec<Obligation<'a>>, Error> {
+    let mut found = match held_payment(cx, group, id).await? {
+        Some(payment) if payment.kind != ObligationKind::Refund => vec![payment],
+        _ => gather(cx, group, &mut Selection::default()).await?,
+    };
+    found.retain(|obligation| obligation.payment_id() == id);
+    complete(cx, &mut found).await?;
+    found.retain(|obligation| obligation.is_open() && !obligation.is_over_for(group));
+    Ok(found)
+}
+
+/// Finds a payment from the books whose money is in the group's bank account.
+async fn held_payment<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    id: &str,
+) -> Result<Option<Obligation<'a>>, Error> {
+    for payer in with_held(cx.chain, group) {
+        let payer = cx.model.group(payer.address()).unwrap_or(payer);
+        let key = id.strip_suffix(&format!("-{}", payer.address()));
+        let key = key.unwrap_or(id);
+        if payment_id(payer, key) == id
+            && let Some(position) = find_payment(payer, key)
+        {
+            let transfers = transfers_of(cx, payer).await?;
+            return Ok(Some(Obligation::of_payment(
+                cx, payer, position, &transfers,
+            )));
+        }
+    }
+    Ok(None)
+}
+
 /// Finds an obligation by any of its IDs.
 pub(crate) fn find<'l, 'a>(
     list: &'l [Obligation<'a>],
@@ -81,8 +121,14 @@ pub(crate) async fn list<'a>(
     selection: &mut Selection<'_>,
 ) -> Result<Vec<Obligation<'a>>, Error> {
     let mut found = gather(cx, group, selection).await?;
+    complete(cx, &mut found).await?;
+    Ok(found)
+}
+
+/// Adds what depends on signatures, and the payee's bank account.
+async fn complete(cx: Context<'_>, found: &mut [Obligation<'_>]) -> Result<(), Error> {
     let mut checks = Checks::new(cx);
-    for obligation in &mut found {
+    for obligation in found {
         end_sides(cx, obligation).await?;
         obligation.check = match (&obligation.handover, obligation.position) {
             _ if obligation.to_pay() == 0 => Check::default(),
@@ -92,7 +138,7 @@ pub(crate) async fn list<'a>(
         };
         obligation.pay_to = debtor::for_debtor(cx, obligation).await?;
     }
-    Ok(found)
+    Ok(())
 }
 
 /// A partner's members vote on paying from their own money. An account holder's check another site's figure instead.

@@ -301,7 +301,7 @@ fn find_own<'a>(
 /// Refuses a caller who can't mark this payment as paid.
 pub async fn require_payer(cx: Context<'_>, group: &Group, id: &str) -> Result<(), Error> {
     require_books(cx, group)?;
-    let list = obligations::open(cx, group).await?;
+    let list = obligations::open_payment(cx, group, id).await?;
     find_own(cx, group, &list, id).map(drop)
 }
 
@@ -314,7 +314,7 @@ pub async fn mark_paid(
     reference: &str,
 ) -> Result<(), Error> {
     require_books(cx, group)?;
-    let list = obligations::open(cx, group).await?;
+    let list = obligations::open_payment(cx, group, id).await?;
     let target = find_own(cx, group, &list, id)?;
     check_line("reference", reference, MAX_NAME)?;
     match target

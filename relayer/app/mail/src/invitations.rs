@@ -6,13 +6,12 @@ use std::sync::Arc;
 
 use cosmwasm_std::HexBinary;
 use folkmoot_journal::Model;
-use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_rules::Seconds;
 use folkmoot_services::Context;
 use folkmoot_services::invitations::{
     BatchView, Draft, Invitee, Outcome, Registration, SIGNING_TIMEOUT, Seed, is_usable,
     record_delivery,
 };
-use folkmoot_services::members::mail::report_corrected_address;
 use folkmoot_services::secret::random_token;
 use folkmoot_words::{Words, say};
 
@@ -44,8 +43,8 @@ struct Recipient {
     /// The readable name.
     name: String,
     is_delegate: bool,
-    /// The recipient's number on the list of members, if the mailing corrects her address.
-    corrected_member: Option<SeatId>,
+    /// Whether she is a member even if she ignores the invitation.
+    is_member: bool,
     message_id: String,
     /// When the server first put this recipient off, in Unix seconds.
     deferred_since: Option<u64>,
@@ -68,8 +67,7 @@ pub fn send_once_issued(
             invitee: invitee.clone(),
             name: resolver.shown(&invitee.name),
             is_delegate: invitee.is_delegate(view.group),
-            corrected_member: (corrected_email.as_ref())
-                .and_then(|_| view.listed_member(invitee.place)),
+            is_member: view.listed_member(invitee.place).is_some(),
             message_id: random_token(),
             deferred_since: None,
         })
@@ -209,12 +207,6 @@ impl Mailing {
                 return Err(Failure::Deferred { until });
             }
         }
-        if let Some(number) = recipient.corrected_member.take()
-            && let Err(error) =
-                report_corrected_address(site.db(), invitee, number, &recipient.name, now).await
-        {
-            tracing::warn!(%error, "can't report a corrected address");
-        }
         if sent.is_ok() {
             let letter = self.letter(&site.outbox().origin, recipient, address);
             sent = site.outbox().send(&letter, Priority::Invitation).await;
@@ -269,6 +261,11 @@ impl Mailing {
         // Some mail filters remove the fragment of a link.
         let code = link.rsplit('#').next().unwrap_or_default();
         let code = format!("{}\n{code}", say!(words, "mail-invitation-code"));
+        let closing = if recipient.is_member {
+            "mail-invitation-listed"
+        } else {
+            "mail-invitation-unknown"
+        };
         let mut paragraphs = vec![
             say!(words, "mail-greeting", name = name),
             opening,
@@ -280,7 +277,7 @@ impl Mailing {
                 "invitation-is-personal",
                 day = words.full_date(self.expires)
             ),
-            say!(words, "mail-invitation-unknown"),
+            say!(words, closing),
         ];
         paragraphs.retain(|paragraph| !paragraph.is_empty());
         Letter::new(address, subject, paragraphs.join("\n\n")).with_id(&recipient.message_id)

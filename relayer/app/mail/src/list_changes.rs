@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use folkmoot_services::Error;
 use folkmoot_services::members::mail::ChangeMail;
-use folkmoot_words::{Language, Words, say};
+use folkmoot_services::{Error, letters};
+use folkmoot_words::{Words, say};
 
 use crate::letter::Letter;
 use crate::round::Round;
@@ -19,7 +19,10 @@ pub(crate) async fn report(site: &dyn Site, round: &mut Round<'_>) -> Result<(),
         else {
             continue;
         };
-        let letter = letter(group.name(), &mail);
+        // The list doesn't know the member's language, so this mail is in that of her other letters.
+        let writer = letters::writer(site.db(), group, chain.now.at).await?;
+        let words = writer.map(|(_, words)| words).unwrap_or_default();
+        let letter = letter(&words, group.name(), &mail);
         let recipient = format!("{}/list", mail.group);
         let keys = [format!("change/{}", mail.id)];
         if round
@@ -32,25 +35,13 @@ pub(crate) async fn report(site: &dyn Site, round: &mut Round<'_>) -> Result<(),
     Ok(())
 }
 
-/// The list doesn't know the member's language, so the mail is in all of them.
-fn letter(group: &str, mail: &ChangeMail) -> Letter {
-    let all = Language::ALL.map(|language| Words {
-        language,
-        ..Words::default()
-    });
-    let subject = |words: &Words| say!(words, "mail-entry-subject", group = words.foreign(group));
-    let parts = all.iter().map(|words| {
-        let change = say!(
-            words,
-            format!("mail-entry-{}", mail.topic),
-            name = words.foreign(&mail.name)
-        );
-        format!(
-            "{}\n\n{change} {}\n",
-            subject(words),
-            say!(words, "mail-entry-mistake")
-        )
-    });
-    let body = parts.collect::<Vec<_>>().join("\n");
-    Letter::new(&mail.email, subject(&all[0]), body).with_id(&mail.id)
+fn letter(words: &Words, group: &str, mail: &ChangeMail) -> Letter {
+    let subject = say!(words, "mail-entry-subject", group = words.foreign(group));
+    let change = say!(
+        words,
+        format!("mail-entry-{}", mail.topic),
+        name = words.foreign(&mail.name)
+    );
+    let body = format!("{change} {}\n", say!(words, "mail-entry-mistake"));
+    Letter::new(&mail.email, subject, body).with_id(&mail.id)
 }

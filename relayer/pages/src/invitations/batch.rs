@@ -49,6 +49,9 @@ struct Row {
     /// For somebody who has joined, the proposal that would undo it.
     remove: Option<Text>,
     may_resend: bool,
+    /// Only the list's keeper can ask to change a member's address.
+    may_correct_address: bool,
+    has_address: bool,
     may_revoke: bool,
     /// For a member, the page on which her membership can be ended.
     entry: Option<Text>,
@@ -83,6 +86,9 @@ impl Row {
             place: person.place,
             avatar: Avatar::person(&person.name),
             name: req.words.foreign(&person.name),
+            may_correct_address: view.entry_with_notices(person.place).is_none()
+                || req.services().may(view.group, Operation::DownloadRegister),
+            has_address: person.email.as_ref().is_some_and(|email| !email.is_empty()),
             email: person.email,
             chip: Chip::new(req.words.term("invitation", key), tone),
             remove,

@@ -1,11 +1,15 @@
 //! Prepares the order that mails, prints or revokes links, for the batch's page and for programs.
 
+use folkmoot_journal::Group;
 use folkmoot_mail::invitations::send_once_issued;
 use folkmoot_mail::public_address;
-use folkmoot_services::Error;
+use folkmoot_rules::SeatId;
 use folkmoot_services::founding::officers_for_invitee;
 use folkmoot_services::invitations::routes::{LinkAction, LinkRequest};
 use folkmoot_services::invitations::{self, BatchView, Draft, Invitee, Medium, Seed};
+use folkmoot_services::permissions::Operation;
+use folkmoot_services::register::members::{EntryChange, ListChange};
+use folkmoot_services::{Error, members};
 use folkmoot_words::say;
 
 use crate::error::Refusal;
@@ -20,7 +24,7 @@ pub(super) fn seed(req: &RequestContext) -> Option<Seed> {
 pub(crate) struct Selection {
     pub(crate) action: LinkAction,
     pub(crate) people: Vec<Invitee>,
-    /// A new address for the only person.
+    /// A new address for the only person, who isn't a member.
     corrected_email: Option<String>,
 }
 
@@ -30,7 +34,7 @@ impl Selection {
         view: &BatchView<'_>,
         request: &LinkRequest,
     ) -> Result<Self, Refusal> {
-        let people = invitations::choose(view, request.action, request.place).await?;
+        let mut people = invitations::choose(view, request.action, request.place).await?;
         let mut corrected_email = None;
         if request.action == LinkAction::Mail {
             if !req.site.outbox.is_enabled() {
@@ -46,6 +50,15 @@ impl Selection {
                 let email = email.ok_or_else(|| Refusal::conflict("mail-rejected"))?;
                 corrected_email = Some(email.to_string()).filter(|email| *email != invitee.email);
             }
+        }
+        if let Some(member) = request
+            .place
+            .and_then(|place| view.entry_with_notices(place))
+            && let Some(email) = corrected_email.take()
+            && !request.dry_run
+        {
+            Box::pin(change_address(req, view.group, member, email)).await?;
+            people = invitations::choose(view, request.action, request.place).await?;
         }
         Ok(Self {
             action: request.action,
@@ -64,7 +77,7 @@ impl Selection {
         let request = LinkRequest {
             action: action.ok_or_else(|| Error::invalid("refused"))?,
             place: req.form_value("place").parse().ok(),
-            email: Some(req.form_value("email").to_owned()),
+            email: req.posted.get("email").cloned(),
             dry_run: false,
         };
         Self::new(req, view, &request).await
@@ -96,6 +109,29 @@ impl Selection {
         }
         Ok(draft)
     }
+}
+
+/// Asks for an ordinary change to the list. It fails unless the group is small enough for that to apply at once.
+async fn change_address(
+    req: &RequestContext,
+    group: &Group,
+    member: SeatId,
+    email: String,
+) -> Result<(), Refusal> {
+    let cx = req.services();
+    if !cx.may(group, Operation::DownloadRegister) {
+        return Err(Refusal::forbidden("address-is-listed"));
+    }
+    let change = EntryChange::Edit {
+        name: None,
+        email: Some(email),
+        standing: None,
+    };
+    let changed = members::request(cx, group, vec![ListChange { member, change }]).await?;
+    if changed.is_waiting {
+        return Err(Refusal::conflict("address-waits"));
+    }
+    Ok(())
 }
 
 /// Handles the form on a batch's page, and redirects to the page for signing.

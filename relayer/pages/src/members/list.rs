@@ -12,6 +12,7 @@ use folkmoot_words::say;
 use super::people::People;
 use super::terms;
 use crate::committees::section::Committees;
+use crate::describe::ended_seats::RemovalOffer;
 use crate::elections::setup::uses_elections;
 use crate::paths;
 use crate::query::Query;
@@ -37,6 +38,7 @@ struct Screen<'a> {
     members: Vec<ProposalCard>,
     pager: Pager,
     empty: EmptyState,
+    removal: Option<RemovalOffer<'a>>,
     former: Vec<ProposalCard>,
     former_pager: Pager,
 }
@@ -92,7 +94,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         features: features(req, group),
         committees: Committees::of(req, group),
         keeps_register,
-        has_log: people.list.is_some() && !group.batches().is_empty(),
+        has_log: people.has_log(),
         heading,
         members: people.cards(&current),
         pager,
@@ -101,6 +103,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             text: req.t("search-nothing"),
             action: None,
         },
+        removal: RemovalOffer::of(req, group),
         former: people.cards(&former),
         former_pager,
     });

@@ -14,10 +14,12 @@ use folkmoot_services::permissions::Operation;
 use folkmoot_services::register::members::{EntryChange, ListChange, MemberList, Status};
 use folkmoot_words::say;
 
-use super::entry_card;
+use super::{ending, entry_card};
+use crate::describe::ended_seats::REMOVAL_FORM;
 use crate::error::Refusal;
 use crate::invitations::propose;
 use crate::request::{Reply, RequestContext};
+use crate::signing;
 use crate::ui::{Form, Link, Page, Pager, ProposalCard};
 
 /// The most people about whom one form asks.
@@ -53,6 +55,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "member-list");
     if let Some(done) = Box::pin(handle_post(req, group)).await {
         page.redirect_after(done.map(|()| req.uri.path()));
+    }
+    match req.form_value("form") {
+        ending::END_FORM => page.attempt(ending::submit(req, group, EntryChange::End).await),
+        ending::RESTORE_FORM => {
+            page.attempt(ending::submit(req, group, EntryChange::Restore).await)
+        }
+        REMOVAL_FORM => page.attempt(Box::pin(propose_removal(req, group)).await),
+        _ => {}
     }
     let waiting = Box::pin(members::waiting(cx, group)).await?;
     let list = members::require_reader(cx, group)?;
@@ -90,6 +100,12 @@ async fn handle_post(
         _ => return None,
     };
     Some(done.map(drop))
+}
+
+async fn propose_removal(req: &RequestContext, group: &Group) -> Reply {
+    let cx = req.services();
+    let proposal = members::pending_removal(cx, group)?.proposal(cx)?;
+    signing::propose(req, group, proposal).await
 }
 
 /// Only the people whom the form showed count as unselected.

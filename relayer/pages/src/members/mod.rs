@@ -3,6 +3,7 @@
 pub(crate) mod board;
 mod changes;
 pub(crate) mod delegations;
+mod ending;
 pub(crate) mod entry;
 mod entry_card;
 pub(crate) mod holdings;

@@ -4,7 +4,7 @@ use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_services::member_names;
-use folkmoot_services::members::require_reader;
+use folkmoot_services::members::{self, require_reader};
 use folkmoot_services::permissions::Operation;
 use folkmoot_services::register::members::{Entry, MemberList};
 use folkmoot_words::say;
@@ -47,6 +47,12 @@ impl<'a> People<'a> {
         }
     }
 
+    /// Whether the list can have been changed.
+    pub(super) fn has_log(&self) -> bool {
+        let list = self.list.as_ref();
+        list.is_some_and(|list| !self.group.batches().is_empty() || members::log(list).len() > 0)
+    }
+
     pub(super) fn former(&self) -> Vec<SeatId> {
         if let Some(list) = &self.list {
             return list.former_numbers();
@@ -77,7 +83,7 @@ impl<'a> People<'a> {
 
     pub(super) fn left_at(&self, number: SeatId) -> Option<u64> {
         match self.group.state.seats.get(number) {
-            Some(seat) => seat.left_at,
+            Some(seat) => left_at(seat, self.list.as_ref()),
             None => self.entry(number)?.left_at,
         }
     }
@@ -156,6 +162,13 @@ impl<'a> People<'a> {
     }
 }
 
+/// The list can end a membership before its seat is removed.
+fn left_at(seat: &SeatView, list: Option<&MemberList<'_>>) -> Option<u64> {
+    let entry = list.and_then(|list| list.get(seat.seat));
+    let own = entry.filter(|entry| entry.account == seat.seat);
+    own.map_or(seat.left_at, |entry| entry.left_at)
+}
+
 fn card(
     req: &RequestContext,
     group: &Group,
@@ -181,7 +194,7 @@ fn card(
             .then(|| req.t("has-representation")),
     );
     let details = [
-        Some(match seat.left_at {
+        Some(match left_at(seat, list) {
             Some(at) => say!(words, "member-left", day = words.day(at, req.now())),
             None => entry_card::seat_joined(req, list, seat),
         }),

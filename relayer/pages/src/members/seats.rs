@@ -11,6 +11,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_services::members::require_reader;
 use folkmoot_words::say;
 
+use super::ending::Ending;
 use super::entry_card::seat_joined;
 use super::holdings::holdings;
 use crate::describe::cards::title_link;
@@ -29,6 +30,7 @@ struct Screen<'a> {
     avatar: Avatar,
     name: String,
     summary: String,
+    ending: Option<Ending<'a>>,
     pending: Vec<Pending>,
     votes: Vec<ProposalCard>,
     pager: Pager,
@@ -104,7 +106,14 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         Holder::Group { address, .. } => (Avatar::group(&seat.name), Some(address)),
         _ => (Avatar::person(&seat.name), None),
     };
-    let summary = [membership(req, seat), seat_joined(req, list.as_ref(), seat)];
+    let entry = list.as_ref().and_then(|list| list.get(seat.seat));
+    // The wrong person's seat leads to the right person's entry.
+    let entry = entry.filter(|entry| entry.account == seat.seat);
+    let left_at = entry.map_or(seat.left_at, |entry| entry.left_at);
+    let summary = [
+        membership(req, seat, left_at),
+        seat_joined(req, list.as_ref(), seat),
+    ];
     let mut pending = wallet_changes(req, group, seat, is_own);
     pending.extend((keys.into_iter()).flat_map(|keys| key_changes(req, group, keys, is_own)));
     page.screen(&Screen {
@@ -112,6 +121,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         avatar: avatar.large(),
         name,
         summary: summary.join(" · "),
+        ending: entry.and_then(|entry| Ending::of(req, group, &entry)),
         pending,
         votes,
         pager,
@@ -141,8 +151,8 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-fn membership(req: &RequestContext, seat: &SeatView) -> String {
-    match seat.left_at {
+fn membership(req: &RequestContext, seat: &SeatView, left_at: Option<u64>) -> String {
+    match left_at {
         Some(_) => req.t("member-former"),
         None if seat.standing.is_core() => say!(req.words, "member-voting", count = seat.weight),
         None => req.words.term("standing", seat.standing.as_str()),

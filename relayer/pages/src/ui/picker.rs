@@ -45,7 +45,9 @@ fn from_seat<'a>(seat: &'a SeatView, may_be: &dyn Fn(&SeatView) -> bool) -> Opti
 }
 
 fn from_entry<'a>(entry: &Entry<'a>, may_be: &dyn Fn(SeatId) -> bool) -> Option<Person<'a>> {
-    (entry.is_member() && may_be(entry.account)).then_some(Person {
+    // Until her seat is removed, a former member can still attend and vote.
+    let has_vote = entry.is_member() || entry.awaits_removal();
+    (has_vote && may_be(entry.account)).then_some(Person {
         seat: entry.account,
         name: entry.name,
     })
@@ -72,6 +74,7 @@ impl<'a> Choices<'a> {
             Source::List(list, may_be) => (list.counts().members <= MAX_LISTED).then(|| {
                 let mut all: Vec<_> = list
                     .members()
+                    .chain(list.awaiting_removal())
                     .filter_map(|entry| from_entry(&entry, may_be))
                     .collect();
                 all.sort_by_cached_key(|person| simplified(person.name));

@@ -75,10 +75,13 @@ async fn a_member_sees_her_debt_how_to_pay_and_the_reason_for_a_correction() {
         json!(["12000", "6000", "15000", "12750"])
     );
 
-    let [ada, _, cy] = &mut books.members;
-    ada.open("/")
+    let [ada, bo, cy] = &mut books.members;
+    bo.open("/")
         .await
         .shows(200, "Your account has been corrected");
+    ada.open("/")
+        .await
+        .shows(200, "An individual rate of €2 a week applies");
     ada.open(&money)
         .await
         .shows(200, "You owe €60")

@@ -187,15 +187,120 @@ async fn a_later_list_offers_drafts_and_ends_nobody_by_omission() {
 }
 
 #[tokio::test]
-async fn a_members_earlier_address_is_told_when_her_inviter_replaces_it() {
-    let (mut coop, _) = Box::pin(with_absent_members("members")).await;
+async fn an_address_that_an_inviter_types_for_a_member_waits_for_a_second_member() {
+    let (mut coop, [_, mut bo]) = Box::pin(with_absent_members("members")).await;
     coop.club.mail().await;
     let cy = place_of(&coop, "Cy").await;
-    let fields = [("place", cy.as_str()), ("email", "ruiz@example.net")];
-    coop.mail_invitations(1, &fields, 1).await;
+    let batch = coop.at("invitations/1");
+    let fields = [
+        ("button", "mail"),
+        ("place", cy.as_str()),
+        ("email", "ruiz@example.net"),
+    ];
+    coop.eve
+        .open(&batch)
+        .await
+        .send("issue", &fields)
+        .await
+        .shows(409, "A second member must first confirm");
+    assert_eq!(coop.club.mail_for("Ruiz").await, "");
+    confirm(&coop, &mut bo, "ruiz@example.net").await;
     let told = coop.club.mail_for("Cy").await;
     assert!(told.contains("Your membership of Corner Shop"), "{told}");
-    assert!(!told.contains("ruiz@"), "{told}");
+    assert!(
+        !told.contains("ruiz@") && !told.contains("miembro"),
+        "{told}"
+    );
+
+    coop.eve
+        .open(&batch)
+        .await
+        .send("issue", &fields[..2])
+        .await;
+    coop.club.while_polling(coop.eve.sign()).await;
+    let invitation = coop.club.mails(1).await.concat();
+    assert!(invitation.contains("ruiz@example.net"), "{invitation}");
+    assert!(
+        invitation.contains("You are a member already"),
+        "{invitation}"
+    );
+}
+
+#[tokio::test]
+async fn an_inviter_without_an_office_cannot_change_a_members_address() {
+    let list = LIST
+        .replace("secretary, treasurer", "")
+        .replace("ada@example.org;", "ada@example.org;secretary, treasurer");
+    let mut coop = Box::pin(Coop::create("members", &list)).await;
+    let links = coop.mail_invitations(1, &[], 3).await;
+    let mut members = [
+        coop.join(&links[0], "Ada").await,
+        coop.join(&links[1], "Bo").await,
+    ];
+    coop.club.confirm_officers(&coop.group, &mut members).await;
+    let walt = place_of(&coop, "Walt").await;
+    let batch = coop.at("invitations/1");
+    let fields = [
+        ("button", "mail"),
+        ("place", walt.as_str()),
+        ("email", "evelyn@example.net"),
+    ];
+    coop.eve
+        .open(&batch)
+        .await
+        .lacks("name=\"email\"")
+        .send("issue", &fields)
+        .await
+        .shows(403, "the secretary opens their page");
+    let page = page_of(&coop, "Walt").await;
+    members[0].open(&page).await.shows(200, "on paper");
+}
+
+#[tokio::test]
+async fn an_ended_member_is_mailed_once_and_undoes_the_ending_with_one_click() {
+    let (mut coop, [mut ada, mut bo]) = Box::pin(with_absent_members("members")).await;
+    coop.club.mail().await;
+    let page = coop.at("seats/2");
+    let people = coop.at("seats");
+    let member = [("member", "2")];
+    bo.open(&page).await.lacks("End the membership");
+    coop.eve
+        .open(&page)
+        .await
+        .send("end-membership", &member)
+        .await
+        .shows(200, "Waiting for a second member");
+    confirm(&coop, &mut bo, "End the membership of Ada Quill").await;
+    let told = coop.club.mail_for("Ada").await;
+    assert!(told.contains("recorded as ended"), "{told}");
+    let title = [("title", "Open on Sundays")];
+    coop.act(&mut bo, "propose/statement", "review", &title)
+        .await;
+    assert_eq!(coop.club.mail_for("Ada").await, "");
+
+    bo.open(&people)
+        .await
+        .shows(200, "4 members")
+        .shows(200, "One proposal removes Ada Quill")
+        .send("remove-ended", &[])
+        .await
+        .shows(200, "Their membership ended on");
+    coop.club.while_polling(bo.sign()).await;
+    bo.open(&people).await.lacks("One proposal removes");
+    let warned = coop.club.mail_for("Ada").await;
+    assert!(warned.contains("would remove you"), "{warned}");
+
+    ada.open(&page)
+        .await
+        .shows(200, "I am still a member")
+        .send("restore-membership", &member)
+        .await
+        .shows(200, "Ada Quill")
+        .lacks("recorded as ended");
+    bo.open(&people).await.shows(200, "5 members");
+    bo.open(&coop.at("proposals/2"))
+        .await
+        .shows(200, "have been a member again");
 }
 
 #[tokio::test]

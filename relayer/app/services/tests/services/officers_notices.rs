@@ -8,7 +8,7 @@ use crate::default_site::DefaultSite;
 
 const DAY: u64 = 86_400;
 
-struct StoredTitles;
+pub(crate) struct StoredTitles;
 
 impl Texts for StoredTitles {
     fn title(&self, _: &Group, proposal: &Proposal) -> String {

@@ -2,5 +2,6 @@
 
 mod confirming;
 mod elections;
+mod ended_members;
 mod hall;
 mod recording;

@@ -45,6 +45,9 @@ review-amounts-drafted = The treasurer has the corrected amounts as a draft.
 fault-draft-and-invite = Row { $row } can change an existing member or add a new one, but not both.
 request-from-member = Already a member, and would like to sign in.
 request-from-namesake = A member called { $name } hasn't signed in yet. If this is that member, invite them from People instead, so that they keep their account.
+mail-invitation-listed = You are a member already, so signing in is optional. You get notices and owe any dues either way. If you aren't a member, tell the person who invited you.
+problem-address-waits = No link has been sent yet. A second member must first confirm the new address, under “Changes to the list”. You can then send a new link.
+problem-address-is-listed = This person is on the list of members. To change their email address, the secretary opens their page under People, and a second member confirms the change. You can then send a new link.
 need-send-link = A member has asked for a link to sign in
 leave-ends-invitations = { $count ->
     [one] One of your invitations is unused, and stops
@@ -81,7 +84,7 @@ entry-about-end = Their dues and notices stop. They still owe any debt.
 entry-restore = Restore the membership
 entry-about-restore = Their dues start again with the current period.
 entry-join = Join to another account
-entry-about-join = Use this if one person has two accounts. The other account gets these charges and payments, and both bank references keep working. This can't be undone.
+entry-about-join = Use this if one person has two accounts. The other account gets these charges and payments, and both bank references keep working. If either is a member's, the person stays a member. This can't be undone.
 entry-erase = Erase personal data
 entry-about-erase = This ends the membership, and deletes their name and email address. The account keeps its number and amounts. This can't be undone.
 entry-detach = Wrong person?
@@ -90,11 +93,34 @@ submit-change-entry = Ask for this change
 field-other-account = The other account
 hint-other-account = Enter its name, number or bank reference.
 fault-entry-state = This change doesn't apply to { $name } now. Check whether they are a member.
-fault-entry-signed-in = { $name } has signed in, so only they or a vote can change their membership.
+fault-entry-signed-in = { $name } has signed in, so only they or a vote can make this change.
+fault-entry-voting = { $name } has voted in an election or a secret ballot that is still open. End the membership after it has closed.
+fault-entry-join-former = { $name } is a member, but the other account belongs to a membership that has ended. Keep both accounts.
 fault-entry-unchanged = The details of { $name } are the same as before.
 fault-entry-join = Choose another account for { $name }. A member's two accounts must have the same name, so edit the name first if they differ.
 fault-entry-twice = { $name } is listed twice. Ask for one change for each person.
 fault-entry-not-invitable = { $name } has signed in, has an invitation already, or isn't a member.
+
+## Ending the membership of somebody who has signed in
+
+ended-about = Use this if a member has died, moved away or resigned. Once a second member has confirmed it, their dues and routine emails stop, and they no longer count towards a meeting's quorum. They are told, and can undo it. They keep their vote until the group removes them.
+submit-end-membership = Ask a second member to confirm
+submit-restore-membership = Restore the membership
+ended-status = This membership was recorded as ended on { $day }. They keep their vote until the group removes them.
+ended-own-status = Your membership was recorded as ended on { $day }, so your dues and routine emails have stopped. You can still vote. If you want to stay a member, choose the button below, or vote on any proposal.
+ended-own-undo = I am still a member
+ended-own-subject = Your membership
+ended-own-notice = This membership has been recorded as ended. If that is a mistake, you can undo it
+ended-resumed = { $name } is a member again
+ended-removal-heading = Former members who can still vote
+ended-removal-about = They count towards the quorum of votes on the site until the group removes them.
+ended-removal-names = One proposal removes { $names }.
+ended-removal-officer = { $name } must leave office first
+ended-removal-title = Remove former members
+ended-removal-since = Their membership ended on { $day }.
+ended-removal-resumed = Their membership had ended, but they have been a member again since { $day }.
+submit-remove-ended = Propose the removal
+problem-nobody-to-remove = There is no former member to remove. Somebody may have proposed it already.
 
 ## Changes and their log
 

@@ -45,6 +45,9 @@ review-amounts-drafted = Tesorería tiene los importes corregidos como borrador.
 fault-draft-and-invite = La fila { $row } puede cambiar a un miembro o añadir a otro, pero no ambas cosas.
 request-from-member = Ya es miembro y quiere iniciar sesión.
 request-from-namesake = Un miembro que se llama { $name } aún no ha iniciado sesión. Si es la misma persona, invítala desde Personas para que conserve su cuenta.
+mail-invitation-listed = Ya eres miembro, así que iniciar sesión es opcional. En cualquier caso recibes los avisos y debes las cuotas que haya. Si no eres miembro, díselo a quien te ha invitado.
+problem-address-waits = Aún no se ha enviado ningún enlace. Otro miembro debe confirmar antes la nueva dirección, en «Cambios en la lista». Después podrás enviar un enlace nuevo.
+problem-address-is-listed = Esta persona está en la lista de miembros. Para cambiar su dirección de correo, secretaría abre su página en Personas y otro miembro confirma el cambio. Después podrás enviar un enlace nuevo.
 need-send-link = Un miembro ha pedido un enlace para iniciar sesión
 leave-ends-invitations = { $count ->
     [one] Una de tus invitaciones está sin usar y dejará
@@ -81,7 +84,7 @@ entry-about-end = Deja de tener cuotas y avisos. Si tiene una deuda, la conserva
 entry-restore = Volver a dar de alta
 entry-about-restore = Sus cuotas se reanudan con el periodo actual.
 entry-join = Unir a otra cuenta
-entry-about-join = Úsalo si una persona tiene dos cuentas. La otra cuenta recibe estos cargos y pagos, y las dos referencias bancarias siguen valiendo. No se puede deshacer.
+entry-about-join = Úsalo si una persona tiene dos cuentas. La otra cuenta recibe estos cargos y pagos, y las dos referencias bancarias siguen valiendo. Si una de las dos es de un miembro, la persona sigue siéndolo. No se puede deshacer.
 entry-erase = Borrar los datos personales
 entry-about-erase = Da de baja a la persona y borra su nombre y su dirección de correo. La cuenta conserva su número y sus importes. No se puede deshacer.
 entry-detach = ¿Es otra persona?
@@ -90,11 +93,34 @@ submit-change-entry = Pedir este cambio
 field-other-account = La otra cuenta
 hint-other-account = Escribe su nombre, su número o su referencia bancaria.
 fault-entry-state = Este cambio no se puede aplicar ahora a { $name }. Comprueba si es miembro.
-fault-entry-signed-in = { $name } ha iniciado sesión, así que solo esa persona o una votación pueden cambiar sus datos.
+fault-entry-signed-in = { $name } ha iniciado sesión, así que solo esa persona o una votación pueden hacer este cambio.
+fault-entry-voting = { $name } ha votado en una elección o una votación secreta que sigue abierta. Tramita la baja cuando termine.
+fault-entry-join-former = { $name } es miembro, pero la otra cuenta es de alguien que está de baja. Conserva las dos cuentas.
 fault-entry-unchanged = Los datos de { $name } son los mismos que antes.
 fault-entry-join = Elige otra cuenta para { $name }. Las dos cuentas de un miembro deben tener el mismo nombre; si no coinciden, edita antes el nombre.
 fault-entry-twice = { $name } aparece dos veces. Pide un solo cambio por persona.
 fault-entry-not-invitable = { $name } ha iniciado sesión, ya tiene una invitación o no es miembro.
+
+## Ending the membership of somebody who has signed in
+
+ended-about = Úsalo si un miembro ha fallecido, se ha mudado o ha renunciado. Cuando otro miembro lo confirme, dejará de tener cuotas y correos habituales, y ya no contará para el cuórum de las reuniones. Recibirá un aviso y podrá deshacerlo. Conserva su voto hasta que el grupo se lo retire.
+submit-end-membership = Pedir a otro miembro que confirme
+submit-restore-membership = Volver a dar de alta
+ended-status = Su baja se anotó el { $day }. Conserva su voto hasta que el grupo se lo retire.
+ended-own-status = Tu baja se anotó el { $day }, así que ya no tienes cuotas ni correos habituales. Todavía puedes votar. Si quieres seguir siendo miembro, pulsa el botón de abajo o vota en cualquier propuesta.
+ended-own-undo = Sigo siendo miembro
+ended-own-subject = Tus datos como miembro
+ended-own-notice = Se ha anotado la baja de este miembro. Si es un error, puedes deshacerla
+ended-resumed = { $name } vuelve a ser miembro
+ended-removal-heading = Antiguos miembros que aún pueden votar
+ended-removal-about = Cuentan para el cuórum de las votaciones del sitio hasta que el grupo les retire el voto.
+ended-removal-names = Una sola propuesta retira del grupo a { $names }.
+ended-removal-officer = { $name } debe dejar antes su cargo
+ended-removal-title = Retirar del grupo a antiguos miembros
+ended-removal-since = Está de baja desde el { $day }.
+ended-removal-resumed = Estuvo de baja, pero vuelve a ser miembro desde el { $day }.
+submit-remove-ended = Proponer la retirada
+problem-nobody-to-remove = No hay ningún antiguo miembro que retirar. Puede que alguien ya lo haya propuesto.
 
 ## Changes and their log
 

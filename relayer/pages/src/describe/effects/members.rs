@@ -3,11 +3,20 @@
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::Standing;
+use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 
 use super::Effect;
-use crate::describe::recovery;
+use crate::describe::{ended_seats, recovery};
 use crate::request::RequestContext;
+
+fn removal(req: &RequestContext, words: &Words, group: &str, seat: SeatId, name: &str) -> String {
+    let summary = say!(words, "remove-summary", name = name);
+    match ended_seats::note(req, group, seat) {
+        Some(note) => format!("{summary}. {note}"),
+        None => summary,
+    }
+}
 
 impl Effect<'_> {
     /// Shortens the summary of an action that is about a member.
@@ -49,7 +58,7 @@ impl Effect<'_> {
             Action::SettleRecovery { seat, wallet } => {
                 recovery::settlement(words, &name_of(*seat), wallet.as_ref())
             }
-            Action::RemoveSeat { seat } => say!(words, "remove-summary", name = name_of(*seat)),
+            Action::RemoveSeat { seat } => removal(req, words, group, *seat, &name_of(*seat)),
             Action::Appoint {
                 seat,
                 role: Some(role),

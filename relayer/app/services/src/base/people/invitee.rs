@@ -232,7 +232,7 @@ impl Invitee {
 }
 
 /// Records whether the link with a public key was mailed. A corrected address is stored only now, because the inviter
-/// has signed.
+/// has signed. It must not belong to a member, whose address needs a second member.
 pub async fn record_delivery(
     db: &Database,
     invitee: &Invitee,

@@ -385,6 +385,9 @@ impl<'a> Billing<'a> {
         let Some((entry, rate)) = self.entry(account).zip(stretch.rate) else {
             return stretch.is_own;
         };
+        if entry.was_ended_throughout(&time) {
+            return false;
+        }
         if stretch.is_own {
             let was_away = entry.periods.len() > 1
                 && entry.since < time.end

@@ -144,7 +144,7 @@ pub async fn take_attendance(
     let was_member = |seat: &&SeatId| match roll {
         Some(_) if uses_list => list
             .get(**seat)
-            .is_some_and(|entry| entry.is_member() || entry.was_member_at(meeting.at)),
+            .is_some_and(|entry| entry.may_attend(meeting.at)),
         Some(roll) => roll.state.seats.get(**seat).is_some_and(|seat| {
             !seat.holder.is_group() && seat.left_at.is_none_or(|left| left > meeting.at)
         }),

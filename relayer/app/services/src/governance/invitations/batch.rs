@@ -21,7 +21,7 @@ use crate::base::paging::{PageQuery, PageRequest, Paged};
 use crate::base::people::invitee::{Invitee, Outcome, raise_version};
 use crate::base::permissions::Operation;
 use crate::base::query::{Query, simplified};
-use crate::base::register::members::MemberList;
+use crate::base::register::members::{MemberList, Status};
 
 /// A batch that the caller may read, with the state of its links.
 pub struct BatchView<'a> {
@@ -213,6 +213,14 @@ impl<'a> BatchView<'a> {
         let list = MemberList::of(self.cx, self.group);
         let entry = list.at_place(self.batch.batch, place)?;
         (entry.is_member() && entry.seat.is_none()).then_some(entry.number)
+    }
+
+    /// Returns the entry at a place, unless its person is only invited. Its address then gets more than the invitation,
+    /// so only a change to the list can replace it.
+    pub fn entry_with_notices(&self, place: u32) -> Option<SeatId> {
+        let list = MemberList::of(self.cx, self.group);
+        let entry = list.at_place(self.batch.batch, place)?;
+        (entry.status != Status::Invited).then_some(entry.number)
     }
 
     /// Everybody appears under their current name.

@@ -340,7 +340,8 @@ pub struct LinkRequest {
     /// One person, whose old link stops working. The default is everybody who needs a link.
     #[serde(default)]
     pub place: Option<u32>,
-    /// A corrected address to mail that one person at.
+    /// A corrected address to mail that one person at. For a member, it is a change to the list, and no link is sent
+    /// while that waits for a second member.
     #[serde(default)]
     pub email: Option<String>,
     /// Only count the people.

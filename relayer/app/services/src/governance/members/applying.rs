@@ -11,9 +11,17 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::people::invitee;
 use crate::base::register::members::{
-    ChangeRow, Entry, EntryChange, ListChange, MemberList, Status, note_change,
+    ChangeRow, Entry, EntryChange, ListChange, MemberList, Status, note_change, replace_mail_wish,
 };
 use crate::books::accounts;
+
+#[derive(Clone, Copy)]
+pub(super) enum Agreement {
+    /// The request has been waiting. It has a second member, unless the group was too small to need one.
+    Given(Option<SeatId>),
+    /// The request is applied without being stored first.
+    Unneeded,
+}
 
 /// Returns false if somebody else has answered the request first.
 async fn take_waiting(db: &mut AnyConnection, group: &str, request: &str) -> sqlx::Result<bool> {
@@ -37,7 +45,7 @@ pub(super) async fn apply(
     cx: Context<'_>,
     group: &Group,
     request: &ChangeRow,
-    seconder: Option<SeatId>,
+    agreement: Agreement,
     changes: &[ListChange],
 ) -> Result<(), Error> {
     let address = group.address();
@@ -55,7 +63,12 @@ pub(super) async fn apply(
 
     let mut transaction = cx.db.begin_write().await?;
     let db = transaction.connection();
-    if take_waiting(db, address, &request.request).await? {
+    let was_waiting = take_waiting(db, address, &request.request).await?;
+    let (is_due, seconder) = match agreement {
+        Agreement::Given(seconder) => (was_waiting, seconder),
+        Agreement::Unneeded => (!repeats_last_change(db, address, request).await?, None),
+    };
+    if is_due {
         let last = sqlx::query_scalar(
             "SELECT coalesce(max(sequence), 0) FROM member_changes WHERE grp = $1",
         );
@@ -73,18 +86,8 @@ pub(super) async fn apply(
             .collect();
         ChangeRow::insert_all(db, address, &rows).await?;
         for ListChange { member, change } in changes {
-            let Some(entry) = list.get(*member) else {
-                continue;
-            };
-            mail::queue(db, address, &entry, change, cx.now()).await?;
-            if let EntryChange::Edit {
-                email: Some(email), ..
-            } = change
-            {
-                readdress(db, group, &entry, email).await?;
-            } else if *change == EntryChange::Erase {
-                erase_unapproved_rows(db, group, &entry).await?;
-                erase_entry(db, group, &list, &entry, cx.now()).await?;
+            if let Some(entry) = list.get(*member) {
+                apply_effects(cx, db, group, &list, &entry, change).await?;
             }
         }
     }
@@ -93,8 +96,82 @@ pub(super) async fn apply(
     Ok(())
 }
 
-/// Sends later links to the new address, and ends a link that was mailed to the old one. Mail starts again, because
-/// whoever stopped it read the old address.
+/// Whether a simultaneous request has just made the same change to the same entry.
+async fn repeats_last_change(
+    db: &mut AnyConnection,
+    group: &str,
+    row: &ChangeRow,
+) -> sqlx::Result<bool> {
+    let select = sqlx::query_scalar(
+        "SELECT change FROM member_changes WHERE grp = $1 AND number = $2 ORDER BY sequence DESC LIMIT 1",
+    );
+    let select = select.bind(group).bind(i64::from(row.number));
+    let last: Option<String> = select.fetch_optional(db).await?;
+    Ok(last.as_ref() == Some(&row.change))
+}
+
+/// Makes the writes that a change needs besides its row in the log.
+async fn apply_effects(
+    cx: Context<'_>,
+    db: &mut AnyConnection,
+    group: &Group,
+    list: &MemberList<'_>,
+    entry: &Entry<'_>,
+    change: &EntryChange,
+) -> Result<(), Error> {
+    let address = group.address();
+    let now = cx.now();
+    mail::queue(db, address, entry, change, now).await?;
+    match change {
+        EntryChange::Edit {
+            email: Some(email), ..
+        } => {
+            readdress(db, group, entry, email).await?;
+            // Whoever stopped the mail read the old address.
+            replace_mail_wish(db, address, entry.number, false, now).await?;
+        }
+        EntryChange::Join { account } => {
+            if let Some(other) = list.get(*account).filter(|other| other.seat.is_none()) {
+                join_addresses(db, group, entry, &other, now).await?;
+            }
+        }
+        EntryChange::Erase => {
+            erase_unapproved_rows(db, group, entry).await?;
+            erase_entry(db, group, list, entry, now).await?;
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+/// Treats the entry that loses its address as if that had been edited. `other` keeps its number.
+async fn join_addresses(
+    db: &mut AnyConnection,
+    group: &Group,
+    joined: &Entry<'_>,
+    other: &Entry<'_>,
+    now: u64,
+) -> sqlx::Result<()> {
+    let address = group.address();
+    let kept = joined.addressee_with(other);
+    let mut is_stopped = false;
+    for entry in [joined, other] {
+        if entry.email.eq_ignore_ascii_case(kept.email) {
+            is_stopped |= entry.has_stopped_mail;
+            continue;
+        }
+        let edit = EntryChange::Edit {
+            name: None,
+            email: Some(kept.email.to_owned()),
+            standing: None,
+        };
+        mail::queue(db, address, entry, &edit, now).await?;
+        readdress(db, group, entry, kept.email).await?;
+    }
+    replace_mail_wish(db, address, other.number, is_stopped, now).await
+}
+
+/// Sends later links to the new address, and ends a link that was mailed to the old one.
 async fn readdress(
     db: &mut AnyConnection,
     group: &Group,
@@ -105,10 +182,5 @@ async fn readdress(
         let list = place.list(group);
         invitee::readdress(db, group.address(), &list, place.index, email).await?;
     }
-    sqlx::query("DELETE FROM member_wishes WHERE grp = $1 AND number = $2 AND wish = 'no-mail'")
-        .bind(group.address())
-        .bind(i64::from(entry.number.0))
-        .execute(db)
-        .await
-        .map(drop)
+    Ok(())
 }

@@ -8,7 +8,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use serde_json::json;
 
-use super::applying::{apply, discard};
+use super::applying::{Agreement, apply, discard};
 use super::checks::{checked, require_reader};
 use super::routes::{ListAnswer, ListChanged, ListRequest};
 use super::views::lost_names;
@@ -35,20 +35,25 @@ fn subject(request: &str) -> String {
     format!("list/{request}")
 }
 
-fn requests<'l>(list: &'l MemberList<'_>) -> Vec<&'l [ChangeRow]> {
-    let (waiting, _) = list.changes();
+fn requests(waiting: &[ChangeRow]) -> Vec<&[ChangeRow]> {
     waiting
         .chunk_by(|row, next| row.request == next.request)
         .collect()
 }
 
-fn still_fitting(cx: Context<'_>, list: &MemberList<'_>, rows: &[ChangeRow]) -> Vec<ListChange> {
+fn still_fitting(cx: Context<'_>, group: &Group, rows: &[ChangeRow]) -> Vec<ListChange> {
+    let list = MemberList::of(cx, group);
     // A change never follows its number to a seat, or into another account.
     let fitting = |row: &ChangeRow| {
-        let change = checked(cx, list, row.parsed()?).ok()?;
+        let change = checked(cx, group, &list, row.parsed()?).ok()?;
         (change.member.0 == row.number).then_some(change)
     };
     rows.iter().filter_map(fitting).collect()
+}
+
+/// Two officers must not be able to silence a member, so she needs nobody's agreement to come back.
+fn is_own_return(author: SeatId, changes: &[ListChange]) -> bool {
+    matches!(changes, [ListChange { member, change: EntryChange::Restore }] if *member == author)
 }
 
 /// Applies the requests that have been agreed, and returns those that the caller may answer.
@@ -56,12 +61,13 @@ pub(super) async fn settle(cx: Context<'_>, group: &Group) -> Result<Vec<Pending
     let stored = require_reader(cx, group)?;
     let own = cx.member_of(group)?.seat;
     let mut pending = Vec::new();
-    for rows in requests(&stored) {
+    let (waiting, _) = stored.changes();
+    for rows in requests(waiting) {
         let first = &rows[0];
         let author = SeatId(first.author);
         let mut endorsements = Endorsements::load(cx, group, &subject(&first.request)).await?;
         endorsements.count_as_first(author);
-        let changes = still_fitting(cx, &MemberList::of(cx, group), rows);
+        let changes = still_fitting(cx, group, rows);
         if changes.is_empty() {
             discard(cx, group, &first.request).await?;
         } else if endorsements.is_agreed() {
@@ -69,7 +75,14 @@ pub(super) async fn settle(cx: Context<'_>, group: &Group) -> Result<Vec<Pending
                 .endorsers()
                 .into_iter()
                 .find(|seat| *seat != author);
-            Box::pin(apply(cx, group, first, seconder, &changes)).await?;
+            Box::pin(apply(
+                cx,
+                group,
+                first,
+                Agreement::Given(seconder),
+                &changes,
+            ))
+            .await?;
         } else {
             let is_keeper = cx.may(group, Operation::DownloadRegister);
             let may_confirm =
@@ -129,7 +142,7 @@ async fn check_all(
     let lost = lost_names(cx, group).await?;
     let mut by_member = BTreeMap::new();
     for change in changes {
-        let change = checked(cx, &list, change)?;
+        let change = checked(cx, group, &list, change)?;
         let member = change.member;
         // Otherwise two members could turn any expired invitation into a new member, without an admission.
         let is_nameless = list.get(member).is_some_and(|entry| entry.has_lost_name());
@@ -156,28 +169,12 @@ pub async fn request(
     group: &Group,
     changes: Vec<ListChange>,
 ) -> Result<ListChanged, Error> {
-    // Detaching takes effect only with a removal, which any voter can propose.
-    match changes.as_slice() {
-        [
-            ListChange {
-                change: EntryChange::Detach,
-                ..
-            },
-        ] => cx.require(group, Operation::ProposeInvitations)?,
-        _ => cx.require(group, Operation::DownloadRegister)?,
-    }
+    cx.require(group, permission_for(cx, group, &changes))?;
     require_session(cx)?;
     cx.require_active(group.address())?;
     let author = cx.member_of(group)?.seat;
-    let pending = settle(cx, group).await?;
+    settle(cx, group).await?;
     let changes = Box::pin(check_all(cx, group, changes)).await?;
-    if pending.iter().any(|other| other.changes == changes) {
-        return Ok(ListChanged { is_waiting: true });
-    }
-    if requests(&MemberList::of(cx, group)).len() >= MAX_WAITING {
-        let sentence = say!(cx.words, "fault-corrections-waiting", limit = MAX_WAITING);
-        return Err(Error::invalid("refused").because(sentence));
-    }
     let id = random_token();
     let rows: Vec<_> = changes
         .iter()
@@ -191,16 +188,64 @@ pub async fn request(
             at: cx.now(),
         })
         .collect();
-    let mut transaction = cx.db.begin_write().await?;
-    ChangeRow::insert_all(transaction.connection(), group.address(), &rows).await?;
-    note_change(transaction.connection(), group.address()).await?;
-    transaction.commit().await?;
+    if is_own_return(author, &changes) {
+        Box::pin(apply(cx, group, &rows[0], Agreement::Unneeded, &changes)).await?;
+        return Ok(ListChanged { is_waiting: false });
+    }
+    if !store_unless_waiting(cx, group, &rows).await? {
+        return Ok(ListChanged { is_waiting: true });
+    }
     MemberList::load(cx.db, cx.registers, cx.chain, group).await?;
     // A keeper needn't have a vote, but then can't act alone.
     match require_voter(cx, group) {
         Ok(_) => confirm(cx, group, &id).await,
         Err(_) => Ok(ListChanged { is_waiting: true }),
     }
+}
+
+fn permission_for(cx: Context<'_>, group: &Group, changes: &[ListChange]) -> Operation {
+    let [ListChange { member, change }] = changes else {
+        return Operation::DownloadRegister;
+    };
+    let account = MemberList::of(cx, group).account(*member);
+    let is_own = cx.member_of(group).is_ok_and(|own| own.seat == account);
+    match change {
+        // Detaching takes effect only with a removal, which any voter can propose.
+        EntryChange::Detach => Operation::ProposeInvitations,
+        EntryChange::Restore if is_own => Operation::ReadInvitations,
+        _ => Operation::DownloadRegister,
+    }
+}
+
+/// Returns false if the same changes are waiting already.
+async fn store_unless_waiting(
+    cx: Context<'_>,
+    group: &Group,
+    rows: &[ChangeRow],
+) -> Result<bool, Error> {
+    let mut transaction = cx.db.begin_write().await?;
+    let db = transaction.connection();
+    // This comes first, because it also locks out simultaneous requests.
+    note_change(db, group.address()).await?;
+    let select = sqlx::query_as(
+        "SELECT * FROM member_changes WHERE grp = $1 AND sequence = 0 ORDER BY request, number",
+    );
+    let waiting: Vec<ChangeRow> = select.bind(group.address()).fetch_all(&mut *db).await?;
+    let others = requests(&waiting);
+    let is_same = |other: &&[ChangeRow]| {
+        let own = rows.iter().map(ChangeRow::parsed);
+        own.eq(other.iter().map(ChangeRow::parsed))
+    };
+    if others.iter().any(is_same) {
+        return Ok(false);
+    }
+    if others.len() >= MAX_WAITING {
+        let sentence = say!(cx.words, "fault-corrections-waiting", limit = MAX_WAITING);
+        return Err(Error::invalid("refused").because(sentence));
+    }
+    ChangeRow::insert_all(db, group.address(), rows).await?;
+    transaction.commit().await?;
+    Ok(true)
 }
 
 async fn confirm(cx: Context<'_>, group: &Group, id: &str) -> Result<ListChanged, Error> {

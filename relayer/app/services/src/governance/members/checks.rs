@@ -7,7 +7,9 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
 use crate::base::query::simplified;
-use crate::base::register::members::{Entry, EntryChange, ListChange, MemberList, Status};
+use crate::base::register::members::{
+    Entry, EntryChange, ListChange, MemberList, Status, first_vote_after,
+};
 use crate::governance::founding::check_name;
 
 /// Returns the list to the group's own members. Anybody else may know only the seats.
@@ -21,6 +23,11 @@ pub fn allows(entry: &Entry<'_>, change: &EntryChange) -> bool {
     let is_candidate = matches!(entry.status, Status::Invited | Status::Unconfirmed);
     match change {
         EntryChange::Detach => entry.seat.is_some() && entry.number != entry.account,
+        // A member group leaves by its own decision.
+        EntryChange::End if entry.seat.is_some() => {
+            entry.is_member() && entry.seat.is_some_and(|seat| !seat.holder.is_group())
+        }
+        EntryChange::Restore if entry.seat.is_some() => entry.awaits_removal(),
         _ if entry.seat.is_some() || entry.is_erased => false,
         EntryChange::Edit { .. } => !is_candidate,
         EntryChange::Confirm { .. } => is_candidate,
@@ -34,6 +41,7 @@ pub fn allows(entry: &Entry<'_>, change: &EntryChange) -> bool {
 /// Returns the change as the log stores it: with lasting numbers, and without the details that stay the same.
 pub(super) fn checked(
     cx: Context<'_>,
+    group: &Group,
     list: &MemberList<'_>,
     wanted: ListChange,
 ) -> Result<ListChange, Error> {
@@ -48,11 +56,12 @@ pub(super) fn checked(
         Error::invalid("refused").because(say!(cx.words, key, name = name))
     };
     if !allows(&entry, &change) {
-        return Err(refuse(
-            entry
-                .seat
-                .map_or("fault-entry-state", |_| "fault-entry-signed-in"),
-        ));
+        let suits_seats = matches!(change, EntryChange::End | EntryChange::Restore);
+        return Err(refuse(if entry.seat.is_some() && !suits_seats {
+            "fault-entry-signed-in"
+        } else {
+            "fault-entry-state"
+        }));
     }
     match &mut change {
         EntryChange::Edit {
@@ -69,6 +78,10 @@ pub(super) fn checked(
             }
         }
         EntryChange::Confirm { name } => check_name(name.as_deref().unwrap_or(entry.name))?,
+        // Her ballot would undo the ending at once.
+        EntryChange::End if first_vote_after(group, entry.account, cx.now()).is_some() => {
+            return Err(refuse("fault-entry-voting"));
+        }
         EntryChange::Join { account } => {
             let other = find(*account)?;
             // Otherwise a member could vanish from the list, and even from its log, without being told.
@@ -77,11 +90,15 @@ pub(super) fn checked(
             if other.number == entry.number || other.name.is_empty() || is_another_person {
                 return Err(refuse("fault-entry-join"));
             }
+            // A seat decides its entry's status, so joining would end her membership.
+            if entry.is_member() && other.seat.is_some() && !other.is_member() {
+                return Err(refuse("fault-entry-join-former"));
+            }
             *account = other.number;
         }
         _ => {}
     }
-    // That is the seat to detach, or else the lasting number.
+    // That is her seat, or else her lasting number.
     Ok(ListChange {
         member: entry.account,
         change,

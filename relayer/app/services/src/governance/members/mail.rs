@@ -5,7 +5,6 @@ use folkmoot_rules::SeatId;
 use sqlx::AnyConnection;
 
 use crate::base::database::Database;
-use crate::base::people::invitee::Invitee;
 use crate::base::register::members::{Entry, EntryChange};
 use crate::base::secret::random_token;
 
@@ -29,7 +28,8 @@ pub(super) async fn queue(
     now: u64,
 ) -> sqlx::Result<()> {
     let topic = match change {
-        _ if entry.email.is_empty() => return Ok(()),
+        // Somebody who has signed in gets a notice instead.
+        _ if entry.email.is_empty() || entry.seat.is_some() => return Ok(()),
         EntryChange::Edit { email: Some(_), .. } => "address",
         EntryChange::Edit { .. } | EntryChange::End | EntryChange::Restore
             if !entry.has_stopped_mail =>
@@ -46,29 +46,6 @@ pub(super) async fn queue(
         topic: topic.to_owned(),
     };
     mail.insert(db, entry.number, now).await
-}
-
-/// Tells a listed member's earlier address that her inviter has replaced it, which needs no second member.
-pub async fn report_corrected_address(
-    db: &Database,
-    invitee: &Invitee,
-    number: SeatId,
-    name: &str,
-    now: u64,
-) -> sqlx::Result<()> {
-    if invitee.email.is_empty() {
-        return Ok(());
-    }
-    let mail = ChangeMail {
-        id: random_token(),
-        group: invitee.group.clone(),
-        name: name.to_owned(),
-        email: invitee.email.clone(),
-        topic: "address".to_owned(),
-    };
-    let mut transaction = db.begin_write().await?;
-    mail.insert(transaction.connection(), number, now).await?;
-    transaction.commit().await
 }
 
 impl ChangeMail {

@@ -4,6 +4,7 @@
 mod applying;
 mod changes;
 mod checks;
+mod ended;
 mod erasure;
 pub mod mail;
 mod notices;
@@ -13,6 +14,7 @@ mod wording;
 
 pub use changes::{answer, request, waiting};
 pub use checks::{allows, require_reader};
+pub use ended::{Removal, drop_routine_mail, pending_removal};
 pub(crate) use erasure::erase_entry;
 pub(crate) use notices::notices;
 pub use views::{LogLine, counts, export, log, log_page, lost_names, page, person};

@@ -4,6 +4,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::changes::settle;
+use super::ended;
 use super::views::lost_names;
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -35,5 +36,6 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
         let count = unconfirmed + lost_names(cx, group).await?.len();
         all.extend((count > 0).then(|| task("check-member-list", "", count)));
     }
+    all.extend(ended::notices(cx, group)?);
     Ok(all)
 }

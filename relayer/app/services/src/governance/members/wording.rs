@@ -78,6 +78,14 @@ pub(super) async fn requested(
         for (label, value) in details(words, &change.change) {
             parts.push(format!("{label}: {value}."));
         }
+        if let EntryChange::Join { account } = change.change
+            && let Some((joined, other)) = list.get(change.member).zip(list.get(account))
+            && !joined.email.eq_ignore_ascii_case(other.email)
+            && other.seat.is_none()
+        {
+            let email = words.foreign(joined.addressee_with(&other).email);
+            parts.push(format!("{}: {email}.", say!(words, "field-email")));
+        }
         if matches!(
             change.change,
             EntryChange::Erase | EntryChange::Join { .. } | EntryChange::Confirm { name: Some(_) }

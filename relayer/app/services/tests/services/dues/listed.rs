@@ -1,6 +1,8 @@
 //! The list of members. Nora and Walt are founding members who ignore their invitations. Hana keeps the list.
 
 mod changes;
+mod ended_seats;
+mod joining;
 mod later_lists;
 mod older_lists;
 mod signing_in;

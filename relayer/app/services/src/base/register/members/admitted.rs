@@ -12,7 +12,7 @@ use folkmoot_protocol::reference::Reference;
 use folkmoot_rules::SeatId;
 
 use super::change::{EntryChange, ListChange};
-use super::entry::{Place, Status};
+use super::entry::{Place, Status, precedence};
 use super::record::{ListKind, ListRecord, ListedFigures};
 use super::stored::StoredList;
 use super::trigrams::Trigrams;
@@ -59,13 +59,35 @@ impl Person {
             _ => {}
         }
     }
+
+    /// Adds another entry of the same person. Its details only fill in what is missing.
+    fn include(&mut self, other: Self) {
+        if self.email.is_empty() {
+            self.email = other.email;
+        }
+        if self.name.is_empty() {
+            self.name = other.name;
+        }
+        self.is_from_older_list |= other.is_from_older_list;
+        self.places.extend(other.places);
+        self.places.sort_by_key(|place| place.number);
+        let mut periods = std::mem::take(&mut self.periods);
+        periods.extend(other.periods);
+        periods.sort_by_key(|period| period.start);
+        for period in periods {
+            match self.periods.last_mut() {
+                Some(last) if period.start <= last.end => last.end = last.end.max(period.end),
+                _ => self.periods.push(period),
+            }
+        }
+    }
 }
 
 /// A membership begins or ends.
-struct Step {
-    at: u64,
+pub(super) struct Step {
+    pub(super) at: u64,
     number: SeatId,
-    is_member: bool,
+    pub(super) is_member: bool,
 }
 
 /// For each batch, its end and when the register got its record. Both are in Unix seconds.
@@ -85,6 +107,8 @@ pub(super) struct Admitted {
     links: HashMap<SeatId, SeatId>,
     /// The Unix time at which each seat was said to be the wrong person's.
     pub(super) detached_at: HashMap<SeatId, u64>,
+    /// The endings and restorations of the members who had a seat at the time, oldest first.
+    pub(super) seat_steps: BTreeMap<SeatId, Vec<Step>>,
     /// By the number of each person's first place.
     pub(super) figures: BTreeMap<SeatId, ListedFigures>,
 }
@@ -121,17 +145,21 @@ impl Admitted {
                 admitted.add_batch(register, position, batch, &mut steps);
             }
         }
-        for row in register.list.changes.iter().filter(|row| !row.is_waiting()) {
-            steps.extend(
-                row.parsed()
-                    .and_then(|change| admitted.apply(change, row.at)),
-            );
-        }
         steps.sort_by_key(|step| step.at);
-        for step in steps {
-            if let Some(person) = admitted.people.get_mut(&step.number) {
-                person.set_membership(step.at, step.is_member);
+        let mut admissions = steps.into_iter().peekable();
+        for row in register.list.changes.iter().filter(|row| !row.is_waiting()) {
+            while let Some(admission) = admissions.next_if(|step| step.at <= row.at) {
+                admitted.take(admission);
             }
+            if let Some(step) = row
+                .parsed()
+                .and_then(|change| admitted.apply(change, row.at))
+            {
+                admitted.take(step);
+            }
+        }
+        for admission in admissions {
+            admitted.take(admission);
         }
         let names = admitted
             .people
@@ -226,18 +254,30 @@ impl Admitted {
         }
     }
 
+    fn take(&mut self, step: Step) {
+        if step.number < invited::FIRST {
+            self.seat_steps.entry(step.number).or_default().push(step);
+        } else if let Some(person) = self.people.get_mut(&self.entry_of(step.number)) {
+            person.set_membership(step.at, step.is_member);
+        }
+    }
+
     fn join(&mut self, number: SeatId, account: SeatId) {
         let account = self.entry_of(account);
-        if account != number
-            && let Some(joined) = self.people.remove(&number)
-        {
-            self.links.insert(number, account);
-            self.people
-                .entry(account)
-                .or_default()
-                .places
-                .extend(joined.places);
+        if account == number {
+            return;
         }
+        let Some(mut first) = self.people.remove(&number) else {
+            return;
+        };
+        self.links.insert(number, account);
+        if let Some(mut second) = self.people.remove(&account) {
+            if precedence(second.status(), account) < precedence(first.status(), number) {
+                std::mem::swap(&mut first, &mut second);
+            }
+            first.include(second);
+        }
+        self.people.insert(account, first);
     }
 
     fn apply(&mut self, ListChange { member, change }: ListChange, at: u64) -> Option<Step> {
@@ -252,6 +292,8 @@ impl Admitted {
             (EntryChange::Detach, _) => {
                 self.detached_at.insert(member, at);
             }
+            (EntryChange::End, _) => return step(false),
+            (EntryChange::Restore, _) => return step(true),
             (_, None) => {}
             (EntryChange::Join { account }, _) => self.join(member, account),
             (
@@ -271,8 +313,6 @@ impl Admitted {
                 return step(true);
             }
             (EntryChange::Dismiss, Some(person)) => person.is_from_older_list = false,
-            (EntryChange::End, _) => return step(false),
-            (EntryChange::Restore, _) => return step(true),
             (EntryChange::Erase, Some(person)) => {
                 person.name.clear();
                 person.email.clear();

@@ -6,6 +6,7 @@ use folkmoot_journal::{Group, Seats};
 use hashlink::LinkedHashMap;
 
 use super::admitted::Admitted;
+use super::endings::{self, BallotStamp};
 use super::index::ListIndex;
 use crate::base::register::snapshot::Register;
 
@@ -16,6 +17,7 @@ const CAPACITY: usize = 256;
 struct Cached {
     register: Weak<Register>,
     seats: Weak<Seats>,
+    ballots: BallotStamp,
     index: Arc<ListIndex>,
 }
 
@@ -33,14 +35,21 @@ impl ListCache {
         let source = Arc::downgrade(register);
         let cached = self.lock().to_back(group.address()).cloned();
         let index = match cached {
-            Some(cached) if cached.seats.ptr_eq(&seats) && cached.register.ptr_eq(&source) => {
+            Some(cached)
+                if cached.seats.ptr_eq(&seats)
+                    && cached.register.ptr_eq(&source)
+                    && cached.ballots == BallotStamp::of(group, &cached.index.admitted) =>
+            {
                 return cached.index;
             }
             Some(cached) if cached.index.admitted.is_current(group, register) => {
-                if cached.seats.ptr_eq(&seats) {
+                let admitted = &cached.index.admitted;
+                if cached.seats.ptr_eq(&seats)
+                    && cached.index.gaps == endings::gaps(group, admitted)
+                {
                     cached.index
                 } else {
-                    Arc::new(ListIndex::new(group, &cached.index.admitted))
+                    Arc::new(ListIndex::new(group, admitted))
                 }
             }
             _ => Arc::new(ListIndex::new(
@@ -51,6 +60,7 @@ impl ListCache {
         let cached = Cached {
             register: source,
             seats,
+            ballots: BallotStamp::of(group, &index.admitted),
             index: Arc::clone(&index),
         };
         let mut all = self.lock();

@@ -17,7 +17,7 @@ pub struct ListChange {
     pub change: EntryChange,
 }
 
-/// Only `detach` applies to somebody who has signed in.
+/// Only `end`, `restore` and `detach` apply to somebody who has signed in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum EntryChange {
@@ -38,15 +38,14 @@ pub enum EntryChange {
     },
     /// Says that an unconfirmed person was only invited.
     Dismiss,
-    /// Stops dues and notices. Any debt stays.
+    /// Stops dues and notices. Any debt stays. Somebody who has signed in keeps her vote, and undoes this by using it.
     End,
+    /// A member who has signed in needs no second member to restore her own membership.
     Restore,
     /// Keeps the entry and its account when the group removes the wrong person who used its invitation.
     Detach,
-    /// Moves the account into another account of the same person.
-    Join {
-        account: SeatId,
-    },
+    /// Moves the account into another account of the same person, who keeps the memberships of both.
+    Join { account: SeatId },
     /// Ends the membership, and deletes the name and address. The number and the amounts stay.
     Erase,
 }
@@ -82,7 +81,7 @@ impl EntryChange {
 pub(crate) struct ChangeRow {
     /// Identifies the changes that are confirmed together.
     pub(crate) request: String,
-    /// The entry's number, or the seat that is detached.
+    /// The entry's number, or its seat if it had one.
     pub(crate) number: u32,
     /// An [`EntryChange`] as JSON.
     pub(crate) change: String,

@@ -10,6 +10,8 @@ use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::base::membership::was_held_at;
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[schemars(rename = "MemberStatus")]
@@ -31,6 +33,11 @@ impl Status {
             Self::Former => "former",
         }
     }
+}
+
+/// When two entries are joined, the one with the lower value gives the details, whichever account remains.
+pub(super) fn precedence(status: Status, number: SeatId) -> (bool, bool, SeatId) {
+    (status != Status::Member, status != Status::Former, number)
 }
 
 /// A person's place in one approved batch.
@@ -83,6 +90,8 @@ pub struct Entry<'a> {
     pub(crate) is_from_older_list: bool,
     /// The times during which the list made her a member, oldest first. The end of her seat also ends them.
     pub(crate) periods: &'a [Range<u64>],
+    /// The times during which her membership had ended although she held a seat, oldest first.
+    pub(crate) gaps: &'a [Range<u64>],
     /// Oldest first.
     pub(crate) places: &'a [Place],
 }
@@ -101,6 +110,29 @@ impl Entry<'_> {
         matches!(self.status, Status::Member | Status::Former)
     }
 
+    /// Whether her membership has ended while she still has her seat, and so her vote.
+    pub fn awaits_removal(&self) -> bool {
+        self.status == Status::Former && self.seat.is_some_and(|seat| seat.left_at.is_none())
+    }
+
+    /// Whether she can be marked as present at a meeting that starts at this Unix time. A seat is enough for that.
+    pub fn may_attend(&self, at: u64) -> bool {
+        let had_seat = self.seat.is_some_and(|seat| was_held_at(seat, at));
+        self.is_member() || self.was_member_at(at) || had_seat
+    }
+
+    /// Returns the entry whose address she keeps if this one is joined to `other`.
+    pub(crate) fn addressee_with<'e>(&'e self, other: &'e Self) -> &'e Self {
+        let is_first =
+            precedence(self.status, self.number) < precedence(other.status, other.number);
+        let has_address = !self.email.is_empty() && (is_first || other.email.is_empty());
+        if has_address && other.seat.is_none() {
+            self
+        } else {
+            other
+        }
+    }
+
     /// Returns the numbers by which stored lines may name her.
     pub(crate) fn numbers(&self) -> Vec<SeatId> {
         let places = self.places.iter().map(|place| place.number);
@@ -115,7 +147,15 @@ impl Entry<'_> {
         let overlaps = |period: &Range<u64>| period.start < time.end && time.start < period.end;
         let had_joined = self.seat.is_some_and(|seat| seat.since < time.end)
             || self.periods.iter().any(overlaps);
-        had_joined && self.left_at.is_none_or(|left_at| time.start < left_at)
+        had_joined
+            && !self.was_ended_throughout(time)
+            && self.left_at.is_none_or(|left_at| time.start < left_at)
+    }
+
+    /// Whether she held a seat without being a member for all of this time.
+    pub(crate) fn was_ended_throughout(&self, time: &Range<u64>) -> bool {
+        let mut gaps = self.gaps.iter();
+        gaps.any(|gap| gap.start <= time.start && time.end <= gap.end)
     }
 
     /// False for a member with a seat, whose own subscription decides.

@@ -12,6 +12,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::admitted::{Admitted, Person};
+use super::endings::{self, Gaps};
 use super::entry::{Entry, Status};
 use super::record::ListedFigures;
 use super::stored::FOUNDER_LIST;
@@ -25,7 +26,7 @@ pub struct Counts {
     pub signed_in: usize,
     /// The total for the quorum of a vote in a room.
     pub voters: usize,
-    /// The total for the quorum of a vote on the site.
+    /// The total for the quorum of a vote on the site. It includes the former members who still have a seat.
     pub signed_in_voters: usize,
     /// People from older lists about whom the officers have yet to decide. They aren't among the members.
     pub unconfirmed: usize,
@@ -47,10 +48,13 @@ pub(crate) struct ListIndex {
     pub(super) candidates: Vec<SeatId>,
     /// The invited and unconfirmed people whose names have expired.
     pub(crate) nameless: Vec<SeatId>,
-    /// The accounts without seats that aren't a current member's, with or without names.
+    /// The accounts that are neither a current member's nor an ended seat's, with or without names.
     pub(crate) outsiders: Vec<SeatId>,
     /// The entry from which each wrong person's seat has been detached.
     pub(crate) detached: BTreeMap<SeatId, SeatId>,
+    /// The seats of former members that the group has yet to remove, in order.
+    pub(super) awaiting_removal: Vec<SeatId>,
+    pub(super) gaps: Gaps,
     pub(super) succession: Succession,
     seat_of_entry: HashMap<SeatId, SeatId>,
     place_of_seat: HashMap<SeatId, SeatId>,
@@ -92,6 +96,7 @@ impl ListIndex {
     pub(super) fn new(group: &Group, admitted: &Arc<Admitted>) -> Self {
         let mut index = Self {
             admitted: Arc::clone(admitted),
+            gaps: endings::gaps(group, admitted),
             succession: Succession::of(group),
             handed_over: group.successions().into_keys().collect(),
             ..Self::default()
@@ -103,6 +108,14 @@ impl ListIndex {
         index.counts.signed_in = seats.held_count();
         index.counts.signed_in_voters = seats.held().filter(|seat| seat.standing.is_core()).count();
         index.counts.voters = index.counts.signed_in_voters;
+        for seat in index.gaps.keys().filter_map(|seat| seats.get(*seat)) {
+            if seat.left_at.is_none() && index.ended_at(seat.seat).is_some() {
+                index.counts.signed_in -= 1;
+                index.counts.voters -= usize::from(seat.standing.is_core());
+                index.awaiting_removal.push(seat.seat);
+                index.outsiders.push(seat.seat);
+            }
+        }
         for (_, number) in &admitted.by_name {
             if index.lacks_seat(*number) {
                 index.add_without_seat(*number, &admitted.people[number]);
@@ -126,6 +139,12 @@ impl ListIndex {
             self.seat_of_entry.insert(entry, seat);
             self.place_of_seat.insert(seat, place);
         }
+    }
+
+    /// Returns the Unix time at which the list ended a seat's membership, unless that has been undone.
+    fn ended_at(&self, seat: SeatId) -> Option<u64> {
+        let last = self.gaps.get(&seat)?.last()?;
+        (last.end == u64::MAX).then_some(last.start)
     }
 
     /// False for the invitation of a co-op's next delegate, because the co-op has an entry already.
@@ -161,7 +180,7 @@ impl ListIndex {
 
     /// Whether the two differ at most in their seats.
     pub(crate) fn has_same_people(&self, other: &Self) -> bool {
-        Arc::ptr_eq(&self.admitted, &other.admitted)
+        Arc::ptr_eq(&self.admitted, &other.admitted) && self.gaps == other.gaps
     }
 
     /// Returns the lasting number of the entry that any number belongs to.
@@ -189,6 +208,11 @@ impl ListIndex {
         let places = person.map_or(&[][..], |person| &person.places);
         let listed_at = periods.first().map(|period| period.start);
         let invited_at = places.first().map(|place| place.approved_at);
+        // An account that was joined to this one may have had the date.
+        let joined_date = || {
+            let dates = places.iter().map(|place| self.joining_date(place.number));
+            dates.flatten().min()
+        };
         let entry = Entry {
             number,
             account: number,
@@ -199,11 +223,12 @@ impl ListIndex {
             status: person.map_or(Status::Invited, Person::status),
             since: listed_at.or(seat.map(|seat| seat.since)).or(invited_at)?,
             left_at: person.and_then(Person::left_at),
-            member_since: self.joining_date(number),
+            member_since: self.joining_date(number).or_else(joined_date),
             has_stopped_mail: stored.without_mail.contains(&number),
             is_erased: person.is_some_and(|person| person.is_erased),
             is_from_older_list: person.is_some_and(|person| person.is_from_older_list),
             periods,
+            gaps: &[],
             places,
         };
         Some(seat.map_or(entry, |seat| self.with_seat(group, entry, seat)))
@@ -230,13 +255,15 @@ impl ListIndex {
         let is_first_holder = self.handed_over.binary_search(&seat.seat).is_err();
         let own_date = self.joining_date(seat.seat);
         let email = self.email_of_seat(group, &entry, seat.seat);
+        let left_at = self.ended_at(seat.seat).or(seat.left_at);
         Entry {
             account: seat.seat,
             name: &seat.name,
             email: email.filter(|_| is_first_holder).unwrap_or_default(),
             standing: seat.standing,
-            status: seat.left_at.map_or(Status::Member, |_| Status::Former),
-            left_at: seat.left_at,
+            status: left_at.map_or(Status::Member, |_| Status::Former),
+            left_at,
+            gaps: self.gaps.get(&seat.seat).map_or(&[], Vec::as_slice),
             member_since: entry.member_since.or(own_date).filter(|_| is_first_holder),
             ..entry
         }

@@ -146,7 +146,22 @@ impl<'a> MemberList<'a> {
     /// Returns the accounts of the current members: the seats in order, and then the others by name.
     pub fn numbers(&self) -> impl Iterator<Item = SeatId> + Clone {
         let seats = self.group.state.seats.held().map(|seat| seat.seat);
+        let ended = &self.index.awaiting_removal;
+        let seats = seats.filter(move |seat| ended.binary_search(seat).is_err());
         seats.chain(self.index.members.iter().copied())
+    }
+
+    /// Returns the former members who still have a seat, in order.
+    pub fn awaiting_removal(&self) -> impl Iterator<Item = Entry<'_>> {
+        self.entries(self.index.awaiting_removal.iter().copied())
+    }
+
+    /// Returns each seat whose ended membership has resumed, with the Unix time at which it last did.
+    pub fn returns(&self) -> impl Iterator<Item = (SeatId, u64)> {
+        self.index.gaps.iter().filter_map(|(seat, gaps)| {
+            let end = gaps.last()?.end;
+            self.get(*seat)?.is_member().then_some((*seat, end))
+        })
     }
 
     /// Returns the current members, in the order of [`Self::numbers`].
@@ -186,6 +201,7 @@ impl<'a> MemberList<'a> {
         let mut numbers: Vec<_> = ended
             .filter(|seat| !self.index.detached.contains_key(seat))
             .collect();
+        numbers.extend(&self.index.awaiting_removal);
         numbers.sort_unstable();
         numbers.extend(&self.index.former);
         numbers

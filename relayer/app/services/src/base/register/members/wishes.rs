@@ -50,6 +50,25 @@ pub async fn set_mail_stopped(
     }
 }
 
+/// Makes a wish for no mail follow an address to another entry. The caller notes the change.
+pub(crate) async fn replace_mail_wish(
+    db: &mut AnyConnection,
+    group: &str,
+    number: SeatId,
+    is_stopped: bool,
+    now: u64,
+) -> sqlx::Result<()> {
+    if !is_stopped {
+        return delete(db, group, number, NO_MAIL).await.map(drop);
+    }
+    let row = WishRow {
+        number: number.0,
+        wish: NO_MAIL.to_owned(),
+        at: now,
+    };
+    row.insert(db, group).await.map(drop)
+}
+
 /// The request appears among the group's requests to join, until a link has been made for her.
 pub async fn ask_to_sign_in(
     db: &Database,
@@ -88,16 +107,26 @@ async fn add(db: &Database, group: &str, number: SeatId, wish: &str, now: u64) -
 async fn remove(db: &Database, group: &str, numbers: &[SeatId], wish: &str) -> sqlx::Result<()> {
     let mut transaction = db.begin_write().await?;
     for number in numbers {
-        let deleted =
-            sqlx::query("DELETE FROM member_wishes WHERE grp = $1 AND number = $2 AND wish = $3")
-                .bind(group)
-                .bind(i64::from(number.0))
-                .bind(wish)
-                .execute(transaction.connection())
-                .await?;
-        if deleted.rows_affected() > 0 {
+        if delete(transaction.connection(), group, *number, wish).await? {
             note_change(transaction.connection(), group).await?;
         }
     }
     transaction.commit().await
+}
+
+/// Returns whether the wish existed.
+async fn delete(
+    db: &mut AnyConnection,
+    group: &str,
+    number: SeatId,
+    wish: &str,
+) -> sqlx::Result<bool> {
+    let deleted =
+        sqlx::query("DELETE FROM member_wishes WHERE grp = $1 AND number = $2 AND wish = $3")
+            .bind(group)
+            .bind(i64::from(number.0))
+            .bind(wish)
+            .execute(db)
+            .await?;
+    Ok(deleted.rows_affected() > 0)
 }

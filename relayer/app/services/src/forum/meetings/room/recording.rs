@@ -138,7 +138,7 @@ fn check_proxies(
     let list = MemberList::of(cx, group);
     let lasting = |member: SeatId| {
         let entry = list.get(member);
-        let entry = entry.filter(|entry| entry.is_member() || entry.was_member_at(meeting.at));
+        let entry = entry.filter(|entry| entry.may_attend(meeting.at));
         let number = entry.map(|entry| entry.number);
         number.ok_or_else(|| malformed(format!("the group has no member {member}")))
     };

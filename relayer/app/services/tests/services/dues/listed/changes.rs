@@ -169,6 +169,17 @@ async fn an_edit_needs_the_keeper_and_a_second_member_and_is_logged_and_reported
 }
 
 #[tokio::test]
+async fn identical_requests_at_the_same_moment_wait_as_one() {
+    let (club, nora) = Club::with_absent_members().await;
+    let ask = || club.ask("Hana", nora, json!("end"));
+    let (first, second, third) = tokio::join!(ask(), ask(), ask());
+    assert!(first.unwrap() && second.unwrap() && third.unwrap());
+    assert_eq!(club.list_requests("Hedy").await.len(), 1);
+    club.answer_list("Hedy", false).await.unwrap();
+    assert!(club.list_requests("Hedy").await.is_empty());
+}
+
+#[tokio::test]
 async fn a_change_lapses_when_it_is_discarded_or_its_member_signs_in() {
     let (club, nora) = Club::with_absent_members().await;
     club.ask("Hana", nora, json!("end")).await.unwrap();
@@ -178,7 +189,7 @@ async fn a_change_lapses_when_it_is_discarded_or_its_member_signs_in() {
     club.site.join_late("Hana", &club.address, "Nora").await;
     assert!(club.list_requests("Hedy").await.is_empty());
     assert_eq!(club.traces_of("thief").await, 0);
-    for change in [edit, json!("end"), json!("erase")] {
+    for change in [edit, json!("erase")] {
         let refusal = club.ask("Hana", nora, change).await.unwrap_err();
         assert!(refusal.detail.contains("has signed in"), "{refusal:?}");
     }

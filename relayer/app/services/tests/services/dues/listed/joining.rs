@@ -1,0 +1,72 @@
+//! Joining two accounts of one person. Nora is a member, and a later list has invited her again as Eleanora.
+
+use folkmoot_api::msg::Standing;
+use folkmoot_rules::SeatId;
+use folkmoot_services::founding::Person;
+use folkmoot_services::invitations::propose_list;
+use folkmoot_services::register::members::set_mail_stopped;
+use serde_json::json;
+
+use super::Club;
+
+impl Club {
+    /// Returns Eleanora's number.
+    async fn invite_eleanora(&self) -> SeatId {
+        let person = Person {
+            name: "Eleanora".to_owned(),
+            email: "eleanora@example.net".to_owned(),
+            standing: Standing::Core,
+        };
+        let visit = self.site.visit("Hana").await;
+        let (cx, group) = visit.in_group(&self.address);
+        let list = propose_list(cx, group, vec![person]).await.unwrap();
+        self.decide(json!({ "invite": list.spec })).await;
+        self.read(|list| list.candidates().next().unwrap().number)
+            .await
+    }
+}
+
+#[tokio::test]
+async fn a_member_keeps_her_membership_address_and_wish_whichever_account_remains() {
+    for keeps_own_account in [true, false] {
+        let (club, nora) = Club::with_absent_members().await;
+        let invited = club.invite_eleanora().await;
+        club.change(nora, json!({ "edit": { "name": "Eleanora" } }))
+            .await;
+        let visit = club.site.visit("Hana").await;
+        let cx = visit.context();
+        set_mail_stopped(cx.db, &club.address, nora, true, cx.now())
+            .await
+            .unwrap();
+        let (joined, kept) = if keeps_own_account {
+            (invited, nora)
+        } else {
+            (nora, invited)
+        };
+        club.change(joined, json!({ "join": { "account": kept } }))
+            .await;
+
+        assert_eq!(club.names().await, "Hana, Hugo, Hedy, Eleanora, Walt");
+        club.read(|list| {
+            let entry = list.get(nora).unwrap();
+            assert_eq!((entry.number, entry.email), (kept, "nora@example.org"));
+            assert!(entry.needs_letter());
+        })
+        .await;
+        club.wait_until("2026-03-10").await;
+        assert_eq!(club.debt(kept).await, 10_000);
+        club.change(kept, json!("end")).await;
+        assert_eq!(club.names().await, "Hana, Hugo, Hedy, Walt");
+    }
+}
+
+#[tokio::test]
+async fn a_member_is_not_joined_to_the_account_of_an_ended_seat() {
+    let (club, nora) = Club::with_absent_members().await;
+    club.change(nora, json!({ "edit": { "name": "Hugo" } }))
+        .await;
+    club.change(SeatId(2), json!("end")).await;
+    let join = json!({ "join": { "account": 2 } });
+    let refusal = club.ask("Hana", nora, join).await.unwrap_err();
+    assert!(refusal.detail.contains("has ended"), "{refusal:?}");
+}

@@ -24,6 +24,16 @@ const NAMES: [(&str, &str); 4] = [
     ("$", "dollar dollars dolar dolares"),
 ];
 
+/// The abbreviations that spreadsheets write for currencies without a symbol, in lower case.
+const ABBREVIATIONS: [(&str, &[&str]); 6] = [
+    ("kr", &["SEK", "NOK", "DKK", "ISK"]),
+    ("zł", &["PLN"]),
+    ("kč", &["CZK"]),
+    ("ft", &["HUF"]),
+    ("fr", &["CHF"]),
+    ("lei", &["RON"]),
+];
+
 /// Returns the currency codes that a symbol such as `€` may stand for. Any other text has none.
 pub fn currencies_of_symbol(text: &str) -> &'static [&'static str] {
     let found = SYMBOLS
@@ -149,8 +159,26 @@ impl<'a> AmountFormat<'a> {
         NAMES.iter().any(names_unit)
     }
 
+    /// Removes `kr` or `kr.` from either end.
+    fn without_abbreviation(self, text: &str) -> Option<&str> {
+        let (own, _) = ABBREVIATIONS
+            .iter()
+            .find(|(_, units)| units.contains(&self.unit))?;
+        let is_own = |word: &str| word.to_lowercase() == *own;
+        let after = text.trim_start_matches(char::is_alphabetic);
+        if is_own(&text[..text.len() - after.len()]) {
+            return Some(after.strip_prefix('.').unwrap_or(after).trim());
+        }
+        let text = text.strip_suffix('.').unwrap_or(text);
+        let before = text.trim_end_matches(char::is_alphabetic);
+        is_own(&text[before.len()..]).then(|| before.trim())
+    }
+
     fn without_unit(self, text: &str) -> &str {
         let text = text.trim();
+        if let Some(number) = self.without_abbreviation(text) {
+            return number;
+        }
         let before_word = text.trim_end_matches(char::is_alphabetic);
         if self.is_called(&text[before_word.len()..]) {
             return before_word.trim();

@@ -3,6 +3,7 @@
 //! A list is a table with headings, a table without headings, lines of `NAME=WALLET`, vCards or the To line of an email.
 //! Every row becomes a [`Member`], a [`Problem`] or a [`Notice`], and every column is either read or named in a notice.
 
+mod body;
 pub(crate) mod cells;
 mod contacts;
 mod content;
@@ -12,12 +13,14 @@ mod file;
 mod guess;
 mod headings;
 mod lapse;
+mod layout;
 mod lines;
 mod list;
 mod meaning;
 mod offices;
 mod problem;
 mod question;
+mod skipped;
 mod statuses;
 mod table;
 mod values;
@@ -25,10 +28,10 @@ mod values;
 use crate::clean;
 /// Internal.
 #[doc(hidden)]
-pub use days::{days_in, order_of_days};
+pub use days::{day_without_year, days_in, order_of_days};
 /// Internal.
 #[doc(hidden)]
-pub use details::Details;
+pub use details::{Details, other_currency};
 /// Internal.
 #[doc(hidden)]
 pub use file::{ListFileError, decode_list, sheets_in};
@@ -36,7 +39,7 @@ use headings::Headings;
 pub use list::{Member, MemberList};
 /// Internal.
 #[doc(hidden)]
-pub use meaning::{Chooser, ListColumn, Meaning};
+pub use meaning::{Chooser, LayoutAnswers, LayoutDoubts, ListColumn, Meaning};
 /// Internal.
 #[doc(hidden)]
 pub use offices::ListedOffice;
@@ -44,6 +47,9 @@ pub use problem::{Column, Fault, Notice, Problem};
 /// Internal.
 #[doc(hidden)]
 pub use question::{Need, StatusAnswer, StatusQuestion};
+/// Internal.
+#[doc(hidden)]
+pub use skipped::{SkipReason, SkippedRow};
 pub use values::{has_email, has_full_email, split_wallets};
 
 impl MemberList {
@@ -84,8 +90,21 @@ impl MemberList {
             .or_else(by_names)
             .filter(|_| !is_pairs)
         {
+            Some(headings) if !headings.are_recognised() => {
+                list.doubts.first_row = Some(headings.line);
+                let is_person = chooser.is_some_and(|chooser| chooser.answers.starts_with_person);
+                let headings = if is_person {
+                    headings.as_person(text)
+                } else {
+                    headings
+                };
+                table::read(text, &headings, chooser, &mut list);
+            }
             Some(headings) => table::read(text, &headings, chooser, &mut list),
-            None => lines::read(text, is_pairs, &mut list),
+            None => {
+                let can_ask = chooser.is_some() && !has_wallets && text.contains('@');
+                lines::read(text, is_pairs, can_ask, &mut list);
+            }
         }
         if !has_wallets
             && list.unclear_rows() * 2 > list.row_count()

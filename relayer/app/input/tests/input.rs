@@ -8,6 +8,7 @@ mod input {
     mod exports;
     mod member_details;
     mod member_questions;
+    mod member_rows;
     mod members;
     mod statement_answers;
     mod statement_evidence;

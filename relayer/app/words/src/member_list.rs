@@ -41,6 +41,9 @@ impl Words {
             Notice::SharedAddresses(lines) => {
                 say!(self, "list-shared-addresses", rows = rows(lines))
             }
+            Notice::SeveralAddresses(lines) => {
+                say!(self, "list-several-addresses", rows = rows(lines))
+            }
             Notice::Lapsed(lines) => say!(self, "list-lapsed", rows = rows(lines)),
             Notice::IgnoredColumns(all) => {
                 say!(self, "list-ignored-columns", columns = columns(all))

@@ -8,7 +8,9 @@ use folkmoot_protocol::site_api::founding::{
 };
 use folkmoot_services::Error;
 use folkmoot_services::founding::routes::CREATE_COMPLETE;
-use folkmoot_services::founding::{CompleteGroupRequest, NewGroup, Person, Setup, links};
+use folkmoot_services::founding::{
+    CompleteGroupRequest, NewGroup, Person, Setup, check_people, links,
+};
 
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
@@ -91,6 +93,7 @@ async fn found(
         Some(_) => folkmoot_presets::officers::bylaws(&input.charter, ""),
         None => folkmoot_presets::default_bylaws(&input.charter, ""),
     });
+    check_people(&invitees)?;
     let group = NewGroup {
         group: InstantiateMsg {
             name: input.name,

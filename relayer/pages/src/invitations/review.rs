@@ -9,7 +9,7 @@ use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::review_list;
 use folkmoot_services::invitations::routes::{Finding, ListReview, PersonToReview, ReviewedPerson};
 use folkmoot_services::register::members::{
-    EntryChange, ListChange, ListKind, ListedFigures, MemberList,
+    Entry, EntryChange, ListChange, ListKind, ListedFigures, MemberList,
 };
 use folkmoot_words::say;
 
@@ -60,16 +60,17 @@ pub(super) async fn next_step(
     let req = form.req;
     let rows = rows_to_review(req, &people);
     let figures = figures(&people);
-    if figures
-        .iter()
-        .any(|figures| *figures != ListedFigures::default())
-    {
+    let found = review_list(req.services(), group, &rows).await?;
+    let mut reviewed = figures.iter().zip(&found.people);
+    if reviewed.any(|(figures, row)| {
+        *figures != ListedFigures::default() && (row.account.is_none() || figures.has_money())
+    }) {
         people.notices.push(req.t("review-figures"));
     }
-    let found = review_list(req.services(), group, &rows).await?;
     add_paper_notice(req, &found, &mut people);
+    people.notices.extend(erased_notice(req, group, &found));
     let drafts = choose_drafts(form, group, &found, &rows);
-    let amounts = Box::pin(amounts::choose(form, group, &found, &mut people)).await?;
+    let mut amounts = Box::pin(amounts::choose(form, group, &found, &mut people)).await?;
 
     let doubtful = found
         .people
@@ -94,6 +95,11 @@ pub(super) async fn next_step(
             say!(req.words, "fault-draft-and-invite", row = row),
         );
     }
+    // A row that is ticked as somebody new says nothing about her namesake's account.
+    for row in chosen.iter().map(|at| &found.people[*at]) {
+        amounts.retain(|amount| row.member.is_some() || Some(amount.account) != row.account);
+    }
+    let unwanted = choose_unwanted(form, &found);
     let invitees = people
         .invitees
         .into_iter()
@@ -101,7 +107,8 @@ pub(super) async fn next_step(
         .zip(&found.people)
         .enumerate();
     let invitees = invitees.filter(|(at, (_, row))| {
-        row.finding.is_invited_by_default() || chosen.binary_search(at).is_ok()
+        row.finding.is_invited_by_default() && unwanted.binary_search(at).is_err()
+            || chosen.binary_search(at).is_ok()
     });
     let (invitees, figures): (Vec<_>, Vec<_>) = invitees.map(|(_, (person, _))| person).unzip();
     if seen.is_empty() || form.has_seen(&seen) {
@@ -120,6 +127,28 @@ pub(super) async fn next_step(
     Ok(Step::Review(summarise(req, &found, people.notices)))
 }
 
+/// An older register may list somebody who has been erased, and no comparison can find her.
+fn erased_notice(req: &RequestContext, group: &Group, found: &ListReview) -> Option<String> {
+    let mut people = found.people.iter();
+    people.find(|person| person.finding.is_invited_by_default())?;
+    let list = MemberList::of(req.services(), group);
+    let is_erased = |entry: &Entry<'_>| entry.name.is_empty();
+    let count = list.former().filter(is_erased).count();
+    (count > 0).then(|| say!(req.words, "review-erased", count = count))
+}
+
+/// Lets the inviter leave out new people, and returns their rows' positions in order.
+fn choose_unwanted(form: &mut Form<'_>, found: &ListReview) -> Vec<usize> {
+    let words = &form.req.words;
+    let people = found.people.iter().enumerate();
+    let new = people.filter(|(_, person)| person.finding.is_invited_by_default());
+    let options: Vec<_> = new
+        .take(MAX_NAMES)
+        .map(|(at, person)| (at, at.to_string(), words.foreign(&person.name), false))
+        .collect();
+    form.checkboxes("leave-out", options)
+}
+
 /// Leaves out the people who are members or invited already, because they get no invitation.
 fn add_paper_notice(req: &RequestContext, found: &ListReview, people: &mut People) {
     let reviewed = people.rows.iter().zip(&found.people);
@@ -133,7 +162,7 @@ fn rows_to_review(req: &RequestContext, people: &People) -> Vec<PersonToReview> 
     let rows = rows.map(|(person, row)| PersonToReview {
         name: person.name.clone(),
         email: Some(person.email.clone()),
-        row: Some(row.line),
+        row: Some(people.number_of(row)),
         lapsed: row.lapse(req.now()),
     });
     rows.collect()
@@ -165,6 +194,7 @@ fn choose_drafts(
             EntryChange::Edit {
                 email: Some(email), ..
             } => ("review-draft-email", words.foreign(email)),
+            EntryChange::Restore => ("review-draft-restore", String::new()),
             EntryChange::Edit { .. } => ("review-draft-name", words.foreign(&person.name)),
             _ => (
                 "review-draft-end",

@@ -1,21 +1,30 @@
 //! Reads the dates and amounts in a list of people, and asks what the cells alone don't show.
 
 use folkmoot_input::AmountFormat;
-use folkmoot_input::members::{Details, Meaning, MemberList, days_in, order_of_days};
+use folkmoot_input::members::{
+    Details, Meaning, MemberList, day_without_year, days_in, order_of_days,
+};
 use folkmoot_input::statement::DateOrder;
+use folkmoot_services::books::date_of;
 use folkmoot_services::founding::read_joining_date;
 use folkmoot_words::say;
+use jiff::ToSpan;
 use jiff::civil::Date;
 
+use super::list_fields::answer_field;
 use super::list_questions::{ListQuestions, Question};
 use crate::request::RequestContext;
+
+/// A last day whose year has two digits is in the last century if it would be more years ahead than this.
+const MAX_YEARS_AHEAD: i16 = 20;
 
 /// A person's figures from one row. Amounts are in the currency's smallest unit, and `None` means an empty cell.
 #[derive(Clone, Default)]
 pub(crate) struct Figures {
     /// Such as `2019-05-01`.
     pub(crate) joined_on: Option<String>,
-    pub(crate) left_on: Option<Date>,
+    /// The first and the last day of the day, month or year in which the membership ends.
+    left_in: Option<(Date, Date)>,
     pub(crate) term_end: Option<Date>,
     pub(crate) share: Option<i64>,
     /// Negative if the person has paid in advance.
@@ -34,6 +43,12 @@ impl Figures {
             .into_iter()
             .flatten()
             .any(|units| units != 0)
+    }
+
+    /// Returns the last day of a membership that has ended. A month or a year that includes today hasn't.
+    pub(super) fn left_by(&self, today: Date) -> Option<Date> {
+        let (first, last) = self.left_in?;
+        (last < today || first == last && last == today).then_some(last)
     }
 
     /// Adds another row of the same person.
@@ -75,6 +90,8 @@ pub(crate) fn list_totals(
 pub(super) struct Notation<'a> {
     req: &'a RequestContext,
     order: DateOrder,
+    /// Whether `May 31` is the next such day, and not May 2031.
+    omits_years: bool,
     /// `None` if the group keeps no books.
     denom: Option<&'a str>,
     /// The value of one share, if the list counts them.
@@ -92,6 +109,7 @@ impl<'a> Notation<'a> {
         questions: &mut ListQuestions,
     ) -> Option<Self> {
         let order = date_order(req, list, questions);
+        let omits_years = omits_years(req, list, questions);
         let mut value_of = |meaning: Meaning, field: &str| {
             let is_used = list
                 .columns()
@@ -107,6 +125,7 @@ impl<'a> Notation<'a> {
         Some(Self {
             req,
             order: order?,
+            omits_years: omits_years?,
             denom,
             share_value: share_value?,
             period_value: period_value?,
@@ -120,14 +139,19 @@ impl<'a> Notation<'a> {
             figures.joined_on = Some(read_joining_date(cx, cell, self.order)?);
         }
         if let Some(cell) = &cells.left_on {
-            // As in a joining date, the year `98` is 1998.
-            let past = read_joining_date(cx, cell, self.order)
-                .ok()
-                .and_then(|day| day.parse().ok());
-            figures.left_on = Some(past.unwrap_or(self.last_day(cell)?));
+            let (mut first, mut last) = self.days(cell)?;
+            // The year `98` is 1998.
+            let has_century =
+                cell.contains(&last.year().to_string()) || cell.parse::<u32>().is_ok();
+            if !has_century && last.year() > self.today().year() + MAX_YEARS_AHEAD {
+                first = first.saturating_sub(100.years());
+                last = last.saturating_sub(100.years());
+            }
+            figures.left_in = Some((first, last));
         }
         if let Some(cell) = &cells.term_end {
-            figures.term_end = Some(self.last_day(cell)?);
+            let (_, last) = self.days(cell)?;
+            figures.term_end = Some(last);
         }
         for (meaning, cell) in &cells.amounts {
             let (total, units) = match meaning {
@@ -158,10 +182,23 @@ impl<'a> Notation<'a> {
         list_totals(self.req, self.denom.unwrap_or_default(), amounts)
     }
 
-    fn last_day(&self, cell: &str) -> Result<Date, String> {
+    fn today(&self) -> Date {
+        date_of(self.req.services(), self.req.now())
+    }
+
+    /// Returns the first and the last day of a cell that says when something ends.
+    fn days(&self, cell: &str) -> Result<(Date, Date), String> {
         let words = &self.req.words;
-        let last = days_in(cell, self.order).map(|(_, last)| last);
-        last.ok_or_else(|| say!(words, "fault-listed-day", cell = words.quoted(cell)))
+        let days = match day_without_year(cell).filter(|_| self.omits_years) {
+            Some((month, day)) => {
+                let today = self.today();
+                let mut dates =
+                    (today.year()..).filter_map(|year| Date::new(year, month, day).ok());
+                dates.find(|date| *date > today).map(|date| (date, date))
+            }
+            None => days_in(cell, self.order),
+        };
+        days.ok_or_else(|| say!(words, "fault-listed-day", cell = words.quoted(cell)))
     }
 
     fn times(&self, count: &str, value: i64) -> Result<i64, String> {
@@ -212,6 +249,28 @@ fn date_order(
         "month" => Some(DateOrder::MonthFirst),
         _ => None,
     }
+}
+
+/// Asks if a last day could be either a day without a year, or a month with one.
+fn omits_years(
+    req: &RequestContext,
+    list: &MemberList,
+    questions: &mut ListQuestions,
+) -> Option<bool> {
+    let details = list.people().map(|row| &row.details);
+    let cells = details.flat_map(|cells| [&cells.term_end, &cells.left_on]);
+    let Some(cell) = cells
+        .flatten()
+        .find(|cell| day_without_year(cell).is_some())
+    else {
+        return Some(false);
+    };
+    let field = answer_field("day or year");
+    let question = Question::among(req, field, "list-day-or-year", &["day", "year"]);
+    let cell = req.words.quoted(cell);
+    let text = say!(req.words, "list-ask-day-or-year", cell = cell);
+    let answer = questions.ask(question.worded(text, String::new()));
+    (!answer.is_empty()).then(|| answer == "day")
 }
 
 fn ask_amount(

@@ -1,18 +1,9 @@
 //! Draws the choices about a list of people. The answers are posted with the list, so nothing is stored.
 
 use askama::Template;
-use sha2::{Digest, Sha256};
 
+use super::list_rows::LeftOutRows;
 use crate::request::RequestContext;
-
-/// Starts the name of every field that holds an answer.
-pub(crate) const LIST_ANSWER: &str = "members-answer-";
-
-/// Names a field after its subject, so that an answer about one list isn't applied to something else in the next.
-pub(super) fn answer_field(subject: &str) -> String {
-    let hash = format!("{:x}", Sha256::digest(subject));
-    format!("{LIST_ANSWER}{}", &hash[..12])
-}
 
 #[derive(Default, Template)]
 #[template(path = "components/list_questions.html")]
@@ -22,6 +13,7 @@ pub(crate) struct ListQuestions {
     /// Each has the column's heading as its text, and the first cells as its hint.
     pub(super) columns: Vec<Question>,
     pub(super) asked: Vec<Question>,
+    pub(super) left_out: LeftOutRows,
 }
 
 impl askama::filters::HtmlSafe for ListQuestions {}
@@ -81,6 +73,12 @@ impl Question {
             options,
             ..Self::default()
         }
+    }
+
+    /// Offers the answers `{prefix}-{name}`, none of which is preselected.
+    pub(super) fn among(req: &RequestContext, field: String, prefix: &str, names: &[&str]) -> Self {
+        let option = |name: &&str| ((*name).to_owned(), req.words.term(prefix, name));
+        Self::choice(req, field, names.iter().map(option).collect(), "")
     }
 
     pub(crate) fn worded(self, text: String, hint: String) -> Self {

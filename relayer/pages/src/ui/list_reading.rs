@@ -1,61 +1,20 @@
 //! Reads a list of people with the sheet, the columns and the statuses that the visitor has chosen.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use folkmoot_api::books;
-use folkmoot_input::members::{
-    Chooser, Column, ListColumn, Meaning, Member, MemberList, StatusAnswer, sheets_in,
-};
+use folkmoot_input::members::{Meaning, Member, MemberList, StatusAnswer, sheets_in};
 use folkmoot_services::books::date_of;
 use folkmoot_words::say;
 
+use super::list_columns::{self, Purpose, column_label};
+use super::list_fields::{LIST_ANSWER, answer_field};
 use super::list_figures::{Figures, Notation};
-use super::list_questions::{LIST_ANSWER, ListQuestions, Question, answer_field};
+use super::list_questions::{ListQuestions, Question};
+use super::list_rows::{LeftOutRows, Lines, Omission, row_number};
 use crate::request::RequestContext;
 
 /// The most statuses that one page asks about.
 const MAX_STATUSES: usize = 60;
-/// The most characters of a cell that are shown as a sample.
-const MAX_SAMPLE: usize = 40;
-
-/// A list's purpose, which decides the meanings that its columns can have.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Purpose {
-    Founding,
-    /// The form of an earlier release, whose group starts without officers or books.
-    ReleasedForm,
-    LaterList,
-}
-
-impl Purpose {
-    /// Returns `None` for a program, which can't be asked. It wants JSON, or posts all of the wizard's steps at once.
-    fn of(req: &RequestContext) -> Option<Self> {
-        match req.form_value("form") {
-            "invite" if !req.wants_json() => Some(Self::LaterList),
-            "plan" if !req.form_value("stage").is_empty() => Some(Self::Founding),
-            "plan" if !req.form_value("step").is_empty() => Some(Self::ReleasedForm),
-            _ => None,
-        }
-    }
-
-    fn denom(self, req: &RequestContext) -> Option<String> {
-        let currency = match self {
-            Self::Founding => req.form_value("currency").to_owned(),
-            Self::ReleasedForm => return None,
-            Self::LaterList => req.profile(req.group().ok()?).currency.clone(),
-        };
-        (!currency.is_empty()).then(|| books::denom(&currency))
-    }
-
-    fn can_use(self, meaning: Meaning, has_books: bool) -> bool {
-        match meaning {
-            _ if self == Self::Founding => true,
-            Meaning::Office | Meaning::Board | Meaning::TermEnd | Meaning::Dues => false,
-            Meaning::Joined => self == Self::LaterList,
-            _ => has_books || !meaning.is_money(),
-        }
-    }
-}
 
 /// A list after the posted answers have been applied.
 #[derive(Default)]
@@ -70,8 +29,14 @@ pub(super) struct AnsweredList<'t> {
     /// The changes that the answers have made.
     pub(super) notices: Vec<String>,
     pub(super) questions: ListQuestions,
+    /// Whether somebody has been asked about any rows with the same name and address.
+    pub(super) is_reviewed: bool,
+    /// The columns and answers that have left somebody out, ready for display.
+    pub(super) causes: BTreeSet<String>,
     /// By their lines, including the people who have been left out.
     everybody: BTreeMap<usize, Member>,
+    /// By line, the sentence that says why a person has left or is left out.
+    reasons: BTreeMap<usize, String>,
 }
 
 impl<'t> AnsweredList<'t> {
@@ -92,28 +57,88 @@ impl<'t> AnsweredList<'t> {
 
     fn read_for(&mut self, req: &RequestContext, purpose: Purpose) {
         let denom = purpose.denom(req);
-        self.choose_columns(req, purpose, denom.is_some());
+        self.is_reviewed = true;
+        self.list = list_columns::read(req, self.text, purpose, &mut self.questions);
         let rows = self.list.people().map(|row| (row.line, row.clone()));
         self.everybody = rows.collect();
         self.ask_about_hidden_rows(req, purpose);
         self.ask_about_statuses(req);
-        let Some(notation) = Notation::ask(req, &self.list, denom.as_deref(), &mut self.questions)
-        else {
-            // The page must keep this answer meanwhile.
-            self.join_repeats(req);
-            return;
-        };
-        self.read_figures(req, &notation);
+        let notation = Notation::ask(req, &self.list, denom.as_deref(), &mut self.questions);
+        if let Some(notation) = &notation {
+            self.read_figures(req, notation, &self.everybody.clone());
+            self.mark_former(req);
+        }
         // An existing group reviews its former members one by one afterwards.
         if purpose != Purpose::LaterList {
             let former = self.list.people().filter(|row| row.lapsed.is_some());
             self.leave_out(former.map(|row| row.line).collect());
         }
+        // While the notation is unknown, the page must still keep these answers.
+        let repeats = self.leave_out_repeats(req);
+        let included = self.include_ticked_rows(req);
+        let Some(notation) = notation else {
+            return;
+        };
+        self.read_figures(req, &notation, &included);
+        self.join_repeats(repeats, &included);
         self.note_effects(req, &notation);
-        self.join_repeats(req);
         if purpose == Purpose::LaterList {
             self.notices.extend(notation.totals(self.figures.values()));
         }
+    }
+
+    /// Accounts for every row that isn't in the list by now. Returns the people who are added, by their lines.
+    fn include_ticked_rows(&mut self, req: &RequestContext) -> BTreeMap<usize, Member> {
+        let mut omissions = BTreeMap::new();
+        for row in self.list.take_skipped() {
+            let omission = Omission {
+                reason: req.words.term("list-skipped", row.reason.name()),
+                person: row.person,
+            };
+            omissions.insert(row.line, omission);
+        }
+        let taken: BTreeSet<_> = self.list.people().map(|row| row.line).collect();
+        for (line, person) in &self.everybody {
+            if !taken.contains(line) {
+                let mut person = person.clone();
+                person.lapsed = None;
+                let omission = Omission {
+                    reason: self.reasons.remove(line).unwrap_or_default(),
+                    person: Some(person),
+                };
+                omissions.insert(*line, omission);
+            }
+        }
+        let count = omissions.len();
+        let (shown, included) = LeftOutRows::new(req, &Lines::of(self.text), omissions);
+        self.questions.left_out = shown;
+        if count > 0 {
+            self.notices.push(say!(
+                req.words,
+                "list-rows-sum",
+                taken = taken.len() + included.len(),
+                left = count - included.len()
+            ));
+        }
+        self.list.include(included.clone());
+        included.into_iter().map(|row| (row.line, row)).collect()
+    }
+
+    /// Records why these rows are left out, if the answer has that effect. `subject` is ready for display.
+    fn note_answer(
+        &mut self,
+        req: &RequestContext,
+        lines: &[usize],
+        answer: StatusAnswer,
+        subject: String,
+    ) {
+        if answer < StatusAnswer::Left {
+            return;
+        }
+        let reason = say!(req.words, "list-skipped-answer", subject = subject);
+        self.reasons
+            .extend(lines.iter().map(|line| (*line, reason.clone())));
+        self.causes.insert(subject);
     }
 
     fn leave_out(&mut self, mut lines: Vec<usize>) {
@@ -141,49 +166,6 @@ impl<'t> AnsweredList<'t> {
         }
     }
 
-    fn choose_columns(&mut self, req: &RequestContext, purpose: Purpose, has_books: bool) {
-        let choose = |column: &ListColumn| {
-            let posted = req.form_value(&column_field(column));
-            let chosen = Meaning::ALL
-                .into_iter()
-                .find(|meaning| meaning.name() == posted);
-            let meaning = chosen.or(column.meaning)?;
-            Some(if purpose.can_use(meaning, has_books) {
-                meaning
-            } else {
-                Meaning::Unused
-            })
-        };
-        let chooser = Chooser {
-            today: date_of(req.services(), req.now()),
-            choose: &choose,
-        };
-        self.list = MemberList::parse_with(self.text, chooser);
-        let columns = self.list.columns();
-        let count = |meaning: Meaning| {
-            columns
-                .iter()
-                .filter(|column| column.meaning == Some(meaning))
-                .count()
-        };
-        let mut offered = Vec::from(Meaning::ALL);
-        offered.retain(|meaning| match meaning {
-            // Only a list that was written for this site has these.
-            Meaning::Standing | Meaning::Weight | Meaning::Wallet => count(*meaning) > 0,
-            _ => purpose.can_use(*meaning, has_books),
-        });
-        for column in columns {
-            let mut question = column_question(req, column, &offered);
-            if column
-                .meaning
-                .is_some_and(|meaning| meaning.is_single() && count(meaning) > 1)
-            {
-                question.fault = req.t("columns-only-one");
-            }
-            self.questions.columns.push(question);
-        }
-    }
-
     /// A filter hides current members too, so a founder gets no guess.
     fn ask_about_hidden_rows(&mut self, req: &RequestContext, purpose: Purpose) {
         let lines = self.list.take_hidden();
@@ -196,6 +178,7 @@ impl<'t> AnsweredList<'t> {
         if let Some(answer) = StatusAnswer::named(&self.questions.ask(question)) {
             self.list
                 .answer_rows(&lines, answer, &req.t("list-row-hidden"));
+            self.note_answer(req, &lines, answer, req.t("list-hidden-rows"));
         }
     }
 
@@ -235,6 +218,8 @@ impl<'t> AnsweredList<'t> {
             );
             if let Some(answer) = StatusAnswer::named(&self.questions.ask(question)) {
                 self.list.answer(&status, answer);
+                let column = column_label(req, &status.column);
+                self.note_answer(req, &status.lines, answer, column);
             }
         }
     }
@@ -245,8 +230,14 @@ impl<'t> AnsweredList<'t> {
             .list_names(&rows.map(|row| row.name.as_str()).collect::<Vec<_>>())
     }
 
-    fn read_figures(&mut self, req: &RequestContext, notation: &Notation<'_>) {
-        for (&line, row) in &self.everybody {
+    fn read_figures(
+        &mut self,
+        req: &RequestContext,
+        notation: &Notation<'_>,
+        people: &BTreeMap<usize, Member>,
+    ) {
+        let line_count = self.text.lines().count();
+        for (&line, row) in people {
             match notation.figures(&row.details) {
                 Ok(figures) => {
                     self.figures.insert(line, figures);
@@ -256,7 +247,7 @@ impl<'t> AnsweredList<'t> {
                     let fault = say!(
                         req.words,
                         "fault-in-row",
-                        row = line,
+                        row = row_number(line, line_count),
                         line = name,
                         fault = fault
                     );
@@ -264,11 +255,45 @@ impl<'t> AnsweredList<'t> {
                 }
             }
         }
+    }
+
+    /// Marks the people whose last day is past, unless they have joined again since.
+    fn mark_former(&mut self, req: &RequestContext) {
+        let words = &req.words;
+        let mut columns = self.list.columns().iter();
+        let Some(column) = columns.find(|column| column.meaning == Some(Meaning::LeftOn)) else {
+            return;
+        };
+        let column = column_label(req, &column.name);
         let today = date_of(req.services(), req.now());
-        let has_left = |line: &usize| self.figures[line].left_on.is_some_and(|day| day <= today);
-        let former: Vec<_> = self.figures.keys().copied().filter(has_left).collect();
+        let mut former = Vec::new();
+        let mut rejoined = Vec::new();
+        for (&line, figures) in &self.figures {
+            let Some(last_day) = figures.left_by(today) else {
+                continue;
+            };
+            let day = last_day.to_string();
+            if figures
+                .joined_on
+                .as_ref()
+                .is_some_and(|joined| *joined > day)
+            {
+                rejoined.push(line);
+                continue;
+            }
+            let day = words.read_date(&day).map_or(day, |at| words.full_date(at));
+            let reason = say!(words, "list-skipped-left", day = day, column = column);
+            self.reasons.insert(line, reason);
+            former.push(line);
+        }
+        self.causes.extend((!former.is_empty()).then_some(column));
         self.list
             .answer_rows(&former, StatusAnswer::Left, &req.t("list-row-left"));
+        if !rejoined.is_empty() {
+            let names = self.names_on(req, &rejoined);
+            self.notices
+                .push(say!(words, "list-rejoined", names = names));
+        }
     }
 
     /// Also drops the figures of the people who are left out.
@@ -282,8 +307,10 @@ impl<'t> AnsweredList<'t> {
         let lines = self.everybody.keys().copied();
         let left_out: Vec<_> = lines.filter(|line| !staying.contains_key(line)).collect();
         let mut without_vote: Vec<_> = staying.keys().copied().collect();
-        without_vote
-            .retain(|line| !staying[line].is_core() && self.everybody[line].standing.is_core());
+        without_vote.retain(|line| {
+            let listed = self.everybody.get(line);
+            !staying[line].is_core() && listed.is_some_and(|row| row.standing.is_core())
+        });
         for (key, lines) in [
             ("list-left-out", &left_out),
             ("list-without-vote", &without_vote),
@@ -310,7 +337,7 @@ impl<'t> AnsweredList<'t> {
     }
 
     /// Asks about rows with the same name and address, as in a register that has a row for each share.
-    fn join_repeats(&mut self, req: &RequestContext) {
+    fn leave_out_repeats(&mut self, req: &RequestContext) -> Repeats {
         let mut by_person: BTreeMap<_, Vec<usize>> = BTreeMap::new();
         for row in self
             .list
@@ -324,62 +351,56 @@ impl<'t> AnsweredList<'t> {
             by_person.entry(person).or_default().push(row.line);
         }
         by_person.retain(|_, lines| lines.len() > 1);
-        if by_person.is_empty() {
-            return;
+        let mut repeats = Repeats::default();
+        if by_person.is_empty() || self.list.is_download() {
+            return repeats;
         }
         let first_lines: Vec<_> = by_person.values().map(|lines| lines[0]).collect();
-        let options =
-            ["add", "first"].map(|name| (name.to_owned(), req.words.term("list-repeats", name)));
         let field = answer_field(&format!("{:?}", by_person.keys()));
-        let hint = say!(
-            req.words,
-            "list-repeats-hint",
-            names = self.names_on(req, &first_lines)
-        );
-        let question = Question::choice(req, field, options.into(), "");
-        let adds_up = self
-            .questions
-            .ask(question.worded(req.t("list-ask-repeats"), hint))
-            == "add";
-        let mut repeats = Vec::new();
+        let question = Question::among(req, field, "list-repeats", &["add", "first", "different"]);
+        let question = question.worded(req.t("list-ask-repeats"), self.names_on(req, &first_lines));
+        let answer = self.questions.ask(question);
+        if answer.is_empty() || answer == "different" {
+            return repeats;
+        }
+        repeats.adds_up = answer == "add";
+        let line_count = self.text.lines().count();
         for lines in by_person.values() {
+            let row = row_number(lines[0], line_count);
             for line in &lines[1..] {
-                if let Some(more) = self.figures.remove(line).filter(|_| adds_up) {
-                    self.figures.entry(lines[0]).or_default().include(more);
-                }
-                repeats.push(*line);
+                repeats.first_lines.insert(*line, lines[0]);
+                let reason = say!(req.words, "list-skipped-repeat", row = row);
+                self.reasons.insert(*line, reason);
             }
         }
-        self.leave_out(repeats);
+        self.leave_out(repeats.first_lines.keys().copied().collect());
+        repeats
     }
-}
 
-fn column_field(column: &ListColumn) -> String {
-    match &column.name {
-        Column::Heading(heading) => answer_field(&format!("column {} {heading}", column.index)),
-        Column::Number(number) => {
-            answer_field(&format!("cells {number} {:?}", column.samples.first()))
+    /// A repeated row that has been `included` is a person of its own.
+    fn join_repeats(&mut self, repeats: Repeats, included: &BTreeMap<usize, Member>) {
+        for (line, first) in repeats.first_lines {
+            if included.contains_key(&line) {
+                continue;
+            }
+            self.everybody.remove(&line);
+            if repeats.adds_up {
+                if let Some(fault) = self.faults.remove(&line) {
+                    self.faults.entry(first).or_insert(fault);
+                }
+                let more = self.figures.remove(&line).unwrap_or_default();
+                self.figures.entry(first).or_default().include(more);
+            }
         }
     }
 }
 
-fn column_question(req: &RequestContext, column: &ListColumn, offered: &[Meaning]) -> Question {
-    let words = &req.words;
-    let options = offered.iter().map(|meaning| {
-        (
-            meaning.name().to_owned(),
-            words.term("columns-as", meaning.name()),
-        )
-    });
-    let heading = match &column.name {
-        Column::Heading(heading) => words.quoted(heading),
-        Column::Number(number) => say!(words, "list-column", number = number),
-    };
-    let shorten = |cell: &String| words.foreign(&cell.chars().take(MAX_SAMPLE).collect::<String>());
-    let samples: Vec<_> = column.samples.iter().map(shorten).collect();
-    let meaning = column.meaning.map_or("", Meaning::name);
-    Question::choice(req, column_field(column), options.collect(), meaning)
-        .worded(heading, samples.join(" · "))
+/// The rows that are about the same person as an earlier one.
+#[derive(Default)]
+struct Repeats {
+    /// The person's first line, by each later one.
+    first_lines: BTreeMap<usize, usize>,
+    adds_up: bool,
 }
 
 fn status_choice(req: &RequestContext, field: String, guess: Option<StatusAnswer>) -> Question {

@@ -16,14 +16,13 @@ use folkmoot_words::{csv, say};
 use sha2::{Digest, Sha256};
 
 use super::list_reading::AnsweredList;
+use super::list_rows::{Lines, row_number};
 use super::{Figures, Form, LIST_ANSWER, Layout, ListQuestions, Page};
 use crate::request::{RequestContext, Submission};
 
 const FIELD: &str = "members";
 /// The hidden field with the hash of the notices that the visitor has seen.
 const NOTICES_SEEN: &str = "members-notices";
-/// The most characters of a row that an error quotes.
-const MAX_QUOTED: usize = 200;
 /// The most rows of invitees that are reported at once.
 const MAX_ERRORS: usize = 20;
 
@@ -42,6 +41,7 @@ pub(crate) struct People {
     pub(crate) repeats: Vec<String>,
     /// By each row's line.
     figures: BTreeMap<usize, Figures>,
+    line_count: usize,
 }
 
 impl People {
@@ -52,6 +52,11 @@ impl People {
     ) -> Option<String> {
         let on_paper: Vec<_> = rows.filter(|row| row.email.is_none()).cloned().collect();
         (!on_paper.is_empty()).then(|| req.words.list_without_email(&on_paper))
+    }
+
+    /// Returns the number of the row in the file, which two people can share.
+    pub(crate) fn number_of(&self, row: &Member) -> usize {
+        row_number(row.line, self.line_count)
     }
 
     pub(crate) fn figures_of(&self, row: &Member) -> Figures {
@@ -200,7 +205,11 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
     let text = answered.text;
     let mut list = answered.list;
     match list.row_count() {
-        0 => return Err(req.t("list-empty")),
+        0 if answered.causes.is_empty() => return Err(req.t("list-empty")),
+        0 => {
+            let causes = words.list(answered.causes);
+            return Err(say!(words, "list-nobody-left", causes = causes));
+        }
         count if count > MAX_INVITATIONS as usize => {
             return Err(say!(
                 words,
@@ -228,7 +237,10 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
             None => "fault-invitee-email",
             Some(_) if row.weight.is_some_and(|weight| weight != 1) => "fault-invitee-weight",
             // People who share an address each get an invitation.
-            Some(ref email) if !seen.insert((row.name.to_lowercase(), email.to_lowercase())) => {
+            Some(ref email)
+                if !answered.is_reviewed
+                    && !seen.insert((row.name.to_lowercase(), email.to_lowercase())) =>
+            {
                 "fault-invitee-twice"
             }
             Some(email) => {
@@ -255,6 +267,7 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
         rows,
         notices,
         figures: answered.figures,
+        line_count: text.lines().count(),
         repeats: repeats.iter().map(|one| repeat_warning(req, one)).collect(),
     })
 }
@@ -301,15 +314,13 @@ fn seats(
     Ok((seats, notices.collect()))
 }
 
-fn in_row(req: &RequestContext, text: &str, row: usize, fault: &str) -> String {
-    let line = text.lines().nth(row - 1).unwrap_or_default();
-    let line: String = line.trim().chars().take(MAX_QUOTED).collect();
-    let line = req.words.quoted(&line.replace('\t', " "));
+fn in_row(req: &RequestContext, text: &str, line: usize, fault: &str) -> String {
+    let lines = Lines::of(text);
     say!(
         req.words,
         "fault-in-row",
-        row = row,
-        line = line,
+        row = row_number(line, lines.count()),
+        line = lines.quote(req, line),
         fault = fault
     )
 }

@@ -9,7 +9,7 @@ use super::venture::{Venture, at};
 use super::{Browser, between};
 
 /// Has Eve paste a list into the wizard.
-async fn paste(site: &Venture, list: &str) -> Browser {
+pub(super) async fn paste(site: &Venture, list: &str) -> Browser {
     let mut eve = site.signed_in("Eve").await;
     let group = [
         ("name", "Gardens"),
@@ -27,7 +27,7 @@ async fn paste(site: &Venture, list: &str) -> Browser {
 }
 
 /// Fills in the fields whose labels start with these texts, and continues.
-async fn choose<'b>(eve: &'b mut Browser, answers: &[(&str, &str)]) -> &'b mut Browser {
+pub(super) async fn choose<'b>(eve: &'b mut Browser, answers: &[(&str, &str)]) -> &'b mut Browser {
     let html = eve.html.clone();
     let fields = answers.iter().map(|(label, value)| {
         let mut labels = html

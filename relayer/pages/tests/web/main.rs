@@ -68,6 +68,7 @@ mod large_mailing;
 mod letters;
 mod list_columns;
 mod list_review;
+mod list_rows;
 mod logos;
 mod lost_devices;
 mod low_shares;

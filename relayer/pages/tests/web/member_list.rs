@@ -12,7 +12,7 @@ const LIST: &str = "Name;Email;Office\nEvelyn Oakes;evelyn@example.org;secretary
     Bo Marsh;bo@example.org;chair\nCy Núñez;cy@example.org;\nWalt Jensen;;";
 
 /// Also returns the browsers of Ada and Bo.
-async fn with_absent_members(privacy: &str) -> (Coop, [Browser; 2]) {
+pub(super) async fn with_absent_members(privacy: &str) -> (Coop, [Browser; 2]) {
     let mut coop = Coop::create(privacy, LIST).await;
     let links = coop.mail_invitations(1, &[], 3).await;
     let mut members = [
@@ -23,7 +23,7 @@ async fn with_absent_members(privacy: &str) -> (Coop, [Browser; 2]) {
     (coop, members)
 }
 
-async fn page_of(coop: &Coop, name: &str) -> String {
+pub(super) async fn page_of(coop: &Coop, name: &str) -> String {
     let (_, found) = coop
         .eve
         .api_get(&coop.api(&format!("people?search={name}")))
@@ -238,6 +238,8 @@ async fn an_inviter_without_an_office_cannot_change_a_members_address() {
         coop.join(&links[1], "Bo").await,
     ];
     coop.club.confirm_officers(&coop.group, &mut members).await;
+    let founder = std::slice::from_mut(&mut coop.eve);
+    coop.club.confirm_officers(&coop.group, founder).await;
     let walt = place_of(&coop, "Walt").await;
     let batch = coop.at("invitations/1");
     let fields = [
@@ -262,12 +264,14 @@ async fn an_ended_member_is_mailed_once_and_undoes_the_ending_with_one_click() {
     coop.club.mail().await;
     let page = coop.at("seats/2");
     let people = coop.at("seats");
+    let changes = coop.at("member-list");
     let member = [("member", "2")];
     bo.open(&page).await.lacks("End the membership");
     coop.eve
         .open(&page)
         .await
-        .send("end-membership", &member)
+        .shows(200, "End the membership")
+        .send_to(&changes, "end-membership", &member)
         .await
         .shows(200, "Waiting for a second member");
     confirm(&coop, &mut bo, "End the membership of Ada Quill").await;
@@ -282,7 +286,7 @@ async fn an_ended_member_is_mailed_once_and_undoes_the_ending_with_one_click() {
         .await
         .shows(200, "4 members")
         .shows(200, "One proposal removes Ada Quill")
-        .send("remove-ended", &[])
+        .send_to(&changes, "remove-ended", &[])
         .await
         .shows(200, "Their membership ended on");
     coop.club.while_polling(bo.sign()).await;
@@ -293,7 +297,7 @@ async fn an_ended_member_is_mailed_once_and_undoes_the_ending_with_one_click() {
     ada.open(&page)
         .await
         .shows(200, "I am still a member")
-        .send("restore-membership", &member)
+        .send_to(&changes, "restore-membership", &member)
         .await
         .shows(200, "Ada Quill")
         .lacks("recorded as ended");

@@ -21,6 +21,19 @@ pub fn days_in(cell: &str, order: DateOrder) -> Option<(Date, Date)> {
         .or_else(|| range(cell, &["-"], order))
 }
 
+/// Internal. Returns the month and the day of a cell such as `May 31`, which [`days_in`] reads as May 2031.
+pub fn day_without_year(cell: &str) -> Option<(i8, i8)> {
+    let mut words = words(cell);
+    words.retain(|word| !is_listed(FILLERS, word));
+    let [month, day] = words.as_slice() else {
+        return None;
+    };
+    let month = month.parse().ok().or_else(|| month_called(month))?;
+    // 2000 is a leap year.
+    let date = Date::new(2000, month.try_into().ok()?, day.parse().ok()?).ok()?;
+    (day.len() == 2).then_some((date.month(), date.day()))
+}
+
 /// Reads `May 2025 to May 2028`.
 fn range(cell: &str, marks: &[&str], order: DateOrder) -> Option<(Date, Date)> {
     marks.iter().find_map(|mark| {

@@ -5,6 +5,7 @@ use super::headings::Headings;
 use super::meaning::{Meaning, Meanings};
 use super::offices::{BOARD, ListedOffice, offices_in};
 use super::values::{NO, YES, standing_in_table};
+use crate::amount::currencies_of_symbol;
 use crate::fold::{is_listed, key, words};
 
 const OFFICE: &str = "office offices officer officeheld boardrole boardposition committeerole cargo cargos amt \
@@ -58,11 +59,13 @@ pub struct Details {
 
 /// Returns a cell, unless it is a dash or a word such as `n/a`.
 pub fn filled(row: &Row, column: usize) -> Option<&str> {
-    row.cell(column).filter(|cell| {
-        let key = key(cell);
-        let is_overflow = cell.starts_with('#');
-        is_overflow || cell.contains('@') || !key.is_empty() && !is_listed(NOTHING, &key)
-    })
+    row.cell(column).filter(|cell| !is_nothing(cell))
+}
+
+pub fn is_nothing(cell: &str) -> bool {
+    let key = key(cell);
+    let is_overflow = cell.starts_with('#');
+    !is_overflow && !cell.contains('@') && (key.is_empty() || is_listed(NOTHING, &key))
 }
 
 /// Returns the columns that have one of these headings, the best first. A heading may end in a currency or a date.
@@ -91,15 +94,38 @@ fn headed(headings: &Headings<'_>, list: &str) -> Vec<usize> {
 }
 
 /// Whether a heading says that its numbers may not be money, as `Share #` and `Arrears (months)` do.
-fn has_other_unit(heading: &str) -> bool {
+fn has_other_unit(heading: &str, currency: &str) -> bool {
     let (_, unit) = heading.split_once('(').unwrap_or_default();
-    let is_other =
-        |word: &String| word.contains(char::is_alphabetic) && !is_listed(CURRENCIES, word);
-    heading.contains(['#', '%']) || words(unit).iter().any(is_other)
+    let is_other = |word: &String| {
+        word.contains(char::is_alphabetic)
+            && !is_listed(CURRENCIES, word)
+            && !word.eq_ignore_ascii_case(currency)
+    };
+    heading.contains(['#', '%'])
+        || words(unit).iter().any(is_other)
+        || other_currency(heading, currency).is_some()
+}
+
+/// Internal. Returns the code or the symbol in a heading such as `Owes (USD)`, unless it can stand for `currency`.
+pub fn other_currency(heading: &str, currency: &str) -> Option<String> {
+    let codes = words(heading).into_iter();
+    let mut codes = codes.filter(|word| is_listed(CURRENCIES, word));
+    let code = codes.find(|code| !code.eq_ignore_ascii_case(currency));
+    let symbol = heading.chars().map(String::from).find(|symbol| {
+        let codes = currencies_of_symbol(symbol);
+        !codes.is_empty() && !codes.contains(&currency)
+    });
+    let other = code.map(|code| code.to_uppercase()).or(symbol);
+    other.filter(|_| !currency.is_empty())
 }
 
 /// Adds the columns that the headings suggest. Returns the columns of numbers that somebody has to explain.
-pub fn guess(headings: &Headings<'_>, rows: &[Row], meanings: &mut Meanings) -> Vec<usize> {
+pub fn guess(
+    headings: &Headings<'_>,
+    rows: &[Row],
+    currency: &str,
+    meanings: &mut Meanings,
+) -> Vec<usize> {
     let cells = |column: usize| rows.iter().filter_map(move |row| filled(row, column));
     let all_holding = |list: &str, is_wanted: fn(&str) -> bool| {
         let mut columns = headed(headings, list);
@@ -146,7 +172,9 @@ pub fn guess(headings: &Headings<'_>, rows: &[Row], meanings: &mut Meanings) -> 
         (Meaning::Owed, all_holding(OWED, has_digit)),
     ] {
         match columns[..] {
-            [only] if !has_other_unit(&headings.cells[only]) => meanings.add(meaning, columns),
+            [only] if !has_other_unit(&headings.cells[only], currency) => {
+                meanings.add(meaning, columns)
+            }
             _ => doubtful.extend(columns),
         }
     }

@@ -86,7 +86,7 @@ pub fn choose(
     meanings
         .0
         .retain(|(column, meaning)| filled.contains(column) || *meaning == Meaning::Name);
-    let doubtful = details::guess(headings, rows, meanings);
+    let doubtful = details::guess(headings, rows, chooser.currency, meanings);
     let mut columns = Vec::new();
     for index in filled.into_iter().take(MAX_COLUMNS) {
         let mut column = ListColumn {

@@ -1,6 +1,6 @@
 //! Finds the row of headings, and the columns that they name.
 
-use super::cells::{Cursor, DELIMITERS};
+use super::cells::{Cursor, DELIMITERS, is_blank};
 use super::problem::Column;
 use super::values::{emails, has_wallet};
 use crate::fold;
@@ -145,18 +145,47 @@ impl<'a> Headings<'a> {
 
     /// Finds the first row that names a name column, in a list that has no addresses.
     pub fn of_names(text: &'a str) -> Option<Self> {
-        Self::search(text, |headings| {
-            headings
-                .cells
-                .iter()
-                .filter(|cell| !cell.is_empty())
-                .count()
-                > 1
-        })
-        .or_else(|| Self::search(text, |_| true))
+        // A title such as `Members, 2027` has a known word too.
+        let is_sure = |headings: &Self| {
+            headings.has(&[NAME, FIRST_NAME, LAST_NAME]) && headings.spans_table()
+        };
+        let is_wide = |headings: &Self| headings.filled() > 1;
+        Self::search(text, |found| is_wide(found) && is_sure(found))
+            .or_else(|| Self::search(text, |found| is_wide(found) && found.spans_table()))
+            .or_else(|| Self::search(text, is_wide))
+            .or_else(|| Self::search(text, is_sure))
+            .or_else(|| Self::search(text, |_| true))
     }
 
-    fn search(text: &'a str, is_wanted: fn(&Self) -> bool) -> Option<Self> {
+    fn filled(&self) -> usize {
+        self.cells.iter().filter(|cell| !cell.is_empty()).count()
+    }
+
+    /// Whether the next row that has content is no wider.
+    fn spans_table(&self) -> bool {
+        let mut body = self.body;
+        while body.peek_line().is_some_and(is_blank) {
+            body.skip_line();
+        }
+        let next = body.row(self.delimiter).unwrap_or_default();
+        next.iter().filter(|cell| !cell.is_empty()).count() <= self.filled()
+    }
+
+    /// False if only its position suggests that the row holds the headings.
+    pub fn are_recognised(&self) -> bool {
+        self.has(&[NAME, PERSON, FIRST_NAME, LAST_NAME, EMAIL])
+    }
+
+    /// Returns empty headings for a table whose first person is in this row.
+    pub fn as_person(&self, text: &'a str) -> Self {
+        let mut body = Cursor::new(text);
+        while body.line < self.line {
+            body.skip_line();
+        }
+        Self::new(self.line, self.delimiter, Vec::new(), body)
+    }
+
+    fn search(text: &'a str, is_wanted: impl Fn(&Self) -> bool) -> Option<Self> {
         let mut cursor = Cursor::new(text);
         while cursor.line <= MAX_TITLE_LINES {
             let line = cursor.peek_line()?;
@@ -164,7 +193,7 @@ impl<'a> Headings<'a> {
             if !is_comment && !has_wallet(line) && emails(line).next().is_none() {
                 let mut tries = DELIMITERS.into_iter();
                 if let Some(found) =
-                    tries.find_map(|delimiter| Self::at(cursor, delimiter).filter(is_wanted))
+                    tries.find_map(|delimiter| Self::at(cursor, delimiter).filter(&is_wanted))
                 {
                     return Some(found);
                 }

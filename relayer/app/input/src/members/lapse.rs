@@ -17,7 +17,7 @@ const LAPSED: &str = "expired lapsed deceased died dead resigned cancelled cance
     left withdrawn suspended expelled removed archived nonmember notrenewed baja fallecido fallecida caducado caducada \
     vencido vencida inactivo inactiva exsocio exsocia ausgetreten verstorben abgelaufen gekundigt inaktiv ehemalig \
     expire expiree decede decedee demissionnaire radie radiee inactif overleden opgezegd verlopen scaduto deceduto";
-/// In a column with such a heading, one word is enough, as in `Resigned in May`.
+/// In a column with such a heading, a first word is enough to ask, as in `Resigned in May`.
 const STATUS: &str = "status membership estado situacion statut";
 /// Like `STATUS`, but most values in such a column say nothing about membership.
 const NOTES: &str = "state note notes comment remark bemerkung observaciones";
@@ -32,14 +32,14 @@ pub enum Kind {
     Status,
     Notes,
     Active,
-    /// The heading is a word such as `Deceased`.
+    /// The whole heading says so, as `Deceased` and `Date left` do.
     Lapsed,
     Other,
 }
 
 impl Kind {
     pub fn of(heading: &[String]) -> Self {
-        if heading.iter().any(|word| is_listed(LAPSED, word)) {
+        if mentions_lapse(heading) && is_only_about_membership(heading) {
             Self::Lapsed
         } else if is_listed(ACTIVE, &heading.concat()) {
             Self::Active
@@ -51,6 +51,22 @@ impl Kind {
             Self::Other
         }
     }
+}
+
+fn mentions_lapse(heading: &[String]) -> bool {
+    heading.iter().any(|word| is_listed(LAPSED, word))
+}
+
+/// False for a heading with a subject of its own, such as `Year left school` or `Card expires`.
+fn is_only_about_membership(heading: &[String]) -> bool {
+    let is_known = |word: &String| {
+        word.len() <= 2
+            || [LAPSED, STATUS, ACTIVE, "date year fecha"]
+                .iter()
+                .any(|list| is_listed(list, word))
+            || mentions(std::slice::from_ref(word), LAST_DAY)
+    };
+    is_listed(LAST_DAY, &heading.concat()) || heading.iter().all(is_known)
 }
 
 /// Reads a date, or a year as its last day.
@@ -68,6 +84,9 @@ pub struct Column<'a> {
     pub kind: Kind,
     /// Whether the heading is a word such as `Type`.
     pub is_type: bool,
+    /// Whether the heading has a word such as `left`, but may be about something else.
+    pub is_doubtful: bool,
+    may_have_last_day: bool,
     has_last_day: bool,
 }
 
@@ -76,6 +95,7 @@ impl<'a> Column<'a> {
         let heading = headings.cells.get(index).map_or("", String::as_str);
         let words = words(heading);
         let kind = Kind::of(&words);
+        let may_have_last_day = mentions(&words, LAST_DAY) || kind == Kind::Lapsed;
         Self {
             index,
             heading,
@@ -83,20 +103,30 @@ impl<'a> Column<'a> {
             is_type: words
                 .iter()
                 .any(|word| MAYBE_STANDING.contains(&word.as_str())),
-            has_last_day: mentions(&words, LAST_DAY) || kind == Kind::Lapsed,
+            is_doubtful: mentions_lapse(&words) && kind != Kind::Lapsed,
+            may_have_last_day,
+            has_last_day: may_have_last_day && is_only_about_membership(&words),
         }
     }
 
+    /// Whether the whole cell, or the whole heading, says that the membership has ended.
     pub fn says_lapsed(&self, cell: &str) -> bool {
+        let key = key(cell);
         match self.kind {
-            _ if is_listed(LAPSED, &key(cell)) => true,
-            Kind::Status | Kind::Notes => words(cell)
-                .first()
-                .is_some_and(|word| is_listed(LAPSED, word)),
-            Kind::Active => is_listed(NO, &key(cell)),
-            Kind::Lapsed => is_listed(YES, &key(cell)),
-            Kind::Other => false,
+            Kind::Other if !self.is_type && !self.heading.is_empty() => false,
+            _ if is_listed(LAPSED, &key) => true,
+            Kind::Active => is_listed(NO, &key),
+            Kind::Lapsed => is_listed(YES, &key),
+            Kind::Status | Kind::Notes | Kind::Other => false,
         }
+    }
+
+    /// Whether somebody has to say what a cell means, as with the note `Former treasurer`, or `Left` under `Side`.
+    pub fn hints_at_lapse(&self, cell: &str) -> bool {
+        let is_prose = matches!(self.kind, Kind::Status | Kind::Notes);
+        let first_word = words(cell).into_iter().next().filter(|_| is_prose);
+        let has_word = first_word.is_some_and(|word| is_listed(LAPSED, &word));
+        !self.says_lapsed(cell) && (has_word || is_listed(LAPSED, &key(cell)))
     }
 
     /// Returns `None` for past dates under a heading such as `Paid until`, which needn't end a membership.
@@ -105,7 +135,10 @@ impl<'a> Column<'a> {
             .iter()
             .filter_map(|row| filled(row, self.index))
             .collect();
-        if self.has_last_day {
+        if self.is_doubtful && !cells.is_empty() {
+            return None;
+        }
+        if self.may_have_last_day {
             let days: Vec<_> = cells.iter().filter_map(|cell| last_day(cell)).collect();
             match self.kind {
                 Kind::Lapsed if days.len() == cells.len() => return Some(Meaning::LeftOn),
@@ -118,9 +151,9 @@ impl<'a> Column<'a> {
         let is_named = has_words
             && (self.kind == Kind::Status || MAYBE_STANDING.contains(&key(self.heading).as_str()));
         let is_status = is_named
-            || cells
-                .iter()
-                .any(|cell| self.says_lapsed(cell) || is_non_voting(cell));
+            || cells.iter().any(|cell| {
+                self.says_lapsed(cell) || self.hints_at_lapse(cell) || is_non_voting(cell)
+            });
         Some(if is_status {
             Meaning::Status
         } else {

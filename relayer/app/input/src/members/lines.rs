@@ -1,8 +1,10 @@
 //! Reads a list without headings. Each line may have its own delimiter, because people add typed lines to pasted ones.
 
 use super::cells::{Cursor, DELIMITERS, is_blank, is_declaration};
+use super::details::is_nothing;
 use super::list::{Member, MemberList};
 use super::problem::{Fault, Notice};
+use super::skipped::SkipReason;
 use super::values::{self, emails, has_wallet, is_wallet};
 
 /// Marks where a wallet, an email address or a standing was taken out of a row.
@@ -18,12 +20,19 @@ pub fn is_pairs(text: &str) -> bool {
     first.and_then(pair).is_some()
 }
 
-pub fn read(text: &str, is_pairs: bool, list: &mut MemberList) {
+/// If `can_ask` is set, somebody is shown the comments and the lines without an address, and can include them.
+pub fn read(text: &str, is_pairs: bool, can_ask: bool, list: &mut MemberList) {
     let (mut cursor, mut skipped, mut joined) = (Cursor::new(text), Vec::new(), Vec::new());
     let mut commented = Vec::new();
     while let Some(text) = cursor.peek_line().map(str::trim) {
         let line = cursor.line;
-        if text.starts_with('#') {
+        if text.starts_with('#') && can_ask {
+            match single_line(text.trim_start_matches(['#', ' '])) {
+                // It may be a numbered row of a table.
+                Err(fault) if emails(text).next().is_some() => list.add(line, Err(fault)),
+                member => list.skip(line, SkipReason::Comment, member.ok()),
+            }
+        } else if text.starts_with('#') {
             if has_wallet(text) || emails(text).next().is_some() {
                 if !is_pairs && pair(text).is_none() {
                     list.add(line, Err(Fault::Commented));
@@ -36,14 +45,16 @@ pub fn read(text: &str, is_pairs: bool, list: &mut MemberList) {
         } else if let Some(member) = pair(text) {
             list.add(line, Ok(member));
         } else if !is_blank(text) && !is_declaration(text) {
-            let delimiter = delimiter(text);
-            let is_prose = delimiter == ',' && text.contains(", ");
-            let member = cursor.row(delimiter).and_then(|cells| {
-                let (member, texts) = sort_cells(cells)?;
-                joined.extend((texts.len() > 1).then_some(line));
-                with_name(member, &texts, is_prose)
-            });
-            list.add(line, member);
+            let row = read_row(&mut cursor, text);
+            joined.extend(row.iter().filter(|(_, is_joined)| *is_joined).map(|_| line));
+            match row.map(|(member, _)| member) {
+                Ok(member)
+                    if can_ask && member.email.is_none() && !values::is_meant_as_email(text) =>
+                {
+                    list.skip(line, SkipReason::NoAddress, Some(member));
+                }
+                member => list.add(line, member),
+            }
             continue;
         }
         cursor.skip_line();
@@ -51,6 +62,18 @@ pub fn read(text: &str, is_pairs: bool, list: &mut MemberList) {
     list.note(Notice::SkippedLines, skipped);
     list.note(Notice::SkippedWallets, commented);
     list.note(Notice::JoinedNames, joined);
+}
+
+/// Reads the row that starts with `text`. Also returns whether several cells were joined into its name.
+fn read_row(cursor: &mut Cursor<'_>, text: &str) -> Result<(Member, bool), Fault> {
+    let delimiter = delimiter(text);
+    let is_prose = delimiter == ',' && text.contains(", ");
+    let (member, texts) = sort_cells(cursor.row(delimiter)?)?;
+    Ok((with_name(member, &texts, is_prose)?, texts.len() > 1))
+}
+
+fn single_line(text: &str) -> Result<Member, Fault> {
+    read_row(&mut Cursor::new(text), text).map(|(member, _)| member)
 }
 
 fn pair(line: &str) -> Option<Member> {
@@ -92,6 +115,12 @@ fn sort_cells(mut cells: Vec<String>) -> Result<(Member, Vec<String>), Fault> {
         if member.email.is_none() {
             member.email = emails(cell).next().map(str::to_owned);
             take(cell, member.email.as_deref());
+        }
+    }
+    if member.wallet.is_none() && member.email.is_none() {
+        // A note such as `none` stands in for the address.
+        for cell in cells.iter_mut().skip(1).filter(|cell| is_nothing(cell)) {
+            cell.clear();
         }
     }
     let is_text = |cell: &&mut String| !cell.chars().all(is_gap);

@@ -11,9 +11,10 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
 use super::details::Details;
-use super::meaning::ListColumn;
+use super::meaning::{LayoutDoubts, ListColumn};
 use super::problem::{Column, Fault, Notice, Problem};
 use super::question::{StatusAnswer, StatusQuestion};
+use super::skipped::{SkipReason, SkippedRow};
 use super::values::{self, has_email, has_full_email};
 use crate::fold;
 
@@ -24,6 +25,9 @@ pub struct MemberList {
     problems: Vec<Problem>,
     /// The rows of a table of email addresses whose only problem is an empty address.
     without_email: Vec<Member>,
+    skipped: Vec<SkippedRow>,
+    pub(super) doubts: LayoutDoubts,
+    pub(super) is_download: bool,
     pub(super) notices: Vec<Notice>,
     pub(super) questions: Vec<StatusQuestion>,
     pub(super) columns: Vec<ListColumn>,
@@ -149,6 +153,39 @@ impl MemberList {
         self.members.iter().chain(&self.without_email)
     }
 
+    /// Internal. Returns the questions that [`Self::parse_with`] has about the table's shape.
+    #[doc(hidden)]
+    pub const fn doubts(&self) -> &LayoutDoubts {
+        &self.doubts
+    }
+
+    /// Internal. Whether the list has the headings of the site's own download, in which each row is a different entry.
+    #[doc(hidden)]
+    pub const fn is_download(&self) -> bool {
+        self.is_download
+    }
+
+    /// Internal. Removes and returns the skipped rows in order, with the notice about them. The caller must show them.
+    #[doc(hidden)]
+    pub fn take_skipped(&mut self) -> Vec<SkippedRow> {
+        self.notices
+            .retain(|notice| !matches!(notice, Notice::SkippedLines(_)));
+        std::mem::take(&mut self.skipped)
+    }
+
+    /// Internal. Takes people whose rows were skipped or left out. Their lines must not be in the list.
+    #[doc(hidden)]
+    pub fn include(&mut self, people: Vec<Member>) {
+        for person in people {
+            if person.wallet.is_none() && person.email.is_none() {
+                self.keep_without_email(person.clone());
+            }
+            self.add(person.line, Ok(person));
+        }
+        self.members.sort_by_key(|member| member.line);
+        self.without_email.sort_by_key(|member| member.line);
+    }
+
     /// Internal. Applies an answer to the rows that a question is about.
     #[doc(hidden)]
     pub fn answer(&mut self, question: &StatusQuestion, answer: StatusAnswer) {
@@ -239,6 +276,15 @@ impl MemberList {
         self.without_email.extend(member.checked());
     }
 
+    pub(super) fn skip(&mut self, line: usize, reason: SkipReason, person: Option<Member>) {
+        let person = person.and_then(|person| person.checked().ok());
+        self.skipped.push(SkippedRow {
+            line,
+            reason,
+            person: person.map(|person| Member { line, ..person }),
+        });
+    }
+
     /// Adds a notice about some lines or columns, if there are any.
     pub(super) fn note<T>(&mut self, notice: fn(Vec<T>) -> Notice, about: Vec<T>) {
         if !about.is_empty() {
@@ -281,7 +327,7 @@ impl Member {
         (self.lapsed.clone()).or_else(|| ended.map(|day| day.to_string()))
     }
 
-    fn checked(self) -> Result<Self, Fault> {
+    pub(super) fn checked(self) -> Result<Self, Fault> {
         let parts = self.name.split(['\n', '\t']).map(str::trim);
         let parts: Vec<&str> = parts.filter(|part| !part.is_empty()).collect();
         let name = parts.join(" ");

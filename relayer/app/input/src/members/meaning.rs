@@ -127,8 +127,30 @@ pub struct ListColumn {
 pub struct Chooser<'a> {
     /// Earlier dates may have ended a membership.
     pub today: Date,
+    /// The code of the group's currency. Empty if the group keeps no books.
+    pub currency: &'a str,
+    /// They are ignored unless the list has the matching [doubts](LayoutDoubts).
+    pub answers: LayoutAnswers,
     /// Gets a column with its guessed meaning, and returns the meaning to use.
     pub choose: &'a dyn Fn(&ListColumn) -> Option<Meaning>,
+}
+
+/// Internal. What the cells alone don't show about a table's shape.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct LayoutDoubts {
+    /// The line that may be a person or the headings, because it has no known heading.
+    pub first_row: Option<usize>,
+    /// The first of the columns that seem to hold a second person.
+    pub second_people: Option<Column>,
+}
+
+/// Internal. The answers to [`LayoutDoubts`].
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct LayoutAnswers {
+    /// The table has no headings.
+    pub starts_with_person: bool,
+    /// A second person's line is then that of her row plus the number of lines in the text.
+    pub takes_second_people: bool,
 }
 
 /// The position and the meaning of each column that is read. The parts of a name are in their order.

@@ -115,4 +115,7 @@ pub enum Notice {
     /// Internal. Each of these lines has the same email address as another.
     #[doc(hidden)]
     SharedAddresses(Vec<usize>),
+    /// Internal. Each of these lines has several email addresses in one cell, and only the first is used.
+    #[doc(hidden)]
+    SeveralAddresses(Vec<usize>),
 }

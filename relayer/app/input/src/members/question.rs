@@ -17,7 +17,7 @@ pub struct StatusQuestion {
     pub need: Need,
     /// The answer to preselect, if the value suggests one.
     pub suggested: Option<StatusAnswer>,
-    /// Whether the value seems to say when these people left, as `2024` does under `Left`.
+    /// Whether the value may say that these people have left, as `2024` does under `Left`.
     pub is_departure: bool,
 }
 

@@ -51,7 +51,8 @@ pub fn of_unread(headings: &Headings<'_>, index: usize, rows: &[Row]) -> Vec<Sta
     let is_numbering = is_numbers && (kind != Kind::Status || all.len() == rows.len());
     let is_empty = all.iter().all(|question| question.value.is_empty());
     if is_empty || all.len() > MAX_VALUES || is_numbering && kind != Kind::Lapsed {
-        all.clear();
+        // A note such as `Died in May` still needs an answer.
+        all.retain(|question| question.is_departure && kind != Kind::Lapsed);
     }
     all
 }
@@ -77,7 +78,8 @@ fn questions(headings: &Headings<'_>, index: usize, rows: &[Row]) -> Vec<StatusQ
             lines,
             need,
             suggested: suggestion(&column, value, need),
-            is_departure: column.kind == Kind::Lapsed && value.contains(char::is_numeric),
+            is_departure: column.kind == Kind::Lapsed && value.contains(char::is_numeric)
+                || column.hints_at_lapse(value),
         }
     });
     questions.collect()
@@ -88,6 +90,7 @@ fn need(column: &Column<'_>, value: &str, has_several: bool) -> Need {
     match column.kind {
         Kind::Lapsed if word.is_empty() || is_listed(NO, &word) => Need::Optional,
         Kind::Lapsed => Need::Required,
+        _ if column.hints_at_lapse(value) => Need::Required,
         _ if value.is_empty() || suggests_voter(&word) => Need::Optional,
         Kind::Status | Kind::Active if has_several => Need::Required,
         Kind::Status | Kind::Active => Need::Advised,
@@ -103,7 +106,7 @@ fn suggestion(column: &Column<'_>, value: &str, need: Need) -> Option<StatusAnsw
         _ if column.says_lapsed(value) => Some(StatusAnswer::Left),
         _ if column.kind == Kind::Lapsed && is_date(value) => Some(StatusAnswer::Left),
         _ if column.kind == Kind::Other && is_listed(NO, &key(value)) => None,
-        _ if need == Need::Required => None,
+        _ if need == Need::Required || column.is_doubtful && !value.is_empty() => None,
         _ => Some(StatusAnswer::Voter),
     }
 }

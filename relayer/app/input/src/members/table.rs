@@ -4,15 +4,21 @@ use std::collections::BTreeSet;
 
 use folkmoot_api::msg::Standing;
 
-use super::cells::{Row, is_blank, is_declaration};
+use super::body::Body;
+use super::cells::Row;
 use super::guess::{self, MAX_COLUMNS};
 use super::headings::Headings;
 use super::lapse::Lapses;
+use super::layout::{self, SecondPeople};
 use super::list::{Member, MemberList};
 use super::meaning::{Chooser, Meaning, Meanings};
 use super::problem::{Column, Fault, Notice};
+use super::skipped::SkipReason;
 use super::values::{self, emails, has_wallet, is_wallet};
 use super::{details, statuses};
+
+/// Google Contacts joins a person's addresses with this.
+const CONTACTS_SEPARATOR: &str = " ::: ";
 
 /// The position of each column that is read.
 struct Columns {
@@ -32,24 +38,33 @@ pub fn read(
     chooser: Option<Chooser<'_>>,
     list: &mut MemberList,
 ) {
-    let mut skipped = titles(text, headings.line, list);
-    let mut rows = rows(headings, &mut skipped, list);
-    let (mut meanings, mut assumptions) = guess::people(headings, &rows);
-    if let Some(chooser) = chooser.filter(|_| !rows.is_empty()) {
-        list.columns = guess::choose(headings, &rows, &mut meanings, chooser);
+    let mut body = Body::read(text, headings, list);
+    list.is_download = layout::is_download(headings);
+    if list.is_download {
+        layout::simplify_download(headings, &mut body.rows);
+    }
+    let (mut meanings, mut assumptions) = guess::people(headings, &body.rows);
+    if let Some(chooser) = chooser.filter(|_| !body.rows.is_empty()) {
+        if let Some(second) = SecondPeople::find(headings, &meanings, &body.rows) {
+            list.doubts.second_people = Some(headings.name_of(second.first_column()));
+            if chooser.answers.takes_second_people {
+                second.split(&mut body.rows, text.lines().count());
+            }
+        }
+        list.columns = guess::choose(headings, &body.rows, &mut meanings, chooser);
         assumptions.clear();
     }
-    let totals = rows.extract_if(.., |row| details::is_total(&meanings, row));
-    skipped.extend(totals.map(|row| row.line));
-    list.note(Notice::SkippedLines, skipped);
-    list.notices.extend(assumptions);
     let columns = Columns::new(meanings);
+    let rows = take_people(headings, &columns, body, list);
+    list.notices.extend(assumptions);
     if columns.name.is_empty() {
         list.add(headings.line.max(1), Err(Fault::UnknownColumns));
         return;
     }
     let mut ignored = columns.ignored(&rows);
-    if let Some(fault) = columns.second_table(headings, &rows, &ignored) {
+    if list.doubts.second_people.is_none()
+        && let Some(fault) = columns.second_table(headings, &rows, &ignored)
+    {
         list.add(headings.line, Err(fault));
         return;
     }
@@ -69,9 +84,58 @@ pub fn read(
         list.questions = statuses::of_chosen(headings, &columns.meanings, &rows);
         return;
     }
-    let lapses = Lapses::of(headings, &ignored);
+    add_unexplained_rows(headings, &columns, rows, &ignored, list);
+}
+
+/// Returns the rows of people, and gives the list the others.
+fn take_people(
+    headings: &Headings<'_>,
+    columns: &Columns,
+    mut body: Body,
+    list: &mut MemberList,
+) -> Vec<Row> {
+    // Somebody is shown the skipped rows, and can include them.
+    let can_ask = !list.columns.is_empty() && columns.wallet.is_none();
+    let skips_nameless = (can_ask || list.is_download) && !columns.name.is_empty();
+    body.skip(|row| {
+        let has_name = columns.name.iter().any(|name| row.cell(*name).is_some());
+        let mut cells = row.cells.iter();
+        let has_address = cells.any(|cell| has_wallet(cell) || emails(cell).next().is_some());
+        let is_marked = row.has_hash && !row.cell(0).is_some_and(values::is_error);
+        let is_numbered = has_name && !columns.name.contains(&0) && columns.wallet.is_none();
+        if skips_nameless && !has_name && !has_address {
+            Some(SkipReason::NoName)
+        } else if is_marked && !is_numbered && (can_ask || !has_address) {
+            Some(SkipReason::Comment)
+        } else {
+            details::is_total(&columns.meanings, row).then_some(SkipReason::Total)
+        }
+    });
+    let mut lines: Vec<_> = body.skipped.iter().map(|(row, _)| row.line).collect();
+    // Unless somebody is asked, this is the only sign that a person may have been read as the headings.
+    lines.extend(list.doubts.first_row.filter(|_| list.columns.is_empty()));
+    lines.sort_unstable();
+    list.note(Notice::SkippedLines, lines);
+    for (mut row, reason) in body.skipped {
+        if let Some(first) = row.cells.first_mut().filter(|_| row.has_hash) {
+            *first = first.trim_start_matches(['#', ' ']).to_owned();
+        }
+        list.skip(row.line, reason, columns.member(headings, &row).ok());
+    }
+    body.rows
+}
+
+/// Adds the rows of a list whose columns nobody has explained, and looks for former members in the `ignored` ones.
+fn add_unexplained_rows(
+    headings: &Headings<'_>,
+    columns: &Columns,
+    mut rows: Vec<Row>,
+    ignored: &BTreeSet<usize>,
+    list: &mut MemberList,
+) {
+    let lapses = Lapses::of(headings, ignored);
     let mut lapsed = Vec::new();
-    add_rows(headings, &columns, &rows, list, |member, row| {
+    add_rows(headings, columns, &rows, list, |member, row| {
         let member = lapses.mark(check_standing(member, headings, row)?, row);
         lapsed.extend(member.lapsed.is_some().then_some(row.line));
         Ok(member)
@@ -93,16 +157,28 @@ fn add_rows(
 ) {
     // `#1`, `#2` and so on in a column of their own are member numbers.
     let is_numbered = !columns.name.contains(&0) && rows.iter().all(|row| row.has_hash);
-    let allows_paper =
-        columns.wallet.is_none() && (columns.email.is_some() || !list.columns.is_empty());
+    let is_reviewed = columns.wallet.is_none() && !list.columns.is_empty();
+    let allows_paper = is_reviewed || columns.wallet.is_none() && columns.email.is_some();
+    let shared = rows.iter().filter(|row| {
+        let cell = columns.email_cell(row).unwrap_or_default();
+        !cell.contains(CONTACTS_SEPARATOR) && emails(cell).nth(1).is_some()
+    });
+    list.note(
+        Notice::SeveralAddresses,
+        shared.map(|row| row.line).collect(),
+    );
     for row in rows {
-        let member = if row.has_hash && !is_numbered {
+        let mut member = if row.has_hash && !is_numbered && !is_reviewed {
             Err(Fault::Commented)
         } else {
             columns
                 .member(headings, row)
                 .and_then(|member| check(member, row))
         };
+        if allows_paper {
+            // Otherwise a fault in the name would be reported as a missing address.
+            member = member.and_then(Member::checked);
+        }
         if let Ok(member) = &member
             && allows_paper
             && member.email.is_none()
@@ -146,45 +222,6 @@ fn check_standing(member: Member, headings: &Headings<'_>, row: &Row) -> Result<
     }
 }
 
-/// Returns the lines above the headings that are skipped.
-fn titles(text: &str, headings_line: usize, list: &mut MemberList) -> Vec<usize> {
-    let (mut skipped, mut commented) = (Vec::new(), Vec::new());
-    for (number, line) in (1..headings_line).zip(text.lines()) {
-        if has_wallet(line) && !line.trim_start().starts_with('#') {
-            list.add(number, Err(Fault::AboveHeadings));
-        } else if has_wallet(line) {
-            commented.push(number);
-        } else if !is_blank(line) && !is_declaration(line) {
-            skipped.push(number);
-        }
-    }
-    list.note(Notice::SkippedWallets, commented);
-    skipped
-}
-
-fn rows(headings: &Headings<'_>, skipped: &mut Vec<usize>, list: &mut MemberList) -> Vec<Row> {
-    let (mut cursor, mut rows) = (headings.body, Vec::new());
-    while let Some(text) = cursor.peek_line() {
-        let (line, has_hash) = (cursor.line, text.trim_start().starts_with('#'));
-        let is_comment = has_hash && !has_wallet(text) && emails(text).next().is_none();
-        if is_comment || is_blank(text) && text.matches('"').count().is_multiple_of(2) {
-            skipped.extend(is_comment.then_some(line));
-            cursor.skip_line();
-            continue;
-        }
-        match cursor.row(headings.delimiter) {
-            Ok(cells) if cells == headings.cells => skipped.push(line),
-            Ok(cells) => rows.push(Row {
-                line,
-                has_hash,
-                cells,
-            }),
-            Err(fault) => list.add(line, Err(fault)),
-        }
-    }
-    rows
-}
-
 impl Columns {
     fn new(meanings: Meanings) -> Self {
         let name: Vec<_> = meanings
@@ -226,13 +263,7 @@ impl Columns {
         rows: &[Row],
         ignored: &BTreeSet<usize>,
     ) -> Option<Fault> {
-        // Spreadsheets number repeated headings, as in `Name 2`.
-        let letters = |column: usize| {
-            let heading = headings.cells.get(column).map_or("", String::as_str);
-            heading
-                .to_lowercase()
-                .replace(|letter: char| !letter.is_alphabetic(), "")
-        };
+        let letters = |column: usize| layout::letters(headings, column);
         let is_name = |column: &usize| {
             self.name
                 .iter()
@@ -293,19 +324,18 @@ impl Columns {
             }
             _ => name.join(" "),
         };
-        let email = self
-            .meanings
-            .all(Meaning::Email)
-            .filter_map(|column| details::filled(row, column))
-            .find(|cell| values::is_meant_as_email(cell));
+        let email = self.email_cell(row).map(|cell| {
+            let mut addresses = emails(cell);
+            match (addresses.next(), addresses.next()) {
+                (Some(first), Some(_)) => first,
+                _ => cell.split(CONTACTS_SEPARATOR).next().unwrap_or(cell),
+            }
+        });
         Ok(Member {
             line: row.line,
             name,
             wallet: cell(self.wallet_in(row)).map(str::to_owned),
-            // Google Contacts joins a person's addresses with `:::`.
-            email: email
-                .and_then(|cell| cell.split(" ::: ").next())
-                .map(str::to_owned),
+            email: email.map(str::to_owned),
             standing,
             weight,
             details: details::read(&self.meanings, row),
@@ -313,8 +343,18 @@ impl Columns {
         })
     }
 
+    fn email_cell<'r>(&self, row: &'r Row) -> Option<&'r str> {
+        let columns = self.meanings.all(Meaning::Email);
+        let mut cells = columns.filter_map(|column| details::filled(row, column));
+        cells.find(|cell| values::is_meant_as_email(cell))
+    }
+
     /// Whether a row is wider than the headings because of a delimiter in its name, as in an unquoted `Lee, Ann`.
     fn may_have_split_name(&self, row: &Row, width: usize) -> bool {
+        // Without headings, only an address in the wrong column shows that cells have moved.
+        if width == 0 && !row.cells.iter().any(|cell| cell.contains('@')) {
+            return false;
+        }
         let is_after_name = |column: &usize| self.name.iter().all(|name| name < column);
         let holds_wallet = |column: usize| row.cell(column).is_some_and(is_wallet);
         let holds_email = |column: usize| row.cell(column).is_some_and(values::has_full_email);

@@ -3,13 +3,16 @@
 use folkmoot_input::AmountFormat;
 use folkmoot_input::members::ListedOffice::{Other, Usual};
 use folkmoot_input::members::{
-    Chooser, Meaning, Member, MemberList, Notice, StatusAnswer, days_in, order_of_days,
+    Chooser, LayoutAnswers, Meaning, Member, MemberList, Notice, StatusAnswer, days_in,
+    order_of_days,
 };
 use folkmoot_input::statement::DateOrder;
 
 fn guessed(text: &str) -> MemberList {
     let chooser = Chooser {
         today: jiff::civil::date(2028, 1, 1),
+        currency: "EUR",
+        answers: LayoutAnswers::default(),
         choose: &|column| column.meaning,
     };
     MemberList::parse_with(text, chooser)
@@ -171,6 +174,9 @@ fn only_a_safe_guess_is_preselected() {
             "status unused status",
         ),
         ("Paid until;Expires", "2027-06-30;2028-06-30", "? unused"),
+        ("Year left school;Date left", "1988;2020", "? left-on"),
+        ("Former address;Is deceased", "1 High St;no", "? status"),
+        ("Owes (USD);Capital £", "20;5", "? ?"),
     ] {
         let list = guessed(&format!("Name;Email;{headings}\nJo;jo@example.org;{cells}"));
         let meanings = list.columns()[2..]
@@ -181,6 +187,38 @@ fn only_a_safe_guess_is_preselected() {
             expected,
             "{headings}"
         );
+    }
+}
+
+#[test]
+fn only_a_whole_status_preselects_that_somebody_has_left() {
+    for (heading, cell, expected) in [
+        ("Status", "Resigned", Some(StatusAnswer::Left)),
+        ("Notes", "Deceased", Some(StatusAnswer::Left)),
+        ("Status", "Resigned as chair", None),
+        ("Notes", "Former treasurer", None),
+        ("Side", "Left", None),
+    ] {
+        let text = format!("Name;Email;{heading}\nJo;jo@example.org;{cell}");
+        let questions = guessed(&text).take_questions();
+        assert_eq!(questions[0].suggested, expected, "{heading}: {cell}");
+        let (unasked, _) = MemberList::parse(&text).members().unwrap();
+        assert_eq!(unasked[0].lapsed.is_some(), expected.is_some(), "{cell}");
+    }
+}
+
+#[test]
+fn an_amount_may_have_the_abbreviation_of_its_own_currency() {
+    for (currency, cell, expected) in [
+        ("SEK", "2 400,00 kr", Some(240_000)),
+        ("SEK", "-150 kr", Some(-15_000)),
+        ("DKK", "kr. 1.250,50", Some(125_050)),
+        ("DKK", "1.250 kr.", Some(125_000)),
+        ("PLN", "12,50 zł", Some(1_250)),
+        ("EUR", "20 kr", None),
+    ] {
+        let read = AmountFormat::new(currency, 2, '.').read_cell(cell);
+        assert_eq!(read.ok(), expected, "{cell}");
     }
 }
 
@@ -196,6 +234,8 @@ fn a_choice_overrules_every_guess() {
     ];
     let chooser = Chooser {
         today: jiff::civil::date(2028, 1, 1),
+        currency: "EUR",
+        answers: LayoutAnswers::default(),
         choose: &|column| Some(chosen[column.index]),
     };
     let text = "Name;Suku;Etu;Email;Koti;Status\nPlot 4;Aho;Eeva;n/a;eeva@example.org;Expired";

@@ -50,6 +50,7 @@ list-read-as-standing = The column { $column } was read as each member's standin
 list-read-as-weight = The column { $column } was read as each member's weight, which counts only in a group with fixed weights.
 list-joined-names = In these rows, several cells were joined into the name: { $rows }. To choose the columns yourself, add a first row of headings.
 list-repeated-names = These rows have the same name as another row: { $rows }. Each row becomes a separate member. If one person is listed twice, keep one row.
+list-several-addresses = These rows have several email addresses, and only the first will be used: { $rows }.
 list-unused-emails = The email addresses were ignored, and won't be published.
 list-read-as-name = Names were read from { $columns }. If that is wrong, give the right column the heading “name”.
 list-lapsed = These rows look like people whose membership has ended: { $rows }.

@@ -33,7 +33,16 @@ review-figures = New people keep their dates, and their amounts go to the treasu
 review-draft-email = Change the email address of { $name } to { $details }.
 review-draft-name = Rename { $name } to { $details }.
 review-draft-end = End the membership of { $name }. The list says { $details }.
-field-list-drafts = Changes to members who haven't signed in
+review-draft-restore = Restore the membership of { $name }, which has ended.
+review-former = The membership of { $name } ended on { $day }.
+review-address-of-former = Has the same email address as a former member.
+review-erased = { $count ->
+    [one] One former member's name has
+   *[other] { $count } former members' names have
+    } been erased, so we can't tell whether they are on this list. Check the new people.
+field-leave-out = Leave out any of the new people?
+hint-leave-out = They are invited unless you tick them.
+field-list-drafts = Changes to members
 hint-list-drafts = A second member confirms the changes that you select.
 review-amounts-wait = The amounts of members aren't compared until the treasurer has entered the opening figures.
 field-list-amounts = Amounts that differ from the accounts

@@ -60,9 +60,40 @@ list-answer-left = They have left
 list-row-hidden = hidden row
 list-row-left = has left
 list-ask-repeats = Some people are in the list twice or more. What do their rows mean?
-list-repeats-hint = { $names }. If two people share a name, add an initial to one of them.
 list-repeats-add = One person: add up the amounts
 list-repeats-first = One person: use only the first row
+list-repeats-different = Different people: keep every row
+list-ask-first-row = Is row { $row } a person, or the headings?
+list-first-row-person = A person
+list-first-row-headings = The headings
+list-ask-second-people = The columns from { $column } on seem to hold a second person. Are they members too?
+list-second-people-both = Yes, each person is a member
+list-second-people-first = No, only the first person in each row
+list-ask-day-or-year = Does { $cell } name a day or a year?
+list-day-or-year-day = A day: the next one with that date
+list-day-or-year-year = A month and a year
+columns-other-currency = This column seems to be in { $other }, but your books are in { $currency }. Amounts aren't converted, so choose “Don't save” unless they are in { $currency }.
+list-rows-heading = Rows that we didn't read as members ({ $count })
+list-rows-hint = Tick a row to include it.
+list-rows-sum = { $taken ->
+    [one] { $taken } person was
+   *[other] { $taken } people were
+    } read from the list, and { $left ->
+    [one] { $left } row was
+   *[other] { $left } rows were
+    } left out.
+list-skipped-title = It is above the headings.
+list-skipped-comment = It starts with #, like a comment.
+list-skipped-headings = It repeats the headings.
+list-skipped-total = It looks like a total.
+list-skipped-no-name = It has no name.
+list-skipped-no-address = It has no email address, so it may be a title.
+list-skipped-answer = Left out by the answer about { $subject }.
+list-skipped-left = The membership ended on { $day }, according to { $column }.
+list-skipped-repeat = It repeats row { $row }.
+list-hidden-rows = hidden rows
+list-nobody-left = Everybody on the list has been left out, because of { $causes }. Change that answer, or tick the rows to include.
+list-rejoined = These people count as members, because they joined after the day on which they left: { $names }.
 list-left-out-money = The amounts of { $names } won't be in the books, so keep your own record. { $totals }
 list-total-shares = The shares total { $amount }.
 list-total-owed = The arrears total { $amount }.

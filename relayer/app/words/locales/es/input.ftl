@@ -50,6 +50,7 @@ list-read-as-standing = La columna { $column } se ha leído como la categoría d
 list-read-as-weight = La columna { $column } se ha leído como el peso de cada miembro, que solo cuenta en un grupo con pesos fijos.
 list-joined-names = En estas filas se han unido varias celdas para formar el nombre: { $rows }. Para elegir las columnas, añade una primera fila de encabezados.
 list-repeated-names = Estas filas tienen el mismo nombre que otra fila: { $rows }. Cada fila será un miembro distinto. Si una persona aparece dos veces, deja una sola fila.
+list-several-addresses = Estas filas tienen varias direcciones de correo, y solo se usará la primera: { $rows }.
 list-unused-emails = Las direcciones de correo se han ignorado y no se publicarán.
 list-read-as-name = Los nombres se han leído de { $columns }. Si no es correcto, pon el encabezado «nombre» a la columna adecuada.
 list-lapsed = Estas filas parecen de personas que ya no son miembros: { $rows }.

@@ -33,7 +33,16 @@ review-figures = Las personas nuevas conservan sus fechas, y tesorería recibir�
 review-draft-email = Cambiar la dirección de correo de { $name } a { $details }.
 review-draft-name = Cambiar el nombre de { $name } a { $details }.
 review-draft-end = Dar de baja a { $name }. La lista dice { $details }.
-field-list-drafts = Cambios en miembros que no han iniciado sesión
+review-draft-restore = Volver a dar de alta a { $name }, que está de baja.
+review-former = { $name } está de baja desde el { $day }.
+review-address-of-former = Tiene la misma dirección de correo que un antiguo miembro.
+review-erased = Se { $count ->
+    [one] ha borrado el nombre de un antiguo miembro
+   *[other] han borrado los nombres de { $count } antiguos miembros
+    }, así que no sabemos si están en esta lista. Revisa a las personas nuevas.
+field-leave-out = ¿Quieres omitir a alguna de las personas nuevas?
+hint-leave-out = Se las invita salvo que las marques.
+field-list-drafts = Cambios en los miembros
 hint-list-drafts = Otro miembro confirmará los cambios que marques.
 review-amounts-wait = Los importes de los miembros no se comparan hasta que tesorería haya anotado las cifras iniciales.
 field-list-amounts = Importes que no coinciden con las cuentas

@@ -60,9 +60,40 @@ list-answer-left = Se han dado de baja
 list-row-hidden = fila oculta
 list-row-left = baja
 list-ask-repeats = Algunas personas aparecen dos o más veces en la lista. ¿Qué significan sus filas?
-list-repeats-hint = { $names }. Si dos personas se llaman igual, añade una inicial a una de ellas.
 list-repeats-add = Una persona: sumar los importes
 list-repeats-first = Una persona: usar solo la primera fila
+list-repeats-different = Personas distintas: conservar todas las filas
+list-ask-first-row = ¿La fila { $row } es una persona o son los encabezados?
+list-first-row-person = Una persona
+list-first-row-headings = Los encabezados
+list-ask-second-people = Las columnas a partir de { $column } parecen ser de una segunda persona. ¿También son miembros?
+list-second-people-both = Sí, cada persona es miembro
+list-second-people-first = No, solo la primera persona de cada fila
+list-ask-day-or-year = ¿{ $cell } indica un día o un año?
+list-day-or-year-day = Un día: el próximo con esa fecha
+list-day-or-year-year = Un mes y un año
+columns-other-currency = Esta columna parece estar en { $other }, pero vuestras cuentas están en { $currency }. Los importes no se convierten, así que no la guardes salvo que estén en { $currency }.
+list-rows-heading = Filas que no hemos leído como miembros ({ $count })
+list-rows-hint = Marca una fila para incluirla.
+list-rows-sum = De la lista se { $taken ->
+    [one] ha leído { $taken } persona
+   *[other] han leído { $taken } personas
+    } y se { $left ->
+    [one] ha omitido { $left } fila
+   *[other] han omitido { $left } filas
+    }.
+list-skipped-title = Está encima de los encabezados.
+list-skipped-comment = Empieza por #, como un comentario.
+list-skipped-headings = Repite los encabezados.
+list-skipped-total = Parece un total.
+list-skipped-no-name = No tiene nombre.
+list-skipped-no-address = No tiene dirección de correo, así que puede ser un título.
+list-skipped-answer = Se omite por la respuesta sobre { $subject }.
+list-skipped-left = Está de baja desde el { $day }, según { $column }.
+list-skipped-repeat = Repite la fila { $row }.
+list-hidden-rows = las filas ocultas
+list-nobody-left = Se ha omitido a todas las personas de la lista, debido a { $causes }. Cambia esa respuesta o marca las filas que quieras incluir.
+list-rejoined = Estas personas cuentan como miembros, porque su alta es posterior a su baja: { $names }.
 list-left-out-money = Los importes de { $names } no estarán en la contabilidad, así que guárdalos aparte. { $totals }
 list-total-shares = Las aportaciones suman { $amount }.
 list-total-owed = Los atrasos suman { $amount }.

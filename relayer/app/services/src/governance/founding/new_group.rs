@@ -10,7 +10,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::Denomination;
 
 use super::founders::record_founder;
-use super::invitees::{ListTerms, NewList, Person, check_name, check_people, store_founder_email};
+use super::invitees::{ListTerms, NewList, Person, check_length, check_name, store_founder_email};
 use super::links;
 use super::permission::Permission;
 use super::planned::{Planned, Sponsor};
@@ -71,7 +71,10 @@ impl NewGroup {
         for seat in &self.group.seats {
             check_name(&seat.name)?;
         }
-        check_people(&self.invitees)
+        // The founder may have said that two rows with the same name and address are different people.
+        check_length(self.invitees.len())?;
+        let mut names = self.invitees.iter().map(|person| &person.name);
+        names.try_for_each(|name| check_name(name))
     }
 
     /// Stores nothing. See [`Planned::new`] for `seed`.

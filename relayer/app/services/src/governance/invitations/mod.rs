@@ -11,6 +11,7 @@ mod claim;
 mod continuing;
 mod issuing;
 mod keys;
+mod known;
 mod lists;
 mod mailings;
 mod members;

@@ -155,10 +155,10 @@ pub struct ReviewedPerson {
     /// Set if the row has the name and the address of a member who hasn't signed in.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub member: Option<SeatId>,
-    /// A change that the row suggests to a member who hasn't signed in. Only the list's keeper gets it.
+    /// A change that the row suggests to a member. Only the list's keeper gets it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub draft: Option<ListChange>,
-    /// The account of any member with this name and address.
+    /// The account of the member with this name and address, or else of the only one with this name.
     #[serde(skip)]
     pub account: Option<SeatId>,
 }
@@ -174,9 +174,9 @@ pub enum Finding {
     Member,
     /// Somebody with this name and address can still join, or is the subject of a vote.
     Invited,
-    /// The name or the address suggests somebody who is a member, invited or on an earlier row.
+    /// The name or the address suggests somebody who is or was a member, is invited, or is on an earlier row.
     Repeated,
-    /// Not a member, and the list says that the membership has ended.
+    /// A former member, or somebody else whose membership has ended according to the list.
     Lapsed,
     /// Still a member, although the list says that the membership has ended.
     LapsedMember,

@@ -39,6 +39,12 @@ pub struct ListedFigures {
     pub owed: i64,
 }
 
+impl ListedFigures {
+    pub const fn has_money(&self) -> bool {
+        self.share != 0 || self.owed != 0
+    }
+}
+
 #[derive(Serialize, Deserialize)]
 #[serde(from = "StoredRecord")]
 pub(crate) struct ListRecord {

@@ -1,0 +1,45 @@
+//! The rows that the reader doesn't take as people.
+
+use super::list::Member;
+
+/// Internal. Why a row isn't read as a person.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SkipReason {
+    /// It is above the headings.
+    Title,
+    /// It starts with `#`.
+    Comment,
+    /// It repeats the headings.
+    Headings,
+    /// It seems to add up the other rows.
+    Total,
+    /// It has neither a name nor an address.
+    NoName,
+    /// It has no address, in a list without headings.
+    NoAddress,
+}
+
+impl SkipReason {
+    /// Returns the name in catalogs.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Title => "title",
+            Self::Comment => "comment",
+            Self::Headings => "headings",
+            Self::Total => "total",
+            Self::NoName => "no-name",
+            Self::NoAddress => "no-address",
+        }
+    }
+}
+
+/// Internal. A row with content that is neither a person nor a problem.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SkippedRow {
+    /// Counted from 1.
+    pub line: usize,
+    /// It is only a guess, unless the row has no name.
+    pub reason: SkipReason,
+    /// The person that the row is if the guess is wrong. `None` if it has no valid name.
+    pub person: Option<Member>,
+}

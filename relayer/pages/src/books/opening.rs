@@ -61,7 +61,7 @@ pub(crate) fn money_fields(form: &mut Form<'_>, denom: &str) -> OpeningMoney {
     }
     let dues = form.optional(|form| amount(form, "dues", denom));
     let every = form.optional(|form| form.term("dues-every", &Frequency::ALL, Frequency::as_str));
-    let first_day = day_field(form, "dues-from");
+    let first_day = form.optional(Form::first_day_of_dues);
     form.describe_as("first-dues");
     OpeningMoney {
         balance: balance.unwrap_or_default(),

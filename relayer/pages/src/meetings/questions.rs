@@ -83,7 +83,7 @@ fn dues(form: &mut Form<'_>, denom: &str) -> Option<Question> {
     });
     form.in_unit(words.denomination(denom));
     let every = form.term("dues-every", &Frequency::ALL, Frequency::as_str);
-    let first_day = form.field("dues-from", Control::Date, |typed| Ok(typed.to_owned()));
+    let first_day = form.first_day_of_dues();
     let matter = Matter::Dues {
         amount: amount?,
         every: every?,

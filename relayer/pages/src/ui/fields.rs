@@ -9,6 +9,7 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_input::members::{has_email, has_full_email};
 use folkmoot_journal::Group;
 use folkmoot_rules::{Seconds, visible};
+use folkmoot_services::books::first_day_of_dues;
 use folkmoot_words::{Words, say};
 
 use super::{Control, Form, Layout};
@@ -212,6 +213,15 @@ impl Form<'_> {
     /// A date within the next year. Returns the start of that day in Unix seconds.
     pub(crate) fn date(&mut self, name: &'static str) -> Option<u64> {
         self.instant(name, Control::Date)
+    }
+
+    /// Reads the field `dues-from` as a day such as `2027-01-01`.
+    pub(crate) fn first_day_of_dues(&mut self) -> Option<String> {
+        let cx = self.req.services();
+        let day = self.field("dues-from", Control::Date, |typed| {
+            first_day_of_dues(cx, typed)
+        });
+        day.map(|day| day.to_string())
     }
 
     /// The last second of a day within the next year, so that a period includes the day and is shown with its date.

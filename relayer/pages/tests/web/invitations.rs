@@ -153,7 +153,7 @@ async fn a_later_list_and_requests_to_join_each_take_one_decision() {
         .await
         .send("invite", &[("members", bad)])
         .await)
-        .shows(422, "in the list twice");
+        .shows(422, "in the list twice or more");
     coop.eve
         .send("invite", &[("members", "Ed Roy,ed@printer.local")])
         .await
@@ -304,8 +304,8 @@ async fn a_person_without_an_email_address_is_invited_on_paper() {
         ("Name,Email\nEd Roy,\ned roy,", 422, "in the list twice"),
         (
             "Flo,flo@example.org\nEd Roy",
-            422,
-            "This row has no email address",
+            200,
+            "It has no email address, so it may be a title",
         ),
     ] {
         di.open(&coop.at("invitations"))

@@ -40,7 +40,9 @@ pub use common::category::{Category, LedgerPart, ReportRow};
 pub use common::decisions::propose;
 pub(crate) use common::decisions::titled;
 pub(crate) use common::input::check_line;
-pub use common::input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, iban_fault, past_date};
+pub use common::input::{
+    MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, first_day_of_dues, iban_fault, past_date,
+};
 pub(crate) use common::store::Setting;
 pub use common::types::*;
 pub use common::unreadable;

@@ -28,7 +28,7 @@ pub(super) fn first_day(form: &mut Form<'_>) -> Option<String> {
         "dues-from",
         date_of(req.services(), req.now()).first_of_month(),
     );
-    form.field("dues-from", Control::Date, |text| Ok(text.to_owned()))
+    form.first_day_of_dues()
 }
 
 /// By default, an individual rate keeps the member's frequency, and starts no earlier than the group's dues.

@@ -20,7 +20,7 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::people::invited;
 use crate::base::register::members;
-use crate::books::common::input::{check_amount, invalid};
+use crate::books::common::input::{check_amount, day_of_dues, first_day_of_dues, invalid};
 use crate::books::history::amounts::total;
 
 /// The most accounts or payments that one correction lists.
@@ -110,24 +110,9 @@ impl Effects<'_> {
         }
     }
 
-    /// Parses a day that is at most so many years ago, and at most two years ahead.
-    fn day(self, text: &str, years_back: i16) -> Result<Date, Error> {
-        let words = self.cx.words;
-        let year = self.offset().day_of(self.cx.now()).year();
-        let years = year - years_back..=year + 2;
-        let day = text.parse::<Date>().ok();
-        day.filter(|day| years.contains(&day.year()))
-            .ok_or_else(|| {
-                let first = years.start().to_string();
-                let last = years.end().to_string();
-                invalid(say!(
-                    words,
-                    "fault-dues-day",
-                    day = words.quoted(text),
-                    first = first,
-                    last = last
-                ))
-            })
+    /// Parses the day of a charge, which may be older than any rate that can be set.
+    fn day(self, text: &str) -> Result<Date, Error> {
+        day_of_dues(self.cx, text, 100).map_err(invalid)
     }
 
     fn add(self, parts: &[AccountAmount]) -> Result<Vec<Line>, Error> {
@@ -151,7 +136,7 @@ impl Effects<'_> {
         amount: u64,
     ) -> Result<Vec<Line>, Error> {
         check_amount(amount.max(1))?;
-        let first = self.day(first_day, 100)?;
+        let first = self.day(first_day)?;
         let accounts = match only {
             Some(number) => vec![self.account(number)?],
             None => self.ledger.accounts.keys().copied().collect(),
@@ -188,8 +173,8 @@ impl Effects<'_> {
     }
 
     fn overlap(self, first_day: &str, from: &str) -> Result<Vec<Line>, Error> {
-        let first = self.day(first_day, 100)?;
-        let from = self.day(from, 100)?;
+        let first = self.day(first_day)?;
+        let from = self.day(from)?;
         if from <= first {
             return Err(invalid(format!(
                 "the overlap begins on {from}, and must begin after {first}"
@@ -213,7 +198,7 @@ impl Effects<'_> {
         mut rate: Option<DuesRate>,
     ) -> Result<Vec<Line>, Error> {
         let account = account.map(|number| self.account(number)).transpose()?;
-        let from = self.day(first_day, 10)?;
+        let from = first_day_of_dues(self.cx, first_day).map_err(invalid)?;
         if let Some(rate) = &mut rate {
             check_amount(rate.amount.max(1))?;
             rate.first_day = from.to_string();

@@ -80,6 +80,28 @@ pub fn past_date(cx: Context<'_>, text: &str) -> Option<Date> {
         .filter(|date: &Date| allowed.contains(date))
 }
 
+/// Parses the day from which a rate of dues applies. The error is a sentence.
+pub fn first_day_of_dues(cx: Context<'_>, text: &str) -> Result<Date, String> {
+    day_of_dues(cx, text, 10)
+}
+
+/// Parses a day that is at most so many years ago, and at most two years ahead. The error is a sentence.
+pub(crate) fn day_of_dues(cx: Context<'_>, text: &str, years_back: i16) -> Result<Date, String> {
+    let year = date_of(cx, cx.now()).year();
+    let years = year - years_back..=year + 2;
+    let day = text.parse::<Date>().ok();
+    day.filter(|day| years.contains(&day.year()))
+        .ok_or_else(|| {
+            say!(
+                cx.words,
+                "fault-dues-day",
+                day = cx.words.quoted(text),
+                first = years.start().to_string(),
+                last = years.end().to_string()
+            )
+        })
+}
+
 /// Returns a caller's date, or today if there is none.
 pub(crate) fn checked_date(cx: Context<'_>, text: Option<&str>) -> Result<Date, Error> {
     let today = date_of(cx, cx.now());

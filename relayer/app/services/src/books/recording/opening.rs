@@ -8,7 +8,6 @@ use folkmoot_api::books::TREASURER_ROLE;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
-use jiff::civil::Date;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -26,7 +25,9 @@ use crate::base::secret::random_token;
 use crate::books::accounts::{self, AccountAmount, DuesRate, Fund, ImportState, NewDues};
 use crate::books::bank_account;
 use crate::books::common::access::require_statement;
-use crate::books::common::input::{check_amount, check_bank_details, checked_date, invalid};
+use crate::books::common::input::{
+    check_amount, check_bank_details, checked_date, first_day_of_dues, invalid,
+};
 use crate::books::common::second_member::require_session;
 use crate::books::common::store::Setting;
 use crate::books::common::types::{DraftEntry, NewIncome};
@@ -99,13 +100,7 @@ impl OpeningMoney {
         checked_date(cx, self.balance_day.as_deref())?;
         if let Some(rate) = &self.dues {
             check_amount(rate.amount)?;
-            if rate.first_day.parse::<Date>().is_err() {
-                return Err(invalid(say!(
-                    cx.words,
-                    "fault-listed-day",
-                    cell = cx.words.quoted(&rate.first_day)
-                )));
-            }
+            first_day_of_dues(cx, &rate.first_day).map_err(invalid)?;
         }
         check_bank_details(cx, &self.bank_details)
     }

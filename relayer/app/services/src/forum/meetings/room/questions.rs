@@ -13,6 +13,7 @@ use crate::base::error::Error;
 use crate::base::permissions::Operation;
 use crate::base::register::members::MemberList;
 use crate::base::register::unsigned::Prepared;
+use crate::books::first_day_of_dues;
 use crate::books::require_running;
 use crate::forum::discussion::text::malformed;
 use crate::forum::discussion::{Posts, attendee};
@@ -114,6 +115,7 @@ fn check(cx: Context<'_>, group: &Group, question: &Question) -> Result<(), Erro
                     "the amount must be in {denom}, but is {amount}"
                 )));
             }
+            first_day_of_dues(cx, first_day).map_err(malformed)?;
             match first_day.parse::<Date>() {
                 Ok(day) if day.to_string() == *first_day => Ok(()),
                 _ => Err(malformed(format!(

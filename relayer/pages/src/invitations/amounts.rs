@@ -1,8 +1,8 @@
-//! Offers to correct the members' shares and arrears that an uploaded list contradicts.
+//! Offers to correct the members' shares, arrears and regular dues that an uploaded list contradicts.
 
 use folkmoot_journal::Group;
-use folkmoot_services::books::accounts::{self, AccountAmount, Difference, Fund};
-use folkmoot_services::books::opening;
+use folkmoot_services::books::accounts::{self, AccountAmount, Difference, Fund, OwnRate};
+use folkmoot_services::books::{first_day_of_dues, opening};
 use folkmoot_services::invitations::routes::ListReview;
 use folkmoot_services::permissions::Operation;
 use folkmoot_services::register::members::MemberList;
@@ -45,6 +45,72 @@ pub(super) async fn choose(
     Ok(chosen.iter().map(|difference| difference.listed).collect())
 }
 
+/// Adds a checkbox and a first day if the list has other regular dues for members, and returns the selected rates.
+pub(super) async fn choose_rates(
+    form: &mut Form<'_>,
+    group: &Group,
+    found: &ListReview,
+    people: &mut People,
+) -> Result<Vec<OwnRate>, Refusal> {
+    let req = form.req;
+    let cx = req.services();
+    let dues: Vec<_> = people
+        .rows
+        .iter()
+        .map(|row| people.figures_of(row).dues)
+        .collect();
+    let Some(denom) = req
+        .books_denom(group)
+        .filter(|_| dues.iter().any(Option::is_some))
+    else {
+        return Ok(Vec::new());
+    };
+    let Some(next_period) = accounts::next_period(cx, group).await? else {
+        people.notices.push(req.t("review-rates-need-dues"));
+        return Ok(Vec::new());
+    };
+    let listed = found
+        .people
+        .iter()
+        .zip(dues)
+        .filter_map(|(person, amount)| {
+            Some(AccountAmount {
+                account: person.account?,
+                fund: Fund::Dues,
+                amount: amount?,
+            })
+        });
+    let listed: Vec<_> = listed.collect();
+    if listed.is_empty() || !cx.may(group, Operation::ReadArrears) {
+        return Ok(Vec::new());
+    }
+    let first_day = first_day_of_dues(cx, form.raw("dues-from")).unwrap_or(next_period);
+    let differences = accounts::rate_differences(cx, group, &listed, first_day).await?;
+    if differences.is_empty() {
+        return Ok(Vec::new());
+    }
+    let changes = differences.iter().map(|difference| Difference {
+        listed: AccountAmount {
+            account: difference.listed.account,
+            fund: Fund::Dues,
+            amount: difference.listed.rate.amount.cast_signed(),
+        },
+        current: difference.current,
+    });
+    let changes = in_words(req, group, &denom, &changes.collect::<Vec<_>>());
+    let label = say!(req.words, "review-rates", changes = changes);
+    let chosen = form.checkboxes(
+        "list-rates",
+        [(differences, "all".to_owned(), label, false)],
+    );
+    form.optional(Form::first_day_of_dues);
+    if form.raw("dues-from").is_empty() {
+        form.replace_value("dues-from", next_period.to_string());
+    }
+    let chosen = chosen.into_iter().flatten();
+    Ok(chosen.map(|difference| difference.listed).collect())
+}
+
 /// An empty cell says nothing about an account.
 fn of_members(found: &ListReview, people: &People) -> Vec<AccountAmount> {
     let mut all = Vec::new();
@@ -71,11 +137,21 @@ fn describe(
     denom: &str,
     differences: &[Difference],
 ) -> Option<String> {
-    let words = &req.words;
     let key = match differences.first()?.listed.fund {
         Fund::Capital => "review-amounts-capital",
         Fund::Dues => "review-amounts-dues",
     };
+    let changes = in_words(req, group, denom, differences);
+    Some(say!(req.words, key, changes = changes))
+}
+
+fn in_words(
+    req: &RequestContext,
+    group: &Group,
+    denom: &str,
+    differences: &[Difference],
+) -> String {
+    let words = &req.words;
     let list = MemberList::of(req.services(), group);
     let money = |units: i64| words.price(units, words.decimals(denom), &words.denomination(denom));
     let mut changes: Vec<_> = differences
@@ -93,5 +169,5 @@ fn describe(
         .collect();
     let more = differences.len() - changes.len();
     changes.extend((more > 0).then(|| say!(words, "list-others", count = more)));
-    Some(say!(words, key, changes = words.list(changes)))
+    words.list(changes)
 }

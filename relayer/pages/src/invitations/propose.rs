@@ -191,8 +191,9 @@ fn kind_field(form: &mut Form<'_>) -> ListKind {
 
 async fn proceed(req: &RequestContext, group: &Group, choices: Choices, kind: ListKind) -> Reply {
     let cx = req.services();
-    if !choices.amounts.is_empty() {
+    if choices.has_drafts() {
         accounts::draft_differences(cx, group, &choices.amounts).await?;
+        accounts::draft_rates(cx, group, &choices.rates).await?;
         if choices.changes.is_empty() && choices.invitees.is_empty() {
             let path = paths::with(req.uri.path(), &[(DRAFTED, "yes")]);
             return Ok(Answer::redirect(path));

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use askama::Template;
 use folkmoot_journal::Group;
-use folkmoot_services::books::accounts::AccountAmount;
+use folkmoot_services::books::accounts::{AccountAmount, OwnRate};
 use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::review_list;
 use folkmoot_services::invitations::routes::{Finding, ListReview, PersonToReview, ReviewedPerson};
@@ -49,6 +49,18 @@ pub(super) struct Choices {
     pub(super) changes: Vec<ListChange>,
     /// The balances that members' accounts should have.
     pub(super) amounts: Vec<AccountAmount>,
+    pub(super) rates: Vec<OwnRate>,
+}
+
+impl Choices {
+    fn is_empty(&self) -> bool {
+        self.invitees.is_empty() && self.changes.is_empty() && !self.has_drafts()
+    }
+
+    /// Whether the treasurer gets anything to confirm at once.
+    pub(super) fn has_drafts(&self) -> bool {
+        !self.amounts.is_empty() || !self.rates.is_empty()
+    }
 }
 
 /// Goes straight on if everybody is plainly new, or if the inviter has seen this same review.
@@ -61,25 +73,14 @@ pub(super) async fn next_step(
     let rows = rows_to_review(req, &people);
     let figures = figures(&people);
     let found = review_list(req.services(), group, &rows).await?;
-    let mut reviewed = figures.iter().zip(&found.people);
-    if reviewed.any(|(figures, row)| {
-        *figures != ListedFigures::default() && (row.account.is_none() || figures.has_money())
-    }) {
-        people.notices.push(req.t("review-figures"));
-    }
+    let notice = figures_notice(req, &figures, &found);
+    people.notices.extend(notice);
     add_paper_notice(req, &found, &mut people);
     people.notices.extend(erased_notice(req, group, &found));
     let drafts = choose_drafts(form, group, &found, &rows);
     let mut amounts = Box::pin(amounts::choose(form, group, &found, &mut people)).await?;
 
-    let doubtful = found
-        .people
-        .iter()
-        .enumerate()
-        .filter(|(_, person)| person.finding.needs_answer());
-    let options: Vec<_> = doubtful
-        .map(|(at, person)| (at, at.to_string(), describe(req, person), false))
-        .collect();
+    let mut rates = Box::pin(amounts::choose_rates(form, group, &found, &mut people)).await?;
     let mut seen: Vec<_> = found
         .people
         .iter()
@@ -87,17 +88,12 @@ pub(super) async fn next_step(
         .map(|person| describe(req, person))
         .collect();
     seen.extend(people.notices.iter().cloned());
-    let chosen = form.checkboxes("invite-anyway", options);
-    if let Some(at) = chosen.iter().find(|at| drafts.contains_key(at)) {
-        let row = found.people[*at].row;
-        form.add_error(
-            "list-drafts",
-            say!(req.words, "fault-draft-and-invite", row = row),
-        );
-    }
+    let chosen = choose_doubtful(form, &found, &drafts);
     // A row that is ticked as somebody new says nothing about her namesake's account.
-    for row in chosen.iter().map(|at| &found.people[*at]) {
-        amounts.retain(|amount| row.member.is_some() || Some(amount.account) != row.account);
+    let ticked = chosen.iter().map(|at| &found.people[*at]);
+    for row in ticked.filter(|row| row.member.is_none()) {
+        amounts.retain(|amount| Some(amount.account) != row.account);
+        rates.retain(|rate| Some(rate.account) != row.account);
     }
     let unwanted = choose_unwanted(form, &found);
     let invitees = people
@@ -111,20 +107,55 @@ pub(super) async fn next_step(
             || chosen.binary_search(at).is_ok()
     });
     let (invitees, figures): (Vec<_>, Vec<_>) = invitees.map(|(_, (person, _))| person).unzip();
+    let choices = Choices {
+        invitees,
+        figures,
+        changes: drafts.into_values().collect(),
+        amounts,
+        rates,
+    };
     if seen.is_empty() || form.has_seen(&seen) {
-        if !invitees.is_empty() || !drafts.is_empty() || !amounts.is_empty() {
-            let changes = drafts.into_values().collect();
-            return Ok(Step::Proceed(Choices {
-                invitees,
-                figures,
-                changes,
-                amounts,
-            }));
+        if !choices.is_empty() {
+            return Ok(Step::Proceed(choices));
         }
         form.add_error("members", req.t("fault-all-invited"));
     }
     form.relabel(req.t("review-continue"));
     Ok(Step::Review(summarise(req, &found, people.notices)))
+}
+
+/// Offers the rows that are invited only with a tick, and returns the ticked ones' positions in order.
+fn choose_doubtful(
+    form: &mut Form<'_>,
+    found: &ListReview,
+    drafts: &BTreeMap<usize, ListChange>,
+) -> Vec<usize> {
+    let req = form.req;
+    let people = found.people.iter().enumerate();
+    let doubtful = people.filter(|(_, person)| person.finding.needs_answer());
+    let options: Vec<_> = doubtful
+        .map(|(at, person)| (at, at.to_string(), describe(req, person), false))
+        .collect();
+    let chosen = form.checkboxes("invite-anyway", options);
+    if let Some(at) = chosen.iter().find(|at| drafts.contains_key(at)) {
+        let row = found.people[*at].row;
+        let fault = say!(req.words, "fault-draft-and-invite", row = row);
+        form.add_error("list-drafts", fault);
+    }
+    chosen
+}
+
+/// Says what becomes of the dates and amounts. Those of a member who is listed again with only her date aren't used.
+fn figures_notice(
+    req: &RequestContext,
+    figures: &[ListedFigures],
+    found: &ListReview,
+) -> Option<String> {
+    let mut rows = figures.iter().zip(&found.people);
+    let are_used = rows.any(|(figures, row)| {
+        figures.has_money() || figures.joined_on.is_some() && row.finding.is_invited_by_default()
+    });
+    are_used.then(|| req.t("review-figures"))
 }
 
 /// An older register may list somebody who has been erased, and no comparison can find her.
@@ -146,7 +177,7 @@ fn choose_unwanted(form: &mut Form<'_>, found: &ListReview) -> Vec<usize> {
         .take(MAX_NAMES)
         .map(|(at, person)| (at, at.to_string(), words.foreign(&person.name), false))
         .collect();
-    form.checkboxes("leave-out", options)
+    form.checkboxes("skip-people", options)
 }
 
 /// Leaves out the people who are members or invited already, because they get no invitation.
@@ -174,6 +205,7 @@ fn figures(people: &People) -> Vec<ListedFigures> {
         joined_on: read.joined_on,
         share: read.share.unwrap_or_default(),
         owed: read.owed.unwrap_or_default(),
+        dues: read.dues,
     });
     listed.collect()
 }

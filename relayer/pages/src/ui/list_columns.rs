@@ -51,7 +51,7 @@ impl Purpose {
     fn can_use(self, meaning: Meaning, has_books: bool) -> bool {
         match meaning {
             _ if self == Self::Founding => true,
-            Meaning::Office | Meaning::Board | Meaning::TermEnd | Meaning::Dues => false,
+            Meaning::Office | Meaning::Board | Meaning::TermEnd => false,
             Meaning::Joined => self == Self::LaterList,
             _ => has_books || !meaning.is_money(),
         }

@@ -252,6 +252,53 @@ async fn a_newer_list_drafts_the_amounts_that_differ_from_the_accounts() {
 }
 
 #[tokio::test]
+async fn a_newer_list_drafts_everybodys_dues_at_once() {
+    let site = site().await;
+    let people = ["Eve", "Jo", "Al"];
+    let club = NewClub::new("Flats", &people);
+    let (group, mut members) = site.gather(&club, &people).await;
+    site.confirm_officers(&group, &mut members).await;
+    let [eve, jo, al] = &mut members[..] else {
+        unreachable!()
+    };
+    let dues = at(&group, "dues");
+    let usual = [
+        ("dues-amount", "20"),
+        ("dues-every", "month"),
+        ("dues-from", "2026-01-01"),
+    ];
+    eve.send_to(&dues, "set-dues", &usual).await;
+    let list = "Name;Email;Fee\nEve;eve@example.org;20\nJo;jo@example.org;31\nAl;al@example.org;45";
+    let page = at(&group, "invitations");
+    al.send_to(&page, "invite", &[("members", list)]).await;
+    let mut labels = al.html.split("<label for=\"");
+    let column = labels.find(|rest| rest.contains("\">“Fee”")).unwrap();
+    let column = column.split('"').next().unwrap().to_owned();
+    let read = [("members", list), (&column, "dues")];
+    al.send("invite", &read)
+        .await
+        .shows(200, "Jo from $20 to $31 and Al from $20 to $45");
+    let seen = between(&al.html, "name=\"members-notices\" value=\"", "\"").to_owned();
+    let chosen = [
+        ("members-notices", seen.as_str()),
+        ("list-rates-all", "on"),
+        ("dues-from", "2026-03-01"),
+    ];
+    al.send("invite", &[&read[..], &chosen].concat())
+        .await
+        .shows(200, "as a draft");
+
+    let route = format!("/api/v1{}", at(&group, "books/corrections"));
+    let (_, waiting) = eve.api_get(&route).await;
+    let answer = json!({ "id": waiting["items"][0]["id"], "confirm": true });
+    eve.api_post(&format!("{route}/answer"), &answer).await;
+    jo.open(&dues)
+        .await
+        .shows(200, "$31 a month applies from 1 March 2026")
+        .lacks("$45");
+}
+
+#[tokio::test]
 async fn without_officers_only_a_federations_founder_reads_the_listed_debts() {
     let site = site().await;
     let list = "Name;Email;Owes\nBakery;dana@example.org;\nMill;milo@example.org;75\nDairy;hana@example.org;";

@@ -40,8 +40,8 @@ review-erased = { $count ->
     [one] One former member's name has
    *[other] { $count } former members' names have
     } been erased, so we can't tell whether they are on this list. Check the new people.
-field-leave-out = Leave out any of the new people?
-hint-leave-out = They are invited unless you tick them.
+field-skip-people = Leave out any of the new people?
+hint-skip-people = They are invited unless you tick them.
 field-list-drafts = Changes to members
 hint-list-drafts = A second member confirms the changes that you select.
 review-amounts-wait = The amounts of members aren't compared until the treasurer has entered the opening figures.
@@ -49,6 +49,10 @@ field-list-amounts = Amounts that differ from the accounts
 hint-list-amounts = The treasurer gets those that you select as a draft. The accounts may have charges and payments that are newer than the list.
 review-amounts-capital = Correct the share capital: { $changes }.
 review-amounts-dues = Correct the dues that are owed: { $changes }.
+review-rates = Change the regular dues: { $changes }.
+review-rates-need-dues = The members' regular dues aren't read until the treasurer has set the usual dues.
+field-list-rates = Dues that differ from the members' rates
+hint-list-rates = If you select this, the treasurer gets the new rates as one draft.
 review-amount = { $name } from { $before } to { $after }
 review-amounts-drafted = The treasurer has the corrected amounts as a draft.
 fault-draft-and-invite = Row { $row } can change an existing member or add a new one, but not both.
@@ -171,6 +175,8 @@ list-logged-detach = { $name }: the wrong person signed in
 list-logged-join = { $name }: two accounts joined
 list-logged-erase = { $name }: personal data erased
 correction-listed = From a newer list of members
+need-choose-rate = Choose a new member's dues and first day
+dues-await-rate = No dues are charged until the treasurer has chosen this member's rate and first day.
 correction-missed = Dues from before these members were confirmed
 
 ## Mail to the address that an entry had before a change

@@ -40,8 +40,8 @@ review-erased = Se { $count ->
     [one] ha borrado el nombre de un antiguo miembro
    *[other] han borrado los nombres de { $count } antiguos miembros
     }, así que no sabemos si están en esta lista. Revisa a las personas nuevas.
-field-leave-out = ¿Quieres omitir a alguna de las personas nuevas?
-hint-leave-out = Se las invita salvo que las marques.
+field-skip-people = ¿Quieres omitir a alguna de las personas nuevas?
+hint-skip-people = Se las invita salvo que las marques.
 field-list-drafts = Cambios en los miembros
 hint-list-drafts = Otro miembro confirmará los cambios que marques.
 review-amounts-wait = Los importes de los miembros no se comparan hasta que tesorería haya anotado las cifras iniciales.
@@ -49,6 +49,10 @@ field-list-amounts = Importes que no coinciden con las cuentas
 hint-list-amounts = Tesorería recibirá como borrador los que marques. Las cuentas pueden tener cargos y pagos más recientes que la lista.
 review-amounts-capital = Corregir el capital social: { $changes }.
 review-amounts-dues = Corregir las cuotas pendientes: { $changes }.
+review-rates = Cambiar las cuotas periódicas: { $changes }.
+review-rates-need-dues = Las cuotas periódicas de los miembros no se leen hasta que tesorería haya fijado la cuota habitual.
+field-list-rates = Cuotas que no coinciden con las de los miembros
+hint-list-rates = Si lo marcas, tesorería recibirá las cuotas nuevas en un solo borrador.
 review-amount = { $name } de { $before } a { $after }
 review-amounts-drafted = Tesorería tiene los importes corregidos como borrador.
 fault-draft-and-invite = La fila { $row } puede cambiar a un miembro o añadir a otro, pero no ambas cosas.
@@ -171,6 +175,8 @@ list-logged-detach = { $name }: inició sesión otra persona
 list-logged-join = { $name }: se unieron dos cuentas
 list-logged-erase = { $name }: se borraron sus datos personales
 correction-listed = De una lista de miembros más reciente
+need-choose-rate = Elige la cuota y el primer día de un nuevo miembro
+dues-await-rate = No se cargan cuotas hasta que tesorería elija la cuota y el primer día de este miembro.
 correction-missed = Cuotas anteriores a la confirmación de estos miembros
 
 ## Mail to the address that an entry had before a change

@@ -104,7 +104,7 @@ fn add_forms(
             rate,
         })
     });
-    if own_rate.is_some() || view.is_none() {
+    if view.is_none_or(|view| view.own_rate.is_some() || view.awaits_rate) {
         corrections.add("usual-rate", |form| {
             let first_day = fields::first_day(form)?;
             Some(AccountChange::UsualRate { account, first_day })

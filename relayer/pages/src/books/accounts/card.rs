@@ -74,6 +74,7 @@ impl<'a> AccountCard<'a> {
             view.rate
                 .as_ref()
                 .map(|rate| describe_rate(req, rate, &view.currency)),
+            view.awaits_rate.then(|| req.t("dues-await-rate")),
             unconfirmed.map(|amount| say!(words, "dues-unconfirmed", amount = amount)),
             (view.owed < 0).then(|| say!(words, "dues-in-advance", amount = amount)),
             view.next_day

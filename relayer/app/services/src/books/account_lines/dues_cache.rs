@@ -33,6 +33,8 @@ pub struct DuesReport {
     payers: HashMap<SeatId, MemberDues>,
     /// The members who owe dues for the period, but had no seat in it.
     listed: Arc<BTreeSet<SeatId>>,
+    /// The seats whose membership had ended for all of the period.
+    ended: Arc<BTreeSet<SeatId>>,
     amount: Coin,
     period: Range<u64>,
 }
@@ -68,6 +70,7 @@ impl DuesReport {
             from_others: payments.from_others.iter().copied().cloned().collect(),
             payers,
             listed: Arc::default(),
+            ended: Arc::default(),
             amount: amount.clone(),
             period: period.clone(),
         }
@@ -85,6 +88,20 @@ impl DuesReport {
 
     pub(crate) fn is_listed(&self, account: SeatId) -> bool {
         self.listed.contains(&account)
+    }
+
+    /// Takes out seats that owe nothing. Call it before any payment is set.
+    pub(crate) fn remove_ended(&mut self, seats: BTreeSet<SeatId>) {
+        let count = Uint256::from(seats.len() as u64);
+        self.owing = self.owing.saturating_sub(seats.len());
+        self.short = self
+            .short
+            .saturating_sub(self.amount.amount.saturating_mul(count));
+        self.ended = Arc::new(seats);
+    }
+
+    pub(crate) fn has_ended(&self, seat: SeatId) -> bool {
+        self.ended.contains(&seat)
     }
 
     /// Sets the total that a member who owes dues has paid. `at` is in Unix seconds.
@@ -120,6 +137,7 @@ impl DuesReport {
             last_paid_at: None,
         });
         rows(&unpaid)
+            .filter(|row| !self.has_ended(row.seat))
             .chain(listed)
             .take(limit)
             .map(with_payments)

@@ -14,7 +14,7 @@ use super::line::{Batch, Event, Line};
 use super::opening::{callers_offset, first_lines};
 use super::period::Offset;
 use super::reading::proposed;
-use super::types::{AccountAmount, AccountChange, DuesRate, Fund, PaymentCredit};
+use super::types::{AccountAmount, AccountChange, DuesRate, Fund, OwnRate, PaymentCredit};
 use super::wording::money;
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -54,6 +54,7 @@ impl Effects<'_> {
             AccountChange::Rate { account, rate } => {
                 self.rate(*account, &rate.first_day, Some(rate.clone()))?
             }
+            AccountChange::Rates(rates) => self.own_rates(rates)?,
             AccountChange::UsualRate { account, first_day } => {
                 self.rate(Some(*account), first_day, None)?
             }
@@ -223,6 +224,19 @@ impl Effects<'_> {
         lines.extend(
             Billing::new(self.group, self.ledger, &rates, self.offset(), now).after_change(account),
         );
+        Ok(lines)
+    }
+
+    fn own_rates(self, rates: &[OwnRate]) -> Result<Vec<Line>, Error> {
+        self.check_count(rates.len())?;
+        let mut seen = BTreeSet::new();
+        let mut lines = Vec::new();
+        for OwnRate { account, rate } in rates {
+            if !seen.insert(self.account(*account)?) {
+                return Err(invalid(format!("member {account} is listed twice")));
+            }
+            lines.extend(self.rate(Some(*account), &rate.first_day, Some(rate.clone()))?);
+        }
         Ok(lines)
     }
 

@@ -83,6 +83,8 @@ pub(crate) struct Ledger {
     pub(crate) billed_at: Option<u64>,
     /// The index of the line with the group's latest rate.
     pub(crate) last_rate: Option<usize>,
+    /// The new members whose dues the site has suspended until the treasurer sets their rates.
+    pub(crate) awaiting_rate: BTreeSet<SeatId>,
     /// The index of each waiting correction, by its number.
     pub(crate) waiting: BTreeMap<u32, usize>,
     /// The indices of the items that the treasurer is asked about.
@@ -384,8 +386,10 @@ impl Ledger {
             Event::Credit(id) | Event::Reviewed(id) => self.add_about_item(id, index),
             Event::Rate { from, rate } => {
                 self.rates.set(accounts.first().copied(), from, rate);
-                if accounts.is_empty() {
-                    self.last_rate = Some(index);
+                match (accounts.first(), line.by) {
+                    (None, _) => self.last_rate = Some(index),
+                    (Some(account), None) => self.awaiting_rate.extend([account]),
+                    (Some(account), Some(_)) => self.awaiting_rate.retain(|other| other != account),
                 }
             }
             Event::Billed(offset) => {

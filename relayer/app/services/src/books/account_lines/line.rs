@@ -170,6 +170,10 @@ impl Line {
         match self.event {
             Event::Requested {
                 is_import: true, ..
+            }
+            | Event::Requested {
+                change: AccountChange::Rates(_),
+                ..
             } => Some("correction-listed"),
             Event::Requested {
                 change: AccountChange::Add(_),

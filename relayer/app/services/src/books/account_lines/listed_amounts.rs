@@ -7,7 +7,7 @@ use folkmoot_rules::SeatId;
 use super::effects::MAX_PARTS;
 use super::ledger::Ledger;
 use super::line::{Event, Line};
-use super::types::{AccountAmount, AccountChange, Fund};
+use super::types::{AccountAmount, AccountChange, Fund, OwnRate};
 
 /// Returns the drafts that have never been written. A discarded one doesn't come back.
 pub(crate) fn due_drafts(ledger: &Ledger, now: u64) -> Vec<Line> {
@@ -39,6 +39,16 @@ pub(crate) fn due_drafts(ledger: &Ledger, now: u64) -> Vec<Line> {
         }
     }
     drafts(&parts, true, now)
+}
+
+/// Like [`drafts`], for members' own rates.
+pub(crate) fn rate_drafts(rates: &[OwnRate], now: u64) -> Vec<Line> {
+    let events = rates.chunks(MAX_PARTS).map(|rates| Event::Requested {
+        change: AccountChange::Rates(rates.to_vec()),
+        concerns: rates.iter().map(|own| own.account).collect(),
+        is_import: false,
+    });
+    events.map(|event| Line::new(event, now)).collect()
 }
 
 /// Returns requests without an author, which the treasurer confirms or discards.

@@ -14,7 +14,7 @@ use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::listed_amounts::due_drafts;
 use super::opening::{self, ReleasedPlan};
-use super::{reading, store};
+use super::{newcomers, reading, store};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::people::succession::Succession;
@@ -154,6 +154,10 @@ impl Cached {
         if ledger.has_dues() {
             let mut lines =
                 Billing::new(group, ledger, &ledger.rates, ledger.offset, now).due(first);
+            let suspensions = newcomers::suspensions(group, ledger, &lines, now);
+            if !suspensions.is_empty() {
+                return suspensions;
+            }
             if !lines.is_empty() {
                 lines.push(Line::new(Event::Billed(ledger.offset), now));
                 return lines;

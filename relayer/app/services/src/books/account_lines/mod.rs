@@ -10,6 +10,7 @@ pub(super) mod ledger;
 pub(super) mod line;
 pub(super) mod listed_amounts;
 pub(super) mod load;
+mod newcomers;
 mod opening;
 mod period;
 mod rates;

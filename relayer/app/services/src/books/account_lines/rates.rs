@@ -78,6 +78,13 @@ impl Rates {
             .find_map(|day| self.on(Some(account), day).0)
     }
 
+    /// Returns the own rate that an account pays today, or else the last one that is set for it.
+    pub(crate) fn latest_own(&self, account: SeatId, today: Date) -> Option<&DuesRate> {
+        [today, Date::MAX]
+            .into_iter()
+            .find_map(|day| self.set_for(Some(account), day))
+    }
+
     /// Returns the rate, and whether it is the account's own.
     fn on(&self, account: Option<SeatId>, day: Date) -> (Option<&DuesRate>, bool) {
         match self.set_for(account, day) {
@@ -117,6 +124,13 @@ impl Rates {
         days.extend(other.first_days(account));
         days.into_iter()
             .find(|day| self.on(account, *day) != other.on(account, *day))
+    }
+
+    /// Returns the first day of the group's period that includes a day. `None` if the group has no dues then.
+    pub(crate) fn start_of_period(&self, day: Date) -> Option<Date> {
+        let periods = self.set_for(None, day)?.periods();
+        let begun = periods.take_while(|period| period.first <= day);
+        begun.last().map(|period| period.first)
     }
 
     /// Returns the next day on which anything falls due.

@@ -163,6 +163,13 @@ pub struct PaymentCredit {
     pub parts: Vec<AccountAmount>,
 }
 
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct OwnRate {
+    pub account: SeatId,
+    pub rate: DuesRate,
+}
+
 /// A waiting correction stores this, so its JSON can only grow.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
@@ -183,6 +190,8 @@ pub enum AccountChange {
         account: Option<SeatId>,
         rate: DuesRate,
     },
+    /// Sets the own rates of up to 1,000 members.
+    Rates(Vec<OwnRate>),
     /// Ends a member's own rate.
     UsualRate { account: SeatId, first_day: String },
     /// Credits, splits or moves payments.
@@ -244,6 +253,9 @@ pub struct MemberAccount {
     /// In a federation, the rate that a member co-op pays now, whether its own or the usual one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rate: Option<DuesRate>,
+    /// Whether the member is new, and owes no dues until the treasurer has chosen a rate and a first day.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub awaits_rate: bool,
     /// The member's own rate, if they have one.
     pub own_rate: Option<DuesRate>,
     /// Oldest first.

@@ -20,6 +20,9 @@ pub(super) use super::account_lines::wording::usual_rate;
 pub use super::corrections::listed::balance_in_words;
 pub(crate) use super::corrections::listed::{draft_missed_dues, invited_with_lines, with_lines};
 pub use super::corrections::listed_differences::{Difference, differences, draft_differences};
+pub use super::corrections::listed_dues::{
+    RateDifference, draft_rates, next_period, rate_differences,
+};
 pub(super) use super::corrections::steps::{ImportState, import, import_state};
 pub use super::corrections::steps::{answer_correction, correct};
 pub use super::corrections::waiting::waiting_corrections;

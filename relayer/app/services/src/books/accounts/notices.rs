@@ -10,10 +10,12 @@ use crate::base::error::Error;
 use crate::base::notices::notice::{Notice, RECENT};
 use crate::base::paths;
 use crate::base::permissions::Operation;
+use crate::base::register::members::{Entry, MemberList};
 use crate::books::account_lines::directory::{accounts_of_group, has_accounts, with_ventures};
 use crate::books::account_lines::ledger::Ledger;
 use crate::books::account_lines::line::{Event, Line};
 use crate::books::account_lines::load::{Purpose, load};
+use crate::books::account_lines::types::AccountChange;
 use crate::books::account_lines::wording;
 use crate::books::corrections::waiting::visible;
 use crate::books::dues::review::open_questions;
@@ -49,6 +51,7 @@ pub(in crate::books) async fn review_tasks(
     if !cx.may(home, Operation::KeepBooks) {
         return Ok(all);
     }
+    all.extend(rate_tasks(cx, home, &ledger));
     let questions = open_questions(&ledger);
     if let Some(newest) = questions.iter().max()
         && cx.may(home, Operation::ReadArrears)
@@ -61,7 +64,34 @@ pub(in crate::books) async fn review_tasks(
     Ok(all)
 }
 
-/// Reports a new rate, the latest correction of the caller's account, and their last request that came to nothing.
+/// Asks the treasurer for the dues of each new member who has none, unless a waiting correction would set them.
+fn rate_tasks(cx: Context<'_>, group: &Group, ledger: &Ledger) -> Vec<Notice> {
+    let mut accounts = ledger.awaiting_rate.clone();
+    for index in ledger.waiting.values() {
+        if let Event::Requested {
+            change:
+                AccountChange::Rate { .. } | AccountChange::Rates(_) | AccountChange::UsualRate { .. },
+            concerns,
+            ..
+        } = &ledger.lines[*index].event
+        {
+            for number in concerns {
+                accounts.remove(&ledger.account_of(*number));
+            }
+        }
+    }
+    let list = MemberList::of(cx, group);
+    let entries = accounts.into_iter().filter_map(|account| list.get(account));
+    let tasks = entries.filter(Entry::is_member).map(|entry| {
+        let name = list.label(cx.words, entry.account);
+        // Her lasting number keeps the task the same when she signs in.
+        let path = account_path(group, entry.number);
+        Notice::need(cx, group, "choose-rate", "", name, path)
+    });
+    tasks.collect()
+}
+
+/// Reports a new rate that the caller pays, the latest correction of the caller's account, and their last request that came to nothing.
 pub(crate) async fn updates(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let mut all = Vec::new();
     if !has_accounts(cx, group) || group.remote().is_some() {
@@ -80,6 +110,7 @@ pub(crate) async fn updates(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
         && let Event::Rate {
             rate: Some(rate), ..
         } = &line.event
+        && ledger.rates.set_for(Some(seat), rate.first()).is_none()
     {
         add(line, wording::usual_rate(cx, group, rate), dues_page);
     }
@@ -91,11 +122,15 @@ pub(crate) async fn updates(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
         .copied()
         .rfind(|line| is_correction(line) && line.discarded().is_none())
     {
-        add(
-            line,
-            say!(cx.words, "update-account-corrected"),
-            account_path(group, seat),
-        );
+        let own_rate = lines.iter().rev().find_map(|other| match &other.event {
+            Event::Rate { rate, .. } if other.at == line.at && other.by == line.by => rate.as_ref(),
+            _ => None,
+        });
+        let title = match own_rate {
+            Some(rate) => wording::own_rate(cx, group, rate),
+            None => say!(cx.words, "update-account-corrected"),
+        };
+        add(line, title, account_path(group, seat));
     }
     all.extend(discard(cx, group, &ledger, seat));
     Ok(all)

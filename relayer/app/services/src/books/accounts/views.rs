@@ -185,6 +185,8 @@ pub(super) async fn view(
                 .map_or(entry.is_voter(), |seat| stands_for_coop(group, seat))
         });
     let rate = ledger.rates.current(account, today).filter(|_| is_coop);
+    let awaits_rate = ledger.awaiting_rate.contains(&account);
+    let own_rate = ledger.rates.set_for(Some(account), Date::MAX);
     Ok(MemberAccount {
         account,
         name: Directory::new(cx, group).name(account),
@@ -195,7 +197,8 @@ pub(super) async fn view(
         unconfirmed: unconfirmed::by_account(cx, group).remove(&account),
         next_day: next_day.map(|day| day.to_string()),
         rate: rate.cloned(),
-        own_rate: ledger.rates.set_for(Some(account), Date::MAX).cloned(),
+        awaits_rate,
+        own_rate: own_rate.filter(|_| !awaits_rate).cloned(),
         lines,
         bank_details,
         bank_warning,

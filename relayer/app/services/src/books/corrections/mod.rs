@@ -2,6 +2,7 @@
 
 pub(super) mod listed;
 pub(super) mod listed_differences;
+pub(super) mod listed_dues;
 mod preview;
 pub(super) mod steps;
 pub(super) mod waiting;

@@ -75,6 +75,9 @@ pub(super) fn sentences(
         AccountChange::Rate { account, .. } | AccountChange::Charge { account, .. } => *account,
         AccountChange::UsualRate { account, .. } => Some(*account),
         AccountChange::Overlap { .. } => None,
+        // As below, an author without an office must not read other members' charges.
+        AccountChange::Rates(_) if !is_officer => return Vec::new(),
+        AccountChange::Rates(_) => None,
     };
     // The author knows whose account it is, and could otherwise read its charges by asking to change them.
     if is_author && !is_officer && only.is_some_and(|account| !known.contains(&account)) {

@@ -90,7 +90,7 @@ fn concerned(
     lines: &[Line],
 ) -> Vec<SeatId> {
     let account = match change {
-        AccountChange::Add(_) | AccountChange::Credit(_) => {
+        AccountChange::Add(_) | AccountChange::Credit(_) | AccountChange::Rates(_) => {
             let authored = lines.iter().filter(|line| line.by.is_some());
             return authored.flat_map(Line::accounts).collect();
         }

@@ -216,6 +216,13 @@ impl Describer<'_> {
                 rate,
             } => return vec![wording::usual_rate(cx, group, rate)],
             AccountChange::Rate { account, rate } => (*account, wording::own_rate(cx, group, rate)),
+            AccountChange::Rates(rates) => {
+                let sentences = rates.iter().map(|own| {
+                    let name = (self.name)(own.account);
+                    format!("{name}: {}", wording::own_rate(cx, group, &own.rate))
+                });
+                return sentences.collect();
+            }
             AccountChange::UsualRate { account, first_day } => (
                 Some(*account),
                 say!(words, "dues-rate-usual", day = wording::day(cx, first_day)),

@@ -115,7 +115,9 @@ fn from_books(
     cached.take_if(|known| !known.is_for(seats, amount, period) || known.read > ledger.items.len());
     let running = cached.get_or_insert_with(|| {
         let mut running = RunningReport::new(seats, amount, period);
-        Arc::make_mut(&mut running.report).add_listed(without_seat_in(cx, group, period));
+        let report = Arc::make_mut(&mut running.report);
+        report.add_listed(without_seat_in(cx, group, period));
+        report.remove_ended(MemberList::of(cx, group).ended_throughout(period));
         running
     });
     let report = Arc::make_mut(&mut running.report);
@@ -132,7 +134,8 @@ fn from_books(
         let mut rest = item.amount;
         for (account, part) in payers(ledger, item) {
             let listed = report.is_listed(account).then_some(account);
-            if let Some(seat) = listed.or_else(|| membership(group, account, period)) {
+            let payer = listed.or_else(|| membership(group, account, period));
+            if let Some(seat) = payer.filter(|seat| !report.has_ended(*seat)) {
                 let total = running.paid.entry(seat).or_default();
                 *total = total.saturating_add(part);
                 report.set_paid(seat, (*total).max(0).unsigned_abs().into(), at);

@@ -23,7 +23,7 @@ use crate::base::register::members;
 use crate::books::account_lines::directory::Directory;
 use crate::books::account_lines::effects::Effects;
 use crate::books::account_lines::ledger::Ledger;
-use crate::books::account_lines::line::Event;
+use crate::books::account_lines::line::{Event, Line};
 use crate::books::account_lines::load::{Purpose, load};
 use crate::books::account_lines::types::{
     AccountChange, Corrected, DuesAccount, DuesRate, DuesTerms, Fund, NewCorrection, NewDues,
@@ -290,17 +290,32 @@ impl<'a> DuesAccounts<'a> {
 fn sentences(cx: Context<'_>, group: &Group, ledger: &Ledger, own: Option<SeatId>) -> Vec<String> {
     let words = cx.words;
     let today = ledger.offset.day_of(cx.now());
+    let mut all = Vec::new();
+    if let Some(account) = own.filter(|account| ledger.rates.latest_own(*account, today).is_some())
+    {
+        all = own_sentences(cx, group, ledger, account);
+        // The usual rates don't apply to her, so she needs them only to keep the books.
+        if !cx.may(group, Operation::ReadArrears) && !cx.may(group, Operation::KeepBooks) {
+            let mut lines = ledger.lines_of(account).into_iter();
+            let last = lines.rfind(|line| matches!(line.event, Event::Rate { .. }));
+            all.extend(
+                last.filter(|line| line.by.is_some())
+                    .map(|line| set_by(cx, group, line)),
+            );
+            return all;
+        }
+    }
     let rates = ledger.rates.usual();
     let current = rates
         .iter()
         .rposition(|rate| rate.first() <= today)
         .unwrap_or(0);
-    let mut all: Vec<_> = rates[current..]
-        .iter()
-        .map(|rate| wording::usual_rate(cx, group, rate))
-        .collect();
-    let own_rate = own.and_then(|_| ledger.rates.set_for(own, today));
-    all.extend(own_rate.map(|rate| wording::own_rate(cx, group, rate)));
+    for rate in &rates[current..] {
+        let sentence = wording::usual_rate(cx, group, rate);
+        if !all.contains(&sentence) {
+            all.push(sentence);
+        }
+    }
     for index in ledger.waiting.values() {
         if let Event::Requested {
             change:
@@ -318,16 +333,34 @@ fn sentences(cx: Context<'_>, group: &Group, ledger: &Ledger, own: Option<SeatId
             ));
         }
     }
-    if let Some(line) = ledger.last_rate.map(|index| &ledger.lines[index]) {
-        let name = member_name(words, group, line.by.unwrap_or_default());
-        all.push(say!(
-            words,
-            "dues-set-by",
-            name = name,
-            day = words.full_date(line.at)
-        ));
-    }
+    let last = ledger.last_rate.map(|index| &ledger.lines[index]);
+    all.extend(last.map(|line| set_by(cx, group, line)));
     all
+}
+
+/// Describes the rate that an account pays today, and those that follow it.
+fn own_sentences(cx: Context<'_>, group: &Group, ledger: &Ledger, account: SeatId) -> Vec<String> {
+    if ledger.awaiting_rate.contains(&account) {
+        return vec![say!(cx.words, "dues-await-rate")];
+    }
+    let today = ledger.offset.day_of(cx.now());
+    let stretches = ledger.rates.stretches(Some(account)).into_iter();
+    let remaining = stretches.filter(|stretch| stretch.days.end > today);
+    let sentences = remaining.filter_map(|stretch| {
+        let mut rate = stretch.rate?.clone();
+        if stretch.is_own {
+            return Some(wording::own_rate(cx, group, &rate));
+        }
+        rate.first_day = stretch.days.first.to_string();
+        Some(wording::usual_rate(cx, group, &rate))
+    });
+    sentences.collect()
+}
+
+fn set_by(cx: Context<'_>, group: &Group, line: &Line) -> String {
+    let name = member_name(cx.words, group, line.by.unwrap_or_default());
+    let day = cx.words.full_date(line.at);
+    say!(cx.words, "dues-set-by", name = name, day = day)
 }
 
 pub async fn own_dues(cx: Context<'_>, group: &Group) -> Result<OwnDues, Error> {

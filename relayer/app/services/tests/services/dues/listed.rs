@@ -5,6 +5,7 @@ mod ended_seats;
 mod joining;
 mod later_lists;
 mod older_lists;
+mod own_rates;
 mod signing_in;
 
 use folkmoot_rules::SeatId;

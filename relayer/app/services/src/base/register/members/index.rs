@@ -178,6 +178,10 @@ impl ListIndex {
         self.outsiders.push(number);
     }
 
+    pub(crate) const fn counts(&self) -> Counts {
+        self.counts
+    }
+
     /// Whether the two differ at most in their seats.
     pub(crate) fn has_same_people(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.admitted, &other.admitted) && self.gaps == other.gaps

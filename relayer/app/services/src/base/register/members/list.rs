@@ -1,6 +1,7 @@
 //! Reads a group's list.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 use std::sync::{Arc, LazyLock};
 
 use folkmoot_journal::{Group, Model};
@@ -14,6 +15,7 @@ use super::index::{Counts, ListIndex};
 use crate::base::context::Context;
 use crate::base::database::Database;
 use crate::base::member_names;
+use crate::base::membership::was_held_at;
 use crate::base::people::invited;
 use crate::base::query::{Query, simplified};
 use crate::base::register::cache::Registers;
@@ -154,6 +156,15 @@ impl<'a> MemberList<'a> {
     /// Returns the former members who still have a seat, in order.
     pub fn awaiting_removal(&self) -> impl Iterator<Item = Entry<'_>> {
         self.entries(self.index.awaiting_removal.iter().copied())
+    }
+
+    /// Returns the seats that were held during this time, although their membership had ended for all of it.
+    pub(crate) fn ended_throughout(&self, time: &Range<u64>) -> BTreeSet<SeatId> {
+        let ended = self.entries(self.index.gaps.keys().copied());
+        let was_held =
+            |entry: &Entry<'_>| entry.seat.is_some_and(|seat| was_held_at(seat, time.start));
+        let found = ended.filter(|entry| was_held(entry) && entry.was_ended_throughout(time));
+        found.map(|entry| entry.account).collect()
     }
 
     /// Returns each seat whose ended membership has resumed, with the Unix time at which it last did.

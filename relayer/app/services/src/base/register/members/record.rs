@@ -37,11 +37,14 @@ pub struct ListedFigures {
     pub share: i64,
     /// Negative if the person has paid in advance.
     pub owed: i64,
+    /// For each period of the group's dues.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dues: Option<i64>,
 }
 
 impl ListedFigures {
     pub const fn has_money(&self) -> bool {
-        self.share != 0 || self.owed != 0
+        self.share != 0 || self.owed != 0 || self.dues.is_some()
     }
 }
 

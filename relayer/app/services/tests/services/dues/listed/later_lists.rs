@@ -79,6 +79,7 @@ async fn an_addition_needs_an_admission_and_a_former_member_gets_her_account_bac
         joined_on: Some("2019-05-01".to_owned()),
         share: 0,
         owed: 700,
+        dues: None,
     };
     let list = propose_list_of(cx, group, people, ListKind::Members, vec![figures; 2])
         .await

@@ -1,5 +1,6 @@
 //! How the rows of overlapping bank statements are matched with the books. Amounts are in cents.
 
+mod duplicates;
 mod opening;
 
 use folkmoot_services::Error;

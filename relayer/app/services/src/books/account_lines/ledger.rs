@@ -352,8 +352,11 @@ impl Ledger {
         self.count(index, 1);
     }
 
+    /// Takes back the oldest copy of an item that still counts.
     pub(crate) fn reverse(&mut self, id: &str) {
-        if let Some(&index) = self.item_by_id.get(id) {
+        let ids = std::iter::successors(Some(id.to_owned()), |id| Some(id_of(id)));
+        let mut copies = ids.map_while(|id| self.item_by_id.get(&id).copied());
+        if let Some(index) = copies.find(|index| !self.items[*index].is_reversed) {
             self.count(index, -1);
             self.items[index].is_reversed = true;
             self.derived = Arc::default();

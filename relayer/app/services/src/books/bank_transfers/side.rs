@@ -237,9 +237,10 @@ fn has_entry(cx: Context<'_>, books: &Group, reference: &str) -> bool {
     let Some(confirmed) = movements::with_reference(books, reference).next() else {
         return false;
     };
-    !movements::since_height(books, confirmed.height)
+    let reversals = movements::since_height(books, confirmed.height)
         .iter()
         .filter(|movement| movement.coin == confirmed.coin)
         .filter_map(|movement| Income::find(cx, books, &movement.other, &movement.coin)?.reverses)
-        .any(|(entry, _)| Some(entry) == Reference::parse(reference))
+        .filter(|(entry, _)| Some(*entry) == Reference::parse(reference));
+    reversals.count() < movements::with_reference(books, reference).count()
 }

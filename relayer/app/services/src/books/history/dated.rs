@@ -25,8 +25,8 @@ pub(crate) struct DatedLedger {
     pub(crate) generation: Option<i64>,
     /// In the order of the group's movements.
     pub(crate) movements: Vec<DatedMovement>,
-    /// The entry and the place of each item that has been reversed.
-    pub(crate) reversed: HashSet<(Reference, usize)>,
+    /// The movement's index and the item's place, for each reversed item and for its reversal.
+    pub(crate) reversed: HashSet<(usize, usize)>,
 }
 
 pub(crate) struct DatedMovement {

@@ -8,9 +8,10 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
 use super::lines::{Line, Source, lines_at};
+use super::position::LinePosition;
 use crate::base::context::Context;
 use crate::base::register::Reference;
-use crate::books::history::amounts::{total, units};
+use crate::books::history::amounts::units;
 use crate::books::history::dated::{DatedEntry, DatedLedger, DatedMovement, Times, spanning};
 use crate::books::history::key::PaymentPosition;
 use crate::books::history::movements::{self, positioned};
@@ -103,25 +104,42 @@ fn read_entry(cx: Context<'_>, group: &Group, position: PaymentPosition) -> Opti
 }
 
 impl DatedLedger {
+    /// Earlier releases could confirm one entry twice, so each reversal cancels only the oldest copy that still counts. A
+    /// reversal without such a copy has changed the balance, and counts like any other line.
     fn apply_reversals(&mut self) {
-        let reversed = self
-            .movements
-            .iter()
-            .filter_map(|dated| dated.entry.as_ref()?.reverses);
-        self.reversed = reversed.collect();
-        let mut places: HashMap<Reference, Vec<usize>> = HashMap::new();
-        for (reference, place) in &self.reversed {
-            places.entry(*reference).or_default().push(*place);
-        }
-        for dated in &mut self.movements {
-            let Some(entry) = &dated.entry else { continue };
-            if entry.reverses.is_some() {
-                dated.amount = 0;
-            } else if let Some(places) = places.get(&entry.reference) {
-                let amounts = places.iter().filter_map(|place| entry.amounts.get(*place));
-                dated.amount = dated.amount.saturating_sub(total(amounts.copied()));
+        let mut copies: HashMap<Reference, Vec<(usize, Arc<DatedEntry>)>> = HashMap::new();
+        for index in 0..self.movements.len() {
+            let Some(entry) = self.movements[index].entry.clone() else {
+                continue;
+            };
+            let Some((reference, place)) = entry.reverses else {
+                copies
+                    .entry(entry.reference)
+                    .or_default()
+                    .push((index, entry));
+                continue;
+            };
+            let amount = self.movements[index].amount;
+            let mut earlier = copies.get(&reference).into_iter().flatten();
+            let found = earlier.find(|(copy, original)| {
+                original.amounts.get(place) == Some(&amount.saturating_neg())
+                    && !self.reversed.contains(&(*copy, place))
+            });
+            if let Some(&(copy, _)) = found {
+                let original = &mut self.movements[copy];
+                original.amount = original.amount.saturating_add(amount);
+                self.movements[index].amount = 0;
+                self.reversed.insert((copy, place));
+                self.reversed
+                    .extend((0..entry.amounts.len()).map(|own| (index, own)));
             }
         }
+    }
+
+    /// Whether a line is a reversed item, or the reversal of one.
+    pub(crate) fn is_reversed(&self, line: &Line<'_>) -> bool {
+        let position = LinePosition::of(line);
+        self.reversed.contains(&(position.movement, position.item))
     }
 
     /// Returns a movement's lines, without reversed items and their reversals.
@@ -131,17 +149,8 @@ impl DatedLedger {
         group: &'a Group,
         dated: &DatedMovement,
     ) -> Vec<Line<'a>> {
-        if dated
-            .entry
-            .as_ref()
-            .is_some_and(|entry| entry.reverses.is_some())
-        {
-            return Vec::new();
-        }
         let mut lines = lines_at(cx, group, dated.position);
-        lines.retain(
-            |line| !matches!(&line.source, Source::Item { id, .. } if self.reversed.contains(id)),
-        );
+        lines.retain(|line| !self.is_reversed(line));
         lines
     }
 }

@@ -115,17 +115,10 @@ impl<'a> Classifier<'a> {
     /// Classifies the amount that no member's account has. Once the accounts know a line, its record's payer is ignored.
     fn category(&self, line: &Line<'_>, is_in_accounts: bool) -> Category {
         let movement = movements::at(self.group, line.position.index);
-        if let Source::Item {
-            id,
-            item,
-            reverses,
-            kind,
-            ..
-        } = &line.source
-        {
+        if let Source::Item { id, item, kind, .. } = &line.source {
             let side = self.differences.get(&movement.other);
             return match kind {
-                _ if reverses.is_some() || self.ledger.reversed.contains(id) => Category::Reversed,
+                _ if self.ledger.is_reversed(line) => Category::Reversed,
                 _ if item.is_correction => Category::Partners,
                 EntryKind::Return(payment) => self.of_cancelled(payment),
                 _ if item.payer.is_some() && !is_in_accounts => Category::Dues,

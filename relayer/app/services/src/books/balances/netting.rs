@@ -229,6 +229,67 @@ impl<'a> Netting<'a> {
         differs && !self.has_old_site(&[group, self.holder()])
     }
 
+    /// Leaves a former partner's balance with the account holder that owed it at its handover. The handover is that much
+    /// lower, so the new holder never receives the money.
+    fn add_former_holders_claims(&mut self, others: &[String]) {
+        let handovers = self
+            .booked
+            .iter()
+            .filter(|booked| booked.obligation.handover.is_some());
+        let handovers: Vec<_> = handovers
+            .map(|booked| {
+                (
+                    booked.change.from.clone(),
+                    booked.obligation.at,
+                    booked.is_waiting_handover(),
+                )
+            })
+            .collect();
+        for (former, at, is_waiting) in handovers {
+            let earlier = self.facts.all.iter().filter(|fact| fact.recorded_at <= at);
+            let then = self.facts.replay(earlier.map(|fact| fact.item.clone()));
+            for group in others {
+                let settled_at =
+                    last_settled_at(self.facts.joint, group).filter(|time| *time <= at);
+                let has_left = self.fair.figures(group).has_left;
+                let Some(settled_at) = settled_at.filter(|_| has_left && *group != former) else {
+                    continue;
+                };
+                if former == self.holder() || self.has_old_site(&[group, &former, self.holder()]) {
+                    continue;
+                }
+                let transfers = self.transfers();
+                let mut due = then
+                    .balance(group, &transfers)
+                    .min(self.fair.balance(group, &transfers));
+                if !is_waiting {
+                    // An earlier release had the whole amount handed over.
+                    due = due.min(self.fair.balance(&former, &transfers).saturating_neg());
+                }
+                if due > 0 {
+                    let alike = self.claims.iter().filter(|claim| {
+                        claim.debtor == former
+                            && claim.creditor == *group
+                            && claim.purpose() == Some(Purpose::Refund)
+                    });
+                    let claim = Claim::new(
+                        self.facts.joint,
+                        &former,
+                        group,
+                        Purpose::Refund,
+                        alike.count(),
+                    );
+                    self.claims.push(Claim {
+                        due,
+                        at: settled_at,
+                        is_current: true,
+                        ..claim
+                    });
+                }
+            }
+        }
+    }
+
     fn add_current_claim(&mut self, group: &str) {
         let holder = self.holder();
         let is_fixed = self.has_old_site(&[group, holder]);
@@ -347,6 +408,7 @@ impl<'a> Netting<'a> {
                 refund.change.amount = refund.outstanding().amount.saturating_neg();
             }
         }
+        self.add_former_holders_claims(&others);
         for group in &others {
             self.add_current_claim(group);
         }

@@ -94,7 +94,7 @@ pub(crate) fn apply<'a>(
             );
             let key = claim.key();
             if let Some(balance) = list.iter_mut().find(|obligation| obligation.key == key) {
-                balance.earlier_ids = ids;
+                balance.earlier_ids.extend(ids);
             }
         }
     }

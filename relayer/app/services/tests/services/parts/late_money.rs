@@ -484,3 +484,33 @@ async fn an_earlier_leaver_shares_a_cost_after_closing_up_to_its_refund() {
         assert_eq!(hikers.expected_at_bank().await.cast_unsigned(), balances[0]);
     }
 }
+
+#[tokio::test]
+async fn a_leavers_balance_stays_with_the_holder_that_owed_it() {
+    for accepts_first in [false, true] {
+        let venture = Box::pin(Venture::funded()).await;
+        let third = founders(&venture)[0].found_paddlers().await;
+        let both @ [hikers, swimmers] = founders(&venture);
+        let all @ [.., paddlers] = [hikers, swimmers, hikers.paddlers(&third)];
+        paddlers.join(&both).await;
+        finish(&all).await;
+        swimmers.leave().await;
+        finish(&all).await;
+        hikers.record(15_000, EARLIER).await;
+        paddlers.confirm(&venture.address).await;
+        assert_eq!(hikers.to_pay().await, ["5000"]);
+
+        hikers.leave().await;
+        let handover = paddlers.books(&third).await.handovers.remove(0);
+        assert_eq!(handover.money.amount.to_string(), "30000");
+        if accepts_first {
+            assert!(paddlers.work(&third).await);
+            assert!(paddlers.books(&third).await.handovers.is_empty());
+        }
+        assert_eq!(hikers.to_pay().await, ["5000"]);
+        assert!(paddlers.to_pay().await.is_empty());
+        assert_eq!(finish(&all).await, [110_000, 105_000, 70_000]);
+        assert_eq!(hikers.expected_at_bank().await, 110_000);
+        assert_eq!(paddlers.expected_at_bank().await, 100_000);
+    }
+}

@@ -8,6 +8,7 @@ use jiff::civil::Date;
 use super::classification::Classifier;
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::books::balances::load::balances_of;
 use crate::books::balances::parts::joint_summary;
 use crate::books::common::category::Category;
 use crate::books::common::custody::joint_groups;
@@ -15,7 +16,7 @@ use crate::books::common::input::date_of;
 use crate::books::common::types::{AccountingPeriod, CapitalAccount};
 use crate::books::history::amounts::{total, units};
 use crate::books::history::{movements, periods};
-use crate::books::ledger::index::{self, around};
+use crate::books::ledger::index::{self, around, signed};
 
 pub(super) async fn all<'a>(
     cx: Context<'a>,
@@ -140,14 +141,36 @@ impl Share<'_> {
             self.denom,
             &around(self.day, Date::MAX),
         );
-        let later = lines
+        let mut seen = Vec::new();
+        let mut amounts = Vec::new();
+        for line in lines
             .iter()
-            .filter(|line| self.is_later(line.movement.at, end));
-        let parts = later.flat_map(|line| classifier.parts(line));
-        Ok(total(
-            parts
-                .filter(|part| part.category != Category::Partners)
-                .map(|part| part.amount),
-        ))
+            .filter(|line| self.is_later(line.movement.at, end))
+        {
+            seen.push((
+                date_of(self.cx, line.movement.at).to_string(),
+                signed(&line.movement),
+            ));
+            let parts = classifier.parts(line).into_iter();
+            let own = parts.filter(|part| part.category != Category::Partners);
+            amounts.extend(own.map(|part| part.amount));
+        }
+        // A former partner can't read the entries that were recorded after it left, but its balance lists their dates.
+        for item in &balances_of(self.cx, self.joint).await?.items {
+            let mut partners = item.ratio.iter();
+            let is_own = partners.any(|(group, _)| group == self.partner.address());
+            let at = self.cx.words.read_date(&item.date);
+            if !(is_own && item.counts() && at.is_some_and(|at| self.is_later(at, end))) {
+                continue;
+            }
+            let line = seen
+                .iter()
+                .position(|(date, amount)| *date == item.date && *amount == item.amount);
+            match line {
+                Some(place) => drop(seen.swap_remove(place)),
+                None => amounts.push(item.amount),
+            }
+        }
+        Ok(total(amounts))
     }
 }

@@ -107,3 +107,14 @@ async fn an_entry_for_december_counts_in_its_year_although_it_is_corrected_in_ja
     let own = hikers.position(&venture.address, 2026).await;
     assert_eq!(own.net, 60_000, "{own:?}");
 }
+
+#[tokio::test]
+async fn a_leavers_earlier_year_leaves_out_later_income_that_was_recorded_after_it_left() {
+    let venture = Box::pin(Venture::funded()).await;
+    let both @ [hikers, swimmers] = founders(&venture);
+    venture.site.wait_until("2027-01-10T12:00Z").await;
+    swimmers.leave().await;
+    hikers.book_alone(-30_000, Some("2026-12-25")).await;
+    hikers.book_alone(12_000, Some("2027-01-05")).await;
+    assert_worth(&both, &[80_000, 90_000]).await;
+}

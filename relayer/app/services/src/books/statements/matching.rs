@@ -305,7 +305,9 @@ fn all_fits(
             // The opening balance includes an earlier row, so no later entry is that row.
             let spans_opening =
                 opening_day.is_some_and(|opening| day < opening && opening <= transaction.day);
-            if spans_opening || !transaction.window.contains(&days) {
+            // A transfer can equal the opening balance by chance, so the treasurer is asked.
+            let is_opening = transaction.is_opening && row.day() == transaction.day;
+            if spans_opening || is_opening || !transaction.window.contains(&days) {
                 return None;
             }
             let clues = clues

@@ -164,3 +164,22 @@ async fn a_group_marks_its_opening_entry_later_and_recorded_rows_stay() {
     books.mark(TREASURER, Value::Null).await.unwrap();
     assert_eq!(books.opening_and_income().await, [0, 143_000]);
 }
+
+#[tokio::test]
+async fn a_row_that_equals_the_opening_balance_is_asked_about() {
+    let books = Books::opened("Brought forward", Some(true)).await;
+    let asked = books.import_rows(&["2026-12-15,Ada Quill,1000.00"]).await;
+    assert_states(&asked, &["question"]);
+    books.change(&asked["rows"][0], "new").await;
+    books.record_new_rows().await.unwrap();
+    assert_eq!(books.opening_and_income().await, [100_000; 2]);
+
+    let books = Books::opened("Brought forward", Some(true)).await;
+    for (balance, state) in [("2000.00", "new"), ("1000.00", "matched")] {
+        let file = format!(
+            "Date,Description,Amount,Balance\n2026-12-15,Deposit,1000.00,{balance}\n2026-12-16,Fee,-1000.00,{}",
+            if state == "new" { "1000.00" } else { "0.00" }
+        );
+        assert_states(&books.import(&file).await, &[state, "new"]);
+    }
+}

@@ -10,6 +10,8 @@ use crate::base::people::invited;
 const MIN_DIGITS: usize = 10;
 /// The length for an invited person.
 const MAX_DIGITS: usize = 15;
+/// A British transfer has room for 18 characters.
+const MAX_PRINTED: usize = 18;
 
 fn code_of(group: &str) -> u16 {
     let hash = Sha256::digest(group);
@@ -24,16 +26,17 @@ fn digits(code: u16, seat: SeatId) -> String {
     format!("{:02}{body}", 98 - remainder)
 }
 
-/// Returns a reference in groups of four, such as `RF18 5390 0007`.
+/// Returns a reference in groups of four, such as `RF18 5390 0007`, or without spaces if a bank would cut that short.
 pub(crate) fn of(group: &str, seat: SeatId) -> String {
-    let characters: Vec<_> = format!("RF{}", digits(code_of(group), seat))
-        .chars()
-        .collect();
-    characters
-        .chunks(4)
-        .map(String::from_iter)
-        .collect::<Vec<_>>()
-        .join(" ")
+    let compact = format!("RF{}", digits(code_of(group), seat));
+    let characters: Vec<_> = compact.chars().collect();
+    let groups: Vec<_> = characters.chunks(4).map(String::from_iter).collect();
+    let spaced = groups.join(" ");
+    if spaced.len() > MAX_PRINTED {
+        compact
+    } else {
+        spaced
+    }
 }
 
 /// Returns the group's code and the member of each reference, whatever the bank has done to its case and spaces.

@@ -33,6 +33,8 @@ pub use governance::{
     borrowers, delegations, federation, founding, groups, invitations, members, oversight, rules,
     updates, ventures,
 };
-pub use overview::{archive, hosting, letters, link_health, notices, personal_data, storage};
+pub use overview::{
+    archive, hosting, letters, link_health, notices, personal_data, storage, submission,
+};
 pub use signing::{deciding, preflight, seal, terms, texts, turns};
 pub use sites::{link_vectors, remote, trust};

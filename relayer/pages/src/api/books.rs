@@ -263,7 +263,9 @@ async fn update_row(req: &RequestContext, update: RowUpdate) -> Result<Statement
 }
 
 async fn prepare_entry(req: &RequestContext, draft: DraftEntry) -> Prepared {
-    prepare_with_records(req, &draft.order.group, draft.order.message).await
+    let mut prepared = prepare_with_records(req, &draft.order.group, draft.order.message).await?;
+    prepared.warnings.extend(draft.warning);
+    Ok(prepared)
 }
 
 async fn record_rows(req: &RequestContext, selection: RowSelection) -> Prepared {

@@ -5,6 +5,7 @@ mod attachments;
 mod extract;
 mod former_address;
 mod gallery;
+mod order_check;
 mod partner_checks;
 mod respond;
 pub(crate) mod restores;

@@ -64,7 +64,8 @@ pub(super) async fn sign_entry(req: &RequestContext, draft: DraftEntry, name: &s
     if req.wants_json() {
         return Ok(Some(Answer::json(draft.entry)));
     }
-    let summary = entry_summary(req, &draft.entry.amount, &draft.details);
+    let mut summary = entry_summary(req, &draft.entry.amount, &draft.details);
+    summary.extend(draft.warning.map(|warning| ("repeated-receipt", warning)));
     sign(req, Ok(draft.order), name, summary).await.map(Some)
 }
 

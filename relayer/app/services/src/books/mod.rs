@@ -91,6 +91,7 @@ pub use statements::import::{UNREADABLE_STATEMENT, correct_reading, import_state
 pub use statements::review::{held_ventures, record_rows, statement_view, update_row};
 pub use statements::types::*;
 pub use views::announcements::announcements;
+pub(crate) use views::duplicates::{check_new_entry, check_new_payments};
 pub(crate) use views::plain_income;
 pub use views::previews::{consequences, unpaid_dues};
 pub use views::status::{Status, held_balances, released_status, status};

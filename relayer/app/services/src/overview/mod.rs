@@ -7,3 +7,4 @@ pub mod link_health;
 pub mod notices;
 pub mod personal_data;
 pub mod storage;
+pub mod submission;

@@ -41,6 +41,7 @@ position-stakes = Members' own money
 position-capital = Members' share capital
 position-reserves = Reserves
 position-shortfall = Shortfall
+position-capital-used = Capital that has been spent, for example on property
 position-basis = Equipment, stock and loans aren't included.
 
 ## Share capital and write-offs

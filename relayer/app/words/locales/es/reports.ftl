@@ -41,6 +41,7 @@ position-stakes = Dinero propio de los miembros
 position-capital = Capital social de los miembros
 position-reserves = Reservas
 position-shortfall = Déficit
+position-capital-used = Capital gastado, por ejemplo en inmuebles
 position-basis = No se incluyen equipos, existencias ni préstamos.
 
 ## Share capital and write-offs

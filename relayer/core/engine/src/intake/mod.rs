@@ -67,6 +67,7 @@ pub struct Intake {
     read_ahead: ReadAhead,
     signs_receipts: bool,
     suspensions: Suspensions,
+    gate: Arc<orders::Gate>,
     /// Limits concurrent signature checks to the number of processors.
     verifiers: Arc<Semaphore>,
 }
@@ -88,6 +89,7 @@ impl Intake {
             read_ahead: ReadAhead::default(),
             signs_receipts: settings.signs_receipts,
             suspensions,
+            gate: Arc::default(),
             verifiers: Arc::new(Semaphore::new(processors)),
         };
         (intake, task)

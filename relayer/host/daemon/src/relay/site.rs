@@ -63,6 +63,7 @@ pub(super) async fn open(
     .await?;
     pages.set_dropped(config.dropped(), indexer.model_with_dropped());
     state.intake.enforce_suspensions(pages.suspension_check());
+    state.intake.check_orders_with(pages.order_check());
     if state.hub.is_none() {
         let client = LocalClient::new(state.clone(), None);
         pages.set_on_demand(

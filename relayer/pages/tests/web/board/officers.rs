@@ -75,3 +75,22 @@ async fn the_board_appoints_only_the_officers_that_its_rule_names() {
     shop.vote("yes").await;
     assert_eq!(shop.holders("secretary").await, [4]);
 }
+
+#[tokio::test]
+async fn the_treasurer_is_warned_if_a_director_approved_her_own_payment() {
+    let mut shop = Shop::open().await;
+    for (payee, amount) in [(PRIYA, "20"), (MAYA, "30")] {
+        let answers = [("title", "Paint"), ("amount", amount)];
+        shop.review(payee, "payments/new", &answers).await;
+        shop.sign(payee).await;
+        shop.vote("yes").await;
+    }
+    let to_pay = shop.get("books").await["to_pay"].take();
+    assert!(to_pay[0]["warning"].is_null(), "{to_pay}");
+    assert!(
+        to_pay[1]["warning"]
+            .to_string()
+            .contains("also voted to approve it"),
+        "{to_pay}"
+    );
+}

@@ -245,12 +245,17 @@ impl Member<'_> {
         Box::pin(self.sign(&prepared["act"])).await;
     }
 
-    pub(super) async fn sign(self, act: &Value) {
+    pub(super) async fn signed(self, act: &Value) -> Value {
         let request = json!({ "wallet": key_of(self.browser.name()), "act": act });
         let form = self.post(self.home, "order-form", request).await;
         let mut order = form["order"].clone();
         order["signatures"] = self.signatures(&form);
-        let accepted = self.post(self.home, "orders", order).await;
+        order
+    }
+
+    pub(super) async fn sign(self, act: &Value) {
+        let order = Box::pin(self.signed(act)).await;
+        let accepted = Box::pin(self.post_twice(self.home, "orders", order)).await;
         let club = &self.site.club;
         Box::pin(club.settles()).await;
         let receipt = club

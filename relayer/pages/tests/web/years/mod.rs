@@ -17,6 +17,7 @@ mod late_money;
 mod league;
 mod partners;
 mod paying;
+mod repeats;
 mod restores;
 mod treasurer;
 mod unpaid_shares;

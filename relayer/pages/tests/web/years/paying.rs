@@ -38,7 +38,7 @@ impl History {
         let update = json!({ "id": obligation.id, "role": side.role, "version": side.version, "step": step });
         serde_json::from_value(
             treasurer
-                .post(treasurer.home, "books/transfers", update)
+                .post_twice(treasurer.home, "books/transfers", update)
                 .await,
         )
         .unwrap()
@@ -167,7 +167,7 @@ impl History {
                 .await;
         } else if books.to_pay.iter().any(|payment| payment.id == id) {
             treasurer
-                .post(
+                .post_twice(
                     treasurer.home,
                     "books/mark-paid",
                     json!({ "id": id, "reference": "TX" }),

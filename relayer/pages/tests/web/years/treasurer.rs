@@ -141,7 +141,12 @@ impl History {
             } else {
                 "books/confirm"
             };
-            member.act(group, route, json!({ "id": entry.id })).await;
+            println!("  {}: {route} {}", member.browser.name(), entry.id);
+            let prepared = member.post(group, route, json!({ "id": entry.id })).await;
+            Box::pin(member.sign(&prepared["act"])).await;
+            if route == "books/confirm" {
+                Box::pin(self.clubs.treasurer(club).record_again(&prepared["act"])).await;
+            }
             if entry.needs_decision {
                 self.clubs.decide().await;
             }

@@ -409,6 +409,8 @@ pub struct DraftEntry {
     pub order: Order,
     pub entry: Entry,
     pub details: Vec<String>,
+    /// Set if the books have a similar entry.
+    pub warning: Option<String>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

@@ -5,15 +5,17 @@ use std::collections::HashMap;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::limits::MAX_NAME;
+use folkmoot_api::msg::Cast;
 use folkmoot_journal::{Group, Movement, Proposal};
-use folkmoot_rules::{SeatId, Status};
+use folkmoot_rules::{Choice, SeatId, Status};
 use folkmoot_words::say;
 
 use super::bank_details;
-use super::repeats::Receipts;
+use super::repeats::Approved;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
+use crate::base::register::members;
 use crate::books::accounts::repayment_warning;
 use crate::books::bank_transfers::transfer_cache::transfers_of;
 use crate::books::bank_transfers::types::{ObligationKind, Role};
@@ -34,9 +36,10 @@ use crate::books::ledger::cancellable::is_cancellable;
 use crate::books::ledger::cancellations;
 use crate::books::ledger::group_payment::GroupPayment;
 use crate::books::ledger::lines::{self, Source};
-use crate::books::ledger::records::Payment;
+use crate::books::ledger::records::{Party, Payment};
 use crate::books::obligations::obligation::Obligation;
 use crate::links::trust::findings;
+use crate::signing::deciding::offices::office_of;
 use crate::signing::preflight::require_proposer;
 
 /// An obligation under **To pay**.
@@ -130,23 +133,45 @@ async fn flagged_votes(cx: Context<'_>, payment: &Due<'_>) -> Result<Vec<String>
     Ok(sentences.collect())
 }
 
+/// Warns if the payee is one of the officers who approved the payment. In a vote of all members, that is usual.
+fn own_approval(cx: Context<'_>, payment: &Due<'_>) -> Option<String> {
+    let payer = payment.payer;
+    let proposal = payer.proposal(payment.movement.proposal?)?;
+    office_of(proposal)?;
+    let record = Payment::find(cx, payer, &payment.movement.other)?;
+    let Party::Member(number) = record.payee else {
+        return None;
+    };
+    let payee = members::account(cx, payer, number);
+    let has_approved = payer.ballots(proposal).iter().any(|ballot| {
+        ballot.seat == payee && ballot.cast == Cast::Choice(Choice::Yes) && !ballot.lapsed
+    });
+    has_approved.then(|| {
+        say!(
+            cx.words,
+            "payee-approved",
+            name = record.payee.name(cx, payer)
+        )
+    })
+}
+
 pub(crate) async fn list(
     repeats: &Repeats<'_>,
     group: &Group,
 ) -> Result<Vec<PaymentToMake>, Error> {
     let cx = repeats.cx;
     let mut all = Vec::new();
-    let mut receipts = HashMap::new();
+    let mut approved = HashMap::new();
     for payment in due(group, repeats.list) {
         let mut item = describe(cx, &payment).await?;
         let payer = payment.payer;
-        if item.receipt.is_some() && !receipts.contains_key(payer.address()) {
+        if !approved.contains_key(payer.address()) {
             let transfers = transfers_of(cx, payer).await?;
             let cancelled = transfers
                 .keys()
                 .filter(|key| transfers.is_cancelled_by_payee(key));
             let cancelled = cancelled.map(str::to_owned).collect();
-            receipts.insert(payer.address(), Receipts::of(cx, payer, &cancelled));
+            approved.insert(payer.address(), Approved::of(cx, payer, &cancelled));
         }
         let flagged = flagged_votes(cx, &payment).await?;
         let overdrawn = Box::pin(repayment_warning(cx, payer, &payment.movement.other)).await?;
@@ -157,9 +182,8 @@ pub(crate) async fn list(
             item.warning.take(),
             cancellations::is_on_hold(payer, payment.position)
                 .then(|| say!(cx.words, "cancel-is-proposed")),
-            receipts
-                .get(payer.address())
-                .and_then(|used| used.of_payment(cx, payment.position.index)),
+            approved[payer.address()].warning(cx, payer, payment.position.index),
+            own_approval(cx, &payment),
             item.bank_details
                 .as_deref()
                 .and_then(|details| iban_fault(cx, details)),

@@ -1,18 +1,21 @@
-//! Points out a receipt that has been attached to another request.
+//! Points out a request that has the receipt of another one, or its payee and amount. Neither is a reason to refuse it.
 
 use std::collections::HashSet;
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
-use folkmoot_journal::Group;
+use folkmoot_api::books::is_booked;
+use folkmoot_journal::{Group, Movement};
 use folkmoot_words::say;
 use sha2::{Digest, Sha256};
 
 use crate::base::context::Context;
+use crate::base::register::members;
+use crate::books::common::names::quoted;
 use crate::books::history::key::key;
-use crate::books::history::movements::{self, is_payment, positioned};
+use crate::books::history::movements::{self, REPEAT_WINDOW, is_payment, positioned};
 use crate::books::ledger::cancellable::is_cancelled;
-use crate::books::ledger::records::Payment;
+use crate::books::ledger::records::{Party, Payment};
 use crate::signing::deciding::offices;
 
 /// How many of the latest movements are searched, so that a page costs the same in a group of any age.
@@ -22,30 +25,54 @@ pub(crate) fn digest(receipt: &[u8]) -> String {
     hex::encode(&Sha256::digest(receipt)[..16])
 }
 
-/// A request that has a receipt.
-struct Use {
-    digest: String,
-    /// The hash of the request's record.
-    address: String,
+/// An open request, or an approved payment.
+struct Request {
+    receipt_digest: Option<String>,
+    /// The same for every request to one member, supplier or group.
+    payee_key: String,
+    payee: Payee,
     /// The payment's index among the movements, once it has been approved.
     index: Option<usize>,
+    /// When it was approved, in Unix seconds. It is now for an open request.
+    at: u64,
     description: String,
     amount: Coin,
 }
 
-impl Use {
+enum Payee {
+    Party(Party),
+    /// Has the group's name, ready for a sentence.
+    Group(String),
+}
+
+impl Request {
+    /// Returns `None` for a write-off, and for money that a partner puts into its venture.
     fn of(cx: Context<'_>, group: &Group, address: &str, amount: &Coin) -> Option<Self> {
-        let payment = Payment::find(cx, group, address)?;
-        Some(Self {
-            digest: payment.receipt_digest?,
-            address: address.to_owned(),
+        let mut request = Self {
+            receipt_digest: None,
+            payee_key: address.to_owned(),
+            payee: Payee::Group(String::new()),
             index: None,
-            description: payment.description,
+            at: cx.now(),
+            description: String::new(),
             amount: amount.clone(),
-        })
+        };
+        if let Some(payee) = cx.chain.group(address) {
+            request.payee = Payee::Group(quoted(cx, payee));
+            return payee.joint_books().is_none().then_some(request);
+        }
+        let payment = Payment::find(cx, group, address).filter(|payment| !payment.is_write_off)?;
+        request.payee_key = match &payment.payee {
+            Party::Member(number) => members::account(cx, group, *number).to_string(),
+            other => name_key(&other.plain_name(cx, group)),
+        };
+        request.payee = Payee::Party(payment.payee);
+        request.receipt_digest = payment.receipt_digest;
+        request.description = payment.description;
+        Some(request)
     }
 
-    fn warning(&self, cx: Context<'_>) -> String {
+    fn receipt_warning(&self, cx: Context<'_>) -> String {
         say!(
             cx.words,
             self.index
@@ -54,57 +81,109 @@ impl Use {
             amount = cx.words.money(&self.amount)
         )
     }
+
+    /// `others` are the earlier payments, oldest first, and then the open requests.
+    fn warning(&self, cx: Context<'_>, group: &Group, others: &[Self]) -> Option<String> {
+        let has_same_receipt = |other: &&Self| {
+            self.receipt_digest.is_some() && other.receipt_digest == self.receipt_digest
+        };
+        if let Some(other) = others.iter().find(has_same_receipt) {
+            return Some(other.receipt_warning(cx));
+        }
+        let other = others.iter().rfind(|other| {
+            other.payee_key == self.payee_key
+                && other.amount == self.amount
+                && other.at.saturating_add(REPEAT_WINDOW) > self.at
+        })?;
+        let payee = match &other.payee {
+            Payee::Party(party) => party.name(cx, group),
+            Payee::Group(name) => name.clone(),
+        };
+        let amount = cx.words.money(&other.amount);
+        Some(match other.index {
+            Some(_) => say!(
+                cx.words,
+                "payment-repeated",
+                payee = payee,
+                amount = amount,
+                day = cx.words.day(other.at, cx.now())
+            ),
+            None => say!(
+                cx.words,
+                "payment-repeated-open",
+                payee = payee,
+                amount = amount
+            ),
+        })
+    }
 }
 
-/// The receipts of a group's latest approved payments, oldest first.
-pub(crate) struct Receipts(Vec<Use>);
+/// Ignores the case, the spaces and the punctuation of a name.
+fn name_key(name: &str) -> String {
+    let letters = name.chars().filter(|letter| letter.is_alphanumeric());
+    format!("name {}", letters.collect::<String>().to_lowercase())
+}
 
-impl Receipts {
+/// A group's latest approved payments, oldest first.
+pub(crate) struct Approved(Vec<Request>);
+
+impl Approved {
     /// `cancelled` has the keys of the payments that their payees have cancelled.
     pub(crate) fn of(cx: Context<'_>, group: &Group, cancelled: &HashSet<String>) -> Self {
         let count = movements::count(group);
         let latest = count.saturating_sub(MAX_MOVEMENTS)..count;
-        let payments = positioned(group, latest).filter(|(movement, _)| is_payment(movement));
-        let uses = payments.filter_map(|(payment, position)| {
-            let mut found = Use::of(cx, group, &payment.other, &payment.coin)?;
+        let payments = positioned(group, latest).filter(|(movement, _)| {
+            is_payment(movement) && movement.cause != Movement::PARTNER_SETTLED
+        });
+        let requests = payments.filter_map(|(payment, position)| {
+            let mut found = Request::of(cx, group, &payment.other, &payment.coin)?;
             found.index = Some(position.index);
+            found.at = payment.at;
             let is_void =
                 cancelled.contains(&key(payment, position)) || is_cancelled(cx, group, position);
             (!is_void).then_some(found)
         });
-        Self(uses.collect())
+        Self(requests.collect())
     }
 
-    /// Warns if a payment has the receipt of an earlier one.
-    pub(crate) fn of_payment(&self, cx: Context<'_>, index: usize) -> Option<String> {
-        let place = self.0.iter().position(|used| used.index == Some(index))?;
-        let mut earlier = self.0[..place].iter();
-        let first = earlier.find(|used| used.digest == self.0[place].digest)?;
-        Some(first.warning(cx))
+    /// Warns if the payment with this index repeats an earlier one.
+    pub(crate) fn warning(&self, cx: Context<'_>, group: &Group, index: usize) -> Option<String> {
+        let found = self
+            .0
+            .binary_search_by_key(&Some(index), |payment| payment.index);
+        let place = found.ok()?;
+        self.0[place].warning(cx, group, &self.0[..place])
     }
 }
 
-/// Warns if the request with this address has the receipt of an approved payment, or of another open request.
-pub(crate) fn of_request(cx: Context<'_>, group: &Group, address: &str) -> Option<String> {
-    let digest = Payment::find(cx, group, address)?.receipt_digest?;
-    of_receipt(cx, group, &digest, address)
-}
-
-/// `address` is that of the receipt's own request, which isn't a repeat while it is open.
-pub(crate) fn of_receipt(
-    cx: Context<'_>,
-    group: &Group,
-    digest: &str,
-    address: &str,
-) -> Option<String> {
-    let Receipts(approved) = Receipts::of(cx, group, &HashSet::new());
+/// Returns the approved payments and the open requests, except for one action of an open proposal.
+fn all_except(cx: Context<'_>, group: &Group, own: Option<&Action>) -> Vec<Request> {
+    let Approved(mut all) = Approved::of(cx, group, &HashSet::new());
     let actions = offices::pending(group).flat_map(|proposal| &proposal.content.actions);
-    let open = actions.filter_map(|action| match action {
-        Action::Spend { to, amount, .. } => Use::of(cx, group, to, amount.first()?),
+    let mut actions: Vec<_> = actions.collect();
+    // Two proposals can pay one record, so only one copy is the request itself.
+    if let Some(place) = actions.iter().position(|action| Some(*action) == own) {
+        actions.remove(place);
+    }
+    all.extend(actions.into_iter().filter_map(|action| match action {
+        Action::Spend { to, amount, .. } => Request::of(cx, group, to, amount.first()?),
         _ => None,
-    });
-    let mut others = approved
-        .into_iter()
-        .chain(open.filter(|used| used.address != address));
-    Some(others.find(|used| used.digest == digest)?.warning(cx))
+    }));
+    all
+}
+
+/// Warns if a proposed payment repeats an approved one, or another open request.
+pub(crate) fn of_request(cx: Context<'_>, group: &Group, action: &Action) -> Option<String> {
+    let Action::Spend { to, amount, .. } = action else {
+        return None;
+    };
+    let amount = amount.first().filter(|coin| is_booked(coin))?;
+    let request = Request::of(cx, group, to, amount)?;
+    request.warning(cx, group, &all_except(cx, group, Some(action)))
+}
+
+pub(crate) fn of_receipt(cx: Context<'_>, group: &Group, digest: &str) -> Option<String> {
+    let mut all = all_except(cx, group, None).into_iter();
+    let other = all.find(|other| other.receipt_digest.as_deref() == Some(digest))?;
+    Some(other.receipt_warning(cx))
 }

@@ -98,7 +98,7 @@ pub async fn request_payment(
 pub fn receipt_warning(cx: Context<'_>, group: &Group, request: &PaymentRequest) -> Option<String> {
     require_running(cx, group).ok()?;
     let content = photos::without_location(&request.receipt.as_ref()?.content).ok()?;
-    repeats::of_receipt(cx, group, &repeats::digest(&content), "")
+    repeats::of_receipt(cx, group, &repeats::digest(&content))
 }
 
 /// Stores a request and its receipt, and returns a proposal to submit or to share as a draft.

@@ -284,6 +284,7 @@ fn release_share(target: Target<'_>) -> Option<DraftEntry> {
         ),
         entry: share.entry.clone(),
         details: vec![say!(cx.words, "books-share-cancelled")],
+        warning: None,
     })
 }
 

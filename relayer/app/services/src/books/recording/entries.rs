@@ -7,6 +7,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, RecordedEntry};
 use folkmoot_words::say;
 
+use super::similar;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::member_names::member_name;
@@ -227,6 +228,9 @@ pub(crate) fn list(
         let entry = &recorded.entry;
         let record = Income::find(cx, group, &entry.reference, &entry.amount);
         let is_correction = record.as_ref().is_some_and(Income::is_correction);
+        let repeat = record
+            .as_ref()
+            .and_then(|record| similar::warning(cx, group, entry, record));
         let owed: Vec<_> = open
             .iter()
             .filter(|obligation| is_for(obligation, entry))
@@ -246,6 +250,7 @@ pub(crate) fn list(
             .into_iter()
             .find(|obligation| obligation.sides.iter().any(|side| side.due != 0));
         let mut details = details(cx, group, recorded);
+        details.extend(repeat);
         details.extend(notes::on_entry(cx, group, recorded));
         details.extend(closed_debt.map(|debt| note_on_closed_debt(cx, debt)));
         if group.address() != viewed.address() {

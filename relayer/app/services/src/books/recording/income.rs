@@ -1,9 +1,9 @@
 //! Records income, charges and reversals.
 //!
-//! Each operation takes a secret `key`. The same key and input give the same entry, and the contract lets only one such
-//! entry wait, so a request that is sent twice records once.
+//! Each operation takes a secret `key`. The same key and input give the same entry, and the site accepts an entry only
+//! once, so a request that is sent twice records once.
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::Entry;
@@ -12,6 +12,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+use super::similar;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::paging::{PageQuery, PageRequest, Paged};
@@ -58,6 +59,7 @@ pub(crate) async fn draft(
     cx.keep_private(group.address(), &[text]).await?;
     Ok(DraftEntry {
         order: record_order(cx, group, recorder, entry.clone()),
+        warning: similar::warning(cx, group, &entry, income),
         entry,
         details: income.in_words(cx, group, &denom),
     })
@@ -185,8 +187,11 @@ fn items_in_force<'a>(
     let waiting = group.history.pending_entries().filter_map(|recorded| {
         Income::find(cx, group, &recorded.entry.reference, &recorded.entry.amount)?.reverses
     });
-    // A reversal is newer than its item, so it is seen first.
-    let mut reversed: HashSet<ItemId> = waiting.collect();
+    // A reversal is newer than its item, so it is seen first. It cancels only one copy of an entry that was confirmed twice.
+    let mut reversals: HashMap<ItemId, usize> = HashMap::new();
+    for id in waiting {
+        *reversals.entry(id).or_default() += 1;
+    }
     latest_entry_lines(cx, group).filter_map(move |line| {
         let position = LinePosition::of(&line);
         let is_incoming = line.movement.is_incoming;
@@ -199,15 +204,24 @@ fn items_in_force<'a>(
         else {
             return None;
         };
-        reversed.extend(reverses);
+        if let Some(reversed) = reverses {
+            *reversals.entry(reversed).or_default() += 1;
+        }
+        if let Some(count @ 1..) = reversals.get_mut(&id) {
+            *count -= 1;
+            return None;
+        }
         let is_original = match kind {
             EntryKind::Income => is_incoming,
             EntryKind::Charge => !is_incoming,
             EntryKind::Return(_) => false,
         };
-        (is_original && !item.is_correction && !reversed.contains(&id))
-            .then_some((position, id, item, kind))
+        (is_original && !item.is_correction).then_some((position, id, item, kind))
     })
+}
+
+pub(crate) fn is_in_force(cx: Context<'_>, group: &Group, item: ItemId) -> bool {
+    items_in_force(cx, group).any(|(_, id, ..)| id == item)
 }
 
 fn heading(

@@ -5,3 +5,4 @@ pub(super) mod discards;
 pub(super) mod entries;
 pub(super) mod income;
 pub mod opening;
+mod similar;

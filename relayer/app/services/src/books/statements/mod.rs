@@ -7,6 +7,7 @@ pub(super) mod import;
 mod matching;
 mod opening_day;
 pub(super) mod reconcile;
+pub(super) mod recorded_rows;
 pub(super) mod review;
 pub(super) mod statement;
 mod suggestions;

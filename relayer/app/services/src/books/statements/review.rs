@@ -262,6 +262,21 @@ fn answer_batch(
 
 /// Stores the treasurer's answer about one row. It applies to the same row in later statements too.
 pub async fn update_row(cx: Context<'_>, group: &Group, update: &RowUpdate) -> Result<(), Error> {
+    const ATTEMPTS: usize = 5;
+    for _ in 0..ATTEMPTS {
+        if Box::pin(try_to_update_row(cx, group, update)).await? {
+            return Ok(());
+        }
+    }
+    Err(Error::try_later())
+}
+
+/// Returns false if another request has changed the statement meanwhile.
+async fn try_to_update_row(
+    cx: Context<'_>,
+    group: &Group,
+    update: &RowUpdate,
+) -> Result<bool, Error> {
     let denom = require_statement(cx, group)?;
     let mut statement = Statement::open(cx, group).await?;
     let comparison = Comparison::new(cx, group, &denom, &statement).await?;
@@ -312,10 +327,7 @@ pub async fn update_row(cx: Context<'_>, group: &Group, update: &RowUpdate) -> R
         answer_batch(&mut statement, &comparison, checked, choice.as_ref());
     }
     let rows = json!(statement.rows).to_string();
-    if !store::update_rows(cx.db, group.address(), &statement.json, rows).await? {
-        return Err(Error::try_later());
-    }
-    Ok(())
+    Ok(store::update_rows(cx.db, group.address(), &statement.json, rows).await?)
 }
 
 /// Records new rows as one entry in the group's own books, or in those of a joint group whose money it holds.

@@ -53,7 +53,7 @@ pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<Stri
         Action::OpenCycle { denom, .. } => {
             Some(proposals::round_terms(cx, denom).into_iter().collect())
         }
-        Action::Spend { to, .. } => Some(repeats::of_request(cx, group, to).into_iter().collect()),
+        Action::Spend { .. } => Some(repeats::of_request(cx, group, action).into_iter().collect()),
         Action::CancelPayment(cancellation) => {
             Some(vec![cancellations::describe(cx, group, cancellation)])
         }

@@ -100,7 +100,9 @@ async fn accept(
     let receipt = ReceiptId::of(&to_sign.plain.digest, &wallets.join(","));
     order.signatures = check_all(intake, answers, to_sign).await?;
     admission::check_order_payer(intake, group, &order.act, until).await?;
+    let lock = intake.pass_gate(group, &order, &receipt).await?;
     save(intake, group, &order, &wallets, &receipt).await?;
+    drop(lock);
     intake.engine.orders_stored();
     Ok(receipt)
 }

@@ -62,9 +62,12 @@ step("the board can't pay a larger one", async () => {
   await requestPayment(luis, 'Replace the cooler', '4200');
   await luis.sees('The members decide this', 'can approve at most $500');
   assert.equal(await luis.person.control('Ask the board').count(), 0);
+  await Promise.all([luis.page.waitForEvent('load'), luis.page.getByLabel('Also vote Yes').click()]);
+  await auditCurrentPage(luis, 'also-vote');
   await luis.signs();
+  await luis.sees('and voted Yes');
   // The same two directors were enough for the door.
-  await vote('Replace the cooler', 'yes', [irene, luis]);
+  await vote('Replace the cooler', 'yes', [irene]);
   await vote('Replace the cooler', 'no', [tom, priya, wes]);
   await wes.waitsFor(/rejected/i, '.banner');
 });

@@ -122,13 +122,13 @@ async function answer(member, title, button) {
 }
 
 /**
- * The first member starts the confirmation of a result, and all of them vote for it.
+ * The first member starts the confirmation of a result, which casts her vote. The others then vote for it.
  * @param {string} title
  * @param {Visitor[]} members
  */
 async function confirmResult(title, members) {
   await answer(members[0], title, 'Yes, start the confirmation');
-  for (const member of members) await answer(member, title, 'Yes, confirm it');
+  for (const member of members.slice(1)) await answer(member, title, 'Yes, confirm it');
 }
 
 /** Returns the names of the directors. */

@@ -60,6 +60,7 @@ const ASSETS: &[Asset] = &[
     asset!("live.js", SCRIPT, ["live.js", "open-folds.js"]),
     asset!("own-address.js", SCRIPT),
     asset!("vote.js", SCRIPT),
+    asset!("own-vote.js", SCRIPT),
     asset!("in-place.js", SCRIPT),
     asset!("device-series.js", SCRIPT),
     asset!("ballot.js", SCRIPT),

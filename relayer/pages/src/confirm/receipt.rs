@@ -7,6 +7,9 @@ use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
 use folkmoot_journal::{Group, Model, Step};
 use folkmoot_protocol::intake::{Receipt, ReceiptState};
 use folkmoot_rules::SeatId;
+use folkmoot_services::deciding::choices::rule_of;
+use folkmoot_services::deciding::own_vote;
+use folkmoot_services::notices::is_asked;
 use folkmoot_words::{Words, say};
 
 use crate::error::Refusal;
@@ -15,6 +18,7 @@ use crate::recovery::code::USED_RECOVERY_CODE;
 use crate::recovery::progress;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::crossing::Crossing;
+use crate::signing::own_vote::is_meeting_results;
 use crate::signing::request::{SigningKind, SigningRequest};
 use crate::signing::screens::{ReceiptScreen, State};
 use crate::ui::{Alert, Facts, Link, Page, Text};
@@ -159,7 +163,14 @@ fn outcome(req: &RequestContext, group: Option<&Group>, act: &GroupMsg, name: &s
         let title = req
             .words
             .quoted(&req.resolver().shown(&req.draft_title(proposal)));
-        return say!(req.words, "receipt-proposed", title = title);
+        let key = if own_vote::is_cast(act) {
+            "receipt-proposed-and-voted"
+        } else if rule_names_office(group, act) {
+            "receipt-proposed-to-office"
+        } else {
+            "receipt-proposed"
+        };
+        return say!(req.words, key, title = title);
     }
     let Some(act) = act.base() else {
         return req.t(name);
@@ -181,6 +192,13 @@ fn outcome(req: &RequestContext, group: Option<&Group>, act: &GroupMsg, name: &s
         _ if name == "act-print-invitations" => req.t("print-ready"),
         _ => req.t(name),
     }
+}
+
+/// Whether an office decides a new proposal, so that its proposer may have no vote, or may be its payee.
+fn rule_names_office(group: Option<&Group>, act: &GroupMsg) -> bool {
+    let named = group.zip(rule_of(act));
+    let rule = named.and_then(|(group, name)| group.special_rules().rule(name));
+    rule.is_some_and(|rule| rule.office.is_some())
 }
 
 /// Tells a visitor who has used their recovery code when to come back.
@@ -206,7 +224,8 @@ fn facts(req: &RequestContext, receipt: &Receipt) -> Facts {
 fn links(req: &RequestContext, model: &Model, receipt: &Receipt) -> Vec<Link> {
     let path = proposal(model, receipt);
     let inbox = req.wallet.iter().flat_map(|one| model.inbox(one.key()));
-    let mut subjects = inbox.map(|item| {
+    let asked = inbox.filter(|item| is_asked(req.services(), item));
+    let mut subjects = asked.map(|item| {
         let mut subject = crate::notifications::inbox::subject(&req.words, &item);
         subject.text = match item.proposal() {
             Some(proposal) => req.proposal_title(item.group, proposal),
@@ -233,9 +252,7 @@ fn links(req: &RequestContext, model: &Model, receipt: &Receipt) -> Vec<Link> {
 /// Leads on from an order that is one step of a longer task.
 fn next_step(req: &RequestContext, request: &SigningRequest, state: State) -> Option<Link> {
     let origin = &request.submission.action;
-    if origin.starts_with(&paths::below(&request.group, "meetings/"))
-        && origin.ends_with("/results")
-    {
+    if is_meeting_results(&request.group, origin) {
         return Some(req.nav_link("room-results-back", origin));
     }
     let SigningKind::Order { name, order, .. } = &request.kind else {

@@ -16,6 +16,7 @@ use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::advice::wallet_apps;
 use crate::signing::buttons::wallet_buttons;
 use crate::signing::challenge::check_origin;
+use crate::signing::own_vote::{self, OwnVote};
 use crate::signing::prepare::{SIGN_IN_LIFETIME, sign_in_service};
 use crate::signing::request::{SigningKind, SigningRequest, parse_answer, wrong_signer};
 use crate::signing::screens::{Manual, SignScreen};
@@ -49,7 +50,7 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         return Ok(Answer::json(&request.message.text));
     }
     let mut page = Page::named(req, if is_sign_in { "sign-in" } else { "sign" });
-    if !req.form_value(deciders::FIELD).is_empty() {
+    if !req.form_value(deciders::FIELD).is_empty() || req.form_value("form") == own_vote::FORM {
         page.attempt(Box::pin(deciders::change(req, token)).await);
     }
     let is_ballot = matches!(request.kind, SigningKind::Ballot { .. });
@@ -167,6 +168,7 @@ fn show<'v>(
         manual: None,
         change: (!is_sign_in).then(|| request.submission.edit_button(req, "change")),
     };
+    screen.summary.own_vote = OwnVote::of(req, request);
     if let Some(preview) = &mut screen.summary.preview {
         preview.name_partners(partners);
     }

@@ -34,6 +34,15 @@ pub(crate) async fn sponsor(req: &RequestContext) -> Result<Sponsor, Refusal> {
     })
 }
 
+/// Whether a code is this release's group contract.
+pub(super) async fn is_current_code(req: &RequestContext, code: u64) -> Result<bool, Refusal> {
+    match req.site.intake.is_current_code(code).await {
+        // An embedding program's intake may not know.
+        Err(refusal) if !refusal.status.is_server_error() => Ok(false),
+        answer => answer,
+    }
+}
+
 /// Creates the group, unless an earlier request has.
 pub(crate) async fn create(
     req: &RequestContext,

@@ -115,7 +115,8 @@ impl Draft {
 }
 
 impl Complete {
-    pub(super) fn setup(&self) -> Setup {
+    /// `rules` replaces the draft's, which the chain's contract may be too old for.
+    pub(super) fn setup(&self, rules: &Rulebook) -> Setup {
         // A released program doesn't say. Only an existing organisation brings dates and amounts.
         let mut people = self.members.all.iter().map(|member| &member.details);
         let is_existing = people
@@ -132,7 +133,7 @@ impl Complete {
                 .map(|member| member.details.clone())
                 .collect(),
             money: self.money.clone(),
-            ..Setup::with_rules(&self.rules)
+            ..Setup::with_rules(rules)
         }
     }
 }
@@ -156,6 +157,7 @@ fn base_rules(form: &Form<'_>, charter: &CharterSpec) -> Rulebook {
     let mut rules = choices(form).rules(charter);
     if form.raw("election-ballots") == ElectionBallots::Room.as_str() && !is_federation(form) {
         rules.set_room_elections(true);
+        rules.set_handover(true);
     }
     if form.req.site.intake.chain().is_none() {
         rules.bylaws = None;

@@ -4,6 +4,7 @@
 
 use axum::http::StatusCode;
 use folkmoot_services::founding::{NewGroup, Permission};
+use folkmoot_services::rules::Rulebook;
 
 use super::draft::{Complete, Draft};
 use super::redirect::redirect;
@@ -89,6 +90,25 @@ fn review<'a>(form: &Form<'a>, draft: &'a Complete) -> Option<Review<'a>> {
     })
 }
 
+/// A host on a network may still found groups with an earlier contract. They start without the early handover.
+async fn fit_to_contract(
+    page: &mut Page<'_>,
+    rules: &Rulebook,
+    code: u64,
+) -> Result<Rulebook, Refusal> {
+    let req = page.req;
+    let mut rules = rules.clone();
+    if !rules.needs_current_contract() || creation::is_current_code(req, code).await? {
+        return Ok(rules);
+    }
+    rules.set_handover(false);
+    if rules.needs_current_contract() {
+        return Err(Refusal::conflict("founding-needs-update"));
+    }
+    page.warning(req.t("wizard-no-handover"));
+    Ok(rules)
+}
+
 /// Builds the summary, and creates the group if the founder has confirmed it.
 async fn conclude(
     page: &mut Page<'_>,
@@ -113,7 +133,10 @@ async fn conclude(
     let sponsor = creation::sponsor(req).await?;
     // With this browser's CSRF token as the seed, sending the form twice creates one group.
     let sealed = match complete {
-        Some(draft) => group.seal_with(cx, sponsor, &req.csrf, draft.setup())?,
+        Some(draft) => {
+            let rules = fit_to_contract(page, &draft.rules, sponsor.code.id).await?;
+            group.seal_with(cx, sponsor, &req.csrf, draft.setup(&rules))?
+        }
         None => group.seal(cx, sponsor, &req.csrf)?,
     };
     if mode.is_partner && Stage::sent(req).is_none_or(|sent| sent == Stage::Money) {

@@ -172,11 +172,7 @@ fn usual_wait(founding: &Founding) -> Option<GroupsWait> {
 }
 
 async fn can_wait(req: &RequestContext, founding: &Founding) -> Result<bool, Refusal> {
-    match req.site.intake.is_current_code(founding.code.id).await {
-        // An embedding program's intake may not know.
-        Err(refusal) if !refusal.status.is_server_error() => Ok(false),
-        answer => answer,
-    }
+    creation::is_current_code(req, founding.code.id).await
 }
 
 async fn create(req: &RequestContext, founding: &Founding) -> Result<(), Refusal> {

@@ -2,7 +2,7 @@
 //!
 //! They start with the offices in the list of members. The founder's changes then count, until the list's offices change.
 
-use folkmoot_api::charter::{CharterSpec, Role};
+use folkmoot_api::charter::{CharterSpec, Filling, Role};
 use folkmoot_api::founding::MAX_OFFICERS;
 use folkmoot_api::special_rules::is_unlimited_role;
 use folkmoot_input::members::ListedOffice;
@@ -20,6 +20,10 @@ use crate::request::RequestContext;
 pub(super) const PREFIX: &str = "first-officer-";
 /// A list often gives only the month in which a term ends. An end this far past a whole term is moved back to it.
 pub(super) const TERM_SLACK: Seconds = Seconds::days(35);
+/// The field with the day of the next annual meeting.
+const MEETING: &str = "first-officer-meeting";
+/// A new organisation's first annual meeting is usually due within 18 months.
+const MAX_UNTIL_MEETING: Seconds = Seconds::days(550);
 /// How many empty rows for directors are offered at a time.
 const SPARE_ROWS: usize = 3;
 /// The most rows with an unknown title. A longer list has jobs in that column.
@@ -31,7 +35,7 @@ pub(super) struct OfficerRow {
     pub(super) role: String,
     /// The person's label, or empty for nobody.
     pub(super) person: String,
-    /// Such as `2028-05-31`, or empty for a whole term.
+    /// Such as `2028-05-31`. If it is empty, the term ends at the next annual meeting, or else is a whole one.
     pub(super) until: String,
 }
 
@@ -44,6 +48,15 @@ pub(super) struct OfficerRows {
     pub(super) unknown: Vec<String>,
     /// A hash of the list's offices.
     pub(super) source: String,
+    /// The day of the next annual meeting, as it was typed. It may be empty.
+    pub(super) meeting: String,
+}
+
+/// Returns the end of the last day that fits into a term that starts now.
+fn latest_end(req: &RequestContext, term: Seconds) -> u64 {
+    let last_day = date_of(req.services(), term.after(req.now()));
+    let start = req.words.read_date(&last_day.to_string());
+    start.unwrap_or_default().saturating_sub(1)
 }
 
 impl OfficerRow {
@@ -51,13 +64,23 @@ impl OfficerRow {
         req.words.read_end_of_day(&self.until)?.checked_sub(1)
     }
 
-    fn term(&self, req: &RequestContext, role: &Role) -> Result<FirstTerm, String> {
+    /// `meeting` is the end of the day of the next annual meeting.
+    fn term(
+        &self,
+        req: &RequestContext,
+        role: &Role,
+        meeting: Option<u64>,
+    ) -> Result<FirstTerm, String> {
         let words = &req.words;
         let mut term = FirstTerm {
             role: role.name.clone(),
             until: None,
         };
         if self.until.is_empty() {
+            // No meeting ends a turn, or an office that has no term.
+            let length = role.term.filter(|_| role.filling != Filling::Rotation);
+            let limits = meeting.zip(length);
+            term.until = limits.map(|(meeting, length)| meeting.min(latest_end(req, length)));
             return Ok(term);
         }
         let end = self
@@ -69,11 +92,7 @@ impl OfficerRow {
         }
         term.until = Some(end);
         if let Some(length) = role.term {
-            let last_day = date_of(req.services(), length.after(req.now()));
-            let latest = words
-                .read_date(&last_day.to_string())
-                .unwrap_or_default()
-                .saturating_sub(1);
+            let latest = latest_end(req, length);
             if end > TERM_SLACK.after(length.after(req.now())) {
                 return Err(say!(
                     words,
@@ -105,6 +124,7 @@ impl OfficerRows {
         let mut read = Self {
             roles,
             source: id_of(&format!("{listed:?}")),
+            meeting: req.form_value(MEETING).trim().to_owned(),
             ..Self::default()
         };
         for member in members {
@@ -179,6 +199,29 @@ impl OfficerRows {
             .filter(|row| !row.role.is_empty() && !row.person.is_empty())
     }
 
+    /// Returns the end of the day of the next annual meeting, if the founder has entered it.
+    fn meeting_end(&self, req: &RequestContext) -> Result<Option<u64>, String> {
+        let words = &req.words;
+        if self.meeting.is_empty() {
+            return Ok(None);
+        }
+        let Some(next_day) = words.read_end_of_day(&self.meeting) else {
+            let cell = words.quoted(&self.meeting);
+            return Err(say!(words, "fault-listed-day", cell = cell));
+        };
+        let end = next_day.saturating_sub(1);
+        let latest = latest_end(req, MAX_UNTIL_MEETING);
+        if end <= req.now() || end > latest {
+            return Err(say!(
+                words,
+                "fault-first-meeting",
+                day = words.full_date(end),
+                latest = words.full_date(latest)
+            ));
+        }
+        Ok(Some(end))
+    }
+
     /// Gives the members their offices, and returns a sentence for each row that the rules don't allow.
     pub(super) fn assign(
         &self,
@@ -196,9 +239,13 @@ impl OfficerRows {
                 count = count
             )];
         }
+        let meeting = match self.meeting_end(req) {
+            Ok(end) => end,
+            Err(fault) => return vec![fault],
+        };
         let mut errors = Vec::new();
         for row in self.filled() {
-            if let Err(fault) = self.assign_row(req, row, members, charter) {
+            if let Err(fault) = self.assign_row(req, row, meeting, members, charter) {
                 errors.push(format!(
                     "{} ({}): {fault}",
                     words.foreign(&row.person),
@@ -213,6 +260,7 @@ impl OfficerRows {
         &self,
         req: &RequestContext,
         row: &OfficerRow,
+        meeting: Option<u64>,
         members: &mut [FoundingMember],
         charter: &CharterSpec,
     ) -> Result<(), String> {
@@ -237,7 +285,7 @@ impl OfficerRows {
         if offices.iter().any(|office| office.role == row.role) {
             return Err(req.t("fault-first-twice"));
         }
-        offices.push(row.term(req, role)?);
+        offices.push(row.term(req, role, meeting)?);
         Ok(())
     }
 }

@@ -81,7 +81,7 @@ pub(crate) fn replaces_form(req: &RequestContext) -> bool {
 
 /// Returns a new group's rules with the founder's edits, unchecked.
 pub(crate) fn edited(req: &RequestContext, base: &Rulebook) -> Rulebook {
-    base.edited(&sent_edits(req)).0
+    base.edited_at_founding(&sent_edits(req)).0
 }
 
 pub(crate) fn at_founding(mut page: Page<'_>, founding: Founding) -> Reply {
@@ -120,26 +120,32 @@ pub(super) fn title(req: &RequestContext, group: &Group) -> String {
     let before = rules::rows(&words, &base, draft.members);
     let mut changed = rules::rows(&words, &draft.rules, draft.members);
     changed.retain(|row| !before.contains(row));
-    let specific = match (edits.as_slice(), changed.as_slice()) {
-        (
-            [Edit::Vote { .. } | Edit::Procedure(_) | Edit::JointVote(_) | Edit::SpecialRule(_)],
-            [row],
-        ) => Some(say!(words, "rule-title", topic = row.matter)),
-        ([Edit::Role { role, .. }], _) if base.charter.role(&role.name).is_some() => Some(say!(
-            words,
-            "titled-role",
-            role = words.preset_text(&role.name)
-        )),
-        ([Edit::Role { role, .. }], _) => Some(titles::write(
-            req,
-            "role",
-            &words.preset_text(&role.name),
-            &[],
-        )),
-        ([Edit::Bylaws(_)], _) if base.bylaws.is_some() => Some(say!(words, "bylaws-change")),
-        ([Edit::Bylaws(_)], _) => Some(say!(words, "bylaws-adopt")),
-        _ => None,
-    };
+    let specific =
+        match (edits.as_slice(), changed.as_slice()) {
+            (
+                [
+                    Edit::Vote { .. }
+                    | Edit::Procedure(_)
+                    | Edit::JointVote(_)
+                    | Edit::SpecialRule(_)
+                    | Edit::AnyTwo(_)
+                    | Edit::Handover(_),
+                ],
+                [row],
+            ) => Some(say!(words, "rule-title", topic = row.matter)),
+            ([Edit::Role { role, .. }], _) if base.charter.role(&role.name).is_some() => Some(
+                say!(words, "titled-role", role = words.preset_text(&role.name)),
+            ),
+            ([Edit::Role { role, .. }], _) => Some(titles::write(
+                req,
+                "role",
+                &words.preset_text(&role.name),
+                &[],
+            )),
+            ([Edit::Bylaws(_)], _) if base.bylaws.is_some() => Some(say!(words, "bylaws-change")),
+            ([Edit::Bylaws(_)], _) => Some(say!(words, "bylaws-adopt")),
+            _ => None,
+        };
     specific
         .filter(|title| title.len() <= MAX_TITLE)
         .unwrap_or_else(|| req.t("rules-edit"))
@@ -214,7 +220,7 @@ impl<'a> Editor<'a> {
     fn new(req: &'a RequestContext, mut draft: Draft<'a>) -> Self {
         let base = draft.rules.clone();
         let edits = sent_edits(req);
-        draft.rules = base.edited(&edits).0;
+        draft.rules = draft.apply(&base, &edits).0;
         let mut editor = Self {
             req,
             base,
@@ -251,7 +257,7 @@ impl<'a> Editor<'a> {
 
     fn save(&mut self, new: Vec<Edit>) {
         let mut edits = [self.edits.clone(), new].concat();
-        let (next, _) = self.base.edited(&edits);
+        let (next, _) = self.draft.apply(&self.base, &edits);
         self.refusal = self.check(&next).err();
         // Rules that were invalid already may need several edits to repair.
         if self.refusal.is_some() && self.check(&self.draft.rules).is_ok() {
@@ -260,7 +266,7 @@ impl<'a> Editor<'a> {
         // Dropping the edits that make no difference keeps the hidden field small.
         for place in (0..edits.len()).rev() {
             let edit = edits.remove(place);
-            if self.base.edited(&edits) != (next.clone(), Vec::new()) {
+            if self.draft.apply(&self.base, &edits) != (next.clone(), Vec::new()) {
                 edits.insert(place, edit);
             }
         }
@@ -320,7 +326,7 @@ impl<'a> Editor<'a> {
                 name = words.quoted_name(&name)
             ));
         }
-        for warning in rules::warnings(words, next, self.draft.members) {
+        for warning in rules::warnings(words, next, self.draft.voter_count()) {
             page.warning(warning);
         }
         page.title = req.t("rules-edit");

@@ -1,6 +1,7 @@
 //! Warns of a rule that lets a minority decide, and links to the form that changes it.
 
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_services::deciding::any_two;
 use folkmoot_services::rules::{LowShare, low_share_warnings};
 
 use super::forms::draft::Draft;
@@ -22,7 +23,7 @@ pub(super) fn warn_on_rules(page: &mut Page<'_>, group: &Group, draft: &Draft<'_
 pub(crate) fn warn_on_proposal(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     let req = page.req;
     let found = LowShare::in_rule(&proposal.view.rule);
-    if found.is_empty() {
+    if found.is_empty() || any_two::decides(proposal) {
         return;
     }
     let mut sentences: Vec<_> = found

@@ -14,6 +14,8 @@ const REMOVE: &str = "remove-rule";
 pub(super) struct PartForm<'a> {
     pub(super) title: String,
     pub(super) form: Form<'a>,
+    /// Names an option that the form lacks until the group has updated its software.
+    pub(super) after_update: Option<String>,
     /// Set if the form was sent without errors.
     pub(super) edits: Option<Vec<Edit>>,
 }
@@ -73,6 +75,27 @@ impl<'a> PartForm<'a> {
             Part::Role(name) => words.capitalised(&words.preset_label(name)),
             other => words.term("rules-part", &other.to_string()),
         };
-        Some(Self { title, form, edits })
+        Some(Self {
+            title,
+            form,
+            after_update: option_after_update(draft, part).map(|key| req.t(key)),
+            edits,
+        })
+    }
+}
+
+fn option_after_update(draft: &Draft<'_>, part: &Part) -> Option<&'static str> {
+    let is_power = |name: &str| {
+        let rule = draft.rules.special.rule(name);
+        rule.is_some_and(|rule| rule.office.is_some())
+    };
+    match part {
+        _ if !draft.needs_update() => None,
+        Part::Elections => Some("rules-handover-after-update"),
+        Part::NewPower => Some("rules-any-two-after-update"),
+        Part::Rule(RuleId::SpecialRule(name)) if is_power(name) => {
+            Some("rules-any-two-after-update")
+        }
+        _ => None,
     }
 }

@@ -4,9 +4,11 @@
 use folkmoot_api::special_rules::SpecialRule;
 use folkmoot_journal::Group;
 use folkmoot_services::deciding::choices::{self, Choices};
+use folkmoot_services::deciding::own_vote::{is_cast, without};
 use folkmoot_services::preflight;
 use folkmoot_words::say;
 
+use super::own_vote;
 use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
@@ -82,11 +84,6 @@ fn option_label(req: &RequestContext, rule: Option<&SpecialRule>) -> String {
     }
 }
 
-/// Only its author can change a request, and only until somebody has signed it.
-fn is_changeable(req: &RequestContext, request: &SigningRequest) -> bool {
-    request.author == req.browser_id() && request.signatures.is_empty()
-}
-
 /// Returns a button for each choice but the current one.
 pub(crate) fn buttons<'v>(req: &'v RequestContext, request: &SigningRequest) -> Vec<Form<'v>> {
     let SigningKind::Order { order, choices, .. } = &request.kind else {
@@ -95,7 +92,7 @@ pub(crate) fn buttons<'v>(req: &'v RequestContext, request: &SigningRequest) -> 
     let rules = choices.all();
     let joint = order.act.upstream_proposal().map(|(joint, _)| joint);
     let group = req.model.group(joint.unwrap_or(&request.group));
-    let Some(group) = group.filter(|_| rules.len() > 1 && is_changeable(req, request)) else {
+    let Some(group) = group.filter(|_| rules.len() > 1 && request.is_changeable(req)) else {
         return Vec::new();
     };
     let current = choices::rule_of(&order.act);
@@ -132,7 +129,8 @@ fn label(req: &RequestContext, group: &Group, rule: Option<&str>, current: Optio
     }
 }
 
-/// Replaces a request with one for the posted rule. Its texts and files are stored already, so nothing is sent again.
+/// Replaces a request with one for the posted rule, or for the posted state of "Also vote Yes". Its texts and files are
+/// stored already, so nothing is sent again.
 pub(crate) async fn change(req: &RequestContext, token: &str) -> Reply {
     let tokens = &req.site.tokens;
     let stored: Option<SigningRequest> = tokens.get(token, req.clock()).await?;
@@ -141,21 +139,31 @@ pub(crate) async fn change(req: &RequestContext, token: &str) -> Reply {
         .wallet
         .as_ref()
         .filter(|own| request.wallets.contains(own));
-    let wallet = wallet.filter(|_| is_changeable(req, &request));
+    let wallet = wallet.filter(|_| request.is_changeable(req));
     let wallet = wallet.ok_or_else(|| Refusal::conflict("decider-fixed"))?;
     let SigningKind::Order {
         order,
         warnings,
         choices,
+        may_vote,
         ..
     } = &mut request.kind
     else {
         return Err(Refusal::conflict("decider-fixed"));
     };
     let group = req.group_at(&request.group)?;
-    let act = choices::under((*order.act).clone(), chosen(req, choices)?);
+    let mut act = without((*order.act).clone());
+    let votes = match own_vote::posted(req) {
+        Some(is_ticked) => is_ticked,
+        None => {
+            act = choices::under(act, chosen(req, choices)?);
+            is_cast(&order.act)
+        }
+    };
     let relayer = req.relayer();
-    let checked = preflight::check_sealed(req.services(), &relayer, group, wallet, act).await?;
+    let plain = preflight::check_sealed(req.services(), &relayer, group, wallet, act).await?;
+    let (checked, is_offered) = own_vote::add_if_wanted(req, group, wallet, plain, votes).await?;
+    *may_vote = is_offered;
     let expires = checked.order.expires;
     *order = checked.order;
     *warnings = checked.warnings.unwrap_or_default();

@@ -12,6 +12,7 @@ pub(crate) mod crossing;
 pub(crate) mod deciders;
 pub(crate) mod demo_key;
 pub(crate) mod member_list;
+pub(crate) mod own_vote;
 pub(crate) mod passkeys;
 pub(crate) mod prepare;
 pub(crate) mod proposing;

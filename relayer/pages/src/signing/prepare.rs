@@ -12,7 +12,7 @@ use folkmoot_services::register::unsigned::Prepared;
 use folkmoot_wallets::SignInService;
 
 use super::request::{SigningKind, SigningRequest};
-use super::{deciders, demo_key};
+use super::{deciders, demo_key, own_vote};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext, Submission};
@@ -60,11 +60,14 @@ pub(crate) async fn order(
     if checked.is_err() {
         records.expire_at(&req.site.db, req.now()).await?;
     }
-    let (checked, choices) = checked?;
+    let (plain, choices) = checked?;
+    let votes = own_vote::is_usual(req, group, &plain);
+    let (checked, may_vote) = own_vote::add_if_wanted(req, group, wallet, plain, votes).await?;
     let form = checked.form;
     let kind = SigningKind::Order {
         order: checked.order,
         choices,
+        may_vote,
         warnings: checked.warnings.unwrap_or_default(),
         name,
         summary: (summary.into_iter())

@@ -59,6 +59,9 @@ pub(crate) enum SigningKind {
         /// Who else could decide a proposal.
         #[serde(default)]
         choices: Choices,
+        /// Whether the proposer can vote Yes with the same signature.
+        #[serde(default)]
+        may_vote: bool,
     },
     SignIn {
         nonce: String,
@@ -235,6 +238,11 @@ impl SigningRequest {
             Some(_) => Err(Refusal::forbidden("signer-only")),
             None => Err(Refusal::members_only()),
         }
+    }
+
+    /// Only its author can change a request, and only until somebody has signed it.
+    pub(super) fn is_changeable(&self, req: &RequestContext) -> bool {
+        self.author == req.browser_id() && self.signatures.is_empty()
     }
 
     /// Returns the number of signatures that are still needed.

@@ -3,6 +3,7 @@
 use askama::Template;
 
 use super::crossing::Crossing;
+use super::own_vote::OwnVote;
 use crate::describe::effects::Effects;
 use crate::describe::preview::Preview;
 use crate::request::RequestContext;
@@ -55,6 +56,7 @@ pub(crate) struct Summary<'v> {
     pub(crate) facts: Facts,
     pub(crate) effects: Option<Effects<'v>>,
     pub(crate) preview: Option<Preview<'v>>,
+    pub(crate) own_vote: Option<OwnVote<'v>>,
     /// What would go wrong if the proposal passed today.
     pub(crate) warnings: Vec<String>,
     /// Small print under the buttons.

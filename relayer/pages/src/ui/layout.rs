@@ -6,6 +6,7 @@ use folkmoot_api::document::DocumentKind;
 use folkmoot_chain::clock::Pace;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
+use folkmoot_services::notices::is_asked;
 use folkmoot_words::say;
 
 use super::components::{Avatar, Icon, Link};
@@ -63,7 +64,8 @@ impl<'a> Layout<'a> {
             member: seat.map(|seat| (Avatar::person(&seat.name), words.foreign(&seat.name))),
             groups: groups.collect(),
             waiting: page.waiting.unwrap_or_else(|| {
-                (req.wallet.as_ref()).map_or(0, |wallet| req.model.inbox(wallet.key()).len())
+                let steps = req.wallet.iter().flat_map(|own| req.model.inbox(own.key()));
+                steps.filter(|step| is_asked(req.services(), step)).count()
             }),
             section: section.or_else(|| {
                 let name = page.heading.clone()?;

@@ -173,7 +173,7 @@ async fn a_meeting_from_paper_elects_raises_the_dues_and_is_confirmed_on_one_pag
     eve.open(&coop.at("proposals/1"))
         .await
         .shows(200, "exactly as the signed minutes have it");
-    for member in &mut members {
+    for member in &mut members[..2] {
         coop.act(member, &results, "room-yes1", &[]).await;
     }
     eve.open(&coop.at(&results))

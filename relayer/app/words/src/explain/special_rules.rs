@@ -44,7 +44,10 @@ impl Words {
         if rule.topics.is_empty() {
             return self.preset_label(&rule.name);
         }
-        self.capitalised(&self.matters(rule))
+        // An early handover is a detail of elections.
+        let is_detail = |topic: &Topic| *topic == Topic::Handover && rule.has(&Topic::Elect);
+        let matters = rule.topics.iter().filter(|topic| !is_detail(topic));
+        self.capitalised(&self.list(matters.map(|topic| self.topic(topic))))
     }
 
     /// Internal: starts a phrase with a capital letter.

@@ -2,7 +2,7 @@
 
 use folkmoot_api::charter::Basis;
 use folkmoot_journal::Group;
-use folkmoot_services::rules::Rulebook;
+use folkmoot_services::rules::{Edit, Rulebook, VoterCount, has_earlier_contract};
 
 use crate::request::RequestContext;
 
@@ -24,6 +24,26 @@ impl<'a> Draft<'a> {
             members: group.state.about.group.electorate.seats,
             group: Some(group),
         }
+    }
+
+    /// Returns other rules of this group after the edits, and the names of edited parts that don't exist.
+    pub(crate) fn apply(&self, base: &Rulebook, edits: &[Edit]) -> (Rulebook, Vec<String>) {
+        match self.group {
+            Some(_) => base.edited(edits),
+            None => base.edited_at_founding(edits),
+        }
+    }
+
+    pub(crate) const fn voter_count(&self) -> VoterCount {
+        match self.group {
+            Some(_) => VoterCount::SignedIn(self.members),
+            None => VoterCount::Listed(self.members),
+        }
+    }
+
+    /// Whether the group must update its software before it can have an early handover, or "Any two directors".
+    pub(crate) fn needs_update(&self) -> bool {
+        self.group.is_some_and(has_earlier_contract)
     }
 
     pub(crate) fn has_equal_votes(&self) -> bool {

@@ -38,6 +38,7 @@ pub(crate) fn read(form: &mut Form<'_>, draft: &Draft<'_>) -> Option<Vec<Edit>> 
         draft.rules.elects_in_room(),
     );
     let in_room = !form.checkboxes("room-elections", [option]).is_empty();
+    let handover = handover(form, draft);
     let ways = [
         (Delegating::Nowhere, "never"),
         (Delegating::InVotes, "votes"),
@@ -50,11 +51,24 @@ pub(crate) fn read(form: &mut Form<'_>, draft: &Draft<'_>) -> Option<Vec<Edit>> 
         .clone()
         .unwrap_or_else(|| officers::bylaws(charter, ""));
     let bylaws = read_bylaws(form, old)?;
-    Some(vec![
+    let mut edits = vec![
         Edit::Delegation(delegation?),
         Edit::Bylaws(bylaws),
         Edit::ElectInRoom(in_room),
-    ])
+    ];
+    edits.extend(handover.filter(|_| in_room).map(Edit::Handover));
+    Some(edits)
+}
+
+/// The style sheet shows this checkbox only with "We elect in the room". It starts ticked for a group that is choosing that.
+fn handover(form: &mut Form<'_>, draft: &Draft<'_>) -> Option<bool> {
+    if draft.needs_update() {
+        return None;
+    }
+    let is_preset = draft.rules.has_handover() || !draft.rules.elects_in_room();
+    let label = form.req.t("room-handover-yes");
+    let option = ((), "yes".to_owned(), label, is_preset);
+    Some(!form.checkboxes("room-handover", [option]).is_empty())
 }
 
 /// Names the standard ballot box in a group's first bylaws. This may deploy it at the host's expense.

@@ -1,15 +1,18 @@
 //! The form that lets a board or an officer decide some matters, within limits.
 
+use cosmwasm_std::Coin;
+use folkmoot_api::books::is_booked;
 use folkmoot_api::charter::{Allowance, Role, Round};
 use folkmoot_api::limits::{MAX_INVITATIONS, MAX_PLACES};
 use folkmoot_api::special_rules::{SpecialRule, Topic, is_unlimited_role};
 use folkmoot_presets::officers::{BOARD, office};
 use folkmoot_rules::{Rule, Seconds};
-use folkmoot_services::rules::{Edit, suggested_people_per_year};
+use folkmoot_services::deciding::any_two;
+use folkmoot_services::rules::{AnyTwo, Edit, Rulebook, suggested_people_per_year};
 use folkmoot_words::say;
 
 use super::draft::Draft;
-use super::fields::{amount, count, days, needed_if};
+use super::fields::{amount, count, days, needed_if, option};
 use super::vote::{self, MAX_DAYS, Voters};
 use crate::ui::Form;
 
@@ -17,6 +20,7 @@ const USUAL_PLACES: u32 = 3;
 const USUAL_VOTING: Seconds = Seconds::days(3);
 const USUAL_BUDGET_PERIOD: Seconds = Seconds::days(30);
 const NEW_BOARD: &str = "new-board";
+const PAY_BY: &str = "rule-pay-by";
 
 /// One checkbox. Payments need amounts, and the chosen officers form one topic.
 #[derive(PartialEq)]
@@ -40,9 +44,55 @@ pub(crate) fn read(
     if powers.is_empty() {
         form.add_error("rule-powers", form.req.t("fault-no-powers"));
     }
-    let mut topics: Vec<_> = payments(form, draft, old, powers.contains(&Power::Pay))
-        .into_iter()
-        .collect();
+    let pay = payments(form, draft, old, powers.contains(&Power::Pay));
+    let was_any_two = old.is_some_and(|old| any_two::is_used(&draft.rules.charter, old));
+    let is_any_two = is_any_two(form, draft, was_any_two) && pay.is_some();
+    let mut topics = other_topics(powers);
+    let people = people_per_year(form, draft, old, &topics);
+    let mut shown = Round::new(Rule::majority(), USUAL_VOTING);
+    match old {
+        Some(old) if was_any_two => shown.period = old.round.period,
+        Some(old) => shown.clone_from(&old.round),
+        None => {}
+    }
+    let voters = Voters {
+        are_weighted: false,
+        relaying: Seconds::ZERO,
+    };
+    let round = vote::read(form, &shown, voters);
+    form.describe_as("rule-office-quorum");
+    let (role, round) = (role?, round?);
+    let mut name = old.map_or_else(|| draft.rules.free_name(&role), |old| old.name.clone());
+    match pay {
+        Some(Topic::Pay { each, total }) if is_any_two => {
+            let (rules, _) = draft.rules.edited(&edits);
+            check_any_two(form, &rules, &role, is_booked(&each));
+            // An office's use of its limits is counted by name, so a rule that is split keeps its name.
+            let mut own_name = second_name(&rules, &role, &name);
+            if was_any_two || topics.is_empty() {
+                std::mem::swap(&mut name, &mut own_name);
+            }
+            edits.push(Edit::AnyTwo(AnyTwo {
+                name: own_name,
+                office: role.clone(),
+                each,
+                total,
+                period: round.period,
+            }));
+        }
+        Some(pay) => topics.insert(0, pay),
+        None => {}
+    }
+    if !topics.is_empty() {
+        let rule = SpecialRule::for_office(name, role, topics, round);
+        edits.push(Edit::SpecialRule(rule.with_people_per_year(people)));
+    }
+    Some(edits)
+}
+
+/// Returns the topics besides payments.
+fn other_topics(powers: Vec<Power>) -> Vec<Topic> {
+    let mut topics = Vec::new();
     let mut officers = Vec::new();
     for power in powers {
         match power {
@@ -54,31 +104,54 @@ pub(crate) fn read(
     if !officers.is_empty() {
         topics.push(Topic::Officers(officers));
     }
+    topics
+}
+
+/// Returns 0 unless a topic is about membership.
+fn people_per_year(
+    form: &mut Form<'_>,
+    draft: &Draft<'_>,
+    old: Option<&SpecialRule>,
+    topics: &[Topic],
+) -> u32 {
     let has_people = topics
         .iter()
         .any(|topic| matches!(topic, Topic::Admit | Topic::Suspend | Topic::Expel));
-    let old_people = old
+    let shown = old
         .map(|old| old.people_per_year)
-        .filter(|people| *people > 0);
-    let shown =
-        old_people.unwrap_or_else(|| suggested_people_per_year(&draft.rules, draft.members));
+        .filter(|people| *people > 0)
+        .unwrap_or_else(|| suggested_people_per_year(&draft.rules, draft.voter_count()));
     let people = needed_if(form, has_people, "rule-people", |form, name| {
         count(form, name, Some(shown), 1..=MAX_INVITATIONS)
     });
-    let usual = Round::new(Rule::majority(), USUAL_VOTING);
-    let voters = Voters {
-        are_weighted: false,
-        relaying: Seconds::ZERO,
-    };
-    let round = vote::read(form, old.map_or(&usual, |old| &old.round), voters);
-    form.describe_as("rule-office-quorum");
-    let role = role?;
-    let name = old.map_or_else(|| draft.rules.free_name(&role), |old| old.name.clone());
-    let rule = SpecialRule::for_office(name, role, topics, round?);
-    edits.push(Edit::SpecialRule(
-        rule.with_people_per_year(people.unwrap_or_default()),
-    ));
-    Some(edits)
+    people.unwrap_or_default()
+}
+
+/// Asks who approves a payment, if the group can have "Any two directors".
+fn is_any_two(form: &mut Form<'_>, draft: &Draft<'_>, was_any_two: bool) -> bool {
+    let has_books = is_booked(&Coin::new(0_u8, &draft.denom));
+    if !was_any_two && (draft.needs_update() || !has_books) {
+        return false;
+    }
+    option(form, PAY_BY, was_any_two, &[(false, "vote"), (true, "two")]).unwrap_or(was_any_two)
+}
+
+fn check_any_two(form: &mut Form<'_>, rules: &Rulebook, office: &str, pays_from_books: bool) {
+    let words = &form.req.words;
+    let places = rules.charter.role(office).map_or(0, |role| role.places);
+    if places < 2 {
+        let office = words.quoted_name(office);
+        form.add_error(PAY_BY, say!(words, "fault-any-two-places", office = office));
+    } else if !pays_from_books {
+        form.add_error(PAY_BY, say!(words, "fault-any-two-coins"));
+    }
+}
+
+/// Returns a free name for an office's rule, when the same form also saves the rule `first`.
+fn second_name(rules: &Rulebook, office: &str, first: &str) -> String {
+    let mut names = (2..u32::MAX).map(|number| format!("{office} {number}"));
+    let free = names.find(|name| name != first && !rules.has_rule(name));
+    free.unwrap_or_default()
 }
 
 /// Returns the role's name. Choosing a new board adds the edit that creates it.

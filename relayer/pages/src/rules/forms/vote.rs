@@ -82,17 +82,27 @@ pub(super) fn read(form: &mut Form<'_>, old: &Round, voters: Voters) -> Option<R
         },
     );
     let mut vote = threshold(form, old_vote, voters, method != Method::Consent);
-    let old_quorum = quorum_of(&old.rule).unwrap_or(Ratio::LEAST);
+    let has_two_quorums = old_method == Method::ConsentThenVote;
+    let second_quorum = has_two_quorums.then(|| {
+        needed_if(
+            form,
+            method == old_method,
+            "rule-second-quorum",
+            |form, name| share(form, name, Some(old_vote.quorum)),
+        )
+    });
     let period = period(form, old.period, voters.relaying);
     let ending = ending(form, old);
-    let quorum = share(form, "rule-quorum", Some(old_quorum))?;
-
-    // A fallback vote keeps a quorum and a period of its own, until the member changes the rule's.
-    if let Some(vote) = &mut vote
-        && (method != old_method || quorum != old_quorum)
-    {
-        vote.quorum = quorum;
+    let old_quorum = quorum_of(&old.rule).unwrap_or(Ratio::LEAST);
+    let quorum = share(form, "rule-quorum", Some(old_quorum));
+    if has_two_quorums {
+        form.describe_as("rule-first-quorum");
     }
+    let quorum = quorum?;
+    if let Some(vote) = &mut vote {
+        vote.quorum = second_quorum.flatten().unwrap_or(quorum);
+    }
+    // A second vote keeps a period of its own, until the member changes the rule's.
     let fallback = match (method, fallback) {
         (Method::ConsentThenVote, Some(Fallback::Rule { period: own, .. }))
             if period? == old.period =>

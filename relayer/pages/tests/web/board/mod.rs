@@ -1,5 +1,6 @@
 //! A co-op whose board decides within limits. Maya, Luis and Tom are its directors, and Priya, Wes and Kim are not.
 
+mod any_two;
 mod bank_account;
 mod choosing;
 mod journal;

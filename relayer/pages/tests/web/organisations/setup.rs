@@ -110,7 +110,12 @@ impl Organisation {
                 'b' => "block",
                 _ => continue,
             };
-            member.open(&path).await.shows(200, "id=\"form-vote\"");
+            // A director approves the bill that she requests with the same signature.
+            member.open(&path).await;
+            if choice == "yes" && member.html.contains("You voted yes") {
+                continue;
+            }
+            member.shows(200, "id=\"form-vote\"");
             let version = between(&member.html, "name=\"form\" value=\"vote", "\"");
             let form = format!("vote{version}");
             self.site

@@ -11,27 +11,46 @@ use super::low_shares::low_share_warnings;
 use super::rulebook::Rulebook;
 use super::table::needed_turnout;
 
+/// Until a group exists, the advice assumes that one in this many of its listed members will sign in.
+const LISTED_PER_VOTER: u32 = 5;
+
+/// The size of a group. Only the members who have signed in count towards a quorum on the site.
+#[derive(Clone, Copy)]
+pub enum VoterCount {
+    SignedIn(u32),
+    /// The voting members on a founder's list.
+    Listed(u32),
+}
+
 /// Returns a yearly number of admissions or removals that is below half of a recall's quorum, and at least 1.
-pub fn suggested_people_per_year(rules: &Rulebook, members: u32) -> u32 {
+pub fn suggested_people_per_year(rules: &Rulebook, voters: VoterCount) -> u32 {
+    let signed_in = match voters {
+        VoterCount::SignedIn(count) => count,
+        VoterCount::Listed(count) => count.div_ceil(LISTED_PER_VOTER),
+    };
     let quorum = needed_turnout(
         &rules.recall_round().rule,
-        members,
+        signed_in,
         rules.special.quorum_cap,
     );
     (quorum.saturating_sub(1) / 2).max(1)
 }
 
-/// Returns a sentence or two for each risk. `members` counts the voters.
-pub fn warnings(words: &Words, rules: &Rulebook, members: u32) -> Vec<String> {
+/// Returns a sentence or two for each risk.
+pub fn warnings(words: &Words, rules: &Rulebook, voters: VoterCount) -> Vec<String> {
+    let (members, too_many_people) = match voters {
+        VoterCount::SignedIn(count) => (count, "rules-warn-people"),
+        VoterCount::Listed(count) => (count, "rules-warn-people-listed"),
+    };
     let low_shares = low_share_warnings(words, rules, members);
     let mut all: Vec<_> = low_shares.into_iter().map(|(_, warning)| warning).collect();
-    let suggested = suggested_people_per_year(rules, members);
+    let suggested = suggested_people_per_year(rules, voters);
     let admitted = yearly_total(rules, &[Topic::Admit]);
     let count = admitted.max(yearly_total(rules, &[Topic::Suspend, Topic::Expel]));
     if count > suggested {
         all.push(say!(
             words,
-            "rules-warn-people",
+            too_many_people,
             count = count,
             suggested = suggested
         ));

@@ -4,7 +4,9 @@ use cosmwasm_std::Coin;
 use folkmoot_api::action::ActionKind;
 use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::changes::{quorum_of, with_quorum};
-use folkmoot_api::charter::{Covers, Delegating, Procedure, Proposers, Role, Round, Stage};
+use folkmoot_api::charter::{
+    Allowance, Covers, Delegating, Procedure, Proposers, Role, Round, Stage,
+};
 use folkmoot_api::meetings::MeetingRules;
 use folkmoot_api::special_rules::{Calling, SpecialRule, Topic};
 use folkmoot_presets::deciding;
@@ -14,6 +16,7 @@ use serde::{Deserialize, Serialize};
 
 use super::matter::Matter;
 use super::rulebook::Rulebook;
+use crate::signing::deciding::any_two;
 
 /// One change to a group's rules.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -35,7 +38,7 @@ pub enum Edit {
     RemoveSpecialRule(String),
     /// The number of members who are always a quorum.
     QuorumCap(Option<u32>),
-    /// Adds or replaces the role with this name.
+    /// Adds or replaces the role with this name. A rule under which any two of its holders pay follows its places.
     Role {
         role: Role,
         /// Whether its holders stay until they are replaced.
@@ -52,6 +55,26 @@ pub enum Edit {
     Delegation(Delegating),
     /// Whether three voters can confirm an election that was held in the room, unless a voter objects within a week.
     ElectInRoom(bool),
+    /// Whether the rule for elections can replace officers in the last fifth of their terms, instead of the last week.
+    /// Needs contract 0.4.4.
+    Handover(bool),
+    /// Adds or replaces the rule with this name. With more than four places, it needs contract 0.4.4.
+    AnyTwo(AnyTwo),
+}
+
+/// A rule under which any two holders of an office approve a payment from the books, even if the others vote against.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+#[schemars(rename = "AnyTwoRule")]
+pub struct AnyTwo {
+    pub name: String,
+    pub office: String,
+    /// The most that one decision pays.
+    pub each: Coin,
+    /// The most that all decisions pay in a period.
+    pub total: Allowance,
+    /// The seconds for which a vote stays open.
+    pub period: Seconds,
 }
 
 /// Changes the procedure with this name. Omitted settings stay.
@@ -81,6 +104,7 @@ impl Edit {
                 ..
             } => amounts.push(limit),
             Self::Procedure(edit) => amounts.extend(&mut edit.above),
+            Self::AnyTwo(rule) => amounts.extend([&mut rule.each, &mut rule.total.amount]),
             Self::Role { role, .. } => amounts.extend(
                 role.allowance
                     .as_mut()
@@ -102,10 +126,31 @@ impl Edit {
 impl Rulebook {
     /// Returns the rules after the edits, unchecked, and the names of any edited rules or roles that don't exist.
     pub fn edited(&self, edits: &[Edit]) -> (Self, Vec<String>) {
+        self.edited_by(edits, Self::apply)
+    }
+
+    /// Like [`Self::edited`], for a group that is being founded. The vote after an objection to a room's election follows
+    /// the members' usual quorum, unless the founder has given it another.
+    pub fn edited_at_founding(&self, edits: &[Edit]) -> (Self, Vec<String>) {
+        self.edited_by(edits, |rules, edit| {
+            let before = rules.usual_election_quorum();
+            rules.apply(edit)?;
+            if let Some((old, new)) = before.zip(rules.usual_election_quorum()) {
+                rules.replace_election_quorum(old, new);
+            }
+            Ok(())
+        })
+    }
+
+    fn edited_by(
+        &self,
+        edits: &[Edit],
+        apply: fn(&mut Self, Edit) -> Result<(), String>,
+    ) -> (Self, Vec<String>) {
         let mut rules = self.clone();
         let unknown = edits
             .iter()
-            .filter_map(|edit| rules.apply(edit.clone()).err())
+            .filter_map(|edit| apply(&mut rules, edit.clone()).err())
             .collect();
         // Named changes can't reorder roles, so a role that is removed and added again returns to its place.
         let old_place = |role: &Role| {
@@ -148,6 +193,8 @@ impl Rulebook {
                 self.bylaws = Some(bylaws);
             }
             Edit::ElectInRoom(is_on) => self.set_room_elections(is_on),
+            Edit::Handover(is_on) => self.set_handover(is_on),
+            Edit::AnyTwo(rule) => self.set_any_two(rule)?,
             Edit::Delegation(delegation) => self.charter.delegation = delegation,
         }
         Ok(())
@@ -202,6 +249,24 @@ impl Rulebook {
         }
     }
 
+    fn set_any_two(&mut self, rule: AnyTwo) -> Result<(), String> {
+        let Some(role) = self.charter.role(&rule.office) else {
+            return Err(rule.office);
+        };
+        let round = any_two::round(role.places, rule.period);
+        let topics = vec![Topic::Pay {
+            each: rule.each,
+            total: rule.total,
+        }];
+        self.set_special_rule(SpecialRule::for_office(
+            rule.name,
+            rule.office,
+            topics,
+            round,
+        ));
+        Ok(())
+    }
+
     /// Returns the vote on a recall, or else a simple majority with the quorum for membership, up to a half.
     pub(super) fn recall_round(&self) -> Round {
         if let Some(rule) = self.special.members_rule(&Topic::Recall) {
@@ -218,6 +283,11 @@ impl Rulebook {
     }
 
     fn set_role(&mut self, role: Role, holdover: bool) {
+        for rule in &mut self.special.rules {
+            if rule.office.as_ref() == Some(&role.name) && any_two::is_used(&self.charter, rule) {
+                rule.round = any_two::round(role.places, rule.round.period);
+            }
+        }
         if !holdover {
             self.special.holdover.retain(|name| *name != role.name);
         } else if !self.special.holds_over(&role.name) {

@@ -8,6 +8,7 @@ use folkmoot_words::{Words, say};
 
 use super::rulebook::Rulebook;
 use super::table::{RuleId, rows};
+use crate::signing::deciding::any_two;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LowShare {
@@ -58,7 +59,11 @@ impl LowShare {
 
     pub fn in_rules(charter: &CharterSpec, special: &[SpecialRule]) -> Vec<(RuleId, Self)> {
         let mut all = Vec::new();
-        for rule in special {
+        // "Any two directors" is a low share by design, and its row states the risk.
+        for rule in special
+            .iter()
+            .filter(|rule| !any_two::is_used(charter, rule))
+        {
             for share in Self::in_round(&rule.round) {
                 all.push((RuleId::SpecialRule(rule.name.clone()), share));
             }

@@ -45,15 +45,19 @@ impl Rulebook {
     }
 
     fn set_topic(&mut self, topic: &Topic, round: &Round) {
+        // The early handover has no vote of its own, and stays with the rule for elections.
+        let belongs =
+            |own: &Topic| own == topic || (*topic == Topic::Elect && *own == Topic::Handover);
+        let mut topics = vec![topic.clone()];
         for rule in &mut self.special.rules {
             if rule.office.is_some() || !rule.has(topic) {
                 continue;
             }
-            if rule.topics.len() == 1 {
+            if rule.topics.iter().all(belongs) {
                 rule.round = round.clone();
                 return;
             }
-            rule.topics.retain(|own| own != topic);
+            (topics, rule.topics) = rule.topics.drain(..).partition(belongs);
         }
         let name = self.free_name(match topic {
             Topic::Admit => "admission",
@@ -63,7 +67,7 @@ impl Rulebook {
             Topic::Recall => "recall",
             _ => "general decisions",
         });
-        let rule = SpecialRule::for_members(name, vec![topic.clone()], round.clone());
+        let rule = SpecialRule::for_members(name, topics, round.clone());
         self.special.rules.push(rule);
     }
 

@@ -5,9 +5,10 @@ use folkmoot_api::changes::RuleChange;
 use folkmoot_api::msg::{ProposalSpec, Text};
 use folkmoot_journal::Group;
 use folkmoot_protocol::changes::{bylaws_action, charter_action};
+use folkmoot_protocol::reader::is_contract_before;
 use folkmoot_words::say;
 
-use super::advice::warnings;
+use super::advice::{VoterCount, warnings};
 use super::routes::{GroupRules, RuleEdits, RulesProposal};
 use super::rulebook::Rulebook;
 use super::table::rows;
@@ -44,9 +45,17 @@ pub fn propose(cx: Context<'_>, group: &Group, input: RuleEdits) -> Result<Rules
     })
 }
 
+/// Whether a group's contract would refuse rules that [need contract 0.4.4](Rulebook::needs_current_contract).
+pub fn has_earlier_contract(group: &Group) -> bool {
+    is_contract_before(&group.state.about.group.contract, [0, 4, 4])
+}
+
 /// Returns the actions that give the group these rules, all of which one vote decides. Empty if nothing differs.
 pub fn actions(cx: Context<'_>, group: &Group, next: &Rulebook) -> Result<Vec<Action>, Error> {
     next.validate()?;
+    if next.needs_current_contract() && has_earlier_contract(group) {
+        return Err(Error::conflict("would-need-upgrade"));
+    }
     let about = &group.state.about;
     let current = Rulebook::of(group);
     let changes_special = next.special != current.special;
@@ -88,7 +97,7 @@ fn describe(cx: Context<'_>, group: &Group, rules: Rulebook) -> GroupRules {
     let members = group.state.about.group.electorate.seats;
     GroupRules {
         table: rows(cx.words, &rules, members),
-        warnings: warnings(cx.words, &rules, members),
+        warnings: warnings(cx.words, &rules, VoterCount::SignedIn(members)),
         rules,
     }
 }

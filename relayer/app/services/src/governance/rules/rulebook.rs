@@ -3,6 +3,7 @@
 use folkmoot_api::action::ActionKind;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::bylaws::Bylaws;
+use folkmoot_api::changes::quorum_of;
 use folkmoot_api::charter::{CharterSpec, Covers, Delegating};
 use folkmoot_api::meetings::MeetingRules;
 use folkmoot_api::special_rules::{SpecialRule, SpecialRules, Topic};
@@ -87,6 +88,15 @@ impl Rulebook {
 
     pub fn elects_in_room(&self) -> bool {
         room_elections::is_used(&self.special)
+    }
+
+    /// Whether a rule has the topic `handover`, or gives an office a quorum below half. Contract 0.4.3 refuses both.
+    pub fn needs_current_contract(&self) -> bool {
+        self.special.rules.iter().any(|rule| {
+            let quorum = quorum_of(&rule.round.rule);
+            let has_low_quorum = quorum.is_some_and(|share| share.exceeded_by(1, 2));
+            rule.has(&Topic::Handover) || (rule.office.is_some() && has_low_quorum)
+        })
     }
 
     fn lets_office_spend_coins(&self) -> bool {

@@ -4,12 +4,15 @@ use folkmoot_api::action::ActionKind;
 use folkmoot_api::changes::quorum_of;
 use folkmoot_api::charter::{Basis, Covers, ElectorateKind, Procedure, Round};
 use folkmoot_api::special_rules::{SpecialRule, Topic};
+use folkmoot_presets::officers::BOARD;
+use folkmoot_presets::room_elections;
 use folkmoot_rules::{Base, Count, Fallback, Ratio, Rule, Silence, Threshold};
 use folkmoot_words::{Words, say};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::rulebook::Rulebook;
+use crate::signing::deciding::any_two;
 
 /// Says where a row's rule is stored, and under which name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -99,8 +102,37 @@ impl Table<'_> {
         }
         if rule.has(&Topic::Elect) {
             row.notes.push(say!(words, "rules-contested"));
+            if self.rules.elects_in_room() {
+                row.notes.push(say!(words, "rules-room-quorum"));
+            }
+            if rule.has(&Topic::Handover) {
+                row.notes.push(say!(words, "rules-hands-over"));
+            }
+        }
+        if any_two::is_used(&self.rules.charter, rule) {
+            self.describe_any_two(rule, &mut row);
         }
         row
+    }
+
+    /// A share such as a quarter would hide that the rule means two people.
+    fn describe_any_two(&self, rule: &SpecialRule, row: &mut RuleRow) {
+        let words = self.words;
+        let office = rule.office.as_deref().unwrap_or_default();
+        let places = self
+            .rules
+            .charter
+            .role(office)
+            .map_or(0, |role| role.places);
+        if places < 2 {
+            return;
+        }
+        row.passes_with = match office {
+            BOARD => say!(words, "rule-pay-by-two"),
+            _ => say!(words, "passes-any-two"),
+        };
+        row.quorum = say!(words, "turnout-of", count = 2_u32, all = places);
+        row.notes.push(say!(words, "rules-any-two-risk"));
     }
 
     fn procedure(&self, number: usize, procedure: &Procedure) -> Option<RuleRow> {
@@ -175,13 +207,20 @@ impl Table<'_> {
             .special
             .quorum_cap
             .filter(|_| !voters.is_office());
+        let mut quorum = self.quorum(&round.rule, count, cap);
+        if let Some(vote) = room_elections::fallback(round) {
+            let second = self.quorum(&vote.rule, count, cap);
+            if second != quorum {
+                quorum = say!(words, "turnout-two-votes", first = quorum, second = second);
+            }
+        }
         RuleRow {
             id,
             matter,
             notes: Vec::new(),
             decided_by,
             passes_with: words.capitalised(&self.majority(round)),
-            quorum: self.quorum(&round.rule, count, cap),
+            quorum,
             time: words.time(round.period),
         }
     }

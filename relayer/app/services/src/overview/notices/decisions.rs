@@ -11,11 +11,22 @@ use crate::base::notices::reader::Reader;
 use crate::base::paths;
 use crate::governance::groups::wording;
 use crate::signing::deciding::offices::is_outdated;
+use crate::signing::deciding::payees::is_own_bill;
 
 pub(super) fn tasks(reader: Reader<'_>) -> Vec<Notice> {
     let mut needs = reader.cx.model.inbox(reader.wallet);
-    needs.retain(|need| !matches!(need.topic, Topic::Matter(Matter::Vote(vote)) if is_for_former_partner(need.group, vote) || is_outdated(vote)));
+    needs.retain(|need| is_asked(reader.cx, need));
     needs.iter().map(|need| task(reader, need)).collect()
+}
+
+/// False for a vote that can't count, and for an officer's vote on a payment to herself.
+pub fn is_asked(cx: Context<'_>, need: &InboxItem<'_>) -> bool {
+    let Topic::Matter(Matter::Vote(vote)) = need.topic else {
+        return true;
+    };
+    !is_for_former_partner(need.group, vote)
+        && !is_outdated(vote)
+        && !is_own_bill(cx, need.group, vote, need.seat)
 }
 
 /// A group's votes on joint decisions stay open after it has left, but can't count.

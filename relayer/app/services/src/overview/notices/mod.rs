@@ -32,6 +32,6 @@ pub use crate::base::notices::notice::{
 };
 pub use crate::base::notices::reader::{Reader, Texts};
 pub use admissions::purpose_form;
-pub use decisions::subject;
+pub use decisions::{is_asked, subject};
 pub use discussion::comment;
 pub use sources::all;

@@ -73,7 +73,7 @@ impl Choices {
         for (rule, office) in offices::for_actions(group, &spec.actions) {
             let mut obstacle = offices::obstacle(cx, group, rule, office, &spec.actions);
             if obstacle.is_none() {
-                obstacle = payees::obstacle(cx, group, &office.office, &spec.actions).await?;
+                obstacle = payees::obstacle(cx, group, rule, office, &spec.actions).await?;
             }
             if obstacle.is_none() {
                 let attempt = under(act.clone(), Some(&rule.name));
@@ -172,12 +172,14 @@ async fn refusal(
 /// Returns the special rule that a message names.
 pub fn rule_of(act: &GroupMsg) -> Option<&str> {
     match act {
+        GroupMsg::ProposeUnder(under) if under.vote && under.rule.is_empty() => None,
         GroupMsg::ProposeUnder(under) => Some(&under.rule),
         _ => None,
     }
 }
 
-/// Puts a new proposal under a special rule, or under none. Any other message is returned as it is.
+/// Puts a new proposal under a special rule, or under none, and keeps the proposer's vote. Any other message is returned
+/// as it is.
 pub fn under(act: GroupMsg, rule: Option<&str>) -> GroupMsg {
     let (proposal, meeting, joint) = match act {
         GroupMsg::Base(ExecuteMsg::Propose { proposal }) => (proposal, None, None),
@@ -186,6 +188,10 @@ pub fn under(act: GroupMsg, rule: Option<&str>) -> GroupMsg {
         }
         GroupMsg::Base(ExecuteMsg::ProposeMotion { proposal, meeting }) => {
             (proposal, Some(meeting), None)
+        }
+        GroupMsg::ProposeUnder(mut under) if under.vote => {
+            rule.unwrap_or_default().clone_into(&mut under.rule);
+            return under.into();
         }
         GroupMsg::ProposeUnder(under) => (under.proposal, under.meeting, under.group),
         other => return other,

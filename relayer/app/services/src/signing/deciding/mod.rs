@@ -2,9 +2,11 @@
 
 pub(crate) mod account_vote;
 pub(crate) mod admissions;
+pub mod any_two;
 pub mod appeals;
 pub mod choices;
 pub mod offices;
-mod payees;
+pub mod own_vote;
+pub mod payees;
 pub mod prediction;
 pub mod routes;

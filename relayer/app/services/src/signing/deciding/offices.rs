@@ -36,7 +36,8 @@ pub fn all(group: &Group) -> impl Iterator<Item = (&SpecialRule, &OfficeView)> {
     offices.filter_map(move |office| Some((rules.rule(&office.rule)?, office)))
 }
 
-/// Returns the rules that cover these kinds of action, whatever the amounts. Smaller offices and lower limits come first.
+/// Returns the rules that cover these kinds of action, whatever the amounts. Smaller offices come first, then lower
+/// limits, and then rules for fewer matters, such as "Any two directors".
 pub(super) fn for_actions<'g>(
     group: &'g Group,
     actions: &[Action],
@@ -46,7 +47,7 @@ pub(super) fn for_actions<'g>(
         .collect();
     found.sort_by_key(|(rule, office)| {
         let limit = rule.payment_limits().map(|(each, _)| each.amount);
-        (office.places, limit)
+        (office.places, limit, rule.topics.len())
     });
     found
 }

@@ -8,5 +8,6 @@ mod paging;
 mod query;
 mod register_cache;
 mod register_layers;
+mod rule_edits;
 mod summary_day;
 mod tokens;

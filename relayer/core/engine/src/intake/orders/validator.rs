@@ -7,6 +7,7 @@ use folkmoot_api::limits::MAX_PERIOD_SECONDS;
 use folkmoot_api::msg::{ExecuteMsg, GroupMsg, KeysView, Order, OrderPlace, SeatView, Subject};
 use folkmoot_api::wallet::Holder;
 use folkmoot_protocol::intake::{Code, Problem};
+use folkmoot_protocol::reader::is_contract_before;
 use folkmoot_rules::{ProposalId, SeatId};
 
 use crate::contract::Roster;
@@ -90,16 +91,28 @@ impl<'a> OrderValidator<'a> {
         let contract = self.intake.context.contract(self.group);
         let cache_key = format!("added messages {}", self.group);
         let answer = contract.takes_added_messages();
-        if self.intake.cached(cache_key, answer).await? {
+        let votes = matches!(act, GroupMsg::ProposeUnder(under) if under.vote);
+        let needed = if !self.intake.cached(cache_key, answer).await? {
+            "0.4.2"
+        } else if votes && !self.takes_proposers_vote().await? {
+            "0.4.4"
+        } else {
             return Ok(());
-        }
-        let detail = "this message needs contract 0.4.2, so the group must upgrade first";
-        let problem = Problem::from_parts(
-            "/problems/would-need-upgrade".to_owned(),
-            409,
-            detail.to_owned(),
-        );
+        };
+        let detail =
+            format!("this message needs contract {needed}, so the group must upgrade first");
+        let problem = Problem::from_parts("/problems/would-need-upgrade".to_owned(), 409, detail);
         Err(problem.titled("The group's contract is too old"))
+    }
+
+    async fn takes_proposers_vote(&self) -> Result<bool, Problem> {
+        let contract = self.intake.context.contract(self.group);
+        let cache_key = format!("proposer's vote {}", self.group);
+        let answer = async {
+            let view = contract.group().await;
+            view.map(|view| !is_contract_before(&view.contract, [0, 4, 4]))
+        };
+        self.intake.cached(cache_key, answer).await
     }
 
     async fn takes_payment_format(&self) -> Result<bool, Problem> {

@@ -7,6 +7,8 @@ use folkmoot_services::founding::absent::{News, Stage, end_of_wait};
 use folkmoot_services::founding::officers_for_invitee;
 use folkmoot_services::register::members::MemberList;
 use folkmoot_services::secret::id_of;
+use folkmoot_services::subscriptions::contact::reply_address;
+use folkmoot_services::subscriptions::listed::LinkKey;
 use folkmoot_services::{Context, Error};
 use folkmoot_words::{Words, say};
 
@@ -38,13 +40,21 @@ pub(crate) async fn send_news(
         ..Words::default()
     };
     let view = Arc::clone(site).visitors_view(&words);
-    let (subject, body) = write(view.reader().cx, group, news.stage).await?;
+    let cx = view.reader().cx;
+    let list = MemberList::load(cx.db, cx.registers, cx.chain, group).await?;
+    let (subject, body) = write(cx, group, &list, news.stage).await?;
+    let links = LinkKey::load_or_create(db, group).await?;
+    let reply_to = reply_address(db, group.address()).await?;
     let keys = [news.key.clone()];
     let mut attempts = 0;
     let mut is_complete = true;
     for invitee in &news.invitees {
         if attempts == MAX_PER_ROUND {
             return Ok(Visit::Retry);
+        }
+        let entry = news.entry_of(&list, invitee);
+        if entry.as_ref().is_some_and(|entry| entry.has_stopped_mail) {
+            continue;
         }
         let Some(recipient) = news.recipient(db, invitee).await? else {
             continue;
@@ -60,7 +70,13 @@ pub(crate) async fn send_news(
         }
         attempts += 1;
         let id = id_of(&format!("{} {}", invitee.token, news.key));
-        let letter = Letter::new(&invitee.email, subject.clone(), body.clone()).with_id(&id);
+        let mut letter = Letter::new(&invitee.email, subject.clone(), body.clone());
+        // After a change of address, the link belongs to the new one.
+        if let Some(entry) = entry.filter(|entry| entry.email == invitee.email) {
+            let link = format!("{}/mail/{}", site.outbox().origin, links.token(&entry));
+            letter = letter.with_link_to_stop(&say!(words, "submit-stop-mail"), link);
+        }
+        let letter = letter.with_id(&id).with_reply_to(reply_to.clone());
         is_complete &= round
             .send_and_record(db, &letter, &recipient, &keys, now)
             .await?;
@@ -73,12 +89,15 @@ pub(crate) async fn send_news(
 }
 
 /// Returns the subject and the body.
-async fn write(cx: Context<'_>, group: &Group, stage: Stage) -> Result<(String, String), Error> {
+async fn write(
+    cx: Context<'_>,
+    group: &Group,
+    list: &MemberList<'_>,
+    stage: Stage,
+) -> Result<(String, String), Error> {
     let words = cx.words;
     let name = words.foreign(group.name());
-    let counts = MemberList::load(cx.db, cx.registers, cx.chain, group)
-        .await?
-        .counts();
+    let counts = list.counts();
     let has_listed = counts.members > counts.signed_in;
     let (subject, lead) = match stage {
         Stage::Confirming if has_listed => ("mail-officers-confirming", "mail-listed-confirming"),

@@ -13,6 +13,7 @@ use folkmoot_services::invitations::{
     record_delivery,
 };
 use folkmoot_services::secret::random_token;
+use folkmoot_services::subscriptions::contact::reply_address;
 use folkmoot_words::{Words, say};
 
 use crate::letter::Letter;
@@ -208,7 +209,10 @@ impl Mailing {
             }
         }
         if sent.is_ok() {
-            let letter = self.letter(&site.outbox().origin, recipient, address);
+            let reply_to = reply_address(site.db(), &invitee.group).await;
+            let letter = self
+                .letter(&site.outbox().origin, recipient, address)
+                .with_reply_to(reply_to.unwrap_or_default());
             sent = site.outbox().send(&letter, Priority::Invitation).await;
         }
         let outcome = match sent {

@@ -1,11 +1,15 @@
 //! One message, before it has a sender.
 
+use std::sync::Arc;
+
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use folkmoot_services::discussion::files::Download;
+use folkmoot_services::discussion::logos;
 use folkmoot_services::secret::random_token;
 use folkmoot_words::{Words, say};
-use lettre::message::header::{ContentType, HeaderName, HeaderValue};
-use lettre::message::{Attachment, Mailbox, MultiPart, SinglePart};
+use lettre::message::header::{ContentTransferEncoding, ContentType, HeaderName, HeaderValue};
+use lettre::message::{Attachment, Body, Mailbox, MultiPart, SinglePart};
 use lettre::{Address, Message};
 
 use crate::address::public_address;
@@ -18,7 +22,43 @@ pub struct Letter {
     subject: String,
     body: String,
     unsubscribe_url: Option<String>,
-    calendar: Option<String>,
+    reply_to: Option<String>,
+    enclosure: Option<Enclosure>,
+}
+
+/// The one attachment of a message. All of its recipients share a file's content.
+#[derive(Clone)]
+pub(crate) enum Enclosure {
+    /// An event in iCalendar format.
+    Calendar(String),
+    File(Arc<Download>),
+}
+
+impl Enclosure {
+    fn encode(&self) -> Option<SinglePart> {
+        match self {
+            Self::Calendar(event) => {
+                let kind =
+                    ContentType::parse("text/calendar; charset=utf-8; method=PUBLISH").ok()?;
+                Some(Attachment::new("meeting.ics".to_owned()).body(event.clone(), kind))
+            }
+            Self::File(file) => {
+                let kind = ContentType::parse(media_type(&file.content)).ok()?;
+                // Any other encoding could change a text file's line endings.
+                let encoding = ContentTransferEncoding::Base64;
+                let content = Body::new_with_encoding(file.content.clone(), encoding).ok()?;
+                Some(Attachment::new(file.name.clone()).body(content, kind))
+            }
+        }
+    }
+}
+
+fn media_type(content: &[u8]) -> &'static str {
+    if content.starts_with(b"%PDF-") {
+        "application/pdf"
+    } else {
+        logos::media_type(content).unwrap_or("application/octet-stream")
+    }
 }
 
 impl Letter {
@@ -29,7 +69,8 @@ impl Letter {
             subject,
             body,
             unsubscribe_url: None,
-            calendar: None,
+            reply_to: None,
+            enclosure: None,
         }
     }
 
@@ -51,9 +92,19 @@ impl Letter {
         self
     }
 
-    /// Attaches an event in iCalendar format.
-    pub(crate) fn with_calendar(mut self, calendar: Option<String>) -> Self {
-        self.calendar = calendar;
+    /// Like [`Self::with_unsubscribe_url`], and ends the text with `label` and a link to the page that stops the mail.
+    pub(crate) fn with_link_to_stop(mut self, label: &str, url: String) -> Self {
+        self.body = format!("{}\n\n{label}\n{url}/stop\n", self.body);
+        self.with_unsubscribe_url(url)
+    }
+
+    pub(crate) fn with_reply_to(mut self, address: Option<String>) -> Self {
+        self.reply_to = address;
+        self
+    }
+
+    pub(crate) fn with_enclosure(mut self, enclosure: Option<Enclosure>) -> Self {
+        self.enclosure = enclosure;
         self
     }
 
@@ -61,7 +112,13 @@ impl Letter {
     pub(crate) fn encode(&self, from: &Mailbox) -> Option<(Address, Vec<u8>)> {
         let to = public_address(&self.to)?;
         let header = |name, value| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);
-        let mut message = Message::builder().raw_header(subject_header(&self.subject));
+        let mut message = Message::builder()
+            .raw_header(subject_header(&self.subject))
+            // Holds back automatic replies (RFC 3834).
+            .raw_header(header("Auto-Submitted", "auto-generated".to_owned()));
+        if let Some(address) = self.reply_to.as_deref().and_then(public_address) {
+            message = message.reply_to(address.into());
+        }
         if let Some(url) = &self.unsubscribe_url {
             let one_click = "List-Unsubscribe=One-Click".to_owned();
             message = message
@@ -73,11 +130,9 @@ impl Letter {
             .from(from.clone())
             .to(to.clone().into());
         let text = SinglePart::plain(self.body.clone());
-        let message = match &self.calendar {
-            Some(calendar) => {
-                let kind =
-                    ContentType::parse("text/calendar; charset=utf-8; method=PUBLISH").ok()?;
-                let file = Attachment::new("meeting.ics".to_owned()).body(calendar.clone(), kind);
+        let message = match &self.enclosure {
+            Some(enclosure) => {
+                let file = enclosure.encode()?;
                 message.multipart(MultiPart::mixed().singlepart(text).singlepart(file))
             }
             None => message.singlepart(text),

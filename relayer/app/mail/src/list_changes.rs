@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_services::members::mail::ChangeMail;
+use folkmoot_services::subscriptions::contact::reply_address;
 use folkmoot_services::{Error, letters};
 use folkmoot_words::{Words, say};
 
@@ -22,7 +23,8 @@ pub(crate) async fn report(site: &dyn Site, round: &mut Round<'_>) -> Result<(),
         // The list doesn't know the member's language, so this mail is in that of her other letters.
         let writer = letters::writer(site.db(), group, chain.now.at).await?;
         let words = writer.map(|(_, words)| words).unwrap_or_default();
-        let letter = letter(&words, group.name(), &mail);
+        let reply_to = reply_address(site.db(), group.address()).await?;
+        let letter = letter(&words, group.name(), &mail).with_reply_to(reply_to);
         let recipient = format!("{}/list", mail.group);
         let keys = [format!("change/{}", mail.id)];
         if round

@@ -1,4 +1,4 @@
-//! Mails notices, results and debts to the members who haven't signed in.
+//! Mails announcements, notices, results and debts to the members who haven't signed in.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -9,14 +9,16 @@ use folkmoot_services::Error;
 use folkmoot_services::letters::{self, Content, Message, Written};
 use folkmoot_services::register::members::{Entry, MemberList};
 use folkmoot_services::secret::id_of;
+use folkmoot_services::subscriptions::contact::{self, Subject};
 use folkmoot_services::subscriptions::listed::{LinkKey, ListMail, Progress};
 use folkmoot_words::{Words, say};
 
-use crate::letter::Letter;
+use crate::letter::{Enclosure, Letter};
 use crate::round::Round;
 use crate::schedule::{Failure, Priority};
 use crate::site::{Site, View};
 use crate::up_to_date::Visit;
+use crate::writing;
 
 /// A long list takes several rounds, so that other notices don't wait for it.
 const MAX_PER_ROUND: usize = 200;
@@ -106,20 +108,17 @@ impl Sender<'_> {
             return Ok(false);
         }
         let cx = self.view.reader().cx;
-        let (written, calendar) = match message.content {
-            Content::Written(written) => (written, None),
-            Content::Bill(bill) => (letters::about_dues(cx, self.group, &bill), None),
-            Content::Notice { group, id } => {
-                let notice = self.view.meeting(group, id).await?;
-                (
-                    Written {
-                        heading: notice.heading,
-                        text: notice.text,
-                    },
-                    Some(notice.calendar),
-                )
-            }
+        let subject = match message.content {
+            Content::Bill(_) => Subject::Dues,
+            _ => Subject::Other,
         };
+        let (mut written, enclosure) = self.write(message.content).await?;
+        let reply_to = contact::reply_address(cx.db, self.group.address()).await?;
+        let mut closing = contact::whom_to_ask(cx, self.group, subject, reply_to.as_deref());
+        if reply_to.is_none() {
+            closing = format!("{closing} {}", say!(cx.words, "letter-no-reply"));
+        }
+        written.text = format!("{}\n\n{}", written.text, closing.trim_start());
         let links = LinkKey::load_or_create(cx.db, self.group).await?;
         let mut is_complete = true;
         for entry in entries {
@@ -138,7 +137,8 @@ impl Sender<'_> {
             let letter = self
                 .letter(entry, &written, &token)
                 .with_id(&id_of(&format!("{token} {}", message.key)))
-                .with_calendar(calendar.clone());
+                .with_reply_to(reply_to.clone())
+                .with_enclosure(enclosure.clone());
             let keys = [ListMail::key(&message.key, entry)];
             is_complete &= round
                 .send_and_record(cx.db, &letter, &self.mail.recipient, &keys, cx.now())
@@ -147,14 +147,33 @@ impl Sender<'_> {
         Ok(is_complete)
     }
 
+    async fn write(&self, content: Content<'_>) -> Result<(Written, Option<Enclosure>), Problem> {
+        let cx = self.view.reader().cx;
+        Ok(match content {
+            Content::Written(written) => (written, None),
+            Content::Bill(bill) => (letters::about_dues(cx, self.group, &bill), None),
+            Content::Announcement { group, thread } => {
+                writing::announcement(cx, group, &thread).await?
+            }
+            Content::Notice { group, id } => {
+                let notice = self.view.meeting(group, id).await?;
+                let written = Written {
+                    heading: notice.heading,
+                    text: notice.text,
+                };
+                (written, Some(Enclosure::Calendar(notice.calendar)))
+            }
+        })
+    }
+
     fn letter(&self, entry: &Entry<'_>, written: &Written, token: &str) -> Letter {
         let words = self.view.reader().cx.words;
         let group = words.foreign(self.group.name());
         let link = format!("{}/mail/{token}", self.site.outbox().origin);
         let greeting = say!(words, "letter-greeting", name = words.foreign(entry.name));
         let footer = say!(words, "letter-mail-footer", group = group);
-        let body = format!("{greeting}\n\n{}\n\n{footer}\n{link}/stop\n", written.text);
+        let body = format!("{greeting}\n\n{}", written.text);
         Letter::new(entry.email, format!("{group}: {}", written.heading), body)
-            .with_unsubscribe_url(link)
+            .with_link_to_stop(&footer, link)
     }
 }

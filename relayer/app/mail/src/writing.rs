@@ -1,15 +1,20 @@
 //! Writes the subject and the body of a mail to a subscriber.
 
+use std::sync::Arc;
+
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::Problem;
-use folkmoot_services::discussion::{PartnerAuthors, threads};
+use folkmoot_services::discussion::files;
+use folkmoot_services::discussion::threads::{self, Thread};
+use folkmoot_services::letters::{self, Written};
 use folkmoot_services::notices::mailing::{DueMail, Layout};
 use folkmoot_services::notices::{FullText, Kind, Notice};
+use folkmoot_services::subscriptions::contact::reply_address;
 use folkmoot_services::subscriptions::mail::Subscription;
 use folkmoot_services::{Context, Error};
 use folkmoot_words::say;
 
-use crate::letter::Letter;
+use crate::letter::{Enclosure, Letter};
 use crate::site::View;
 
 pub(crate) async fn write(
@@ -28,7 +33,8 @@ pub(crate) async fn write(
             notice.path.clone(),
         ));
     }
-    let mut calendar = None;
+    let mut enclosure = None;
+    let mut reply_to = None;
     let subject = match (mail.layout, &first.full_text) {
         (Layout::Summary, _) => say!(
             words,
@@ -38,15 +44,21 @@ pub(crate) async fn write(
         (Layout::ToDoList, _) => say!(words, "table-needs"),
         (Layout::Urgent, None) => first.mail.subject.clone(),
         (Layout::Urgent, Some(FullText::Announcement { group, id })) => {
-            let (subject, text) = announcement(cx, cx.group(group)?, *id).await?;
-            paragraphs[0].0 = text;
-            subject
+            let group = cx.group(group)?;
+            let thread = threads::read(cx, group, *id).await?;
+            let (written, file) = announcement(cx, group, &thread).await?;
+            let reply = say!(words, "mail-announcement-reply");
+            paragraphs[0].0 = format!("{}\n\n{reply}", written.text);
+            enclosure = file;
+            reply_to = reply_address(cx.db, group.address()).await?;
+            format!("{}: {}", words.foreign(group.name()), written.heading)
         }
         (Layout::Urgent, Some(FullText::Meeting { group, id, .. })) => {
             let group = cx.group(group)?;
             let meeting = view.meeting(group, *id).await?;
             paragraphs[0].0 = format!("{}\n\n{}\n", meeting.heading, meeting.text);
-            calendar = Some(meeting.calendar);
+            enclosure = Some(Enclosure::Calendar(meeting.calendar));
+            reply_to = reply_address(cx.db, group.address()).await?;
             format!("{}: {}", words.foreign(group.name()), meeting.heading)
         }
     };
@@ -56,8 +68,10 @@ pub(crate) async fn write(
         _ => say!(words, "mail-footer-daily"),
     };
     paragraphs.push((footer, "/notifications".to_owned()));
-    let letter = letter_to(origin, to, subject, &paragraphs);
-    Ok(letter.with_id(&mail.id).with_calendar(calendar))
+    Ok(letter_to(origin, to, subject, &paragraphs)
+        .with_id(&mail.id)
+        .with_reply_to(reply_to)
+        .with_enclosure(enclosure))
 }
 
 fn paragraph(view: &dyn View, to: &Subscription, layout: Layout, notice: &Notice) -> String {
@@ -80,18 +94,19 @@ fn paragraph(view: &dyn View, to: &Subscription, layout: Layout, notice: &Notice
     lines.join("\n")
 }
 
-/// Returns a subject and a body.
-async fn announcement(cx: Context<'_>, group: &Group, id: i64) -> Result<(String, String), Error> {
-    let words = cx.words;
-    let thread = threads::read(cx, group, id).await?;
-    let authors = PartnerAuthors::of(cx, &[&thread.post]).await?;
-    let name = authors.full_name(words, group, &thread.post.author());
-    let group = words.foreign(group.name());
-    let subject = format!("{group}: {}", words.foreign(thread.title()));
-    let opening = say!(words, "mail-announcement", name = name, group = group);
-    let reply = say!(words, "mail-announcement-reply");
-    let body = format!("{opening}\n\n{}\n\n{reply}", thread.text());
-    Ok((subject, body))
+/// Returns an announcement's text and its file, for subscribers and for the list alike.
+pub(crate) async fn announcement(
+    cx: Context<'_>,
+    group: &Group,
+    thread: &Thread,
+) -> Result<(Written, Option<Enclosure>), Error> {
+    let post = files::of_announcement(cx, group, thread).await?;
+    let written = letters::about_announcement(cx, group, thread, post.as_ref()).await?;
+    let Some(post) = post else {
+        return Ok((written, None));
+    };
+    let file = files::download(cx, post.id).await?;
+    Ok((written, Some(Enclosure::File(Arc::new(file)))))
 }
 
 /// Each paragraph is a text and the path of its page. The link to unsubscribe follows them.

@@ -200,6 +200,10 @@ fn group_routes() -> Router<Pages> {
         .route("/calendar.ics", page!(notifications::group_calendar))
         .route("/events", get(notifications::stream))
         .route("/logo", page!(discussion::logo::edit, await))
+        .route(
+            "/reply-address",
+            page!(notifications::reply_address::edit, await),
+        )
         .merge(discussion_routes())
         .route("/propose", page!(propose::menu))
         .route("/propose/{kind}", page!(propose::propose, await))
@@ -253,6 +257,10 @@ fn discussion_routes() -> Router<Pages> {
         .route("/threads/announce", page!(threads::announce, await))
         .route("/threads/round", page!(threads::start_round, await))
         .route("/threads/{id}", page!(threads::show, await))
+        .route(
+            "/threads/{id}/letters",
+            page!(notifications::letters::of_announcement, await),
+        )
         .route("/documents", page!(documents::index, await))
         .route("/documents/{sha256}", page!(documents::download, await))
         .route("/polls", page!(polls::index, await))

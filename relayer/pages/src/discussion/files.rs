@@ -78,7 +78,7 @@ impl Upload {
     }
 }
 
-pub(super) fn path_of(file: &Post) -> String {
+pub(crate) fn path_of(file: &Post) -> String {
     format!("/files/{}", file.id)
 }
 
@@ -99,19 +99,8 @@ pub(super) async fn upload_form<'v>(
     let req = page.req;
     let mut form = Form::new(req, "attach");
     let name = form.file(MAX_TITLE);
-    let bytes = req.file.len() as u64;
     form.limit_file_size(MAX_FILE);
-    if !(1..=MAX_FILE).contains(&bytes) {
-        form.add_error(
-            "file",
-            say!(
-                req.words,
-                "fault-file-size",
-                bytes = bytes,
-                limit = MAX_FILE
-            ),
-        );
-    }
+    check_size(&mut form);
     if let Some(name) = form.submitted(name) {
         let file = NewFile {
             name: &name,
@@ -127,6 +116,26 @@ pub(super) async fn upload_form<'v>(
     }
     page.check(&form);
     form
+}
+
+/// Adds the field for the file of an announcement, and returns the file's name.
+pub(super) fn enclosure(form: &mut Form<'_>) -> Option<String> {
+    let name = form.optional(|form| form.file(MAX_TITLE));
+    form.describe_as("enclosure");
+    form.limit_file_size(MAX_FILE);
+    if name.is_some() {
+        check_size(form);
+    }
+    name
+}
+
+fn check_size(form: &mut Form<'_>) {
+    let words = &form.req.words;
+    let bytes = form.req.file.len() as u64;
+    if !(1..=MAX_FILE).contains(&bytes) {
+        let fault = say!(words, "fault-file-size", bytes = bytes, limit = MAX_FILE);
+        form.add_error("file", fault);
+    }
 }
 
 pub(super) fn limits(words: &Words) -> String {

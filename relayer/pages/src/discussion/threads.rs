@@ -6,12 +6,15 @@ use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::Group;
 use folkmoot_services::deletion::delete_post;
 use folkmoot_services::discussion::comments::readers_of;
+use folkmoot_services::discussion::files::{NewFile, start_thread_with};
 use folkmoot_services::discussion::threads::routes::NewThread;
 use folkmoot_services::discussion::threads::{self, Activity, MAX_TEXT, Thread};
 use folkmoot_services::discussion::{is_own, topics};
 use folkmoot_services::member_names::is_member_name;
+use folkmoot_services::permissions::Operation;
 use folkmoot_services::proposal_content;
-use folkmoot_services::subscriptions::reach;
+use folkmoot_services::register::members::MemberList;
+use folkmoot_services::subscriptions::{contact, reach};
 use folkmoot_words::say;
 
 use super::files::{self, Destination};
@@ -44,6 +47,7 @@ struct Screen<'a> {
     propose: Option<(Link, Link)>,
     discussion: Discussion<'a>,
     upload: Form<'a>,
+    is_announcement: bool,
     delete: Option<Form<'a>>,
 }
 
@@ -78,20 +82,60 @@ async fn compose(req: &RequestContext, purpose: Purpose) -> Reply {
     let title = form.line("title", MAX_TITLE);
     let text = form.lines("text", MAX_TEXT);
     form.describe_as("thread-text");
+    let mut intro = vec![Text::from(req.t(about))];
+    let mut file_name = None;
+    if purpose == Purpose::Announcement {
+        file_name = files::enclosure(&mut form);
+        intro.extend(about_list(req, group).await?);
+    }
     if let Some((title, text)) = form.submitted(title.zip(text)) {
         let thread = NewThread {
             title,
             text,
             is_announcement: purpose == Purpose::Announcement,
         };
-        let started = threads::start(req.services(), group, thread).await;
+        let started = match &file_name {
+            Some(name) => {
+                let content = &req.file;
+                let file = NewFile { name, content };
+                Box::pin(start_thread_with(req.services(), group, thread, file)).await
+            }
+            None => threads::start(req.services(), group, thread).await,
+        };
         page.redirect_after(started.map(|id| paths::thread(group.address(), id)));
     }
-    let intro = [req.t(about), readers_of(req.services(), group, "")];
+    intro.push(readers_of(req.services(), group, "").into());
     let mut screen = FormScreen::new(form).intro(intro);
     screen.tabs = kinds(req, group, name);
     screen.show_on(&mut page);
     page.finish()
+}
+
+/// Says how the caller's announcement reaches the members who haven't signed in, if there are any.
+async fn about_list(req: &RequestContext, group: &Group) -> Result<Vec<Text>, Refusal> {
+    let cx = req.services();
+    if MemberList::of(cx, group).without_seats().next().is_none() {
+        return Ok(Vec::new());
+    }
+    if !req.site.outbox.is_enabled() {
+        return Ok(vec![req.t("about-printed-announcement").into()]);
+    }
+    if !threads::may_announce_to_list(cx, group) {
+        return Ok(vec![req.t("about-members-announcement").into()]);
+    }
+    let mut about = vec![Text::from(req.t("about-officers-announcement"))];
+    if contact::reply_address(cx.db, group.address())
+        .await?
+        .is_none()
+    {
+        about.push(if cx.may(group, Operation::DownloadRegister) {
+            let page = paths::below(group.address(), "reply-address");
+            req.link("reply-address-set", page)
+        } else {
+            req.t("reply-address-missing").into()
+        });
+    }
+    Ok(about)
 }
 
 pub(crate) async fn start_round(req: &RequestContext) -> Reply {
@@ -153,9 +197,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let text = Some(thread.text()).filter(|text| !text.is_empty());
     let text = text.map(|text| Prose::formatted(text, &|name| is_member_name(group, name)));
     let unreached = reach::of_announcement(req.services(), group, &thread).await?;
+    let path = paths::thread(group.address(), post.id);
     let screen = Screen {
         req,
-        unreached: unreached.map(|found| UnreachedMembers::new(&mut page, group, &found)),
+        unreached: unreached.map(|found| UnreachedMembers::new(&mut page, group, &path, &found)),
+        is_announcement: thread.is_announcement(),
         title,
         chip: chip(req, &thread),
         byline: say!(req.words, "started-by", name = name, day = day),

@@ -2,6 +2,7 @@
 
 use askama::Template;
 use folkmoot_journal::Group;
+use folkmoot_services::permissions::Operation;
 use folkmoot_services::{committees, group_names, texts};
 use folkmoot_words::say;
 
@@ -78,6 +79,9 @@ fn settings(req: &RequestContext, group: &Group) -> Buttons {
         );
         links.extend(req.page_link(group, "logo"));
         links.extend(req.page_link(group, "invitations"));
+    }
+    if req.services().may(group, Operation::DownloadRegister) {
+        links.extend(req.page_link(group, "reply-address"));
     }
     links.extend(req.page_link(group, "privacy"));
     let is_committee = committees::parent_of(&req.chain, group).is_some();

@@ -13,6 +13,7 @@ use folkmoot_services::register::members::{Entry, EntryChange, ListChange};
 use folkmoot_words::say;
 use serde_json::json;
 
+use super::bouncing::Bouncing;
 use super::entry_card;
 use crate::error::Refusal;
 use crate::invitations::{batch, propose};
@@ -31,6 +32,7 @@ struct Screen<'a> {
     invitation: Option<Invitation<'a>>,
     balance: String,
     links: Buttons,
+    bouncing: Option<Bouncing<'a>>,
     /// Each form, with the kind of change that it asks for.
     changes: Vec<(&'static str, Form<'a>)>,
 }
@@ -84,8 +86,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         changes = Box::pin(change_forms(&mut page, group, &entry)).await;
     }
     let invitation = Box::pin(invitation(&mut page, group, &entry)).await;
+    let bouncing = Bouncing::of(&mut page, group, &entry).await;
     page.screen(&Screen {
         req,
+        bouncing,
         avatar: Avatar::person(&name).large(),
         name,
         facts: facts.join(" · "),

@@ -1,6 +1,7 @@
 //! A group's members, their roles and their delegates.
 
 pub(crate) mod board;
+mod bouncing;
 mod changes;
 pub(crate) mod delegations;
 mod ending;

@@ -1,15 +1,21 @@
-//! One printable file, with a letter for each member whom a notice, a meeting's results or a bill can't reach by mail.
+//! One printable file, with a letter for each member whom a message can't reach by mail.
+
+use std::collections::BTreeMap;
 
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_services::Error;
+use folkmoot_services::discussion::{files, threads};
 use folkmoot_services::letters::{self, Written};
 use folkmoot_services::meetings::{self, MeetingRecord};
 use folkmoot_services::register::members::MemberList;
+use folkmoot_services::subscriptions::contact::{self, Subject};
 use folkmoot_services::subscriptions::listed::Progress;
+use folkmoot_services::subscriptions::reach::{self, Unreached};
 use folkmoot_words::say;
 
+use crate::discussion::files::path_of;
 use crate::meetings::notice;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Page, Text};
@@ -31,6 +37,7 @@ struct Letter<'a> {
     group: String,
     greeting: String,
     written: &'a Written,
+    contact: &'a str,
 }
 
 struct Addressed<'a> {
@@ -58,6 +65,33 @@ pub(crate) async fn of_meeting(req: &RequestContext) -> Reply {
             text: notice::text(req, group, meeting.id).await?,
         },
     };
+    let all = addressed(req, group, &unreached, &written);
+    show(req, all, Subject::Other, Vec::new()).await
+}
+
+pub(crate) async fn of_announcement(req: &RequestContext) -> Reply {
+    let cx = req.services();
+    let group = req.group()?;
+    let thread = threads::read(cx, group, req.id()?).await?;
+    let unreached = reach::of_announcement(cx, group, &thread).await?;
+    let unreached = unreached.ok_or_else(|| Error::forbidden("no-announcement-letters"))?;
+    let file = files::of_announcement(cx, group, &thread).await?;
+    let written = letters::about_announcement(cx, group, &thread, file.as_ref()).await?;
+    let download = file.map(|file| {
+        let name = req.words.foreign(&file.text);
+        let label = say!(req.words, "letters-enclose", name = name);
+        Text::link(label, path_of(&file))
+    });
+    let all = addressed(req, group, &unreached, &written);
+    show(req, all, Subject::Other, Vec::from_iter(download)).await
+}
+
+fn addressed<'a>(
+    req: &'a RequestContext,
+    group: &'a Group,
+    unreached: &'a Unreached,
+    written: &'a Written,
+) -> Vec<Addressed<'a>> {
     let mut all = Vec::new();
     for (home, found) in unreached.by_group(&req.model, group) {
         for (members, progress) in [
@@ -68,11 +102,11 @@ pub(crate) async fn of_meeting(req: &RequestContext) -> Reply {
                 home,
                 member,
                 progress,
-                written: &written,
+                written,
             }));
         }
     }
-    show(req, all)
+    all
 }
 
 pub(crate) async fn of_dues(req: &RequestContext) -> Reply {
@@ -84,10 +118,35 @@ pub(crate) async fn of_dues(req: &RequestContext) -> Reply {
         progress: *progress,
         written,
     });
-    show(req, all.collect())
+    let all = all.collect();
+    show(req, all, Subject::Dues, Vec::new()).await
 }
 
-fn show(req: &RequestContext, mut all: Vec<Addressed<'_>>) -> Reply {
+/// Returns whom to ask, by the address of each group that has a member among `all`.
+async fn contacts<'a>(
+    req: &RequestContext,
+    all: &[Addressed<'a>],
+    subject: Subject,
+) -> Result<BTreeMap<&'a str, String>, Error> {
+    let cx = req.services();
+    let mut contacts = BTreeMap::new();
+    for &Addressed { home, .. } in all {
+        if !contacts.contains_key(home.address()) {
+            let address = contact::reply_address(cx.db, home.address()).await?;
+            let text = contact::whom_to_ask(cx, home, subject, address.as_deref());
+            contacts.insert(home.address(), text);
+        }
+    }
+    Ok(contacts)
+}
+
+async fn show(
+    req: &RequestContext,
+    mut all: Vec<Addressed<'_>>,
+    subject: Subject,
+    mut links: Vec<Text>,
+) -> Reply {
+    let contacts = contacts(req, &all, subject).await?;
     let words = &req.words;
     let path = req.uri.path();
     let mut page = Page::named(req, "letters");
@@ -95,7 +154,6 @@ fn show(req: &RequestContext, mut all: Vec<Addressed<'_>>) -> Reply {
     let has_everybody = req.query_param("all") == "true" || !req.site.outbox.is_enabled();
     let total = all.len();
     all.retain(|letter| has_everybody || letter.progress == Progress::NeedsPaper);
-    let mut links = Vec::new();
     if all.len() < total {
         let label = say!(words, "letters-add-mailed", count = total - all.len());
         links.push(Text::link(label, format!("{path}?all=true")));
@@ -119,6 +177,7 @@ fn show(req: &RequestContext, mut all: Vec<Addressed<'_>>) -> Reply {
                 group: words.foreign(letter.home.name()),
                 greeting: say!(words, "letter-greeting", name = name),
                 written: letter.written,
+                contact: &contacts[letter.home.address()],
             }
         })
         .collect();

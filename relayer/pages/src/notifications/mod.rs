@@ -7,6 +7,7 @@ pub(crate) mod inbox;
 pub(crate) mod letters;
 mod listed;
 mod proposal_mail;
+pub(crate) mod reply_address;
 pub(crate) mod stream;
 mod subscriptions;
 

@@ -29,20 +29,17 @@ pub(crate) struct UnreachedMembers {
 impl askama::filters::HtmlSafe for UnreachedMembers {}
 
 impl UnreachedMembers {
-    /// Also leads to the letters for these members.
     pub(crate) fn of_meeting(
         page: &mut Page<'_>,
         group: &Group,
         id: i64,
         found: &Unreached,
     ) -> Self {
-        let mut members = Self::new(page, group, found);
-        let path = format!("{}/letters", paths::meeting(group.address(), id));
-        members.letters = (!members.lists.is_empty()).then(|| page.req.link("letters-open", path));
-        members
+        Self::new(page, group, &paths::meeting(group.address(), id), found)
     }
 
-    pub(crate) fn new(page: &mut Page<'_>, group: &Group, found: &Unreached) -> Self {
+    /// `path` is the page of the meeting or the announcement. The letters for these members are below it.
+    pub(crate) fn new(page: &mut Page<'_>, group: &Group, path: &str, found: &Unreached) -> Self {
         let req = page.req;
         let groups = found.by_group(&req.model, group);
         let partners = &groups[1..];
@@ -94,11 +91,12 @@ impl UnreachedMembers {
         let scope =
             (!partners.is_empty()).then(|| say!(req.words, "notice-own-partner", groups = names));
         Self {
+            letters: (!lists.is_empty())
+                .then(|| req.link("letters-open", format!("{path}/letters"))),
             lists,
             note,
             scope,
             unconfirmed,
-            letters: None,
         }
     }
 }

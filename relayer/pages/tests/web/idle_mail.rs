@@ -12,7 +12,7 @@ use super::storage::set_quota;
 use super::venture::at;
 use super::{Club, DAY};
 
-async fn execute(club: &Club, sql: &'static str) {
+pub(super) async fn execute(club: &Club, sql: &'static str) {
     let source = club.config.pages_database().unwrap();
     source.connect(sql).await.unwrap();
 }

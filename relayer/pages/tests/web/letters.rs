@@ -18,6 +18,8 @@ Di Park;di@example.org;
 Ed Lund;ed@example.org;
 Flo <b>;;";
 const DAY: u64 = 86_400;
+const REPORT: &str = "%PDF-1.7\nA good year";
+const REPORT_IN_BASE64: &str = "JVBERi0xLjcKQSBnb29kIHllYXI";
 
 async fn shop(kind: &str) -> (Coop, [Browser; 3]) {
     let answers = corner_shop("members").with(&[("members", LIST), ("list-kind", kind)]);
@@ -186,6 +188,202 @@ async fn each_charge_is_mailed_until_she_stops_it_and_is_then_printed() {
         .await
         .shows(200, "has your request");
     coop.eve.open("/").await.shows(200, "Di Park");
+}
+
+/// Returns the announcement's page.
+async fn announce_report(coop: &mut Coop, file_name: &str) -> String {
+    let form = coop.at("threads/announce");
+    let csrf = coop.eve.open(&form).await.cookies["folkmoot-csrf"].clone();
+    let fields = [
+        ("csrf", csrf.as_str()),
+        ("form", "announcement"),
+        ("title", "Annual report"),
+        ("text", "Please read it before the meeting."),
+    ];
+    coop.eve.upload(&fields, file_name, REPORT).await;
+    coop.eve.path.clone()
+}
+
+#[tokio::test]
+async fn an_officers_announcement_reaches_everybody_once_with_its_file() {
+    let (mut coop, [mut ada, ..]) = shop("members").await;
+    // A post has the time of the relayer's clock, which must be after the members subscribed.
+    coop.club.waits(Duration::from_secs(DAY)).await;
+    let form = coop.at("threads/announce");
+    coop.eve.open(&form).await.shows(200, "You are an officer");
+    save_page(&coop.eve, "announcement-form");
+    let page = announce_report(&mut coop, "report.pdf").await;
+    coop.eve.shows(200, "report.pdf");
+    assert!(between(&coop.eve.html, "sent yet", "</p>").contains("Di Park"));
+    assert_eq!(announce_report(&mut coop, "report.pdf").await, page);
+
+    let mut mails = coop.club.mail().await;
+    mails.retain(|mail| mail.contains("Subject: Corner Shop: Annual report"));
+    let mut recipients: Vec<_> = mails
+        .iter()
+        .map(|mail| between(mail, "To: ", "@"))
+        .collect();
+    recipients.sort_unstable();
+    assert_eq!(recipients, ["ada", "bo", "cy", "di", "ed"]);
+    for mail in &mails {
+        for text in [
+            "Evelyn Oakes wrote",
+            "Please read it",
+            "filename=\"report.pdf\"",
+            "Content-Type: application/pdf",
+            REPORT_IN_BASE64,
+            "List-Unsubscribe: ",
+            "/stop",
+        ] {
+            assert!(mail.contains(text), "{text}: {mail}");
+        }
+    }
+    coop.wait(DAY).await;
+    assert_eq!(coop.club.mail_for("Di").await, "");
+
+    let letters = format!("{page}/letters");
+    coop.eve.open("/").await.shows(200, &letters);
+    coop.eve
+        .open(&page)
+        .await
+        .shows(200, &letters)
+        .lacks("sent yet");
+    save_page(&coop.eve, "announcement");
+    coop.eve
+        .open(&letters)
+        .await
+        .shows(200, "Enclosed: report.pdf")
+        .shows(200, "href=\"/files/");
+    assert_eq!(addressees(&coop.eve), ["Flo &#60;b&#62;"]);
+    save_page(&coop.eve, "announcement-letters");
+    ada.open(&letters).await.shows(403, "");
+}
+
+#[tokio::test]
+async fn another_members_announcement_and_one_with_a_bad_file_are_not_mailed_to_the_list() {
+    let (mut coop, [mut ada, ..]) = shop("members").await;
+    announce_report(&mut coop, &"x".repeat(300)).await;
+    coop.eve.shows(422, "Please read it");
+    ada.open(&coop.at("threads/announce"))
+        .await
+        .shows(200, "only an officer")
+        .send("announcement", &[("title", "Lost cat"), ("text", "Grey")])
+        .await
+        .shows(200, "Print letters");
+    assert_eq!(coop.club.mail_for("Di").await, "");
+    let letters = format!("{}/letters", ada.path);
+    assert!(addressees(ada.open(&letters).await).contains(&"Di Park"));
+    ada.open(&coop.at("talk")).await.lacks("Annual report");
+}
+
+#[tokio::test]
+async fn a_bill_names_the_treasurer_and_replies_go_to_the_groups_address() {
+    let (mut coop, [mut ada, ..]) = shop("members").await;
+    set_dues(&coop).await;
+    let bill = coop.club.mail_for("Di").await;
+    for text in [
+        "Auto-Submitted: auto-generated",
+        "ask the treasurer, Evelyn Oakes.",
+        "won't reach the group",
+    ] {
+        assert!(bill.contains(text), "{text}: {bill}");
+    }
+    assert!(!bill.contains("Reply-To"), "{bill}");
+
+    let page = coop.at("reply-address");
+    ada.open(&page).await.shows(403, "");
+    let about = coop.at("about");
+    coop.eve.open(&about).await.shows(200, &page);
+    coop.eve.open(&page).await;
+    for bad in ["board", "board@example.org\r\nBcc: x@example.org"] {
+        let fields = [("reply-address", bad)];
+        coop.eve.send("reply-address", &fields).await.shows(422, "");
+    }
+    let fields = [("reply-address", "board@example.org")];
+    coop.eve
+        .send("reply-address", &fields)
+        .await
+        .shows(200, "Saved");
+    save_page(&coop.eve, "reply-address");
+    call(&mut coop).await;
+    let mut mails = coop.club.mail().await;
+    mails.retain(|mail| mail.contains("Mill Hall"));
+    assert_eq!(mails.len(), 5);
+    for mail in &mails {
+        assert!(mail.contains("Reply-To: board@example.org"), "{mail}");
+    }
+    assert!(mails.concat().contains("ask the secretary, Evelyn Oakes."));
+    let letters = coop.at("dues/letters");
+    coop.eve.open(&letters).await.shows(
+        200,
+        "ask the treasurer, Evelyn Oakes. You can write to us at board@example.org.",
+    );
+
+    coop.eve.open(&page).await;
+    let fields = [("reply-address", "")];
+    coop.eve
+        .send("reply-address", &fields)
+        .await
+        .shows(200, "no reply address");
+    coop.eve.open(&letters).await.lacks("board@example.org");
+}
+
+#[tokio::test]
+async fn an_address_that_bounces_is_switched_to_letters() {
+    let (mut coop, [mut ada, ..]) = shop("members").await;
+    let people = coop.at("seats?search=Di+Park");
+    let entries = coop.at("people/");
+    coop.eve.open(&people).await;
+    let entry = format!("{entries}{}", between(&coop.eve.html, &entries, "\""));
+    ada.open(&entry).await.shows(200, "Di Park").lacks("bounce");
+    ada.send_to(&entry, "switch-to-letters", &[])
+        .await
+        .shows(403, "");
+    coop.eve
+        .open(&entry)
+        .await
+        .shows(200, "this address bounce");
+    save_page(&coop.eve, "bouncing");
+    coop.eve
+        .send("switch-to-letters", &[])
+        .await
+        .shows(200, "get printed letters");
+    set_dues(&coop).await;
+    assert_eq!(coop.club.mail_for("Di").await, "");
+    let letters = coop.at("dues/letters");
+    assert_eq!(
+        addressees(coop.eve.open(&letters).await),
+        ["Di Park", "Flo &#60;b&#62;"]
+    );
+}
+
+#[tokio::test]
+async fn the_news_of_the_first_officers_can_be_stopped() {
+    let answers = corner_shop("members").with(&[("members", LIST), ("list-kind", "members")]);
+    let (coop, _) = Coop::gathered(answers).await;
+    let news = coop.club.mail_for("Di").await;
+    assert!(news.contains("Officers have been confirmed"), "{news}");
+    assert!(news.contains("List-Unsubscribe: "), "{news}");
+    let token = between(news.rsplit("/mail/").next().unwrap(), "", "/stop");
+    let mut di = Browser::of(&coop.club.relay, "Di").await;
+    di.open(&format!("/mail/{token}/stop"))
+        .await
+        .send("stop-mail", &[])
+        .await
+        .shows(200, "have stopped");
+    let forget = "DELETE FROM mailed; UPDATE books_settings SET value = replace(value, 'first-officers/', '')";
+    super::idle_mail::execute(&coop.club, forget).await;
+    coop.club
+        .relay
+        .pages()
+        .unwrap()
+        .leave_mail_to_leader()
+        .await;
+    let again = coop.club.mail().await.concat();
+    assert!(
+        again.contains("To: ed@") && !again.contains("To: di@"),
+        "{again}"
+    );
 }
 
 #[tokio::test]

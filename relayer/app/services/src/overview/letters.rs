@@ -1,4 +1,4 @@
-//! The messages for members who haven't signed in: meetings' notices and results, and what they owe.
+//! The messages for members who haven't signed in: announcements, meetings' notices and results, and what they owe.
 //!
 //! The same message is mailed, or printed for those whom mail can't reach. Only the keys of mailed ones are stored.
 
@@ -14,7 +14,8 @@ use crate::base::notices::notice::RECENT;
 use crate::base::permissions::{Office, Operation};
 use crate::base::register::members::MemberList;
 use crate::books::accounts::{Bill, bills};
-use crate::forum::discussion::read_post;
+use crate::forum::discussion::threads::{self, Thread};
+use crate::forum::discussion::{PartnerAuthors, Post, read_post};
 use crate::forum::meetings::{self, Meeting};
 use crate::forum::subscriptions::listed::{ListMail, Progress};
 use crate::forum::subscriptions::mail;
@@ -41,6 +42,11 @@ pub enum Content<'a> {
     Written(Written),
     /// [`about_dues`] words it.
     Bill(Bill),
+    /// [`about_announcement`] words it.
+    Announcement {
+        group: &'a Group,
+        thread: Box<Thread>,
+    },
 }
 
 #[derive(Clone)]
@@ -82,7 +88,7 @@ pub async fn writer(
     Ok(wallets.first().map(|wallet| ((*wallet).to_owned(), words)))
 }
 
-/// Returns what the list of `home` should have been sent by now, including the meetings of its joint groups. The caller
+/// Returns what the list of `home` should have been sent by now, including the news of its joint groups. The caller
 /// is its [`writer`], who must not be shown the result, because it has members' debts.
 pub async fn current<'a>(cx: Context<'a>, home: &Group) -> Result<Vec<Message<'a>>, Error> {
     let mut memberships = all_memberships(cx.model, cx.wallet()?);
@@ -99,6 +105,19 @@ pub async fn current<'a>(cx: Context<'a>, home: &Group) -> Result<Vec<Message<'a
                 membership.is_direct() || read_post(cx, group, meeting.id).await?.joint_since != 0;
             if is_shared && all.iter().all(|other| other.key != message.key) {
                 all.push(message);
+            }
+        }
+        let since = cx.clock.saturating_sub(RECENT.0);
+        for thread in threads::started_since(cx, group, since).await? {
+            let key = thread.notice_key();
+            let is_shared = membership.is_direct() || thread.post.joint_since != 0;
+            if thread.is_for_list() && is_shared && all.iter().all(|other| other.key != key) {
+                let thread = Box::new(thread);
+                all.push(Message {
+                    key,
+                    account: None,
+                    content: Content::Announcement { group, thread },
+                });
             }
         }
     }
@@ -156,6 +175,31 @@ pub fn about_results(cx: Context<'_>, meeting: &Meeting, lines: &[String]) -> Wr
         ),
         text: paragraphs.join("\n\n"),
     }
+}
+
+/// `file` is the post of the file that goes with it.
+pub async fn about_announcement(
+    cx: Context<'_>,
+    group: &Group,
+    thread: &Thread,
+    file: Option<&Post>,
+) -> Result<Written, Error> {
+    let words = cx.words;
+    let authors = PartnerAuthors::of(cx, &[&thread.post]).await?;
+    let name = authors.full_name(words, group, &thread.post.author());
+    let group = words.foreign(group.name());
+    let mut paragraphs = vec![say!(words, "mail-announcement", name = name, group = group)];
+    if !thread.text().is_empty() {
+        paragraphs.push(thread.text().to_owned());
+    }
+    if let Some(file) = file {
+        let name = words.foreign(&file.text);
+        paragraphs.push(say!(words, "letter-enclosed", name = name));
+    }
+    Ok(Written {
+        heading: words.foreign(thread.title()),
+        text: paragraphs.join("\n\n"),
+    })
 }
 
 pub fn about_dues(cx: Context<'_>, group: &Group, bill: &Bill) -> Written {

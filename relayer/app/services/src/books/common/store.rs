@@ -171,6 +171,8 @@ pub(crate) enum Setting {
     /// The secret behind the links in mail to members who haven't signed in. It stays on this site.
     LinkKey,
     JoiningDates,
+    /// Where replies to the group's mail go.
+    ReplyAddress,
 }
 
 impl Setting {
@@ -189,6 +191,7 @@ impl Setting {
             Self::Founding => "founding",
             Self::LinkKey => "link-key",
             Self::JoiningDates => "joining-dates",
+            Self::ReplyAddress => "reply-address",
         }
     }
 

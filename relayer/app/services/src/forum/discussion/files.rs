@@ -7,11 +7,12 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
-use super::access::{is_own, new_post, read_post};
+use super::access::{is_own, new_post, read_post, read_thread};
 use super::comments::proposal_thread;
 use super::store::Posts;
 use super::text::{self, malformed};
-use super::threads;
+use super::threads::routes::NewThread;
+use super::threads::{self, THREADS, Thread};
 use crate::base::context::Context;
 use crate::base::error::Error;
 pub use crate::base::file_store::quota::MEGABYTE;
@@ -88,6 +89,41 @@ pub async fn attach_to_thread(
     store_attachment(cx, group, &thread.to_string(), file).await
 }
 
+/// Like [`threads::start`], with a file. An announcement's mail carries it.
+pub async fn start_thread_with(
+    cx: Context<'_>,
+    group: &Group,
+    new: NewThread,
+    file: NewFile<'_>,
+) -> Result<i64, Error> {
+    let content = without_location(file.content)?;
+    let file = NewFile {
+        name: file.name,
+        content: &content,
+    };
+    let post = threads::opening_post(cx, group, &new, Some(file.sha256())).await?;
+    let attachment = file_post(cx, group, THREADS, file).await?;
+    Posts(cx.db)
+        .add_with_file(&post, attachment, &content)
+        .await
+}
+
+/// Returns the post of the file that an announcement was made with, unless that has been deleted.
+pub async fn of_announcement(
+    cx: Context<'_>,
+    group: &Group,
+    thread: &Thread,
+) -> Result<Option<Post>, Error> {
+    let Some(hash) = thread.file_hash() else {
+        return Ok(None);
+    };
+    let replies = read_thread(cx, group, &thread.post.id.to_string()).await?;
+    Ok(replies.into_iter().find(|post| {
+        post.author() == thread.post.author()
+            && FileDetails::of(post).is_some_and(|details| details.sha256 == hash)
+    }))
+}
+
 async fn store_attachment(
     cx: Context<'_>,
     group: &Group,
@@ -108,6 +144,23 @@ pub(super) async fn store(
     thread: &str,
     file: NewFile<'_>,
 ) -> Result<(), Error> {
+    let post = file_post(cx, group, thread, file).await?;
+    let most_in_thread = match thread {
+        DOCUMENTS => u64::MAX,
+        _ => MAX_IN_THREAD,
+    };
+    Posts(cx.db)
+        .attach(&post, file.content, most_in_thread)
+        .await
+}
+
+/// Checks a file and builds its post, without storing it.
+async fn file_post(
+    cx: Context<'_>,
+    group: &Group,
+    thread: &str,
+    file: NewFile<'_>,
+) -> Result<Post, Error> {
     let bytes = file.content.len() as u64;
     let sha256 = file.sha256();
     let details = json!(FileDetails { bytes, sha256 }).to_string();
@@ -119,13 +172,7 @@ pub(super) async fn store(
         )));
     }
     require_room(cx, group, bytes, "files-of-old-site").await?;
-    let most_in_thread = match thread {
-        DOCUMENTS => u64::MAX,
-        _ => MAX_IN_THREAD,
-    };
-    Posts(cx.db)
-        .attach(&post, file.content, most_in_thread)
-        .await
+    Ok(post)
 }
 
 /// Returns a file to the members of its group, and to its author even after they have left.

@@ -39,12 +39,31 @@ impl Posts<'_> {
     /// Stores a post, and returns its ID. A form that is sent twice gets the ID of the first post.
     pub async fn add(self, post: &Post) -> Result<i64, Error> {
         let mut db = self.0.begin_write().await?;
-        let id = match Self::twin(db.connection(), post).await? {
-            Some(id) => id,
-            None => Self::insert(db.connection(), post).await?,
-        };
+        let id = Self::add_in(db.connection(), post).await?;
         db.commit().await?;
         Ok(id)
+    }
+
+    /// Stores an opening post and a file in its thread, or neither. Mail about the post then never lacks the file.
+    pub(super) async fn add_with_file(
+        self,
+        post: &Post,
+        mut file: Post,
+        content: &[u8],
+    ) -> Result<i64, Error> {
+        let mut db = self.0.begin_write().await?;
+        let id = Self::add_in(db.connection(), post).await?;
+        file.thread = id.to_string();
+        Self::attach_in(db.connection(), &file, content, u64::MAX).await?;
+        db.commit().await?;
+        Ok(id)
+    }
+
+    async fn add_in(db: &mut AnyConnection, post: &Post) -> Result<i64, Error> {
+        match Self::twin(&mut *db, post).await? {
+            Some(id) => Ok(id),
+            None => Self::insert(db, post).await,
+        }
     }
 
     /// Finds the post that the same form made a moment ago.
@@ -109,16 +128,26 @@ impl Posts<'_> {
         most_in_thread: u64,
     ) -> Result<(), Error> {
         let mut db = self.0.begin_write().await?;
-        if Self::twin(db.connection(), post).await?.is_some() {
-            return Ok(db.commit().await?);
+        Self::attach_in(db.connection(), post, content, most_in_thread).await?;
+        Ok(db.commit().await?)
+    }
+
+    async fn attach_in(
+        db: &mut AnyConnection,
+        post: &Post,
+        content: &[u8],
+        most_in_thread: u64,
+    ) -> Result<(), Error> {
+        if Self::twin(&mut *db, post).await?.is_some() {
+            return Ok(());
         }
-        let id = Self::insert(db.connection(), post).await?;
+        let id = Self::insert(&mut *db, post).await?;
         let in_thread: i64 = sqlx::query_scalar(
             "SELECT count(*) FROM posts WHERE grp = $1 AND thread = $2 AND kind = 'file' AND text != '' \
              AND seat = $3 AND home = $4 AND seat_since IN (0, $5) AND opening IN ('', $6)",
         )
         .bind(&post.group).bind(&post.thread).bind(i64::from(post.seat)).bind(&post.home).bind(post.seat_since).bind(&post.opening)
-        .fetch_one(db.connection()).await?;
+        .fetch_one(&mut *db).await?;
         if in_thread.unsigned_abs() > most_in_thread {
             let detail = format!("{in_thread} > {most_in_thread}");
             return Err(Error::conflict("files-of-thread").because(detail));
@@ -135,9 +164,9 @@ impl Posts<'_> {
             uploader: &uploader,
             at: post.at,
         };
-        entry.insert(db.connection(), content).await?;
-        quota::check(db.connection(), entry).await?;
-        Ok(db.commit().await?)
+        entry.insert(&mut *db, content).await?;
+        quota::check(db, entry).await?;
+        Ok(())
     }
 
     pub async fn content(self, file: i64) -> Result<Vec<u8>, Error> {

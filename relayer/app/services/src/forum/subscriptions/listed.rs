@@ -10,6 +10,7 @@ use super::mailed::{LISTED, Mailed};
 use crate::base::context::Context;
 use crate::base::database::Database;
 use crate::base::error::Error;
+use crate::base::permissions::Operation;
 use crate::base::register::members::{self, Entry, MemberList};
 use crate::base::secret::{id_of, random_token};
 use crate::books::Setting;
@@ -65,6 +66,19 @@ impl ListMail {
             .prune_except(db, &self.recipient, |key| current.contains(key), now)
             .await
     }
+}
+
+/// Stops the mail to an address that bounces. The secretary can't undo it, because she could then also undo a
+/// member's own wish.
+pub async fn switch_to_letters(
+    cx: Context<'_>,
+    group: &Group,
+    entry: &Entry<'_>,
+) -> Result<(), Error> {
+    cx.require(group, Operation::DownloadRegister)?;
+    cx.require_active(group.address())?;
+    members::set_mail_stopped(cx.db, group.address(), entry.number, true, cx.now()).await?;
+    Ok(())
 }
 
 /// Derives each member's link from one secret of the group. A link ends when her address is changed or erased.

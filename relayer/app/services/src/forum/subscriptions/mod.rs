@@ -3,6 +3,7 @@
 //! `folkmoot-mail` words and sends the mail.
 
 mod address_change;
+pub mod contact;
 mod coverage;
 pub mod devices;
 pub mod links;

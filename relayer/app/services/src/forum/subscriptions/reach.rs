@@ -220,17 +220,14 @@ pub async fn of_announcement(
     if !thread.is_announcement() || RECENT.after(post.at) <= cx.clock {
         return Ok(None);
     }
-    let key = format!("update{}", paths::thread(group.address(), post.id));
-    let Some(mut found) = for_caller(
-        cx,
-        group,
-        &key,
-        post.at,
-        is_own(cx, post),
-        Audience::Subscribers,
-    )
-    .await?
-    else {
+    let audience = if thread.is_for_list() {
+        Audience::WholeList
+    } else {
+        Audience::Subscribers
+    };
+    let key = thread.notice_key();
+    let is_author = is_own(cx, post);
+    let Some(mut found) = for_caller(cx, group, &key, post.at, is_author, audience).await? else {
         return Ok(None);
     };
     // Nobody is mailed their own announcement.

@@ -10,6 +10,7 @@ use super::record::Record;
 use crate::base::database::Database;
 use crate::base::error::Error;
 use crate::base::people::invitee::Invitee;
+use crate::base::register::members::{Entry, MemberList};
 use crate::forum::subscriptions::mailed::Mailed;
 use crate::governance::invitations::yet_to_join;
 
@@ -26,6 +27,7 @@ pub struct News {
     pub language: Language,
     /// The people with an address who haven't joined.
     pub invitees: Vec<Invitee>,
+    batch: u32,
     record: Record,
 }
 
@@ -65,8 +67,13 @@ impl News {
             key,
             language: Language::among(&record.language).unwrap_or(Language::English),
             invitees: yet_to_join(db, group, batch).await?,
+            batch: batch.batch,
             record,
         }))
+    }
+
+    pub fn entry_of<'l>(&self, list: &'l MemberList<'_>, invitee: &Invitee) -> Option<Entry<'l>> {
+        list.at_place(self.batch, invitee.place)
     }
 
     /// Returns the name under which mail to an invitee is recorded, unless they have been mailed this news.

@@ -36,6 +36,7 @@ pub(super) async fn new_topics(cx: Context<'_>, group: &Group) -> Result<Vec<Not
         all.push(update(message, &topic.text, path, topic.at));
     }
     for thread in threads::started_since(cx, group, since).await? {
+        all.extend(letters::of_announcement(cx, group, &thread));
         if is_own(cx, &thread.post) {
             continue;
         }

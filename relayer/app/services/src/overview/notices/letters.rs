@@ -11,6 +11,8 @@ use crate::base::permissions::Operation;
 use crate::base::posts::post::Author;
 use crate::base::register::members::MemberList;
 use crate::books::accounts::last_charge_on_paper;
+use crate::forum::discussion::is_own;
+use crate::forum::discussion::threads::Thread;
 use crate::forum::meetings::{self, Meeting};
 use crate::forum::subscriptions::reach::acts_as_secretary;
 
@@ -69,6 +71,24 @@ pub(super) async fn of_meetings(
         all.push(reminder(cx, group, &key, title, &page, at));
     }
     Ok(all)
+}
+
+/// Reminds the secretary and the author of an announcement that is for the whole list.
+pub(super) fn of_announcement(cx: Context<'_>, group: &Group, thread: &Thread) -> Option<Notice> {
+    if !thread.is_for_list() {
+        return None;
+    }
+    let own = cx.membership_in(group).ok()?;
+    let post = &thread.post;
+    let prints = is_own(cx, post) || acts_as_secretary(cx, own.home, own.seat.seat);
+    if !prints || MemberList::of(cx, own.home).index.on_paper.is_empty() {
+        return None;
+    }
+    let title = cx.words.quoted(thread.title());
+    let title = say!(cx.words, "letters-due-announcement", title = title);
+    let page = paths::thread(group.address(), post.id);
+    let key = format!("announcement/{}", post.id);
+    Some(reminder(cx, group, &key, title, &page, post.at))
 }
 
 /// Reminds the treasurer after each charge.

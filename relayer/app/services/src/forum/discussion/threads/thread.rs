@@ -5,11 +5,13 @@ use std::collections::HashMap;
 
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
-use folkmoot_rules::Seconds;
+use serde_json::json;
 
+use super::announcement::{self, Announcement};
 use super::routes::NewThread;
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::base::paths;
 use crate::base::permissions::Operation;
 use crate::base::posts::post::{Kind, Post};
 use crate::forum::discussion::access::{
@@ -22,10 +24,6 @@ use crate::forum::discussion::text;
 pub(in crate::forum::discussion) const THREADS: &str = "threads";
 /// The longest opening post in bytes, without its title.
 pub const MAX_TEXT: usize = 8_000;
-/// The stored details of an announcement.
-const ANNOUNCEMENT: &str = r#"{"is_announcement":true}"#;
-/// Each announcement mails the whole group, so one member can make only this many in 24 hours.
-const MAX_ANNOUNCEMENTS: i64 = 3;
 const AFTER_TITLE: &str = "\n\n";
 
 /// A thread's opening post. Its title and text are empty once its author has deleted it.
@@ -59,6 +57,21 @@ impl Thread {
         self.post.is_announcement()
     }
 
+    /// Whether it is an announcement that an officer made, which is also mailed to the members who haven't signed in.
+    pub fn is_for_list(&self) -> bool {
+        Announcement::of(&self.post).is_for_list
+    }
+
+    /// Returns the hash of the file that is sent with an announcement.
+    pub(in crate::forum::discussion) fn file_hash(&self) -> Option<String> {
+        Announcement::of(&self.post).file
+    }
+
+    /// Returns the key under which mail about its opening is recorded.
+    pub(crate) fn notice_key(&self) -> String {
+        format!("update{}", paths::thread(&self.post.group, self.post.id))
+    }
+
     pub fn is_deleted(&self) -> bool {
         self.post.text.is_empty()
     }
@@ -66,6 +79,17 @@ impl Thread {
 
 /// Returns the new thread's ID. The same thread within ten minutes is stored once.
 pub async fn start(cx: Context<'_>, group: &Group, new: NewThread) -> Result<i64, Error> {
+    let post = opening_post(cx, group, &new, None).await?;
+    Posts(cx.db).add(&post).await
+}
+
+/// Checks a new thread and builds its post, without storing it.
+pub(in crate::forum::discussion) async fn opening_post(
+    cx: Context<'_>,
+    group: &Group,
+    new: &NewThread,
+    file_hash: Option<String>,
+) -> Result<Post, Error> {
     let mut post = new_post(
         cx,
         group,
@@ -81,30 +105,10 @@ pub async fn start(cx: Context<'_>, group: &Group, new: NewThread) -> Result<i64
             .push_str(&text::lines("the text", &new.text, MAX_TEXT)?);
     }
     if new.is_announcement {
-        ANNOUNCEMENT.clone_into(&mut post.details);
-        check_announcements(cx, &post).await?;
+        post.details = json!(Announcement::new(cx, group, file_hash)).to_string();
+        announcement::check_limit(cx, &post).await?;
     }
-    Posts(cx.db).add(&post).await
-}
-
-/// A deleted post may have been an announcement that was mailed, so it counts too.
-async fn check_announcements(cx: Context<'_>, new: &Post) -> Result<(), Error> {
-    let select = "SELECT count(*) FROM posts WHERE grp = $1 AND seat = $2 AND at > $3 AND home = $4 AND thread = $5 \
-        AND (details = $6 OR text = '') AND text != $7";
-    let earlier: i64 = sqlx::query_scalar(select)
-        .bind(&new.group)
-        .bind(i64::from(new.seat))
-        .bind(new.at.saturating_sub(Seconds::days(1).0).cast_signed())
-        .bind(&new.home)
-        .bind(THREADS)
-        .bind(ANNOUNCEMENT)
-        .bind(&new.text)
-        .fetch_one(cx.db.readers())
-        .await?;
-    if earlier >= MAX_ANNOUNCEMENTS {
-        return Err(Error::new(429, "too-many-announcements").because(MAX_ANNOUNCEMENTS));
-    }
-    Ok(())
+    Ok(post)
 }
 
 pub async fn read(cx: Context<'_>, group: &Group, id: i64) -> Result<Thread, Error> {

@@ -256,6 +256,7 @@ fn discussion_routes() -> Router<Pages> {
         .route("/threads/new", page!(threads::start, await))
         .route("/threads/announce", page!(threads::announce, await))
         .route("/threads/round", page!(threads::start_round, await))
+        .route("/threads/task", page!(discussion::tasks::give, await))
         .route("/threads/{id}", page!(threads::show, await))
         .route(
             "/threads/{id}/letters",

@@ -20,5 +20,6 @@ pub(crate) mod recovery;
 pub(crate) mod review_state;
 pub(crate) mod spending;
 pub(crate) mod status;
+pub(crate) mod tasks;
 pub(crate) mod titles;
 pub(crate) mod unpaid;

@@ -18,9 +18,11 @@ use folkmoot_services::subscriptions::{contact, reach};
 use folkmoot_words::say;
 
 use super::files::{self, Destination};
+use super::kinds;
+use super::tasks::TaskCard;
 use super::thread::Discussion;
 use crate::describe::authors::{Names, shown_title};
-use crate::describe::cards;
+use crate::describe::{cards, tasks};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
@@ -40,6 +42,7 @@ struct Screen<'a> {
     chip: Option<Chip>,
     byline: String,
     unreached: Option<UnreachedMembers>,
+    task: Option<TaskCard<'a>>,
     text: Option<Prose>,
     /// The proposals that came from the thread.
     proposals: Vec<ProposalCard>,
@@ -106,7 +109,7 @@ async fn compose(req: &RequestContext, purpose: Purpose) -> Reply {
     }
     intro.push(readers_of(req.services(), group, "").into());
     let mut screen = FormScreen::new(form).intro(intro);
-    screen.tabs = kinds(req, group, name);
+    screen.tabs = kinds::tabs(req, group, name);
     screen.show_on(&mut page);
     page.finish()
 }
@@ -151,25 +154,9 @@ pub(crate) async fn start_round(req: &RequestContext) -> Reply {
         page.redirect_after(opened.map(|id| paths::topic(group.address(), id)));
     }
     let mut screen = FormScreen::new(form).intro([req.t("how-rounds-go")]);
-    screen.tabs = kinds(req, group, "round");
+    screen.tabs = kinds::tabs(req, group, "round");
     screen.show_on(&mut page);
     page.finish()
-}
-
-/// Links to the form for each kind of discussion.
-fn kinds(req: &RequestContext, group: &Group, current: &str) -> Vec<(Text, bool)> {
-    let forms = [
-        ("thread", "threads/new"),
-        ("announcement", "threads/announce"),
-        ("round", "threads/round"),
-    ];
-    Vec::from(forms.map(|(kind, page)| {
-        let href = paths::below(group.address(), page);
-        (
-            Text::link(req.words.term("kind-of", kind), href),
-            kind == current,
-        )
-    }))
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -202,6 +189,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         unreached: unreached.map(|found| UnreachedMembers::new(&mut page, group, &path, &found)),
         is_announcement: thread.is_announcement(),
+        task: Box::pin(TaskCard::of(&mut page, group, &thread)).await,
         title,
         chip: chip(req, &thread),
         byline: say!(req.words, "started-by", name = name, day = day),
@@ -217,12 +205,18 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 }
 
 fn chip(req: &RequestContext, thread: &Thread) -> Option<Chip> {
+    if let Some(task) = thread.task() {
+        return Some(tasks::chip(req, &task));
+    }
     let chip = || Chip::new(req.t("is-announcement"), Tone::Warn);
     thread.is_announcement().then(chip)
 }
 
 /// The links have only the thread's ID, because its private text must not appear in a URL.
 fn propose_links(req: &RequestContext, group: &Group, thread: &Thread) -> Option<(Link, Link)> {
+    if thread.task().is_some() {
+        return None;
+    }
     req.proposer_in(group).ok()?;
     let id = thread.post.id.to_string();
     let link = |label, page| {
@@ -298,13 +292,15 @@ fn card(
     activity: &Activity,
 ) -> ProposalCard {
     let author = thread.post.author();
+    let mut details = match thread.task() {
+        Some(task) => tasks::facts(req, group, &task),
+        None => vec![names.full(&author)],
+    };
+    details.push(say!(req.words, "thread-replies", count = activity.replies));
+    details.push(req.words.day(activity.latest_at, req.clock()));
     ProposalCard {
         avatar: Some(names.avatar(&author)),
-        details: vec![
-            names.full(&author),
-            say!(req.words, "thread-replies", count = activity.replies),
-            req.words.day(activity.latest_at, req.clock()),
-        ],
+        details,
         chip: chip(req, thread),
         ..ProposalCard::new(link(req, group, thread))
     }
@@ -317,6 +313,9 @@ pub(crate) async fn fill_in(form: &mut Form<'_>, group: &Group) -> Result<(), Re
         let thread = threads::read(req.services(), group, id).await?;
         form.preset("title", thread.title());
         form.preset("text", thread.text());
+        if let Some(coin) = thread.task().and_then(|task| task.amount) {
+            form.preset("amount", req.words.amount(coin.amount, &coin.denom));
+        }
     }
     Ok(())
 }

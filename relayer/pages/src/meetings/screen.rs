@@ -15,6 +15,7 @@ use super::items::Items;
 use super::signers::SignerFields;
 use super::{changes, minutes, questions, wording};
 use crate::describe::authors::Names;
+use crate::describe::tasks::OpenTasks;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::author::require_author_in;
@@ -49,6 +50,7 @@ struct Screen<'a> {
     /// Leads to the results, and to the next sitting.
     links: Vec<Link>,
     motions: Option<Motions>,
+    tasks: Option<OpenTasks<'a>>,
     attendance: Option<Attendance<'a>>,
     /// Each section's heading and text.
     minutes: Option<Vec<(&'a str, &'a str)>>,
@@ -155,6 +157,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         is_attendance_first: meeting.is_in_room() || !meeting.has_ended(cx),
         links: links(req, group, &record, next),
         motions: motions(req, group, &meeting, &record),
+        tasks: Box::pin(OpenTasks::at_meeting(req, group, &meeting)).await?,
         attendance: Box::pin(Attendance::handle(&mut page, group, &meeting, &record)).await?,
         minutes: record
             .minutes

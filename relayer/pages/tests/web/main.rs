@@ -142,6 +142,7 @@ mod silent_partners;
 mod storage;
 mod subscribing;
 mod task_mail;
+mod tasks;
 mod threads;
 mod transfer;
 mod turns;
@@ -155,6 +156,7 @@ mod venture;
 mod venture_changes;
 mod vocabulary;
 mod voting;
+mod wider_community;
 mod year_report;
 mod years;
 

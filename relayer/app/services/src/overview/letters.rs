@@ -107,8 +107,7 @@ pub async fn current<'a>(cx: Context<'a>, home: &Group) -> Result<Vec<Message<'a
                 all.push(message);
             }
         }
-        let since = cx.clock.saturating_sub(RECENT.0);
-        for thread in threads::started_since(cx, group, since).await? {
+        for thread in threads::current(cx, group).await? {
             let key = thread.notice_key();
             let is_shared = membership.is_direct() || thread.post.joint_since != 0;
             if thread.is_for_list() && is_shared && all.iter().all(|other| other.key != key) {

@@ -10,10 +10,11 @@ new-choice-discussion = Discussion
 new-choice-statement = Decision
 new-choice-spend = Payment
 new-choice-poll = Poll
-menu-discussion = Talk something over, or make an announcement.
+menu-discussion = Talk something over, make an announcement, or give a task.
 new-elsewhere = To change a person, a role or a rule, start on its page.
 kind-of-thread = Discussion
 kind-of-announcement = Announcement
+kind-of-task = Task
 kind-of-round = Sharing round
 kind-of-draft = Draft proposal
 

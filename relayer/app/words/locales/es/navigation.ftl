@@ -10,10 +10,11 @@ new-choice-discussion = Debate
 new-choice-statement = Decisión
 new-choice-spend = Pago
 new-choice-poll = Encuesta
-menu-discussion = Habla de un tema o haz un anuncio.
+menu-discussion = Habla de un tema, publica un anuncio o encarga una tarea.
 new-elsewhere = Para cambiar algo de una persona, un cargo o una regla, empieza en su página.
 kind-of-thread = Debate
 kind-of-announcement = Anuncio
+kind-of-task = Tarea
 kind-of-round = Ronda de palabra
 kind-of-draft = Borrador de propuesta
 

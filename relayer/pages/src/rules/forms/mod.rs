@@ -2,7 +2,7 @@
 
 pub(super) mod draft;
 pub(crate) mod elections;
-pub(super) mod fields;
+pub(crate) mod fields;
 pub(crate) mod meetings;
 pub(super) mod members;
 pub(super) mod powers;

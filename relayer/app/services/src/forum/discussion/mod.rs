@@ -15,6 +15,7 @@ pub mod routes;
 mod search;
 mod sharing;
 mod store;
+pub mod tasks;
 pub(crate) mod text;
 pub mod threads;
 pub mod topics;

@@ -13,13 +13,14 @@ use crate::base::paths;
 use crate::base::permissions::Operation;
 use crate::base::posts::post::Kind as PostKind;
 use crate::forum::discussion::recent::{self, Found, Subject};
-use crate::forum::discussion::{attendee, is_own, polls, threads, topics};
+use crate::forum::discussion::{attendee, is_own, polls, tasks, threads, topics};
 use crate::forum::meetings::{self, Meeting, MeetingRecord};
 
 /// The most characters of a comment that a list shows.
 const MAX_EXCERPT: usize = 140;
 
-/// Announces the drafts, sharing rounds and threads that others have started lately.
+/// Announces the drafts, sharing rounds and threads that others have started lately. Also returns the caller's open
+/// tasks, which the same statement reads.
 pub(super) async fn new_topics(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     let since = cx.clock.saturating_sub(RECENT.0);
     let update = |message: &str, title: &str, path: String, at: u64| {
@@ -35,15 +36,20 @@ pub(super) async fn new_topics(cx: Context<'_>, group: &Group) -> Result<Vec<Not
         let path = paths::topic(group.address(), topic.id);
         all.push(update(message, &topic.text, path, topic.at));
     }
-    for thread in threads::started_since(cx, group, since).await? {
-        all.extend(letters::of_announcement(cx, group, &thread));
-        if is_own(cx, &thread.post) {
+    for thread in threads::current(cx, group).await? {
+        if let Some(task) = tasks::notice(cx, group, &thread) {
+            all.push(task);
             continue;
         }
-        let message = if thread.is_announcement() {
-            "update-announcement"
-        } else {
-            "update-thread"
+        all.extend(letters::of_announcement(cx, group, &thread));
+        if is_own(cx, &thread.post) || !thread.is_recent(cx) {
+            continue;
+        }
+        let message = match thread.task() {
+            Some(task) if task.is_open() => "update-task",
+            Some(_) => continue,
+            None if thread.is_announcement() => "update-announcement",
+            None => "update-thread",
         };
         let path = paths::thread(group.address(), thread.post.id);
         let mut notice = update(message, thread.title(), path, thread.post.at);

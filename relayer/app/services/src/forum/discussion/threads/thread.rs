@@ -6,11 +6,14 @@ use std::collections::HashMap;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 use serde_json::json;
+use sqlx::AssertSqlSafe;
 
 use super::announcement::{self, Announcement};
 use super::routes::NewThread;
+use super::task::{self, Task};
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::base::notices::notice::RECENT;
 use crate::base::paths;
 use crate::base::permissions::Operation;
 use crate::base::posts::post::{Kind, Post};
@@ -65,6 +68,15 @@ impl Thread {
     /// Returns the hash of the file that is sent with an announcement.
     pub(in crate::forum::discussion) fn file_hash(&self) -> Option<String> {
         Announcement::of(&self.post).file
+    }
+
+    pub fn task(&self) -> Option<Task> {
+        Task::of(&self.post)
+    }
+
+    /// Whether it is new enough to be news.
+    pub(crate) fn is_recent(&self, cx: Context<'_>) -> bool {
+        cx.clock <= RECENT.after(self.post.at)
     }
 
     /// Returns the key under which mail about its opening is recorded.
@@ -125,15 +137,15 @@ pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Thread>, Error> 
     Ok(posts.into_iter().map(|post| Thread { post }).collect())
 }
 
-/// Returns the threads that began at or after a Unix time and haven't been deleted, oldest first.
-pub async fn started_since(
-    cx: Context<'_>,
-    group: &Group,
-    since: u64,
-) -> Result<Vec<Thread>, Error> {
+/// Returns the recent threads and the open tasks, oldest first, except those that have been deleted.
+pub async fn current(cx: Context<'_>, group: &Group) -> Result<Vec<Thread>, Error> {
     participant(cx, group, Operation::ReadDiscussion)?;
-    let select = "SELECT * FROM posts WHERE grp = $1 AND thread = CAST($2 AS TEXT) AND at >= $3 AND text != '' ORDER BY id";
-    let select = sqlx::query_as::<_, Post>(select)
+    let since = cx.clock.saturating_sub(RECENT.0);
+    let select = format!(
+        "SELECT * FROM posts WHERE grp = $1 AND thread = CAST($2 AS TEXT) AND (at >= $3 OR {}) AND text != '' ORDER BY id",
+        task::IS_OPEN
+    );
+    let select = sqlx::query_as::<_, Post>(AssertSqlSafe(select))
         .bind(group.address())
         .bind(THREADS)
         .bind(since.cast_signed());

@@ -68,18 +68,12 @@ pub(super) fn read(form: &mut Form<'_>, old: &Round, voters: Voters) -> Option<R
     let consent = consent(form, old_consent, method != Method::Vote);
     let needs_resolving = method == Method::ConsentThenVote
         || consent.is_some_and(|consent| consent.max_objections > 0);
+    let resolving_days = u64::from(needs_resolving)..=MAX_DAYS;
     let resolving_period = needed_if(
         form,
         method != Method::Vote,
         "rule-consent-days",
-        |form, name| {
-            days(
-                form,
-                name,
-                resolving_period(old),
-                u64::from(needs_resolving)..=MAX_DAYS,
-            )
-        },
+        |form, name| days(form, name, resolving_period(old), resolving_days),
     );
     let mut vote = threshold(form, old_vote, voters, method != Method::Consent);
     let has_two_quorums = old_method == Method::ConsentThenVote;

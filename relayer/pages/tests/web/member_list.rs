@@ -280,6 +280,11 @@ async fn an_ended_member_is_mailed_once_and_undoes_the_ending_with_one_click() {
     let title = [("title", "Open on Sundays")];
     coop.act(&mut bo, "propose/statement", "review", &title)
         .await;
+    let announcement = [("title", "New locks"), ("text", "Collect your key.")];
+    bo.send_to(&coop.at("threads/announce"), "announcement", &announcement)
+        .await
+        .shows(200, "Walt Jensen")
+        .lacks("Ada Quill");
     assert_eq!(coop.club.mail_for("Ada").await, "");
 
     bo.open(&people)

@@ -241,6 +241,11 @@ pub async fn of_announcement(
         members.waiting.retain(|seat| *seat != author.seat);
         members.without_mail.retain(|seat| *seat != author.seat);
     }
+    // A former member who still has her seat is mailed no announcements.
+    for former in MemberList::of(cx, group).awaiting_removal() {
+        found.waiting.retain(|seat| *seat != former.account);
+        found.without_mail.retain(|seat| *seat != former.account);
+    }
     Ok(Some(found))
 }
 

@@ -36,7 +36,7 @@ pub use details::{Details, other_currency};
 #[doc(hidden)]
 pub use file::{ListFileError, decode_list, sheets_in};
 use headings::Headings;
-pub use list::{Member, MemberList};
+pub use list::{Member, MemberList, SkippedRow};
 /// Internal.
 #[doc(hidden)]
 pub use meaning::{Chooser, LayoutAnswers, LayoutDoubts, ListColumn, Meaning};
@@ -49,7 +49,7 @@ pub use problem::{Column, Fault, Notice, Problem};
 pub use question::{Need, StatusAnswer, StatusQuestion};
 /// Internal.
 #[doc(hidden)]
-pub use skipped::{SkipReason, SkippedRow};
+pub use skipped::SkipReason;
 pub use values::{has_email, has_full_email, split_wallets};
 
 impl MemberList {

@@ -279,11 +279,8 @@ async fn visit(
     }
     cx.note_deadline(due.next_mail);
     // A last visit deletes the records once all of them have expired.
-    let mailed_at = if due.mails.is_empty() {
-        earlier.latest()
-    } else {
-        Some(now)
-    };
+    let has_mailed = !due.mails.is_empty();
+    let mailed_at = has_mailed.then_some(now).or_else(|| earlier.latest());
     cx.note_deadline(mailed_at.map(|at| RETENTION.after(at) + 1));
     Ok(Some(Checked {
         groups: to.groups.clone(),

@@ -196,30 +196,33 @@ fn read(req: &RequestContext, text: &str) -> Result<(Vec<SeatSpec>, Vec<String>)
     }
 }
 
+/// Refuses a list that has nobody left, or too many people.
+fn check_row_count(req: &RequestContext, answered: &AnsweredList<'_>) -> Result<(), String> {
+    let words = &req.words;
+    match answered.list.row_count() {
+        0 if answered.causes.is_empty() => Err(req.t("list-empty")),
+        0 => {
+            let causes = words.list(answered.causes.clone());
+            Err(say!(words, "list-nobody-left", causes = causes))
+        }
+        count if count > MAX_INVITATIONS as usize => Err(say!(
+            words,
+            "fault-rows",
+            limit = MAX_INVITATIONS,
+            count = count
+        )),
+        _ => Ok(()),
+    }
+}
+
 fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<People, String> {
     if !answered.faults.is_empty() {
         let faults = answered.faults.into_values().take(MAX_ERRORS);
         return Err(faults.collect::<Vec<_>>().join("\n"));
     }
-    let words = &req.words;
+    check_row_count(req, &answered)?;
     let text = answered.text;
     let mut list = answered.list;
-    match list.row_count() {
-        0 if answered.causes.is_empty() => return Err(req.t("list-empty")),
-        0 => {
-            let causes = words.list(answered.causes);
-            return Err(say!(words, "list-nobody-left", causes = causes));
-        }
-        count if count > MAX_INVITATIONS as usize => {
-            return Err(say!(
-                words,
-                "fault-rows",
-                limit = MAX_INVITATIONS,
-                count = count
-            ));
-        }
-        _ => {}
-    }
     let repeats = list.repeated_invitees();
     let (mut rows, on_paper) = (list.take_invitees(), list.take_without_email());
     let seat_rows: Vec<_> = list.people().cloned().collect();

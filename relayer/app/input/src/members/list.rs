@@ -14,7 +14,7 @@ use super::details::Details;
 use super::meaning::{LayoutDoubts, ListColumn};
 use super::problem::{Column, Fault, Notice, Problem};
 use super::question::{StatusAnswer, StatusQuestion};
-use super::skipped::{SkipReason, SkippedRow};
+use super::skipped::SkipReason;
 use super::values::{self, has_email, has_full_email};
 use crate::fold;
 
@@ -59,6 +59,17 @@ pub struct Member {
     /// Internal. Empty unless the list was read with [`MemberList::parse_with`].
     #[doc(hidden)]
     pub details: Details,
+}
+
+/// Internal. A row with content that is neither a person nor a problem.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SkippedRow {
+    /// Counted from 1.
+    pub line: usize,
+    /// It is only a guess, unless the row has no name.
+    pub reason: SkipReason,
+    /// The person that the row is if the guess is wrong. `None` if it has no valid name.
+    pub person: Option<Member>,
 }
 
 impl MemberList {

@@ -1,6 +1,4 @@
-//! The rows that the reader doesn't take as people.
-
-use super::list::Member;
+//! Why the reader doesn't take a row as a person.
 
 /// Internal. Why a row isn't read as a person.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -31,15 +29,4 @@ impl SkipReason {
             Self::NoAddress => "no-address",
         }
     }
-}
-
-/// Internal. A row with content that is neither a person nor a problem.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SkippedRow {
-    /// Counted from 1.
-    pub line: usize,
-    /// It is only a guess, unless the row has no name.
-    pub reason: SkipReason,
-    /// The person that the row is if the guess is wrong. `None` if it has no valid name.
-    pub person: Option<Member>,
 }

@@ -47,6 +47,16 @@ async fn a_row_that_is_left_out_is_quoted_and_a_tick_includes_it() {
 }
 
 #[tokio::test]
+async fn a_numbered_row_with_a_line_break_in_a_cell_is_one_person() {
+    let site = site().await;
+    let list = "Unit;Name;Street;Share\n#1;Jo Kerr;\"Mill Lane\nLeeds\";10\n#2;Al Bell;;15";
+    paste(&site, list)
+        .await
+        .shows(200, "Your list has 3 names")
+        .shows(200, "The shares total €25.");
+}
+
+#[tokio::test]
 async fn each_doubt_is_a_question_whose_answer_keeps_everybody() {
     let site = site().await;
     for (list, question, answer, expected) in [

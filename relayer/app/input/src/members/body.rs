@@ -85,6 +85,11 @@ fn comment(line: usize, text: &str, headings: &Headings<'_>) -> Option<Row> {
     if !text.starts_with('#') || has_wallet(text) || emails(text).next().is_some() {
         return None;
     }
+    // The quoted cell of a numbered row may continue on the next line.
+    let has_quoted_cell = text.contains(&format!("{}\"", headings.delimiter));
+    if has_quoted_cell && !text.starts_with("# ") {
+        return None;
+    }
     let row = single_line(line, text, headings.delimiter);
     let is_prose = text.starts_with("# ") && row.cells.len() < headings.cells.len();
     (row.cells.len() == 1 || is_prose).then_some(row)

@@ -153,14 +153,17 @@ fn breakdown(
 fn position(req: &RequestContext, report: &YearReport) -> Option<Position> {
     let position = report.position.as_ref()?;
     let reserves = position.net.saturating_sub(position.share_capital);
-    let rest = if reserves < 0 {
-        "position-shortfall"
-    } else {
-        "position-reserves"
-    };
+    // The books don't know what the capital has bought, such as a building. Only debts above the assets are a shortfall.
+    let shortfall = position.net.min(0);
+    let capital_used = reserves.saturating_sub(shortfall).min(0);
     let net: Vec<_> = [
         ("position-capital", position.share_capital),
-        (rest, reserves),
+        ("position-capital-used", capital_used),
+        (
+            "position-reserves",
+            reserves.saturating_sub(shortfall).max(0),
+        ),
+        ("position-shortfall", shortfall),
     ]
     .into_iter()
     .filter(|(_, amount)| *amount != 0)

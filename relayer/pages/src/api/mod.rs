@@ -17,6 +17,7 @@ mod operation;
 mod polls;
 mod prepare;
 mod register;
+mod repeats;
 mod routes;
 mod rules;
 mod sign_in;

@@ -72,6 +72,10 @@ impl Operation {
         self
     }
 
+    pub(super) const fn is_read_only(&self) -> bool {
+        self.only_reads
+    }
+
     pub(super) fn names_group(&self) -> bool {
         self.route.parameters().any(|name| name == "group")
     }

@@ -99,7 +99,7 @@ async fn run(
     let permits = permits.map_err(|full| Problem::new(Code::TooManyRequests, full.to_string()))?;
     let is_edit = !head.method.is_safe();
     let work = async move {
-        let result = (operation.handler)(&req, body).await;
+        let result = super::repeats::handle_once(&operation, &req, body).await;
         if is_edit {
             let mailer = &req.site.mailer;
             (mailer.edited_groups).note(req.services(), req.segment("group"));

@@ -7,6 +7,7 @@ use axum::response::Response;
 
 use crate::error::Refusal;
 use crate::request::context::{CSRF, FILE, RequestContext};
+use crate::request::form_count::split_token;
 use crate::request::values::Values;
 use crate::site::Pages;
 
@@ -33,7 +34,10 @@ impl FromRequest<Pages> for RequestContext {
                 .await
                 .unwrap_or_default();
             (req.posted, req.file) = posted(&req.headers, body).await.unwrap_or_default();
-            if is_foreign || req.posted.remove(CSRF).as_ref() != Some(&req.csrf) {
+            let token = req.posted.remove(CSRF).unwrap_or_default();
+            let (secret, count) = split_token(&token);
+            req.form_count.on_page = count;
+            if is_foreign || secret != req.csrf {
                 let problem = if has_lost_cookies(&req) {
                     "signed-out"
                 } else {

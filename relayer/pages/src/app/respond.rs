@@ -14,8 +14,9 @@ use crate::request::answer::{Answer, NothingDeleted, Reply};
 use crate::request::compression::{accepts_gzip, gzip};
 use crate::request::context::{CSRF, RequestContext};
 use crate::request::is_secret;
+use crate::request::repeats::SENT_ALREADY;
 use crate::signing::{ask_member_to_sign_in, keep_form_and_ask_for_wallet};
-use crate::ui::Page;
+use crate::ui::{Buttons, Notice, Page};
 
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; \
                       connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
@@ -42,12 +43,29 @@ impl RequestContext {
 
     /// Like [`Self::respond`], but keeps a form that was refused because its sender isn't signed in.
     pub(super) async fn respond_keeping_form(&self, reply: Reply) -> Response {
+        if let Err(refusal) = &reply
+            && refusal.has_code(SENT_ALREADY)
+        {
+            return self.explain_repeat(refusal);
+        }
         let needs_member = reply.as_ref().is_err_and(Refusal::needs_member);
         if !needs_member || !self.has_form_to_keep() {
             return self.respond(reply);
         }
         let mut page = Page::named(self, "sign-in");
         keep_form_and_ask_for_wallet(&mut page).await;
+        self.respond(page.html())
+    }
+
+    /// Explains why a repeated form did nothing, and quotes it in case it was meant as a second one.
+    fn explain_repeat(&self, refusal: &Refusal) -> Response {
+        let mut page = Page::new(self, say!(self.words, "page-problem"));
+        let link = self.link("open-form-again", self.local_url());
+        page.refusal(refusal);
+        let mut typed = self.posted.clone();
+        typed.retain(|name, _| !is_secret(name));
+        page.quote_fields(&typed);
+        page.notice(Notice::Prompt(String::new(), Buttons::new([link]), None));
         self.respond(page.html())
     }
 
@@ -78,8 +96,9 @@ impl RequestContext {
             }
             page.html()
         });
-        let mut cookies: Vec<_> = (self.cookie(CSRF) != self.csrf)
-            .then(|| (CSRF, self.csrf.clone()))
+        let token = self.form_token();
+        let mut cookies: Vec<_> = (self.cookie(CSRF) != token)
+            .then_some((CSRF, token))
             .into_iter()
             .collect();
         let is_image = matches!(answer, Ok(Answer::Image(..)));

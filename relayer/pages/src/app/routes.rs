@@ -436,6 +436,7 @@ async fn render(mut req: RequestContext, page: Handler) -> Response {
         return req.respond(Err(Refusal::try_later()));
     }
     req.renew_session().await;
+    req.count_submission();
     let is_action = !req.posted.is_empty() && req.form_value("form") != "sign-in";
     if is_action && let Err(error) = req.services().require_active(req.segment("group")) {
         return req.respond(Err(error.into()));
@@ -455,7 +456,7 @@ async fn render(mut req: RequestContext, page: Handler) -> Response {
         }
     };
     let responding = async move {
-        let reply = page(&req).await;
+        let reply = req.handle_once(page(&req)).await;
         // A ballot is noticed when it reaches the chain.
         if is_action && !reply.as_ref().is_ok_and(Answer::is_voting_step) {
             let mailer = &req.site.mailer;

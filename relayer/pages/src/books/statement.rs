@@ -359,7 +359,8 @@ async fn handle(req: &RequestContext, group: &Group) -> Outcome {
         }
         _ => return Ok(None),
     }
-    Ok(Some(Answer::redirect(req.uri.path())))
+    // The query has the page of each list of rows.
+    Ok(Some(Answer::redirect(req.local_url())))
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {

@@ -18,6 +18,7 @@ use folkmoot_services::site_names::SiteNames;
 use folkmoot_services::{Caller, Context};
 use folkmoot_words::{Language, TimeZone, Words};
 
+use super::form_count::{FormCount, split_token};
 use super::uploaded_archive::UploadResult;
 use super::values::{Values, value};
 use crate::error::Refusal;
@@ -59,8 +60,9 @@ pub(crate) struct RequestContext {
     pub(super) is_renewed: bool,
     /// Set if a script calls the REST API with a member's token.
     pub(crate) grant: Option<Grant>,
-    /// This browser's CSRF token.
+    /// This browser's CSRF secret. Forms and the cookie have [`Self::form_token`].
     pub(crate) csrf: String,
+    pub(crate) form_count: FormCount,
     pub(crate) query: Values,
     pub(crate) posted: Values,
     /// Whether `posted` is from an earlier request. See [`Self::repeat_step`].
@@ -113,17 +115,19 @@ impl RequestContext {
             group: String::new(),
             isolates: true,
         };
+        let (csrf, forms_sent) = split_token(value(&cookies, CSRF));
         Self {
             wallet: folkmoot_wallets::wallet_of(value(&cookies, "wallet")).ok(),
             session: None,
             is_session_unknown: false,
             is_renewed: false,
             grant: None,
-            csrf: cookies
-                .get(CSRF)
-                .filter(|token| !token.is_empty())
-                .cloned()
-                .unwrap_or_else(random_token),
+            csrf: if csrf.is_empty() {
+                random_token()
+            } else {
+                csrf.to_owned()
+            },
+            form_count: FormCount::of_cookie(forms_sent),
             query,
             from: head.extensions.get().copied().unwrap_or_default(),
             known_member: head.extensions.get().copied(),

@@ -9,6 +9,7 @@ pub(crate) mod demo_tasks;
 pub(crate) mod host;
 pub(crate) mod intake;
 pub(crate) mod logo_cache;
+pub(crate) mod recent;
 pub(crate) mod renderer;
 pub(crate) mod seat_summary;
 pub(crate) mod sessions;

@@ -299,8 +299,9 @@ async fn a_member_creates_and_revokes_tokens_on_a_page_and_sees_each_secret_once
         assert_eq!(eve.api_post(&path, &bad).await.0, 400, "{bad}");
     }
     let mut created = Value::Null;
-    for _ in 0..20 {
-        created = eve.api_post(&path, &json!({ "name": "Plain" })).await.1;
+    for number in 0..20 {
+        let token = json!({ "name": format!("Plain {number}") });
+        created = eve.api_post(&path, &token).await.1;
     }
     assert_eq!(created["access"], "read");
     let lifetime =

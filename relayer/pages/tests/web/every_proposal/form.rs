@@ -10,7 +10,7 @@ struct Field {
     is_required: bool,
 }
 
-pub(super) fn unescape(html: &str) -> String {
+pub(crate) fn unescape(html: &str) -> String {
     "\"'<>&".chars().fold(html.to_owned(), |text, character| {
         text.replace(&format!("&#{};", character as u32), &character.to_string())
     })
@@ -109,4 +109,45 @@ pub(crate) fn fill_in(
         }
     }
     Ok(values)
+}
+
+/// Returns all that a form's first button would send, with an answer in each empty field. Free text contains `mark`.
+pub(crate) fn filled_with(form: &str, mark: &str) -> Vec<(String, String)> {
+    let mut values = Vec::new();
+    for field in parse(&format!("<form{form}")) {
+        let (_, rest) = form
+            .split_once(&format!(" name=\"{}\"", field.name))
+            .unwrap_or_default();
+        let start = form[..form.len() - rest.len()].rfind('<').unwrap_or(0);
+        let tag = form[start..].split('>').next().unwrap();
+        let mut options = field.options.iter().map(|(value, _)| value);
+        let kind = attribute(tag, "type").unwrap_or_default();
+        let value = match kind.as_str() {
+            _ if !field.value.is_empty() => field.value.clone(),
+            "hidden" | "file" | "checkbox" => String::new(),
+            _ if !field.options.is_empty() && field.is_required => options
+                .find(|value| !value.is_empty())
+                .cloned()
+                .unwrap_or_default(),
+            _ if !field.options.is_empty() => String::new(),
+            _ if !field.is_required && !tag.starts_with("<textarea") && values.len() > 2 => {
+                String::new()
+            }
+            "date" => "2026-06-01".to_owned(),
+            "time" => "18:00".to_owned(),
+            "datetime-local" => "2026-06-01T18:00".to_owned(),
+            "email" => format!("{mark}@example.org"),
+            _ if kind == "number" || tag.contains(" inputmode=") => "2".to_owned(),
+            _ if field.name == "choices" => format!("{mark}\nNo"),
+            _ if tag.starts_with("<textarea") => format!("{mark} in short"),
+            _ => mark.to_owned(),
+        };
+        values.push((field.name, value));
+    }
+    let button = form
+        .split("<button")
+        .nth(1)
+        .and_then(|rest| rest.split('>').next());
+    values.extend(button.and_then(|tag| attribute(tag, "name").zip(attribute(tag, "value"))));
+    values
 }

@@ -1,9 +1,10 @@
-//! Warns that a change to the rules or bylaws conflicts with another proposal, or can't take effect.
+//! Warns that a change to the rules or a payment conflicts with another proposal, or can't take effect.
 
 use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
 use folkmoot_protocol::changes::RulesInForce;
 use folkmoot_rules::Status;
+use folkmoot_services::books;
 use folkmoot_words::say;
 
 use crate::request::RequestContext;
@@ -37,4 +38,18 @@ pub(super) fn warnings(req: &RequestContext, group: &Group, actions: &[Action]) 
         }
     }
     warnings
+}
+
+/// Says what actions would do to the books. The only note on a payment is that it repeats another.
+pub(super) fn in_books(req: &RequestContext, group: &Group, actions: &[Action]) -> Vec<Text> {
+    let mut notes = Vec::new();
+    for action in actions {
+        for sentence in books::consequences(req.services(), group, action) {
+            notes.push(match action {
+                Action::Spend { .. } => Text::from(sentence).styled("warning"),
+                _ => Text::from(sentence),
+            });
+        }
+    }
+    notes
 }

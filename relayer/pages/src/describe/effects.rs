@@ -136,10 +136,7 @@ impl<'a> Effects<'a> {
         let departures = (actions.iter())
             .filter_map(|action| group.state.seats.departure(action))
             .map(|one| warning(words.departure(one.seat, &one.coins, one.address.as_deref())));
-        let in_joint_books = actions
-            .iter()
-            .flat_map(|action| books::consequences(req.services(), group, action));
-        let departures = departures.chain(in_joint_books.map(Text::from));
+        let departures = departures.chain(super::conflicts::in_books(req, group, actions));
         Self {
             heading: Some(req.t(match actions {
                 [Action::Elect(_)] => "election-decides",

@@ -106,7 +106,7 @@ impl Request {
                 "payment-repeated",
                 payee = payee,
                 amount = amount,
-                day = cx.words.day(other.at, cx.now())
+                day = cx.words.full_date(other.at)
             ),
             None => say!(
                 cx.words,

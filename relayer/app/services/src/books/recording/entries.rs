@@ -219,6 +219,11 @@ fn note_on_closed_debt(cx: Context<'_>, debt: &Obligation<'_>) -> String {
     }
 }
 
+fn repeat_warning(cx: Context<'_>, group: &Group, entry: &Entry) -> Option<String> {
+    let record = Income::find(cx, group, &entry.reference, &entry.amount)?;
+    similar::warning(cx, group, entry, &record)
+}
+
 pub(crate) fn list(
     cx: Context<'_>,
     viewed: &Group,
@@ -228,9 +233,6 @@ pub(crate) fn list(
         let entry = &recorded.entry;
         let record = Income::find(cx, group, &entry.reference, &entry.amount);
         let is_correction = record.as_ref().is_some_and(Income::is_correction);
-        let repeat = record
-            .as_ref()
-            .and_then(|record| similar::warning(cx, group, entry, record));
         let owed: Vec<_> = open
             .iter()
             .filter(|obligation| is_for(obligation, entry))
@@ -250,7 +252,7 @@ pub(crate) fn list(
             .into_iter()
             .find(|obligation| obligation.sides.iter().any(|side| side.due != 0));
         let mut details = details(cx, group, recorded);
-        details.extend(repeat);
+        details.extend(repeat_warning(cx, group, entry));
         details.extend(notes::on_entry(cx, group, recorded));
         details.extend(closed_debt.map(|debt| note_on_closed_debt(cx, debt)));
         if group.address() != viewed.address() {

@@ -141,6 +141,7 @@ mod sign_in;
 mod signing_keys;
 mod silent_partners;
 mod stale_entries;
+mod statement_pages;
 mod storage;
 mod subscribing;
 mod task_mail;

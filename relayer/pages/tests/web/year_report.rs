@@ -97,3 +97,20 @@ async fn a_year_from_april_is_remembered_and_still_reconciles_a_year_later() {
         85_700
     );
 }
+
+#[tokio::test]
+async fn share_capital_that_has_bought_a_building_is_no_shortfall() {
+    let mut books = Books::new().await;
+    books.income(100_000, "2025-12-01", None).await;
+    let shares = json!({ "add": [{ "account": 2, "amount": 900_000, "fund": "capital" }] });
+    let correction = json!({ "change": shares, "reason": "Flat 2" });
+    books.post("Eve", "books/corrections", correction).await;
+    let waiting = books.get("Bo", "books/corrections").await;
+    let answer = json!({ "id": waiting["items"][0]["id"], "confirm": true });
+    books.post("Bo", "books/corrections/answer", answer).await;
+    let page = books.coop.at("report");
+    let eve = books.coop.eve.open(&page).await;
+    eve.shows(200, "Capital that has been spent")
+        .shows(200, "8,000");
+    save_page(eve.lacks("Shortfall"), "spent-capital");
+}

@@ -160,6 +160,9 @@ async fn after_the_inviter_has_left_the_members_stay_and_applications_arrive() {
 async fn a_row_with_her_first_reference_matches_income_that_was_recorded_for_her_seat() {
     let (club, nora) = Club::with_absent_members().await;
     let reference = club.account("Hana", nora.0).await.unwrap().reference;
+    let of_seat = club.account("Hana", 1).await.unwrap().reference;
+    assert_eq!((reference.len(), reference.contains(' ')), (17, false));
+    assert_eq!((of_seat.len(), of_seat.contains(' ')), (14, true));
     club.site.join_late("Hana", &club.address, "Nora").await;
     club.pay(4, 5_000).await;
     let visit = club.site.visit("Hana").await;

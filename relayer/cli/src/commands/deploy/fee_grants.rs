@@ -1,12 +1,13 @@
 //! Lets the relayer's main account pay the fees of the groups' own accounts, so that one top-up serves them all.
 
-use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{
-    BasicAllowance, MsgGrantAllowance, MsgRevokeAllowance, QueryAllowancesRequest,
-    QueryAllowancesResponse,
+    AllowedMsgAllowance, BasicAllowance, MsgGrantAllowance, MsgRevokeAllowance,
+    QueryAllowancesRequest, QueryAllowancesResponse,
 };
-use cosmos_sdk_proto::traits::Message;
-use folkmoot_chain::{ChainError, Client, LocalSigner};
+use cosmos_sdk_proto::traits::Name;
+use cosmos_sdk_proto::{Any, Timestamp};
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::{ChainError, Client, LocalSigner, Node};
 
 use crate::CliError;
 use crate::args::SignArgs;
@@ -14,6 +15,8 @@ use crate::chain::session::Session;
 
 /// This keeps a transaction well below a chain's limit on gas.
 const GRANTS_PER_TRANSACTION: usize = 50;
+/// How long the deployer's grant to the relayer lasts if the command is interrupted before it revokes that grant.
+const TEMPORARY_SECONDS: i64 = 3_600;
 
 /// Whether the chain has the `feegrant` module. `address` is any valid address.
 pub async fn are_offered(client: &Client, address: &str) -> Result<bool, CliError> {
@@ -44,24 +47,56 @@ pub async fn ensure(
     let mut missing = Vec::new();
     for grantee in grantees {
         if !is_granted(client, &relayer.address, grantee).await? {
-            missing.push(grant(&relayer.address, grantee));
+            let unlimited = any(&BasicAllowance::default());
+            missing.push(grant(&relayer.address, grantee, unlimited));
         }
     }
     if deployer.address == relayer.address {
         return send_all(deployer, &missing).await;
     }
-    let mut deployer_pays = is_granted(client, &deployer.address, &relayer.address).await?;
-    if !missing.is_empty() && !deployer_pays {
-        let loan = grant(&deployer.address, &relayer.address);
-        deployer.send_small(vec![loan]).await?;
-        deployer_pays = true;
+    let mut existing = client
+        .fee_allowance(&deployer.address, &relayer.address)
+        .await?;
+    let revocation = revoke(&deployer.address, &relayer.address);
+    if existing
+        .take_if(|allowance| is_temporary(allowance))
+        .is_some()
+    {
+        deployer.send_small(vec![revocation.clone()]).await?;
     }
+    // An allowance that the deployer has made by other means is used, and stays.
+    if missing.is_empty() || existing.is_some() {
+        return send_all(&relayer, &missing).await;
+    }
+    let allowance = temporary_allowance(client).await?;
+    let temporary = grant(&deployer.address, &relayer.address, allowance);
+    deployer.send_small(vec![temporary]).await?;
     let sent = send_all(&relayer, &missing).await;
-    if deployer_pays {
-        let end = revoke(&deployer.address, &relayer.address);
-        deployer.send_small(vec![end]).await?;
-    }
+    deployer.send_small(vec![revocation]).await?;
     sent
+}
+
+/// Returns an allowance that pays only for grants, and that expires soon.
+async fn temporary_allowance(client: &Client) -> Result<Any, CliError> {
+    // The latest block of an idle embedded chain can be days old.
+    let now = client.status().await?.time.max(SystemClock.now());
+    let expiring = BasicAllowance {
+        expiration: Some(Timestamp {
+            seconds: now.cast_signed() + TEMPORARY_SECONDS,
+            nanos: 0,
+        }),
+        ..BasicAllowance::default()
+    };
+    Ok(any(&AllowedMsgAllowance {
+        allowance: Some(any(&expiring)),
+        allowed_messages: vec![MsgGrantAllowance::type_url()],
+    }))
+}
+
+/// Whether an interrupted run has left this allowance.
+fn is_temporary(allowance: &Any) -> bool {
+    let restricted = allowance.to_msg::<AllowedMsgAllowance>();
+    restricted.is_ok_and(|found| found.allowed_messages == [MsgGrantAllowance::type_url()])
 }
 
 async fn is_granted(client: &Client, granter: &str, grantee: &str) -> Result<bool, CliError> {
@@ -75,27 +110,24 @@ async fn send_all(sender: &Session, grants: &[Any]) -> Result<(), CliError> {
     Ok(())
 }
 
-/// The allowance has no limit and no end.
-fn grant(granter: &str, grantee: &str) -> Any {
-    let message = MsgGrantAllowance {
+fn grant(granter: &str, grantee: &str, allowance: Any) -> Any {
+    any(&MsgGrantAllowance {
         granter: granter.to_owned(),
         grantee: grantee.to_owned(),
-        allowance: Some(any("BasicAllowance", &BasicAllowance::default())),
-    };
-    any("MsgGrantAllowance", &message)
+        allowance: Some(allowance),
+    })
 }
 
 fn revoke(granter: &str, grantee: &str) -> Any {
-    let message = MsgRevokeAllowance {
+    any(&MsgRevokeAllowance {
         granter: granter.to_owned(),
         grantee: grantee.to_owned(),
-    };
-    any("MsgRevokeAllowance", &message)
+    })
 }
 
-fn any(name: &str, message: &impl Message) -> Any {
+fn any<M: Name>(message: &M) -> Any {
     Any {
-        type_url: format!("/cosmos.feegrant.v1beta1.{name}"),
+        type_url: M::type_url(),
         value: message.encode_to_vec(),
     }
 }

@@ -1,7 +1,12 @@
 //! The accounts with which the relayer signs for the groups of a deployment.
 
 use std::fs;
+use std::sync::Arc;
 
+use cosmos_sdk_proto::Any;
+use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{BasicAllowance, MsgGrantAllowance};
+use folkmoot_chain::clock::SystemClock;
+use folkmoot_chain::{Client, Job, LocalSigner, Writer, WriterConfig};
 use serde_json::Value;
 
 use super::relayer::write_groups;
@@ -91,6 +96,48 @@ fn a_relayer_without_a_deposit_needs_only_one_top_up() {
     let account = relayer["account"].as_str().unwrap();
     net.text(0, &["keys", "fund", account]);
     assert_eq!(check(&net).matches(" pays for ").count(), 2);
+}
+
+/// Has the deployer pay all fees of `grantee`, as an operator might.
+async fn grant_by_hand(net: &Net, client: &Client, grantee: &str) {
+    let field = |name: &str| net.started["accounts"][0][name].as_str().unwrap();
+    let signer = LocalSigner::from_mnemonic_at(&field("mnemonic").into(), field("path")).unwrap();
+    let mut config = WriterConfig::new("wasm", "0.025ustake".parse().unwrap());
+    config.gas_percent = 300;
+    let writer = Writer::spawn(
+        client.clone(),
+        Arc::new(signer),
+        Arc::new(SystemClock),
+        config,
+    );
+    let grant = MsgGrantAllowance {
+        granter: net.address(0),
+        grantee: grantee.to_owned(),
+        allowance: Some(Any::from_msg(&BasicAllowance::default()).unwrap()),
+    };
+    let job = Job::of(vec![Any::from_msg(&grant).unwrap()]);
+    writer.unwrap().write(job).await.unwrap();
+}
+
+#[test]
+fn the_deployer_revokes_only_the_allowance_that_the_command_made() {
+    let net = Net::start();
+    write_groups(&net, DEPOSIT, &["North"]);
+    let steps = deploy(&net, &[]);
+    let relayer = steps_of_kind(&steps, "relayer")[0]["account"].as_str();
+    let relayer = relayer.unwrap();
+    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let client = runtime.block_on(Client::connect(net.started["rpc"].as_str().unwrap()));
+    let client = client.unwrap();
+    let has_allowance = || {
+        let allowance = runtime.block_on(client.fee_allowance(&net.address(0), relayer));
+        allowance.unwrap().is_some()
+    };
+    assert!(!has_allowance());
+
+    runtime.block_on(grant_by_hand(&net, &client, relayer));
+    assert_eq!(numbers(&net, &["North", "South"]).len(), 2);
+    assert!(has_allowance());
 }
 
 #[test]

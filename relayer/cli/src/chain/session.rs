@@ -9,8 +9,8 @@ use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::{
-    Account, Client, Draft, Gas, GasPrice, Job, LocalSigner, Node, Signer, Simulation, Writer,
-    WriterConfig, execute,
+    Account, Client, Draft, Gas, GasPrice, Job, LocalSigner, Node, Signer, Simulation, WriteError,
+    Writer, WriterConfig, execute,
 };
 use folkmoot_wallets::sign_adr036;
 
@@ -179,16 +179,7 @@ impl Session {
                     .filter(|warning| !warning.is_reported)
                     .for_each(preflight::print);
                 let call = execute(&self.address, group, &message, Vec::new())?;
-                match self.send(vec![call]).await {
-                    Err(_) if self.lacks_account().await && !self.dry_run => {
-                        Err(CliError::refused(format!(
-                            "{} can't pay: the chain has no such account. Add --relayer URL to have your group's \
-                             relayer pay, or send the account some coins (see `folkmoot keys fund --help`)",
-                            self.address
-                        )))
-                    }
-                    sent => sent,
-                }
+                self.send_as_member(call).await
             }
             (Route::Relayer(relayer), _) => {
                 let file = relayer.draft(&reader, &self.address, message).await?;
@@ -202,6 +193,23 @@ impl Session {
                     relayer.submit(&self.client, &file).await
                 }
             }
+        }
+    }
+
+    /// Like [`Self::send`], and points a member who has no account to the relayer.
+    async fn send_as_member(&self, call: Any) -> Result<Sent, CliError> {
+        if self.dry_run {
+            return self.send(vec![call]).await;
+        }
+        match self.payer()?.writer.write(Job::of(vec![call])).await {
+            Err(WriteError::Unfunded { .. }) if self.lacks_account().await => {
+                Err(CliError::refused(format!(
+                    "{} can't pay: the chain has no such account. Add --relayer URL to have your group's \
+                     relayer pay, or send the account some coins (see `folkmoot keys fund --help`)",
+                    self.address
+                )))
+            }
+            written => written.map(Sent::Included).map_err(errors::explain),
         }
     }
 

@@ -20,6 +20,7 @@ mod manifest;
 mod ordering;
 mod oversight;
 mod plan;
+mod relay_config;
 mod relayer;
 mod reports;
 mod seat;

@@ -1,4 +1,4 @@
-//! Sets up the relayer that a file's `[relayer]` table asks for: its key, its coins and its configuration.
+//! Sets up the relayer that a file's `[relayer]` table asks for: its key, its accounts and its coins.
 
 use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
@@ -9,19 +9,18 @@ use folkmoot_chain::keystore::{
     KeyInfo, KeyKind, KeyName, Keystore, passphrase_of_environment, passphrase_of_file,
 };
 use folkmoot_chain::{private_files, send};
-use folkmoot_daemon::config::{Config, GroupAccount, Home, UncheckedGroup, example};
-use folkmoot_input::document::{self, Format};
-use folkmoot_site::{RELAYER_KEY, SiteHome};
+use folkmoot_daemon::config::{Config, GroupAccount, Home, UncheckedGroup};
+use folkmoot_site::RELAYER_KEY;
 use secrecy::SecretString;
 
 use super::accounts::{Mnemonic, OwnAccount};
 use super::federation::Addresses;
 use super::file::RelayerEntry;
 use super::group::Group;
+use super::relay_config::{self, NewConfig};
 use super::{earlier_chain, fee_grants};
 use crate::args::SignArgs;
 use crate::chain::session::Session;
-use crate::commands::relay::init;
 use crate::keystore::address_of;
 use crate::output::print_stderr;
 use crate::{CliError, parse};
@@ -65,7 +64,7 @@ impl Relayer {
         let deposit = entry.deposit.as_deref().map(parse::coins).transpose()?;
         let folder = base.join(&entry.home);
         let home = Home::find(Some(&folder))?;
-        let config = existing_config(&home, session.client.chain_id())?;
+        let config = relay_config::existing(&home, session.client.chain_id())?;
         let (keys, key) = key_location(&home, config.as_ref())?;
         // Reading a key's address decrypts nothing, so any passphrase will do.
         let keystore = Keystore::open(&keys, SecretString::from("-"))?;
@@ -269,7 +268,14 @@ impl Relayer {
     pub async fn configure(&self, session: &Session, sign: &SignArgs) -> Result<bool, CliError> {
         let granter = self.account.as_deref().filter(|_| self.grants_fees());
         let Some(config) = &self.config else {
-            self.write_config(session, sign, granter).await?;
+            let new = NewConfig {
+                passphrase_file: self.passphrase_file().map(|_| PASSPHRASE_FILE),
+                granter,
+                has_pages: self.has_pages,
+                key: &self.key,
+                groups: &self.entries,
+            };
+            new.write(&self.home, session, sign).await?;
             return Ok(false);
         };
         let mut missing = self.entries.clone();
@@ -283,87 +289,13 @@ impl Relayer {
             return Ok(false);
         }
         let new_granter = granter.filter(|_| !self.pays_for_others());
-        add_groups(&self.home.config(), &missing, new_granter)?;
+        relay_config::add_groups(&self.home.config(), &missing, new_granter)?;
         Ok(true)
-    }
-
-    async fn write_config(
-        &self,
-        session: &Session,
-        sign: &SignArgs,
-        granter: Option<&str>,
-    ) -> Result<(), CliError> {
-        let (mut known, _) = init::chain_settings(&session.client, &sign.chain).await?;
-        if known.values.iter().all(|(key, _)| *key != "denom") {
-            known.text("denom", &sign.signer.denom);
-        }
-        if self.passphrase_file().is_some() {
-            known.text("passphrase_file", PASSPHRASE_FILE);
-        }
-        if let Some(granter) = granter {
-            known.text("fee_granter", granter);
-        }
-        if self.has_pages {
-            known.values.push(("pages", true.to_string()));
-        }
-        known.text("carrier", self.key.as_str());
-        known.groups.clone_from(&self.entries);
-        init::write(&self.home.config(), &example(&known))
     }
 }
 
 async fn has_coins(session: &Session, account: &str) -> Result<bool, CliError> {
     Ok(!session.client.balances(account).await?.is_empty())
-}
-
-/// Adds to a configuration file as text, which keeps its comments.
-fn add_groups(
-    path: &Path,
-    groups: &[UncheckedGroup],
-    granter: Option<&str>,
-) -> Result<(), CliError> {
-    let before = folkmoot_input::read_file(path)
-        .map_err(CliError::file(path))?
-        .text;
-    // A setting must come before the first table.
-    let setting = granter.map(|granter| format!("fee_granter = \"{granter}\"\n"));
-    let setting = setting.unwrap_or_default();
-    let mut tables = String::new();
-    for group in groups {
-        let (address, key) = (&group.address, &group.key);
-        tables += &format!("\n[[groups]]\naddress = \"{address}\"\nkey = \"{key}\"\n");
-        if let Some(number) = group.account {
-            tables += &format!("account = {number}\n");
-        }
-    }
-    let text = format!("{setting}{before}{tables}");
-    // TOML can't add tables to a list that is written as `groups = […]`.
-    if document::parse::<serde_json::Value>(Format::Toml, &text).is_err() {
-        return Err(CliError::refused(format!(
-            "add these settings and `groups` to {}:\n{setting}{tables}",
-            path.display()
-        )));
-    }
-    private_files::replace(path, text.as_bytes()).map_err(CliError::file(path))
-}
-
-fn existing_config(home: &Home, chain_id: &str) -> Result<Option<Config>, CliError> {
-    let folder = home.folder().display();
-    if SiteHome::new(home.clone()).is_site() {
-        return Err(CliError::refused(format!(
-            "{folder} holds a site, which has its own relayer: remove the [relayer] table, or choose another home"
-        )));
-    }
-    if !home.config().exists() {
-        return Ok(None);
-    }
-    let config = Config::read(None, home)?;
-    if let Some(other) = config.chain_id.as_deref().filter(|id| *id != chain_id) {
-        return Err(CliError::refused(format!(
-            "{folder} is set up for chain {other}, not {chain_id}: choose another home"
-        )));
-    }
-    Ok(Some(config))
 }
 
 /// Returns the keystore's folder, and the name of the key that will sign for the groups.

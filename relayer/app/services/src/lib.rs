@@ -36,5 +36,5 @@ pub use governance::{
 pub use overview::{
     archive, hosting, letters, link_health, notices, personal_data, storage, submission,
 };
-pub use signing::{deciding, preflight, seal, terms, texts, turns};
+pub use signing::{deciding, handover, preflight, seal, terms, texts, turns};
 pub use sites::{link_vectors, remote, trust};

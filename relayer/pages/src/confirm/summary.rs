@@ -12,6 +12,7 @@ use folkmoot_words::{Words, say};
 use crate::describe::effects::Effects;
 use crate::describe::preview::Preview;
 use crate::error::Refusal;
+use crate::meetings::minutes::sections;
 use crate::request::RequestContext;
 use crate::signing::deciders;
 use crate::signing::request::{SigningKind, SigningRequest};
@@ -64,13 +65,11 @@ pub(super) fn summarise<'v>(
             ..bank_details(req, request, details)
         },
         SigningKind::Minutes {
-            text, notes_start, ..
-        } => Summary {
-            subject: Some(req.t("submit-sign-minutes")),
-            facts: minutes_facts(text, *notes_start),
-            note: req.t("minutes-final"),
-            ..Summary::in_group(req, &request.group, "sign-action")
-        },
+            text,
+            notes_start,
+            codes_start,
+            ..
+        } => minutes(req, request, sections(text, *notes_start, *codes_start)),
         SigningKind::Order {
             order,
             name,
@@ -120,15 +119,24 @@ fn explain(req: &RequestContext, warnings: &[Warning]) -> Vec<String> {
         .collect()
 }
 
-fn minutes_facts(text: &str, notes_start: Option<usize>) -> Facts {
-    let sections = crate::meetings::minutes::sections(text, notes_start).into_iter();
-    let facts = sections.map(|(heading, text)| {
+/// Each section has a heading and a text.
+fn minutes<'v>(
+    req: &'v RequestContext,
+    request: &SigningRequest,
+    sections: Vec<(&str, &str)>,
+) -> Summary<'v> {
+    let facts = sections.into_iter().map(|(heading, text)| {
         (
             heading.to_owned(),
             Text::from(text.to_owned()).styled("statement"),
         )
     });
-    Facts(facts.collect())
+    Summary {
+        subject: Some(req.t("submit-sign-minutes")),
+        facts: Facts(facts.collect()),
+        note: req.t("minutes-final"),
+        ..Summary::in_group(req, &request.group, "sign-action")
+    }
 }
 
 /// Minutes, bank accounts and requests to the ballot box quote private texts, which a signer who has since left must not see.

@@ -143,6 +143,11 @@ impl<'a> Effects<'a> {
                 _ => "if-it-passes",
             })),
             notes: (departures.chain(what_is_left(req, group, actions)))
+                .chain(
+                    super::holders::notes(req, group, actions)
+                        .into_iter()
+                        .map(Text::from),
+                )
                 .chain(super::partners::notes(req, group, actions))
                 .chain(super::conflicts::warnings(req, group, actions))
                 .collect(),

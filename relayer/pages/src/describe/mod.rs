@@ -8,6 +8,7 @@ pub(crate) mod description;
 pub(crate) mod diff;
 pub(crate) mod effects;
 pub(crate) mod ended_seats;
+pub(crate) mod holders;
 pub(crate) mod invited_names;
 mod new_members;
 pub(crate) mod offers;

@@ -85,7 +85,7 @@ impl<'a> Attendance<'a> {
             roll,
             proxies,
             sentences: all
-                .and_then(|_| wording::totals(req, group))
+                .and_then(|_| wording::totals(req, group, meeting))
                 .into_iter()
                 .collect(),
         };

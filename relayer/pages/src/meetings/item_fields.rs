@@ -153,7 +153,12 @@ impl<'a> ItemFields<'a> {
         for (notes, result) in changes {
             let key = self.key.clone();
             let change = RecordChange {
-                items: vec![ItemChange { key, notes, result }],
+                items: vec![ItemChange {
+                    key,
+                    notes,
+                    result,
+                    outgoing: None,
+                }],
                 ..RecordChange::default()
             };
             if let Err(error) = room::record(self.req.services(), group, meeting, change).await {

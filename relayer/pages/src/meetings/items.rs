@@ -4,7 +4,7 @@ use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_services::meetings::room::routes::RoomNomination;
+use folkmoot_services::meetings::room::routes::{ItemChange, RecordChange, RoomNomination};
 use folkmoot_services::meetings::room::{self, Decision, Method, Outcome, RoomItem};
 use folkmoot_services::meetings::{self, Meeting, MeetingRecord, Roll, listed_name};
 use folkmoot_services::register::members::MemberList;
@@ -145,8 +145,9 @@ impl Sitting<'_> {
             .find(|decision| decision.item.key == item.key)
             .cloned();
         let is_signed = signed.is_some();
-        let decision = signed.unwrap_or_else(|| room::decide(group, meeting, roll, item));
-        card.wording = wording::of_question(req, group, item, &decision.decided);
+        let decision = signed.unwrap_or_else(|| room::decide(cx, group, meeting, roll, item));
+        let outgoing = decision.outgoing.as_deref();
+        card.wording = wording::of_question(req, group, item, &decision.decided, outgoing);
         if decision.outcome != Outcome::NotReached {
             card.result = Some(room::describe_result(cx, group, &decision));
         }
@@ -188,6 +189,7 @@ impl Sitting<'_> {
                 card.forms
                     .extend(self.nomination(page, item, withdraw).await);
             }
+            card.forms.extend(self.outgoing(page, item).await);
         }
         // Editors remove a question like any other item of the agenda.
         let form = Form::about(req, "withdraw-question", &item.key);
@@ -202,6 +204,46 @@ impl Sitting<'_> {
             page.redirect_after(withdrawn.map(|()| req.uri.path()));
         }
         card.forms.push((req.t("room-withdraw"), form));
+    }
+
+    /// Lets an editor choose whose places are up in an election.
+    async fn outgoing<'a>(
+        &self,
+        page: &mut Page<'a>,
+        item: &RoomItem,
+    ) -> Option<(String, Form<'a>)> {
+        let Self {
+            group,
+            meeting,
+            record,
+        } = *self;
+        let req = page.req;
+        let cx = req.services();
+        let mut form = Form::about(req, "room-outgoing", &item.key);
+        page.permitted(&form, meetings::require_editor(cx, group, meeting, record))?;
+        let listed = room::outgoing(cx, group, meeting, item)?;
+        let holders = group.holders_of(item.question.role()?, req.now());
+        if holders.is_empty() {
+            return None;
+        }
+        let options = holders.into_iter().map(|seat| {
+            let name = listed_name(cx, group, seat);
+            (seat, seat.to_string(), name, listed.contains(&seat))
+        });
+        let chosen = form.checkboxes("room-outgoing", options);
+        if let Some(outgoing) = form.submitted(Some(chosen)) {
+            let change = RecordChange {
+                items: vec![ItemChange {
+                    key: item.key.clone(),
+                    outgoing: Some(outgoing),
+                    ..ItemChange::default()
+                }],
+                ..RecordChange::default()
+            };
+            let saved = room::record(cx, group, meeting.id, change).await;
+            page.redirect_after(saved.map(|()| format!("{}#{}", req.uri.path(), item.key)));
+        }
+        Some((req.t("room-change-outgoing"), form))
     }
 
     async fn nomination<'a>(

@@ -77,14 +77,23 @@ pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesConten
 }
 
 /// Splits stored minutes into headings and their texts. The closing notes stay whole, so they can't imitate an item.
-pub(crate) fn sections(text: &str, notes_start: Option<usize>) -> Vec<(&str, &str)> {
-    let halves = notes_start.and_then(|start| text.split_at_checked(start));
-    let (record, notes) = halves.unwrap_or((text, ""));
-    let parts = record.split("\n\n").chain([notes]).map(str::trim);
+pub(crate) fn sections(
+    text: &str,
+    notes_start: Option<usize>,
+    codes_start: Option<usize>,
+) -> Vec<(&str, &str)> {
+    let (text, codes) = split_off(text, codes_start);
+    let (record, notes) = split_off(text, notes_start);
+    let parts = record.split("\n\n").chain([notes, codes]).map(str::trim);
     parts
         .filter(|part| !part.is_empty())
         .map(|part| part.split_once('\n').unwrap_or((part, "")))
         .collect()
+}
+
+fn split_off(text: &str, start: Option<usize>) -> (&str, &str) {
+    let halves = start.and_then(|start| text.split_at_checked(start));
+    halves.unwrap_or((text, ""))
 }
 
 fn room_item(
@@ -102,11 +111,12 @@ fn room_item(
         return Vec::new();
     };
     let item = &decision.item;
-    let mut lines = vec![say!(
-        words,
-        "minutes-proposer",
-        name = req.member_name(group, item.proposer)
-    )];
+    let mut lines = Vec::new();
+    // Whoever put an election on the agenda hasn't proposed its candidates.
+    if !item.question.is_election() {
+        let name = req.member_name(group, item.proposer);
+        lines.push(say!(words, "minutes-proposer", name = name));
+    }
     if decision.decided != item.question {
         lines.push(say!(
             words,
@@ -125,7 +135,14 @@ fn room_item(
             amount = words.money(&amount)
         ));
     }
-    lines.extend(wording::of_question(req, group, item, &decision.decided));
+    let outgoing = decision.outgoing.as_deref();
+    lines.extend(wording::of_question(
+        req,
+        group,
+        item,
+        &decision.decided,
+        outgoing,
+    ));
     lines.push(room::describe_result(req.services(), group, decision));
     lines.extend(room::warnings(
         words,
@@ -134,11 +151,6 @@ fn room_item(
         roll,
         decision,
     ));
-    lines.extend(
-        decision
-            .fingerprint()
-            .map(|hash| say!(words, "room-fingerprint", hash = hash)),
-    );
     lines
 }
 
@@ -162,8 +174,8 @@ fn attendance(req: &RequestContext, group: &Group, content: &MinutesContent<'_>)
         lines.extend(wording::of_roll(req, group, content.meeting, roll));
         lines.extend((!roll.has_quorum()).then(|| req.t("room-no-quorum")));
     }
-    if content.meeting.office().is_none() {
-        lines.extend(wording::totals(req, group));
+    if content.meeting.office().is_none() && !content.meeting.is_in_room() {
+        lines.extend(wording::totals(req, group, content.meeting));
     }
     if content.meeting.is_entered_afterwards() {
         lines.push(req.t("meeting-entered-afterwards"));

@@ -13,6 +13,7 @@ pub(crate) mod minutes;
 pub(crate) mod motions;
 pub(crate) mod notice;
 mod questions;
+mod result_steps;
 pub(crate) mod results;
 mod screen;
 mod signers;

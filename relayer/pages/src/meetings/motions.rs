@@ -6,7 +6,7 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{Origin, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{SeatId, Status};
-use folkmoot_services::meetings::room::{self, Step};
+use folkmoot_services::meetings::room::{self, Relation};
 use folkmoot_services::meetings::routes::NewAmendment;
 use folkmoot_services::meetings::{self, MAX_NOTES};
 use folkmoot_words::{Passage, say};
@@ -94,9 +94,11 @@ impl<'a> MotionPanel<'a> {
             ),
             href: format!("{}/results", paths::meeting(group.address(), meeting.id)),
         });
-        panel.sentences.push(match backing.step {
-            Step::Confirming(_) | Step::Confirmed(_) => req.t("room-confirms"),
-            other => room::describe_step(cx, group, &other),
+        panel.sentences.push(match &backing.relation {
+            Relation::Confirms => say!(req.words, "room-confirms", count = backing.decisions.len()),
+            Relation::Replaces => req.t("room-replaces"),
+            Relation::Repeats => req.t("room-repeats"),
+            Relation::Other(step) => room::describe_step(cx, group, step),
         });
         if let Some(role) = meeting.office() {
             panel.sentences.push(say!(
@@ -105,10 +107,11 @@ impl<'a> MotionPanel<'a> {
                 office = req.words.preset_label(role)
             ));
         }
-        let result = room::describe_result(cx, group, &backing.decision);
-        panel
-            .sentences
-            .push(say!(req.words, "room-room-result", result = result));
+        for decision in &backing.decisions {
+            let result = room::describe_with_title(cx, group, decision);
+            let sentence = say!(req.words, "room-room-result", result = result);
+            panel.sentences.push(sentence);
+        }
         Some(panel)
     }
 

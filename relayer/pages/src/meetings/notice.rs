@@ -86,7 +86,15 @@ pub(crate) async fn text(req: &RequestContext, group: &Group, id: i64) -> Result
             wording::title_of(req, group, entry)
         )];
         if let Some(item) = &entry.room {
-            lines.extend(wording::of_question(req, group, item, &item.question));
+            let outgoing = meetings::room::outgoing(req.services(), group, &meeting, item);
+            let outgoing = outgoing.as_deref();
+            lines.extend(wording::of_question(
+                req,
+                group,
+                item,
+                &item.question,
+                outgoing,
+            ));
         }
         if let Some(proposal) = entry.proposal() {
             lines.extend(status::kind(&req.words, proposal));

@@ -1,24 +1,19 @@
 //! The page on which members confirm what a room has decided.
 
 use askama::Template;
-use folkmoot_api::limits::MAX_REASON;
-use folkmoot_api::msg::ProposalSpec;
-use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{Choice, Status};
-use folkmoot_services::books::require_statement;
-use folkmoot_services::meetings::MeetingRecord;
+use folkmoot_journal::Group;
 use folkmoot_services::meetings::room::{self, FollowUp, Step};
-use folkmoot_services::preflight::require_proposer;
+use folkmoot_services::meetings::{Meeting, MeetingRecord};
 use folkmoot_words::say;
 
-use super::items::{invitation_link, outcome_chip};
+use super::items::outcome_chip;
+use super::result_steps::StepView;
 use super::wording;
-use crate::describe::{cards, status};
-use crate::elections::Panel;
+use crate::describe::ended_seats::RemovalOffer;
+use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::signing::author::require_author;
-use crate::ui::{Chip, Form, Link, Page, ProposalCard};
-use crate::{paths, signing};
+use crate::ui::{Chip, Form, Link, Page};
 
 #[derive(Template)]
 #[template(path = "screens/meeting_results.html")]
@@ -27,7 +22,18 @@ struct Screen<'a> {
     title: String,
     meeting: String,
     about: String,
+    shared: Vec<Shared<'a>>,
     cards: Vec<Card<'a>>,
+    removal: Option<RemovalOffer<'a>>,
+}
+
+/// One proposal that confirms several results.
+struct Shared<'a> {
+    id: String,
+    title: String,
+    step: Step,
+    results: Vec<Link>,
+    view: StepView<'a>,
 }
 
 struct Card<'a> {
@@ -37,17 +43,11 @@ struct Card<'a> {
     wording: Vec<String>,
     result: String,
     steps: Vec<StepView<'a>>,
+    /// Says what else keeps an election from taking full effect.
+    delays: Vec<String>,
+    delay_links: Vec<Link>,
     set_aside: Option<Form<'a>>,
     is_set_aside: bool,
-}
-
-#[derive(Default)]
-struct StepView<'a> {
-    sentences: Vec<String>,
-    proposal: Option<ProposalCard>,
-    link: Option<Link>,
-    yes: Option<Form<'a>>,
-    no: Option<Form<'a>>,
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -63,31 +63,23 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         "room-results-of",
         title = req.words.foreign(&meeting.title)
     );
+    let follow_ups = room::follow_ups(cx, group, &meeting).await?;
+    let shared = Box::pin(Shared::all(&mut page, group, &follow_ups)).await;
     let mut cards = Vec::new();
-    for follow_up in room::follow_ups(cx, group, &meeting).await? {
-        let decision = &follow_up.decision;
-        let mut steps = Vec::new();
+    for follow_up in &follow_ups {
+        let mut card = Card::new(req, group, follow_up);
         for step in &follow_up.steps {
-            steps.push(Box::pin(StepView::handle(&mut page, group, &follow_up, step)).await);
+            card.steps
+                .push(match shared.iter().find(|one| one.step == *step) {
+                    Some(shared) => shared.pointer(req, group),
+                    None => {
+                        let view = StepView::handle(&mut page, group, &follow_ups, follow_up, step);
+                        Box::pin(view).await
+                    }
+                });
         }
-        let set_aside = Form::about(req, "set-aside", &decision.item.key);
-        if set_aside.is_sent() {
-            let saved = room::set_aside(cx, group, meeting.id, &decision.item.key).await;
-            page.redirect_after(saved.map(|()| req.uri.path()));
-        }
-        let is_pending = follow_up.steps.iter().any(Step::is_pending);
-        let may_set_aside =
-            is_pending && !follow_up.is_set_aside && record.is_responsible(cx, group);
-        cards.push(Card {
-            key: decision.item.key.clone(),
-            title: req.words.foreign(&decision.decided.title),
-            chip: outcome_chip(req, decision),
-            wording: wording::of_question(req, group, &decision.item, &decision.decided),
-            result: room::describe_result(cx, group, decision),
-            steps,
-            set_aside: may_set_aside.then_some(set_aside),
-            is_set_aside: is_pending && follow_up.is_set_aside,
-        });
+        card.set_aside = set_aside(&mut page, group, &meeting, &record, follow_up).await;
+        cards.push(card);
     }
     let about = if !record.is_final(group) {
         "room-results-unsigned"
@@ -96,101 +88,118 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     } else {
         "room-results-about"
     };
+    let is_offered = record.is_final(group) && meeting.office().is_none();
     page.screen(&Screen {
         req,
         title: page.title.clone(),
         meeting: paths::meeting(group.address(), meeting.id),
         about: req.t(about),
+        shared,
         cards,
+        removal: RemovalOffer::of(req, group).filter(|_| is_offered),
     });
     page.finish()
 }
 
-impl<'a> StepView<'a> {
-    async fn handle(page: &mut Page<'a>, group: &Group, follow_up: &FollowUp, step: &Step) -> Self {
+impl<'a> Shared<'a> {
+    async fn all(page: &mut Page<'a>, group: &Group, follow_ups: &[FollowUp]) -> Vec<Self> {
         let req = page.req;
-        let cx = req.services();
-        let decision = &follow_up.decision;
-        let key = &decision.item.key;
-        let proposal = step.proposal().and_then(|id| group.proposal(id));
-        let mut view = Self {
-            sentences: vec![room::describe_step(cx, group, step)],
-            proposal: proposal.map(|proposal| cards::proposal(req, group, proposal)),
-            ..Self::default()
-        };
-        match (step, proposal) {
-            (Step::Ready(spec), _) => {
-                view.yes = propose(page, group, Form::about(req, "room-confirm", key), spec).await;
-            }
-            (
-                Step::Occupied {
-                    recall: Some(spec), ..
-                },
-                _,
-            ) => {
-                view.sentences.push(req.t("room-recall-about"));
-                view.yes = propose(page, group, Form::about(req, "room-recall", key), spec).await;
-            }
-            (Step::Confirming(_), Some(proposal)) => view.add_ballot(page, group, proposal).await,
-            (Step::Failed(_) | Step::Contradicted(_), Some(proposal)) => {
-                let counts = status::choice_counts(req, proposal).into_iter();
-                let counts = counts
-                    .map(|(_, count)| count)
-                    .collect::<Vec<_>>()
-                    .join(", ");
-                if !counts.is_empty() {
-                    view.sentences
-                        .push(say!(req.words, "room-site-result", counts = counts));
+        let mut all: Vec<Self> = Vec::new();
+        for first in follow_ups {
+            for step in &first.steps {
+                let title = match step {
+                    Step::Ready(spec) => Some(req.words.foreign(&spec.title)),
+                    Step::Confirming(id) => group
+                        .proposal(*id)
+                        .map(|proposal| req.proposal_title(group, proposal)),
+                    _ => None,
+                };
+                let sharing = follow_ups.iter().filter(|one| one.steps.contains(step));
+                let results: Vec<_> = sharing.map(|one| link_to_card(req, one)).collect();
+                let is_new = results.len() > 1 && all.iter().all(|one| one.step != *step);
+                if let Some(title) = title.filter(|_| is_new) {
+                    all.push(Self {
+                        id: format!("confirmation-{}", all.len() + 1),
+                        title,
+                        step: step.clone(),
+                        results,
+                        view: StepView::handle(page, group, follow_ups, first, step).await,
+                    });
                 }
             }
-            (Step::SignIn(member), _) => view.link = Some(invitation_link(req, group, *member)),
-            (Step::SetDues, _) if require_statement(cx, group).is_ok() => {
-                let path = room::dues_path(&req.words, group, &decision.decided.matter);
-                view.link = path.map(|path| req.nav_link("room-enter-dues", path));
-            }
-            _ => {}
         }
-        view
+        all
     }
 
-    /// A secret vote, or one with a notice period, is cast on the proposal's own page.
-    async fn add_ballot(&mut self, page: &mut Page<'a>, group: &Group, proposal: &Proposal) {
-        let req = page.req;
-        let view = &proposal.view;
-        let is_awaited = req
-            .seat_in(group)
-            .is_some_and(|own| proposal.waits_for(own.seat));
-        if !is_awaited || view.status != Status::Open || Panel::applies(proposal) {
-            return;
+    /// Returns what each of its results shows in place of the forms.
+    fn pointer(&self, req: &RequestContext, group: &Group) -> StepView<'a> {
+        StepView {
+            sentences: vec![room::describe_step(req.services(), group, &self.step)],
+            link: Some(req.nav_link("room-see-shared", format!("#{}", self.id))),
+            ..StepView::default()
         }
-        let yes = Form::about(req, "room-yes", view.proposal);
-        let mut no = Form::about(req, "room-no", view.proposal);
-        let refusal = if view.ballot_options.choices().contains(&Choice::No) {
-            Some((Choice::No, String::new()))
-        } else {
-            no.lines("reason", MAX_REASON)
-                .map(|reason| (Choice::Block, reason))
-        };
-        let approval = yes.submitted(Some((Choice::Yes, String::new())));
-        if let Some((choice, reason)) = approval.or(no.submitted(refusal)) {
-            page.attempt(signing::ballot(req, group, proposal, choice, &reason).await);
-        }
-        page.check(&no);
-        self.yes = Some(yes);
-        self.no = Some(no);
     }
 }
 
-async fn propose<'a>(
+fn link_to_card(req: &RequestContext, follow_up: &FollowUp) -> Link {
+    let decision = &follow_up.decision;
+    Link {
+        label: req.words.foreign(&decision.decided.title),
+        href: format!("#{}", decision.item.key),
+    }
+}
+
+impl Card<'_> {
+    fn new(req: &RequestContext, group: &Group, follow_up: &FollowUp) -> Self {
+        let cx = req.services();
+        let decision = &follow_up.decision;
+        let outgoing = decision.outgoing.as_deref();
+        let is_pending = follow_up.steps.iter().any(Step::is_pending);
+        Self {
+            key: decision.item.key.clone(),
+            title: req.words.foreign(&decision.decided.title),
+            chip: outcome_chip(req, decision),
+            wording: wording::of_question(req, group, &decision.item, &decision.decided, outgoing),
+            result: room::describe_result(cx, group, decision),
+            steps: Vec::new(),
+            delays: room::describe_delay(cx, group, follow_up),
+            delay_links: delay_links(req, group, follow_up),
+            set_aside: None,
+            is_set_aside: is_pending && follow_up.is_set_aside,
+        }
+    }
+}
+
+fn delay_links(req: &RequestContext, group: &Group, follow_up: &FollowUp) -> Vec<Link> {
+    let mut links = Vec::new();
+    let own = req.seat_in(group).map(|own| own.seat);
+    let is_asked = own.is_some_and(|seat| follow_up.asked_to_step_down.contains(&seat));
+    if let Some(role) = follow_up.decision.decided.role().filter(|_| is_asked) {
+        let form = room::resignation_path(group, role);
+        links.push(req.nav_link("need-step-down", form));
+    }
+    if follow_up.needs_upgrade {
+        let form = paths::propose(group.address(), "software-update", &[]);
+        links.push(req.nav_link("propose-software-update", form));
+    }
+    links
+}
+
+async fn set_aside<'a>(
     page: &mut Page<'a>,
     group: &Group,
-    form: Form<'a>,
-    spec: &ProposalSpec,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+    follow_up: &FollowUp,
 ) -> Option<Form<'a>> {
     let req = page.req;
-    page.permitted(&form, require_proposer(req.services(), group))?;
-    if let Some(spec) = form.submitted(Some(spec)) {
-        page.attempt(Box::pin(signing::propose(req, group, spec.clone())).await);
+    let cx = req.services();
+    let key = &follow_up.decision.item.key;
+    let form = Form::about(req, "set-aside", key);
+    if form.is_sent() {
+        let saved = room::set_aside(cx, group, meeting.id, key).await;
+        page.redirect_after(saved.map(|()| req.uri.path()));
     }
-    Some(form)
+    let is_pending = follow_up.steps.iter().any(Step::is_pending);
+    (is_pending && !follow_up.is_set_aside && record.is_responsible(cx, group)).then_some(form)
 }

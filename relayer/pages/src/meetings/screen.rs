@@ -159,10 +159,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         motions: motions(req, group, &meeting, &record),
         tasks: Box::pin(OpenTasks::at_meeting(req, group, &meeting)).await?,
         attendance: Box::pin(Attendance::handle(&mut page, group, &meeting, &record)).await?,
-        minutes: record
-            .minutes
-            .as_ref()
-            .map(|written| minutes::sections(&written.text, written.notes_start())),
+        minutes: record.minutes.as_ref().map(|written| {
+            minutes::sections(&written.text, written.notes_start(), written.codes_start)
+        }),
         signers,
         editing,
         sign_form: sign(&mut page, group, &meeting, &record, &visitor).await,

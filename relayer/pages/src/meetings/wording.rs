@@ -3,10 +3,11 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{Origin, Text, TextView};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::Outcome;
+use folkmoot_rules::{Outcome, SeatId};
 use folkmoot_services::meetings::room::{self, Question, RoomItem};
-use folkmoot_services::meetings::{AgendaEntry, Meeting, Roll, Subject, listed_name};
-use folkmoot_services::register::members::MemberList;
+use folkmoot_services::meetings::{
+    AgendaEntry, Meeting, Roll, Subject, counts_of_day, listed_name,
+};
 use folkmoot_words::say;
 
 use crate::describe::effects::Effects;
@@ -165,11 +166,13 @@ pub(super) fn procedure(req: &RequestContext, meeting: &Meeting) -> Vec<String> 
 }
 
 /// Returns all that a question for the room would do. `question` is the item's own, or its amended version.
+/// `outgoing` are the holders whose places are up in an election.
 pub(super) fn of_question(
     req: &RequestContext,
     group: &Group,
     item: &RoomItem,
     question: &Question,
+    outgoing: Option<&[SeatId]>,
 ) -> Vec<String> {
     let text = match &question.text {
         Text::Stored(text) | Text::Carried(text) | Text::Linked { uri: text, .. } => {
@@ -179,6 +182,7 @@ pub(super) fn of_question(
     };
     let mut all = lines(req, group, text, question.actions());
     all.extend(room::describe_matter(&req.words, &question.matter));
+    all.extend(outgoing.map(|seats| room::describe_outgoing(req.services(), group, seats)));
     if !item.candidates.is_empty() {
         let names = item
             .candidates
@@ -219,7 +223,7 @@ pub(super) fn of_roll(
             .collect();
         lines.push(say!(words, "room-proxy-list", names = names.join(", ")));
     }
-    let most = Roll::max_proxies(group);
+    let most = Roll::max_proxies(group, meeting);
     for (holder, count) in roll.proxies_by_holder() {
         if count > most {
             let name = listed_name(req.services(), group, holder);
@@ -246,8 +250,8 @@ pub(super) fn of_proxy(req: &RequestContext, group: &Group, proxy: room::Proxy) 
 }
 
 /// Gives both totals, if some members can't vote on the site because they haven't signed in.
-pub(super) fn totals(req: &RequestContext, group: &Group) -> Option<String> {
-    let counts = MemberList::of(req.services(), group).counts();
+pub(super) fn totals(req: &RequestContext, group: &Group, meeting: &Meeting) -> Option<String> {
+    let counts = counts_of_day(req.services(), group, meeting);
     (counts.members > counts.signed_in).then(|| {
         say!(
             req.words,

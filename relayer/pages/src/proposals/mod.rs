@@ -1,6 +1,7 @@
 //! The proposal screen: what is proposed, the member's vote, the results and the discussion.
 
 mod aftermath;
+mod again;
 mod ballot;
 mod code_check;
 mod deciders;
@@ -219,6 +220,7 @@ async fn add_warnings(
         page.warning(notice);
     }
     outages::on_proposal(page, group, proposal).await;
+    Box::pin(again::offer_if_outdated(page, group, proposal)).await;
     crate::describe::other_sites::add_notices(page, group);
     crate::rules::low_shares::warn_on_proposal(page, group, proposal);
     if group.remote().is_none() {

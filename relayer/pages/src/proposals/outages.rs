@@ -2,23 +2,20 @@
 
 use std::ops::Range;
 
-use folkmoot_api::msg::{ProposalSpec, Text as Written, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::outages::{NOTICEABLE, has_interrupted_review};
 use folkmoot_rules::{Seconds, Status};
-use folkmoot_services::proposal_content;
+use folkmoot_services::deciding::cancelled::was_cancelled;
 use folkmoot_words::say;
 
+use super::again;
 use crate::request::RequestContext;
-use crate::ui::{Buttons, Form, Notice, Page};
-use crate::{paths, signing};
+use crate::ui::Page;
 
 /// How long a group's overview mentions an outage.
 const NOTICE_PERIOD: Seconds = Seconds::days(14);
 /// The most outages that one notice lists.
 const MAX_LISTED: usize = 3;
-/// How many of a group's newest proposals are searched for a repetition.
-const MAX_SEARCHED: usize = 100;
 
 /// Mentions the recent outages on a group's overview.
 pub(crate) fn on_overview(page: &mut Page<'_>) {
@@ -64,29 +61,13 @@ pub(super) async fn on_proposal(page: &mut Page<'_>, group: &Group, proposal: &P
         sentences.push(req.t("review-being-interrupted"));
     }
     sentences.extend(failure.map(|key| req.t(key)));
-    match failure.and(original) {
-        Some(_) => offer_again(page, group, proposal, sentences.join(" ")).await,
+    match failure
+        .and(original)
+        .filter(|_| !was_cancelled(group, proposal))
+    {
+        Some(_) => again::offer(page, group, proposal, sentences.join(" ")).await,
         None => page.warning(sentences.join(" ")),
     }
-}
-
-/// Shows `text` with a button that leads straight to signing the same proposal, unless somebody has repeated it.
-async fn offer_again(page: &mut Page<'_>, group: &Group, proposal: &Proposal, text: String) {
-    let req = page.req;
-    if let Some(new) = repetition(group, proposal) {
-        let path = paths::proposal(group.address(), new.view.proposal);
-        let link = req.link("proposed-again", path);
-        return page.notice(Notice::Warning(text, Buttons::new([link])));
-    }
-    if req.proposer_in(group).is_err() {
-        return page.warning(text);
-    }
-    let form = Form::new(req, "propose-again");
-    if form.is_sent() {
-        let spec = same_again(req, group, proposal);
-        page.attempt(signing::propose(req, group, spec).await);
-    }
-    page.notice(Notice::Prompt(text, Buttons::default(), Some(form)));
 }
 
 /// Returns a sentence for each of the latest outages that overlap a period.
@@ -117,34 +98,4 @@ fn active_period(req: &RequestContext, proposal: &Proposal) -> Range<u64> {
     let moved_at = view.facts.moved.map_or(u64::MAX, |moved| moved.at);
     let stage_ends = view.stages.iter().filter_map(|stage| stage.until);
     view.opened_at..stage_ends.fold(view.deadline.min(moved_at), u64::max)
-}
-
-fn repetition<'a>(group: &'a Group, old: &Proposal) -> Option<&'a Proposal> {
-    let newest = group.proposals().rev().take(MAX_SEARCHED);
-    let mut later = newest.take_while(|new| new.view.proposal > old.view.proposal);
-    later.find(|new| {
-        new.view.status != Status::Withdrawn
-            && new.view.title == old.view.title
-            && proposal_content::as_shown(new) == proposal_content::as_shown(old)
-    })
-}
-
-fn same_again(req: &RequestContext, group: &Group, old: &Proposal) -> ProposalSpec {
-    let text = match old.content.text.clone() {
-        TextView::None {} => Written::None,
-        TextView::Stored { text } => Written::Stored(text),
-        TextView::Linked { uri, sha256 } => Written::Linked { uri, sha256 },
-        // The site has only the hash of this text, so the new proposal points to the old one.
-        TextView::Carried { sha256 } => {
-            let path = paths::proposal(group.address(), old.view.proposal);
-            let uri = format!("{}{path}", req.site.settings.origin);
-            Written::Linked { uri, sha256 }
-        }
-    };
-    ProposalSpec {
-        title: old.view.title.clone(),
-        text,
-        actions: old.content.actions.clone(),
-        parties: old.view.parties.clone(),
-    }
 }

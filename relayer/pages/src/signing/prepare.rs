@@ -108,7 +108,12 @@ async fn route_and_check(
 ) -> Result<(Checked, Choices), Refusal> {
     let cx = req.services();
     let relayer = req.relayer();
-    let choices = Choices::find(cx, &relayer, group, wallet, &act).await?;
+    let mut choices = Choices::find(cx, &relayer, group, wallet, &act).await?;
+    if let Some(spec) = act.proposal()
+        && Box::pin(room::confirms_elections(cx, group, &spec.actions)).await?
+    {
+        choices.leave_to_members();
+    }
     if let Some(rule) = deciders::chosen(req, &choices)? {
         act = choices::under(act, Some(rule));
     }
@@ -135,6 +140,7 @@ pub(crate) async fn minutes(req: &RequestContext, meeting: i64, request: ToSign<
         member,
         text,
         notes_start,
+        codes_start,
         message,
     } = request;
     let group = member.home;
@@ -148,6 +154,7 @@ pub(crate) async fn minutes(req: &RequestContext, meeting: i64, request: ToSign<
         seat,
         text,
         notes_start,
+        codes_start,
     };
     store_and_redirect(
         req,

@@ -83,6 +83,8 @@ pub(crate) enum SigningKind {
         /// Where the closing notes begin in the text.
         #[serde(default)]
         notes_start: Option<usize>,
+        #[serde(default)]
+        codes_start: Option<usize>,
     },
 }
 

@@ -127,6 +127,7 @@ mod restores;
 mod role_changes;
 mod rollbacks;
 mod room;
+mod room_results;
 mod room_rules;
 mod rules;
 mod rules_editor;

@@ -11,7 +11,7 @@ use super::venture::at;
 use super::{Browser, DAY, between};
 
 /// Enters a meeting that voted in the room an hour ago. Returns Eve on its page, and its number.
-async fn from_paper(coop: &Coop) -> (Browser, String) {
+pub(super) async fn from_paper(coop: &Coop) -> (Browser, String) {
     let mut eve = coop.eve.copy_for(&coop.club.relay);
     let when = time(coop.club.world.now().await - 3_600);
     let fields = [

@@ -9,6 +9,7 @@ use folkmoot_rules::{ProposalId, SeatId};
 use super::history::Group;
 use super::seats::{Governance, Seats};
 use super::state::Proposal;
+use super::terms;
 
 static EMPTY: LazyLock<Governance> = LazyLock::new(Governance::default);
 
@@ -46,6 +47,28 @@ impl Group {
     #[doc(hidden)]
     pub fn is_reserved(&self, role: &str, now: u64) -> bool {
         self.founding().reserved_places(role, now) > 0
+    }
+
+    /// Internal. Returns the holders of a role at an earlier Unix time. `next_height` is the height of the first decision
+    /// that was executed after that time.
+    #[doc(hidden)]
+    pub fn holders_at(&self, role: &str, at: u64, next_height: u64) -> Vec<SeatId> {
+        let mut terms = terms::begun_before(&self.history.terms, role, at, next_height);
+        // The journal may lack the start of a current term.
+        let roles = self.state.about.roles.iter();
+        let current = roles.filter(|view| view.role.name == role);
+        for holder in current.flat_map(|view| &view.holders) {
+            if holder.since <= at {
+                terms.insert(holder.seat, holder.until);
+            }
+        }
+        let holds_over = self.special_rules().holds_over(role);
+        terms.retain(|seat, until| {
+            let left_at = self.state.seats.get(*seat).and_then(|seat| seat.left_at);
+            let is_in_term = until.is_none_or(|until| at < until);
+            (is_in_term || holds_over) && left_at.is_none_or(|left_at| at < left_at)
+        });
+        terms.into_keys().collect()
     }
 
     /// Internal. Whether a seat's term has ended, and it stays in the role until it has a successor.

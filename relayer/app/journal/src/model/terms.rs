@@ -41,6 +41,29 @@ impl TermChange {
     }
 }
 
+/// Returns the seats that got a role before `height`, and hadn't lost it early by the Unix time `at`. Each has the
+/// planned end of its term.
+pub(super) fn begun_before(
+    changes: &[TermChange],
+    role: &str,
+    at: u64,
+    height: u64,
+) -> BTreeMap<SeatId, Option<u64>> {
+    let mut terms = BTreeMap::new();
+    for change in changes.iter().filter(|change| change.role == role) {
+        match change.kind {
+            Kind::Filled { until } if change.height < height => {
+                terms.insert(change.seat, until);
+            }
+            Kind::Ended { at: ended_at } if ended_at <= at => {
+                terms.remove(&change.seat);
+            }
+            _ => {}
+        }
+    }
+    terms
+}
+
 /// Returns when each seat's latest term in a role ends or ended, in Unix seconds. A term without an end has `u64::MAX`.
 pub(super) fn ends(changes: &[TermChange], role: &str) -> BTreeMap<SeatId, u64> {
     let mut ends = BTreeMap::new();

@@ -2,8 +2,12 @@
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::msg::{ContentView, ProposalSpec, Text, TextView};
-use folkmoot_journal::{Proposal, hash_of};
+use folkmoot_journal::{Group, Proposal, hash_of};
+use folkmoot_rules::Status;
 use sha2::{Digest, Sha256};
+
+/// How many of a group's newest proposals are searched for a repetition.
+const MAX_SEARCHED: usize = 100;
 
 /// Returns the content hash with which a proposal would open.
 pub fn of_spec(spec: &ProposalSpec) -> Option<HexBinary> {
@@ -48,4 +52,15 @@ pub fn was_prepared(proposal: &Proposal, title: &str, hash: Option<&HexBinary>) 
             proposal.view.title == title && (hash.is_none() || as_shown(proposal).as_ref() == hash)
         }
     }
+}
+
+/// Returns the latest proposal that has repeated an older one.
+pub fn repetition<'a>(group: &'a Group, old: &Proposal) -> Option<&'a Proposal> {
+    let newest = group.proposals().rev().take(MAX_SEARCHED);
+    let mut later = newest.take_while(|new| new.view.proposal > old.view.proposal);
+    later.find(|new| {
+        new.view.status != Status::Withdrawn
+            && new.view.title == old.view.title
+            && as_shown(new) == as_shown(old)
+    })
 }

@@ -59,8 +59,8 @@ pub use joint_steps::to_check;
 pub use ledger::lines::{Line, itemise, latest_lines};
 pub use ledger::opening_entry;
 pub(crate) use ledger::payee_seat::{is_payee_seat, payee_name_of};
-pub use ledger::records::Payment;
 pub(crate) use ledger::records::names_payer;
+pub use ledger::records::{Party, Payment};
 pub use obligations::adjustment::describe_adjustment;
 pub use payments::bank_details;
 pub use payments::cancelling::{

@@ -3,14 +3,14 @@
 //! The relayer asks here before it accepts an order, whether a page or a program has sent it. A page that was prepared
 //! before the first copy took effect therefore can't add a second.
 
-use folkmoot_api::action::Action;
 use folkmoot_api::joint_books::EntryStep;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec};
 use folkmoot_journal::Group;
 
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books;
+use crate::forum::meetings::room;
 
 /// Returns a key for each thing that an action would do, and that may be done only once. Fails if the chain shows that one
 /// is done or under way. Two orders conflict if they share a key, so the caller compares the keys with those of the orders
@@ -28,7 +28,7 @@ pub async fn check(cx: Context<'_>, address: &str, act: &GroupMsg) -> Result<Vec
     };
     let upstream = act.upstream_proposal().map(|(_, spec)| spec);
     if let Some(spec) = act.proposal().or(upstream) {
-        return Box::pin(check_proposal(cx, group, &spec.actions)).await;
+        return Box::pin(check_proposal(cx, group, spec)).await;
     }
     match act.base() {
         Some(
@@ -43,13 +43,13 @@ pub async fn check(cx: Context<'_>, address: &str, act: &GroupMsg) -> Result<Vec
     }
 }
 
-/// The actions are as they were signed, with references in place of private texts.
+/// The proposal is as it was signed, with references in place of private texts.
 async fn check_proposal(
     cx: Context<'_>,
     group: &Group,
-    actions: &[Action],
+    spec: &ProposalSpec,
 ) -> Result<Vec<String>, Error> {
-    let mut keys = Vec::new();
-    keys.extend(books::check_new_payments(cx, group, actions).await?);
+    let mut keys = room::check_confirmation(cx, group, spec).await?;
+    keys.extend(books::check_new_payments(cx, group, &spec.actions).await?);
     Ok(keys)
 }

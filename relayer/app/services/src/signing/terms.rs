@@ -65,7 +65,16 @@ pub fn staying(group: &Group, election: &Election, called_at: u64) -> Vec<SeatId
 }
 
 /// Whether the holder's latest appointment came from the role's own holders.
-fn is_co_opted(group: &Group, name: &str, holder: &RoleHolder) -> bool {
+pub(crate) fn is_co_opted(group: &Group, name: &str, holder: &RoleHolder) -> bool {
+    latest_appointment(group, name, holder).and_then(offices::office_of) == Some(name)
+}
+
+/// Returns the decision that gave a holder her current term, if a decision did.
+pub(crate) fn latest_appointment<'g>(
+    group: &'g Group,
+    name: &str,
+    holder: &RoleHolder,
+) -> Option<&'g Proposal> {
     let has_seated = |proposal: &Proposal, action: &Action| match action {
         Action::Appoint { seat, role, .. } => *seat == holder.seat && role.as_deref() == Some(name),
         Action::Elect(election) if election.role == name => proposal
@@ -73,12 +82,11 @@ fn is_co_opted(group: &Group, name: &str, holder: &RoleHolder) -> bool {
             .is_some_and(|seating| seating.seated.contains(&holder.seat)),
         _ => false,
     };
-    let latest = group.changed_since(holder.since).rfind(|proposal| {
+    group.changed_since(holder.since).rfind(|proposal| {
         let mut actions = proposal.content.actions.iter();
         proposal.view.status == Status::Executed
             && actions.any(|action| has_seated(proposal, action))
-    });
-    latest.and_then(offices::office_of) == Some(name)
+    })
 }
 
 /// Returns the latest unfinished election or appointment for a role.

@@ -44,6 +44,11 @@ impl DefaultSite {
         Self::in_world(World::with(&["carrier"]).await).await
     }
 
+    /// Like [`Self::empty`], on a chain whose groups run an earlier release's contract, such as `0.4.3`.
+    pub async fn with_group_version(version: &'static str) -> Self {
+        Self::in_world(World::with_group_version(&["carrier"], version).await).await
+    }
+
     async fn in_world(world: World) -> Self {
         let database = Source::File(world.folder.path().join("services.db"));
         Self {

@@ -4,4 +4,7 @@ mod confirming;
 mod elections;
 mod ended_members;
 mod hall;
+mod handover;
+mod own_day;
 mod recording;
+mod together;

@@ -43,6 +43,12 @@ submit-room-dues = Add the new dues
 room-dues-title = New dues
 room-dues-about = Dues of { $amount } { $every }, from { $day }
 room-candidates = Candidates: { $names }
+room-outgoing = Places up for election: those of { $names }
+room-outgoing-none = No holder's place is up for election.
+room-change-outgoing = Change whose places are up
+field-room-outgoing = Whose places are up?
+hint-room-outgoing = Each of these leaves the role, unless the meeting elects them again.
+submit-room-outgoing = Save the list
 field-room-candidate = Candidate
 room-nominate = Nominate a member
 submit-room-nominate = Add candidate
@@ -57,6 +63,7 @@ problem-room-candidates-full = An election can have at most 60 candidates.
 why-room-places = the role { $role } has { $most } places, so an election can't fill { $places }
 why-room-currency = the amount must be in { $denom }, but is { $amount }
 why-room-day = the first day must be a date such as 2027-01-01, but is { $day }
+why-room-holder = member { $member } has no place in the role { $role }
 why-room-item = the agenda has no such item as { $key }
 
 ## Attendance
@@ -100,9 +107,14 @@ room-declared = Declared elected
 room-amend = Amend the motion
 room-amended-amount = Amended to { $amount }
 room-original-amount = The amount in the notice was { $amount }.
-room-fingerprint = Check code of this decision: { $hash }
+minutes-codes-heading = Check codes
+minutes-codes-about = These codes identify the exact effects of each decision, so that the signatures cover them too.
+minutes-code = Item { $item }: { $code }
 room-warn-quorum = The rules require { $needed } members for this vote. Present or represented: { $count }.
 room-warn-votes = There are more votes ({ $votes }) than members who are present or represented ({ $count }).
+room-warn-election-votes = The candidates have { $votes } votes in all, but the { $count } members who are present or represented can give only { $most }.
+room-warn-few-places = This election has more places to fill ({ $places }) than are vacant or up for election ({ $count }).
+room-warn-many-places = More holders' places are up ({ $count }) than this election fills ({ $places }). The other places become vacant.
 room-warn-count = Under the group's rules, these figures give a different result.
 room-warn-half-count = A count needs the votes both for and against, even if one is 0.
 room-warn-no-outcome = The result of the casting vote or the lot is missing.
@@ -148,12 +160,48 @@ room-step-failed = This confirmation ended without taking effect.
 room-step-contradicted = The meeting rejected this, but it has been proposed on the site.
 room-step-dues = The treasurer needs to enter the new dues.
 room-step-sign-in = { $name } needs to sign in before taking office here.
-room-step-occupied-until = No place is free yet for { $names }. The confirmation can start on { $day }, or when a holder resigns.
+room-step-occupied-until = The confirmation for { $names } can start on { $day }.
+room-step-still-held = A place that was up for election is still held.
 room-step-occupied = No place is free for { $names } until a holder resigns or is removed.
 room-step-obsolete = This no longer applies, because the role has ended or was filled by a later election.
 room-site-result = On the site: { $counts }.
 room-room-result = In the room: { $result }
-room-confirms = This proposal confirms the meeting's decision, exactly as the signed minutes have it.
+room-confirms = { $count ->
+    [one] This proposal confirms the meeting's decision, exactly as the signed minutes have it.
+   *[other] This proposal confirms { $count } of the meeting's decisions, exactly as the signed minutes have them.
+}
+room-replaces = This request has the title, payee and amount of a payment that the meeting passed, so it counts as that payment's confirmation. The meeting didn't see this request's bank details or receipt.
+room-repeats = This seems to repeat a payment that the meeting passed. If both are approved, both are paid.
+room-shared-about = One proposal confirms these results:
+room-see-shared = It is confirmed together with other results.
+room-title-elections = Elections of { $day }
+room-title-admissions = Admissions of { $day }
+room-title-rules = Rule changes of { $day }
+room-title-decisions = Decisions of { $day }
+field-room-invitees = Also invite the winners who haven't signed in
+hint-room-invitees = They need an invitation before they can take office here.
+holders-joining = { $count ->
+    [one] { $names } takes office.
+   *[other] { $names } take office.
+}
+holders-staying = { $count ->
+    [one] { $names } stays.
+   *[other] { $names } stay.
+}
+holders-leaving = { $count ->
+    [one] { $names } leaves.
+   *[other] { $names } leave.
+}
+holders-without-place = No place is free for { $names }.
+room-held-back = The outgoing holders stay until more of the winners have signed in, because at least half of the places would otherwise be empty.
+room-asked-to-step-down = Still in office, and asked to step down: { $names }.
+room-needs-upgrade = This group's software can only fill free places. After an update, the confirmation also removes the outgoing holders.
+room-step-down-why = Your place was up for election, and the meeting didn't elect you again.
+room-see-confirmation = See proposal { $number }.
+problem-room-result-confirmed = Somebody has already proposed to confirm this decision of the meeting, so it can't be proposed again.
+board-outdated-again = The members have changed the officers or the rules since this was proposed, so it needs a new decision.
+need-propose-again = Propose it again
+need-step-down = Step down
 room-set-aside = This won't be carried out
 submit-set-aside = Stop the reminders
 room-is-set-aside = An officer has stopped the reminders. Members can still confirm this.

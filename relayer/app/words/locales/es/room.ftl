@@ -43,6 +43,12 @@ submit-room-dues = Añadir las nuevas cuotas
 room-dues-title = Nuevas cuotas
 room-dues-about = Cuotas de { $amount } { $every }, desde el { $day }
 room-candidates = Candidaturas: { $names }
+room-outgoing = Plazas que se renuevan: las de { $names }
+room-outgoing-none = No se renueva la plaza de nadie.
+room-change-outgoing = Cambiar qué plazas se renuevan
+field-room-outgoing = ¿De quién son las plazas que se renuevan?
+hint-room-outgoing = Cada una de estas personas deja el cargo, salvo que la reunión la reelija.
+submit-room-outgoing = Guardar la lista
 field-room-candidate = Candidatura
 room-nominate = Proponer a un miembro
 submit-room-nominate = Añadir candidatura
@@ -57,6 +63,7 @@ problem-room-candidates-full = Una elección puede tener 60 candidaturas como m�
 why-room-places = el cargo { $role } tiene { $most } plazas, así que una elección no puede cubrir { $places }
 why-room-currency = el importe debe estar en { $denom }, pero es { $amount }
 why-room-day = el primer día debe ser una fecha como 2027-01-01, pero es { $day }
+why-room-holder = el miembro { $member } no ocupa el cargo { $role }
 why-room-item = el orden del día no tiene el punto { $key }
 
 ## Attendance
@@ -100,9 +107,14 @@ room-declared = Personas proclamadas
 room-amend = Enmendar la moción
 room-amended-amount = Enmendada a { $amount }
 room-original-amount = El importe de la convocatoria era { $amount }.
-room-fingerprint = Código de comprobación de esta decisión: { $hash }
+minutes-codes-heading = Códigos de comprobación
+minutes-codes-about = Estos códigos identifican los efectos exactos de cada decisión, para que las firmas también los cubran.
+minutes-code = Punto { $item }: { $code }
 room-warn-quorum = Las reglas exigen { $needed } miembros para esta votación. Presentes o con representación: { $count }.
 room-warn-votes = Hay más votos ({ $votes }) que miembros presentes o con representación ({ $count }).
+room-warn-election-votes = Las candidaturas suman { $votes } votos, pero los { $count } miembros presentes o con representación solo pueden dar { $most }.
+room-warn-few-places = Esta elección tiene más plazas por cubrir ({ $places }) que las que están vacantes o se renuevan ({ $count }).
+room-warn-many-places = Se renuevan más plazas ({ $count }) de las que cubre esta elección ({ $places }). Las demás quedan vacantes.
 room-warn-count = Según las reglas del grupo, estas cifras dan otro resultado.
 room-warn-half-count = Un recuento necesita los votos a favor y en contra, aunque sean 0.
 room-warn-no-outcome = Falta el resultado del voto de calidad o del sorteo.
@@ -148,12 +160,48 @@ room-step-failed = Esta confirmación terminó sin surtir efecto.
 room-step-contradicted = La reunión lo rechazó, pero se ha propuesto en el sitio.
 room-step-dues = La tesorería debe introducir las nuevas cuotas.
 room-step-sign-in = { $name } debe iniciar sesión antes de ocupar aquí el cargo.
-room-step-occupied-until = Aún no hay plaza libre para { $names }. La confirmación puede empezar el { $day }, o cuando alguien dimita.
+room-step-occupied-until = La confirmación de { $names } puede empezar el { $day }.
+room-step-still-held = Sigue ocupada una plaza que se renovaba.
 room-step-occupied = No hay plaza libre para { $names } hasta que alguien dimita o sea destituido.
 room-step-obsolete = Esto ya no se aplica, porque el cargo ha desaparecido o se cubrió en una elección posterior.
 room-site-result = En el sitio: { $counts }.
 room-room-result = En la sala: { $result }
-room-confirms = Esta propuesta confirma la decisión de la reunión, tal como consta en el acta firmada.
+room-confirms = { $count ->
+    [one] Esta propuesta confirma la decisión de la reunión, tal como consta en el acta firmada.
+   *[other] Esta propuesta confirma { $count } decisiones de la reunión, tal como constan en el acta firmada.
+}
+room-replaces = Esta solicitud tiene el título, el beneficiario y el importe de un pago que aprobó la reunión, así que cuenta como su confirmación. La reunión no vio los datos bancarios ni el recibo de esta solicitud.
+room-repeats = Esto parece repetir un pago que aprobó la reunión. Si se aprueban los dos, se pagan los dos.
+room-shared-about = Una sola propuesta confirma estos resultados:
+room-see-shared = Se confirma junto con otros resultados.
+room-title-elections = Elecciones del { $day }
+room-title-admissions = Admisiones del { $day }
+room-title-rules = Cambios de reglas del { $day }
+room-title-decisions = Decisiones del { $day }
+field-room-invitees = Invitar también a las personas elegidas que no han iniciado sesión
+hint-room-invitees = Necesitan una invitación para poder ocupar aquí el cargo.
+holders-joining = { $count ->
+    [one] Entra { $names }.
+   *[other] Entran { $names }.
+}
+holders-staying = { $count ->
+    [one] Sigue { $names }.
+   *[other] Siguen { $names }.
+}
+holders-leaving = { $count ->
+    [one] Sale { $names }.
+   *[other] Salen { $names }.
+}
+holders-without-place = No hay plaza libre para { $names }.
+room-held-back = Los cargos salientes siguen hasta que inicien sesión más personas elegidas, porque si no quedaría vacía al menos la mitad de las plazas.
+room-asked-to-step-down = Siguen en el cargo, y se les ha pedido que lo dejen: { $names }.
+room-needs-upgrade = El software de este grupo solo puede cubrir plazas libres. Tras una actualización, la confirmación también releva a los cargos salientes.
+room-step-down-why = Tu plaza se renovaba, y la reunión no te reeligió.
+room-see-confirmation = Consulta la propuesta { $number }.
+problem-room-result-confirmed = Alguien ya ha propuesto confirmar esta decisión de la reunión, así que no se puede proponer otra vez.
+board-outdated-again = Los miembros han cambiado los cargos o las reglas desde que se propuso esto, así que necesita una nueva decisión.
+need-propose-again = Proponlo de nuevo
+need-step-down = Deja el cargo
 room-set-aside = Esto no se llevará a cabo
 submit-set-aside = Detener los recordatorios
 room-is-set-aside = Un cargo ha detenido los recordatorios. Los miembros aún pueden confirmarlo.

@@ -59,6 +59,29 @@ impl Posts<'_> {
         Ok(id)
     }
 
+    /// Like [`Self::add`], but returns `None` if its thread has a conflicting post whose ID is above `seen`.
+    pub(crate) async fn add_unless(
+        self,
+        post: &Post,
+        seen: i64,
+        conflicts: impl Fn(&Post) -> bool + Send,
+    ) -> Result<Option<i64>, Error> {
+        let mut db = self.0.begin_write().await?;
+        let sql = format!("{SELECT_POSTS} WHERE grp = $1 AND thread = $2 AND id > $3");
+        let later = sqlx::query_as::<_, Post>(AssertSqlSafe(sql))
+            .bind(&post.group)
+            .bind(&post.thread)
+            .bind(seen);
+        let later = later.fetch_all(db.connection()).await?;
+        let id = if later.iter().any(conflicts) {
+            None
+        } else {
+            Some(Self::add_in(db.connection(), post).await?)
+        };
+        db.commit().await?;
+        Ok(id)
+    }
+
     async fn add_in(db: &mut AnyConnection, post: &Post) -> Result<i64, Error> {
         match Self::twin(&mut *db, post).await? {
             Some(id) => Ok(id),

@@ -42,9 +42,6 @@ pub async fn adjourn(
 ) -> Result<i64, Error> {
     let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
     require_minutes_editor(cx, group, &meeting, &record)?;
-    if continuation(cx, group, &meeting).await?.is_some() {
-        return Err(Error::conflict("meeting-is-adjourned"));
-    }
     if next.at <= meeting.at {
         return Err(Error::invalid("meeting-adjourned-earlier"));
     }
@@ -100,7 +97,7 @@ fn undecided_items<'g>(
     let roll = Roll::of(cx, group, meeting, record);
     let mut agenda = record.agenda(group, meeting);
     agenda.retain(|entry| match (&entry.room, entry.proposal()) {
-        (Some(item), _) => decide(group, meeting, &roll, item).outcome == Outcome::NotReached,
+        (Some(item), _) => decide(cx, group, meeting, &roll, item).outcome == Outcome::NotReached,
         (None, Some(proposal)) => {
             proposal.is_undecided() || proposal.view.status == Status::NoQuorum
         }
@@ -143,9 +140,11 @@ async fn copy_questions(
     }
     let saved = record.change_sheet(cx, group, |sheet| {
         for item in items {
-            sheet
-                .candidates
-                .insert(topic_key(&item.question.title), item.candidates.clone());
+            let key = topic_key(&item.question.title);
+            if let Some(outgoing) = &item.outgoing {
+                sheet.outgoing.insert(key.clone(), outgoing.clone());
+            }
+            sheet.candidates.insert(key, item.candidates.clone());
         }
     });
     saved.await

@@ -101,7 +101,7 @@ pub async fn check_in(cx: Context<'_>, group: &Group, id: i64) -> Result<(), Err
         return Ok(());
     }
     if caller.is_direct() && record.sheet.absent.contains(&caller.seat) {
-        return mark_own(cx, group, &record, &[caller.seat], &[]).await;
+        return mark_own(cx, group, &meeting, &record, &[caller.seat], &[]).await;
     }
     let text = say!(cx.words, "meeting-attendance");
     let entry = Entry::Arrival(record.attendance_changes);
@@ -159,7 +159,7 @@ pub async fn take_attendance(
         return Ok(());
     }
     if home.is_empty() {
-        return mark_own(cx, group, &record, &present, &absent).await;
+        return mark_own(cx, group, &meeting, &record, &present, &absent).await;
     }
     let entry = Entry::Attendance {
         present,
@@ -175,6 +175,7 @@ pub async fn take_attendance(
 async fn mark_own(
     cx: Context<'_>,
     group: &Group,
+    meeting: &Meeting,
     record: &MeetingRecord,
     present: &[SeatId],
     absent: &[SeatId],
@@ -188,7 +189,12 @@ async fn mark_own(
         .chain(present.iter().copied())
         .collect();
     gone.retain(|member| absent.contains(&list.account(*member)));
+    let delegated = delegations(group, meeting);
+    let is_running = !meeting.has_ended(cx);
     let saved = record.change_sheet(cx, group, |sheet| {
+        if meeting.is_in_room() && (is_running || sheet.delegations.is_empty()) {
+            sheet.delegations.clone_from(&delegated);
+        }
         sheet.present.extend(&present);
         sheet.absent.retain(|member| !present.contains(member));
         sheet.absent.extend(&gone);

@@ -7,11 +7,14 @@ use folkmoot_rules::{ProposalId, Seconds};
 
 use super::agenda::{AgendaEntry, Subject, check_count, checked_topic};
 use super::meeting::Meeting;
-use super::record::{Entry, MeetingRecord, Office};
+use super::minutes::Office;
+use super::record::{Entry, MeetingRecord};
 use super::roll::Roll;
 use super::room::counting::decide;
 use super::room::types::{Decision, RoomMinutes};
+use super::room::wording::check_codes;
 use super::routes::{NewAgendaItem, NewMinutes};
+use super::saving::MAX_ATTEMPTS;
 use super::signers::{attendee_names, checked_name};
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -100,13 +103,28 @@ pub enum ItemEdit {
     Remove,
 }
 
-/// Lets an editor change the agenda. Minutes that were drawn up earlier keep their text.
-async fn edit_agenda<'g>(
+/// Lets an editor change the latest agenda. Minutes that were drawn up earlier keep their text.
+pub(super) async fn edit_agenda<'g>(
+    cx: Context<'_>,
+    group: &'g Group,
+    id: i64,
+    edit: impl Fn(Vec<AgendaEntry<'g>>) -> Result<Vec<AgendaEntry<'g>>, Error> + Send + Sync,
+) -> Result<(), Error> {
+    for _ in 0..MAX_ATTEMPTS {
+        if try_to_edit_agenda(cx, group, id, &edit).await? {
+            return Ok(());
+        }
+    }
+    Err(Error::try_later())
+}
+
+/// Returns false if another editor was faster.
+async fn try_to_edit_agenda<'g>(
     cx: Context<'_>,
     group: &'g Group,
     id: i64,
     edit: impl FnOnce(Vec<AgendaEntry<'g>>) -> Result<Vec<AgendaEntry<'g>>, Error> + Send,
-) -> Result<(), Error> {
+) -> Result<bool, Error> {
     let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
     require_editor(cx, group, &meeting, &record)?;
     let before = record.agenda(group, &meeting);
@@ -226,6 +244,17 @@ pub async fn edit_item(
     .await
 }
 
+/// Without `typed` notes, a room's minutes have those that were saved during the meeting.
+fn closing_notes(
+    meeting: &Meeting,
+    record: &MeetingRecord,
+    typed: Option<&str>,
+) -> Result<Option<String>, Error> {
+    let drafted = Some(record.closing_notes()).filter(|_| meeting.is_in_room());
+    let notes = checked_notes(typed.or(drafted).unwrap_or_default())?;
+    Ok(Some(notes).filter(|notes| !notes.is_empty()))
+}
+
 /// Stores new minutes, which voids the signatures of earlier ones. `write` words them.
 pub async fn draw_up_minutes(
     cx: Context<'_>,
@@ -249,11 +278,7 @@ pub async fn draw_up_minutes(
             "the chair and the secretary must be different members",
         ));
     }
-    let drafted = Some(record.closing_notes()).filter(|_| meeting.is_in_room());
-    let notes = match minutes.notes.as_deref().or(drafted) {
-        None | Some("") => None,
-        Some(notes) => Some(text::lines("the text of the notes", notes, MAX_NOTES)?),
-    };
+    let notes = closing_notes(&meeting, &record, minutes.notes.as_deref())?;
     let chair_name = checked_name(cx, group, &record, &chair).await?;
     let secretary_name = checked_name(cx, group, &record, &secretary).await?;
     let present = attendee_names(cx, group, &meeting, &record, usize::MAX).await?;
@@ -261,9 +286,10 @@ pub async fn draw_up_minutes(
     let roll = Roll::of(cx, group, &meeting, &record);
     let questions = agenda.iter().filter_map(|entry| entry.room.as_ref());
     let decisions: Vec<_> = questions
-        .map(|item| decide(group, &meeting, &roll, item))
+        .map(|item| decide(cx, group, &meeting, &roll, item))
         .collect();
-    let text = write(&MinutesContent {
+    let codes = check_codes(cx.words, &agenda, &decisions);
+    let mut text = write(&MinutesContent {
         roll: meeting.is_in_room().then_some(roll),
         decisions: &decisions,
         meeting: &meeting,
@@ -273,6 +299,8 @@ pub async fn draw_up_minutes(
         secretary: secretary_name,
         notes: notes.as_deref(),
     });
+    let codes_start = codes.as_ref().map(|_| text.len());
+    text.extend(codes);
     let motions = meeting.motions_and_runoffs(group).into_iter();
     let entry = Entry::Minutes {
         decided_motions: Some(motions.filter(|motion| !motion.is_undecided()).count()),
@@ -285,8 +313,11 @@ pub async fn draw_up_minutes(
             decisions,
             digest: record.digest(group, &meeting),
         }),
+        codes_start,
     };
-    record.save(cx, group, text, &entry).await?;
+    if !record.save_if_current(cx, group, text, &entry).await? {
+        return Err(Error::conflict("minutes-edited"));
+    }
     if record.sheet.closing_notes.is_some() {
         record
             .change_sheet(cx, group, |sheet| sheet.closing_notes = None)

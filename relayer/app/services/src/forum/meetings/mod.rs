@@ -10,13 +10,17 @@ mod attendance;
 mod calling;
 pub mod demands;
 mod editing;
+mod list_of_day;
 mod meeting;
+mod minutes;
 mod motions;
 mod notice;
 mod record;
 mod roll;
 pub mod room;
 pub mod routes;
+mod rules_of_day;
+mod saving;
 mod scheduling;
 mod sharing;
 mod sheet;
@@ -36,13 +40,15 @@ pub use editing::{
     ItemEdit, MAX_NOTES, MinutesContent, add_topic, draw_up_minutes, edit_item, replace_agenda,
     require_editor, require_minutes_editor, set_agenda,
 };
+pub use list_of_day::counts_of_day;
 pub use meeting::{Meeting, USUAL_MINUTES, all, list};
+pub use minutes::{Minutes, Office, Signature};
 pub use motions::{
     amendment, amendments_to, can_rescind, hold_for_meeting, lowerable_amount, meeting_of,
     open_to_motions, parts_of, require_amendable,
 };
 pub use notice::{unreached_by_results, unreached_members};
-pub use record::{MeetingRecord, Minutes, Office, Signature, imported_details};
+pub use record::{MeetingRecord, imported_details};
 pub use roll::{Roll, listed_name};
 pub use room::{Results, results};
 pub use scheduling::{

@@ -2,26 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use folkmoot_api::msg::WalletSignature;
 use folkmoot_journal::Group;
 use folkmoot_protocol::minutes::signed_text;
 use folkmoot_rules::{ProposalId, SeatId};
-use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::agenda::{AgendaEntry, Item, StoredSubject, Subject, topic_key};
 use super::meeting::Meeting;
+use super::minutes::{Minutes, Office, Signature};
 use super::room::types::{Decision, Proxy, Question, RoomItem, RoomMinutes, RoomResult};
 use super::sheet::Sheet;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::posts::post::{Author, Kind, Post};
-use crate::forum::discussion::{Posts, add_post};
-
-/// How often a change of the sheet is repeated because somebody else was faster.
-const MAX_ATTEMPTS: usize = 20;
+use crate::forum::discussion::Posts;
 
 /// The details of a post. Its JSON form is stored, and is part of a group's archive.
 #[derive(Serialize, Deserialize)]
@@ -55,6 +51,8 @@ pub(super) enum Entry {
         decided_motions: Option<usize>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         room: Option<RoomMinutes>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        codes_start: Option<usize>,
     },
     Signature(Signature),
     Question {
@@ -71,61 +69,11 @@ pub(super) struct StoredQuestion {
     proposer: SeatId,
 }
 
-#[derive(Serialize, Deserialize)]
-pub struct Signature {
-    pub seat: SeatId,
-    /// The exact text that was signed.
-    pub message: String,
-    pub signatures: Vec<WalletSignature>,
-    /// Whether it came from an archive, so that this site never verified it.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub imported: bool,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Office {
-    Chair,
-    Secretary,
-}
-
-impl Office {
-    /// Returns the name of the group's matching role. It is part of the signed text, so it can never change.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Chair => "chair",
-            Self::Secretary => "secretary",
-        }
-    }
-}
-
-pub struct Minutes {
-    /// Stored as it was written, and never generated again, because signatures cover its hash.
-    pub text: String,
-    /// The part of the text that a member wrote.
-    pub notes: String,
-    /// Each office, with the member who held it at the meeting.
-    pub signers: [(Office, Author); 2],
-    /// Unix seconds.
-    pub written_at: u64,
-    /// The number of motions and run-offs whose result is in the text. Earlier releases didn't store it.
-    pub(super) decided_motions: Option<usize>,
-    pub(super) room: Option<RoomMinutes>,
-}
-
-impl Minutes {
-    /// Returns where the closing notes begin in the text, with their heading, whatever that heading says.
-    pub fn notes_start(&self) -> Option<usize> {
-        let before = self.text.trim_end().strip_suffix(self.notes.trim_end())?;
-        before
-            .trim_end()
-            .rfind("\n\n")
-            .filter(|_| !self.notes.is_empty())
-    }
-}
-
 #[derive(Default)]
 pub struct MeetingRecord {
-    meeting: i64,
+    pub(super) meeting: i64,
+    /// The highest ID among the posts from which it was read.
+    pub(super) latest_post: i64,
     agenda: Vec<Item>,
     pub present: BTreeSet<Author>,
     /// When the first entry was written, in Unix seconds. Somebody who took over a seat later isn't named.
@@ -135,8 +83,8 @@ pub struct MeetingRecord {
     pub minutes: Option<Minutes>,
     signatures: Vec<Signature>,
     /// The posts that a new agenda or new minutes replace.
-    agenda_posts: Vec<i64>,
-    minutes_posts: Vec<i64>,
+    pub(super) agenda_posts: Vec<i64>,
+    pub(super) minutes_posts: Vec<i64>,
     /// When the latest signature was stored, in Unix seconds.
     pub(super) signed_at: u64,
     pub(super) questions: Vec<StoredQuestion>,
@@ -162,6 +110,7 @@ impl MeetingRecord {
         let mut record = Self {
             meeting,
             first_entry_at: posts.first().map_or(0, |post| post.at),
+            latest_post: posts.last().map_or(0, |post| post.id),
             ..Self::default()
         };
         for post in posts {
@@ -211,6 +160,7 @@ impl MeetingRecord {
                 secretary_home,
                 decided_motions,
                 room,
+                codes_start,
             } => {
                 let chair = Author {
                     home: chair_home,
@@ -227,6 +177,7 @@ impl MeetingRecord {
                     written_at: post.at,
                     decided_motions,
                     room,
+                    codes_start,
                 });
                 self.minutes_posts.push(post.id);
             }
@@ -261,59 +212,6 @@ impl MeetingRecord {
         self.attendance_changes += 1;
     }
 
-    /// Stores an entry, and erases the agenda or the minutes that it replaces.
-    pub(super) async fn save(
-        &self,
-        cx: Context<'_>,
-        group: &Group,
-        text: String,
-        entry: &Entry,
-    ) -> Result<(), Error> {
-        let thread = self.meeting.to_string();
-        let details = json!(entry).to_string();
-        let new = add_post(cx, group, &thread, Kind::Meeting, text, details).await?;
-        let replaced = match entry {
-            Entry::Agenda(_) | Entry::Items(_) => &self.agenda_posts,
-            Entry::Minutes { .. } => &self.minutes_posts,
-            _ => return Ok(()),
-        };
-        for old in replaced {
-            if *old != new {
-                Posts(cx.db).erase(*old).await?;
-            }
-        }
-        Ok(())
-    }
-
-    /// Applies a change to the latest sheet, so that two editors never overwrite each other's entries.
-    pub(super) async fn change_sheet(
-        &self,
-        cx: Context<'_>,
-        group: &Group,
-        change: impl Fn(&mut Sheet) + Send,
-    ) -> Result<(), Error> {
-        let mut id = self.sheet_post;
-        if id.is_none() {
-            let text = say!(cx.words, "agenda-notes");
-            self.save(cx, group, text, &Entry::Sheet(Box::default()))
-                .await?;
-            id = Self::load(cx, group, self.meeting).await?.sheet_post;
-        }
-        let id = id.ok_or_else(Error::try_later)?;
-        for _ in 0..MAX_ATTEMPTS {
-            let old = Posts(cx.db).get(id).await?.details;
-            let Ok(Entry::Sheet(mut sheet)) = serde_json::from_str(&old) else {
-                return Err(Error::missing("no-such-path"));
-            };
-            change(&mut sheet);
-            let new = json!(Entry::Sheet(sheet)).to_string();
-            if new == old || Posts(cx.db).replace_details(id, &old, &new).await? {
-                return Ok(());
-            }
-        }
-        Err(Error::try_later())
-    }
-
     pub(super) fn room_item(&self, key: &str) -> Option<RoomItem> {
         let stored = self.questions.iter().find(|stored| stored.key == key)?;
         let candidates = self
@@ -326,6 +224,7 @@ impl MeetingRecord {
             question: stored.question.clone(),
             proposer: stored.proposer,
             candidates: candidates.cloned().unwrap_or_default(),
+            outgoing: self.sheet.outgoing.get(key).cloned(),
             result: self.sheet.results.get(key).cloned().unwrap_or_default(),
             is_adjourned: self.sheet.adjourned.contains(key),
         })
@@ -396,16 +295,6 @@ impl MeetingRecord {
     /// Returns a number that changes whenever the minutes do. It is 0 while there are none.
     pub fn revision(&self) -> i64 {
         self.minutes_posts.last().copied().unwrap_or_default()
-    }
-
-    pub(super) async fn save_agenda(
-        &self,
-        cx: Context<'_>,
-        group: &Group,
-        items: Vec<Item>,
-    ) -> Result<(), Error> {
-        let text = say!(cx.words, "meeting-agenda");
-        self.save(cx, group, text, &Entry::Items(items)).await
     }
 
     /// Returns the items in order. Every motion for the meeting is among them, and comes last until an editor places it.

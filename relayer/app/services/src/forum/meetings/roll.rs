@@ -1,19 +1,20 @@
-//! Counts the people in a room against the member list. The work depends on the attendance, and not on the list's size.
+//! Counts the people in a room against the member list and the rules of the meeting's day.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use folkmoot_api::action::{Action, Bill};
+use folkmoot_api::action::Action;
 use folkmoot_api::changes::quorum_of;
-use folkmoot_api::charter::{Delegating, OWN_PROCEDURES};
+use folkmoot_api::charter::OWN_PROCEDURES;
 use folkmoot_journal::Group;
-use folkmoot_presets::room_elections::fallback;
-use folkmoot_rules::{Ratio, Rule, SeatId};
+use folkmoot_rules::{Ratio, SeatId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::list_of_day::ListOfDay;
 use super::meeting::Meeting;
 use super::record::MeetingRecord;
 use super::room::types::Proxy;
+use super::rules_of_day::RulesOfDay;
 use crate::base::context::Context;
 use crate::base::member_names::member_name;
 use crate::base::register::members::MemberList;
@@ -33,15 +34,13 @@ pub struct Roll {
 
 impl Roll {
     pub fn of(cx: Context<'_>, group: &Group, meeting: &Meeting, record: &MeetingRecord) -> Self {
-        let list = MemberList::of(cx, group);
-        let holders = meeting
-            .office()
-            .map(|role| group.holders_of(role, meeting.at));
+        let day = ListOfDay::of(cx, group, meeting);
+        let holders = RulesOfDay::of(group, meeting).officers();
         let voter = |number: SeatId| {
-            let entry = list.get(number)?;
+            let entry = day.list.get(number)?;
             let has_vote = match &holders {
                 Some(holders) => holders.contains(&entry.account),
-                None => entry.standing.is_core(),
+                None => day.could_vote(&entry),
             };
             has_vote.then_some(entry.number)
         };
@@ -50,14 +49,21 @@ impl Roll {
         let mut represented = present.clone();
         let mut proxies = record.proxies().to_vec();
         if holders.is_none() {
+            proxies.extend(&record.sheet.delegations);
             proxies.extend(delegations(group, meeting));
         }
         proxies.retain(|proxy| {
             voter(proxy.holder).is_some_and(|holder| present.contains(&holder))
                 && voter(proxy.member).is_some_and(|member| represented.insert(member))
         });
+        let voters = holders.as_ref().map(Vec::len).unwrap_or_else(|| {
+            let entries = represented
+                .iter()
+                .filter_map(|number| day.list.get(*number));
+            day.counts().voters + entries.filter(|entry| !day.is_counted(entry)).count()
+        });
         let mut roll = Self {
-            voters: holders.as_ref().map_or(list.counts().voters, Vec::len),
+            voters,
             present: present.len(),
             proxies,
             quorum: 0,
@@ -83,20 +89,17 @@ impl Roll {
     }
 
     /// Returns how many members the rules let one member vote for.
-    pub fn max_proxies(group: &Group) -> usize {
-        if group.state.about.charter.charter.delegation == Delegating::Nowhere {
-            return 0;
-        }
-        let bylaws = group.bylaws().and_then(|view| view.bylaws.as_ref());
-        bylaws.map_or(usize::MAX, |bylaws| bylaws.max_proxies as usize)
+    pub fn max_proxies(group: &Group, meeting: &Meeting) -> usize {
+        RulesOfDay::of(group, meeting).max_proxies()
     }
 
     pub(super) fn quorum_for(&self, group: &Group, meeting: &Meeting, actions: &[Action]) -> usize {
-        let share = quorum_of(&rule_for(group, meeting, actions)).unwrap_or(Ratio::LEAST);
+        let rules = RulesOfDay::of(group, meeting);
+        let share = quorum_of(&rules.rule_for(actions)).unwrap_or(Ratio::LEAST);
         let product = self.voters as u128 * u128::from(share.numerator());
         let needed = product.div_ceil(share.denominator().into());
         let needed = usize::try_from(needed).unwrap_or(self.voters);
-        match (meeting.office(), group.special_rules().quorum_cap) {
+        match (meeting.office(), rules.quorum_cap()) {
             (Some(_), _) => needed.max(self.voters / 2 + 1),
             (None, Some(cap)) => needed.min(cap as usize),
             (None, None) => needed,
@@ -119,26 +122,6 @@ pub(super) fn delegations(group: &Group, meeting: &Meeting) -> Vec<Proxy> {
         }
     }
     proxies
-}
-
-/// Returns the rule by which a count on these actions is judged. Its quorum isn't capped yet.
-pub(super) fn rule_for(group: &Group, meeting: &Meeting, actions: &[Action]) -> Rule {
-    let special = group.special_rules();
-    if meeting.office().is_some() {
-        let own = special
-            .rules
-            .iter()
-            .find(|rule| rule.office.as_deref() == meeting.office() && rule.has_topics_of(actions));
-        return own.map_or_else(Rule::majority, |rule| rule.round.rule);
-    }
-    let charter = &group.state.about.charter.charter;
-    let bill = Bill::of(actions).unwrap_or_default();
-    let procedure = charter.procedure_for(actions.first().and_then(Action::kind), &bill);
-    let Some(usual) = procedure.and_then(|(_, procedure)| procedure.round()) else {
-        return Rule::majority();
-    };
-    let round = special.for_members(usual, actions, &[], None).round;
-    fallback(&round).unwrap_or(round).rule
 }
 
 /// Returns the name of anybody on the member list, ready for display. It checks no permission.

@@ -20,7 +20,7 @@ use crate::base::membership::has_partners;
 use crate::base::permissions::Operation;
 use crate::base::posts::post::{Author, Kind};
 use crate::forum::discussion::text::{self, malformed};
-use crate::forum::discussion::{Posts, SHARED_MEETINGS, add_post, attendee, participant};
+use crate::forum::discussion::{Posts, SHARED_MEETINGS, attendee, new_post, participant};
 use crate::links::overseers::overseers;
 
 /// How far ahead a meeting can be, and how long ago one that is entered afterwards.
@@ -62,6 +62,12 @@ pub(super) async fn announce(
         check_rules(cx, group, &meeting)?;
     }
     let mut others = list(cx, group).await?;
+    let seen = others.iter().map(|other| other.id).max().unwrap_or(0);
+    let is_next_sitting =
+        |other: &Meeting| earlier.is_some_and(|one| other.continues(one) && !other.is_cancelled);
+    if others.iter().any(is_next_sitting) {
+        return Err(Error::conflict("meeting-is-adjourned"));
+    }
     others.retain(|other| {
         other.organiser == organiser
             && (other.is_cancelled || other.at != at || other.title != title)
@@ -83,21 +89,33 @@ pub(super) async fn announce(
         ..Plan::default()
     };
     check_length(&plan)?;
-    let id = add_post(
-        cx,
-        group,
-        thread,
-        Kind::Meeting,
-        title,
-        json!(plan).to_string(),
-    )
-    .await?;
-    if !topics.is_empty() {
-        let record = MeetingRecord::load(cx, group, id).await?;
+    let details = json!(plan).to_string();
+    let post = new_post(cx, group, thread, Kind::Meeting, title, details)?;
+    let added = Posts(cx.db).add_unless(&post, seen, |other| {
+        Meeting::of(group, other.clone()).is_some_and(|other| is_next_sitting(&other))
+    });
+    let id = added.await?;
+    let id = id.ok_or_else(|| Error::conflict("meeting-is-adjourned"))?;
+    add_topics(cx, group, id, topics).await?;
+    Ok(id)
+}
+
+/// A form that is sent twice leaves the agenda as the first one, or a later edit, has made it.
+async fn add_topics(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    topics: Vec<String>,
+) -> Result<(), Error> {
+    if topics.is_empty() {
+        return Ok(());
+    }
+    let record = MeetingRecord::load(cx, group, id).await?;
+    if record.agenda_posts.is_empty() {
         let items = topics.into_iter().map(Item::topic).collect();
         record.save_agenda(cx, group, items).await?;
     }
-    Ok(id)
+    Ok(())
 }
 
 /// Gives a demanded meeting the title and topics that its supporters signed. Returns when the demand was started.

@@ -18,10 +18,16 @@ pub(super) struct Sheet {
     pub closing_notes: Option<String>,
     pub results: BTreeMap<String, RoomResult>,
     pub candidates: BTreeMap<String, Vec<SeatId>>,
+    /// The holders whose places are up, for each election in which an editor has chosen them.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub outgoing: BTreeMap<String, Vec<SeatId>>,
     pub present: BTreeSet<SeatId>,
     /// Overrides the members' own word that they are present.
     pub absent: BTreeSet<SeatId>,
     pub proxies: Vec<Proxy>,
+    /// The delegations on the site when attendance was taken. The chain forgets a delegation once it ends.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub delegations: Vec<Proxy>,
     pub adjourned: BTreeSet<String>,
     /// The results of which nobody is reminded any more.
     pub set_aside: BTreeSet<String>,

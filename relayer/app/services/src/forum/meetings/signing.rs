@@ -8,7 +8,8 @@ use folkmoot_words::say;
 use serde_json::Value;
 
 use super::meeting::{Meeting, list};
-use super::record::{Entry, MeetingRecord, Signature};
+use super::minutes::Signature;
+use super::record::{Entry, MeetingRecord};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::Membership;
@@ -28,6 +29,8 @@ pub struct ToSign<'a> {
     pub text: String,
     /// Where the closing notes begin in that text.
     pub notes_start: Option<usize>,
+    /// Where the check codes begin in that text.
+    pub codes_start: Option<usize>,
     /// The text to sign, which has the hash of the minutes.
     pub message: String,
 }
@@ -80,6 +83,7 @@ pub fn to_sign<'a>(
                 member,
                 text: minutes.text.clone(),
                 notes_start: minutes.notes_start(),
+                codes_start: minutes.codes_start,
                 message,
             })
         }

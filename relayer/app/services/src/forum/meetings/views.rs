@@ -5,7 +5,8 @@ use serde_json::{Value, json};
 
 use super::agenda::Subject;
 use super::meeting::{Meeting, list};
-use super::record::{MeetingRecord, Minutes};
+use super::minutes::Minutes;
+use super::record::MeetingRecord;
 use super::routes::{
     AgendaItem, Attendee, MeetingDetails, MeetingMinutes, MeetingSummary, MinutesSignatureState,
     MinutesSigner,

@@ -17,6 +17,7 @@ pub mod mailing;
 pub mod money_titles;
 pub mod news;
 mod offers;
+mod outdated;
 mod oversight;
 mod plans;
 mod representatives;

@@ -7,7 +7,7 @@ use folkmoot_words::say;
 
 use super::{
     admissions, appeals, committees, decisions, discussion, duties, funding, letters, low_shares,
-    offers, oversight, plans, representatives, silence, terms,
+    offers, outdated, oversight, plans, representatives, silence, terms,
 };
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -62,6 +62,7 @@ async fn of_membership(
     if membership.is_direct() {
         all.extend(Box::pin(of_seat(cx, group)).await?);
         all.extend(appeals::notices(reader, group, membership.seat));
+        all.extend(outdated::tasks(reader, group, membership.seat));
         all.extend(oversight::notices(reader, group, membership.seat));
         for team in overseen_by(cx.model, group) {
             all.extend(discussion::for_attendee(reader, team).await?);

@@ -90,6 +90,12 @@ impl Choices {
         Ok(choices)
     }
 
+    /// Removes the offices from the choices.
+    pub fn leave_to_members(&mut self) {
+        self.offices.clear();
+        self.obstacle = None;
+    }
+
     pub fn default_rule(&self) -> Option<&str> {
         self.all().into_iter().next().flatten()
     }

@@ -4,6 +4,7 @@ pub(crate) mod account_vote;
 pub(crate) mod admissions;
 pub mod any_two;
 pub mod appeals;
+pub mod cancelled;
 pub mod choices;
 pub mod offices;
 pub mod own_vote;

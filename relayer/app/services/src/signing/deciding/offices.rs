@@ -52,6 +52,12 @@ pub(super) fn for_actions<'g>(
     found
 }
 
+/// Whether one of an office's rules covers these actions, within its limits of today.
+pub(crate) fn can_decide(cx: Context<'_>, group: &Group, actions: &[Action]) -> bool {
+    let mut rules = for_actions(group, actions).into_iter();
+    rules.any(|(rule, office)| obstacle(cx, group, rule, office, actions).is_none())
+}
+
 /// Counts unfinished proposals too. Otherwise two could each fit a limit, and the second would fail after its vote.
 pub fn left(group: &Group, rule: &SpecialRule, office: &OfficeView) -> Left {
     let mut used = office.used;

@@ -10,6 +10,7 @@ use folkmoot_rules::{ProposalId, Status};
 
 use super::appeals;
 use crate::base::permissions::Office;
+use crate::signing::handover::appointments_if_handover;
 
 pub struct Vote {
     /// The charter's procedure, with the voters and the round that will really apply.
@@ -43,7 +44,8 @@ pub fn predict(group: &Group, actions: &[Action], rule: Option<&str>, now: u64) 
         }
         _ => {
             let holders = Office::Any.holders(group, now);
-            let mut applied = rules.for_members(round, actions, &holders, chosen);
+            let decided = appointments_if_handover(group, actions, now).unwrap_or(actions);
+            let mut applied = rules.for_members(round, decided, &holders, chosen);
             if recalls_founding_officer {
                 applied = AppliedRule::new(rounds::probation(&applied.round));
             }

@@ -1,7 +1,7 @@
 //! Turns an action into an order that is sealed, checked and ready to be signed.
 
 use folkmoot_api::ballot_box::Request;
-use folkmoot_api::error::SpecialRuleError;
+use folkmoot_api::error::{RoleError, SpecialRuleError};
 use folkmoot_api::msg::{ExecuteMsg, GroupMsg, Order};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Client;
@@ -18,6 +18,7 @@ use crate::base::error::Error;
 use crate::base::membership::proposer;
 use crate::links::status::require_content;
 use crate::signing::deciding::admissions::repeats_overturned_invitation;
+use crate::signing::handover;
 use crate::signing::seal::conceal;
 
 /// The code of an error whose detail is the chain's log.
@@ -78,6 +79,7 @@ pub async fn check_sealed(
         let reason = SpecialRuleError::AdmissionOverturned.to_string();
         return Err(Error::conflict(WOULD_BE_REFUSED).because(reason).into());
     }
+    require_free_places(cx, group, &act)?;
     let mut request = GroupOrderRequest::new(wallet.key(), act);
     // A random number makes each order distinct, so a member can do the same thing twice.
     request.number = Some(u64::from(rand::random::<u32>()));
@@ -111,6 +113,27 @@ pub async fn check_sealed(
         form,
         warnings,
     })
+}
+
+/// Refuses to ask an office for an appointment that would pass at once, and then fail. A members' vote takes long enough for
+/// a place to become free, so it only gets a warning.
+fn require_free_places(cx: Context<'_>, group: &Group, act: &GroupMsg) -> Result<(), Error> {
+    let GroupMsg::ProposeUnder(under) = act else {
+        return Ok(());
+    };
+    let rule = group.special_rules().rule(&under.rule);
+    if under.group.is_some() || rule.is_none_or(|rule| rule.office.is_none()) {
+        return Ok(());
+    }
+    let changes = handover::changes(group, &under.proposal.actions, cx.now());
+    let full = changes.iter().find(|one| !one.without_place.is_empty());
+    match full.and_then(|change| handover::role_named(group, &change.role)) {
+        Some(view) => Err(Error::conflict(WOULD_BE_REFUSED).because(RoleError::Full {
+            role: view.role.name.clone(),
+            places: view.role.places,
+        })),
+        None => Ok(()),
+    }
 }
 
 /// Like [`check`], for a signed-in member's program, whose texts no form has validated. It also takes a vote, and

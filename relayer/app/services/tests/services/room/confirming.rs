@@ -7,7 +7,7 @@ use folkmoot_api::msg::{ProposalSpec, SeatSpec, Standing, Text};
 use folkmoot_api::wallet::Holder;
 use folkmoot_rules::{Choice, Status};
 use folkmoot_services::books;
-use folkmoot_services::meetings::room::{self, Outcome, Step};
+use folkmoot_services::meetings::room::{self, Outcome, Relation, Step};
 use folkmoot_services::rules::Edit;
 
 use harness::keys::Passkey;
@@ -101,7 +101,7 @@ async fn a_lost_payment_gets_no_proposal_and_its_supporters_lack_a_quorum() {
         "{results:?}"
     );
 
-    hall.propose(hall.payment("Freezer", 40).await).await;
+    hall.propose(hall.payment("Ice", 40).await).await;
     assert_eq!(sitting.steps(0).await, []);
     let again = hall.payment("Cold storage", 4_000).await;
     let again = hall.propose(again).await;
@@ -157,15 +157,12 @@ async fn only_one_proposal_with_the_amended_actions_is_the_meetings() {
         .unwrap();
     sitting.sign().await;
     let amended = sitting.prepared(0).await;
-    for (proposal, is_backed) in [(original, false), (amended.clone(), true), (amended, false)] {
-        let id = hall.propose(proposal).await;
-        let backing = hall
-            .act(5, async |cx, group| {
-                room::backing(cx, group, group.proposal(id).unwrap()).await
-            })
-            .await;
-        assert_eq!(backing.unwrap().is_some(), is_backed, "{id}");
-    }
+    let id = hall.propose(original).await;
+    assert_eq!(hall.relation(id).await, Some(Relation::Repeats));
+    assert_eq!(sitting.steps(0).await, [Step::Ready(amended.clone())]);
+    hall.wait_days(8).await;
+    let id = hall.propose(amended).await;
+    assert_eq!(hall.relation(id).await, Some(Relation::Confirms));
 }
 
 #[tokio::test]

@@ -17,7 +17,7 @@ use crate::default_site::SWIMMERS;
 
 impl Hall {
     /// A director objects, and the members then vote.
-    async fn vote_after_objection(&self, id: ProposalId, yes: u32, no: u32) {
+    pub async fn vote_after_objection(&self, id: ProposalId, yes: u32, no: u32) {
         self.vote(id, 17..=17, Choice::Block).await;
         while !self.has_second_round(id).await {
             assert!(!self.status(id).await.is_final());
@@ -37,7 +37,7 @@ impl Hall {
         options.choices().contains(&Choice::No)
     }
 
-    async fn resign(&self, member: u32) {
+    pub async fn resign(&self, member: u32) {
         let role = Some("board".to_owned());
         self.site
             .sign(&name(member), &self.club, ExecuteMsg::Resign { role })
@@ -137,13 +137,12 @@ async fn after_an_objection_a_majority_with_the_usual_quorum_seats_the_winners()
 async fn after_an_objection_a_tie_or_a_missed_quorum_fails_and_can_be_repeated() {
     let hall = Hall::overdue().await;
     let sitting = hall.elect(&WINNERS).await;
+    let prepared = sitting.prepared(0).await;
     for (yes, no) in [(7, 0), (6, 6)] {
         let id = sitting.confirm(0, 3).await;
         hall.vote_after_objection(id, yes, no).await;
-        assert_eq!(
-            sitting.steps(0).await,
-            [Step::Failed(id), Step::Ready(appoint("board", &WINNERS))]
-        );
+        let steps = sitting.steps(0).await;
+        assert_eq!(steps, [Step::Failed(id), Step::Ready(prepared.clone())]);
     }
 }
 
@@ -162,11 +161,11 @@ async fn nobody_is_unseated_in_mid_term_and_the_winners_are_proposed_a_week_befo
     else {
         panic!("{steps:?}");
     };
-    for early in [appoint("board", &WINNERS), recall.clone()] {
+    for early in [recall.clone(), appoint("board", &WINNERS)] {
         let id = hall.propose(early).await;
         hall.vote(id, 1..=3, Choice::Yes).await;
+        hall.wait_days(16).await;
     }
-    hall.wait_days(16).await;
     hall.site.wait(until - hall.now().await - 3_600).await;
     assert_eq!(hall.holders("board").await, OLD_BOARD);
     assert_eq!(sitting.steps(0).await.last(), steps.last());

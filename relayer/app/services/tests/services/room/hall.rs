@@ -83,7 +83,7 @@ impl Hall {
         static SETUP: Setup<1> = Setup::new();
         let (site, [club]) = SETUP
             .copy(async || {
-                let hall = Box::pin(Self::found()).await;
+                let hall = Box::pin(Self::found(DefaultSite::empty().await)).await;
                 (hall.site, [hall.club])
             })
             .await;
@@ -103,6 +103,20 @@ impl Hall {
         Self { site, club }
     }
 
+    /// Like [`Self::with_option`], and three voters can replace officers in the last fifth of their terms.
+    pub async fn with_handover() -> Self {
+        static SETUP: Setup<1> = Setup::new();
+        let (site, [club]) = SETUP
+            .copy(async || {
+                let hall = Self::new().await;
+                let edits = [Edit::ElectInRoom(true), Edit::Handover(true)];
+                hall.change_rules(&edits).await;
+                (hall.site, [hall.club])
+            })
+            .await;
+        Self { site, club }
+    }
+
     /// The group elects in the room, and its board's term is over.
     pub async fn overdue() -> Self {
         let hall = Self::with_option().await;
@@ -110,8 +124,7 @@ impl Hall {
         hall
     }
 
-    async fn found() -> Self {
-        let site = DefaultSite::empty().await;
+    pub async fn found(site: DefaultSite) -> Self {
         let names: Vec<_> = (1..=32).map(name).collect();
         let names: Vec<_> = names.iter().map(String::as_str).collect();
         let answers = NewClub::new("Workshop", &names).with(&[("preset", "worker-cooperative")]);
@@ -334,9 +347,14 @@ impl Sitting<'_> {
     }
 
     pub async fn add_election(&self, places: usize, candidates: &[u32]) -> String {
-        let matter = json!({ "election": { "role": "board", "places": places } });
+        self.add_election_to("board", places, candidates).await
+    }
+
+    pub async fn add_election_to(&self, role: &str, places: usize, candidates: &[u32]) -> String {
+        let matter = json!({ "election": { "role": role, "places": places } });
+        let title = format!("Election: {role}");
         let key = self
-            .add(input(json!({ "title": "Election", "matter": matter })))
+            .add(input(json!({ "title": title, "matter": matter })))
             .await;
         for candidate in candidates {
             let nomination =

@@ -3,25 +3,22 @@
 //! Nothing links a proposal to a meeting but its actions, so no member can claim the room's support for anything else.
 
 use cosmwasm_std::{Coin, Uint256};
-use folkmoot_api::action::Action;
-use folkmoot_api::msg::{Text, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Seconds, Status};
 
-use super::follow_up::{FollowUp, Step, has_failed};
+use super::combining::combine;
+use super::follow_up::{FollowUp, Step};
 use super::questions::unknown_item;
-use super::seating::Seating;
-use super::types::{Decision, Matter, Outcome, Question};
+use super::types::{Decision, Matter, Outcome};
+use super::{elections, motions};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
+use crate::books::Frequency;
 use crate::books::accounts::{latest_rate, rate_set_at};
-use crate::books::{Frequency, Payment};
 use crate::forum::discussion::attendee;
 use crate::forum::meetings::meeting::{Meeting, list};
-use crate::forum::meetings::motions::adopts_own_text;
 use crate::forum::meetings::record::MeetingRecord;
-use crate::signing::deciding::choices::is_vote_on_account;
 
 /// How long after a meeting its results cause tasks, and label proposals.
 pub(super) const FOLLOWED_FOR: Seconds = Seconds::days(2 * 366);
@@ -40,7 +37,17 @@ pub(super) async fn held_since(
     since: u64,
 ) -> Result<Vec<Held>, Error> {
     let mut meetings = list(cx, group).await?;
-    meetings.retain(|meeting| meeting.is_in_room() && meeting.at >= since && meeting.has_begun(cx));
+    meetings.retain(|meeting| meeting.at >= since);
+    held_among(cx, group, meetings).await
+}
+
+/// Like [`held_since`], for meetings in chronological order. It checks no permission.
+pub(super) async fn held_among(
+    cx: Context<'_>,
+    group: &Group,
+    mut meetings: Vec<Meeting>,
+) -> Result<Vec<Held>, Error> {
+    meetings.retain(|meeting| meeting.is_in_room() && meeting.has_begun(cx));
     let Some(first) = meetings.first() else {
         return Ok(Vec::new());
     };
@@ -60,24 +67,29 @@ pub(super) async fn held_since(
                 proposal.view.proposal,
             )
         });
-        let mut follow_ups = Vec::new();
-        for decision in decisions {
-            let mut steps = steps(cx, group, &meeting, decision, &mut proposals).await?;
-            if steps.iter().any(Step::is_pending) && is_replaced(group, decision, &all) {
-                steps.retain(|step| !step.is_pending());
-                steps.push(Step::Obsolete);
+        let following = follow(cx, group, &meeting, decisions, &mut proposals);
+        let mut follow_ups = following.await?;
+        for follow_up in &mut follow_ups {
+            follow_up.is_set_aside = record
+                .sheet
+                .set_aside
+                .contains(&follow_up.decision.item.key);
+            if follow_up.steps.iter().any(Step::is_pending)
+                && is_replaced(group, &follow_up.decision, &all)
+            {
+                follow_up.make_obsolete();
             }
-            follow_ups.push(FollowUp {
-                decision: decision.clone(),
-                steps,
-                is_set_aside: record.sheet.set_aside.contains(&decision.item.key),
-            });
         }
         all.push(Held {
             meeting,
             record,
             follow_ups,
         });
+    }
+    for held in &mut all {
+        let since = held.meeting.at;
+        motions::add_repeats(cx, group, since, &mut held.follow_ups, &mut proposals);
+        combine(cx, group, &held.meeting, &mut held.follow_ups);
     }
     Ok(all)
 }
@@ -113,59 +125,36 @@ pub async fn follow_ups(
     group: &Group,
     meeting: &Meeting,
 ) -> Result<Vec<FollowUp>, Error> {
-    let all = held_since(cx, group, meeting.at).await?;
+    // A proposal that resembles one of its payments may belong to an earlier meeting.
+    let all = held_since(cx, group, meeting.at.saturating_sub(FOLLOWED_FOR.0)).await?;
     let own = all.into_iter().find(|held| held.meeting.id == meeting.id);
     Ok(own.map(|held| held.follow_ups).unwrap_or_default())
 }
 
-/// Removes the proposals that confirm the decision from `proposals`.
-async fn steps(
+/// Removes the proposals that confirm the decisions from `proposals`.
+async fn follow<'g>(
     cx: Context<'_>,
-    group: &Group,
+    group: &'g Group,
     meeting: &Meeting,
-    decision: &Decision,
-    proposals: &mut Vec<&Proposal>,
-) -> Result<Vec<Step>, Error> {
-    let question = &decision.decided;
-    Ok(match (decision.outcome, &question.matter) {
-        (Outcome::NotReached, _) => Vec::new(),
-        (Outcome::Lost, _) => {
-            let repeated = proposals.iter().find(|proposal| {
-                !has_failed(proposal)
-                    && (is_same(group, question, proposal)
-                        || is_same_payment(cx, group, question, proposal))
-            });
-            repeated
-                .map(|proposal| Step::Contradicted(proposal.view.proposal))
-                .into_iter()
-                .collect::<Vec<_>>()
-        }
-        (
-            Outcome::Passed,
-            Matter::Dues {
+    decisions: &[Decision],
+    proposals: &mut Vec<&'g Proposal>,
+) -> Result<Vec<FollowUp>, Error> {
+    let mut follow_ups: Vec<_> = decisions.iter().cloned().map(FollowUp::new).collect();
+    motions::add_steps(cx, group, &mut follow_ups, proposals);
+    elections::add_steps(cx, group, meeting, &mut follow_ups, proposals);
+    for follow_up in &mut follow_ups {
+        if follow_up.decision.outcome == Outcome::Passed
+            && let Matter::Dues {
                 amount,
                 every,
                 first_day,
-            },
-        ) => {
-            vec![dues_step(cx, group, meeting, amount, *every, first_day).await?]
+            } = &follow_up.decision.decided.matter
+        {
+            let step = dues_step(cx, group, meeting, amount, *every, first_day).await?;
+            follow_up.steps.push(step);
         }
-        (Outcome::Passed, Matter::Election { role, places }) => {
-            let mut roles = group.state.about.roles.iter();
-            match roles.find(|view| view.role.name == *role) {
-                Some(role) => Seating {
-                    cx,
-                    group,
-                    decision,
-                    role,
-                    places: *places,
-                }
-                .steps(proposals),
-                None => vec![Step::Obsolete],
-            }
-        }
-        (Outcome::Passed, Matter::Actions(_)) => motion_steps(group, question, proposals),
-    })
+    }
+    Ok(follow_ups)
 }
 
 /// The treasurer may have started the dues on another day, or changed them again since.
@@ -188,103 +177,6 @@ async fn dues_step(
     } else {
         Step::SetDues
     })
-}
-
-fn motion_steps(group: &Group, question: &Question, proposals: &mut Vec<&Proposal>) -> Vec<Step> {
-    let spec = question.spec();
-    // The books act on the vote about a bank account, and other servers on an agreement, which is a link.
-    let is_acted_on = !spec.actions.is_empty()
-        || matches!(spec.text, Text::Linked { .. })
-        || is_vote_on_account(&spec);
-    if !is_acted_on {
-        return vec![Step::Finished];
-    }
-    let live = proposals
-        .iter()
-        .position(|proposal| is_same(group, question, proposal) && !has_failed(proposal));
-    if let Some(place) = live {
-        return vec![Step::of(proposals.remove(place))];
-    }
-    let failed = proposals
-        .iter()
-        .rfind(|proposal| is_same(group, question, proposal));
-    let mut steps: Vec<_> = failed
-        .map(|proposal| Step::of(proposal))
-        .into_iter()
-        .collect();
-    steps.push(Step::Ready(spec));
-    steps
-}
-
-fn is_same(group: &Group, question: &Question, proposal: &Proposal) -> bool {
-    let has_same_text = match (&question.text, &proposal.content.text) {
-        (Text::Stored(own), TextView::Stored { text }) => own == text,
-        (Text::Linked { sha256: own, .. }, TextView::Linked { sha256, .. }) => own == sha256,
-        (Text::None, TextView::None {}) => true,
-        _ => false,
-    };
-    match (question.actions(), proposal.content.actions.as_slice()) {
-        ([], []) => has_same_text && question.title == proposal.view.title,
-        // In a members-only group, the document's hash is that of the text's salted reference.
-        ([Action::AdoptDocument(own)], [Action::AdoptDocument(other)])
-            if question.adopts_own_text() =>
-        {
-            let mut other = other.clone();
-            other.sha256.clone_from(&own.sha256);
-            let on_chain = group.on_chain().proposal(proposal.view.proposal);
-            has_same_text && *own == other && on_chain.is_some_and(adopts_own_text)
-        }
-        (own, other) => own == other,
-    }
-}
-
-/// Compares payees and amounts, because a payment that is requested again gets a new record, and so another address.
-fn is_same_payment(
-    cx: Context<'_>,
-    group: &Group,
-    question: &Question,
-    proposal: &Proposal,
-) -> bool {
-    let payment = |actions: &[Action]| match actions {
-        [Action::Spend { to, amount, .. }] => {
-            Payment::find(cx, group, to).map(|payment| (payment.payee, amount.clone()))
-        }
-        _ => None,
-    };
-    payment(question.actions()).is_some_and(|own| Some(own) == payment(&proposal.content.actions))
-}
-
-/// The room's decision that a proposal confirms, failed to confirm, or contradicts.
-pub struct Backing {
-    pub meeting: Meeting,
-    pub decision: Decision,
-    pub step: Step,
-}
-
-pub async fn backing(
-    cx: Context<'_>,
-    group: &Group,
-    proposal: &Proposal,
-) -> Result<Option<Backing>, Error> {
-    cx.member_of(group)?;
-    let since = proposal.view.opened_at.saturating_sub(FOLLOWED_FOR.0);
-    for held in held_since(cx, group, since).await? {
-        for FollowUp {
-            decision, steps, ..
-        } in held.follow_ups
-        {
-            let is_about = |step: &Step| step.proposal() == Some(proposal.view.proposal);
-            if let Some(step) = steps.into_iter().find(is_about) {
-                let meeting = held.meeting;
-                return Ok(Some(Backing {
-                    meeting,
-                    decision,
-                    step,
-                }));
-            }
-        }
-    }
-    Ok(None)
 }
 
 /// Stops the reminders of a result, except for those to an election's winners. Members can still confirm it.

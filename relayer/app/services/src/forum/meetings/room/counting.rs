@@ -9,12 +9,21 @@ use folkmoot_journal::Group;
 use folkmoot_rules::{Base, Rule, SeatId};
 use folkmoot_words::{Words, say};
 
+use super::places;
 use super::types::{Decision, Matter, Method, Outcome, Question, RoomItem, RoomResult};
+use crate::base::context::Context;
 use crate::forum::meetings::meeting::Meeting;
-use crate::forum::meetings::roll::{Roll, rule_for};
+use crate::forum::meetings::roll::Roll;
+use crate::forum::meetings::rules_of_day::RulesOfDay;
 
 /// The chair's declaration takes precedence over the counts.
-pub fn decide(group: &Group, meeting: &Meeting, roll: &Roll, item: &RoomItem) -> Decision {
+pub fn decide(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    roll: &Roll,
+    item: &RoomItem,
+) -> Decision {
     let result = &item.result;
     let decided = amended(&item.question, result);
     let mut winners = Vec::new();
@@ -29,7 +38,10 @@ pub fn decide(group: &Group, meeting: &Meeting, roll: &Roll, item: &RoomItem) ->
         },
         _ => result.outcome.or_else(|| match result.method {
             Method::Agreed => Some(Outcome::Passed),
-            Method::Count => by_count(rule_for(group, meeting, decided.actions()), roll, result),
+            Method::Count => {
+                let rule = RulesOfDay::of(group, meeting).rule_for(decided.actions());
+                by_count(rule, roll, result)
+            }
             Method::CastingVote | Method::Lot => None,
         }),
     };
@@ -38,6 +50,7 @@ pub fn decide(group: &Group, meeting: &Meeting, roll: &Roll, item: &RoomItem) ->
         decided,
         outcome: outcome.unwrap_or(Outcome::NotReached),
         winners,
+        outgoing: places::outgoing(cx, group, meeting, item),
     }
 }
 
@@ -117,7 +130,6 @@ pub fn warnings(
     roll: &Roll,
     decision: &Decision,
 ) -> Vec<String> {
-    let result = &decision.item.result;
     let mut warnings = Vec::new();
     if decision.item.is_adjourned {
         return warnings;
@@ -128,9 +140,13 @@ pub fn warnings(
             actions.extend(appointments(role, &decision.winners));
             election_problem(decision, *places as usize)
         }
-        _ => motion_problem(rule_for(group, meeting, &actions), roll, decision),
+        _ => {
+            let rule = RulesOfDay::of(group, meeting).rule_for(&actions);
+            motion_problem(rule, roll, decision)
+        }
     };
     warnings.extend(problem.map(|key| say!(words, key)));
+    warnings.extend(places::mismatch(words, group, meeting, decision));
     let count = roll.represented();
     let needed = roll.quorum_for(group, meeting, &actions);
     if decision.outcome != Outcome::NotReached && count < needed {
@@ -141,15 +157,37 @@ pub fn warnings(
             needed = needed
         ));
     }
-    let sides = [result.yes, result.no, result.abstained]
-        .into_iter()
-        .flatten();
-    let candidates = result.votes.iter().map(|candidate| candidate.votes);
-    let votes = candidates.fold(sides.fold(0, u32::saturating_add), u32::max);
-    if count > 0 && votes as usize > count {
-        warnings.push(say!(words, "room-warn-votes", votes = votes, count = count));
-    }
+    warnings.extend(excess_votes(words, decision, count));
     warnings
+}
+
+/// Each of the `count` members has one vote on a motion, and one for each place in an election.
+fn excess_votes(words: &Words, decision: &Decision, count: usize) -> Option<String> {
+    if count == 0 {
+        return None;
+    }
+    let result = &decision.item.result;
+    let sides = [result.yes, result.no, result.abstained];
+    let on_motion: usize = sides.iter().flatten().map(|votes| *votes as usize).sum();
+    let candidates = result
+        .votes
+        .iter()
+        .map(|candidate| candidate.votes as usize);
+    let votes = candidates.clone().fold(on_motion, usize::max);
+    if votes > count {
+        return Some(say!(words, "room-warn-votes", votes = votes, count = count));
+    }
+    let Matter::Election { places, .. } = decision.decided.matter else {
+        return None;
+    };
+    let votes: usize = candidates.sum();
+    let most = count * places as usize;
+    let key = if places == 1 {
+        "room-warn-votes"
+    } else {
+        "room-warn-election-votes"
+    };
+    (votes > most).then(|| say!(words, key, votes = votes, count = count, most = most))
 }
 
 fn motion_problem(rule: Rule, roll: &Roll, decision: &Decision) -> Option<&'static str> {

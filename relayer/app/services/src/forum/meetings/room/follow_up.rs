@@ -13,11 +13,59 @@ use crate::signing::deciding::offices::is_outdated;
 #[schemars(rename = "RoomFollowUp")]
 pub struct FollowUp {
     pub decision: Decision,
-    /// An election can have several, because its winners take office as they become able to.
+    /// An election can have several, because its winners take office as they become able to. Results that are confirmed
+    /// together have the same proposal.
     pub steps: Vec<Step>,
     /// Whether an officer has stopped its reminders.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_set_aside: bool,
+    /// The holders whose places were up, and whom only a recall could remove now. Each is asked to step down.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub asked_to_step_down: Vec<SeatId>,
+    /// Whether the group's contract is too old to release the outgoing holders as part of an election.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_upgrade: bool,
+    /// Whether all of an election's winners wait, because too few of them have signed in.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_held_back: bool,
+}
+
+impl FollowUp {
+    pub(super) const fn new(decision: Decision) -> Self {
+        Self {
+            decision,
+            steps: Vec::new(),
+            is_set_aside: false,
+            asked_to_step_down: Vec::new(),
+            needs_upgrade: false,
+            is_held_back: false,
+        }
+    }
+
+    /// Drops whatever was left to do.
+    pub(super) fn make_obsolete(&mut self) {
+        self.steps.retain(|step| !step.is_pending());
+        self.steps.push(Step::Obsolete);
+        self.asked_to_step_down.clear();
+        self.needs_upgrade = false;
+        self.is_held_back = false;
+    }
+
+    /// Returns the proposal that any voter can open now.
+    pub fn ready(&self) -> Option<&ProposalSpec> {
+        self.steps.iter().find_map(|step| match step {
+            Step::Ready(spec) => Some(spec),
+            _ => None,
+        })
+    }
+
+    /// Returns the winners who have yet to sign in.
+    pub fn absent_winners(&self) -> impl Iterator<Item = SeatId> {
+        self.steps.iter().filter_map(|step| match step {
+            Step::SignIn(member) => Some(*member),
+            _ => None,
+        })
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -42,13 +90,14 @@ pub enum Step {
     SignIn(SeatId),
     /// This winner has left the group.
     Left(SeatId),
-    /// The places of these winners are still taken.
+    /// Holders whose places were up are still in office, or these winners must wait for another reason.
     Occupied {
+        /// Empty if no winner is waiting.
         winners: Vec<SeatId>,
         /// When the next appointment can be proposed, in Unix seconds. Absent if the holders' terms have no end.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         until: Option<u64>,
-        /// Replaces the holders now, under the rule for recalls. Absent unless the election was for all places.
+        /// Replaces the holders now, under the rule for recalls. Absent while another proposal for the role is due.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         recall: Option<ProposalSpec>,
     },

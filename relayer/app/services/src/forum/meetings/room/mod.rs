@@ -3,25 +3,36 @@
 //! A question stays off the chain until the minutes are signed. The minutes give nobody power: a result that does
 //! anything becomes an ordinary proposal, or a task for the treasurer.
 
+mod backing;
+mod combining;
 mod confirming;
 pub(super) mod counting;
+mod elections;
 mod follow_up;
+mod matching;
+mod motions;
 mod notices;
+mod places;
 pub(super) mod questions;
 mod recording;
 pub mod routes;
 mod seating;
 pub(super) mod types;
 mod views;
-mod wording;
+pub(super) mod wording;
 
-pub use confirming::{Backing, backing, follow_ups, set_aside};
+pub use backing::{Backing, Relation, backing, check_confirmation, confirms_elections};
+pub use confirming::{follow_ups, set_aside};
 pub use counting::{decide, warnings};
 pub use follow_up::{FollowUp, Step};
 pub(crate) use notices::notices;
-pub use notices::{dues_path, needs_minutes};
+pub use notices::{dues_path, needs_minutes, resignation_path};
+pub use places::outgoing;
 pub use questions::{add_question, nominate, require_open, require_withdrawable, withdraw};
 pub use recording::record;
 pub use types::*;
 pub use views::{Results, results, show};
-pub use wording::{describe_matter, describe_result, describe_step, outcome_label};
+pub use wording::{
+    describe_delay, describe_matter, describe_outgoing, describe_result, describe_step,
+    describe_with_title, outcome_label,
+};

@@ -53,13 +53,10 @@ pub(crate) async fn notices(
     };
     for held in &meetings {
         for follow_up in &held.follow_ups {
-            if follow_up
-                .steps
-                .iter()
-                .any(|step| matches!(step, Step::SignIn(_)))
-            {
+            if follow_up.absent_winners().next().is_some() {
                 cx.mail_hints.note_duties();
             }
+            all.extend(step_down(cx, group, follow_up));
             let steps = follow_up.steps.iter();
             all.extend(steps.filter_map(|step| task(cx, group, held, follow_up, step)));
         }
@@ -144,6 +141,48 @@ pub fn dues_path(words: &Words, group: &Group, matter: &Matter) -> Option<String
     Some(paths::with(&paths::below(group.address(), "dues"), &fields))
 }
 
+/// Returns the address of the form with which a holder gives up a role.
+pub fn resignation_path(group: &Group, role: &str) -> String {
+    paths::with(
+        &paths::below(group.address(), "do/resign"),
+        &[("role", role)],
+    )
+}
+
+/// Asks a holder to give up a place that the meeting has given to somebody else.
+fn step_down(cx: Context<'_>, group: &Group, follow_up: &FollowUp) -> Option<Notice> {
+    let own = cx.member_of(group).ok()?;
+    let role = follow_up.decision.decided.role()?;
+    if follow_up.is_set_aside || !follow_up.asked_to_step_down.contains(&own.seat) {
+        return None;
+    }
+    let path = resignation_path(group, role);
+    let about = cx.words.preset_label(role);
+    let mut notice = Notice::need(cx, group, "step-down", "", about, path);
+    notice.details.push(say!(cx.words, "room-step-down-why"));
+    Some(notice)
+}
+
+/// Returns the first of the results that have this step, and their common title. Results that are confirmed together
+/// have one task.
+fn shared<'h>(
+    group: &Group,
+    held: &'h Held,
+    follow_up: &'h FollowUp,
+    step: &Step,
+) -> (&'h FollowUp, String) {
+    let title = match step {
+        Step::Ready(spec) => Some(&spec.title),
+        Step::Confirming(id) => group.proposal(*id).map(|proposal| &proposal.view.title),
+        _ => None,
+    };
+    let mut all = held.follow_ups.iter();
+    match title.zip(all.find(|other| other.steps.contains(step))) {
+        Some((title, first)) => (first, title.clone()),
+        None => (follow_up, follow_up.decision.decided.title.clone()),
+    }
+}
+
 fn task(
     cx: Context<'_>,
     group: &Group,
@@ -172,7 +211,8 @@ fn task(
     }
     let mut path = results_path(group, &held.meeting);
     // The key changes with each attempt, so that a confirmation that has failed is mailed again.
-    let attempt = follow_up.steps.iter().filter_map(Step::proposal).max();
+    let (first, title) = shared(group, held, follow_up, step);
+    let attempt = first.steps.iter().filter_map(Step::proposal).max();
     let (what, stage) = match step {
         Step::SetDues if is_treasurer => {
             path = dues_path(cx.words, group, &decision.decided.matter)?;
@@ -182,8 +222,8 @@ fn task(
         Step::SignIn(member) => ("room-sign-in", Some(member.to_string())),
         _ => ("room-waiting", step.proposal().map(|id| id.to_string())),
     };
-    let id = format!("{}/{}", decision.item.key, stage.unwrap_or_default());
-    let about = cx.words.foreign(&decision.decided.title);
+    let id = format!("{}/{}", first.decision.item.key, stage.unwrap_or_default());
+    let about = cx.words.foreign(&title);
     let mut notice = Notice::need(cx, group, what, &id, about, path);
     notice.details.push(describe_step(cx, group, step));
     if matches!(step, Step::Confirming(_) | Step::Occupied { .. }) {
@@ -216,15 +256,14 @@ fn appointment(cx: Context<'_>, group: &Group, proposal: &Proposal, meetings: &[
     } else {
         "room-appointment-unsupported"
     };
-    let seats: Vec<_> = proposal
-        .content
-        .actions
-        .iter()
-        .filter_map(|action| match action {
-            Action::Appoint { seat, .. } => Some(*seat),
-            _ => None,
-        })
-        .collect();
+    let mut seats = Vec::new();
+    for action in &proposal.content.actions {
+        if let Action::Appoint { seat, .. } = action
+            && !seats.contains(seat)
+        {
+            seats.push(*seat);
+        }
+    }
     let title = say!(cx.words, message, names = names(cx, group, &seats));
     let path = paths::proposal(group.address(), view.proposal);
     let key = format!("update{path}/appointment/{}", view.version);

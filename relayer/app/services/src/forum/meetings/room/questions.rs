@@ -18,9 +18,10 @@ use crate::books::require_running;
 use crate::forum::discussion::text::malformed;
 use crate::forum::discussion::{Posts, attendee};
 use crate::forum::meetings::agenda::{check_count, checked_topic, topic_key};
-use crate::forum::meetings::editing::require_editor;
+use crate::forum::meetings::editing::{edit_agenda, require_editor};
 use crate::forum::meetings::meeting::Meeting;
 use crate::forum::meetings::record::{Entry, MeetingRecord};
+use crate::forum::meetings::saving::MAX_ATTEMPTS;
 use crate::signing::preflight::{check_texts, require_proposer};
 
 const MAX_QUESTIONS: usize = 30;
@@ -56,7 +57,7 @@ pub async fn add_question(
     id: i64,
     mut question: Question,
 ) -> Result<(), Error> {
-    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
+    let (meeting, mut record) = MeetingRecord::read(cx, group, id).await?;
     require_open(cx, group, &meeting, &record)?;
     question.title = checked_topic(&question.title)?;
     if let Text::Carried(text) = &question.text {
@@ -65,23 +66,44 @@ pub async fn add_question(
     if let [Action::Elect(_)] = question.actions() {
         question = question.spec().into();
     }
-    check(cx, group, &question)?;
-    match record.room_item(&topic_key(&question.title)) {
-        Some(same) if same.question == question => return Ok(()),
-        Some(_) => return Err(Error::conflict("room-same-title")),
-        None if record.questions.len() >= MAX_QUESTIONS => {
-            return Err(Error::conflict("motion-agenda-full"));
-        }
-        None => check_count(record.agenda(group, &meeting).len() + 1)?,
+    if let [Action::Invite(_)] = question.actions() {
+        question.title = free_title(&record, &question);
     }
+    check(cx, group, &question)?;
     // A payment's details were stored as if for a signature.
     let texts = Prepared::of(cx, &question).await?;
-    let title = question.title.clone();
     let proposer = cx.member_of(group)?.seat;
-    record
-        .save(cx, group, title, &Entry::Question { question, proposer })
-        .await?;
-    texts.publish(cx.db).await
+    for _ in 0..MAX_ATTEMPTS {
+        match record.room_item(&topic_key(&question.title)) {
+            Some(same) if same.question == question => return Ok(()),
+            Some(_) => return Err(Error::conflict("room-same-title")),
+            None if record.questions.len() >= MAX_QUESTIONS => {
+                return Err(Error::conflict("motion-agenda-full"));
+            }
+            None => check_count(record.agenda(group, &meeting).len() + 1)?,
+        }
+        let title = question.title.clone();
+        let question = question.clone();
+        let entry = Entry::Question { question, proposer };
+        if record.save_if_current(cx, group, title, &entry).await? {
+            return texts.publish(cx.db).await;
+        }
+        record = MeetingRecord::load(cx, group, id).await?;
+    }
+    Err(Error::try_later())
+}
+
+/// Numbers a title that another question has. The site writes an admission's title, so its proposer can't choose another.
+fn free_title(record: &MeetingRecord, question: &Question) -> String {
+    let is_free = |title: &String| {
+        let other = record.room_item(&topic_key(title));
+        other.is_none_or(|other| other.question.matter == question.matter)
+    };
+    let numbered = (2..=MAX_QUESTIONS).map(|number| format!("{} ({number})", question.title));
+    let mut titles = [question.title.clone()].into_iter().chain(numbered);
+    titles
+        .find(is_free)
+        .unwrap_or_else(|| question.title.clone())
 }
 
 fn check(cx: Context<'_>, group: &Group, question: &Question) -> Result<(), Error> {
@@ -150,10 +172,11 @@ pub async fn withdraw(cx: Context<'_>, group: &Group, id: i64, key: &str) -> Res
     let item = record.room_item(key).ok_or_else(|| unknown_item(key))?;
     require_withdrawable(cx, group, &meeting, &record, &item)?;
     if require_editor(cx, group, &meeting, &record).is_ok() {
-        let mut agenda = record.agenda(group, &meeting);
-        agenda.retain(|entry| entry.key() != key || !entry.notes.is_empty());
-        let items = agenda.into_iter().map(|entry| entry.stored()).collect();
-        record.save_agenda(cx, group, items).await?;
+        let edited = edit_agenda(cx, group, id, |mut agenda| {
+            agenda.retain(|entry| entry.key() != key || !entry.notes.is_empty());
+            Ok(agenda)
+        });
+        edited.await?;
     }
     for stored in &record.questions {
         if stored.key == key {

@@ -39,6 +39,12 @@ pub async fn record(
             check_counts(question, result)?;
             check_amendment(question, result)?;
         }
+        if let Some(outgoing) = &mut item.outgoing {
+            let question = entry.room.as_ref().filter(|room| !room.is_adjourned);
+            let role = question.and_then(|room| room.question.role());
+            let role = role.ok_or_else(|| Error::conflict("room-no-vote"))?;
+            check_outgoing(cx, group, role, outgoing)?;
+        }
     }
     check_proxies(cx, group, &meeting, &mut change)?;
     let saved = record.change_sheet(cx, group, |sheet| {
@@ -48,6 +54,9 @@ pub async fn record(
             }
             if let Some(result) = &item.result {
                 sheet.results.insert(item.key.clone(), result.clone());
+            }
+            if let Some(outgoing) = &item.outgoing {
+                sheet.outgoing.insert(item.key.clone(), outgoing.clone());
             }
         }
         if change.notes.is_some() {
@@ -94,6 +103,28 @@ fn check_counts(item: &RoomItem, result: &RoomResult) -> Result<(), Error> {
         ))),
         _ => Ok(()),
     }
+}
+
+/// Also replaces each number with the holder's seat, and drops repeats.
+fn check_outgoing(
+    cx: Context<'_>,
+    group: &Group,
+    role: &str,
+    outgoing: &mut Vec<SeatId>,
+) -> Result<(), Error> {
+    let list = MemberList::of(cx, group);
+    let seats: BTreeSet<_> = outgoing
+        .iter()
+        .map(|member| list.account(*member))
+        .collect();
+    let holders = group.holders_of(role, cx.now());
+    if let Some(member) = seats.iter().find(|seat| !holders.contains(seat)) {
+        return Err(malformed(format!(
+            "member {member} has no place in the role {role:?}"
+        )));
+    }
+    *outgoing = seats.into_iter().collect();
+    Ok(())
 }
 
 /// Also drops the parts that only repeat the question.

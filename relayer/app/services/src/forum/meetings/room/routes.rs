@@ -81,6 +81,9 @@ pub struct ItemChange {
     /// Replaces the whole result.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub result: Option<RoomResult>,
+    /// In an election, the holders whose places are up. Each leaves the role unless she is elected again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outgoing: Option<Vec<SeatId>>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

@@ -76,6 +76,14 @@ impl Question {
         matches!(self.matter, Matter::Election { .. })
     }
 
+    /// Returns the role of an election.
+    pub fn role(&self) -> Option<&str> {
+        match &self.matter {
+            Matter::Election { role, .. } => Some(role),
+            Matter::Actions(_) | Matter::Dues { .. } => None,
+        }
+    }
+
     /// Returns the description, unless it is only a link, or the question adopts it as a document.
     pub fn amendable_text(&self) -> Option<&str> {
         match &self.text {
@@ -222,6 +230,9 @@ pub struct RoomItem {
     pub proposer: SeatId,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub candidates: Vec<SeatId>,
+    /// In an election, the holders whose places are up, if an editor has chosen them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outgoing: Option<Vec<SeatId>>,
     pub result: RoomResult,
     /// Whether it has moved to a later meeting.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -238,6 +249,9 @@ pub struct Decision {
     pub outcome: Outcome,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub winners: Vec<SeatId>,
+    /// In an election, the holders whose places are up. Minutes from release 0.1.3 don't have them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outgoing: Option<Vec<SeatId>>,
 }
 
 impl Decision {
@@ -245,7 +259,11 @@ impl Decision {
     pub fn fingerprint(&self) -> Option<String> {
         let matter = &self.decided.matter;
         let has_effects = self.outcome == Outcome::Passed && *matter != Matter::Actions(Vec::new());
-        has_effects.then(|| hex::encode(Sha256::digest(json!([matter, self.winners]).to_string())))
+        let effects = match &self.outgoing {
+            Some(outgoing) => json!([matter, self.winners, outgoing]),
+            None => json!([matter, self.winners]),
+        };
+        has_effects.then(|| hex::encode(Sha256::digest(effects.to_string())))
     }
 }
 

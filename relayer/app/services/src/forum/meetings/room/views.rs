@@ -7,8 +7,7 @@ use super::confirming::follow_ups;
 use super::counting::{decide, warnings};
 use super::follow_up::FollowUp;
 use super::routes::RoomRecord;
-use super::types::Matter;
-use super::wording::{describe_matter, describe_result, names};
+use super::wording::{describe_with_title, names};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::forum::meetings::meeting::Meeting;
@@ -32,18 +31,14 @@ pub async fn show(cx: Context<'_>, group: &Group, id: i64) -> Result<RoomRecord,
         .into_iter()
         .filter_map(|entry| entry.room)
     {
-        let decision = decide(group, &meeting, &shown.roll, &item);
+        let decision = decide(cx, group, &meeting, &shown.roll, &item);
         for warning in warnings(cx.words, group, &meeting, &shown.roll, &decision) {
             shown.warnings.push(format!(
                 "{}: {warning}",
                 cx.words.foreign(&item.question.title)
             ));
         }
-        shown.questions.push(FollowUp {
-            decision,
-            steps: Vec::new(),
-            is_set_aside: false,
-        });
+        shown.questions.push(FollowUp::new(decision));
     }
     Ok(shown)
 }
@@ -79,16 +74,7 @@ fn results_in(
         .filter(|_| meeting.office().is_none())?;
     let mut lines = Vec::new();
     for decision in decisions {
-        let question = &decision.decided;
-        let mut title = words.foreign(&question.title);
-        let effect = match question.matter {
-            Matter::Dues { .. } => describe_matter(words, &question.matter),
-            _ => question.amount().map(|amount| words.money(&amount)),
-        };
-        if let Some(effect) = effect {
-            title = format!("{title} ({effect})");
-        }
-        lines.push(format!("{title}: {}", describe_result(cx, group, decision)));
+        lines.push(describe_with_title(cx, group, decision));
     }
     for motion in meeting.motions_and_runoffs(group) {
         let Some(receipt) = &motion.receipt else {

@@ -4,9 +4,10 @@ use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::{Words, say};
 
-use super::follow_up::Step;
+use super::follow_up::{FollowUp, Step};
 use super::types::{Decision, Matter, Method, Outcome};
 use crate::base::context::Context;
+use crate::forum::meetings::agenda::AgendaEntry;
 use crate::forum::meetings::roll::listed_name;
 use crate::signing::deciding::offices::office_of;
 
@@ -40,6 +41,57 @@ pub fn describe_matter(words: &Words, matter: &Matter) -> Option<String> {
 pub(super) fn names(cx: Context<'_>, group: &Group, members: &[SeatId]) -> String {
     cx.words
         .list(members.iter().map(|member| listed_name(cx, group, *member)))
+}
+
+/// Says whose places are up in an election.
+pub fn describe_outgoing(cx: Context<'_>, group: &Group, outgoing: &[SeatId]) -> String {
+    if outgoing.is_empty() {
+        return say!(cx.words, "room-outgoing-none");
+    }
+    say!(
+        cx.words,
+        "room-outgoing",
+        names = names(cx, group, outgoing)
+    )
+}
+
+/// Returns the last section of a room's minutes, with the empty line before it. The signatures cover each decision's exact
+/// effects through its code.
+pub(crate) fn check_codes(
+    words: &Words,
+    agenda: &[AgendaEntry<'_>],
+    decisions: &[Decision],
+) -> Option<String> {
+    let mut lines = Vec::new();
+    for (number, entry) in (1_usize..).zip(agenda) {
+        let decision = decisions.iter().find(|one| one.item.key == entry.key());
+        let code = decision.and_then(Decision::fingerprint);
+        lines.extend(code.map(|code| say!(words, "minutes-code", item = number, code = code)));
+    }
+    if lines.is_empty() {
+        return None;
+    }
+    let heading = say!(words, "minutes-codes-heading");
+    let about = say!(words, "minutes-codes-about");
+    Some(format!("\n{heading}\n{about}\n{}\n", lines.join("\n")))
+}
+
+/// Says what keeps an election from taking full effect, apart from its steps.
+pub fn describe_delay(cx: Context<'_>, group: &Group, follow_up: &FollowUp) -> Vec<String> {
+    let words = cx.words;
+    let mut sentences = Vec::new();
+    if follow_up.is_held_back {
+        sentences.push(say!(words, "room-held-back"));
+    }
+    let asked = &follow_up.asked_to_step_down;
+    if !asked.is_empty() {
+        let names = names(cx, group, asked);
+        sentences.push(say!(words, "room-asked-to-step-down", names = names));
+    }
+    if follow_up.needs_upgrade {
+        sentences.push(say!(words, "room-needs-upgrade"));
+    }
+    sentences
 }
 
 pub fn outcome_label(words: &Words, decision: &Decision) -> String {
@@ -89,6 +141,21 @@ pub fn describe_result(cx: Context<'_>, group: &Group, decision: &Decision) -> S
     parts.join(". ") + "."
 }
 
+/// Like [`describe_result`], after the question's title and its amount.
+pub fn describe_with_title(cx: Context<'_>, group: &Group, decision: &Decision) -> String {
+    let words = cx.words;
+    let question = &decision.decided;
+    let mut title = words.foreign(&question.title);
+    let effect = match question.matter {
+        Matter::Dues { .. } => describe_matter(words, &question.matter),
+        _ => question.amount().map(|amount| words.money(&amount)),
+    };
+    if let Some(effect) = effect {
+        title = format!("{title} ({effect})");
+    }
+    format!("{title}: {}", describe_result(cx, group, decision))
+}
+
 /// Says what has happened, or what is missing. It never depends on an open vote's tally.
 pub fn describe_step(cx: Context<'_>, group: &Group, step: &Step) -> String {
     let words = cx.words;
@@ -119,6 +186,7 @@ pub fn describe_step(cx: Context<'_>, group: &Group, step: &Step) -> String {
             "winner-has-left",
             names = listed_name(cx, group, *member)
         ),
+        Step::Occupied { winners, .. } if winners.is_empty() => say!(words, "room-step-still-held"),
         Step::Occupied { winners, until, .. } => {
             let names = names(cx, group, winners);
             match until {

@@ -1,0 +1,39 @@
+//! Who leaves a role, and who stays in it, if a proposal appoints somebody.
+
+use folkmoot_api::action::Action;
+use folkmoot_journal::Group;
+use folkmoot_services::handover::{self, RoleChange};
+use folkmoot_words::say;
+
+use crate::request::RequestContext;
+
+/// Returns a line for each role that the actions fill.
+pub(crate) fn changes(req: &RequestContext, group: &Group, actions: &[Action]) -> Vec<String> {
+    let changes = handover::changes(group, actions, req.now());
+    changes.iter().map(|one| line(req, group, one)).collect()
+}
+
+/// Like [`changes`], without the roles that have no holder yet. The list of actions says everything about those.
+pub(super) fn notes(req: &RequestContext, group: &Group, actions: &[Action]) -> Vec<String> {
+    let mut changes = handover::changes(group, actions, req.now());
+    changes.retain(|change| !change.leaving.is_empty() || !change.staying.is_empty());
+    changes.iter().map(|one| line(req, group, one)).collect()
+}
+
+fn line(req: &RequestContext, group: &Group, change: &RoleChange) -> String {
+    let words = &req.words;
+    let mut parts = Vec::new();
+    for (key, seats) in [
+        ("holders-joining", &change.joining),
+        ("holders-staying", &change.staying),
+        ("holders-leaving", &change.leaving),
+        ("holders-without-place", &change.without_place),
+    ] {
+        if !seats.is_empty() {
+            let names = words.list(seats.iter().map(|seat| req.member_name(group, *seat)));
+            parts.push(say!(words, key, names = names, count = seats.len()));
+        }
+    }
+    let role = words.foreign(&words.capitalised(&words.preset_text(&change.role)));
+    format!("{role}: {}", parts.join(" "))
+}

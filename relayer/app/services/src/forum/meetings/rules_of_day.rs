@@ -11,6 +11,7 @@ use folkmoot_presets::room_elections::fallback;
 use folkmoot_rules::{Rule, SeatId, Status};
 
 use super::meeting::Meeting;
+use crate::signing::deciding::any_two;
 
 pub(super) struct RulesOfDay<'a> {
     group: &'a Group,
@@ -92,7 +93,9 @@ impl<'a> RulesOfDay<'a> {
     pub(super) fn rule_for(&self, actions: &[Action]) -> Rule {
         let office = self.meeting.office();
         if office.is_some() {
-            let mut rules = self.special.rules.iter();
+            // Two directors can approve a bill on the site, but they don't outvote the others in the room.
+            let all = self.special.rules.iter();
+            let mut rules = all.filter(|rule| !any_two::is_used(self.charter, rule));
             let own =
                 rules.find(|rule| rule.office.as_deref() == office && rule.has_topics_of(actions));
             return own.map_or_else(Rule::majority, |rule| rule.round.rule);

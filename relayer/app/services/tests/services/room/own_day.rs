@@ -4,12 +4,12 @@ use folkmoot_api::action::Action;
 use folkmoot_api::charter::Stage;
 use folkmoot_api::msg::{ExecuteMsg, Standing};
 use folkmoot_rules::{Choice, Rule, SeatId};
-use folkmoot_services::meetings::room::Outcome;
+use folkmoot_services::meetings::room::{self, Outcome};
 use folkmoot_services::meetings::{self, MeetingRecord};
 use folkmoot_services::rules::{self, Edit, Rulebook};
 use serde_json::{Value, json};
 
-use super::hall::{DAY, Hall, Sitting, WINNERS, name, spec};
+use super::hall::{DAY, Hall, Sitting, WINNERS, board_of, name, spec};
 use crate::default_site::input;
 
 impl Sitting<'_> {
@@ -108,6 +108,38 @@ async fn a_boards_meeting_keeps_its_directors_after_a_handover() {
     assert_eq!(hall.holders("board").await, WINNERS);
     assert_eq!(sitting.figures().await, on_the_day);
     assert_eq!(sitting.show().await.roll.present, 2);
+}
+
+#[tokio::test]
+async fn two_directors_who_can_pay_a_bill_do_not_outvote_the_others_in_the_room() {
+    let hall = Hall::new().await;
+    let limit = json!({ "denom": hall.denom().await, "amount": "10000" });
+    let total = json!({ "amount": limit, "period": 365 * DAY });
+    let rule = json!({ "name": "powers", "office": "board", "each": limit, "total": total, "period": 7 * DAY });
+    hall.change_rules(&[board_of(5), Edit::AnyTwo(input(rule))])
+        .await;
+    let new = json!({ "title": "Board", "at": hall.now().await + 60, "office": "board" });
+    let id = hall
+        .act(15, async |cx, group| {
+            meetings::call(cx, group, input(new)).await
+        })
+        .await
+        .unwrap();
+    hall.site.wait(120).await;
+    let sitting = Sitting { hall: &hall, id };
+    let question = hall.payment("Paint", 80).await.into();
+    hall.act(1, async |cx, group| {
+        room::add_question(cx, group, id, question).await
+    })
+    .await
+    .unwrap();
+    let key = sitting.show().await.questions.remove(0).decision.item.key;
+    sitting
+        .enter(&key, json!({ "yes": 2, "no": 3 }))
+        .await
+        .unwrap();
+    let decision = sitting.show().await.questions.remove(0).decision;
+    assert_eq!(decision.outcome, Outcome::Lost);
 }
 
 #[tokio::test]

@@ -65,7 +65,9 @@ async function assertInOffice(expected) {
   await secretary.follows(CLUB, /^People$/);
   for (const [role, holders] of Object.entries(expected)) {
     const cards = secretary.page.locator('#officers li').filter({ hasText: new RegExp(role, 'i') });
-    assert.deepEqual((await cards.locator('a').allInnerTexts()).sort(), namesOf(holders).sort(), role);
+    // A vacancy's card links to its role.
+    const people = cards.locator('a').filter({ hasNotText: 'Role:' });
+    assert.deepEqual((await people.allInnerTexts()).sort(), namesOf(holders).sort(), role);
   }
 }
 

@@ -107,10 +107,14 @@ impl<'a> MotionPanel<'a> {
                 office = req.words.preset_label(role)
             ));
         }
-        for decision in &backing.decisions {
-            let result = room::describe_with_title(cx, group, decision);
+        if let [decision] = backing.decisions.as_slice() {
+            let result = room::describe_result(cx, group, decision);
             let sentence = say!(req.words, "room-room-result", result = result);
             panel.sentences.push(sentence);
+        } else {
+            let decisions = backing.decisions.iter();
+            let results = decisions.map(|one| room::describe_with_title(cx, group, one));
+            panel.sentences.extend(results);
         }
         Some(panel)
     }

@@ -85,10 +85,7 @@ async fn the_check_codes_follow_the_closing_notes_in_the_signed_text() {
     let text = file["text"].as_str().unwrap();
     let text = text.replace(['\u{2068}', '\u{2069}'], "");
     let (record, codes) = text.split_once("\nTea.\n\nCheck codes\n").unwrap();
-    assert!(
-        record.contains("Places up for election: those of Bo"),
-        "{text}"
-    );
+    assert!(record.contains("Whose places are up: Bo"), "{text}");
     assert!(!record.contains("code"), "{text}");
     let code = codes.lines().last().unwrap().strip_prefix("Item 2: ");
     assert_eq!(code.unwrap().len(), 64, "{text}");

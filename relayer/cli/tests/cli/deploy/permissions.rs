@@ -98,6 +98,23 @@ fn a_dry_run_and_doctor_report_what_the_chain_forbids() {
 }
 
 #[test]
+fn doctor_warns_if_the_only_code_is_no_release_of_the_contract() {
+    let (net, runtime) = (Net::start(), Runtime::new().unwrap());
+    let node = start_proxy(&runtime, &net, |codes| {
+        codes.code_infos.truncate(1);
+        codes.code_infos[0].data_hash = vec![7; 32];
+    });
+    let warning = "is no release of the group contract";
+    let unnamed = net.run(0, &["doctor", "--node", &node]).stdout;
+    assert_has(&unnamed, &[warning, "name it with --code"]);
+    let named = net
+        .run(0, &["doctor", "--node", &node, "--code", "1"])
+        .stdout;
+    assert_has(&named, &["code 1 ("]);
+    assert!(!named.contains(warning), "{named}");
+}
+
+#[test]
 fn a_dry_run_fails_for_a_deployer_without_an_account() {
     let net = Net::start();
     let seat = format!("{{ name = \"Ann\", wallet = \"{}\" }}", net.address(1));

@@ -389,10 +389,14 @@ impl<'a> Obligation<'a> {
         self.sides.iter().find(|side| side.role == role)
     }
 
-    /// Whether the payee has given up some or all of its claim.
-    pub(crate) fn is_written_off(&self) -> bool {
+    /// Returns the part of its claim that the payee has given up.
+    pub(crate) fn written_off(&self) -> i64 {
         self.side(Role::Payee)
-            .is_some_and(|side| side.sum(TransferKind::WrittenOff) > 0)
+            .map_or(0, |side| side.sum(TransferKind::WrittenOff).max(0))
+    }
+
+    pub(crate) fn is_written_off(&self) -> bool {
+        self.written_off() > 0
     }
 
     /// Whether this group or its bank account is on the given side.
@@ -403,10 +407,7 @@ impl<'a> Obligation<'a> {
     /// Returns the amount that the payer's treasurer has yet to transfer, without any that the payee has written off.
     pub(crate) fn to_pay(&self) -> i64 {
         let owed = self.side(Role::Payer).map_or(0, Side::owed);
-        let written_off = self
-            .side(Role::Payee)
-            .map_or(0, |side| side.sum(TransferKind::WrittenOff).max(0));
-        owed.saturating_sub(written_off).max(0)
+        owed.saturating_sub(self.written_off()).max(0)
     }
 
     pub(crate) fn bank_details(&self) -> Option<String> {

@@ -71,11 +71,14 @@ fn describe(repeats: &Repeats<'_>, viewed: &Group, obligation: &Obligation<'_>) 
         .filter(|transfer| !(obligation.is_withheld() && transfer.is_from_partner()))?;
     let step = step(cx, viewed, obligation).map(|(step, _)| step);
     let words = cx.words;
+    let mut amount = transfer.entry.amount.clone();
     let (key, other) = if transfer.entry.reversal {
         ("parts-share-bounced", transfer.payer)
     } else if obligation.is_partial {
         ("parts-share-in-part", transfer.payer)
     } else if is_same(viewed, transfer.payer) {
+        let written_off = obligation.coin(obligation.written_off());
+        amount.amount = amount.amount.saturating_sub(written_off.amount);
         ("debt-owed", transfer.payee)
     } else if transfer.is_from_partner() {
         ("debt-share", transfer.payer)
@@ -89,7 +92,7 @@ fn describe(repeats: &Repeats<'_>, viewed: &Group, obligation: &Obligation<'_>) 
         heading: say!(
             words,
             key,
-            amount = words.money(&transfer.entry.amount),
+            amount = words.money(&amount),
             group = quoted(cx, other),
             day = words.day(transfer.payment.at, cx.now())
         ),

@@ -101,7 +101,10 @@ async fn a_debtor_is_not_asked_for_the_part_that_was_written_off() {
     creditor.take(moved(15_000)).await.unwrap();
     creditor.write_off(Choice::Yes).await.unwrap();
 
-    let payment = site.books("Hana", &hikers).await.to_pay.remove(0);
+    let mut status = site.books("Hana", &hikers).await;
+    let heading = &status.debts[0].heading;
+    assert!(heading.starts_with("We owe $150 to"), "{heading}");
+    let payment = status.to_pay.remove(0);
     assert_eq!(payment.money.amount, Uint256::from(15_000_u64));
     let visit = site.visit("Hana").await;
     let (cx, club) = visit.in_group(&hikers);

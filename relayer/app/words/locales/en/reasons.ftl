@@ -910,4 +910,4 @@ why-venture-entries-waiting = confirm or discard the waiting entries before the 
 why-venture-no-longer-silent = the partner is no longer silent, so removing it needs a new proposal
 why-venture-seconds = the seconds to agree
 why-venture-partners = the number of partners
-why-message-needs-upgrade = this message needs contract 0.4.2, so the group must upgrade first
+why-message-needs-upgrade = this message needs contract { $version }, so the group must upgrade first

@@ -169,7 +169,7 @@ room-room-result = In the room: { $result }
 room-confirms = { $count ->
     [one] This proposal confirms the meeting's decision, exactly as the signed minutes have it.
    *[other] This proposal confirms { $count } of the meeting's decisions, exactly as the signed minutes have them.
-}
+    }
 room-replaces = This request has the title, payee and amount of a payment that the meeting passed, so it counts as that payment's confirmation. The meeting didn't see this request's bank details or receipt.
 room-repeats = This seems to repeat a payment that the meeting passed. If both are approved, both are paid.
 room-shared-about = One proposal confirms these results:
@@ -183,15 +183,15 @@ hint-room-invitees = They need an invitation before they can take office here.
 holders-joining = { $count ->
     [one] { $names } takes office.
    *[other] { $names } take office.
-}
+    }
 holders-staying = { $count ->
     [one] { $names } stays.
    *[other] { $names } stay.
-}
+    }
 holders-leaving = { $count ->
     [one] { $names } leaves.
    *[other] { $names } leave.
-}
+    }
 holders-without-place = No place is free for { $names }.
 room-held-back = The outgoing holders stay until more of the winners have signed in, because at least half of the places would otherwise be empty.
 room-asked-to-step-down = Still in office, and asked to step down: { $names }.

@@ -910,4 +910,4 @@ why-venture-entries-waiting = confirma o descarta los apuntes pendientes antes d
 why-venture-no-longer-silent = el socio ha vuelto a responder, así que para excluirlo hace falta una propuesta nueva
 why-venture-seconds = el plazo en segundos para aprobarla
 why-venture-partners = el número de socios
-why-message-needs-upgrade = este mensaje necesita el contrato 0.4.2, así que el grupo debe actualizarlo primero
+why-message-needs-upgrade = este mensaje necesita el contrato { $version }, así que el grupo debe actualizarlo primero

@@ -169,7 +169,7 @@ room-room-result = En la sala: { $result }
 room-confirms = { $count ->
     [one] Esta propuesta confirma la decisión de la reunión, tal como consta en el acta firmada.
    *[other] Esta propuesta confirma { $count } decisiones de la reunión, tal como constan en el acta firmada.
-}
+    }
 room-replaces = Esta solicitud tiene el título, el beneficiario y el importe de un pago que aprobó la reunión, así que cuenta como su confirmación. La reunión no vio los datos bancarios ni el recibo de esta solicitud.
 room-repeats = Esto parece repetir un pago que aprobó la reunión. Si se aprueban los dos, se pagan los dos.
 room-shared-about = Una sola propuesta confirma estos resultados:
@@ -183,15 +183,15 @@ hint-room-invitees = Necesitan una invitación para poder ocupar aquí el cargo.
 holders-joining = { $count ->
     [one] Entra { $names }.
    *[other] Entran { $names }.
-}
+    }
 holders-staying = { $count ->
     [one] Sigue { $names }.
    *[other] Siguen { $names }.
-}
+    }
 holders-leaving = { $count ->
     [one] Sale { $names }.
    *[other] Salen { $names }.
-}
+    }
 holders-without-place = No hay plaza libre para { $names }.
 room-held-back = Los cargos salientes siguen hasta que inicien sesión más personas elegidas, porque si no quedaría vacía al menos la mitad de las plazas.
 room-asked-to-step-down = Siguen en el cargo, y se les ha pedido que lo dejen: { $names }.

@@ -136,6 +136,7 @@ async fn each_charge_is_mailed_until_she_stops_it_and_is_then_printed() {
         "{bill}"
     );
     let reference = between(&bill, "every payment: ", "\n").trim();
+    assert!(reference.len() <= 18, "a bank would cut {reference} short");
     let letters = coop.at("dues/letters");
     coop.eve.open("/").await.shows(200, &letters);
     ada.open("/").await.lacks(&letters);

@@ -4,7 +4,9 @@ use clap::{Args, Subcommand, ValueEnum};
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::denom;
 use folkmoot_services::books::routes::{ARREARS, OWN_DUES, SET_DUES, STATUS};
-use folkmoot_services::books::{DuesAccount, DuesRate, Frequency, NewDues, OwnDues};
+use folkmoot_services::books::{
+    DuesAccount, DuesRate, Frequency, NewDues, OwnDues, printed_reference,
+};
 use serde::Serialize;
 
 use super::amounts::{read_amount, units};
@@ -148,7 +150,8 @@ impl Report for OwnDues {
         if let Some(own) = &self.own {
             let [owed, paid] = [own.owed, own.paid].map(|amount| money(amount, &self.currency));
             lines.push(format!("You owe {owed}, and have paid {paid}."));
-            lines.push(format!("Reference: {}", display::line(&own.reference)));
+            let reference = printed_reference(&own.reference);
+            lines.push(format!("Reference: {}", display::line(&reference)));
         }
         if !terms.bank_details.is_empty() {
             lines.push(format!(

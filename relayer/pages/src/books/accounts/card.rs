@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::books::accounts::{self, DuesRate, Fund, MemberAccount};
+use folkmoot_services::books::printed_reference;
 use folkmoot_services::register::members::MemberList;
 use folkmoot_words::say;
 
@@ -99,7 +100,7 @@ impl<'a> AccountCard<'a> {
             details: details.into_iter().flatten().collect(),
             bank_details: view.bank_details.clone(),
             reference: if has_dues || view.capital == 0 {
-                view.reference.clone()
+                printed_reference(&view.reference)
             } else {
                 String::new()
             },

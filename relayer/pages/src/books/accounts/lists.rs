@@ -87,7 +87,7 @@ pub(super) fn dues_table(
             name_cell(req, group, &accounts.directory, number).noted(note.unwrap_or_default()),
             req.amount(&Coin::new(account.paid, &denom)),
             owed_cell(req, accounts.owed(number), &denom),
-            Text::of(account.reference),
+            Text::of(books::printed_reference(&account.reference)),
         ]
     })
 }

@@ -26,16 +26,21 @@ fn digits(code: u16, seat: SeatId) -> String {
     format!("{:02}{body}", 98 - remainder)
 }
 
-/// Returns a reference in groups of four, such as `RF18 5390 0007`, or without spaces if a bank would cut that short.
+/// Returns a reference in groups of four, such as `RF18 5390 0007`. Programs get this form, and people [`printed`]'s.
 pub(crate) fn of(group: &str, seat: SeatId) -> String {
     let compact = format!("RF{}", digits(code_of(group), seat));
     let characters: Vec<_> = compact.chars().collect();
     let groups: Vec<_> = characters.chunks(4).map(String::from_iter).collect();
-    let spaced = groups.join(" ");
-    if spaced.len() > MAX_PRINTED {
-        compact
+    groups.join(" ")
+}
+
+/// Internal. Returns a reference as a payer should type it: without its spaces if a bank would otherwise cut it short.
+#[doc(hidden)]
+pub fn printed(reference: &str) -> String {
+    if reference.len() > MAX_PRINTED {
+        reference.replace(' ', "")
     } else {
-        spaced
+        reference.to_owned()
     }
 }
 

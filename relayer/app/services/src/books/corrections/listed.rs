@@ -19,6 +19,7 @@ use crate::books::account_lines::load::{Purpose, load};
 use crate::books::account_lines::types::{AccountAmount, Fund};
 use crate::books::account_lines::wording::money;
 use crate::books::account_lines::{reading, store};
+use crate::books::common::dues_reference;
 use crate::books::history::movements;
 use crate::books::ledger::records::Income;
 
@@ -46,7 +47,7 @@ pub async fn balance_in_words(
         return Ok(Vec::new());
     }
     let balance = ledger.balance(account);
-    let reference = ledger.reference(group, account);
+    let reference = dues_reference::printed(&ledger.reference(group, account));
     let mut all = vec![say!(cx.words, "entry-reference", reference = reference)];
     for (key, amount) in [
         ("entry-paid", balance.paid),

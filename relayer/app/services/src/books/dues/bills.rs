@@ -18,6 +18,7 @@ use crate::books::account_lines::line::Event;
 use crate::books::account_lines::load::{Purpose, load};
 use crate::books::account_lines::{unconfirmed, wording};
 use crate::books::bank_account;
+use crate::books::common::dues_reference;
 
 pub struct Bill {
     pub(crate) account: SeatId,
@@ -32,7 +33,7 @@ pub struct Bill {
 impl Bill {
     /// Most bills have been mailed already, so they are worded only when needed.
     pub(crate) fn text(&self, cx: Context<'_>, group: &Group) -> String {
-        let reference = self.ledger.reference(group, self.account);
+        let reference = dues_reference::printed(&self.ledger.reference(group, self.account));
         let paragraphs = [
             describe_debt(cx, group, &self.ledger, self.account, self.recorded),
             self.how_to_pay.to_string(),

@@ -20,6 +20,7 @@ use crate::books::bank_transfers::transfers;
 use crate::books::bank_transfers::types::{ObligationKind, Role};
 use crate::books::common::access::{acts_for, denom, keeper, own_partners};
 use crate::books::common::custody::{bank_of, is_same, joint_groups};
+use crate::books::common::dues_reference;
 use crate::books::common::input::date_of;
 use crate::books::common::types::DebtStep;
 use crate::books::common::unreadable;
@@ -101,7 +102,7 @@ fn add_how_to_pay(cx: Context<'_>, member: &Debtor, task: &mut Notice) {
     let reference = format!(
         "{}: {}",
         say!(words, "col-dues-reference"),
-        member.reference
+        dues_reference::printed(&member.reference)
     );
     task.details.push(reference.clone());
     task.mail.facts.push(reference);

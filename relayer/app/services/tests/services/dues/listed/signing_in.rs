@@ -161,8 +161,10 @@ async fn a_row_with_her_first_reference_matches_income_that_was_recorded_for_her
     let (club, nora) = Club::with_absent_members().await;
     let reference = club.account("Hana", nora.0).await.unwrap().reference;
     let of_seat = club.account("Hana", 1).await.unwrap().reference;
-    assert_eq!((reference.len(), reference.contains(' ')), (17, false));
-    assert_eq!((of_seat.len(), of_seat.contains(' ')), (14, true));
+    let printed = books::printed_reference;
+    assert_eq!(reference.len(), 21);
+    assert_eq!(printed(&reference), reference.replace(' ', ""));
+    assert_eq!((of_seat.len(), printed(&of_seat)), (14, of_seat));
     club.site.join_late("Hana", &club.address, "Nora").await;
     club.pay(4, 5_000).await;
     let visit = club.site.visit("Hana").await;

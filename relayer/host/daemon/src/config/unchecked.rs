@@ -91,8 +91,8 @@ settings! {
     passphrase_file: Option<PathBuf>, Nothing "passphrase";
     /// The database file.
     database: PathBuf, Default "folkmoot.sqlite";
-    /// Whether to serve the web app at `public_url`. The relayer then keeps a journal next to its database, and sends
-    /// more requests to its node.
+    /// Whether to serve the web app at `public_url`. The relayer then keeps a journal next to its database, and reads
+    /// each group's history from its node once.
     pages: bool, Default false;
     /// How the web app displays amounts. Each entry is DENOMINATION:DECIMALS:NAME.
     denominations: Option<Vec<String>>, Nothing ["ustake:6:STAKE"];

@@ -64,7 +64,8 @@ async fn a_representative_on_either_site_chooses_the_stricter_rule() {
             .await;
         press(representative, "Use the rule")
             .await
-            .shows(200, "under the rule “major”");
+            .shows(200, "under the rule “major”")
+            .lacks("Also vote Yes");
         site.club.while_polling(representative.sign()).await;
         assert_is_major(&sites, number).await;
         let page = at(&site.venture, &format!("proposals/{number}"));

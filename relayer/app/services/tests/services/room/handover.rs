@@ -427,6 +427,51 @@ async fn the_members_confirm_a_chair_whom_the_board_could_choose() {
 }
 
 #[tokio::test]
+async fn a_chair_whom_the_board_chose_in_mid_year_is_asked_to_step_down() {
+    let hall = Hall::with_handover().await;
+    let officers = Topic::Officers(vec!["chair".to_owned()]);
+    hall.change_rules(&[board_powers(vec![officers])]).await;
+    hall.wait_for_term_end(-180).await;
+    let mut replacement = appoint("chair", &[9]);
+    let release = Action::Release {
+        seat: SeatId(3),
+        role: Some("chair".to_owned()),
+    };
+    replacement.actions.insert(0, release);
+    let id = hall.ask_board(replacement).await;
+    hall.vote(id, 15..=17, Choice::Yes).await;
+    assert_eq!(hall.holders("chair").await, [9]);
+
+    hall.wait_days(170).await;
+    let sitting = hall.elect_all(&[("chair", 1, &[4])]).await;
+    let steps = sitting.steps(0).await;
+    assert!(matches!(steps[..], [Step::Occupied { .. }]), "{steps:?}");
+    assert_eq!(hall.notices(9, "step-down").await.len(), 1);
+}
+
+#[tokio::test]
+async fn a_rival_handover_is_not_the_meetings_and_cannot_remove_its_winner() {
+    let hall = Hall::with_handover().await;
+    hall.wait_for_term_end(-20).await;
+    let sitting = hall.elect_all(&[("chair", 1, &[3])]).await;
+    let confirmation = sitting.confirm(0, 3).await;
+    let mut rival = appoint("chair", &[9]);
+    let release = Action::Release {
+        seat: SeatId(3),
+        role: Some("chair".to_owned()),
+    };
+    rival.actions.insert(0, release);
+    let rival = hall.propose(rival).await;
+    hall.vote(rival, 9..=11, Choice::Yes).await;
+    assert_eq!(sitting.steps(0).await, [Step::Confirming(confirmation)]);
+
+    hall.wait_days(7).await;
+    assert_eq!(hall.status(confirmation).await, Status::Executed);
+    assert_eq!(hall.status(rival).await, Status::ExecutionFailed);
+    assert_eq!(hall.holders("chair").await, [3]);
+}
+
+#[tokio::test]
 async fn a_proposer_is_asked_to_repeat_a_decision_that_the_handover_cancelled() {
     let hall = Hall::with_handover().await;
     hall.wait_for_term_end(0).await;

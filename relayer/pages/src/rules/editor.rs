@@ -329,6 +329,9 @@ impl<'a> Editor<'a> {
         for warning in rules::warnings(words, next, self.draft.voter_count()) {
             page.warning(warning);
         }
+        if next.leaves_election_quorum_behind(&self.base) {
+            page.warning(req.t("rules-warn-election-quorum"));
+        }
         page.title = req.t("rules-edit");
         page.screen(&TableScreen {
             req,

@@ -52,7 +52,8 @@ async fn the_wizard_adds_the_handover_and_gives_elections_the_founders_quorum() 
     maya.shows(200, "In the second vote: Half (2 of 3)");
     press(maya, "new-group", &[], ("edit-rules", "table")).await;
     edit(maya, "procedure:ordinary", &[("rule-quorum", "0")]).await;
-    maya.shows(200, "In the second vote: No quorum");
+    maya.shows(200, "In the second vote: No quorum")
+        .lacks("keep their own quorum");
     save_page(maya, "wizard-rules");
     open_part(maya, "special:election").await;
     assert!(between(&maya.html, "name=\"rule-second-quorum\"", ">").contains("value=\"0%\""));
@@ -116,4 +117,19 @@ async fn a_group_that_already_elects_in_the_room_adds_the_handover_by_a_vote() {
     let rules = rules_of(&members[0], &group).await;
     let topics = &rules["rules"]["special"]["rules"][0]["topics"];
     assert_eq!(*topics, json!(["elect", "handover"]));
+}
+
+#[tokio::test]
+async fn a_group_that_changes_its_usual_quorum_is_told_that_elections_keep_theirs() {
+    const WARNING: &str = "Elections keep their own quorum";
+    let site = site().await;
+    let rules = json!([{ "elect_in_room": true }]).to_string();
+    let (group, mut members) = site.found_complete(&[("rules", &rules)], LIST).await;
+    let maya = members[0].open(&at(&group, "propose/rule")).await;
+    maya.lacks(WARNING);
+    edit(maya, "procedure:ordinary", &[("rule-quorum", "25%")]).await;
+    maya.shows(200, WARNING)
+        .shows(200, "In the second vote: Half");
+    edit(maya, "special:election", &[("rule-second-quorum", "1/3")]).await;
+    maya.lacks(WARNING);
 }

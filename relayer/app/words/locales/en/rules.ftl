@@ -127,6 +127,7 @@ rules-changed-meanwhile = The rules changed while you were editing. Your changes
 rules-edit-skipped = Your change to { $name } is left out, because the rules no longer have it.
 rules-warn-people = A board or an officer could admit or remove { $count } people a year, which may be enough to sway a vote on their own recall. For a group of this size, we suggest at most { $suggested }.
 rules-warn-people-listed = A board or an officer could admit or remove { $count } people a year, which may be enough to sway a vote on their own recall. Only members who have signed in can vote on that, and they may be just a fifth of your list. We suggest at most { $suggested } until you know how many sign in.
+rules-warn-election-quorum = Elections keep their own quorum. To change that too, open the rule for elections, and set the quorum of the second vote.
 rules-warn-meetings = A vote without a quorum never closes with a meeting. It stays open for its usual time, so that a few members can't surprise the others.
 rules-warn-one-vote = Rule changes have no quorum, so one member could change every rule if nobody else votes.
 rules-warn-everybody = Rule changes need every voter to take part, so one absent member could block them all, including a change of this rule.

@@ -127,6 +127,7 @@ rules-changed-meanwhile = Las reglas han cambiado mientras editabas. Tus cambios
 rules-edit-skipped = Tu cambio en { $name } se omite, porque ya no figura en las reglas.
 rules-warn-people = Un consejo o un cargo podría admitir o apartar a { $count } personas al año, lo que puede bastar para inclinar la votación sobre su propia revocación. Para un grupo de este tamaño, sugerimos como máximo { $suggested }.
 rules-warn-people-listed = Un consejo o un cargo podría admitir o apartar a { $count } personas al año, lo que puede bastar para inclinar la votación sobre su propia revocación. En ella solo votan los miembros que han iniciado sesión, que pueden ser apenas una quinta parte de tu lista. Sugerimos como máximo { $suggested } hasta que sepas cuántos inician sesión.
+rules-warn-election-quorum = Las elecciones conservan su propio cuórum. Para cambiarlo también, abre la regla de las elecciones y ajusta el cuórum de la segunda votación.
 rules-warn-meetings = Una votación sin cuórum nunca se cierra con una reunión. Sigue abierta durante su plazo habitual, para que unos pocos no sorprendan al resto.
 rules-warn-one-vote = Los cambios de reglas no tienen cuórum, así que un solo miembro podría cambiarlas todas si nadie más vota.
 rules-warn-everybody = Para cambiar las reglas tienen que participar todos los votantes, así que un solo miembro ausente podría impedir cualquier cambio, incluido el de esta regla.

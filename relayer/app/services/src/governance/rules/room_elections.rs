@@ -66,6 +66,22 @@ impl Rulebook {
         quorum_of(&room_elections::fallback(&round)?.rule)
     }
 
+    /// Whether the usual quorum has changed since `before`, and a room's elections have kept a different one.
+    pub fn leaves_election_quorum_behind(&self, before: &Self) -> bool {
+        let usual = self.usual_election_quorum();
+        let own = self.election_quorum();
+        self.elects_in_room()
+            && usual != before.usual_election_quorum()
+            && own == before.election_quorum()
+            && own != usual
+    }
+
+    /// Returns the quorum of the vote after an objection.
+    fn election_quorum(&self) -> Option<Ratio> {
+        let rule = self.special.members_rule(&Topic::Elect)?;
+        quorum_of(&room_elections::fallback(&rule.round)?.rule)
+    }
+
     /// Changes the quorum of the vote after an objection, unless it has been set to something other than `old`.
     pub(super) fn replace_election_quorum(&mut self, old: Ratio, new: Ratio) {
         if self.elects_in_room()

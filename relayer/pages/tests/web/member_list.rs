@@ -313,6 +313,33 @@ async fn an_ended_member_is_mailed_once_and_undoes_the_ending_with_one_click() {
 }
 
 #[tokio::test]
+async fn the_log_says_that_a_vote_has_undone_an_ending() {
+    let (mut coop, [mut ada, mut bo]) = Box::pin(with_absent_members("members")).await;
+    let page = coop.at("seats/2");
+    let changes = coop.at("member-list");
+    coop.eve.open(&page).await;
+    coop.eve
+        .send_to(&changes, "end-membership", &[("member", "2")])
+        .await;
+    confirm(&coop, &mut bo, "End the membership of Ada Quill").await;
+    bo.open(&changes)
+        .await
+        .shows(200, "Ada Quill: membership ended")
+        .lacks("by voting");
+
+    coop.wait(DAY).await;
+    let title = [("title", "Open on Sundays")];
+    coop.act(&mut bo, "propose/statement", "review", &title)
+        .await;
+    coop.act(&mut ada, "proposals/1", "vote1", &[("choice", "no")])
+        .await;
+    bo.open(&changes).await.shows(
+        200,
+        "Ada Quill: membership ended. They undid that by voting on",
+    );
+}
+
+#[tokio::test]
 async fn revoking_a_members_link_says_that_her_membership_continues() {
     let (mut coop, _) = Box::pin(with_absent_members("members")).await;
     let entry = page_of(&coop, "Walt").await;

@@ -170,6 +170,7 @@ list-logged-edit = { $name }: { $details } changed
 list-logged-confirm = { $name }: confirmed as a member
 list-logged-dismiss = { $name }: counted as only invited
 list-logged-end = { $name }: membership ended
+list-logged-end-undone = { $name }: membership ended. They undid that by voting on { $day }
 list-logged-restore = { $name }: membership restored
 list-logged-detach = { $name }: the wrong person signed in
 list-logged-join = { $name }: two accounts joined

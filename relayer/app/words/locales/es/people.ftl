@@ -170,6 +170,7 @@ list-logged-edit = { $name }: cambio de { $details }
 list-logged-confirm = { $name }: se confirmó como miembro
 list-logged-dismiss = { $name }: cuenta solo como persona invitada
 list-logged-end = { $name }: baja
+list-logged-end-undone = { $name }: baja. La anuló al votar el { $day }
 list-logged-restore = { $name }: nueva alta
 list-logged-detach = { $name }: inició sesión otra persona
 list-logged-join = { $name }: se unieron dos cuentas

@@ -78,7 +78,7 @@ impl LogLine<'_> {
         let mut change = row.parsed()?;
         change.change = change.change.without_details();
         Some(LoggedChange {
-            sentence: wording::logged(words, list, &change),
+            sentence: wording::logged(words, list, &change, row.at),
             change,
             author: SeatId(row.author),
             confirmed_by: (row.seconder > 0).then_some(SeatId(row.seconder)),

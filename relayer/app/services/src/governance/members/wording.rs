@@ -53,7 +53,14 @@ fn details(words: &Words, change: &EntryChange) -> Vec<(String, String)> {
 }
 
 /// Every member reads the log, so it says which details changed, but not how.
-pub(super) fn logged(words: &Words, list: &MemberList<'_>, change: &ListChange) -> String {
+pub(super) fn logged(words: &Words, list: &MemberList<'_>, change: &ListChange, at: u64) -> String {
+    if matches!(change.change, EntryChange::End)
+        && let Some(voted_at) = list.vote_that_undid(change.member, at)
+    {
+        let name = list.label(words, change.member);
+        let day = words.full_date(voted_at);
+        return say!(words, "list-logged-end-undone", name = name, day = day);
+    }
     let labels = details(words, &change.change)
         .into_iter()
         .map(|(label, _)| label.to_lowercase());

@@ -10,6 +10,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 
 use super::change::{ChangeRow, ListChange};
+use super::endings::first_vote_after;
 use super::entry::Entry;
 use super::index::{Counts, ListIndex};
 use crate::base::context::Context;
@@ -316,6 +317,14 @@ impl<'a> MemberList<'a> {
     pub(crate) fn changes(&self) -> (&[ChangeRow], &[ChangeRow]) {
         let all = &self.register.list.changes;
         all.split_at(all.partition_point(ChangeRow::is_waiting))
+    }
+
+    /// Returns the Unix time of the vote with which a member undid the ending that was applied at `ended_at`.
+    pub(crate) fn vote_that_undid(&self, number: SeatId, ended_at: u64) -> Option<u64> {
+        let seat = self.index.current(number);
+        let mut gaps = self.index.gaps.get(&seat)?.iter();
+        let gap = gaps.find(|gap| gap.start == ended_at)?;
+        first_vote_after(self.group, seat, ended_at).filter(|voted_at| *voted_at == gap.end)
     }
 
     /// Returns the applied changes to one entry, with their names and addresses.

@@ -1,4 +1,4 @@
-//! Lets the secretary switch a member whose address bounces to printed letters.
+//! Lets the secretary switch a member whose address bounces to printed letters, and back.
 
 use askama::Template;
 use folkmoot_journal::Group;
@@ -13,7 +13,8 @@ use crate::ui::{Form, Page};
 #[template(path = "components/bouncing.html")]
 pub(super) struct Bouncing<'a> {
     req: &'a RequestContext,
-    /// `None` once her mail has stopped.
+    has_stopped_mail: bool,
+    /// `None` if she has stopped her mail herself.
     form: Option<Form<'a>>,
 }
 
@@ -28,12 +29,22 @@ impl<'a> Bouncing<'a> {
         if !has_address || !cx.may(group, Operation::DownloadRegister) {
             return None;
         }
-        let form = Form::new(req, "switch-to-letters");
-        if form.is_sent() {
-            let switched = listed::switch_to_letters(cx, group, entry).await;
+        let to_letters = Form::new(req, "switch-to-letters");
+        let to_email = Form::new(req, "switch-to-email");
+        if to_letters.is_sent() || to_email.is_sent() {
+            let switched =
+                listed::set_switched_to_letters(cx, group, entry, to_letters.is_sent()).await;
             page.redirect_after(switched.map(|()| req.local_url()));
         }
-        let form = (!entry.has_stopped_mail).then_some(form);
-        Some(Self { req, form })
+        let form = if entry.has_stopped_mail {
+            entry.is_switched_to_letters().then_some(to_email)
+        } else {
+            Some(to_letters)
+        };
+        Some(Self {
+            req,
+            has_stopped_mail: entry.has_stopped_mail,
+            form,
+        })
     }
 }

@@ -18,7 +18,7 @@ use folkmoot_words::say;
 use crate::discussion::files::path_of;
 use crate::meetings::notice;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Page, Text};
+use crate::ui::{Page, Prose, Text};
 
 /// The most letters in one file.
 const MAX_LETTERS: usize = 1_000;
@@ -37,7 +37,15 @@ struct Letter<'a> {
     group: String,
     greeting: String,
     written: &'a Written,
+    /// Replaces the plain text, if that is Markdown.
+    formatted: Option<Prose>,
     contact: &'a str,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Format {
+    Plain,
+    Markdown,
 }
 
 struct Addressed<'a> {
@@ -66,7 +74,7 @@ pub(crate) async fn of_meeting(req: &RequestContext) -> Reply {
         },
     };
     let all = addressed(req, group, &unreached, &written);
-    show(req, all, Subject::Other, Vec::new()).await
+    show(req, all, Subject::Other, Format::Plain, Vec::new()).await
 }
 
 pub(crate) async fn of_announcement(req: &RequestContext) -> Reply {
@@ -83,7 +91,8 @@ pub(crate) async fn of_announcement(req: &RequestContext) -> Reply {
         Text::link(label, path_of(&file))
     });
     let all = addressed(req, group, &unreached, &written);
-    show(req, all, Subject::Other, Vec::from_iter(download)).await
+    let links = Vec::from_iter(download);
+    show(req, all, Subject::Other, Format::Markdown, links).await
 }
 
 fn addressed<'a>(
@@ -119,7 +128,7 @@ pub(crate) async fn of_dues(req: &RequestContext) -> Reply {
         written,
     });
     let all = all.collect();
-    show(req, all, Subject::Dues, Vec::new()).await
+    show(req, all, Subject::Dues, Format::Plain, Vec::new()).await
 }
 
 /// Returns whom to ask, by the address of each group that has a member among `all`.
@@ -144,6 +153,7 @@ async fn show(
     req: &RequestContext,
     mut all: Vec<Addressed<'_>>,
     subject: Subject,
+    format: Format,
     mut links: Vec<Text>,
 ) -> Reply {
     let contacts = contacts(req, &all, subject).await?;
@@ -177,6 +187,8 @@ async fn show(
                 group: words.foreign(letter.home.name()),
                 greeting: say!(words, "letter-greeting", name = name),
                 written: letter.written,
+                formatted: (format == Format::Markdown)
+                    .then(|| Prose::formatted(&letter.written.text, &|_| false)),
                 contact: &contacts[letter.home.address()],
             }
         })

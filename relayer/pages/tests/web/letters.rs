@@ -330,12 +330,71 @@ async fn a_bill_names_the_treasurer_and_replies_go_to_the_groups_address() {
 }
 
 #[tokio::test]
-async fn an_address_that_bounces_is_switched_to_letters() {
-    let (mut coop, [mut ada, ..]) = shop("members").await;
+async fn an_announcements_letter_has_its_formatting() {
+    let (mut coop, _) = shop("members").await;
+    let form = coop.at("threads/announce");
+    let fields = [("title", "Water"), ("text", "It is **off** on <Monday>.")];
+    let eve = coop.eve.open(&form).await;
+    eve.send("announcement", &fields).await;
+    let letters = format!("{}/letters", eve.path);
+    eve.open(&letters)
+        .await
+        .shows(200, "It is <strong>off</strong> on &#60;Monday&#62;.");
+}
+
+async fn page_of_di(coop: &mut Coop) -> String {
     let people = coop.at("seats?search=Di+Park");
     let entries = coop.at("people/");
     coop.eve.open(&people).await;
-    let entry = format!("{entries}{}", between(&coop.eve.html, &entries, "\""));
+    format!("{entries}{}", between(&coop.eve.html, &entries, "\""))
+}
+
+#[tokio::test]
+async fn the_secretary_undoes_a_switch_to_letters_but_not_a_members_own_wish() {
+    let (mut coop, [mut ada, ..]) = shop("members").await;
+    let entry = page_of_di(&mut coop).await;
+    coop.eve.open(&entry).await;
+    coop.eve
+        .send("switch-to-letters", &[])
+        .await
+        .shows(200, "Switch back to email");
+    ada.open(&entry).await;
+    ada.send_to(&entry, "switch-to-email", &[])
+        .await
+        .shows(403, "");
+    coop.eve
+        .send("switch-to-email", &[])
+        .await
+        .shows(200, "Gets notices by email");
+    set_dues(&coop).await;
+    let bill = coop.club.mail_for("Di").await;
+    assert!(bill.contains("Town Bank 4471"), "{bill}");
+
+    // Her link also ends a switch.
+    let token = between(bill.rsplit("/mail/").next().unwrap(), "", "/stop");
+    let mut di = Browser::of(&coop.club.relay, "Di").await;
+    coop.eve.send("switch-to-letters", &[]).await;
+    di.open(&format!("/mail/{token}/stop")).await;
+    di.send("letter-resume", &[]).await;
+    coop.eve
+        .open(&entry)
+        .await
+        .shows(200, "Gets notices by email");
+
+    di.send("stop-mail", &[]).await;
+    for form in ["switch-to-letters", "switch-to-email"] {
+        coop.eve
+            .send_to(&entry, form, &[])
+            .await
+            .shows(200, "Gets notices on paper")
+            .lacks("Switch back to email");
+    }
+}
+
+#[tokio::test]
+async fn an_address_that_bounces_is_switched_to_letters() {
+    let (mut coop, [mut ada, ..]) = shop("members").await;
+    let entry = page_of_di(&mut coop).await;
     ada.open(&entry).await.shows(200, "Di Park").lacks("bounce");
     ada.send_to(&entry, "switch-to-letters", &[])
         .await

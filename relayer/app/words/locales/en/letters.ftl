@@ -67,3 +67,4 @@ letters-bouncing-about = Stop the emails, and print letters for this member inst
 letters-mail-stopped = Emails to this member have stopped, so they get printed letters.
 letters-mail-restarts = The emails start again if you change the address, or if the member uses the link in an earlier email.
 submit-switch-to-letters = Switch to letters
+submit-switch-to-email = Switch back to email

@@ -67,3 +67,4 @@ letters-bouncing-about = Deja de enviar correos a este miembro e imprime cartas 
 letters-mail-stopped = Este miembro ya no recibe correos, así que recibe cartas impresas.
 letters-mail-restarts = Los correos se reanudan si cambias la dirección o si el miembro usa el enlace de un correo anterior.
 submit-switch-to-letters = Pasar a cartas
+submit-switch-to-email = Volver al correo electrónico

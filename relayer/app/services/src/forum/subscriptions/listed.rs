@@ -68,16 +68,17 @@ impl ListMail {
     }
 }
 
-/// Stops the mail to an address that bounces. The secretary can't undo it, because she could then also undo a
-/// member's own wish.
-pub async fn switch_to_letters(
+/// Stops the mail to an address that bounces, or undoes that. A member who has stopped her own mail still gets none.
+pub async fn set_switched_to_letters(
     cx: Context<'_>,
     group: &Group,
     entry: &Entry<'_>,
+    is_switched: bool,
 ) -> Result<(), Error> {
     cx.require(group, Operation::DownloadRegister)?;
     cx.require_active(group.address())?;
-    members::set_mail_stopped(cx.db, group.address(), entry.number, true, cx.now()).await?;
+    members::set_switched_to_letters(cx.db, group.address(), entry.number, is_switched, cx.now())
+        .await?;
     Ok(())
 }
 

@@ -86,6 +86,8 @@ pub struct Entry<'a> {
     /// When she joined the organisation, such as `2019-05-01`. It is only shown.
     pub member_since: Option<&'a str>,
     pub has_stopped_mail: bool,
+    /// Whether she has stopped her mail herself.
+    pub(crate) has_unsubscribed: bool,
     pub is_erased: bool,
     pub(crate) is_from_older_list: bool,
     /// The times during which the list made her a member, oldest first. The end of her seat also ends them.
@@ -161,6 +163,11 @@ impl Entry<'_> {
     /// False for a member with a seat, whose own subscription decides.
     pub fn may_be_mailed(&self) -> bool {
         self.is_member() && self.seat.is_none() && !self.email.is_empty() && !self.has_stopped_mail
+    }
+
+    /// Whether only the secretary has stopped her mail.
+    pub const fn is_switched_to_letters(&self) -> bool {
+        self.has_stopped_mail && !self.has_unsubscribed
     }
 
     pub fn needs_letter(&self) -> bool {

@@ -229,6 +229,7 @@ impl ListIndex {
             left_at: person.and_then(Person::left_at),
             member_since: self.joining_date(number).or_else(joined_date),
             has_stopped_mail: stored.without_mail.contains(&number),
+            has_unsubscribed: stored.unsubscribed.contains(&number),
             is_erased: person.is_some_and(|person| person.is_erased),
             is_from_older_list: person.is_some_and(|person| person.is_from_older_list),
             periods,

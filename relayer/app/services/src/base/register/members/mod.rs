@@ -33,4 +33,4 @@ pub use stored::FOUNDER_LIST;
 pub(crate) use stored::note_change;
 pub(crate) use wishes::WishRow;
 pub use wishes::{ask_to_sign_in, set_mail_stopped};
-pub(crate) use wishes::{forget_sign_in_requests, replace_mail_wish};
+pub(crate) use wishes::{forget_sign_in_requests, replace_mail_wish, set_switched_to_letters};

@@ -16,6 +16,8 @@ pub const FOUNDER_LIST: &str = "founder";
 
 /// The values of the column `wish`.
 pub(super) const NO_MAIL: &str = "no-mail";
+/// The secretary has stopped the mail to an address that bounces.
+pub(super) const LETTERS: &str = "letters";
 pub(super) const SIGN_IN: &str = "sign-in";
 
 pub(super) struct Row {
@@ -32,6 +34,8 @@ pub(crate) struct StoredList {
     /// The waiting changes, and then the others in the order in which they were applied.
     pub(super) changes: Vec<ChangeRow>,
     pub(super) without_mail: BTreeSet<SeatId>,
+    /// The members among `without_mail` who have stopped their mail themselves.
+    pub(super) unsubscribed: BTreeSet<SeatId>,
     /// The Unix time of each request to sign in.
     pub(super) asked_at: BTreeMap<SeatId, u64>,
     pub(super) joining_dates: BTreeMap<u32, String>,
@@ -84,6 +88,9 @@ impl StoredList {
         for (number, wish, at) in wishes {
             let number = SeatId(u32::try_from(number).unwrap_or_default());
             if wish == NO_MAIL {
+                self.without_mail.insert(number);
+                self.unsubscribed.insert(number);
+            } else if wish == LETTERS {
                 self.without_mail.insert(number);
             } else {
                 self.asked_at.insert(number, at.cast_unsigned());

@@ -5,7 +5,7 @@ use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 use sqlx::AnyConnection;
 
-use super::stored::{NO_MAIL, SIGN_IN, note_change};
+use super::stored::{LETTERS, NO_MAIL, SIGN_IN, note_change};
 use crate::base::database::{Database, insert_rows};
 
 /// A row of `member_wishes`, as an archive also has it.
@@ -46,7 +46,23 @@ pub async fn set_mail_stopped(
     if is_stopped {
         add(db, group, number, NO_MAIL, now).await
     } else {
+        remove(db, group, &[number], LETTERS).await?;
         remove(db, group, &[number], NO_MAIL).await
+    }
+}
+
+/// Stops or restarts her mail for the secretary. Her own wish for no mail is kept.
+pub(crate) async fn set_switched_to_letters(
+    db: &Database,
+    group: &str,
+    number: SeatId,
+    is_switched: bool,
+    now: u64,
+) -> sqlx::Result<()> {
+    if is_switched {
+        add(db, group, number, LETTERS, now).await
+    } else {
+        remove(db, group, &[number], LETTERS).await
     }
 }
 
@@ -59,6 +75,7 @@ pub(crate) async fn replace_mail_wish(
     now: u64,
 ) -> sqlx::Result<()> {
     if !is_stopped {
+        delete(db, group, number, LETTERS).await?;
         return delete(db, group, number, NO_MAIL).await.map(drop);
     }
     let row = WishRow {

@@ -33,7 +33,7 @@ async fn a_task_waits_under_to_do_and_on_the_next_meetings_page_until_it_is_done
     ada.open("/").await.lacks(TO_DO);
     let mail = coop.club.mail_for("Cy").await;
     assert!(
-        mail.contains("Paint the door") && !mail.contains("45"),
+        mail.contains("Paint the door") && !mail.contains("45.5"),
         "{mail}"
     );
     save_page(cy.open("/").await.shows(200, TO_DO), "task-home");

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use axum::http::Method;
 
-use super::{MARK, busy_coop, changed, tables, with_two_copies};
+use super::{MARK, busy_coop, changed, coop_in_session, tables, with_two_copies};
 use crate::books_steps::Books;
 use crate::every_proposal::form::{filled_with, unescape};
 use crate::remote_steps::save_page;
 use crate::{Browser, between};
 
 /// The starts of the names of the forms that aren't sent, with the reason.
-const EXCEPTIONS: [(&str, &str); 4] = [
+const EXCEPTIONS: [(&str, &str); 6] = [
     (
         "forget",
         "signing out ends the session, so a repeat is anonymous",
@@ -22,6 +22,14 @@ const EXCEPTIONS: [(&str, &str); 4] = [
         "erasing twice erases nothing more, and would end the crawl",
     ),
     ("preferences", "it only sets cookies"),
+    (
+        "vote1",
+        "each post prepares its own ballot to sign, and a member's ballot counts once",
+    ),
+    (
+        "issue",
+        "each post prepares its own links to sign, because only the browser keeps the secret of printed links",
+    ),
 ];
 
 /// Forms that the crawl must reach and have accepted. Others may refuse its answers.
@@ -46,6 +54,17 @@ const MUST_BE_ACCEPTED: [&str; 20] = [
     "set-dues",
     "terms",
     "thread",
+];
+
+/// Like [`MUST_BE_ACCEPTED`], for the co-op whose meeting has begun.
+const MUST_BE_ACCEPTED_IN_SESSION: [&str; 7] = [
+    "adjourn",
+    "attendance",
+    "change-entry-end",
+    "change-entry-erase",
+    "check-in",
+    "minutes",
+    "requests",
 ];
 
 struct Form {
@@ -208,7 +227,17 @@ async fn check(books: &mut Books, form: &Form, mark: &str) -> Result<bool, Strin
 
 #[tokio::test]
 async fn every_form_has_its_effect_once() {
-    let mut books = Box::pin(busy_coop()).await;
+    let books = Box::pin(busy_coop()).await;
+    Box::pin(check_all(books, &MUST_BE_ACCEPTED)).await;
+}
+
+#[tokio::test]
+async fn the_forms_of_a_meeting_and_of_the_list_have_their_effect_once() {
+    let books = Box::pin(coop_in_session()).await;
+    Box::pin(check_all(books, &MUST_BE_ACCEPTED_IN_SESSION)).await;
+}
+
+async fn check_all(mut books: Books, must_be_accepted: &[&str]) {
     let mut forms = find_forms(&books).await;
     forms.retain(|form| {
         EXCEPTIONS
@@ -234,7 +263,7 @@ async fn every_form_has_its_effect_once() {
         "{} forms, of which these were accepted: {accepted:?}",
         forms.len()
     );
-    for name in MUST_BE_ACCEPTED
+    for name in must_be_accepted
         .iter()
         .filter(|name| !accepted.contains(**name))
     {

@@ -9,7 +9,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::json;
 
+use crate::Browser;
 use crate::books_steps::Books;
+use crate::coop::Coop;
 use crate::inventory::contents;
 
 /// The rows of each table of the web app's database.
@@ -17,6 +19,41 @@ type Tables = BTreeMap<String, Vec<String>>;
 
 /// Text that no other row contains. Each submission adds its own number.
 const MARK: &str = "Quagga";
+
+/// Walt and Zoe never sign in.
+const LIST: &str = "Name;Email;Office\nEvelyn Oakes;evelyn@example.org;secretary, treasurer\n\
+    Ada Quill;ada@example.org;\nBo Marsh;bo@example.org;chair\nCy Núñez;cy@example.org;\nWalt Jensen;;\nZoe Last;;";
+
+/// Returns a co-op with members who have no seat, an applicant, and a meeting that has begun.
+async fn coop_in_session() -> Books {
+    let mut coop = Coop::create("members", LIST).await;
+    let links = coop.mail_invitations(1, &[], 3).await;
+    let mut members = [
+        coop.join(&links[0], "Ada").await,
+        coop.join(&links[1], "Bo").await,
+        coop.join(&links[2], "Cy").await,
+    ];
+    coop.club.confirm_officers(&coop.group, &mut members).await;
+    let books = Books { coop, members };
+
+    let switch = json!({ "is_on": true });
+    let link = books.post("Eve", "join-requests/switch-link", switch).await;
+    let (_, token) = link["link"].as_str().unwrap().rsplit_once('/').unwrap();
+    let mut ivy = Browser::of(&books.coop.club.relay, "Ivy").await;
+    let application = [("name", "Ivy Lane"), ("email", "ivy@example.org")];
+    ivy.open(&format!("/ask-to-join/{token}")).await;
+    ivy.send("ask-to-join", &application).await;
+
+    let start = books.coop.club.world.now().await + crate::DAY;
+    let meeting = json!({ "title": "Assembly", "at": start, "in_room": true });
+    let meeting = books.post("Eve", "meetings", meeting).await;
+    let election = json!({ "election": { "role": "chair", "places": 1 } });
+    let question = json!({ "title": "Chair", "matter": election });
+    let questions = format!("meetings/{}/questions", meeting["id"]);
+    books.post("Eve", &questions, question).await;
+    books.coop.club.waits_until(start).await;
+    books
+}
 
 /// Returns a co-op with a meeting, a thread, a poll, dues, a statement, a payment to make and an entry to confirm.
 async fn busy_coop() -> Books {

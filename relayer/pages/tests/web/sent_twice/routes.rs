@@ -3,9 +3,15 @@
 use cosmwasm_std::Binary;
 use serde_json::{Value, json};
 
-use super::{MARK, busy_coop, changed, tables, with_two_copies};
-use crate::DAY;
+use super::{MARK, busy_coop, changed, coop_in_session, tables, with_two_copies};
 use crate::books_steps::Books;
+use crate::coop::Coop;
+use crate::first_officers::site;
+use crate::host::become_host;
+use crate::organisations::Organisation;
+use crate::setup::array;
+use crate::venture::Venture;
+use crate::{Browser, DAY};
 
 const GROUP: &str = "/api/v1/groups/{group}/";
 
@@ -61,12 +67,7 @@ const EXCEPTIONS: [(&str, &[&str]); 5] = [
             "/to-check/confirm",
             "/to-check/object",
             "/bank-account/apply",
-            "/bank-account/object",
-            "/bank-account/withdraw",
             "/bank-details/keep",
-            "/books/opening",
-            "/books/opening/discard",
-            "/join-requests/decline",
             "/partner-links",
             "/ventures/{id}/sites",
             "/storage/unused/delete",
@@ -74,25 +75,8 @@ const EXCEPTIONS: [(&str, &[&str]); 5] = [
         ],
     ),
     (
-        "it needs other rules, a venture, a host, people without a seat or a meeting that has begun",
-        &[
-            "/federation/pass-vote",
-            "/meeting-demands",
-            "/meeting-demands/{id}/support",
-            "/meeting-demands/{id}/withdraw",
-            "/member-list/changes",
-            "/member-list/answer",
-            "/partners",
-            "/quota",
-            "/invitations/{id}/links",
-            "/meetings/{id}/adjourn",
-            "/meetings/{id}/attendance",
-            "/meetings/{id}/check-in",
-            "/meetings/{id}/minutes",
-            "/meetings/{id}/record",
-            "/meetings/{id}/nominations",
-            "/meetings/{id}/notice",
-        ],
+        "it needs a federation or a venture",
+        &["/federation/pass-vote", "/partners"],
     ),
 ];
 
@@ -123,7 +107,8 @@ impl Run {
         let id = id.as_str().map_or_else(|| id.to_string(), str::to_owned);
         let path = template
             .replace("{group}", &self.books.coop.group)
-            .replace("{id}", &id);
+            .replace("{id}", &id)
+            .replace("{address}", &id);
         let mark = format!("{MARK}{:03}", self.sent.len());
         let body: Value = serde_json::from_str(&body.to_string().replace(MARK, &mark)).unwrap();
         self.sent.push(template);
@@ -317,6 +302,140 @@ impl Run {
         self.create("oversight", json!({ "side": "team", "other": MARK }))
             .await;
     }
+
+    async fn dispute_bank_account(&mut self) {
+        let account = json!({ "details": "Corner Shop, 12345678" });
+        self.books.post("Eve", "books/bank-account", account).await;
+        let accounts = self.books.get("Bo", "books/bank-account").await;
+        let entered = json!({ "id": accounts["current"]["id"] });
+        self.send_as(
+            Some(1),
+            "books/bank-account/object",
+            &Value::Null,
+            entered.clone(),
+        )
+        .await;
+        self.create("books/bank-account/withdraw", entered).await;
+    }
+
+    async fn keep_list(&mut self) {
+        let requests = self.books.get("Eve", "join-requests").await;
+        let applicants = json!({ "ids": [requests["items"][0]["id"]] });
+        self.create("join-requests/decline", applicants).await;
+        let found = self.books.get("Eve", "people?search=Walt").await;
+        let edit = json!({ "edit": { "name": MARK } });
+        let change = json!({ "member": found["items"][0]["number"], "change": edit });
+        self.create("member-list/changes", json!({ "changes": [change] }))
+            .await;
+        let waiting = self.books.get("Bo", "member-list/waiting").await;
+        let answer = json!({ "id": waiting["requests"][0]["id"], "confirm": true });
+        self.send_as(Some(1), "member-list/answer", &Value::Null, answer)
+            .await;
+        self.send(
+            "invitations/{id}/links",
+            &json!(1),
+            json!({ "action": "print" }),
+        )
+        .await;
+    }
+
+    async fn hold_meeting(&mut self) {
+        let meeting = self.books.get("Eve", "meetings").await["items"][0]["id"].take();
+        let record = format!("meetings/{meeting}/record");
+        let record = self.books.get("Eve", &record).await;
+        let key = &record["questions"][0]["decision"]["item"]["key"];
+        let next_sitting = self.books.coop.club.world.now().await + 20 * DAY;
+        for (route, body) in [
+            ("check-in", json!({})),
+            ("attendance", json!({ "present": [2, 3] })),
+            ("nominations", json!({ "key": key, "member": 2 })),
+            (
+                "record",
+                json!({ "items": [{ "key": key, "notes": MARK }] }),
+            ),
+        ] {
+            self.send(&format!("meetings/{{id}}/{route}"), &meeting, body)
+                .await;
+        }
+        let adjourned = self
+            .send(
+                "meetings/{id}/adjourn",
+                &meeting,
+                json!({ "at": next_sitting }),
+            )
+            .await;
+        let signers = json!({ "chair": { "seat": 3 }, "secretary": { "seat": 1 } });
+        self.send("meetings/{id}/minutes", &meeting, signers).await;
+        self.books.coop.wait(2 * DAY).await;
+        self.send("meetings/{id}/notice", &adjourned["id"], json!({}))
+            .await;
+    }
+
+    /// Replaces the co-op with a new club, whose treasurer gets the founder's figures as drafts.
+    async fn found_with_drafts(&mut self) {
+        let list = "Name;Email;Office;Share\nEve;eve@example.org;treasurer;10\nAda;ada@example.org;;10\n\
+            Bo;bo@example.org;;10\nCy;cy@example.org;;10";
+        let site = site().await;
+        let (group, members) = Box::pin(site.found_complete(&[("balance", "90")], list)).await;
+        self.move_to(site, group, members);
+    }
+
+    /// The first of the four members takes Eve's part.
+    fn move_to(&mut self, site: Venture, group: String, mut members: Vec<Browser>) {
+        let coop = Coop {
+            club: site.club,
+            group,
+            eve: members.remove(0),
+        };
+        self.books = Books {
+            coop,
+            members: array(members),
+        };
+    }
+
+    async fn open_books(&mut self) {
+        Box::pin(self.found_with_drafts()).await;
+        self.create("books/opening", json!({})).await;
+        self.create("books/opening/discard", json!({})).await;
+    }
+
+    async fn set_quota(&mut self) {
+        self.books.members[0] = become_host(&self.books.coop.club, "Hal").await;
+        let group = json!(self.books.coop.group);
+        let quota = json!({ "megabytes": 5 });
+        self.send_as(Some(0), "/host/groups/{address}/quota", &group, quota)
+            .await;
+    }
+
+    /// Replaces the co-op with a club in which only the chair calls meetings.
+    async fn demand_meeting(&mut self) {
+        let rule = [("rule-callers-chair", "on"), ("rule-demand-share", "75")];
+        let offices = ["Chair;", ";", ";", ";"];
+        let Organisation {
+            site,
+            group,
+            members,
+        } = Box::pin(Organisation::found(
+            "association",
+            &offices,
+            &[("meetings", &rule)],
+        ))
+        .await;
+        self.move_to(site, group, members);
+        let demand = self
+            .send_as(
+                Some(0),
+                "meeting-demands",
+                &Value::Null,
+                json!({ "title": MARK }),
+            )
+            .await;
+        for step in ["support", "withdraw"] {
+            let route = format!("meeting-demands/{{id}}/{step}");
+            self.send_as(Some(1), &route, &demand["id"], json!({}))
+                .await;
+        }
+    }
 }
 
 #[tokio::test]
@@ -330,6 +449,13 @@ async fn every_post_route_has_its_effect_once() {
     Box::pin(run.discuss()).await;
     Box::pin(run.meet()).await;
     Box::pin(run.manage()).await;
+    run.books = Box::pin(coop_in_session()).await;
+    Box::pin(run.dispute_bank_account()).await;
+    Box::pin(run.keep_list()).await;
+    Box::pin(run.hold_meeting()).await;
+    Box::pin(run.set_quota()).await;
+    Box::pin(run.demand_meeting()).await;
+    Box::pin(run.open_books()).await;
     let document = folkmoot_daemon::api::openapi();
     for (path, methods) in document["paths"].as_object().unwrap() {
         let responses = methods["post"]["responses"].to_string();

@@ -46,6 +46,8 @@ async fn both_sites_see_a_short_share_until_the_rest_has_arrived() {
     sites.settles().await;
     let day = today(hana, &town.hikers).await;
     open_in(follow(hana, CONFIRM).await, &town.venture, "to-confirm").await;
+    // A statement's row is recognised by the reference's last word, so the spaces must stay.
+    hana.shows(200, "Swimmers / Summer Commi ");
     let arrived = form(hana, "transfer-arrived");
     let fields = [("amount", "150"), ("date", day.as_str())];
     hana.send(&arrived, &fields)

@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use super::books::upload;
+use super::books_steps::Books;
 use super::coop::Coop;
 use super::invitations::place_of;
 use super::transfer::{IMPORT, new_host};
@@ -541,5 +542,42 @@ async fn accounts_are_listed_by_name_whether_or_not_their_members_have_signed_in
                 assert!(shown[position].contains(name), "{name} in {table}");
             }
         }
+    }
+}
+
+#[tokio::test]
+async fn a_buyers_dues_start_with_the_next_period_unless_the_treasurer_chooses_another_day() {
+    let mut books = Books::new().await;
+    let rate = |cents: u64| json!({ "amount": cents, "every": "month", "first_day": "2026-01-01" });
+    books
+        .post("Eve", "books/dues", json!({ "rate": rate(30_000) }))
+        .await;
+    for account in [2, 3] {
+        let change = json!({ "rate": { "account": account, "rate": rate(41_000) } });
+        let correction = json!({ "change": change, "reason": "A larger flat" });
+        books.post("Eve", "books/corrections", correction).await;
+    }
+    books.coop.wait(15 * DAY).await;
+    let buyer = [
+        ("members", "Dana Buyer, dana@example.org"),
+        ("list-kind", "members"),
+    ];
+    let mut eve = books.coop.eve.copy_for(&books.coop.club.relay);
+    books
+        .coop
+        .act(&mut eve, "invitations", "invite", &buyer)
+        .await;
+    books.pass().await;
+
+    let account = page_of(&books.coop, "Dana")
+        .await
+        .replace("people", "dues/accounts");
+    eve.open(&account)
+        .await
+        .shows(200, "until the treasurer has chosen");
+    assert!(eve.html.contains(" open><summary>Set an individual rate"));
+    for form in ["own-rate", "usual-rate"] {
+        let html = between(&eve.html, &format!("id=\"form-{form}\""), "</form>");
+        assert!(html.contains("value=\"2026-02-01\""), "{html}");
     }
 }

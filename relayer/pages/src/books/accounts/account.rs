@@ -8,6 +8,7 @@ use folkmoot_services::books::accounts::{
 };
 use folkmoot_services::books::unreadable;
 use folkmoot_services::permissions::Operation;
+use jiff::civil::Date;
 
 use super::card::AccountCard;
 use super::corrections::{Corrections, Folds, report_outcome};
@@ -76,11 +77,13 @@ fn table(page: &mut Page<'_>, group: &Group, view: &MemberAccount, fund: Fund) -
     )
 }
 
+/// `suggested_start` is the first day that the forms for a rate offer, if it isn't their usual one.
 fn add_forms(
     corrections: &mut Corrections<'_>,
     account: SeatId,
     view: Option<&MemberAccount>,
     usual_rates: &[DuesRate],
+    suggested_start: Option<Date>,
     denom: &str,
 ) {
     corrections.add_charge("change-charge", Some(account), denom);
@@ -96,7 +99,13 @@ fn add_forms(
         }]))
     });
     let own_rate = view.and_then(|view| view.own_rate.as_ref());
+    let suggest_start = |form: &mut Form<'_>| {
+        if let Some(day) = suggested_start {
+            form.preset("dues-from", day);
+        }
+    };
     corrections.add("own-rate", |form| {
+        suggest_start(form);
         fields::preset_schedule(form, own_rate, usual_rates);
         let rate = fields::rate(form, "own-amount", denom, own_rate)?;
         Some(AccountChange::Rate {
@@ -106,6 +115,7 @@ fn add_forms(
     });
     if view.is_none_or(|view| view.own_rate.is_some() || view.awaits_rate) {
         corrections.add("usual-rate", |form| {
+            suggest_start(form);
             let first_day = fields::first_day(form)?;
             Some(AccountChange::UsualRate { account, first_day })
         });
@@ -170,14 +180,23 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     if let Some(mut corrections) = corrections {
         let dues = Box::pin(accounts::own_dues(cx, group)).await?;
         let usual_rates = dues.terms.map(|terms| terms.rates).unwrap_or_default();
+        let awaits_rate = view.as_ref().is_some_and(|view| view.awaits_rate);
+        // The seller of a newcomer's flat has been charged for the running period.
+        let suggested_start = if awaits_rate {
+            Box::pin(accounts::next_period(cx, group)).await?
+        } else {
+            None
+        };
         add_forms(
             &mut corrections,
             number,
             view.as_ref(),
             &usual_rates,
+            suggested_start,
             &req.usual_denom(group),
         );
         screen.folds = corrections.handle(&mut page, group).await;
+        screen.folds.unfolded = awaits_rate.then(|| req.words.term("submit", "own-rate"));
     }
     if let Some(view) = &view {
         let forms = Box::pin(repayments(&mut page, group, view)).await;

@@ -35,6 +35,8 @@ use crate::ui::{Rules, Sentence, Text};
 pub(crate) struct Effects<'a> {
     req: &'a RequestContext,
     heading: Option<String>,
+    /// Who leaves and who stays in each role. This comes first, because a handover can have 20 actions.
+    holders: Vec<String>,
     actions: Vec<Effect<'a>>,
     notes: Vec<Text>,
     /// The full text of the notes whose addresses are folded away.
@@ -142,12 +144,8 @@ impl<'a> Effects<'a> {
                 [Action::Elect(_)] => "election-decides",
                 _ => "if-it-passes",
             })),
+            holders: super::holders::notes(req, group, actions),
             notes: (departures.chain(what_is_left(req, group, actions)))
-                .chain(
-                    super::holders::notes(req, group, actions)
-                        .into_iter()
-                        .map(Text::from),
-                )
                 .chain(super::partners::notes(req, group, actions))
                 .chain(super::conflicts::warnings(req, group, actions))
                 .collect(),
@@ -165,6 +163,7 @@ impl<'a> Effects<'a> {
         Self {
             req,
             heading: None,
+            holders: Vec::new(),
             actions: actions.chain(statement).collect(),
             notes: Vec::new(),
             exact_notes: Vec::new(),

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::coop::{Coop, corner_shop};
 use super::remote_steps::save_page;
 use super::room::from_paper;
-use super::{Browser, DAY};
+use super::{Browser, DAY, between};
 
 /// Has a meeting agree to these questions, each with its candidate if it has one, and signs the minutes. Returns the path
 /// of its results, and the first question's key.
@@ -71,8 +71,12 @@ async fn the_page_names_who_leaves_and_a_second_tab_opens_no_second_proposal() {
     assert_eq!(coop.view().await.proposals, 1);
     cy.open(&coop.at("proposals/1"))
         .await
-        .shows(200, "confirms 2 of the meeting")
-        .shows(200, "Chair: Ada Quill takes office. Bo");
+        .shows(200, "confirms 2 of the meeting");
+    let before_actions = between(&cy.html, "If it passes", "class=\"action ");
+    assert!(
+        before_actions.contains("Chair: Ada Quill takes office. Bo"),
+        "{before_actions}"
+    );
 }
 
 #[tokio::test]

@@ -237,6 +237,10 @@ async fn the_forms_of_a_meeting_and_of_the_list_have_their_effect_once() {
     Box::pin(check_all(books, &MUST_BE_ACCEPTED_IN_SESSION)).await;
 }
 
+#[expect(
+    clippy::print_stdout,
+    reason = "a failed test shows which forms were accepted"
+)]
 async fn check_all(mut books: Books, must_be_accepted: &[&str]) {
     let mut forms = find_forms(&books).await;
     forms.retain(|form| {

@@ -36,7 +36,10 @@ pub use details::{Details, other_currency};
 #[doc(hidden)]
 pub use file::{ListFileError, decode_list, sheets_in};
 use headings::Headings;
-pub use list::{Member, MemberList, SkippedRow};
+/// Internal.
+#[doc(hidden)]
+pub use list::SkippedRow;
+pub use list::{Member, MemberList};
 /// Internal.
 #[doc(hidden)]
 pub use meaning::{Chooser, LayoutAnswers, LayoutDoubts, ListColumn, Meaning};

@@ -62,6 +62,7 @@ pub struct Member {
 }
 
 /// Internal. A row with content that is neither a person nor a problem.
+#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SkippedRow {
     /// Counted from 1.

@@ -290,6 +290,10 @@ impl Member<'_> {
 
     /// Returns a browser with this member's session, for pages and downloads.
     pub(super) fn new_tab(self) -> Browser {
-        self.browser.copy_for(&self.site.club.relay)
+        let mut tab = self.browser.copy_for(&self.site.club.relay);
+        // This cookie counts the forms sent. Real tabs share it, but a copy's count is lost with the copy, and the next
+        // copy's form would then look like a repeat.
+        tab.cookies.remove("folkmoot-csrf");
+        tab
     }
 }

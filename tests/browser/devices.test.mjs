@@ -128,14 +128,15 @@ test('an inviter sees why an invitation has not left, and sends it without signi
   const batch = `${group}/invitations/1`;
   mail.faults.refusesSender = true;
   await secretary.open(`${batch}?search=Vance`);
-  await secretary.fill({ email: 'di@example.org' });
   await secretary.press('Email a new link');
   await secretary.signs();
   await secretary.finds(batch, 'refused the sender');
   await check(secretary.page, 'invitations-waiting', 'en');
+  // Her first invitation mustn't pass for the new one.
+  mail.received.length = 0;
   mail.faults.refusesSender = false;
   await secretary.press('Try again now');
-  await mail.mailTo('di@example.org', /invites you/);
+  await mail.mailTo(ROWS[3].email, /invites you/);
 });
 
 test('the host sends a test message from the mail settings', async () => {

@@ -142,6 +142,8 @@ async function empowerBoard() {
   await founder.follows('Change these rules', 'Let a board or an officer decide');
   for (const power of ['pay', 'admit']) await founder.page.locator(`[name=rule-powers-${power}]`).check();
   await founder.types({ 'Limit for one decision': '2000', 'Limit for all payments': '5000', 'Days to vote': '14' });
+  // The board admits two people within a year, and the wizard suggests one for a club of this size.
+  await founder.page.locator('[name=rule-people]').fill('3');
   await founder.follows('Keep this change', 'Use these rules');
 }
 

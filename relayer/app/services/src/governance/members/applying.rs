@@ -128,7 +128,7 @@ async fn apply_effects(
         } => {
             readdress(db, group, entry, email).await?;
             // Whoever stopped the mail read the old address.
-            replace_mail_wish(db, address, entry.number, false, now).await?;
+            replace_mail_wish(db, address, entry.number, None, now).await?;
         }
         EntryChange::Join { account } => {
             if let Some(other) = list.get(*account).filter(|other| other.seat.is_none()) {
@@ -154,10 +154,10 @@ async fn join_addresses(
 ) -> sqlx::Result<()> {
     let address = group.address();
     let kept = joined.addressee_with(other);
-    let mut is_stopped = false;
+    let mut stopped_by = None;
     for entry in [joined, other] {
         if entry.email.eq_ignore_ascii_case(kept.email) {
-            is_stopped |= entry.has_stopped_mail;
+            stopped_by = stopped_by.max(entry.mail_stopped_by);
             continue;
         }
         let edit = EntryChange::Edit {
@@ -168,7 +168,7 @@ async fn join_addresses(
         mail::queue(db, address, entry, &edit, now).await?;
         readdress(db, group, entry, kept.email).await?;
     }
-    replace_mail_wish(db, address, other.number, is_stopped, now).await
+    replace_mail_wish(db, address, other.number, stopped_by, now).await
 }
 
 /// Sends later links to the new address, and ends a link that was mailed to the old one.

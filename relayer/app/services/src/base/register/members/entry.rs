@@ -10,6 +10,7 @@ use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::stored::StoppedBy;
 use crate::base::membership::was_held_at;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -86,8 +87,7 @@ pub struct Entry<'a> {
     /// When she joined the organisation, such as `2019-05-01`. It is only shown.
     pub member_since: Option<&'a str>,
     pub has_stopped_mail: bool,
-    /// Whether she has stopped her mail herself.
-    pub(crate) has_unsubscribed: bool,
+    pub(crate) mail_stopped_by: Option<StoppedBy>,
     pub is_erased: bool,
     pub(crate) is_from_older_list: bool,
     /// The times during which the list made her a member, oldest first. The end of her seat also ends them.
@@ -167,7 +167,7 @@ impl Entry<'_> {
 
     /// Whether only the secretary has stopped her mail.
     pub const fn is_switched_to_letters(&self) -> bool {
-        self.has_stopped_mail && !self.has_unsubscribed
+        matches!(self.mail_stopped_by, Some(StoppedBy::Secretary))
     }
 
     pub fn needs_letter(&self) -> bool {

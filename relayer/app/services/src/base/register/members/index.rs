@@ -160,7 +160,8 @@ impl ListIndex {
         match status {
             Status::Member => {
                 self.counts.voters += usize::from(person.standing.is_core());
-                if person.email.is_empty() || self.admitted.stored.without_mail.contains(&number) {
+                let has_stopped_mail = self.admitted.stored.without_mail.contains_key(&number);
+                if person.email.is_empty() || has_stopped_mail {
                     self.on_paper.push(number);
                 }
                 let latest = person.places.last().map(|place| place.position);
@@ -228,8 +229,8 @@ impl ListIndex {
             since: listed_at.or(seat.map(|seat| seat.since)).or(invited_at)?,
             left_at: person.and_then(Person::left_at),
             member_since: self.joining_date(number).or_else(joined_date),
-            has_stopped_mail: stored.without_mail.contains(&number),
-            has_unsubscribed: stored.unsubscribed.contains(&number),
+            has_stopped_mail: stored.without_mail.contains_key(&number),
+            mail_stopped_by: stored.without_mail.get(&number).copied(),
             is_erased: person.is_some_and(|person| person.is_erased),
             is_from_older_list: person.is_some_and(|person| person.is_from_older_list),
             periods,

@@ -1,6 +1,6 @@
 //! The rows from which a group's list is derived. They are loaded with its register.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, HashMap};
 
 use folkmoot_api::msg::Standing;
 use folkmoot_rules::SeatId;
@@ -20,6 +20,13 @@ pub(super) const NO_MAIL: &str = "no-mail";
 pub(super) const LETTERS: &str = "letters";
 pub(super) const SIGN_IN: &str = "sign-in";
 
+/// Who has stopped a member's mail. Her own wish is the greater, because the secretary can't undo it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum StoppedBy {
+    Secretary,
+    Member,
+}
+
 pub(super) struct Row {
     pub(super) standing: Standing,
     pub(super) email: String,
@@ -33,9 +40,7 @@ pub(crate) struct StoredList {
     pub(super) rows: HashMap<String, BTreeMap<u32, Row>>,
     /// The waiting changes, and then the others in the order in which they were applied.
     pub(super) changes: Vec<ChangeRow>,
-    pub(super) without_mail: BTreeSet<SeatId>,
-    /// The members among `without_mail` who have stopped their mail themselves.
-    pub(super) unsubscribed: BTreeSet<SeatId>,
+    pub(super) without_mail: BTreeMap<SeatId, StoppedBy>,
     /// The Unix time of each request to sign in.
     pub(super) asked_at: BTreeMap<SeatId, u64>,
     pub(super) joining_dates: BTreeMap<u32, String>,
@@ -88,10 +93,11 @@ impl StoredList {
         for (number, wish, at) in wishes {
             let number = SeatId(u32::try_from(number).unwrap_or_default());
             if wish == NO_MAIL {
-                self.without_mail.insert(number);
-                self.unsubscribed.insert(number);
+                self.without_mail.insert(number, StoppedBy::Member);
             } else if wish == LETTERS {
-                self.without_mail.insert(number);
+                self.without_mail
+                    .entry(number)
+                    .or_insert(StoppedBy::Secretary);
             } else {
                 self.asked_at.insert(number, at.cast_unsigned());
             }

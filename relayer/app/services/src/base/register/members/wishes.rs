@@ -5,7 +5,7 @@ use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 use sqlx::AnyConnection;
 
-use super::stored::{LETTERS, NO_MAIL, SIGN_IN, note_change};
+use super::stored::{LETTERS, NO_MAIL, SIGN_IN, StoppedBy, note_change};
 use crate::base::database::{Database, insert_rows};
 
 /// A row of `member_wishes`, as an archive also has it.
@@ -71,16 +71,19 @@ pub(crate) async fn replace_mail_wish(
     db: &mut AnyConnection,
     group: &str,
     number: SeatId,
-    is_stopped: bool,
+    stopped_by: Option<StoppedBy>,
     now: u64,
 ) -> sqlx::Result<()> {
-    if !is_stopped {
-        delete(db, group, number, LETTERS).await?;
-        return delete(db, group, number, NO_MAIL).await.map(drop);
-    }
+    delete(db, group, number, LETTERS).await?;
+    delete(db, group, number, NO_MAIL).await?;
+    let wish = match stopped_by {
+        Some(StoppedBy::Secretary) => LETTERS,
+        Some(StoppedBy::Member) => NO_MAIL,
+        None => return Ok(()),
+    };
     let row = WishRow {
         number: number.0,
-        wish: NO_MAIL.to_owned(),
+        wish: wish.to_owned(),
         at: now,
     };
     row.insert(db, group).await.map(drop)

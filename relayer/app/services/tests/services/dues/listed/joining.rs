@@ -4,7 +4,8 @@ use folkmoot_api::msg::Standing;
 use folkmoot_rules::SeatId;
 use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::propose_list;
-use folkmoot_services::register::members::set_mail_stopped;
+use folkmoot_services::register::members::{MemberList, set_mail_stopped};
+use folkmoot_services::subscriptions::listed::set_switched_to_letters;
 use serde_json::json;
 
 use super::Club;
@@ -51,12 +52,39 @@ async fn a_member_keeps_her_membership_address_and_wish_whichever_account_remain
             let entry = list.get(nora).unwrap();
             assert_eq!((entry.number, entry.email), (kept, "nora@example.org"));
             assert!(entry.needs_letter());
+            assert!(!entry.is_switched_to_letters());
         })
         .await;
         club.wait_until("2026-03-10").await;
         assert_eq!(club.debt(kept).await, 10_000);
         club.change(kept, json!("end")).await;
         assert_eq!(club.names().await, "Hana, Hugo, Hedy, Walt");
+    }
+}
+
+#[tokio::test]
+async fn a_switch_to_letters_stays_the_secretarys_whichever_account_remains() {
+    for keeps_own_account in [true, false] {
+        let (club, nora) = Club::with_absent_members().await;
+        let invited = club.invite_eleanora().await;
+        club.change(nora, json!({ "edit": { "name": "Eleanora" } }))
+            .await;
+        let visit = club.site.visit("Hana").await;
+        let (cx, group) = visit.in_group(&club.address);
+        let list = MemberList::of(cx, group);
+        set_switched_to_letters(cx, group, &list.get(nora).unwrap(), true)
+            .await
+            .unwrap();
+        let (joined, kept) = if keeps_own_account {
+            (invited, nora)
+        } else {
+            (nora, invited)
+        };
+        club.change(joined, json!({ "join": { "account": kept } }))
+            .await;
+
+        club.read(|list| assert!(list.get(kept).unwrap().is_switched_to_letters()))
+            .await;
     }
 }
 

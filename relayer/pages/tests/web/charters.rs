@@ -63,6 +63,7 @@ async fn with_oversight(mut next: CharterSpec, mode: ReviewMode) -> (Club, Strin
         },
     )
     .await;
+    club.relay.stop().await.unwrap();
     club.config.database.set_file_name("cell.db");
     club.relay = world.relay_from(&club.config, &[("cell", &cell)]).await;
     club.group = cell;

@@ -46,6 +46,7 @@ async fn an_authorised_user_founds_a_group_once_and_it_survives_a_lost_disk() {
     // Two transactions store and instantiate the ballot box, and one creates the group.
     assert_eq!(club.world.transactions("carrier").await, 3);
 
+    club.relay.stop().await.unwrap();
     club.config.database.set_file_name("new disk.db");
     club.relay = club.world.relay_from(&club.config, &[]).await;
     let is_served = async || {

@@ -25,6 +25,8 @@
 //! - `commons [EVENTS]`, `memory [EVENTS]`, `search [RESOURCES]`: the commons' event store, memory and search.
 //! - `tiny [NAME…]`: those benchmarks, or all, at a tiny size. It only checks that they work.
 //!
+//! `town`, `small`, `requests`, `crowd`, `pages` and `history` also run `FOLKMOOT`, as their relayer.
+//!
 //! Votes are measured end to end. A transaction is sent over JSON-RPC, decoded, verified, executed and included in a
 //! block. A signed ballot is timed from its posting to the relayer until the contract has counted it. Each voter has
 //! their own key. Signing and creating the groups aren't timed.
@@ -82,9 +84,6 @@ const BENCHMARKS: [(&str, &str); 24] = [
 
 #[tokio::main]
 async fn main() -> Result<(), Failure> {
-    if let Some(folder) = std::env::var_os(process::FOLDER) {
-        return process::serve(folder.as_ref()).await;
-    }
     // Ignore the flags that cargo adds.
     let words = std::env::args().skip(1);
     let words: Vec<String> = words.filter(|word| !word.starts_with("--")).collect();

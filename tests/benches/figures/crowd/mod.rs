@@ -92,7 +92,7 @@ pub async fn measure(storm: Duration, scale: Scale) -> Result<(), Failure> {
         calm_requests as f64 / calm.roll_ups.len() as f64,
         requests as f64 / stormy.roll_ups.len() as f64,
     ));
-    relayer.stop()?;
+    relayer.stop();
     town.end().await?;
     if scale == Scale::Tiny {
         return Ok(());

@@ -63,11 +63,11 @@ pub async fn measure_town(ventures: usize, block_time: Duration) -> Result<(), F
     say(&format!("memory: {memory} MB, at most {most} MB"));
     say(&format!("{}", relayer.health().await?));
 
-    relayer.stop()?;
+    relayer.stop();
     wait_for_blocks(&near, 2).await?;
     relayer = Process::start(folder.path(), &task).await?;
     tell_start("warm", &relayer, &far)?;
-    relayer.stop()?;
+    relayer.stop();
     chain.shutdown().await?;
     Ok(())
 }
@@ -75,9 +75,8 @@ pub async fn measure_town(ventures: usize, block_time: Duration) -> Result<(), F
 fn tell_start(how: &str, relayer: &Process, far: &Proxy) -> Result<(), Failure> {
     let (memory, _) = relayer.memory()?;
     say(&format!(
-        "{how} start: ready after {:.1?}, of which keys {:.2?}; {memory} MB; {} requests so far",
+        "{how} start: ready after {:.1?}; {memory} MB; {} requests so far",
         relayer.ready,
-        relayer.keys,
         sum(far),
     ));
     Ok(())

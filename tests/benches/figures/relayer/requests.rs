@@ -84,7 +84,7 @@ pub async fn measure(ventures: usize, idle_blocks: u64) -> Result<(), Failure> {
         start.calls as f64 / groups,
     ));
     measure_idle(&near, &node, idle_blocks).await?;
-    relayer.stop()?;
+    relayer.stop();
 
     let (relayer, node, _folder) = setup.first_start(Some(Fault::NoIndex.into())).await?;
     let Received { requests, calls } = Received::by(&node);
@@ -93,7 +93,7 @@ pub async fn measure(ventures: usize, idle_blocks: u64) -> Result<(), Failure> {
         near.status().await?.height,
         node.requests().get("block_results").unwrap_or(&0),
     ));
-    relayer.stop()?;
+    relayer.stop();
 
     chain.shutdown().await?;
     let chain = town.goes_on(SLOW_BLOCK_TIME).await?;
@@ -135,13 +135,13 @@ async fn measure_idle(near: &Client, node: &Proxy, blocks: u64) -> Result<(), Fa
 /// Compares the time until a relayer is ready with the time that the limit allows for a start's `needed` requests or calls.
 async fn measure_limit(setup: &Setup, limit: Rule, unit: &str, needed: u64) -> Result<(), Failure> {
     let (relayer, node, _folder) = setup.first_start(Some(limit)).await?;
-    let seconds = (relayer.ready - relayer.keys).as_secs_f64();
+    let seconds = relayer.ready.as_secs_f64();
     say(&format!(
         "at {LIMIT} {unit} a second: ready after {seconds:.0} s, {:.2} times what {needed} {unit} need; {} of {} requests refused",
         seconds * f64::from(LIMIT) / needed as f64,
         node.spoilt(),
         node.http_requests(),
     ));
-    relayer.stop()?;
+    relayer.stop();
     Ok(())
 }

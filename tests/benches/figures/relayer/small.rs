@@ -51,7 +51,7 @@ pub async fn measure(block_time: Duration) -> Result<(), Failure> {
         far.spoilt(),
         sum(&far),
     ));
-    relayer.stop()?;
+    relayer.stop();
     chain.shutdown().await?;
     Ok(())
 }

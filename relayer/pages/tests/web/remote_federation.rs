@@ -122,12 +122,23 @@ async fn assert_third_sites_release_counts(
     let route = format!("/api/v1{}", at(club, "prepare"));
     let (status, answer) = rower.api_post(&route, &act).await;
     assert!(status < 300, "{answer}");
+    let edits_route = format!("/api/v1{}", at(league, "rules/proposal"));
+    let handover = json!({ "edits": [{ "elect_in_room": true }, { "handover": true }] });
+    let (status, answer) = rower.api_post(&edits_route, &handover).await;
+    assert!(status < 300, "{answer}");
 
     let attachments = town.club.relay.pages().unwrap().attachments();
     let link = town.links().status(&lake.link().partner().proxy).unwrap();
     let page = attachments.outgoing(&link, None).await.unwrap().unwrap();
     let json = serde_json::to_string(&page).unwrap();
     town.set_connected(false).await;
+    lake.accept_json(&json.replace("reads_handover", "unknown_field"))
+        .await;
+    let (_, refusal) = rower.api_post(&edits_route, &handover).await;
+    assert_eq!(refusal["type"], "/problems/rules-need-newer-partner");
+    let (status, answer) = rower.api_post(&route, &act).await;
+    assert!(status < 300, "{answer}");
+
     lake.accept_json(&json.replace("reads_special_rules", "unknown_field"))
         .await;
     let (_, refusal) = rower.api_post(&route, &act).await;

@@ -405,6 +405,38 @@ async fn a_joint_group_gets_special_rules_only_once_its_partners_site_can_read_t
     assert_swimmers_are_refused_as_newcomers(&town).await;
 }
 
+#[tokio::test]
+async fn a_joint_group_gets_the_topic_handover_only_once_its_partners_site_can_read_it() {
+    let (mut sites, mut members) = Box::pin(TwoSites::with_venture()).await;
+    let route = format!("/api/v1{}", at(&sites.town.venture, "rules/proposal"));
+    let in_room = json!({ "edits": [{ "elect_in_room": true }] });
+    let with_handover = json!({ "edits": [{ "elect_in_room": true }, { "handover": true }] });
+    sites.country.set_connected(false).await;
+    let as_0_1_3 = "UPDATE links SET partner_release = '0.1.3'";
+    sites.town = Box::pin(change_links(sites.town, as_0_1_3)).await;
+    let hana = &mut members.0[0];
+    let (status, answer) = hana.api_post(&route, &in_room).await;
+    assert!(status < 300, "{answer}");
+    let (_, refusal) = hana.api_post(&route, &with_handover).await;
+    assert_eq!(refusal["type"], "/problems/rules-need-newer-partner");
+
+    sites.country.set_connected(true).await;
+    sites.wait(1).await;
+    let (_, built) = hana.api_post(&route, &with_handover).await;
+    let upstream = json!({ "group": sites.town.venture, "proposal": built["proposal"] });
+    let act = json!({ "act": { "propose_upstream": upstream } });
+    let prepare = format!("/api/v1{}", at(&sites.town.hikers, "prepare"));
+    let (_, prepared) = hana.api_post(&prepare, &act).await;
+    super::books_api::submit(&sites.town.club, hana, "Hana", &prepared).await;
+    sites.wait(1).await;
+    sites.both_agree(&mut members).await;
+    sites.wait(30 * DAY).await;
+
+    sites.country.set_connected(false).await;
+    let town = Box::pin(change_links(sites.town, as_0_1_3)).await;
+    assert_swimmers_are_refused_as_newcomers(&town).await;
+}
+
 async fn assert_swimmers_are_refused_as_newcomers(town: &Venture) {
     let client = &town.club.world.client;
     let query = json!({ "seats": {} });

@@ -96,6 +96,8 @@ pub struct Remote {
     pub balances: Option<serde_json::Value>,
     /// False if the group's site, or one on the way, runs release 0.1.2 or earlier.
     pub reads_balances: bool,
+    /// False if the group's site, or one on the way, runs release 0.1.3 or earlier.
+    pub reads_handover: bool,
 }
 
 /// Internal. Returns a proposal's number in its own group. A proxy adds an offset for each of its partner's restores.

@@ -1,7 +1,8 @@
-//! Keeps special rules out of a group whose proposals a site of release 0.1.1 copies. That site couldn't parse them.
+//! Keeps special rules out of a group whose proposals an older site copies, if that site couldn't parse them.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
+use folkmoot_api::special_rules::{SpecialRules, Topic};
 use folkmoot_journal::Group;
 use folkmoot_protocol::links::LinkStatus;
 
@@ -9,6 +10,13 @@ use super::overseers::overseers;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::with_partners_at;
+
+/// The releases that read special rules, but not [`Topic::Handover`]. Release 0.1.1 reads none, and reports no release.
+const RELEASES_WITHOUT_HANDOVER: [&str; 2] = ["0.1.2", "0.1.3"];
+
+fn has_handover(rules: &SpecialRules) -> bool {
+    rules.rules.iter().any(|rule| rule.has(&Topic::Handover))
+}
 
 /// Applies [`require_readable`] to the proposal or new version in a message to `home`, and to a delegate's offer.
 pub(crate) fn require_readable_act(
@@ -34,7 +42,7 @@ pub(crate) fn require_readable_act(
     })
 }
 
-/// Refuses a change of special rules until every partner's and overseer's site has reported its release.
+/// Refuses a change of special rules until every partner's and overseer's site has reported a release that reads them.
 /// Also refuses a new partner or overseer whose site couldn't read the rules in force.
 pub(crate) fn require_readable(
     cx: Context<'_>,
@@ -43,12 +51,10 @@ pub(crate) fn require_readable(
 ) -> Result<(), Error> {
     for action in actions {
         match action {
-            Action::ChangeRules { changes, .. }
-                if changes
-                    .iter()
-                    .any(|change| change.special_rules().is_some()) =>
-            {
-                require_newer_sites(cx, group)?;
+            Action::ChangeRules { changes, .. } => {
+                for rules in changes.iter().filter_map(|change| change.special_rules()) {
+                    require_newer_sites(cx, group, rules)?;
+                }
             }
             Action::AdmitSeat { seat } => {
                 for address in seat.holder.keys() {
@@ -69,22 +75,23 @@ pub(crate) fn require_readable(
     Ok(())
 }
 
-fn require_newer_sites(cx: Context<'_>, group: &Group) -> Result<(), Error> {
+fn require_newer_sites(cx: Context<'_>, group: &Group, rules: &SpecialRules) -> Result<(), Error> {
     let mut readers = with_partners_at(cx.chain, group, cx.now());
     readers.extend(overseers(cx.chain, group));
     readers
         .into_iter()
-        .try_for_each(|reader| require_newer_site(cx, reader))
+        .try_for_each(|reader| require_newer_site(cx, reader, rules))
 }
 
-fn require_newer_site(cx: Context<'_>, reader: &Group) -> Result<(), Error> {
+fn require_newer_site(cx: Context<'_>, reader: &Group, rules: &SpecialRules) -> Result<(), Error> {
     let Some(remote) = reader.remote() else {
         return Ok(());
     };
     let link = cx.links.and_then(|links| links.status(&remote.proxy));
-    require_release(cx, link.as_ref(), reader.name())?;
+    require_release(cx, link.as_ref(), reader.name(), rules)?;
+    let reads_rules = remote.reads_special_rules && (remote.reads_handover || !has_handover(rules));
     // A group behind the link's partner may be on a third site, which never calls this one.
-    if remote.proxy != reader.address() && !remote.reads_special_rules {
+    if remote.proxy != reader.address() && !reads_rules {
         return Err(
             Error::conflict("rules-need-newer-partner").because(cx.words.quoted(reader.name()))
         );
@@ -92,11 +99,21 @@ fn require_newer_site(cx: Context<'_>, reader: &Group) -> Result<(), Error> {
     Ok(())
 }
 
-fn require_release(cx: Context<'_>, link: Option<&LinkStatus>, name: &str) -> Result<(), Error> {
-    let refusal = match link {
-        Some(link) if link.partner_release.is_some() => return Ok(()),
-        Some(link) if link.has_old_partner() => Error::conflict("rules-need-newer-partner"),
-        _ => Error::conflict("rules-partner-unheard"),
+fn require_release(
+    cx: Context<'_>,
+    link: Option<&LinkStatus>,
+    name: &str,
+    rules: &SpecialRules,
+) -> Result<(), Error> {
+    let refusal = match link.and_then(|link| link.partner_release.as_deref()) {
+        Some(release) if has_handover(rules) && RELEASES_WITHOUT_HANDOVER.contains(&release) => {
+            Error::conflict("rules-need-newer-partner")
+        }
+        Some(_) => return Ok(()),
+        None if link.is_some_and(LinkStatus::has_old_partner) => {
+            Error::conflict("rules-need-newer-partner")
+        }
+        None => Error::conflict("rules-partner-unheard"),
     };
     Err(refusal.because(cx.words.quoted(name)))
 }
@@ -111,11 +128,11 @@ fn require_newer_newcomer(cx: Context<'_>, group: &Group, address: &str) -> Resu
     }
     if let Some(newcomer) = cx.chain.group(address) {
         let mut readers = with_partners_at(cx.chain, newcomer, cx.now()).into_iter();
-        return readers.try_for_each(|reader| require_newer_site(cx, reader));
+        return readers.try_for_each(|reader| require_newer_site(cx, reader, &rules));
     }
     // A group on another site has no copy until a proposal names its proxy.
     let link = cx.links.and_then(|links| links.status(address));
     link.map_or(Ok(()), |link| {
-        require_release(cx, Some(&link), &link.partner().name)
+        require_release(cx, Some(&link), &link.partner().name, &rules)
     })
 }

@@ -73,6 +73,9 @@ pub(super) struct GroupSummary {
     /// Release 0.1.2 neither sets this nor passes it on.
     #[serde(default)]
     pub(super) reads_balances: bool,
+    /// Release 0.1.3 neither sets this nor passes it on.
+    #[serde(default)]
+    pub(super) reads_handover: bool,
     /// A joint group's roles that have a holder.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) filled_roles: Vec<String>,

@@ -198,6 +198,7 @@ fn name_only(scope: &Scope<'_>, group: &Group) -> GroupSummary {
         special_rules: None,
         reads_special_rules: reads_special_rules(group),
         reads_balances: reads_balances(group),
+        reads_handover: reads_handover(group),
         filled_roles: Vec::new(),
     }
 }
@@ -295,6 +296,7 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
             .then(|| special_rules.clone()),
         reads_special_rules: reads_special_rules(group),
         reads_balances: reads_balances(group),
+        reads_handover: reads_handover(group),
         filled_roles: if is_joint {
             filled_roles(group, scope.chain.now.at)
         } else {
@@ -455,4 +457,8 @@ fn reads_special_rules(group: &Group) -> bool {
 
 fn reads_balances(group: &Group) -> bool {
     group.remote().is_none_or(|remote| remote.reads_balances)
+}
+
+fn reads_handover(group: &Group) -> bool {
+    group.remote().is_none_or(|remote| remote.reads_handover)
 }

@@ -38,14 +38,8 @@ struct Letter<'a> {
     greeting: String,
     written: &'a Written,
     /// Replaces the plain text, if that is Markdown.
-    formatted: Option<Prose>,
+    formatted: Option<&'a Prose>,
     contact: &'a str,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Format {
-    Plain,
-    Markdown,
 }
 
 struct Addressed<'a> {
@@ -74,7 +68,7 @@ pub(crate) async fn of_meeting(req: &RequestContext) -> Reply {
         },
     };
     let all = addressed(req, group, &unreached, &written);
-    show(req, all, Subject::Other, Format::Plain, Vec::new()).await
+    show(req, all, Subject::Other, None, Vec::new()).await
 }
 
 pub(crate) async fn of_announcement(req: &RequestContext) -> Reply {
@@ -92,7 +86,8 @@ pub(crate) async fn of_announcement(req: &RequestContext) -> Reply {
     });
     let all = addressed(req, group, &unreached, &written);
     let links = Vec::from_iter(download);
-    show(req, all, Subject::Other, Format::Markdown, links).await
+    let formatted = Prose::formatted(&written.text, &|_| false);
+    show(req, all, Subject::Other, Some(&formatted), links).await
 }
 
 fn addressed<'a>(
@@ -128,7 +123,7 @@ pub(crate) async fn of_dues(req: &RequestContext) -> Reply {
         written,
     });
     let all = all.collect();
-    show(req, all, Subject::Dues, Format::Plain, Vec::new()).await
+    show(req, all, Subject::Dues, None, Vec::new()).await
 }
 
 /// Returns whom to ask, by the address of each group that has a member among `all`.
@@ -153,7 +148,7 @@ async fn show(
     req: &RequestContext,
     mut all: Vec<Addressed<'_>>,
     subject: Subject,
-    format: Format,
+    formatted: Option<&Prose>,
     mut links: Vec<Text>,
 ) -> Reply {
     let contacts = contacts(req, &all, subject).await?;
@@ -187,8 +182,7 @@ async fn show(
                 group: words.foreign(letter.home.name()),
                 greeting: say!(words, "letter-greeting", name = name),
                 written: letter.written,
-                formatted: (format == Format::Markdown)
-                    .then(|| Prose::formatted(&letter.written.text, &|_| false)),
+                formatted,
                 contact: &contacts[letter.home.address()],
             }
         })

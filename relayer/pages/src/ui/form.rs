@@ -172,6 +172,10 @@ impl<'v> Form<'v> {
         value(&self.req.unsent, FORM_ID) == self.id
     }
 
+    pub(crate) fn id(&self) -> &str {
+        &self.id
+    }
+
     /// Whether the visitor has begun to fill in the form, so that it must not be folded away.
     pub(crate) fn is_in_use(&self) -> bool {
         self.is_sent() || self.is_restored()

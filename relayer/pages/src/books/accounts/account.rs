@@ -196,7 +196,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             &req.usual_denom(group),
         );
         screen.folds = corrections.handle(&mut page, group).await;
-        screen.folds.unfolded = awaits_rate.then(|| req.words.term("submit", "own-rate"));
+        screen.folds.unfolded = awaits_rate.then_some("own-rate");
     }
     if let Some(view) = &view {
         let forms = Box::pin(repayments(&mut page, group, view)).await;

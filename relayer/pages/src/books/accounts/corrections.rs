@@ -47,8 +47,8 @@ pub(super) fn report_outcome(page: &mut Page<'_>) {
 #[template(path = "screens/correction_forms.html")]
 pub(super) struct Folds<'a> {
     pub(super) forms: Vec<(String, Form<'a>)>,
-    /// The heading of a form that starts out open, because a task asks for it.
-    pub(super) unfolded: Option<String>,
+    /// The ID of a form that starts out open, because a task asks for it.
+    pub(super) unfolded: Option<&'static str>,
 }
 
 impl askama::filters::HtmlSafe for Folds<'_> {}

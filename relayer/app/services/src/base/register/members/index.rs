@@ -213,6 +213,7 @@ impl ListIndex {
         let places = person.map_or(&[][..], |person| &person.places);
         let listed_at = periods.first().map(|period| period.start);
         let invited_at = places.first().map(|place| place.approved_at);
+        let mail_stopped_by = stored.without_mail.get(&number).copied();
         // An account that was joined to this one may have had the date.
         let joined_date = || {
             let dates = places.iter().map(|place| self.joining_date(place.number));
@@ -229,8 +230,8 @@ impl ListIndex {
             since: listed_at.or(seat.map(|seat| seat.since)).or(invited_at)?,
             left_at: person.and_then(Person::left_at),
             member_since: self.joining_date(number).or_else(joined_date),
-            has_stopped_mail: stored.without_mail.contains_key(&number),
-            mail_stopped_by: stored.without_mail.get(&number).copied(),
+            has_stopped_mail: mail_stopped_by.is_some(),
+            mail_stopped_by,
             is_erased: person.is_some_and(|person| person.is_erased),
             is_from_older_list: person.is_some_and(|person| person.is_from_older_list),
             periods,

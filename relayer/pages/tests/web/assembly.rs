@@ -47,15 +47,12 @@ impl Club {
             allowance: None,
         });
         let seats = NAMES.map(signer).into_iter().chain([member("Ann")]);
-        club.group = club
+        let house = club
             .world
             .create_group("house", charter, seats.collect())
             .await;
-        club.relay.stop().await.unwrap();
-        club.relay = club
-            .world
-            .relay_from(&club.config, &[("house", &club.group)])
-            .await;
+        club = club.restarted_for(&[("house", &house)]).await;
+        club.group = house;
         club.skip(1).await;
         let fields: Vec<_> = checked
             .iter()

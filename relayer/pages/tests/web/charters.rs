@@ -63,9 +63,8 @@ async fn with_oversight(mut next: CharterSpec, mode: ReviewMode) -> (Club, Strin
         },
     )
     .await;
-    club.relay.stop().await.unwrap();
     club.config.database.set_file_name("cell.db");
-    club.relay = world.relay_from(&club.config, &[("cell", &cell)]).await;
+    club = club.restarted_for(&[("cell", &cell)]).await;
     club.group = cell;
     club.settles().await;
     (club, house)

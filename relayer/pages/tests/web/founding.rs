@@ -46,9 +46,8 @@ async fn an_authorised_user_founds_a_group_once_and_it_survives_a_lost_disk() {
     // Two transactions store and instantiate the ballot box, and one creates the group.
     assert_eq!(club.world.transactions("carrier").await, 3);
 
-    club.relay.stop().await.unwrap();
     club.config.database.set_file_name("new disk.db");
-    club.relay = club.world.relay_from(&club.config, &[]).await;
+    club = club.restarted_for(&[]).await;
     let is_served = async || {
         Browser::of(&club.relay, "Eve")
             .await
@@ -244,9 +243,8 @@ async fn an_operator_drops_a_group_that_was_founded_on_the_pages_and_can_take_it
     let ballot = serde_json::json!({ "wallet": ethereum("Eve").address(), "choice": "yes" });
     let form = format!("/api/v1/groups/{spam}/proposals/1/ballot-form");
     for (dropped, status) in [(vec![spam.clone()], 404), (vec![], 200)] {
-        club.relay.stop().await.unwrap();
         club.config.pages.as_mut().unwrap().dropped = dropped.into_iter().collect();
-        club.relay = club.world.relay_from(&club.config, &[]).await;
+        club = club.restarted_for(&[]).await;
         for group in groups
             .iter()
             .filter(|group| status == 200 || *group != spam)

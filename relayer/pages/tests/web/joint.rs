@@ -31,9 +31,10 @@ async fn invited(rules: CharterSpec, others: Vec<SeatSpec>) -> (Club, String) {
         .world
         .create_group("cell", rules, [vec![seat], others].concat())
         .await;
-    club.relay.stop().await.unwrap();
-    let groups = [("club", club.group.as_str()), ("cell", &joint)];
-    club.relay = club.world.relay_from(&club.config, &groups).await;
+    let own = club.group.clone();
+    club = club
+        .restarted_for(&[("club", &own), ("cell", &joint)])
+        .await;
     club.settles().await;
     (club, joint)
 }

@@ -155,11 +155,8 @@ async fn a_rejected_greeting_loses_no_mail() {
 #[tokio::test]
 async fn a_page_that_waits_for_the_mail_server_keeps_no_api_request_waiting() {
     let mut club = Club::open().await;
-    club.relay.stop().await.unwrap();
     club.config.limits.max_requests_at_once = 1;
-    let groups = [("club", club.group.as_str())];
-    club.relay = club.world.relay_from(&club.config, &groups).await;
-    club.settles().await;
+    club = club.restarted().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.sign_in("/notifications").await;
     club.mailbox.is_slow.store(true, Ordering::SeqCst);

@@ -12,13 +12,8 @@ async fn a_proposal_that_can_not_be_read_is_shown_as_such() {
     let proxy = Proxy::before(&club.world.chain.rpc_url()).await.unwrap();
     proxy.set(Fault::Unheard { proposal: 1 });
     club.config.nodes = vec![proxy.url()];
-    club.relay.stop().await.unwrap();
     club.config.database.set_file_name("older.db");
-    club.relay = club
-        .world
-        .relay_from(&club.config, &[("club", &club.group)])
-        .await;
-    club.settles().await;
+    club = club.restarted().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     for page in [
         "/".to_owned(),

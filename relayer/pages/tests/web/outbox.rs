@@ -75,10 +75,16 @@ impl Coop {
 }
 
 impl Club {
-    pub(super) async fn restarted(mut self) -> Self {
+    /// Stops the relayer, and starts one with the current settings for `groups`, each a name and an address.
+    pub(super) async fn restarted_for(mut self, groups: &[(&str, &str)]) -> Self {
         self.relay.stop().await.unwrap();
-        let groups = [("club", self.group.as_str())];
-        self.relay = self.world.relay_from(&self.config, &groups).await;
+        self.relay = self.world.relay_from(&self.config, groups).await;
+        self
+    }
+
+    pub(super) async fn restarted(mut self) -> Self {
+        let group = self.group.clone();
+        self = self.restarted_for(&[("club", &group)]).await;
         self.settles().await;
         self
     }

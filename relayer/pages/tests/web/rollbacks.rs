@@ -252,11 +252,7 @@ async fn a_group_that_gets_the_address_of_a_lost_one_starts_without_its_discussi
         .world
         .create_group("cell", charter(3), vec![member("Ann"), signer("Eve")])
         .await;
-    club.relay.stop().await.unwrap();
-    club.relay = club
-        .world
-        .relay_from(&club.config, &[("cell", &cell)])
-        .await;
+    club = club.restarted_for(&[("cell", &cell)]).await;
     club.group = cell;
     club.settles().await;
     let mut eve = club.signed_in("Eve", "talk").await;
@@ -354,12 +350,7 @@ async fn posts_from_before_the_migration_stay_and_then_do_not_move_either() {
         .bind(&club.group)
         .bind(ethereum("Eve").address());
     older.bind(poll).execute(&db).await.unwrap();
-    club.relay.stop().await.unwrap();
-    club.relay = club
-        .world
-        .relay_from(&club.config, &[("club", &club.group)])
-        .await;
-    club.settles().await;
+    club = club.restarted().await;
     let mut eve = club.signed_in("Eve", "proposals/2/talk").await;
     eve.shows(200, "pay at once");
     let waiting = "SELECT count(*) FROM posts WHERE seat_since = 0";

@@ -122,10 +122,9 @@ async fn a_secret_vote_on_a_joint_decision_that_is_not_counted_names_the_silent_
         member("Ann"),
     ];
     let joint = club.world.create_group("cell", charter(7), seats).await;
-    club.relay.stop().await.unwrap();
-    club.relay = club
-        .world
-        .relay_from(&club.config, &[("house", &club.group), ("cell", &joint)])
+    let house = club.group.clone();
+    club = club
+        .restarted_for(&[("house", &house), ("cell", &joint)])
         .await;
     let join = Action::Join {
         group: joint.clone(),

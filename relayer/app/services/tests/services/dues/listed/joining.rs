@@ -25,27 +25,33 @@ impl Club {
         self.read(|list| list.candidates().next().unwrap().number)
             .await
     }
+
+    /// Invites Nora again, and joins her two accounts. Returns the number of the one that remains.
+    async fn join_to_eleanora(&self, nora: SeatId, keeps_own_account: bool) -> SeatId {
+        let invited = self.invite_eleanora().await;
+        self.change(nora, json!({ "edit": { "name": "Eleanora" } }))
+            .await;
+        let (joined, kept) = if keeps_own_account {
+            (invited, nora)
+        } else {
+            (nora, invited)
+        };
+        self.change(joined, json!({ "join": { "account": kept } }))
+            .await;
+        kept
+    }
 }
 
 #[tokio::test]
 async fn a_member_keeps_her_membership_address_and_wish_whichever_account_remains() {
     for keeps_own_account in [true, false] {
         let (club, nora) = Club::with_absent_members().await;
-        let invited = club.invite_eleanora().await;
-        club.change(nora, json!({ "edit": { "name": "Eleanora" } }))
-            .await;
         let visit = club.site.visit("Hana").await;
         let cx = visit.context();
         set_mail_stopped(cx.db, &club.address, nora, true, cx.now())
             .await
             .unwrap();
-        let (joined, kept) = if keeps_own_account {
-            (invited, nora)
-        } else {
-            (nora, invited)
-        };
-        club.change(joined, json!({ "join": { "account": kept } }))
-            .await;
+        let kept = club.join_to_eleanora(nora, keeps_own_account).await;
 
         assert_eq!(club.names().await, "Hana, Hugo, Hedy, Eleanora, Walt");
         club.read(|list| {
@@ -66,22 +72,13 @@ async fn a_member_keeps_her_membership_address_and_wish_whichever_account_remain
 async fn a_switch_to_letters_stays_the_secretarys_whichever_account_remains() {
     for keeps_own_account in [true, false] {
         let (club, nora) = Club::with_absent_members().await;
-        let invited = club.invite_eleanora().await;
-        club.change(nora, json!({ "edit": { "name": "Eleanora" } }))
-            .await;
         let visit = club.site.visit("Hana").await;
         let (cx, group) = visit.in_group(&club.address);
         let list = MemberList::of(cx, group);
         set_switched_to_letters(cx, group, &list.get(nora).unwrap(), true)
             .await
             .unwrap();
-        let (joined, kept) = if keeps_own_account {
-            (invited, nora)
-        } else {
-            (nora, invited)
-        };
-        club.change(joined, json!({ "join": { "account": kept } }))
-            .await;
+        let kept = club.join_to_eleanora(nora, keeps_own_account).await;
 
         club.read(|list| assert!(list.get(kept).unwrap().is_switched_to_letters()))
             .await;

@@ -1,5 +1,6 @@
-//! Helpers that the benchmarks share: keys, transactions, ballots, and a large group with an open proposal.
+//! Helpers that the benchmarks share: the program, keys, transactions, ballots, and a large group with an open proposal.
 
+use std::path::PathBuf;
 use std::time::Duration;
 
 use folkmoot_chain::keystore::EthereumSigner;
@@ -14,6 +15,7 @@ use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_localnet::{BlockMode, Config, Handle};
 use folkmoot_rules::{BallotFields, Choice, Rule, Seconds};
 use test_support::dice::Dice;
+use test_support::program::{self, BINARY};
 
 pub type Failure = Box<dyn std::error::Error + Send + Sync>;
 
@@ -21,6 +23,12 @@ const SEATS_A_MESSAGE: usize = 200;
 const TEXT_BYTES: usize = 10_000;
 const GAS: u64 = 100_000_000;
 const HOSTED_GAS: u64 = 20_000_000;
+
+/// Returns the program to measure.
+pub fn binary() -> Result<PathBuf, Failure> {
+    let binary = program::named_by(BINARY);
+    Ok(binary.ok_or_else(|| format!("set {BINARY} to the absolute path of a folkmoot binary"))?)
+}
 
 #[expect(clippy::print_stdout, reason = "the figures are this program's output")]
 pub fn say(line: &str) {

@@ -49,7 +49,7 @@ mod votes;
 
 use std::time::Duration;
 
-use common::{Failure, say};
+use common::{Failure, binary, say};
 use group_size::restart::{self, History};
 use scale::Scale;
 use vote_cost::Sizes;
@@ -136,22 +136,22 @@ async fn run(words: &[&str], scale: Scale) -> Result<(), Failure> {
         }
         ["dues"] => {
             let sizes = [200, scale.choose(20_000, 200)];
-            group_size::dues::measure(&group_size::binary()?, sizes, scale.choose(5, 1)).await
+            group_size::dues::measure(&binary()?, sizes, scale.choose(5, 1)).await
         }
         ["listed"] => {
             let sizes = [200, scale.choose(20_000, 200)];
-            group_size::listed::measure(&group_size::binary()?, sizes, scale.choose(25, 1)).await
+            group_size::listed::measure(&binary()?, sizes, scale.choose(25, 1)).await
         }
         ["restart"] => {
             let history = scale.choose(History::FULL, History::TINY);
-            restart::measure(&group_size::binary()?, history, scale.choose(5, 1)).await
+            restart::measure(&binary()?, history, scale.choose(5, 1)).await
         }
         ["restart", members, payments, runs] => {
             let history = History {
                 members: members.parse()?,
                 payments: payments.parse()?,
             };
-            restart::measure(&group_size::binary()?, history, runs.parse()?).await
+            restart::measure(&binary()?, history, runs.parse()?).await
         }
         ["books-age"] => books_age::measure(scale.choose([12, 120], [1, 2])).await,
         ["books-age", young, old] => books_age::measure([young.parse()?, old.parse()?]).await,

@@ -11,8 +11,7 @@ use serde::Deserialize;
 use serde_json::Value;
 use test_support::program::{self, Daemon};
 
-use crate::common::Failure;
-use crate::group_size::binary;
+use crate::common::{Failure, binary};
 
 const KEY: &str = "relayer";
 const PASSPHRASE: &str = "sesame";
@@ -62,7 +61,7 @@ impl Task {
     }
 }
 
-/// What the relayer prints once it listens.
+/// The addresses that the relayer prints at startup.
 #[derive(Deserialize)]
 struct Started {
     api: String,

@@ -14,13 +14,13 @@ use harness::keys::key_of;
 use harness::mailbox::Mailbox;
 use test_support::program;
 
-use crate::common::{Failure, say};
+use crate::common::{Failure, binary, say};
 use crate::group_size::bulk::{Bulk, now};
 pub use crate::group_size::default_site::Club;
 use crate::group_size::mail_round::Marker;
 use crate::group_size::report::percentile;
 use crate::group_size::site::{Site, Usage};
-use crate::group_size::{binary, data, default_site, setup};
+use crate::group_size::{data, default_site, setup};
 
 const BASELINE: &str = "FOLKMOOT_BASELINE";
 /// The harness gives these people passkeys.

@@ -8,10 +8,10 @@ use std::path::Path;
 use serde_json::json;
 
 use self::home::Home;
-use crate::common::{Failure, say};
+use crate::common::{Failure, binary, say};
 use crate::group_size::bulk::Bulk;
 use crate::group_size::site::Site;
-use crate::group_size::{binary, data, default_site, member, setup};
+use crate::group_size::{data, default_site, member, setup};
 
 const MEMBERS: usize = 60;
 const MEGABYTE: u64 = 1_000_000;

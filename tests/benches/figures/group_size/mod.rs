@@ -19,10 +19,8 @@ pub mod site;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use test_support::program::{self, BINARY};
-
 use self::run::{Mail, Run, Work};
-use crate::common::Failure;
+use crate::common::{Failure, binary};
 
 /// The environment variable with a folder in which the sites are kept, so that later runs needn't set them up.
 const SITES: &str = "FOLKMOOT_FIGURES_SITES";
@@ -34,11 +32,6 @@ const LATER_VIEWS: usize = 4;
 /// Each round needs members who haven't voted, and the history needs voters.
 const MIN_MEMBERS: usize = 200;
 const MAX_ROUNDS: usize = MIN_MEMBERS / 2 / Work::ALL.len();
-
-pub fn binary() -> Result<PathBuf, Failure> {
-    let binary = program::named_by(BINARY);
-    Ok(binary.ok_or_else(|| format!("set {BINARY} to the absolute path of a folkmoot binary"))?)
-}
 
 pub async fn measure(sizes: [usize; 2], rounds: usize) -> Result<(), Failure> {
     if sizes.iter().any(|size| *size < MIN_MEMBERS) || !(1..=MAX_ROUNDS).contains(&rounds) {

@@ -13,8 +13,7 @@ use futures::future::try_join_all;
 
 use self::federation::Federation;
 use self::voting::Vote;
-use crate::common::{Failure, say};
-use crate::group_size::binary;
+use crate::common::{Failure, binary, say};
 
 /// The default number of joint decisions whose delay is measured. A member may vote 100 times a day.
 pub const ROUNDS: usize = 60;

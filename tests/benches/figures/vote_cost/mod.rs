@@ -14,8 +14,7 @@ use futures::future::try_join_all;
 use test_support::program;
 
 use self::run::Run;
-use crate::common::{Failure, say};
-use crate::group_size::binary;
+use crate::common::{Failure, binary, say};
 
 const BASELINE: &str = "FOLKMOOT_BASELINE";
 /// Lets the connections and threads of the setup time out, so that they don't count as idle work.

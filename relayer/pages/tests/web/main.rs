@@ -293,6 +293,20 @@ impl Club {
         Self::with_charter(charter).await
     }
 
+    /// Stops the relayer, and starts one with the current settings for `groups`, each a name and an address.
+    async fn restarted_for(mut self, groups: &[(&str, &str)]) -> Self {
+        self.relay.stop().await.unwrap();
+        self.relay = self.world.relay_from(&self.config, groups).await;
+        self
+    }
+
+    async fn restarted(mut self) -> Self {
+        let group = self.group.clone();
+        self = self.restarted_for(&[("club", &group)]).await;
+        self.settles().await;
+        self
+    }
+
     async fn actions_of(&self, proposal: u64) -> Vec<Action> {
         let query = QueryMsg::Content {
             proposal: ProposalId(proposal),

@@ -75,20 +75,6 @@ impl Coop {
 }
 
 impl Club {
-    /// Stops the relayer, and starts one with the current settings for `groups`, each a name and an address.
-    pub(super) async fn restarted_for(mut self, groups: &[(&str, &str)]) -> Self {
-        self.relay.stop().await.unwrap();
-        self.relay = self.world.relay_from(&self.config, groups).await;
-        self
-    }
-
-    pub(super) async fn restarted(mut self) -> Self {
-        let group = self.group.clone();
-        self = self.restarted_for(&[("club", &group)]).await;
-        self.settles().await;
-        self
-    }
-
     pub(super) async fn restarted_with_mail(mut self, url: &str) -> Self {
         let site = self.config.pages.as_mut().unwrap();
         site.mail = Some(Mail::new(url, "club@example.org").unwrap());

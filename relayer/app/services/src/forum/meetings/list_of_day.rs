@@ -1,6 +1,6 @@
 //! The member list as it was when a meeting began. Minutes are often written weeks later, after the list has changed.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 
 use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
@@ -9,23 +9,21 @@ use folkmoot_rules::SeatId;
 use super::meeting::Meeting;
 use super::rules_of_day::executed_after;
 use crate::base::context::Context;
-use crate::base::register::members::{Counts, Entry, EntryChange, MemberList};
+use crate::base::register::members::{Counts, Day, Entry, EntryChange, MemberList};
 
 pub(super) struct ListOfDay<'a> {
     group: &'a Group,
     pub list: MemberList<'a>,
-    /// In Unix seconds. A meeting from before the group's founding has the founding list.
-    at: u64,
-    /// Whether each account had a vote, if its standing has changed since.
-    earlier_votes: HashMap<SeatId, bool>,
+    day: Day,
 }
 
 impl<'a> ListOfDay<'a> {
     pub(super) fn of(cx: Context<'_>, group: &'a Group, meeting: &Meeting) -> Self {
         let list = MemberList::of(cx, group);
         let founded_at = group.state.about.group.founded_at.unwrap_or_default();
+        // A meeting from before the group's founding has the founding list.
         let at = meeting.at.max(founded_at);
-        let mut earlier_votes = HashMap::new();
+        let mut earlier_votes = BTreeMap::new();
         // A member's entry changes before she signs in, and her seat afterwards. The first change shows what she had.
         let (_, applied) = list.changes();
         let later = applied.iter().filter(|row| row.at > at);
@@ -52,8 +50,7 @@ impl<'a> ListOfDay<'a> {
         Self {
             group,
             list,
-            at,
-            earlier_votes,
+            day: Day { at, earlier_votes },
         }
     }
 
@@ -62,17 +59,17 @@ impl<'a> ListOfDay<'a> {
         let first_place = entry.places.first();
         let founding_place = first_place.filter(|_| entry.is_founding_member(self.group));
         let listed_at = founding_place.map_or(0, |place| place.approved_at);
-        entry.was_member_at(self.at.max(listed_at))
+        entry.was_member_at(self.day.at.max(listed_at))
     }
 
     fn had_seat(&self, entry: &Entry<'_>) -> bool {
         entry.seat.is_some_and(|seat| {
-            seat.since <= self.at && seat.left_at.is_none_or(|left_at| self.at < left_at)
+            seat.since <= self.day.at && seat.left_at.is_none_or(|left_at| self.day.at < left_at)
         })
     }
 
     fn had_voting_standing(&self, entry: &Entry<'_>) -> bool {
-        let earlier = self.earlier_votes.get(&entry.account);
+        let earlier = self.day.earlier_votes.get(&entry.account);
         earlier.copied().unwrap_or(entry.standing.is_core())
     }
 
@@ -87,6 +84,11 @@ impl<'a> ListOfDay<'a> {
     }
 
     pub(super) fn counts(&self) -> Counts {
+        let cache = &self.list.index.day_counts;
+        cache.get_or_count(&self.day, || self.count_entries())
+    }
+
+    fn count_entries(&self) -> Counts {
         let mut counts = Counts::default();
         for entry in self.list.starting_at(SeatId(0)) {
             let had_seat = self.had_seat(&entry);

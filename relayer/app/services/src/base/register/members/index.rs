@@ -12,6 +12,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::admitted::{Admitted, Person};
+use super::day_counts::DayCounts;
 use super::endings::{self, Gaps};
 use super::entry::{Entry, Status};
 use super::record::ListedFigures;
@@ -37,6 +38,7 @@ pub struct Counts {
 pub(crate) struct ListIndex {
     pub(super) admitted: Arc<Admitted>,
     pub(super) counts: Counts,
+    pub(crate) day_counts: DayCounts,
     /// The entries without seats, in the order of their names.
     pub(crate) members: Vec<SeatId>,
     /// For each of `members`, the position of the batch with her latest place.

@@ -8,6 +8,7 @@
 mod admitted;
 pub(super) mod cache;
 mod change;
+mod day_counts;
 mod endings;
 mod entry;
 mod index;
@@ -20,6 +21,7 @@ mod wishes;
 pub(crate) use admitted::listed_name;
 pub(crate) use change::ChangeRow;
 pub use change::{EntryChange, ListChange};
+pub(crate) use day_counts::Day;
 pub(crate) use endings::first_vote_after;
 pub(crate) use entry::Place;
 pub use entry::{Entry, Status};

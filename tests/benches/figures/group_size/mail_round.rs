@@ -13,6 +13,8 @@ const POLL: Duration = Duration::from_millis(100);
 const QUIET_CPU: Duration = Duration::from_millis(5);
 /// A round's measurement begins this many polls before the site was last quiet.
 const MARGIN: usize = 5;
+/// A long round pauses now and then. Once the site has used this much CPU time, a pause no longer restarts the measurement.
+const LONG_ROUND_CPU: Duration = Duration::from_millis(50);
 const PATIENCE: Duration = Duration::from_secs(3_600);
 
 /// An expired record of a mail, which the site deletes when it next checks that subscriber's notices.
@@ -74,7 +76,8 @@ impl Marker {
                 site.settle().await?;
                 return site.since(&readings[0]);
             }
-            let is_under_way = site.since(&before)?.cpu >= QUIET_CPU;
+            let is_under_way = site.since(&before)?.cpu >= QUIET_CPU
+                || site.since(&readings[0])?.cpu >= LONG_ROUND_CPU;
             if !is_under_way {
                 readings.push_back(before);
             }

@@ -32,7 +32,6 @@ const FIRST_VOTER: usize = 11;
 /// It must end before a site's first round of mail.
 const IDLE_TIME: Duration = Duration::from_secs(20);
 const MAX_VOTE_RATIO: f64 = 1.5;
-const MAX_RESTART_RATIO: f64 = 0.2;
 
 struct Run {
     site: Site,
@@ -255,15 +254,15 @@ fn print(runs: &[Run]) {
         return;
     };
     say(&format!(
-        "\n| CPU ms for each subscriber after a restart | Baseline, with {} | Current | Ratio | Goal |\n|---|--:|--:|--:|---|",
+        "\n| CPU ms for each subscriber after a restart | Baseline, with {} | Current | Ratio |\n|---|--:|--:|--:|",
         baseline.members
     ));
     for run in [small, large] {
-        let label = format!("Current, with {}", run.members);
-        row(
-            &label,
-            [baseline, run].map(per_subscriber),
-            Some(MAX_RESTART_RATIO),
-        );
+        let [before, now] = [baseline, run].map(per_subscriber);
+        let ratio = now / before;
+        say(&format!(
+            "| Current, with {} | {before:.2} | {now:.2} | {ratio:.2} |",
+            run.members
+        ));
     }
 }

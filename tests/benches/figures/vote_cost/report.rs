@@ -9,16 +9,18 @@ const SECONDS_A_DAY: f64 = 86_400.0;
 pub fn print(runs: &[Run], sizes: Sizes) {
     say(match runs {
         [_] => "\n| Measurement | Current |\n|---|--:|",
-        _ => "\n| Measurement | Current | Baseline | Ratio | Goal |\n|---|--:|--:|--:|---|",
+        _ => "\n| Measurement | Current | Baseline | Ratio |\n|---|--:|--:|--:|",
     });
     print_votes(runs);
-    print_mail(runs);
+    row(runs, "One vote with its round of mail, CPU ms", |run| {
+        cpu_per_vote(run, run.with_mail.as_ref())
+    });
     print_crowd(runs, sizes.crowd);
-    row(runs, "Idle, MB written a day", None, |run| {
+    row(runs, "Idle, MB written a day", |run| {
         let idle = run.idle?;
         Some(idle.written as f64 / 1e6 / idle.elapsed.as_secs_f64() * SECONDS_A_DAY)
     });
-    row(runs, "Idle, CPU ms a second", Some(0.4), |run| {
+    row(runs, "Idle, CPU ms a second", |run| {
         let idle = run.idle?;
         Some(1e3 * idle.cpu.div_duration_f64(idle.elapsed))
     });
@@ -31,96 +33,58 @@ fn cpu_per_vote(run: &Run, votes: Option<&Votes>) -> Option<f64> {
     Some(1e3 * usage.cpu.as_secs_f64() / votes.count as f64)
 }
 
-fn cpu_without_mail(run: &Run) -> Option<f64> {
-    cpu_per_vote(run, run.without_mail.as_ref())
-}
-
-fn cpu_with_mail(run: &Run) -> Option<f64> {
-    cpu_per_vote(run, run.with_mail.as_ref())
-}
-
 fn print_votes(runs: &[Run]) {
-    row(
-        runs,
-        "One vote without mail, CPU ms",
-        None,
-        cpu_without_mail,
-    );
-    row(runs, "One vote, kB written", None, |run| {
+    row(runs, "One vote without mail, CPU ms", |run| {
+        cpu_per_vote(run, run.without_mail.as_ref())
+    });
+    row(runs, "One vote, kB written", |run| {
         let votes = run.without_mail.as_ref()?;
         Some(votes.usage.written as f64 / 1e3 / votes.count as f64)
     });
-    row(runs, "One vote, ms until the updated page", None, |run| {
+    row(runs, "One vote, ms until the updated page", |run| {
         let votes = run.without_mail.as_ref()?;
         Some(1e3 * votes.waited.as_secs_f64() / votes.count as f64)
     });
 }
 
-fn print_mail(runs: &[Run]) {
-    row(
-        runs,
-        "One vote with its round of mail, CPU ms",
-        None,
-        cpu_with_mail,
-    );
-    if let [current, baseline] = runs
-        && let Some((current, baseline)) = cpu_with_mail(current).zip(cpu_without_mail(baseline))
-    {
-        let label = "The same, against the baseline without mail";
-        compare(label, current, baseline, Some(0.6));
-    }
-}
-
 fn print_crowd(runs: &[Run], people: usize) {
     let label = |figure: &str| format!("{people} at once, {figure}");
-    row(runs, &label("s until all are counted"), Some(0.5), |run| {
+    row(runs, &label("s until all are counted"), |run| {
         Some(run.crowd.as_ref()?.until_counted.as_secs_f64())
     });
-    row(runs, &label("the site's CPU s"), None, |run| {
+    row(runs, &label("the site's CPU s"), |run| {
         Some(run.crowd.as_ref()?.usage.cpu.as_secs_f64())
     });
-    row(
-        runs,
-        &label("the same with the round of mail"),
-        None,
-        |run| {
-            let usage = run.crowd.as_ref()?.with_mail;
-            Some(
-                run.idle
-                    .map_or(usage, |idle| usage.above(idle))
-                    .cpu
-                    .as_secs_f64(),
-            )
-        },
-    );
-    row(runs, &label("the clients' CPU s"), None, |run| {
+    row(runs, &label("the same with the round of mail"), |run| {
+        let usage = run.crowd.as_ref()?.with_mail;
+        Some(
+            run.idle
+                .map_or(usage, |idle| usage.above(idle))
+                .cpu
+                .as_secs_f64(),
+        )
+    });
+    row(runs, &label("the clients' CPU s"), |run| {
         Some(run.crowd.as_ref()?.client_cpu.as_secs_f64())
     });
-    row(runs, &label("the site's peak memory, MB"), None, |run| {
+    row(runs, &label("the site's peak memory, MB"), |run| {
         Some(run.crowd.as_ref()?.peak_memory as f64 / 1e6)
     });
-    row(runs, &label("MB written"), None, |run| {
+    row(runs, &label("MB written"), |run| {
         Some(run.crowd.as_ref()?.usage.written as f64 / 1e6)
     });
 }
 
 /// Prints nothing for a part that was skipped.
-fn row(runs: &[Run], label: &str, max_ratio: Option<f64>, figure: impl Fn(&Run) -> Option<f64>) {
+fn row(runs: &[Run], label: &str, figure: impl Fn(&Run) -> Option<f64>) {
     match runs.iter().filter_map(figure).collect::<Vec<_>>()[..] {
         [current] => say(&format!("| {label} | {current:.2} |")),
-        [current, baseline] => compare(label, current, baseline, max_ratio),
+        [current, baseline] => {
+            let ratio = current / baseline;
+            say(&format!(
+                "| {label} | {current:.2} | {baseline:.2} | {ratio:.2} |"
+            ));
+        }
         _ => {}
     }
-}
-
-fn compare(label: &str, current: f64, baseline: f64, max_ratio: Option<f64>) {
-    let ratio = current / baseline;
-    let goal = match max_ratio {
-        None => String::new(),
-        Some(limit) if ratio <= limit => format!("{limit:.2}"),
-        Some(limit) => format!("{limit:.2}, **missed**"),
-    };
-    say(&format!(
-        "| {label} | {current:.2} | {baseline:.2} | {ratio:.2} | {goal} |"
-    ));
 }

@@ -77,6 +77,7 @@ async function checkLetters(officer, text) {
 async function printLetters(officer, text) {
   await officer.follows('Print letters');
   await checkLetters(officer, text);
+  await inspect(officer, 'letters');
   await officer.page.goBack();
 }
 

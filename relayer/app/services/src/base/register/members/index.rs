@@ -8,30 +8,15 @@ use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_protocol::reference::Reference;
 use folkmoot_rules::SeatId;
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
 
 use super::admitted::{Admitted, Person};
-use super::day_counts::DayCounts;
+use super::counts::{Counts, DayCounts};
 use super::endings::{self, Gaps};
 use super::entry::{Entry, Status};
 use super::record::ListedFigures;
 use super::stored::FOUNDER_LIST;
 use crate::base::people::invited;
 use crate::base::people::succession::Succession;
-
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[schemars(rename = "MemberCounts")]
-pub struct Counts {
-    pub members: usize,
-    pub signed_in: usize,
-    /// The total for the quorum of a vote in a room.
-    pub voters: usize,
-    /// The total for the quorum of a vote on the site. It includes the former members who still have a seat.
-    pub signed_in_voters: usize,
-    /// People from older lists about whom the officers have yet to decide. They aren't among the members.
-    pub unconfirmed: usize,
-}
 
 /// Has no names of seats, so all readers share it.
 #[derive(Default)]

@@ -10,9 +10,10 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 
 use super::change::{ChangeRow, ListChange};
+use super::counts::Counts;
 use super::endings::first_vote_after;
 use super::entry::Entry;
-use super::index::{Counts, ListIndex};
+use super::index::ListIndex;
 use crate::base::context::Context;
 use crate::base::database::Database;
 use crate::base::member_names;

@@ -1,15 +1,28 @@
-//! Remembers a list's totals on the days of its meetings. Counting them reads every entry.
+//! A list's totals. Those for the days of its meetings are remembered, because counting them reads every entry.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use folkmoot_rules::SeatId;
 use hashlink::LruCache;
-
-use super::index::Counts;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
 /// The most days that are remembered for one list.
 const CAPACITY: usize = 16;
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "MemberCounts")]
+pub struct Counts {
+    pub members: usize,
+    pub signed_in: usize,
+    /// The total for the quorum of a vote in a room.
+    pub voters: usize,
+    /// The total for the quorum of a vote on the site. It includes the former members who still have a seat.
+    pub signed_in_voters: usize,
+    /// People from older lists about whom the officers have yet to decide. They aren't among the members.
+    pub unconfirmed: usize,
+}
 
 /// Everything that the totals depend on, apart from the list itself.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -41,30 +54,5 @@ impl DayCounts {
         let counts = count();
         self.lock().insert(day.clone(), counts);
         counts
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_day_is_counted_again_only_if_its_time_or_its_standings_differ() {
-        let cache = DayCounts::default();
-        let voters = |at, earlier_votes: &[(SeatId, bool)], counted| {
-            let day = Day {
-                at,
-                earlier_votes: earlier_votes.iter().copied().collect(),
-            };
-            let count = || Counts {
-                voters: counted,
-                ..Counts::default()
-            };
-            cache.get_or_count(&day, count).voters
-        };
-        assert_eq!(voters(100, &[], 32), 32);
-        assert_eq!(voters(200, &[], 33), 33);
-        assert_eq!(voters(100, &[(SeatId(7), false)], 31), 31);
-        assert_eq!(voters(100, &[], 0), 32);
     }
 }

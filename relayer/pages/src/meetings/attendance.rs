@@ -47,13 +47,14 @@ impl<'a> Attendance<'a> {
         group: &Group,
         meeting: &Meeting,
         record: &MeetingRecord,
+        roll: &Roll,
     ) -> Result<Option<Self>, Refusal> {
         let req = page.req;
         let check_in = check_in(page, group, meeting, record).await;
-        let roll = roll(page, group, meeting, record).await?;
+        let roll_call = roll_call(page, group, meeting, record).await?;
         let proxies = proxies(page, group, meeting, record).await;
         let count = record.present.len();
-        if count == 0 && check_in.is_none() && roll.is_none() && proxies.is_none() {
+        if count == 0 && check_in.is_none() && roll_call.is_none() && proxies.is_none() {
             return Ok(None);
         }
         let named =
@@ -82,23 +83,21 @@ impl<'a> Attendance<'a> {
             names: names.join(", "),
             is_joint: !is_among_own,
             check_in,
-            roll,
+            roll: roll_call,
             proxies,
-            sentences: all
-                .and_then(|_| wording::totals(req, group, meeting))
-                .into_iter()
-                .collect(),
+            sentences: Vec::new(),
         };
         // Signed minutes have the figures of the day.
         if meeting.is_in_room() && !record.is_final(group) {
-            card.count_room(group, meeting, record);
+            card.count_room(group, meeting, roll);
+        } else if all.is_some() {
+            card.sentences.extend(wording::totals(req, group, meeting));
         }
         Ok(Some(card))
     }
 
-    fn count_room(&mut self, group: &Group, meeting: &Meeting, record: &MeetingRecord) {
+    fn count_room(&mut self, group: &Group, meeting: &Meeting, roll: &Roll) {
         let req = self.req;
-        let roll = Roll::of(req.services(), group, meeting, record);
         let all = roll.voters as u128;
         let bar = Bar::new(&[("yes", roll.represented() as u128)], all);
         self.heading = say!(
@@ -109,7 +108,7 @@ impl<'a> Attendance<'a> {
         );
         self.quorum = Some(quorum_chip(req, roll.has_quorum()));
         self.bar = Some(bar.with_mark(roll.quorum as u128, all));
-        self.sentences = wording::of_roll(req, group, meeting, &roll);
+        self.sentences = wording::of_roll(req, group, meeting, roll);
     }
 }
 
@@ -185,7 +184,7 @@ async fn check_in<'a>(
     Some(form).filter(|_| !record.present.contains(&visitor))
 }
 
-async fn roll<'a>(
+async fn roll_call<'a>(
     page: &mut Page<'a>,
     group: &Group,
     meeting: &Meeting,

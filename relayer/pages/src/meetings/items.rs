@@ -57,6 +57,7 @@ impl<'a> Items<'a> {
         group: &Group,
         meeting: &Meeting,
         record: &MeetingRecord,
+        roll: &Roll,
     ) -> Self {
         let req = page.req;
         let cx = req.services();
@@ -70,7 +71,6 @@ impl<'a> Items<'a> {
             meeting,
             record,
         };
-        let roll = Roll::of(cx, group, meeting, record);
         let mut has_saved = false;
         for (number, entry) in (1_usize..).zip(record.agenda(group, meeting)) {
             let mut card = Card {
@@ -90,7 +90,7 @@ impl<'a> Items<'a> {
             }
             card.fields = (is_editor || fields.is_changed()).then_some(fields);
             if let Some(item) = &entry.room {
-                sitting.describe(req, &mut card, &roll, item);
+                sitting.describe(req, &mut card, roll, item);
                 sitting.add_forms(page, &mut card, item).await;
             }
             if meeting.is_in_room() || card.fields.is_some() {

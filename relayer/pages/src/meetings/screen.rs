@@ -5,7 +5,7 @@ use folkmoot_journal::Group;
 use folkmoot_services::discussion::{Author, SHARED_MEETINGS, sharing_groups};
 use folkmoot_services::meetings::room::routes::RecordChange;
 use folkmoot_services::meetings::routes::NewMinutes;
-use folkmoot_services::meetings::{self, MAX_NOTES, Meeting, MeetingRecord, Office, room};
+use folkmoot_services::meetings::{self, MAX_NOTES, Meeting, MeetingRecord, Office, Roll, room};
 use folkmoot_services::remote::spans_sites;
 use folkmoot_words::say;
 
@@ -54,11 +54,13 @@ struct Screen<'a> {
     attendance: Option<Attendance<'a>>,
     /// Each section's heading and text.
     minutes: Option<Vec<(&'a str, &'a str)>>,
-    /// Each signer's avatar, name, office and progress.
-    signers: Vec<(Avatar, String, String, Chip)>,
+    signers: Vec<Signer>,
     sign_form: Option<Form<'a>>,
     editing: Editing<'a>,
 }
+
+/// A signer's avatar, name, office and progress.
+type Signer = (Avatar, String, String, Chip);
 
 /// The parts of the screen that change the meeting.
 struct Editing<'a> {
@@ -78,9 +80,10 @@ impl<'a> Editing<'a> {
         group: &Group,
         meeting: &Meeting,
         record: &MeetingRecord,
+        roll: &Roll,
     ) -> Result<Self, Refusal> {
         // The items are saved first, so that the minutes have them.
-        let items = Box::pin(Items::handle(page, group, meeting, record)).await;
+        let items = Box::pin(Items::handle(page, group, meeting, record, roll)).await;
         Ok(Self {
             minutes: Box::pin(edit_minutes(page, group, meeting, record, &items)).await?,
             items,
@@ -129,13 +132,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.screen(&agenda);
         return page.finish();
     }
-    let names = Names::new(req, group, meetings::signer_names(cx, &record).await?);
-    let signers = record.minutes.iter().flat_map(|minutes| &minutes.signers);
-    let signers = signers.map(|(office, member)| signer(req, &names, &record, *office, member));
-    let signers = signers.collect();
+    let signers = signers(req, group, &record).await?;
     let without_results = meetings::unreached_by_results(cx, group, &meeting).await?;
     let unreached = meetings::unreached_members(cx, group, &meeting, &record).await?;
-    let mut editing = Editing::handle(&mut page, group, &meeting, &record).await?;
+    let roll = Roll::of(cx, group, &meeting, &record);
+    let mut editing = Editing::handle(&mut page, group, &meeting, &record, &roll).await?;
     let next = meetings::continuation(cx, group, &meeting).await?;
     editing.adjourn.take_if(|_| next.is_some());
     let screen = Screen {
@@ -158,7 +159,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         links: links(req, group, &record, next),
         motions: motions(req, group, &meeting, &record),
         tasks: Box::pin(OpenTasks::at_meeting(req, group, &meeting)).await?,
-        attendance: Box::pin(Attendance::handle(&mut page, group, &meeting, &record)).await?,
+        attendance: Box::pin(Attendance::handle(
+            &mut page, group, &meeting, &record, &roll,
+        ))
+        .await?,
         minutes: record.minutes.as_ref().map(|written| {
             minutes::sections(&written.text, written.notes_start(), written.codes_start)
         }),
@@ -297,13 +301,26 @@ fn meeting_groups(req: &RequestContext, team: &Group) -> String {
     )
 }
 
+async fn signers(
+    req: &RequestContext,
+    group: &Group,
+    record: &MeetingRecord,
+) -> Result<Vec<Signer>, Refusal> {
+    let known = meetings::signer_names(req.services(), record).await?;
+    let names = Names::new(req, group, known);
+    let chosen = record.minutes.iter().flat_map(|minutes| &minutes.signers);
+    Ok(chosen
+        .map(|(office, member)| signer(req, &names, record, *office, member))
+        .collect())
+}
+
 fn signer(
     req: &RequestContext,
     names: &Names<'_>,
     record: &MeetingRecord,
     office: Office,
     member: &Author,
-) -> (Avatar, String, String, Chip) {
+) -> Signer {
     let group = names.group;
     let chip = match record.signature(group, member) {
         None => Chip::new(req.t("minutes-unsigned"), Tone::Warn),

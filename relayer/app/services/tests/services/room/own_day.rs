@@ -84,8 +84,13 @@ async fn a_meeting_that_is_entered_from_paper_has_the_list_of_its_day() {
         })
         .await
         .unwrap();
-    assert_eq!(Sitting { hall: &hall, id }.show().await.roll.voters, 32);
-    assert_eq!(hall.meet().await.show().await.roll.voters, 33);
+    let yesterday = Sitting { hall: &hall, id };
+    let today = hall.meet().await;
+    // The list doesn't change any more, so the second round reads both days' totals from one cache.
+    for _ in 0..2 {
+        assert_eq!(yesterday.show().await.roll.voters, 32);
+        assert_eq!(today.show().await.roll.voters, 33);
+    }
 }
 
 #[tokio::test]

@@ -49,6 +49,15 @@ impl Context {
         self.clock.now().max(self.pulse.chain_time())
     }
 
+    /// Whether a group is followed. That begins as soon as an account signs for it, although the status shows it only
+    /// after the scheduler's next round.
+    pub(crate) fn follows(&self, group: &str) -> bool {
+        if self.pulse.follows(group) {
+            return true;
+        }
+        self.accounts.own(group).is_some() && !self.pulse.now().unread.contains_key(group)
+    }
+
     /// Returns the writer of a group's own account.
     pub fn own_writer(&self, group: &str) -> Result<Writer, JobError> {
         let writer = self.accounts.own(group);

@@ -29,6 +29,7 @@ mod relay {
     mod links;
     mod members;
     mod missed_deadlines;
+    mod new_groups;
     mod openapi;
     mod operator_requests;
     mod orders;

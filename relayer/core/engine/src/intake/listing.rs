@@ -161,7 +161,7 @@ async fn original(
         else {
             break;
         };
-        if !intake.context.pulse.follows(&group) || lookup::is_proxy(intake, &group).await? {
+        if !intake.context.follows(&group) || lookup::is_proxy(intake, &group).await? {
             break;
         }
         let Some(view) = lookup::view(intake, &group, proposal).await? else {

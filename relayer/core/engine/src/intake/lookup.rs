@@ -18,7 +18,7 @@ const AHEAD: u64 = 16;
 
 /// Returns a followed group's roster.
 pub(super) async fn followed(intake: &Intake, group: &str) -> Result<Arc<Roster>, Problem> {
-    if intake.context.pulse.follows(group) {
+    if intake.context.follows(group) {
         return match intake.context.rolls.of(group) {
             Some(roster) => Ok(roster),
             None => query_roster(intake, group).await,

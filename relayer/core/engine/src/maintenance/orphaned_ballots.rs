@@ -47,7 +47,7 @@ pub(crate) async fn watch(
 async fn sweep(context: &Context, now: &ChainStatus) -> Result<(), JobError> {
     for one in pending_ballots(context).await? {
         let is_old = one.since.saturating_add(OVERDUE) <= now.chain_time;
-        if is_old || !now.followed.contains(&one.group) {
+        if is_old || !context.follows(&one.group) {
             close_ballots(context, now, &one.group, one.proposal).await?;
         }
     }

@@ -15,4 +15,4 @@ runs:
         echo CARGO_INCREMENTAL=0 >> "$GITHUB_ENV"
     - uses: actions/setup-node@v6
       with:
-        node-version: "20"
+        node-version: "26"

@@ -39,7 +39,10 @@ function fieldsOf(form) {
   });
 }
 
-/** @type {(field: Field) => field is HTMLInputElement & { type: 'radio' | 'checkbox' }} */
+/**
+ * @param {Field} field
+ * @returns {field is HTMLInputElement & { type: 'radio' | 'checkbox' }}
+ */
 const isTickable = (field) => field.type === 'radio' || field.type === 'checkbox';
 
 /**
@@ -136,7 +139,10 @@ setVisitor(visitor);
 tabs.postMessage(visitor);
 tabs.addEventListener('message', ({ data }) => setVisitor(data));
 
-/** @type {(form: HTMLFormElement | null | undefined) => form is HTMLFormElement} */
+/**
+ * @param {HTMLFormElement | null | undefined} form
+ * @returns {form is HTMLFormElement}
+ */
 const isKept = (form) => form?.getAttribute('method') === 'post' && fieldsOf(form).length > 0;
 const forms = [...document.forms].filter(isKept);
 const isSigning = location.pathname.startsWith('/sign/');

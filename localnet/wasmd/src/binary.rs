@@ -26,6 +26,8 @@ const LINKING: &str = "-ldflags=-s -w -linkmode=external -extldflags=-Wl,-rpath,
     -X github.com/cosmos/cosmos-sdk/version.Name=wasm \
     -X github.com/cosmos/cosmos-sdk/version.AppName=wasmd \
     -X github.com/cosmos/cosmos-sdk/version.Version=";
+/// The Go version that every release's `go.mod` requires.
+const GO_VERSION: &str = "1.27";
 
 /// A wasmd release, pinned by a Go module in `releases/`.
 #[derive(Debug)]
@@ -33,8 +35,6 @@ struct Release {
     /// The value of `FOLKMOOT_WASMD` that selects this release.
     name: &'static str,
     version: &'static str,
-    /// The Go version that its `go.mod` requires.
-    go_version: &'static str,
     /// The Go module that contains libwasmvm.
     wasmvm: &'static str,
     go_mod: &'static str,
@@ -45,16 +45,14 @@ struct Release {
 static RELEASES: [Release; 3] = [
     Release {
         name: "0.61",
-        version: "0.61.14",
-        go_version: "1.24",
+        version: "0.61.15",
         wasmvm: "github.com/CosmWasm/wasmvm/v3",
         go_mod: include_str!("../releases/0.61/go.mod"),
         go_sum: include_str!("../releases/0.61/go.sum"),
     },
     Release {
         name: "0.70",
-        version: "0.70.3",
-        go_version: "1.25.9",
+        version: "0.70.4",
         wasmvm: "github.com/CosmWasm/wasmvm/v3",
         go_mod: include_str!("../releases/0.70/go.mod"),
         go_sum: include_str!("../releases/0.70/go.sum"),
@@ -63,7 +61,6 @@ static RELEASES: [Release; 3] = [
     Release {
         name: "0.53",
         version: "0.53.4",
-        go_version: "1.24",
         wasmvm: "github.com/CosmWasm/wasmvm/v2",
         go_mod: include_str!("../releases/0.53/go.mod"),
         go_sum: include_str!("../releases/0.53/go.sum"),
@@ -179,7 +176,7 @@ impl Release {
             .env_remove("GOFLAGS")
             .output();
         let output = run.map_err(|error| Error::NoGo {
-            needed: self.go_version,
+            needed: GO_VERSION,
             reason: error.to_string(),
         })?;
         stdout_or_error(&format!("go {}", arguments.join(" ")), output)
@@ -246,11 +243,7 @@ mod tests {
                     .go_mod
                     .contains(&format!("wasmd v{}", release.version))
             );
-            assert!(
-                release
-                    .go_mod
-                    .contains(&format!("\ngo {}", release.go_version))
-            );
+            assert!(release.go_mod.contains(&format!("\ngo {GO_VERSION}")));
         }
         assert_ne!(RELEASES[0].fingerprint(), RELEASES[1].fingerprint());
     }

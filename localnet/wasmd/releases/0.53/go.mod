@@ -1,6 +1,6 @@
 module folkmoot.local/wasmd
 
-go 1.24.0
+go 1.27
 
 tool github.com/CosmWasm/wasmd/cmd/wasmd
 

@@ -1,6 +1,6 @@
 module folkmoot.local/wasmd
 
-go 1.24.0
+go 1.27
 
 tool github.com/CosmWasm/wasmd/cmd/wasmd
 
@@ -33,8 +33,8 @@ require (
 	filippo.io/edwards25519 v1.1.1 // indirect
 	github.com/99designs/go-keychain v0.0.0-20191008050251-8e49817e8af4 // indirect
 	github.com/99designs/keyring v1.2.2 // indirect
-	github.com/CosmWasm/wasmd v0.61.14 // indirect
-	github.com/CosmWasm/wasmvm/v3 v3.0.7 // indirect
+	github.com/CosmWasm/wasmd v0.61.15 // indirect
+	github.com/CosmWasm/wasmvm/v3 v3.0.8 // indirect
 	github.com/DataDog/datadog-go v4.8.3+incompatible // indirect
 	github.com/DataDog/zstd v1.5.7 // indirect
 	github.com/GoogleCloudPlatform/opentelemetry-operations-go/detectors/gcp v1.30.0 // indirect

@@ -18,7 +18,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # Tests stop servers and wait for them to disappear, which needs an init process. Chromium needs the shared memory.
       options: --init --shm-size 1g
     steps:

@@ -18,7 +18,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # As in checks.yml. The parts `image` and `install` also run buildah, which needs the privileges.
       options: --init --shm-size 1g --privileged
     steps:
@@ -31,7 +31,7 @@ jobs:
       # Debian's Go is too old to build wasmd.
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - name: Run .ci/full
         shell: bash

@@ -5,6 +5,9 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+// Needed only for its features, as Cargo.toml explains.
+use syn as _;
+
 const SHORT_HASH: usize = 7;
 
 fn main() {

@@ -145,7 +145,7 @@ impl Rule {
     /// Checks that the rule can be met.
     pub fn check(&self) -> Result<(), RuleError> {
         let strict = match self {
-            Self::Threshold(rule) => Some(rule.threshold).filter(|_| rule.strict),
+            Self::Threshold(rule) => rule.strict.then_some(rule.threshold),
             Self::Consent(rule) => rule.min_yes,
         };
         match strict {

@@ -170,7 +170,8 @@ proptest! {
 
     #[test]
     fn records_are_what_postcard_writes(value in everything(), wide in any::<u128>()) {
-        let whole = postcard::to_extend(&value, vec![2]).unwrap();
+        let mut whole = vec![2];
+        postcard::to_extend(&value, &mut whole).unwrap();
         let record = to_record(&value, vec![2]);
         let (same, zeros) = whole.split_at(record.len());
         prop_assert_eq!(&record, same);
@@ -188,7 +189,7 @@ proptest! {
             let read = from_record::<Everything>(&record[..end], 1);
             prop_assert!(read.as_ref() != Ok(&value), "{}", end);
         }
-        let longer = [postcard::to_allocvec(&value).unwrap().as_slice(), &[0]].concat();
+        let longer = [postcard::to_vec(&value).unwrap().as_slice(), &[0]].concat();
         prop_assert!(from_record::<Everything>(&longer, 1).is_err());
     }
 }

@@ -19,6 +19,8 @@ mod workspace;
 
 use anyhow::Result;
 use clap::{Parser, Subcommand};
+// Needed only for its features, as Cargo.toml explains.
+use folkmoot as _;
 
 /// Project tasks.
 #[derive(Parser)]

@@ -30,7 +30,6 @@ pub fn binary() -> Result<PathBuf, Failure> {
     Ok(binary.ok_or_else(|| format!("set {BINARY} to the absolute path of a folkmoot binary"))?)
 }
 
-#[expect(clippy::print_stdout, reason = "the figures are this program's output")]
 pub fn say(line: &str) {
     println!("{line}");
 }

@@ -52,7 +52,6 @@ fn resource(nth: usize) -> EconomicEvent {
     event("resource_registered", &resources::resource(nth))
 }
 
-#[expect(clippy::print_stdout, reason = "the figures are its output")]
 fn tell(what: &str, figure: std::fmt::Arguments<'_>) {
     println!("{what}: {figure}");
 }

@@ -94,10 +94,8 @@ impl Town {
             let view = client
                 .smart(&group, &QueryMsg::ProposalView { proposal })
                 .await?;
-            let voters = members
-                .chunks_exact(MAX_BATCH)
-                .cycle()
-                .nth(proposal.0 as usize);
+            let (batches, _) = members.as_chunks::<MAX_BATCH>();
+            let voters = batches.iter().cycle().nth(proposal.0 as usize);
             let ballots = varied_ballots(client, &group, &view, voters.ok_or("too few members")?)?;
             send(
                 client,

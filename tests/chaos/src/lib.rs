@@ -12,8 +12,6 @@
 //!
 //! A seed always gives the same plan, but the order of concurrent requests may differ between runs.
 #![expect(
-    clippy::unwrap_used,
-    clippy::expect_used,
     clippy::missing_panics_doc,
     reason = "a run ends at the first surprise, as a test does"
 )]

@@ -99,7 +99,6 @@ fn runtime() -> Result<Runtime> {
     Ok(Builder::new_current_thread().enable_all().build()?)
 }
 
-#[expect(clippy::print_stdout, reason = "a command's output")]
 fn play_and_tell(args: &Args, stage: &Stage) -> Result<()> {
     let seed = args.seed.unwrap_or_else(|| rand::random::<u32>().into());
     let from = Instant::now();

@@ -27,10 +27,6 @@ static PATTERN: LazyLock<Regex> = LazyLock::new(|| {
         .enumerate()
         .map(|(index, (pattern, _))| format!("(?P<p{index}>{pattern})"))
         .collect();
-    #[expect(
-        clippy::expect_used,
-        reason = "the patterns are constants, and a test reads them"
-    )]
     Regex::new(&parts.join("|")).expect("patterns")
 });
 
@@ -153,7 +149,6 @@ pub fn of_message(message: &impl std::fmt::Debug) -> Value {
 }
 
 fn pattern(text: &str) -> Regex {
-    #[expect(clippy::expect_used, reason = "a constant, and a test reads it")]
     Regex::new(text).expect("pattern")
 }
 

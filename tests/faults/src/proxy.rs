@@ -103,10 +103,6 @@ impl Proxy {
     /// Adds a fault to the active ones. If several match a request, the one that was set first applies. Delays
     /// ([`Late`](crate::Fault::Late), [`Held`](crate::Fault::Held)) are the exception: they all apply, before any other
     /// fault.
-    #[expect(
-        clippy::print_stderr,
-        reason = "who reads of a failed test needs the seed to play it again"
-    )]
     pub fn set(&self, fault: impl Into<Rule>) {
         let rule = fault.into();
         if rule.is_chance() && self.state.tells_seed {

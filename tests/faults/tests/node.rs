@@ -1,11 +1,6 @@
 //! Tests each fault through a raw client, which doesn't retry or repair responses. The tests run against the embedded
 //! chain, and against wasmd with `scripts/wasmd-tests`.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a test's helpers are part of the test, which ends at the first surprise"
-)]
-
 mod node {
     pub mod application;
     pub mod chain;

@@ -3,11 +3,7 @@
 //! [`world`] runs a chain and relayers on manual clocks, and [`server`] starts a whole site. [`browser`] drives the web
 //! app, and [`http`] sends other requests. [`club`] founds a club as the wizard does, and [`builders`] builds seats and
 //! charters.
-#![expect(
-    missing_docs,
-    clippy::unwrap_used,
-    reason = "only tests use this crate, and a test ends at the first surprise"
-)]
+#![expect(missing_docs, reason = "only tests use this crate")]
 
 pub mod backup;
 #[cfg(feature = "relayer")]

@@ -1,5 +1,4 @@
 //! Runs the `folkmoot` binary as a child process.
-#![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};

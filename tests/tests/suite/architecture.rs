@@ -142,7 +142,6 @@ fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
     dependencies_of(|kind| kind.is_null())
 }
 
-#[expect(clippy::unwrap_used, reason = "a helper of tests")]
 fn metadata() -> Value {
     let output = Command::new(env!("CARGO"))
         .args([
@@ -164,7 +163,6 @@ fn metadata() -> Value {
 }
 
 /// Returns each workspace crate's dependencies of some kinds. Cargo reports a normal dependency's kind as null.
-#[expect(clippy::unwrap_used, reason = "a helper of tests")]
 fn dependencies_of(is_meant: impl Fn(&Value) -> bool) -> BTreeMap<String, BTreeSet<String>> {
     let metadata = metadata();
     let name = |of: &Value| of["name"].as_str().unwrap().to_owned();
@@ -182,7 +180,6 @@ fn dependencies_of(is_meant: impl Fn(&Value) -> bool) -> BTreeMap<String, BTreeS
 }
 
 /// Returns the path of each workspace crate's manifest, relative to the repository.
-#[expect(clippy::unwrap_used, reason = "a helper of tests")]
 fn manifests() -> BTreeMap<String, PathBuf> {
     let metadata = metadata();
     let workspace = metadata["workspace_root"].as_str().unwrap();
@@ -345,7 +342,6 @@ fn every_variation_is_played() {
     }
 }
 
-#[expect(clippy::unwrap_used, reason = "a helper of tests")]
 fn sources(folder: &Path) -> Vec<PathBuf> {
     let mut found = vec![];
     for entry in std::fs::read_dir(folder).unwrap() {

@@ -112,7 +112,6 @@ async fn five_cooperatives_reach_the_totals_of_a_pilot() {
 }
 
 /// Logs the relayer's activity to standard error, if `FOLKMOOT_LOG` sets a filter.
-#[expect(clippy::unwrap_used, reason = "a helper of tests")]
 pub fn init_logging() {
     if let Ok(wanted) = std::env::var("FOLKMOOT_LOG") {
         // Another story in this process may already have started the logger.
@@ -121,7 +120,6 @@ pub fn init_logging() {
 }
 
 /// Runs a story, and returns the normalised result of each transaction.
-#[expect(clippy::unwrap_used, reason = "a helper of tests")]
 async fn record<H: Host>(
     host: Result<H, HostError>,
     play: impl AsyncFn(&dyn Host) -> StoryResult<()>,

@@ -333,7 +333,7 @@ fn signed(number: impl TryInto<i64>) -> i64 {
 }
 
 fn encode(value: &impl Serialize) -> rusqlite::Result<Vec<u8>> {
-    postcard::to_allocvec(value)
+    postcard::to_vec(value)
         .map_err(|error| rusqlite::Error::ToSqlConversionFailure(error.to_string().into()))
 }
 

@@ -112,7 +112,7 @@ fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: Do) -> Result<Respon
         Do::Fail { text } => Err(Refusal(text)),
         Do::Panic {} => panic!("the counter broke"),
         Do::Devour {} => {
-            for index in 0_u64.. {
+            for index in 0..u64::MAX {
                 deps.storage.set(&index.to_be_bytes(), &[0; 1000]);
             }
             Ok(Response::new())

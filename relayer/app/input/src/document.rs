@@ -154,7 +154,9 @@ impl Document {
                 .deserialize(&mut serde_json::Deserializer::from_str(text))
                 .err())
             .map(|error| error.line()),
-            Format::Toml => (seed.deserialize(toml::Deserializer::new(text)).err())
+            Format::Toml => toml::Deserializer::parse(text)
+                .and_then(|document| seed.deserialize(document))
+                .err()
                 .map(|error| toml_line(text, &error)),
         };
         DocumentError { line, ..error }

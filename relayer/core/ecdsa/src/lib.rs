@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
 use secp256k1::ecdsa::{RecoverableSignature, RecoveryId, Signature};
-use secp256k1::{Message, PublicKey, SECP256K1};
+use secp256k1::{Message, PublicKey};
 
 /// Enough for the ballots that wait for the next few blocks. A full cache is emptied.
 const CACHED_KEYS: usize = 4_096;
@@ -50,7 +50,7 @@ pub fn recover(hash: &[u8], signature: &[u8], parity: u8) -> Option<Vec<u8>> {
     }
     let id = *[RecoveryId::Zero, RecoveryId::One].get(usize::from(parity))?;
     let signature = RecoverableSignature::from_compact(signature, id).ok()?;
-    let key = SECP256K1.recover_ecdsa(signed.0, &signature).ok()?;
+    let key = signature.recover(signed.0).ok()?;
     let mut cache = cache();
     if cache.len() >= CACHED_KEYS {
         cache.clear();
@@ -81,9 +81,7 @@ pub fn verify_p256(hash: &[u8], signature: &[u8], key: &[u8]) -> Option<bool> {
 pub fn verify_low_s(hash: &[u8], signature: &[u8], key: &[u8]) -> bool {
     let signature = Signature::from_compact(signature);
     match (message(hash), signature, public_key(key)) {
-        (Some(message), Ok(signature), Some(key)) => {
-            SECP256K1.verify_ecdsa(message, &signature, &key).is_ok()
-        }
+        (Some(message), Ok(signature), Some(key)) => signature.verify(message, &key).is_ok(),
         _ => false,
     }
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use tokio_rustls::rustls::crypto::CryptoProvider;
 use tokio_rustls::rustls::{self, ClientConfig, RootCertStore};
 
 /// Reads the system's certificate authorities, which takes a while.
@@ -18,13 +19,22 @@ pub fn system_roots() -> Result<RootCertStore, String> {
     }
 }
 
+/// Internal. Returns the cryptography for TLS clients and servers.
+#[doc(hidden)]
+#[expect(
+    deprecated,
+    reason = "ring has no post-quantum key exchange, but reqwest 0.12 has no other provider built in"
+)]
+pub fn provider() -> Arc<CryptoProvider> {
+    Arc::new(rustls::crypto::ring::default_provider())
+}
+
 /// Configures a client that trusts only these authorities.
 ///
 /// # Errors
 /// The cryptography provider supports no safe version of TLS.
 pub fn client_config(roots: Arc<RootCertStore>) -> Result<ClientConfig, rustls::Error> {
-    let provider = Arc::new(rustls::crypto::ring::default_provider());
-    Ok(ClientConfig::builder_with_provider(provider)
+    Ok(ClientConfig::builder_with_provider(provider())
         .with_safe_default_protocol_versions()?
         .with_root_certificates(roots)
         .with_no_client_auth())

@@ -249,7 +249,7 @@ pub(super) fn costs(ctx: &mut PageContext<'_>) {
         text: req.t("none-owed"),
         action: None,
     };
-    let nothing_owed = Some(nothing_owed).filter(|_| on_the_way.is_empty());
+    let nothing_owed = on_the_way.is_empty().then_some(nothing_owed);
     let books = own_books(req, &ctx.caller).filter(|_| !on_the_way.is_empty());
     let settle = settlement_forms(ctx);
     let lists = vec![

@@ -181,7 +181,7 @@ async fn check_in<'a>(
         let saved = meetings::check_in(req.services(), group, meeting.id).await;
         page.redirect_after(saved.map(|()| req.uri.path()));
     }
-    Some(form).filter(|_| !record.present.contains(&visitor))
+    (!record.present.contains(&visitor)).then_some(form)
 }
 
 async fn roll_call<'a>(

@@ -86,7 +86,7 @@ pub(super) async fn cancel<'a>(
     page.check(&form);
     let has_votes =
         meeting.spec().opens_at <= req.now() && !meeting.standing_motions(group).is_empty();
-    Some(form).filter(|_| record.minutes.is_none() && !has_votes && !record.has_results())
+    (record.minutes.is_none() && !has_votes && !record.has_results()).then_some(form)
 }
 
 pub(super) async fn adjourn<'a>(

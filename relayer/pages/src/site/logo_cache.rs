@@ -43,7 +43,7 @@ impl LogoCache {
     pub(crate) fn refresh_if_old(self: &Arc<Self>, db: &Database, now: u64) {
         let claim = |at: u64| (now.abs_diff(at) >= MAX_AGE).then_some(now);
         let order = Ordering::Relaxed;
-        if self.refreshed_at.fetch_update(order, order, claim).is_ok() {
+        if self.refreshed_at.try_update(order, order, claim).is_ok() {
             let (cache, db) = (Arc::clone(self), db.clone());
             tokio::spawn(async move { drop(cache.refresh(&db).await) });
         }

@@ -1,5 +1,4 @@
 //! Checks the current code against each release that is recorded in `fixtures/`. See docs/development/compatibility.md.
-#![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod answers;
 mod command_line;

@@ -1,12 +1,5 @@
 //! Groups of earlier releases on running chains: their chain files on the embedded chain, and their wasm on wasmd.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::expect_used,
-    clippy::print_stdout,
-    reason = "test helpers are not marked as tests themselves"
-)]
-
 mod chain_files;
 mod federation;
 mod wasmd;

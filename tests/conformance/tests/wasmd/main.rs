@@ -1,8 +1,6 @@
 //! Sends the same requests to the embedded chain and to wasmd. The responses must have the same shape, unless
 //! [`differences`] gives a reason. These tests need wasmd, so run them with `scripts/wasmd-tests`.
 
-#![expect(clippy::unwrap_used, reason = "a test's helpers are part of the test")]
-
 mod differences;
 mod methods;
 mod queries;

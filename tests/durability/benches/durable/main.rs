@@ -3,7 +3,6 @@
 //!
 //! Run `cargo bench -p durability -- votes [COUNT]`, or `-- idle [DAYS]`. The chain's file goes in the temporary folder, so
 //! `TMPDIR` chooses the disk.
-#![expect(clippy::print_stdout, reason = "the figures are this program's output")]
 
 use std::path::Path;
 use std::process::Command;

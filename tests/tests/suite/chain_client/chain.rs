@@ -1,5 +1,4 @@
 //! The client, the reader and the writer against the embedded chain, over real sockets and in process.
-#![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 use std::sync::Arc;
 use std::time::Duration;

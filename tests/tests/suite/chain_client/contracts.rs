@@ -1,5 +1,4 @@
 //! Instantiating, executing, querying, listing and migrating contracts through the client, on the embedded chain.
-#![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 use std::sync::Arc;
 

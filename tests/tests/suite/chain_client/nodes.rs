@@ -1,10 +1,5 @@
 //! Failover between nodes of one chain. The client moves to the next node at once, and backs off from those that fail.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a test's helpers are part of the test, which ends at the first surprise"
-)]
-
 use std::sync::Arc;
 use std::time::Duration;
 

@@ -75,11 +75,11 @@ impl Lives {
     /// Returns the views of the proposals whose ballots only seats can change.
     fn told(&self) -> Vec<(usize, ProposalView)> {
         let mut told = Vec::new();
-        for group in 0..self.groups.len() {
-            for id in 1..=self.groups[group].view().proposals {
-                let view = self.groups[group].proposal(id).view();
+        for (index, group) in self.groups.iter().enumerate() {
+            for id in 1..=group.view().proposals {
+                let view = group.proposal(id).view();
                 if view.asked == view.group_electorate {
-                    told.push((group, view));
+                    told.push((index, view));
                 }
             }
         }

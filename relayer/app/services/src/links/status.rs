@@ -249,7 +249,7 @@ pub fn news(proxy: &Proxy, now: u64) -> Vec<LinkNews> {
         return Vec::new();
     }
     let position = &proxy.position;
-    let restored_at = Some(position.accepted.epoch).filter(|_| position.partner_restores > 0);
+    let restored_at = (position.partner_restores > 0).then_some(position.accepted.epoch);
     let restored = restored_at.filter(|at| now < NOTICE_PERIOD.after(*at));
     let silent = (position.unanswered_since).filter(|since| now >= SILENCE.after(*since));
     let all = [

@@ -108,7 +108,6 @@ mod tests {
     async fn connect() -> (Socket, WebSocketStream<TcpStream>) {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://ann:p%40ss@{}", listener.local_addr().unwrap());
-        #[expect(clippy::result_large_err, reason = "tungstenite chooses the type")]
         let check = |request: &Request, response: Response| {
             assert_eq!(request.headers()["authorization"], "Basic YW5uOnBAc3M=");
             Ok(response)

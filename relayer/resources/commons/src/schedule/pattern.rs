@@ -98,7 +98,7 @@ struct Filters {
     year_days: Positions,
     weeks: Positions,
     /// Weekdays and their numbers, as in `2TU`. Sorted.
-    numbered: SmallVec<[(u8, i16); 4]>,
+    numbered: SmallVec<(u8, i16), 4>,
     /// One bit for each weekday that the rule names only with a number.
     numbered_weekdays: u8,
     is_numbered_by_month: bool,
@@ -108,11 +108,11 @@ struct Filters {
 
 /// A sorted list in which 1 means the first and -1 the last. An empty list allows everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-struct Positions(SmallVec<[i32; 4]>);
+struct Positions(SmallVec<i32, 4>);
 
 impl Positions {
     fn of<T: Copy + Into<i32>>(list: &[T]) -> Self {
-        let mut all: SmallVec<[i32; 4]> = list.iter().map(|one| (*one).into()).collect();
+        let mut all: SmallVec<i32, 4> = list.iter().map(|one| (*one).into()).collect();
         all.sort_unstable();
         all.dedup();
         Self(all)

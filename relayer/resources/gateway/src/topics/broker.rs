@@ -10,7 +10,7 @@ use rskafka::client::{ClientBuilder, Credentials, SaslConfig};
 use secrecy::ExposeSecret;
 use tokio_rustls::rustls::pki_types::CertificateDer;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
-use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto};
+use tokio_rustls::rustls::{ClientConfig, RootCertStore};
 use uuid::Uuid;
 
 use super::address::{Address, Kind, Mechanism};
@@ -170,10 +170,5 @@ fn tls_config(authorities: &[u8]) -> Result<ClientConfig, BrokerError> {
     for certificate in CertificateDer::pem_slice_iter(authorities) {
         roots.add(certificate?)?;
     }
-    Ok(
-        ClientConfig::builder_with_provider(Arc::new(crypto::ring::default_provider()))
-            .with_safe_default_protocol_versions()?
-            .with_root_certificates(roots)
-            .with_no_client_auth(),
-    )
+    Ok(folkmoot_outbound::tls::client_config(Arc::new(roots))?)
 }

@@ -250,7 +250,7 @@ fn closing_notes(
     record: &MeetingRecord,
     typed: Option<&str>,
 ) -> Result<Option<String>, Error> {
-    let drafted = Some(record.closing_notes()).filter(|_| meeting.is_in_room());
+    let drafted = meeting.is_in_room().then(|| record.closing_notes());
     let notes = checked_notes(typed.or(drafted).unwrap_or_default())?;
     Ok(Some(notes).filter(|notes| !notes.is_empty()))
 }

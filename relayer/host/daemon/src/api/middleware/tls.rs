@@ -24,9 +24,9 @@ pub(crate) fn acceptor(tls: &Tls) -> Result<Option<TlsAcceptor>, ConfigError> {
         .map_err(|_| unusable("tls_certificate", "certificates as PEM"))?;
     let key = PrivateKeyDer::from_pem_slice(&key)
         .map_err(|_| unusable("tls_key", "a private key as PEM"))?;
-    let config = ServerConfig::builder()
-        .with_no_client_auth()
-        .with_single_cert(chain, key);
+    let config = ServerConfig::builder_with_provider(folkmoot_outbound::tls::provider())
+        .with_safe_default_protocol_versions()
+        .and_then(|builder| builder.with_no_client_auth().with_single_cert(chain, key));
     Ok(Some(
         Arc::new(config.map_err(|error| {
             unusable(

@@ -88,13 +88,9 @@ impl Document {
             Format::Json => serde_json::from_str::<UniqueKeys>(&text)
                 .and_then(|_| serde_json::from_str(&text))
                 .map_err(|error| (error.line(), json_message(&error), Some(error))),
-            Format::Toml => toml::from_str(&text).map(toml_to_json).map_err(|error| {
-                (
-                    toml_line(&text, &error),
-                    error.message().replace('\n', ", "),
-                    None,
-                )
-            }),
+            Format::Toml => toml::from_str(&text)
+                .map(toml_to_json)
+                .map_err(|error| (toml_line(&text, &error), toml_message(&text, &error), None)),
         };
         match value {
             Ok(value) => Ok(Self {
@@ -213,6 +209,15 @@ fn json_message(error: &serde_json::Error) -> String {
     match message.rsplit_once(" at line ") {
         Some((message, _)) => format!("{message} at column {}", error.column()),
         None => message,
+    }
+}
+
+/// The parser points at a repeated key without naming it. No other text is quoted, because a value may be a password.
+fn toml_message(text: &str, error: &toml::de::Error) -> String {
+    let place = error.span().and_then(|span| text.get(span));
+    match (error.message(), place) {
+        ("duplicate key", Some(key)) => format!("duplicate key `{key}`"),
+        (message, _) => message.to_owned(),
     }
 }
 

@@ -84,7 +84,7 @@ pub fn remedy(
         _ if line.contains(DOUBLE_QUOTES) || line.contains(SINGLE_QUOTES) => {
             "use straight quotes (\") around text"
         }
-        _ if message.contains("escape") || message.contains("hex code") => {
+        _ if message.contains("escape") || message.contains("hexadecimal") => {
             "write each backslash twice, or use / in paths"
         }
         (Format::Json, _) if message.contains("trailing comma") => {

@@ -88,6 +88,8 @@ fn errors_name_the_line_and_the_remedy() {
         (Toml, "\nname = Mill", 2, "put text in double quotes"),
         (Toml, "name = \"Mill”", 1, "straight quotes"),
         (Toml, "name = \"C:\\Users\\ann\"", 1, "each backslash twice"),
+        (Toml, "name = \"C:\\data\"", 1, "each backslash twice"),
+        (Toml, "name = 'A'\nname = 'B'", 2, "key `name`: keep only"),
         (Toml, "name = “The “Mill” group”", 1, "quotes inside it"),
         (Toml, "name = ““Mill” group”", 1, "quotes inside it"),
         (Toml, "name = ‘Ann’s’", 1, "quotes inside it"),

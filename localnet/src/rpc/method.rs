@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::error::RpcError;
-use super::params::{self, Bytes, Count, Flag, Hex, Number, Page, Text};
+use super::params::{self, Bytes, Count, Flag, Hex, Number, Page, Text, TxBytes};
 
 /// A parsed RPC call.
 ///
@@ -30,19 +30,19 @@ pub enum Method {
     },
     BroadcastTxSync {
         #[serde(default)]
-        tx: Bytes,
+        tx: TxBytes,
     },
     BroadcastTxAsync {
         #[serde(default)]
-        tx: Bytes,
+        tx: TxBytes,
     },
     BroadcastTxCommit {
         #[serde(default)]
-        tx: Bytes,
+        tx: TxBytes,
     },
     CheckTx {
         #[serde(default)]
-        tx: Bytes,
+        tx: TxBytes,
     },
     Tx {
         #[serde(default)]
@@ -198,7 +198,7 @@ impl Method {
                 let kind = params::kind(&other);
                 return Err(encoding.invalid_params(format!(
                     "unknown type for JSON params: json: cannot unmarshal {kind} into Go value of type \
-                     []json.RawMessage. Expected map or array"
+                     []jsontext.Value. Expected map or array"
                 )));
             }
         };
@@ -242,13 +242,8 @@ fn parameters(method: &str) -> Option<&'static [&'static str]> {
 fn by_name(names: &[&str], values: Vec<Value>) -> Result<Value, String> {
     let (wanted, got) = (names.len(), values.len());
     if wanted != got {
-        let bytes = |value: &Value| {
-            let text = value.to_string();
-            let bytes: Vec<String> = text.bytes().map(|byte| byte.to_string()).collect();
-            format!("[{}]", bytes.join(" "))
-        };
         let names = names.join(" ");
-        let values: Vec<String> = values.iter().map(bytes).collect();
+        let values: Vec<String> = values.iter().map(Value::to_string).collect();
         let values = values.join(" ");
         return Err(format!(
             "expected {wanted} parameters ([{names}]), got {got} ([{values}])"
@@ -290,7 +285,7 @@ mod tests {
         for (params, reason) in [
             (
                 json!(["1", "2"]),
-                "expected 1 parameters ([height]), got 2 ([[34 49 34] [34 50 34]])",
+                r#"expected 1 parameters ([height]), got 2 (["1" "2"])"#,
             ),
             (
                 json!({"height": 1}),

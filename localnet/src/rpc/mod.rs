@@ -26,7 +26,7 @@ pub use error::RpcError;
 pub(crate) use http::answer;
 pub use method::Method;
 pub use origin::Source;
-pub use params::{Bytes, Count, Hex, Number, Page, page_size};
+pub use params::{Count, Hex, Number, Page, TxBytes, page_size};
 pub use password::Password;
 pub use query::Query;
 pub use server::{public_routes, serve};

@@ -124,20 +124,38 @@ impl TryFrom<Value> for Bytes {
     type Error = String;
 
     fn try_from(value: Value) -> Result<Self, String> {
-        let text = match value {
-            Value::Null => return Ok(Self::default()),
-            Value::String(text) => text,
-            other => return Err(mismatch(&other, "[]uint8")),
-        };
-        STANDARD.decode(&text).map(Self).map_err(|error| {
-            let at = match error {
-                base64::DecodeError::InvalidByte(at, _)
-                | base64::DecodeError::InvalidLastSymbol(at, _) => at,
-                _ => text.len(),
-            };
-            format!("illegal base64 data at input byte {at}")
-        })
+        decode_base64(&value, "[]uint8").map(Self)
     }
+}
+
+/// A transaction in base64.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
+#[serde(try_from = "Value")]
+pub struct TxBytes(pub Vec<u8>);
+
+impl TryFrom<Value> for TxBytes {
+    type Error = String;
+
+    fn try_from(value: Value) -> Result<Self, String> {
+        decode_base64(&value, "types.Tx").map(Self)
+    }
+}
+
+fn decode_base64(value: &Value, go_type: &str) -> Result<Vec<u8>, String> {
+    let text = match value {
+        Value::Null => return Ok(Vec::new()),
+        Value::String(text) => text,
+        other => return Err(mismatch(other, go_type)),
+    };
+    STANDARD.decode(text).map_err(|error| {
+        let at = match error {
+            base64::DecodeError::InvalidByte(at, _)
+            | base64::DecodeError::InvalidLastSymbol(at, _) => at,
+            _ => text.len(),
+        };
+        let mismatch = mismatch(value, go_type);
+        format!("{mismatch}: illegal base64 data at input byte {at}")
+    })
 }
 
 /// Bytes in hex.
@@ -221,7 +239,7 @@ mod tests {
         assert_eq!(base64(Value::Null).unwrap(), [0; 0]);
         assert_eq!(
             base64(json!("q*")).unwrap_err(),
-            "illegal base64 data at input byte 1"
+            "json: cannot unmarshal string into Go value of type []uint8: illegal base64 data at input byte 1"
         );
         assert!(base64(json!(5)).unwrap_err().ends_with("type []uint8"));
         let hex = |value| Hex::try_from(value).map(|bytes| bytes.0);

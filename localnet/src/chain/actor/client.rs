@@ -15,7 +15,7 @@ use super::outbox::Head;
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::tx::{self, DecodedTx, Msg, SignatureCheck, SignerAccount};
 use crate::chain::{coins, render};
-use crate::rpc::{Backend, Bytes, Method, Notification, RpcError};
+use crate::rpc::{Backend, Method, Notification, RpcError, TxBytes};
 
 /// A native contract that loops forever can't be stopped, but its callers can be given an error.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
@@ -266,20 +266,20 @@ fn broadcast_response(hash: &[u8], mode: BroadcastMode, gas_wanted: u64, sent: T
 impl Backend for ChainClient {
     async fn call(&self, method: Method) -> Result<Value, RpcError> {
         match method {
-            Method::BroadcastTxSync { tx: Bytes(bytes) } => {
+            Method::BroadcastTxSync { tx: TxBytes(bytes) } => {
                 self.send(bytes, BroadcastMode::Sync).await
             }
-            Method::BroadcastTxCommit { tx: Bytes(bytes) } => {
+            Method::BroadcastTxCommit { tx: TxBytes(bytes) } => {
                 self.send(bytes, BroadcastMode::Commit).await
             }
-            Method::BroadcastTxAsync { tx: Bytes(bytes) } => {
+            Method::BroadcastTxAsync { tx: TxBytes(bytes) } => {
                 let answer = render::broadcast(&Sha256::digest(&bytes));
                 let client = self.clone();
                 // An asynchronous broadcast does not report the outcome.
                 tokio::spawn(async move { drop(client.send(bytes, BroadcastMode::Sync).await) });
                 Ok(answer)
             }
-            Method::CheckTx { tx: Bytes(bytes) } => self.send(bytes, BroadcastMode::Check).await,
+            Method::CheckTx { tx: TxBytes(bytes) } => self.send(bytes, BroadcastMode::Check).await,
             Method::Subscribe { .. } | Method::Unsubscribe { .. } | Method::UnsubscribeAll {} => {
                 // The WebSocket handler implements these itself.
                 Err(RpcError::method_not_found())

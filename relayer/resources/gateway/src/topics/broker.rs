@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_nats::jetstream;
+use folkmoot_outbound::tls::{client_config, system_roots};
 use rskafka::client::partition::{Compression, PartitionClient, UnknownTopicHandling};
 use rskafka::client::{ClientBuilder, Credentials, SaslConfig};
 use secrecy::ExposeSecret;
@@ -165,10 +166,10 @@ impl Broker {
 }
 
 fn tls_config(authorities: &[u8]) -> Result<ClientConfig, BrokerError> {
-    let mut roots = RootCertStore::empty();
-    roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
+    // A broker with its own authority needs none of the system's.
+    let mut roots = system_roots().unwrap_or_else(|_| RootCertStore::empty());
     for certificate in CertificateDer::pem_slice_iter(authorities) {
         roots.add(certificate?)?;
     }
-    Ok(folkmoot_outbound::tls::client_config(Arc::new(roots))?)
+    Ok(client_config(Arc::new(roots))?)
 }

@@ -2,10 +2,10 @@
 
 use std::collections::HashMap;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 
 use folkmoot_journal::Group;
 use folkmoot_services::discussion::{Post, logos};
+use folkmoot_services::last_refresh::LastRefresh;
 use tokio::sync::watch;
 
 use super::database::Database;
@@ -18,7 +18,7 @@ const MAX_AGE: u64 = 30;
 pub(crate) struct LogoCache {
     /// The logo's post, by the group's address.
     posts: watch::Sender<HashMap<String, Arc<Post>>>,
-    refreshed_at: AtomicU64,
+    last_refresh: LastRefresh,
 }
 
 impl LogoCache {
@@ -41,9 +41,7 @@ impl LogoCache {
 
     /// Refreshes an old cache in the background, so that a slow database delays no page.
     pub(crate) fn refresh_if_old(self: &Arc<Self>, db: &Database, now: u64) {
-        let claim = |at: u64| (now.abs_diff(at) >= MAX_AGE).then_some(now);
-        let order = Ordering::Relaxed;
-        if self.refreshed_at.try_update(order, order, claim).is_ok() {
+        if self.last_refresh.claim(now, MAX_AGE) {
             let (cache, db) = (Arc::clone(self), db.clone());
             tokio::spawn(async move { drop(cache.refresh(&db).await) });
         }

@@ -13,6 +13,7 @@ pub(crate) mod error;
 pub mod file_store;
 pub mod group_names;
 pub mod health;
+pub mod last_refresh;
 pub mod mail;
 pub mod member_names;
 pub mod membership;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;
 use std::ops::Deref;
-use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use folkmoot_journal::{Group, Model};
@@ -24,6 +24,7 @@ use super::store::{self, Profile};
 use crate::base::addresses::Addresses;
 use crate::base::database::Database;
 use crate::base::health::Check;
+use crate::base::last_refresh::LastRefresh;
 use crate::base::membership::{renamed_partners, with_partners_at};
 use crate::base::restrictions::Restrictions;
 
@@ -92,7 +93,7 @@ pub struct Registers {
     pub addresses: OnceLock<Addresses>,
     profiles: Mutex<Profiles>,
     sum_of_versions: AtomicI64,
-    refreshed_at: AtomicU64,
+    last_refresh: LastRefresh,
     /// Held while the profiles are read, so that an older result can't replace a newer one.
     refreshing: tokio::sync::Mutex<()>,
     loaded: Mutex<LinkedHashMap<String, Arc<Register>>>,
@@ -203,9 +204,7 @@ impl Registers {
 
     /// Refreshes an old cache in the background, so that a slow database delays no public page.
     pub fn refresh_if_old(self: &Arc<Self>, db: &Database, now: u64) {
-        let claim = |at: u64| (now.abs_diff(at) >= MAX_AGE).then_some(now);
-        let order = Ordering::Relaxed;
-        if self.refreshed_at.try_update(order, order, claim).is_ok() {
+        if self.last_refresh.claim(now, MAX_AGE) {
             let (cache, db) = (Arc::clone(self), db.clone());
             tokio::spawn(async move { drop(cache.refresh(&db).await) });
         }

@@ -3,6 +3,7 @@
 mod archive_scanner;
 mod claims_cache;
 mod forwarded_terms;
+mod last_refresh;
 mod member_names;
 mod paging;
 mod query;

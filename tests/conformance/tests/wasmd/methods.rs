@@ -257,6 +257,7 @@ const CALLS: &[(&str, &str, Params)] = &[
     ("num_unconfirmed_txs", "", NONE),
     ("check_tx", "seen", |facts| json!({"tx": facts.tx})),
     ("check_tx", "garbage", |_| json!({"tx": "*"})),
+    ("check_tx", "a number", |_| json!({"tx": 5})),
     ("check_tx", "no transaction", |_| json!({"tx": "AQID"})),
     ("broadcast_tx_sync", "garbage", |_| json!({"tx": "*"})),
     ("broadcast_tx_sync", "none", NONE),

@@ -11,7 +11,6 @@ mod idl;
 mod key;
 mod model;
 mod mutants;
-mod public_api;
 mod size;
 mod tidy;
 mod vectors;
@@ -48,12 +47,6 @@ enum Task {
     Model(model::Options),
     /// Run mutation tests, and fail if too few mutants are caught.
     Mutants(mutants::Options),
-    /// Compare the public Rust items with the lists in schema/rust. Run it through `scripts/public-api`.
-    PublicApi {
-        /// Write nothing, and fail on any difference.
-        #[arg(long)]
-        check: bool,
-    },
     /// Check file and function lengths, import cycles, to-do markers, and links and paths in the docs.
     Tidy,
 }
@@ -66,7 +59,6 @@ fn main() -> Result<()> {
         Task::Gas(options) => gas::run(&root, &options),
         Task::Model(options) => model::run(&options),
         Task::Mutants(options) => mutants::run(&root, &options),
-        Task::PublicApi { check } => public_api::run(&root, check),
         Task::Size(options) => size::run(&root, &options),
         Task::Tidy => tidy::run(&root),
     }

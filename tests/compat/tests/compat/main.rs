@@ -7,8 +7,6 @@ mod linked;
 mod migrations;
 mod organisations;
 mod release;
-mod rust_items;
-mod rust_program;
 mod schemas;
 mod session;
 mod settings;

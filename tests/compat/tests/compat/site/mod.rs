@@ -5,6 +5,5 @@ mod groups;
 pub mod hosted;
 mod interpreter;
 pub mod recorded_answers;
-mod requests;
 mod texts;
 mod verification;

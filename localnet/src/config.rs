@@ -66,7 +66,6 @@ impl Default for Config {
 
 /// Further settings, for [`spawn_with`](crate::spawn_with). Start from [`Options::default`].
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct Options {
     /// With [`BlockMode::PerTransaction`], produces an empty block after this long without a block, so that deadlines
     /// pass on a quiet chain.
@@ -77,8 +76,7 @@ pub struct Options {
     pub hosted: Option<Hosted>,
     /// Native contracts that aren't stored at genesis, but run once their wasm is uploaded. Adding one changes no code id.
     pub uploadable: Vec<NativeCode>,
-    /// Internal. Chooses block times in place of [`Config::clock`], and may refuse transactions.
-    #[doc(hidden)]
+    /// Chooses block times in place of [`Config::clock`], and may refuse transactions.
     pub supervisor: Option<Arc<dyn Supervisor>>,
 }
 

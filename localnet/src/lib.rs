@@ -32,6 +32,4 @@ pub use chain::{
 };
 pub use config::{BlockMode, Clock, Config, Hosted, NativeCode, Options, Upgrade};
 pub use node::{Caller, Code, Error, Handle, spawn, spawn_with};
-/// Internal.
-#[doc(hidden)]
 pub use supervisor::{BlockTime, Supervisor, Trial};

@@ -67,9 +67,8 @@ impl Caller {
         rpc::answer(&self.0, rpc::Request::parse(request).ok()?, Source::Program).await
     }
 
-    /// Internal. Refuses each new transaction that calls a contract, if `filter` returns a reason for its sender and
+    /// Refuses each new transaction that calls a contract, if `filter` returns a reason for its sender and
     /// that contract. It replaces any earlier filter.
-    #[doc(hidden)]
     pub fn filter_calls(
         &self,
         filter: impl Fn(&str, &str) -> Option<String> + Send + Sync + 'static,
@@ -77,11 +76,10 @@ impl Caller {
         self.0.filter_calls(Box::new(filter));
     }
 
-    /// Internal. Produces an empty block now, if the supervisor allows it.
+    /// Produces an empty block now, if the supervisor allows it.
     ///
     /// # Errors
     /// The block can't be stored, or the chain has stopped.
-    #[doc(hidden)]
     pub async fn tick(&self) -> Result<(), String> {
         self.0.tick().await.map_err(|error| error.to_string())
     }
@@ -157,14 +155,12 @@ impl Handle {
         }
     }
 
-    /// Internal. Refuses later requests without this password, which must be safe in a URL. [`Self::rpc_url`] then has it.
-    #[doc(hidden)]
+    /// Refuses later requests without this password, which must be safe in a URL. [`Self::rpc_url`] then has it.
     pub fn require_password(&self, password: &str) {
         self.password.set(password);
     }
 
-    /// Internal. Lets this process's clients of [`Self::rpc_url`] skip the socket. Call it again after setting a password.
-    #[doc(hidden)]
+    /// Lets this process's clients of [`Self::rpc_url`] skip the socket. Call it again after setting a password.
     pub fn serve_in_process(&mut self) {
         // The earlier registration must end first, because it may have the same URL.
         self.in_process = None;

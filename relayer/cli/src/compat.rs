@@ -11,7 +11,6 @@ use crate::error::CliError;
 use crate::output::{Output, Report};
 
 impl Output {
-    #[doc(hidden)]
     pub fn tell<R: Report>(&mut self, report: &R) -> Result<(), CliError> {
         self.print(report)
     }

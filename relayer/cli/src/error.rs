@@ -171,10 +171,9 @@ impl CliError {
         |source| Self::File { path, source }
     }
 
-    /// Internal: public for the tests.
+    /// Public for the tests.
     ///
     /// Whether this program or the contract found that the acting wallet belongs to no member.
-    #[doc(hidden)]
     pub fn is_not_a_member(&self) -> bool {
         match self {
             Self::NotAMember { .. } => true,

@@ -1,4 +1,4 @@
-//! Internal: private items that the integration tests check directly.
+//! Private items that the integration tests check directly.
 
 pub use crate::argv::resolve::value_kind;
 pub use crate::chain::code::{choose, in_order_of_use, other_codes_note};

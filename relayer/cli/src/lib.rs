@@ -17,7 +17,6 @@ mod file_owners;
 mod former_names;
 mod help;
 mod input;
-#[doc(hidden)]
 pub mod internal;
 mod keystore;
 mod list_file;

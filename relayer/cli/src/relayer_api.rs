@@ -26,7 +26,6 @@ const MAX_RETRY_DELAY: Duration = Duration::from_secs(10);
 const MAX_RETRIES: u32 = 6;
 
 #[derive(Debug, Clone)]
-#[doc(hidden)]
 pub struct RelayerApi {
     url: String,
     http: reqwest::Client,

@@ -21,8 +21,7 @@ impl Site {
 }
 
 impl Pages {
-    /// Internal. Refuses a request for the data of a closed chain, unless it has a member's or the host's credential.
-    #[doc(hidden)]
+    /// Refuses a request for the data of a closed chain, unless it has a member's or the host's credential.
     pub async fn admit_to_chain(&self, head: &Parts) -> Result<(), Problem> {
         if !self.0.is_chain_closed() {
             return Ok(());

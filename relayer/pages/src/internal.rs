@@ -1,4 +1,4 @@
-//! Internal: private items that the integration tests check directly.
+//! Private items that the integration tests check directly.
 
 pub use crate::assets::gzipped_sizes;
 pub use crate::commons::calendar::slot_in;

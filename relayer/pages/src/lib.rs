@@ -26,7 +26,6 @@ mod future;
 mod groups;
 mod home;
 mod host_page;
-#[doc(hidden)]
 pub mod internal;
 mod invitations;
 mod meetings;
@@ -47,44 +46,27 @@ mod ventures;
 
 use folkmoot_services::paths;
 
-/// Internal.
-#[doc(hidden)]
 pub use api::{site_api_paths, site_api_routes};
 pub use app::restores::{record_restore, restore_sql};
-#[doc(hidden)]
 pub use compat::*;
-/// Internal.
-#[doc(hidden)]
 pub use demo::member::DemoMember;
 pub use discussion::files::Upload;
 pub use error::Refusal;
 pub use folkmoot_mail::{Mail, MailError};
-/// Internal.
-#[doc(hidden)]
 pub use folkmoot_mail::{MailSecurity, MailServer};
 pub use folkmoot_protocol::intake::Call;
-/// Internal.
-#[doc(hidden)]
 pub use folkmoot_services::founding::links::PARTNERS;
 use folkmoot_services::query;
 pub use site::ANYBODY;
 pub use site::client_addr::ClientAddr;
-/// Internal.
-#[doc(hidden)]
 pub use site::client_addr::KnownMember;
 pub use site::client_queue::{ClientQueues, ClientTurn, QueueFull};
 pub use site::database::{DatabaseError, schema};
-/// Internal.
-#[doc(hidden)]
 pub use site::demo_tasks::{DemoRepeat, DemoTask, DemoTasks};
 pub use site::host::{Host, MailSettings};
 pub use site::intake::Intake;
-/// Internal.
-#[doc(hidden)]
 pub use site::transfer_progress::TransferProgress;
 pub use site::{
     ChainEndpoints, DemoVisits, Pages, PlaygroundCommand, PlaygroundCommands, Settings,
 };
-/// Internal.
-#[doc(hidden)]
 pub use ui::sizes::describe_size;

@@ -122,8 +122,7 @@ impl Proxy {
         self.state.switches().requests.clone()
     }
 
-    /// Internal. Returns the number of HTTP requests received. A batch counts once.
-    #[doc(hidden)]
+    /// Returns the number of HTTP requests received. A batch counts once.
     pub fn http_requests(&self) -> u64 {
         self.state.switches().http_requests
     }

@@ -59,31 +59,27 @@ impl Rule {
         }
     }
 
-    /// Internal. nginx's `limit_req` with its defaults, and this `rate`. A request that follows the last accepted one too
+    /// nginx's `limit_req` with its defaults, and this `rate`. A request that follows the last accepted one too
     /// soon gets a 503, without a `retry-after`. The limit uses real time, and counts a batch once.
-    #[doc(hidden)]
     #[must_use]
     pub fn nginx(a_second: u32) -> Self {
         Self::with_variant(Fault::Status(503), Variant::Nginx { a_second })
     }
 
-    /// Internal. A provider that answers a batch of calls with status 400.
-    #[doc(hidden)]
+    /// A provider that answers a batch of calls with status 400.
     #[must_use]
     pub fn no_batches() -> Self {
         Self::with_variant(Fault::Status(400), Variant::NoBatches)
     }
 
-    /// Internal. A node whose mempool is full. Rejects each transaction with CometBFT's JSON-RPC error −32603.
-    #[doc(hidden)]
+    /// A node whose mempool is full. Rejects each transaction with CometBFT's JSON-RPC error −32603.
     #[must_use]
     pub fn mempool_full() -> Self {
         Self::with_variant(Fault::Closed, Variant::MempoolFull)
     }
 
-    /// Internal. A later release of CometBFT. Its status, blocks and results have unknown types of keys and evidence, in
+    /// A later release of CometBFT. Its status, blocks and results have unknown types of keys and evidence, in
     /// fields that say nothing about transactions.
-    #[doc(hidden)]
     #[must_use]
     pub fn newer_node() -> Self {
         Self::with_variant(Fault::Newer, Variant::NewerNode)

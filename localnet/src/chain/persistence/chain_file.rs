@@ -117,14 +117,12 @@ impl ChainFile {
         self.ledger.last().map_or(0, |block| block.nanos)
     }
 
-    /// Internal. Returns the periods without service, in Unix seconds, oldest first.
-    #[doc(hidden)]
+    /// Returns the periods without service, in Unix seconds, oldest first.
     pub fn outages(&self) -> Result<Vec<Range<u64>>, FileError> {
         outages::read(&self.database)
     }
 
-    /// Internal. Returns the height and time of the last block that isn't after `nanos`.
-    #[doc(hidden)]
+    /// Returns the height and time of the last block that isn't after `nanos`.
     pub fn last_block_until(&self, nanos: u64) -> Option<(u64, u64)> {
         let (mut low, mut high) = (0, self.height());
         while low < high {
@@ -138,8 +136,7 @@ impl ChainFile {
         Some((low, self.ledger.block(low)?.nanos))
     }
 
-    /// Internal. Returns the events of all transactions in the blocks after `height`, in order.
-    #[doc(hidden)]
+    /// Returns the events of all transactions in the blocks after `height`, in order.
     pub fn events_after(&self, height: u64) -> impl Iterator<Item = Event> + '_ {
         let heights = height.saturating_add(1)..=self.height();
         let positions = self.ledger.positions(heights, usize::MAX).into_iter();

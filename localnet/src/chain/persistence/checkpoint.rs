@@ -16,10 +16,8 @@ use crate::config::NativeCode;
 /// The version of each contract that is stored at genesis, by name. Together they identify a release.
 pub type Versions = BTreeMap<String, String>;
 
-/// Internal. An upgrade of a hosted chain's contracts.
-#[doc(hidden)]
+/// An upgrade of a hosted chain's contracts.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Checkpoint {
     /// The last block that the earlier release made.
     pub height: u64,

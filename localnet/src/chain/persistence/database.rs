@@ -34,7 +34,6 @@ const SCHEMA: &str = "
 
 /// A chain file cannot be opened, read or written.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum FileError {
     /// A file operation failed.
     #[error(transparent)]

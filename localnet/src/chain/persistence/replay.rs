@@ -21,7 +21,6 @@ use crate::config::{Config, NativeCode, Options};
 
 /// Why an export can't be replayed.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum ReplayError {
     /// The file is damaged, truncated or not an export.
     #[error("it is not a complete chain export: {0}")]
@@ -37,8 +36,7 @@ pub enum ReplayError {
     /// The temporary database failed.
     #[error("temporary storage failed: {0}")]
     Storage(#[from] FileError),
-    /// Internal. The export names a release whose contracts were not supplied, so its results and state can't be checked.
-    #[doc(hidden)]
+    /// The export names a release whose contracts were not supplied, so its results and state can't be checked.
     #[error(
         "the chain ran {0}, which this release can't replay: use the site's release of Folkmoot or a later one"
     )]
@@ -47,7 +45,6 @@ pub enum ReplayError {
 
 /// The outcome of a successful replay.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct Replay {
     /// The id that signatures on the chain are bound to.
     pub chain_id: String,
@@ -64,17 +61,14 @@ pub struct Replay {
     /// Whether the state was compared too. [`replay`] doesn't compare it if the chain ran another version of a contract.
     /// [`replay_releases`] always does.
     pub is_state_checked: bool,
-    /// Internal. The contracts' versions at genesis, by name.
-    #[doc(hidden)]
+    /// The contracts' versions at genesis, by name.
     pub first_versions: Versions,
-    /// Internal. The upgrades since then, oldest first.
-    #[doc(hidden)]
+    /// The upgrades since then, oldest first.
     pub checkpoints: Vec<Checkpoint>,
 }
 
 /// A block as the replay computed it.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct ReplayedBlock {
     /// Covers this block and all before it.
     pub hash: Hash,
@@ -92,9 +86,8 @@ pub fn replay(
     run_on_large_stack(export, Contracts::Only(codes), heights)
 }
 
-/// Internal. Like [`replay`], but executes each block with the contracts of the release that made it. The state is compared at every
+/// Like [`replay`], but executes each block with the contracts of the release that made it. The state is compared at every
 /// upgrade and at the end.
-#[doc(hidden)]
 pub fn replay_releases(
     export: impl Read + Send,
     releases: &[Vec<NativeCode>],

@@ -1,7 +1,5 @@
 //! Calculates what a joint venture owes each partner.
 //!
-//! **This crate is internal and unsupported.** Any release may change any item in it.
-//!
 //! The contract counts money in the period in which it was recorded. The partners share it by its date:
 //!
 //! 1. [`period_of`] finds the period to which an amount belongs.
@@ -10,7 +8,6 @@
 //! 4. [`Fair::correction`] brings the contract's balance to the money that the venture can spend.
 //!
 //! Amounts are in the currency's smallest unit, times are in Unix seconds, and groups are named by address.
-#![doc(hidden)]
 
 mod balances;
 mod dating;

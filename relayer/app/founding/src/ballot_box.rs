@@ -67,8 +67,7 @@ impl<'a> StandardBox<'a> {
         Ok(code.is_some_and(|code| self.is_code(&code)))
     }
 
-    /// Internal. Whether the contract at `address` is a standard box that counts by earlier rules.
-    #[doc(hidden)]
+    /// Whether the contract at `address` is a standard box that counts by earlier rules.
     pub async fn is_earlier_at(&self, client: &Client, address: &str) -> Result<bool, ChainError> {
         let code = permanent_code_info(client, address).await?;
         Ok(code.is_some_and(|code| self.is_earlier_code(&code)))
@@ -82,8 +81,7 @@ impl<'a> StandardBox<'a> {
         first_instance(client, codes).await
     }
 
-    /// Internal. Like [`Self::find`], but ignores the boxes that count by earlier rules.
-    #[doc(hidden)]
+    /// Like [`Self::find`], but ignores the boxes that count by earlier rules.
     pub async fn find_current(&self, client: &Client) -> Result<Option<String>, ChainError> {
         let mut codes = client.codes().await?;
         codes.retain(|code| self.is_current_code(code));
@@ -110,10 +108,9 @@ impl<'a> StandardBox<'a> {
         deployed.or_else(|error| earlier.ok_or(error))
     }
 
-    /// Internal. Finds this release's box or deploys it, and returns its address. If it is interrupted, running it again resumes it.
+    /// Finds this release's box or deploys it, and returns its address. If it is interrupted, running it again resumes it.
     ///
     /// `send` must put one message from `sender` in a block. It is called at most twice.
-    #[doc(hidden)]
     pub async fn ensure_current<E, F>(
         &self,
         client: &Client,
@@ -220,14 +217,12 @@ pub async fn is_ballot_box(client: &Client, address: &str) -> Result<bool, Chain
     Ok(contract_name(client, address).await?.as_deref() == Some(NAME))
 }
 
-/// Internal. Whether a contract calls itself a proxy for a group on another site.
-#[doc(hidden)]
+/// Whether a contract calls itself a proxy for a group on another site.
 pub async fn is_proxy(client: &Client, address: &str) -> Result<bool, ChainError> {
     Ok(contract_name(client, address).await?.as_deref() == Some(PROXY_NAME))
 }
 
-/// Internal. Whether a contract that Folkmoot created is a group, and not a ballot box or a proxy.
-#[doc(hidden)]
+/// Whether a contract that Folkmoot created is a group, and not a ballot box or a proxy.
 pub async fn is_group(client: &Client, address: &str) -> Result<bool, ChainError> {
     let name = contract_name(client, address).await?;
     Ok(!matches!(name.as_deref(), Some(NAME | PROXY_NAME)))

@@ -6,8 +6,7 @@ use folkmoot_api::wallet::Holder;
 use folkmoot_rules::Seconds;
 use folkmoot_words::{Words, say};
 
-/// Internal. Proposals wait until more than half of the founding groups have joined, or the time is up.
-#[doc(hidden)]
+/// Proposals wait until more than half of the founding groups have joined, or the time is up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct GroupsWait {
     groups: u32,

@@ -25,12 +25,8 @@ use sha2::{Digest, Sha256};
 pub use folkmoot_chain::CodeInfo;
 
 pub use self::ballot_box::{StandardBox, all_groups, is_ballot_box};
-/// Internal.
-#[doc(hidden)]
 pub use self::ballot_box::{is_group, is_proxy};
 pub use self::error::FoundingError;
-/// Internal.
-#[doc(hidden)]
 pub use self::groups_wait::GroupsWait;
 
 /// How long a new group waits for most of its invited founding members.
@@ -120,8 +116,7 @@ impl Founding {
         self.batches_with_set_up(done, bylaws, None)
     }
 
-    /// Internal. Like [`Self::batches_with_bylaws`], and sends `set_up` in the last transaction.
-    #[doc(hidden)]
+    /// Like [`Self::batches_with_bylaws`], and sends `set_up` in the last transaction.
     pub fn batches_with_set_up(
         &self,
         done: Option<usize>,
@@ -142,8 +137,7 @@ impl Founding {
         Ok(batches)
     }
 
-    /// Internal. Returns the transaction that creates the contract without seats, and leaves its founding unfinished.
-    #[doc(hidden)]
+    /// Returns the transaction that creates the contract without seats, and leaves its founding unfinished.
     pub fn begin(&self) -> Result<Vec<Any>, FoundingError> {
         Ok(vec![self.instantiate(
             &self.address()?,
@@ -176,9 +170,8 @@ impl Founding {
         self.in_one_transaction(Some(invite), bylaws, None)
     }
 
-    /// Internal. Returns the messages of one transaction that creates a group with its first officers and all of its rules.
+    /// Returns the messages of one transaction that creates a group with its first officers and all of its rules.
     /// `invitations` has the founding members' batch, and the time until which the group waits for them.
-    #[doc(hidden)]
     pub fn with_set_up(
         &self,
         invitations: Option<(BatchSpec, u64)>,
@@ -192,9 +185,8 @@ impl Founding {
         self.in_one_transaction(invite, bylaws, Some(set_up))
     }
 
-    /// Internal. Returns the messages of one transaction that creates a joint venture with books. It starts once every member
+    /// Returns the messages of one transaction that creates a joint venture with books. It starts once every member
     /// group has agreed to the terms, which they must do before `agree_by`, in Unix seconds.
-    #[doc(hidden)]
     pub fn with_venture_terms(
         &self,
         terms: BooksTerms,

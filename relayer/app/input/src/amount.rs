@@ -56,7 +56,6 @@ pub struct AmountFormat<'a> {
 
 /// Why an amount was refused.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum AmountError {
     /// The text isn't a number, or names another unit.
     #[error("it isn't a number")]
@@ -119,9 +118,8 @@ impl<'a> AmountFormat<'a> {
         Ok(sign * units)
     }
 
-    /// Internal. Like [`read_signed`](Self::read_signed), for a spreadsheet that may be in another language. A cell that
+    /// Like [`read_signed`](Self::read_signed), for a spreadsheet that may be in another language. A cell that
     /// has its currency, such as `1.500 €`, has been formatted, so its three last digits aren't mistyped cents.
-    #[doc(hidden)]
     pub fn read_cell(self, cell: &str) -> Result<i64, AmountError> {
         let (_, unsigned) = self.split_sign(cell.trim());
         let is_formatted = self.decimals < 3 && self.without_unit(&unsigned) != unsigned;

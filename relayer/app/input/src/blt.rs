@@ -22,7 +22,6 @@ pub use numbers::Ballot;
 
 /// The content of a BLT file, with withdrawn candidates removed from the ballots.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Election {
     /// The line after the names. Any notes after it are ignored.
     pub title: String,

@@ -21,7 +21,6 @@ use walk::{FailAt, UniqueKeys};
 /// The language that a document is written in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the names say it all")]
-#[non_exhaustive]
 pub enum Format {
     Json,
     Toml,

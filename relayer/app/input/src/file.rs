@@ -14,7 +14,6 @@ const IMPLAUSIBLE_RUN: usize = 4;
 
 /// The text of a file, without a byte order mark and with `\n` for every line break.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Decoded {
     /// Invisible characters are still present. See [`clean`](crate::clean()).
     pub text: String,
@@ -24,7 +23,6 @@ pub struct Decoded {
 
 /// Why a file can't be read as text. No variant quotes the file, which may hold a secret.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum DecodeError {
     /// The file is in a binary format, such as XLSX.
     #[error(

@@ -17,8 +17,6 @@ mod xml;
 pub use amount::{AmountError, AmountFormat, currencies_of_symbol};
 pub use clean::clean;
 pub use file::{DecodeError, Decoded, decode, read_file};
-/// Internal.
-#[doc(hidden)]
 pub use workbook::WorkbookError;
 
 /// Whether a line opens or closes a Markdown code block, which is often copied along with its content.

@@ -26,32 +26,16 @@ mod table;
 mod values;
 
 use crate::clean;
-/// Internal.
-#[doc(hidden)]
 pub use days::{day_without_year, days_in, order_of_days};
-/// Internal.
-#[doc(hidden)]
 pub use details::{Details, other_currency};
-/// Internal.
-#[doc(hidden)]
 pub use file::{ListFileError, decode_list, sheets_in};
 use headings::Headings;
-/// Internal.
-#[doc(hidden)]
 pub use list::SkippedRow;
 pub use list::{Member, MemberList};
-/// Internal.
-#[doc(hidden)]
 pub use meaning::{Chooser, LayoutAnswers, LayoutDoubts, ListColumn, Meaning};
-/// Internal.
-#[doc(hidden)]
 pub use offices::ListedOffice;
 pub use problem::{Column, Fault, Notice, Problem};
-/// Internal.
-#[doc(hidden)]
 pub use question::{Need, StatusAnswer, StatusQuestion};
-/// Internal.
-#[doc(hidden)]
 pub use skipped::SkipReason;
 pub use values::{has_email, has_full_email, split_wallets};
 
@@ -61,8 +45,7 @@ impl MemberList {
         Self::parse_columns(text, None)
     }
 
-    /// Internal. Like [`Self::parse`], but a person chooses what the columns mean, so rows can have [`Details`].
-    #[doc(hidden)]
+    /// Like [`Self::parse`], but a person chooses what the columns mean, so rows can have [`Details`].
     pub fn parse_with(text: &str, chooser: Chooser<'_>) -> Self {
         Self::parse_columns(text, Some(chooser))
     }

@@ -30,16 +30,10 @@ mod vocabulary;
 mod zipped;
 
 pub use compat::{Statement, StatementError};
-/// Internal.
-#[doc(hidden)]
 pub use layout::{DateOrder, Fees, Layout, Meaning, Role, Signs};
 pub use outcome::Transaction;
-/// Internal.
-#[doc(hidden)]
 pub use outcome::{
     Column, Doubt, Format, LeftOut, Outcome, Question, REFERENCE_LABEL, ReadError, Reading, Reason,
     Settled, UnsignedRow,
 };
-/// Internal.
-#[doc(hidden)]
 pub use reader::Reader;

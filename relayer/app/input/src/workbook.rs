@@ -16,7 +16,7 @@ use crate::{clean, hidden, xml};
 const LIMIT_MB: usize = 32;
 const TOO_LARGE: WorkbookError = WorkbookError::TooLarge { limit_mb: LIMIT_MB };
 
-/// Internal. Why a workbook can't be read.
+/// Why a workbook can't be read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 pub enum WorkbookError {
     /// The file is cut short, or is another kind of ZIP archive.

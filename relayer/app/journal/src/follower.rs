@@ -153,8 +153,7 @@ impl Follower {
         Self { excluded, ..self }
     }
 
-    /// Internal. Keeps `groups_read` at the number of groups that have been read, also while catching up.
-    #[doc(hidden)]
+    /// Keeps `groups_read` at the number of groups that have been read, also while catching up.
     #[must_use]
     pub fn counting(self, groups_read: Arc<AtomicUsize>) -> Self {
         Self {
@@ -163,8 +162,7 @@ impl Follower {
         }
     }
 
-    /// Internal. Whether the model has the group, or it has turned out to be a proxy or unreadable.
-    #[doc(hidden)]
+    /// Whether the model has the group, or it has turned out to be a proxy or unreadable.
     pub fn has_read(&self, address: &str) -> bool {
         self.groups
             .get(address)
@@ -205,8 +203,7 @@ impl Follower {
         self.catch_up_to(groups, None).await
     }
 
-    /// Internal. Like [`Follower::catch_up`], but saves a request if the caller has the node's latest status.
-    #[doc(hidden)]
+    /// Like [`Follower::catch_up`], but saves a request if the caller has the node's latest status.
     pub async fn catch_up_to(
         &mut self,
         groups: &BTreeSet<String>,

@@ -47,8 +47,7 @@ impl Model {
         all
     }
 
-    /// Whether this is a group's vote on a joint proposal that was withdrawn. It stays open, but can't count. Internal.
-    #[doc(hidden)]
+    /// Whether this is a group's vote on a joint proposal that was withdrawn. It stays open, but can't count.
     pub fn is_called_off(&self, group: &Group, vote: &Proposal) -> bool {
         vote.mirrors().is_some()
             && self

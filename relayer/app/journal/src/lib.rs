@@ -18,7 +18,6 @@ mod event;
 mod follower;
 mod group_cache;
 mod inbox;
-#[doc(hidden)]
 pub mod internal;
 mod model;
 mod notifications;
@@ -26,7 +25,6 @@ mod reader;
 mod store;
 
 pub use block_events::events_of;
-#[doc(hidden)]
 pub use compat::*;
 pub use decision_record::{Record, RecordError};
 pub use error::JournalError;
@@ -40,26 +38,19 @@ pub use inbox::recovery::Approvers;
 pub use model::books::RecordedEntry;
 pub use model::bylaws::BoxBallotSummary;
 pub use model::content_hash::hash_of;
-#[doc(hidden)]
 pub use model::copies::BooksHistory;
-#[doc(hidden)]
 pub use model::dues::DuesPayments;
 pub use model::dues::{Due, Dues, dues};
 pub use model::freeze::freezes_seat;
 pub use model::history::{History, Movement, Step, Timeline};
-#[doc(hidden)]
 pub use model::joint_books::{
     DirectDebt, DirectDebtKind, HandoverPart, HolderChange, LateClaim, SettledPeriod, Settlements,
 };
-/// Internal.
-#[doc(hidden)]
 pub use model::paid_cost::PaidCost;
 pub use model::private::reveal_proposal;
 pub use model::private_texts::PrivateTexts;
-#[doc(hidden)]
 pub use model::remote::{Proxy, ProxyRequest, Remote, home_number};
-/// Internal: for the services, which decide whose mail to check.
-#[doc(hidden)]
+/// For the services, which decide whose mail to check.
 pub use model::routine::RoutineChanges;
 pub use model::seats::{Departure, SeatSet, Seats};
 pub use model::state::{About, Notice, Proposal, State, Treasury};

@@ -84,32 +84,27 @@ impl Group {
         (view.bylaws.is_some() || view.tellers.is_some()).then_some(view)
     }
 
-    /// Returns the conditions under which voting closes with a meeting, if the group has any. Internal.
-    #[doc(hidden)]
+    /// Returns the conditions under which voting closes with a meeting, if the group has any.
     pub fn meeting_rules(&self) -> Option<MeetingRules> {
         self.state.seats.bylaws.as_ref()?.meetings?.rules
     }
 
-    /// Returns the books of a joint group, if it keeps any. Internal, and not part of the supported API.
-    #[doc(hidden)]
+    /// Returns the books of a joint group, if it keeps any.
     pub fn joint_books(&self) -> Option<&JointBooks> {
         self.state.seats.joint_books.as_deref()
     }
 
-    /// Returns the partners' accounts, once the joint books have started. A contract before 0.4.2 has none. Internal.
-    #[doc(hidden)]
+    /// Returns the partners' accounts, once the joint books have started. A contract before 0.4.2 has none.
     pub fn accounts(&self) -> Option<&Accounts> {
         self.state.seats.accounts.as_deref()
     }
 
-    /// Returns a committee's budget, which its parent's bank account holds. Internal.
-    #[doc(hidden)]
+    /// Returns a committee's budget, which its parent's bank account holds.
     pub fn budget(&self) -> Option<&Budget> {
         self.state.seats.funding.as_ref()?.budget.as_ref()
     }
 
-    /// Returns the stakes in the books that don't count yet, in seat order. Internal.
-    #[doc(hidden)]
+    /// Returns the stakes in the books that don't count yet, in seat order.
     pub fn pending_stakes(&self) -> &[PendingStake] {
         let funding = self.state.seats.funding.as_deref();
         funding.map_or(&[], |funding| &funding.pending_stakes)
@@ -135,8 +130,7 @@ impl Group {
             .unwrap_or_default()
     }
 
-    /// Returns the seat whose term in a role ended last, and that Unix time. Internal.
-    #[doc(hidden)]
+    /// Returns the seat whose term in a role ended last, and that Unix time.
     pub fn last_ended_term(&self, role: &str, now: u64) -> Option<(SeatId, u64)> {
         let planned = terms::ends(&self.history.terms, role).into_iter();
         let actual = planned.map(|(seat, end)| {
@@ -186,8 +180,7 @@ impl Group {
         })
     }
 
-    /// Returns the seats that have a ballot in the round that counts, in order, without unpacking any. Internal.
-    #[doc(hidden)]
+    /// Returns the seats that have a ballot in the round that counts, in order, without unpacking any.
     pub fn voters(&self, proposal: &Proposal) -> Vec<SeatId> {
         let archived = self.history.ballots.patterns(proposal.view.proposal);
         let archived = archived.take_while(|_| proposal.ballots.is_empty());
@@ -196,8 +189,7 @@ impl Group {
         counted.map(|ballot| ballot.seat).collect()
     }
 
-    /// Like [`Group::ballots`], but starts at a seat, and unpacks only the ballots that are read. Internal.
-    #[doc(hidden)]
+    /// Like [`Group::ballots`], but starts at a seat, and unpacks only the ballots that are read.
     pub fn ballots_from<'a>(
         &'a self,
         proposal: &'a Proposal,
@@ -218,8 +210,7 @@ impl Group {
     }
 
     /// Whether a seat was frozen or recovered, or dropped a wallet, in a block after this height. That stays true when
-    /// the freeze ends or the wallet returns. If blocks are missing, the answer is yes. Internal.
-    #[doc(hidden)]
+    /// the freeze ends or the wallet returns. If blocks are missing, the answer is yes.
     pub fn lost_access_after(&self, seat: SeatId, wallet: &str, height: u64) -> bool {
         let latest_first = self.history.access_losses.iter().rev();
         let mut later = latest_first.take_while(|loss| loss.height > height);
@@ -282,14 +273,12 @@ impl Model {
         self.groups.get(address).map(AsRef::as_ref)
     }
 
-    /// Internal. Returns the proxy at an address, if one of the groups links with it.
-    #[doc(hidden)]
+    /// Returns the proxy at an address, if one of the groups links with it.
     pub fn proxy(&self, address: &str) -> Option<&Proxy> {
         self.groups.values().find_map(|group| group.proxy(address))
     }
 
-    /// Internal. Like [`Model::group`], but also finds a copy by the address that another site has for it.
-    #[doc(hidden)]
+    /// Like [`Model::group`], but also finds a copy by the address that another site has for it.
     pub fn group_known_as(&self, address: &str) -> Option<&Group> {
         self.group(address).or_else(|| {
             let mut copies = self.groups.values().filter_map(|group| group.remote());
@@ -341,9 +330,8 @@ impl Model {
         home.version(original.view.proposal, &proposal.view.content_hash)
     }
 
-    /// Internal. Like [`Model::content`], exactly as the hash covers it: with references, and with the addresses of
+    /// Like [`Model::content`], exactly as the hash covers it: with references, and with the addresses of
     /// the original's own chain.
-    #[doc(hidden)]
     pub fn signed_content<'a>(
         &'a self,
         group: &'a Group,

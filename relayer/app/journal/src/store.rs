@@ -30,9 +30,8 @@ pub trait Store: Send + Sync {
     /// the number of new events.
     async fn append(&self, events: &[Event], cursor: Option<&str>) -> Result<usize, JournalError>;
 
-    /// Internal. Like [`Store::append`], for events that the chain can supply again. A power cut may undo the whole
+    /// Like [`Store::append`], for events that the chain can supply again. A power cut may undo the whole
     /// transaction, unless a durable one has followed it.
-    #[doc(hidden)]
     async fn append_unsynced(&self, events: &[Event], cursor: &str) -> Result<usize, JournalError> {
         self.append(events, Some(cursor)).await
     }

@@ -50,20 +50,16 @@ impl Mail {
         Ok(Self { server, from })
     }
 
-    /// Internal.
-    #[doc(hidden)]
     pub const fn server(&self) -> &MailServer {
         &self.server
     }
 
-    /// Internal. Returns the sender's name and address.
-    #[doc(hidden)]
+    /// Returns the sender's name and address.
     pub fn sender(&self) -> String {
         self.from.to_string()
     }
 
-    /// Internal. Returns the sender's address alone.
-    #[doc(hidden)]
+    /// Returns the sender's address alone.
     pub fn sender_address(&self) -> String {
         self.from.email.to_string()
     }

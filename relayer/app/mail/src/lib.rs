@@ -2,9 +2,6 @@
 //!
 //! The outbox stores no message. Each sender keeps its unsent messages, and tries again when the outbox says so:
 //! notices in the database, and invitations in memory, because they contain secrets.
-//!
-//! **This crate is internal and unsupported,** except for the items that `folkmoot-pages` exports.
-#![doc(hidden)]
 
 mod absent;
 mod address;

@@ -10,8 +10,7 @@ const PLAIN_PORT: u16 = 25;
 const TLS_PORT: u16 = 465;
 const STARTTLS_PORT: u16 = 587;
 
-/// Internal. How the connection to a mail server is encrypted.
-#[doc(hidden)]
+/// How the connection to a mail server is encrypted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MailSecurity {
     /// From the start: `smtps://`.
@@ -60,8 +59,7 @@ impl MailSecurity {
     }
 }
 
-/// Internal. The parts of a mail server's URL. It has no `Debug`, because of the password.
-#[doc(hidden)]
+/// The parts of a mail server's URL. It has no `Debug`, because of the password.
 #[derive(Clone, PartialEq, Eq)]
 pub struct MailServer {
     /// A name, or an IP address without brackets.

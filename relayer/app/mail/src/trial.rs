@@ -9,20 +9,18 @@ use crate::replies::{Problem, SendError};
 use crate::smtp::Client;
 
 impl Mail {
-    /// Internal. Logs in and names the sender, without sending anything. Blocks until the server has answered.
+    /// Logs in and names the sender, without sending anything. Blocks until the server has answered.
     ///
     /// # Errors
     /// A sentence that describes the problem.
-    #[doc(hidden)]
     pub fn try_out(&self, words: &Words, origin: &str) -> Result<(), String> {
         self.trial(origin).map_err(|error| explain(words, &error))
     }
 
-    /// Internal. Sends a test message. Blocks until the server has answered.
+    /// Sends a test message. Blocks until the server has answered.
     ///
     /// # Errors
     /// A sentence that describes the problem.
-    #[doc(hidden)]
     pub fn send_test(&self, words: &Words, origin: &str, to: &str) -> Result<(), String> {
         let encoded = Letter::test(words, origin, to).encode(&self.from);
         let (to, message) = encoded.ok_or_else(|| say!(words, "fault-mail"))?;

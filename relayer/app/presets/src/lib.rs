@@ -15,10 +15,8 @@ mod federation;
 mod federation_with_dues;
 mod housing_cooperative;
 mod joint_venture_double_majority;
-#[doc(hidden)]
 pub mod officers;
 mod proportional_joint_venture;
-#[doc(hidden)]
 pub mod room_elections;
 mod setting;
 mod sociocratic_circle;
@@ -61,9 +59,8 @@ static WITH_BYLAWS: [&Blueprint; 4] = [
     &association::BLUEPRINT,
 ];
 
-/// Internal. A federation with its own officers and books. It works only with a founding `SetUp`, so [`Preset::all`] doesn't
+/// A federation with its own officers and books. It works only with a founding `SetUp`, so [`Preset::all`] doesn't
 /// list it.
-#[doc(hidden)]
 pub const DUES_FEDERATION: Preset = Preset::Made(&federation_with_dues::BLUEPRINT);
 
 /// A named, ready-made charter.

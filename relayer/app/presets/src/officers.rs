@@ -1,4 +1,4 @@
-//! Internal. The officers and meetings that any type of group can start with, in addition to its preset's charter.
+//! The officers and meetings that any type of group can start with, in addition to its preset's charter.
 
 use folkmoot_api::books::TREASURER_ROLE;
 use folkmoot_api::bylaws::Bylaws;

@@ -1,4 +1,4 @@
-//! Internal. The rule of a group that elects in the room, and only confirms the winners on its site.
+//! The rule of a group that elects in the room, and only confirms the winners on its site.
 
 use folkmoot_api::changes::{quorum_of, with_quorum};
 use folkmoot_api::charter::Round;

@@ -1,4 +1,4 @@
-//! Internal: private items that the integration tests check directly.
+//! Private items that the integration tests check directly.
 
 pub use crate::base::register::cache::CAPACITY;
 pub use crate::base::register::snapshot::StoredText;

@@ -1,13 +1,10 @@
 //! The operations on a site's private data, which the web app, the REST API and the command line share.
 //!
-//! **This crate is internal and unsupported.** Any release may change any item in it.
-//!
 //! An operation takes a [`Context`], which names the caller, and typed input. It checks the caller's permission, and
 //! returns data or an [`Error`] with a code. An operation that changes the chain returns the message for the caller to sign.
 //!
 //! Each layer imports only those before it: `base`, `links`, `signing`, `books`, `forum`, `governance`, `sites` and
 //! `overview`. Other crates name a feature without its layer, through the re-exports below.
-#![doc(hidden)]
 
 mod base;
 pub mod books;

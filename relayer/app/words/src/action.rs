@@ -376,8 +376,7 @@ impl Words {
         }
     }
 
-    /// Internal. Selects the verb of a sentence about a ballot, such as "You abstained".
-    #[doc(hidden)]
+    /// Selects the verb of a sentence about a ballot, such as "You abstained".
     pub const fn cast_kind(cast: &Cast, options: BallotOptions) -> &'static str {
         match (options, cast) {
             (BallotOptions::Circle, Cast::Choice(Choice::Yes)) => "consent",

@@ -54,8 +54,7 @@ pub fn changes(old: &[String], new: &[String]) -> Vec<Change> {
     differing(old, new).into_iter().map(change).collect()
 }
 
-/// Internal. A run of words in the comparison of two texts.
-#[doc(hidden)]
+/// A run of words in the comparison of two texts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Passage {
     Kept(String),
@@ -63,8 +62,7 @@ pub enum Passage {
     Added(String),
 }
 
-/// Internal. Compares two texts word by word. The passages cover both texts in full, with their spaces.
-#[doc(hidden)]
+/// Compares two texts word by word. The passages cover both texts in full, with their spaces.
 pub fn changed_words(old: &str, new: &str) -> Vec<Passage> {
     let old: Vec<_> = old.split_inclusive(char::is_whitespace).collect();
     let new: Vec<_> = new.split_inclusive(char::is_whitespace).collect();
@@ -114,14 +112,12 @@ impl Words {
         section_changes(self.explain(old, None), self.explain(new, None))
     }
 
-    /// Internal: compares the explanations of two sets of special rules.
-    #[doc(hidden)]
+    /// Compares the explanations of two sets of special rules.
     pub fn special_changes(&self, old: &SpecialRules, new: &SpecialRules) -> Vec<Change> {
         section_changes(self.explain_special(old), self.explain_special(new))
     }
 
-    /// Internal: returns the part of these changes that a comparison of charters misses.
-    #[doc(hidden)]
+    /// Returns the part of these changes that a comparison of charters misses.
     pub fn changes_beside_charter(&self, changes: &[RuleChange]) -> Vec<Change> {
         let lines = changes.iter().flat_map(|change| match change {
             RuleChange::SpecialRules { from, to } => self.special_changes(from, to),

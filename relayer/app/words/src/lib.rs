@@ -29,12 +29,10 @@ pub use argument::Argument;
 pub use catalog::Language;
 pub use denomination::{Denomination, DenominationError};
 pub use diff::{Change, changes};
-#[doc(hidden)]
 pub use diff::{Passage, changed_words};
 pub use explain::{Seated, Section};
 pub use heir::{is_nobody, nobody};
 pub use requirements::Test;
-#[doc(hidden)]
 pub use requirements::least;
 pub use spreadsheet::{csv, csv_with_columns, read_csv, spreadsheet_time};
 pub use words::{Names, Words};

@@ -78,14 +78,12 @@ impl Words {
         say!(self, "list-without-email", names = names)
     }
 
-    /// Internal. Puts a person's row and name before a note about them.
-    #[doc(hidden)]
+    /// Puts a person's row and name before a note about them.
     pub fn list_row(&self, row: usize, name: &str, note: &str) -> String {
         say!(self, "list-row", row = row, name = name, note = note)
     }
 
-    /// Internal. Asks what a value in a list means.
-    #[doc(hidden)]
+    /// Asks what a value in a list means.
     pub fn list_question(&self, question: &StatusQuestion) -> String {
         let column = self.list_column(&question.column);
         match question.value.as_str() {
@@ -99,8 +97,7 @@ impl Words {
         }
     }
 
-    /// Internal. Lists the first names, and counts the others.
-    #[doc(hidden)]
+    /// Lists the first names, and counts the others.
     pub fn list_names(&self, names: &[&str]) -> String {
         self.abridged(names, |name| self.foreign(name))
     }

@@ -117,8 +117,7 @@ impl Words {
         mark.chars().next().unwrap_or('.')
     }
 
-    /// Internal. Tells the reader how to write an amount that was refused.
-    #[doc(hidden)]
+    /// Tells the reader how to write an amount that was refused.
     pub fn amount_error(&self, error: &AmountError, decimals: usize) -> String {
         match error {
             AmountError::Ambiguous {

@@ -200,8 +200,7 @@ impl Words {
         )
     }
 
-    /// Like [`Words::missing_yes`], where every voter is a group. Internal to the web app.
-    #[doc(hidden)]
+    /// Like [`Words::missing_yes`], where every voter is a group.
     pub fn missing_yes_of_groups(
         &self,
         rule: &Rule,
@@ -264,8 +263,7 @@ impl Words {
     }
 }
 
-/// Internal. Finds the smallest number up to `most` for which `enough` holds. `enough` must be monotonic, and hold for `most`.
-#[doc(hidden)]
+/// Finds the smallest number up to `most` for which `enough` holds. `enough` must be monotonic, and hold for `most`.
 pub fn least(most: u128, enough: impl Fn(u128) -> bool) -> u128 {
     let (mut low, mut high) = (0, most);
     while low < high {

@@ -109,8 +109,7 @@ impl Words {
         }
     }
 
-    /// Internal: names a share exactly, such as `half`, `62.5%` or `4/7`.
-    #[doc(hidden)]
+    /// Names a share exactly, such as `half`, `62.5%` or `4/7`.
     pub fn fraction(&self, ratio: Ratio) -> String {
         let key = format!("ratio-{}-{}", ratio.numerator(), ratio.denominator());
         match ratio.denominator() {

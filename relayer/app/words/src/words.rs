@@ -19,14 +19,12 @@ pub trait Names: Send + Sync {
     /// Returns the name of another group, or the name that `group` has for a wallet.
     fn of_address(&self, group: &str, address: &str) -> Option<&str>;
 
-    /// Internal. Returns a name that is safe to show and can't be mistaken for another member's, so it needs no number.
-    #[doc(hidden)]
+    /// Returns a name that is safe to show and can't be mistaken for another member's, so it needs no number.
     fn distinct_name(&self, _words: &Words, _seat: SeatId) -> Option<String> {
         None
     }
 
-    /// Internal. Whether this is the checksum of the standard proxy, which represents a group on another site.
-    #[doc(hidden)]
+    /// Whether this is the checksum of the standard proxy, which represents a group on another site.
     fn is_proxy_code(&self, _checksum: &[u8]) -> bool {
         false
     }

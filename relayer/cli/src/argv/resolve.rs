@@ -54,7 +54,6 @@ const VALUE_KINDS: [(&str, Kind, Option<char>); 15] = [
 /// The arguments that select the group in which seats are looked up. The first one present wins.
 const SEAT_CONTEXT_ARGS: [&str; 3] = ["upstream", "house", "group"];
 
-#[doc(hidden)]
 pub fn value_kind(arg: &Arg) -> Option<(Kind, Option<char>)> {
     let name = arg.get_value_names()?.first()?;
     let found = VALUE_KINDS.iter().find(|(known, ..)| name == known);

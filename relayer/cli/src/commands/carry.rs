@@ -47,7 +47,6 @@ pub struct CarryArgs {
 }
 
 #[derive(Debug, Serialize)]
-#[doc(hidden)]
 pub struct Carried {
     pub files: Vec<FileOutcome>,
     pub transactions: Vec<Transaction>,

@@ -5,8 +5,7 @@ use clap::{Args, Command, Subcommand};
 use super::commons::Commons;
 use crate::GlobalArgs;
 
-/// Internal: returns the program for a command line that starts with `name`, or `None` if that isn't a command.
-#[doc(hidden)]
+/// Returns the program for a command line that starts with `name`, or `None` if that isn't a command.
 pub fn program_for(name: &str) -> Option<Command> {
     let program = GlobalArgs::augment_args(Command::new("folkmoot"));
     if Commons::has_subcommand(name) {

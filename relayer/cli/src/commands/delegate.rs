@@ -150,7 +150,6 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
     output.print(&listed)
 }
 
-#[doc(hidden)]
 pub fn describe(named: &Words, given: &DelegationView, now: u64) -> String {
     let DelegationView {
         seat,

@@ -22,10 +22,9 @@ use crate::{CliError, Output};
 
 /// The column at which a step's text begins, after its time.
 const MARGIN: usize = 15;
-/// Internal: public for the tests.
+/// Public for the tests.
 ///
 /// The maximum line length, in characters.
-#[doc(hidden)]
 pub const WIDTH: usize = 92;
 
 /// Play an example story step by step, then try the web app yourself
@@ -317,10 +316,9 @@ impl Endpoints {
     }
 }
 
-/// Internal: public for the tests.
+/// Public for the tests.
 ///
 /// Prints a story's steps on stdout.
-#[doc(hidden)]
 pub struct Narrator<'o> {
     output: RefCell<&'o mut Output>,
     story: &'static Story,
@@ -374,11 +372,10 @@ impl Reporter for Narrator<'_> {
     }
 }
 
-/// Internal: public for the tests.
+/// Public for the tests.
 ///
 /// A step of the story, as it is printed.
 #[derive(Serialize)]
-#[doc(hidden)]
 pub struct StepReport<'s> {
     #[serde(flatten)]
     pub step: &'s Step,

@@ -234,7 +234,6 @@ async fn propose_change(
     output.print(&opened)
 }
 
-#[doc(hidden)]
 pub fn spend(role: String, pay: &str, reason: String) -> Result<ExecuteMsg, CliError> {
     let (to, amount) = parse::payment(pay)?;
     let [amount] = amount.as_slice() else {

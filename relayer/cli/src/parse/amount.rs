@@ -89,7 +89,6 @@ fn named_denom<'a>(words: &'a Words, number: &str, unit: &str) -> Option<&'a str
     }
 }
 
-#[doc(hidden)]
 pub fn coin_in(words: &Words, text: &str) -> Result<Coin, ParseError> {
     let (number, unit) = split_unit(text);
     if let Some(denom) = named_denom(words, number, unit) {

@@ -28,7 +28,6 @@ anybody may then carry it with `folkmoot carry`. docs/integrating/signing.md has
 /// An order or a ballot, with the messages to sign and the signatures collected so far.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[doc(hidden)]
 pub struct SignedFile {
     /// Instructions for a person who opens the file.
     #[serde(default)]
@@ -56,7 +55,6 @@ pub struct SignedFile {
 }
 
 #[derive(Debug)]
-#[doc(hidden)]
 pub enum Content {
     Order(Order),
     Ballot(Ballot),
@@ -65,7 +63,6 @@ pub enum Content {
 /// A seat's action other than a vote, which anyone can submit once it is signed.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[doc(hidden)]
 pub struct Order {
     /// The seat that acts.
     pub seat: SeatId,
@@ -100,7 +97,6 @@ pub struct Ballot {
 /// A wallet and its signature, neither of which has been validated.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[doc(hidden)]
 pub struct Signature {
     /// The wallet's address or key, either as a string or tagged with its kind as in the contract's messages.
     wallet: Value,
@@ -121,7 +117,6 @@ pub struct Signable {
 
 /// Why a file is invalid.
 #[derive(Debug, Error)]
-#[doc(hidden)]
 pub enum FileError {
     /// The file has neither an order nor a ballot, or has both.
     #[error("it must contain either `order` or `ballot`")]

@@ -14,13 +14,11 @@ use zeroize::Zeroizing;
 use crate::CliError;
 
 const ALPHABET: &str = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-#[doc(hidden)]
 pub const LENGTH: usize = 60;
 const PREFIX_BYTES: usize = 5;
 /// A passkey's signature must name an origin, but the contract accepts any.
 const ORIGIN: &str = "folkmoot:recovery-code";
 
-#[doc(hidden)]
 pub struct RecoveryCode(SigningKey);
 
 impl RecoveryCode {

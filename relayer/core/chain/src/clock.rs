@@ -20,22 +20,19 @@ pub trait Clock: fmt::Debug + Send + Sync {
     /// Resolves when `duration` has passed on this clock.
     fn sleep(&self, duration: Duration) -> BoxFuture<'_, ()>;
 
-    /// Internal. Waits at most `period` for the next round of a poll. Real clocks end all such waits at the same moments,
+    /// Waits at most `period` for the next round of a poll. Real clocks end all such waits at the same moments,
     /// so that an idle process wakes up once for all its polls.
-    #[doc(hidden)]
     fn next_poll(&self, period: Duration) -> BoxFuture<'_, ()> {
         self.sleep(period)
     }
 
-    /// Internal. If the site's own chain runs by this clock, returns how it is running and when it wasn't.
-    #[doc(hidden)]
+    /// If the site's own chain runs by this clock, returns how it is running and when it wasn't.
     fn uptime(&self) -> Uptime {
         Uptime::default()
     }
 }
 
-/// Internal. How a site's chain follows its clock.
-#[doc(hidden)]
+/// How a site's chain follows its clock.
 #[derive(Debug, Clone, Default)]
 pub struct Uptime {
     /// What the chain's time is doing now.
@@ -44,8 +41,7 @@ pub struct Uptime {
     pub outages: Arc<[Range<u64>]>,
 }
 
-/// Internal. What a chain's time is doing.
-#[doc(hidden)]
+/// What a chain's time is doing.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Pace {
     /// It follows the clock.

@@ -168,8 +168,7 @@ impl ChainError {
         matches!(self, Self::Pruned { .. } | Self::Decode { .. })
     }
 
-    /// Internal. Whether the error comes from a contract's response. A stopped or unreachable node causes other kinds.
-    #[doc(hidden)]
+    /// Whether the error comes from a contract's response. A stopped or unreachable node causes other kinds.
     pub fn is_contract_error(&self) -> bool {
         matches!(self, Self::Refused { .. } | Self::Decode { .. })
     }

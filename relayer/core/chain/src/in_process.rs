@@ -1,4 +1,4 @@
-//! **Internal and unsupported.** Lets clients call a node in the same process without a socket.
+//! Lets clients call a node in the same process without a socket.
 //!
 //! The node registers under its URL, so a configuration names it like any other. A client looks the URL up for each
 //! request, and uses HTTP if no running node has registered it.

@@ -13,7 +13,6 @@ pub mod clock;
 mod compat;
 mod error;
 mod gas;
-#[doc(hidden)]
 pub mod in_process;
 pub mod keystore;
 mod node;
@@ -26,21 +25,14 @@ mod tx;
 mod types;
 mod writer;
 
-/// Internal.
-#[doc(hidden)]
 pub use blocks::UnsavedBlocks;
 pub use blocks::{BlockFeed, BlockReader, BlockSubscription, KnownBlocks, LagTimer, PollConfig};
-#[doc(hidden)]
 pub use compat::*;
 pub use error::{ChainError, Refusal};
 pub use gas::{FeeMarket, GasPrice, GasPriceError, is_denom};
 pub use node::Node;
-/// Internal.
-#[doc(hidden)]
 pub use node_url::connection_failure;
 pub use node_url::{no_connection, no_scheme};
-/// Internal.
-#[doc(hidden)]
 pub use rpc::{Access, Lane, UploadRules, set_token_source, token_for};
 pub use rpc::{Client, Page, from_value_lenient, http};
 pub use signer::{COSMOS_PATH, LocalSigner, Signer, SignerError};

@@ -26,8 +26,7 @@ pub fn no_connection(url: &str) -> String {
     }
 }
 
-/// Internal. Like [`no_connection`], but names a certificate that was rejected.
-#[doc(hidden)]
+/// Like [`no_connection`], but names a certificate that was rejected.
 pub fn connection_failure(url: &str, error: &reqwest::Error) -> String {
     match certificate_error(error) {
         Some(CertificateError::UnknownIssuer) => {

@@ -27,7 +27,6 @@ pub struct Status {
 
 /// How much history a node can serve.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Retention {
     /// The height of the oldest block that the node still has.
     pub earliest: u64,

@@ -94,10 +94,9 @@ impl Database {
         &self.readers
     }
 
-    /// Internal. Returns a handle whose [`Self::cached`] repeats a query only after this process has begun a write.
+    /// Returns a handle whose [`Self::cached`] repeats a query only after this process has begun a write.
     ///
     /// Keep it briefly. It misses the writes of other processes, and those that were under way during a query.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_read_cache(&self) -> Self {
         Self {
@@ -106,12 +105,11 @@ impl Database {
         }
     }
 
-    /// Internal. Runs `read`, unless this handle [has a cache](Self::with_read_cache) with its result. `key` must name the
+    /// Runs `read`, unless this handle [has a cache](Self::with_read_cache) with its result. `key` must name the
     /// query and all of its parameters.
     ///
     /// # Errors
     /// The query failed. Errors aren't cached.
-    #[doc(hidden)]
     pub async fn cached<T: Clone + Send + 'static>(
         &self,
         key: String,
@@ -151,12 +149,11 @@ impl Database {
         Transaction::begin(self.writer(), &begin).await
     }
 
-    /// Internal. Like [`Self::begin_write`], for SQLite only. Each of the `pragmas`, such as `synchronous = FULL`, is sent
+    /// Like [`Self::begin_write`], for SQLite only. Each of the `pragmas`, such as `synchronous = FULL`, is sent
     /// only if the last call didn't have it. Nothing else may change those pragmas.
     ///
     /// # Errors
     /// As [`Self::begin_write`].
-    #[doc(hidden)]
     pub async fn begin_sqlite_write(
         &self,
         pragmas: Vec<String>,
@@ -173,9 +170,8 @@ impl Database {
         Transaction::begin(&self.readers, begin).await
     }
 
-    /// Internal. Empties SQLite's write-ahead log, which retains deleted data. If a long reader such as a backup prevents
+    /// Empties SQLite's write-ahead log, which retains deleted data. If a long reader such as a backup prevents
     /// that, it returns anyway and finishes in the background.
-    #[doc(hidden)]
     pub async fn scrub(&self) {
         if let Source::File(path) = &self.source {
             self.scrubber.scrub(path).await;

@@ -1,4 +1,3 @@
-//! **Internal and unsupported.** Any release may change these items.
 //!
 //! The two macros replace sqlx's `migrate!` and `#[derive(FromRow)]`, which would build SQLite and TLS a second time.
 

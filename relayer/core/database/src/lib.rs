@@ -12,7 +12,6 @@
 mod database;
 mod dialect;
 mod error;
-#[doc(hidden)]
 pub mod internal;
 mod lock;
 mod pooler_check;

@@ -69,8 +69,7 @@ pub fn verify(hash: &[u8], signature: &[u8], key: &[u8]) -> bool {
     verdict == Some(true)
 }
 
-/// Internal. Checks a passkey's signature like a contract's `secp256r1_verify`. Returns `None` for malformed input.
-#[doc(hidden)]
+/// Checks a passkey's signature like a contract's `secp256r1_verify`. Returns `None` for malformed input.
 pub fn verify_p256(hash: &[u8], signature: &[u8], key: &[u8]) -> Option<bool> {
     P256_VERDICTS.check([hash, signature, key], || {
         cosmwasm_crypto::secp256r1_verify(hash, signature, key).ok()

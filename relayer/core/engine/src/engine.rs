@@ -89,8 +89,7 @@ impl Engine {
         self.handle.clone()
     }
 
-    /// Internal. Loads the links with other sites. The caller starts their task.
-    #[doc(hidden)]
+    /// Loads the links with other sites. The caller starts their task.
     pub fn open_links(
         &self,
         settings: TransportSettings,

@@ -169,8 +169,7 @@ impl Handle {
         idle.await.map_err(|_| EngineError::Stopped)
     }
 
-    /// Internal. Returns the first time after the last block, and before `limit`, at which a job may become due.
-    #[doc(hidden)]
+    /// Returns the first time after the last block, and before `limit`, at which a job may become due.
     pub async fn next_deadline(&self, limit: u64) -> Result<Option<u64>, EngineError> {
         let (reply, answer) = oneshot::channel();
         self.send(Command::NextDeadline { limit, reply }).await?;

@@ -37,7 +37,6 @@ pub mod health;
 pub mod intake;
 pub mod jobs;
 mod leadership;
-#[doc(hidden)]
 pub mod links;
 mod maintenance;
 pub mod metrics;

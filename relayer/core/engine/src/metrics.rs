@@ -66,15 +66,13 @@ pub struct RequestLabels {
     pub method: &'static str,
 }
 
-/// Internal. The labels of a health check.
-#[doc(hidden)]
+/// The labels of a health check.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 pub struct CheckLabels {
     check: &'static str,
 }
 
-/// Internal. The labels of a link with another site.
-#[doc(hidden)]
+/// The labels of a link with another site.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 pub struct LinkLabels {
     /// The address of the link's proxy.
@@ -83,16 +81,14 @@ pub struct LinkLabels {
     group: String,
 }
 
-/// Internal. The labels of jobs that missed their deadline.
-#[doc(hidden)]
+/// The labels of jobs that missed their deadline.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 pub struct MissedLabels {
     group: String,
     kind: String,
 }
 
-/// Internal. The labels of another relayer.
-#[doc(hidden)]
+/// The labels of another relayer.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 pub struct PeerLabels {
     pub(crate) peer: String,
@@ -108,11 +104,11 @@ const LAG_BUCKETS: [f64; 10] = [
 /// Declares the metrics as `comment, field: type = "name"`, with an optional constructor. The comment is the help text
 /// in `/metrics`. A counter's name gets the suffix `_total`.
 macro_rules! metrics {
-    ($(#[doc = $help:literal] $(#[$hidden:meta])? $field:ident: $type:ty = $name:literal $(, $made:expr)?;)+) => {
+    ($(#[doc = $help:literal] $field:ident: $type:ty = $name:literal $(, $made:expr)?;)+) => {
         /// The relayer's metrics. Clones share them.
         #[derive(Clone)]
         pub struct Metrics {
-            $(#[doc = $help] $(#[doc = "Internal."] #[$hidden])? pub $field: $type,)+
+            $(#[doc = $help] pub $field: $type,)+
             registry: Arc<Registry>,
         }
 
@@ -154,35 +150,26 @@ metrics! {
     /// Groups that couldn't be read at the last attempt.
     groups_unread: Gauge = "groups_unread";
     /// The result of each health check: 0 if it passed, 1 for a warning, and 2 if it is failing.
-    #[doc(hidden)]
     health_check_level: Family<CheckLabels, Gauge> = "health_check_level";
     /// Whether a link with another site has a fault: 1 if so, and otherwise 0.
-    #[doc(hidden)]
     link_fault: Family<LinkLabels, Gauge> = "link_fault";
     /// Statements that a link's partner isn't known to have accepted.
-    #[doc(hidden)]
     link_waiting: Family<LinkLabels, Gauge> = "link_waiting_statements";
     /// How long the oldest of a link's statements has been waiting, in seconds.
-    #[doc(hidden)]
     link_waiting_oldest: Family<LinkLabels, Gauge> = "link_waiting_oldest_seconds";
     /// When a link's partner was last heard from, as a Unix timestamp in seconds, or 0 if never.
-    #[doc(hidden)]
     link_last_heard: Family<LinkLabels, Gauge> = "link_last_heard_seconds";
     /// The seconds by which the clock of a link's partner is ahead.
-    #[doc(hidden)]
     link_skew: Family<LinkLabels, Gauge> = "link_clock_skew_seconds";
     /// Completed jobs, by kind.
     duties_done: Family<DutyLabels, Counter> = "duties_done";
     /// Failed attempts at jobs, by kind.
     duties_failed: Family<DutyLabels, Counter> = "duties_failed";
     /// Jobs that missed their deadline, by group and kind.
-    #[doc(hidden)]
     duties_missed: Family<MissedLabels, Counter> = "duties_missed";
     /// When a job was last found to have missed its deadline, as a Unix timestamp in seconds, by group and kind.
-    #[doc(hidden)]
     last_missed: Family<MissedLabels, Gauge> = "duties_last_missed_seconds";
     /// Whether a peer relayer answered at the last attempt: 1 if so, and otherwise 0.
-    #[doc(hidden)]
     peer_up: Family<PeerLabels, Gauge> = "peer_up";
     /// Jobs that are due but not complete, by kind.
     duties_undone: Family<DutyLabels, Gauge> = "duties_undone";
@@ -329,15 +316,13 @@ impl Metrics {
         self.oldest_undone.get_or_create(&labels).set(oldest);
     }
 
-    /// Internal. Sets the level of a health check.
-    #[doc(hidden)]
+    /// Sets the level of a health check.
     pub fn checked(&self, check: &'static str, level: i64) {
         let labels = CheckLabels { check };
         self.health_check_level.get_or_create(&labels).set(level);
     }
 
-    /// Internal. Sets the metrics of a link. `now` is the chain's time, in Unix seconds.
-    #[doc(hidden)]
+    /// Sets the metrics of a link. `now` is the chain's time, in Unix seconds.
     pub fn link(&self, status: &LinkStatus, now: u64) {
         let labels = LinkLabels {
             link: status.own().proxy.clone(),

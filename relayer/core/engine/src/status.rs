@@ -130,8 +130,7 @@ impl SharedStatus {
             .chain_time
     }
 
-    /// Internal. Resolves after the next update, even one that comes before the future is first polled.
-    #[doc(hidden)]
+    /// Resolves after the next update, even one that comes before the future is first polled.
     pub fn updated(&self) -> Notified<'_> {
         self.updated.notified()
     }

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 /// No variant contains a response's body or a resolved address, so the text is safe to show to whoever chose the URL.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum Error {
     /// The URL has no host, or has a user name, password or fragment.
     #[error("a site's address must look like https://example.org, with no user name or password")]

@@ -1,11 +1,8 @@
 //! The HTTP client that makes every request to another site.
 //!
-//! **This crate is internal and unsupported.** Any release may change any item in it.
-//!
 //! Members and partners choose the addresses, so a request must not reach the host's own network. [`GuardedClient`]
 //! resolves a name once, checks every address against its [`Policy`], and connects only to those addresses. It follows no
 //! redirects, uses no proxy, and limits the time and size of a response.
-#![doc(hidden)]
 
 mod addresses;
 mod client;

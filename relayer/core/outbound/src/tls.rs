@@ -19,8 +19,7 @@ pub fn system_roots() -> Result<RootCertStore, String> {
     }
 }
 
-/// Internal. Returns the cryptography for TLS clients and servers.
-#[doc(hidden)]
+/// Returns the cryptography for TLS clients and servers.
 #[expect(
     deprecated,
     reason = "ring has no post-quantum key exchange, but reqwest 0.12 has no other provider built in"

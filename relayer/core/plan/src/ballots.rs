@@ -17,7 +17,7 @@ pub(crate) struct PendingBallots<'a> {
     pub refused: Vec<(String, Refused)>,
 }
 
-/// Internal. Whether the contract accepts ballots in this status. While a proposal is resolving, an objector may still
+/// Whether the contract accepts ballots in this status. While a proposal is resolving, an objector may still
 /// withdraw the objection.
 pub const fn accepts_ballots(status: Status) -> bool {
     matches!(status, Status::Open | Status::Resolving { .. })

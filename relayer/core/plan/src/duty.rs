@@ -91,14 +91,12 @@ pub enum Duty {
         /// The ballots' receipts, each with the reason.
         refused: Vec<(String, Refused)>,
     },
-    /// Internal. Returns the partners' money in a joint venture that was refused, has expired or has ended.
-    #[doc(hidden)]
+    /// Returns the partners' money in a joint venture that was refused, has expired or has ended.
     EndVenture {
         /// The joint group's address.
         group: String,
     },
-    /// Internal. Counts a stake after its notice, or gives money in the books back to its owner.
-    #[doc(hidden)]
+    /// Counts a stake after its notice, or gives money in the books back to its owner.
     SettleBooks {
         /// The group's address.
         group: String,
@@ -186,11 +184,7 @@ kinds! {
     CarryBallots => "carry_ballots",
     RefuseBallots => "refuse_ballots",
     ReportVeto => "report_veto",
-    /// Internal.
-    #[doc(hidden)]
     EndVenture => "end_venture",
-    /// Internal.
-    #[doc(hidden)]
     SettleBooks => "settle_books",
 }
 

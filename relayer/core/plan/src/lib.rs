@@ -20,19 +20,12 @@ mod view;
 
 pub use assessment::{Assessment, assess, assess_with};
 pub use ballots::MAX_BALLOTS_PER_BATCH;
-/// Internal.
-#[doc(hidden)]
 pub use ballots::accepts_ballots;
-#[doc(hidden)]
 pub use compat::*;
 pub use duty::{Duty, Key, KeyError, Kind, Refused};
-/// Internal.
-#[doc(hidden)]
 pub use overdue::overdue_jobs;
 pub use planner::{URGENT_BEFORE, URGENT_WAIT, due, plan};
 pub use time::Now;
-/// Internal.
-#[doc(hidden)]
 pub use timed::{TimedJob, plan_with_timed_jobs};
 pub use tracker::{DutyTracker, Progress};
 pub use view::{

@@ -1,10 +1,10 @@
-//! Finds the jobs of a proposal whose deadline has passed. Internal, and not part of the supported API.
+//! Finds the jobs of a proposal whose deadline has passed.
 
 use folkmoot_rules::{Ended, Height, Later, Moment, Outcome, Status, course};
 
 use crate::{Assessment, Kind, Proposal, assess};
 
-/// Internal. Returns the kinds of job that may have missed their deadline by chain time `now`, in Unix seconds.
+/// Returns the kinds of job that may have missed their deadline by chain time `now`, in Unix seconds.
 ///
 /// The caller must ask the contract which groups weren't asked, and whether a vote that was rolled up came in time.
 #[must_use]

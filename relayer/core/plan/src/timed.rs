@@ -1,4 +1,4 @@
-//! Plans the jobs that give money back at a set time, without a decision. Internal, and not part of the supported API.
+//! Plans the jobs that give money back at a set time, without a decision.
 
 use crate::context::Context;
 use crate::{Duty, DutyTracker, Now, View, assess, plan};

@@ -26,18 +26,16 @@ pub fn create_folder(folder: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// Internal. Creates an empty file with mode 0600, and opens it for writing. Fails if there is one.
-#[doc(hidden)]
+/// Creates an empty file with mode 0600, and opens it for writing. Fails if there is one.
 pub fn open_new(path: &Path) -> io::Result<File> {
     let file = write_options().create_new(true).open(path)?;
     inherit_owner(path, Some(&file))?;
     Ok(file)
 }
 
-/// Internal. Creates an empty database or lock file with mode 0600.
+/// Creates an empty database or lock file with mode 0600.
 ///
 /// An existing file isn't opened, because closing it would release SQLite's locks on it.
-#[doc(hidden)]
 pub fn create_if_missing(path: &Path) -> io::Result<()> {
     match open_new(path) {
         Err(_) if path.exists() => Ok(()),

@@ -18,8 +18,7 @@ pub fn blank_ballots(vote: &VoteView, open: impl IntoIterator<Item = impl AsRef<
     }
 }
 
-/// Internal: replaces the count's winners and outgoing holders with those who really took, left and kept office.
-#[doc(hidden)]
+/// Replaces the count's winners and outgoing holders with those who really took, left and kept office.
 #[must_use]
 pub fn as_seated(count: &ElectionResult, seating: Option<&Seating>) -> ElectionResult {
     let mut result = count.clone();
@@ -31,8 +30,7 @@ pub fn as_seated(count: &ElectionResult, seating: Option<&Seating>) -> ElectionR
     result
 }
 
-/// Internal: whether the candidates listed as tied include a leader whose support a run-off has to confirm.
-#[doc(hidden)]
+/// Whether the candidates listed as tied include a leader whose support a run-off has to confirm.
 #[must_use]
 pub fn needs_confirmation(vote: &VoteView, count: &ElectionResult) -> bool {
     let election = vote.formalities.election.as_ref();

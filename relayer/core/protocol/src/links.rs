@@ -1,4 +1,4 @@
-//! Internal. Links with groups on other sites: the messages that sites exchange, and the relayer's interface for them.
+//! Links with groups on other sites: the messages that sites exchange, and the relayer's interface for them.
 //!
 //! A link is named by the address of its proxy on this site's chain, except on the wire, where it is named by its ID.
 

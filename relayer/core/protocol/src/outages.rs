@@ -1,4 +1,4 @@
-//! Internal. Decides whether a site's outages kept an oversight group from reviewing a decision.
+//! Decides whether a site's outages kept an oversight group from reviewing a decision.
 
 use std::ops::Range;
 

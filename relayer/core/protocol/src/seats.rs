@@ -1,4 +1,4 @@
-//! Keeps a copy of a group's seats current, at a cost that follows the changes and not the group's size. Internal.
+//! Keeps a copy of a group's seats current, at a cost that follows the changes and not the group's size.
 
 mod changes;
 mod map;

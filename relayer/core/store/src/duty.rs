@@ -105,10 +105,8 @@ pub struct FailedAttempt<'a> {
     pub foreseen: bool,
 }
 
-/// Internal. What became of a duty.
-#[doc(hidden)]
+/// What became of a duty.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct DutyOutcome {
     /// The duty's key.
     pub key: String,
@@ -194,27 +192,23 @@ pub trait DutyRepository: Send {
     /// It keeps the duties that missed their deadline, so that none is reported twice.
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError>;
 
-    /// Internal. Records that a stored duty has missed its deadline, and returns false if that was already known. The duty
+    /// Records that a stored duty has missed its deadline, and returns false if that was already known. The duty
     /// is failed from then on, except while it runs: a late vote is still submitted.
-    #[doc(hidden)]
     async fn miss(&mut self, key: &str, sentence: &str, now: u64) -> Result<bool, StoreError> {
         self.fail(key, sentence, now).await.map(|()| true)
     }
 
-    /// Internal. Stores the outcome of a duty that has met its deadline.
-    #[doc(hidden)]
+    /// Stores the outcome of a duty that has met its deadline.
     async fn describe(&mut self, _key: &str, _sentence: &str) -> Result<(), StoreError> {
         Ok(())
     }
 
-    /// Internal. Returns what [`Self::miss`] or [`Self::describe`] stored.
-    #[doc(hidden)]
+    /// Returns what [`Self::miss`] or [`Self::describe`] stored.
     async fn outcome(&mut self, _key: &str) -> Result<Option<DutyOutcome>, StoreError> {
         Ok(None)
     }
 
-    /// Internal. Lists the duties that were found to have missed their deadline at `since` or later, latest first.
-    #[doc(hidden)]
+    /// Lists the duties that were found to have missed their deadline at `since` or later, latest first.
     async fn missed_since(&mut self, _since: u64) -> Result<Vec<DutyOutcome>, StoreError> {
         Ok(Vec::new())
     }

@@ -28,8 +28,7 @@ pub trait GroupRepository: Send {
     /// Returns one page of entries.
     async fn list(&mut self, page: PageRequest) -> Result<Page<Group>, StoreError>;
 
-    /// Inserts or replaces one chunk of a group's serialized seats. By default, no seats are stored. Internal.
-    #[doc(hidden)]
+    /// Inserts or replaces one chunk of a group's serialized seats. By default, no seats are stored.
     async fn keep_seats(
         &mut self,
         _address: &str,
@@ -39,20 +38,17 @@ pub trait GroupRepository: Send {
         Ok(())
     }
 
-    /// Returns the chunks of a group's seats, in order. Internal.
-    #[doc(hidden)]
+    /// Returns the chunks of a group's seats, in order.
     async fn seats(&mut self, _address: &str) -> Result<Vec<String>, StoreError> {
         Ok(Vec::new())
     }
 
-    /// Deletes the seats of the groups that have no entry. Internal.
-    #[doc(hidden)]
+    /// Deletes the seats of the groups that have no entry.
     async fn forget_unused_seats(&mut self) -> Result<(), StoreError> {
         Ok(())
     }
 
-    /// Deletes a group's seats. Internal.
-    #[doc(hidden)]
+    /// Deletes a group's seats.
     async fn forget_seats(&mut self, _address: &str) -> Result<(), StoreError> {
         Ok(())
     }

@@ -30,16 +30,11 @@ mod sql;
 pub use ballot::{
     Ballot, BallotFilter, BallotRepository, BallotState, NewBallot, Received, VoterKey, Waiting,
 };
-#[doc(hidden)]
 pub use compat::*;
 pub use cursor::CursorRepository;
-/// Internal.
-#[doc(hidden)]
 pub use duty::DutyOutcome;
 pub use duty::{Duty, DutyFilter, DutyRepository, DutyState, FailedAttempt, NewDuty, Planned};
 pub use error::StoreError;
-/// Internal.
-#[doc(hidden)]
 pub use folkmoot_database::internal::{ChangeDetector, STATEMENT_LOG};
 pub use folkmoot_database::{AdvisoryLock, Source};
 pub use group::{Group, GroupRepository};
@@ -51,7 +46,5 @@ pub use receipt::ReceiptId;
 pub use repository::{Repository, Store};
 pub use signed_tx::SignedTx;
 pub use skip::SkipRepository;
-/// Internal.
-#[doc(hidden)]
 pub use sql::{LinkRecord, LinkStore};
 pub use sql::{SqlStore, schema};

@@ -20,9 +20,8 @@ pub trait Store: Send + Sync {
     /// Opens a read-only transaction on a snapshot of the committed data. It doesn't block writers, and rejects writes.
     async fn read(&self) -> Result<Box<dyn Repository>, StoreError>;
 
-    /// Internal. Like [`Store::read`], but each query sees the latest data and not a snapshot. That saves the
+    /// Like [`Store::read`], but each query sees the latest data and not a snapshot. That saves the
     /// statements that begin and end a transaction.
-    #[doc(hidden)]
     async fn read_latest(&self) -> Result<Box<dyn Repository>, StoreError> {
         self.read().await
     }

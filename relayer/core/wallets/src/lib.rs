@@ -14,7 +14,6 @@ mod verify;
 
 pub use account::{Account, AccountError, passkey, wallet_of};
 pub use assertion::Assertion;
-#[doc(hidden)]
 pub use compat::*;
 pub use invitation::InvitationKey;
 pub use normalize::{
@@ -22,8 +21,6 @@ pub use normalize::{
 };
 pub use sign::{sign_adr036, sign_eip191, sign_eip712};
 pub use sign_in::{SignIn, SignInService};
-/// Internal.
-#[doc(hidden)]
 pub use verify::check_text_signature;
 pub use verify::{SignatureError, check_and_mark_signature, check_signature, signs_typed_data};
 

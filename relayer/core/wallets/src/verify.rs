@@ -46,11 +46,10 @@ pub fn check_signature(
 }
 
 /// Verifies that the wallet signed `text`, for a text that has no typed data. A constant digest passed to
-/// [`check_signature`] would let one Ethereum signature fit every text. Internal.
+/// [`check_signature`] would let one Ethereum signature fit every text.
 ///
 /// # Errors
 /// Fails if it signed something else, or the signature isn't in the contract's canonical form.
-#[doc(hidden)]
 pub fn check_text_signature(signed: &WalletSignature, text: &str) -> Result<(), SignatureError> {
     check_signature(signed, &eip191_digest(text), text)
 }

@@ -69,7 +69,7 @@ fn pack(manifest: &Manifest, folder: &Path, output: &mut dyn Write) -> io::Resul
     tar.into_inner()?.finish().map(drop)
 }
 
-/// Internal. Unpacks a backup into `folder`. Succeeds only if it holds exactly the manifest's files, with their checksums.
+/// Unpacks a backup into `folder`. Succeeds only if it holds exactly the manifest's files, with their checksums.
 pub fn read(file: &Path, decryption: &Decryption, folder: &Path) -> Result<Manifest, BackupError> {
     read_entries(file, decryption, |name, content| {
         extract(content, &folder.join(name))?;

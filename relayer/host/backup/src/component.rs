@@ -111,8 +111,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
     },
 ];
 
-/// Internal. Returns the name, the schema and the copied tables of each database that can be in PostgreSQL.
-#[doc(hidden)]
+/// Returns the name, the schema and the copied tables of each database that can be in PostgreSQL.
 pub fn databases() -> impl Iterator<Item = (&'static str, Schema, &'static [&'static str])> {
     let components = COMPONENTS.into_iter();
     components.map(|component| (component.file, (component.schema)(), component.tables))

@@ -33,7 +33,6 @@ const SIDECARS: [&str; 5] = ["-wal", "-shm", "-journal", "-lock", ".lock"];
 
 /// A backup that is complete and on disk.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct Backup {
     /// The size of the file.
     pub bytes: u64,
@@ -46,7 +45,6 @@ pub struct Backup {
 
 /// A file, folder or table that a restore will not bring back.
 #[derive(Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct LeftOut {
     /// A full path, or the name of a table.
     pub name: String,

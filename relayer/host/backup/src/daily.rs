@@ -65,12 +65,11 @@ pub async fn backup_if_due(
     Ok(is_due.then_some(file))
 }
 
-/// Internal. Makes an extra backup in the home's `backups` folder, and returns its name. Only the newest three of these
+/// Makes an extra backup in the home's `backups` folder, and returns its name. Only the newest three of these
 /// are kept.
 ///
 /// # Errors
 /// As [`backup_if_due`].
-#[doc(hidden)]
 pub async fn backup_on_request(layout: &Layout, now: u64) -> Result<String, BackupError> {
     let folder = stored::folder(layout);
     let name = stored::on_request_name(now);

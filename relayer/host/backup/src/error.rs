@@ -8,7 +8,6 @@ use folkmoot_daemon::config::ConfigError;
 
 /// Why a backup or a restore failed. No backup file and no restored file is left behind.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "each message documents its variant")]
 pub enum BackupError {
     #[error("{path}: {source}")]
@@ -90,12 +89,8 @@ pub enum BackupError {
     DestinationInUse(String),
     #[error("database {path}: {source}")]
     SqliteMigration { path: PathBuf, source: sqlx::Error },
-    /// Internal.
-    #[doc(hidden)]
     #[error("the site's files are not fit to be backed up. {0}")]
     Unfit(String),
-    /// Internal.
-    #[doc(hidden)]
     #[error(
         "a backup needs {needed} MB in {home}, and only {free} MB are free: free some space, or run `folkmoot backup` with a file on another disk"
     )]
@@ -104,22 +99,14 @@ pub enum BackupError {
         needed: u64,
         free: u64,
     },
-    /// Internal.
-    #[doc(hidden)]
     #[error("{0}")]
     NotRebuilt(String),
-    /// Internal.
-    #[doc(hidden)]
     #[error("{0}")]
     Move(String),
-    /// Internal.
-    #[doc(hidden)]
     #[error(
         "the site will read its passphrase from {0}, which doesn't have the one that opens these keys: copy the right passphrase to that file"
     )]
     OtherPassphrase(PathBuf),
-    /// Internal.
-    #[doc(hidden)]
     #[error(
         "the site will read its passphrase from {0}, which doesn't exist: copy the passphrase to that file. If the passphrase is lost, unset FOLKMOOT_PASSPHRASE_FILE, put a relay.toml without `passphrase_file` in the home folder, and name it with --config"
     )]

@@ -149,7 +149,6 @@ fn is_abandoned(folder: &Path) -> bool {
 }
 
 /// Holds the lock of a site or relayer, so that neither can start.
-#[doc(hidden)]
 pub struct Lock {
     /// Set if the lock file did not exist before. It is removed again on drop.
     created: Option<PathBuf>,

@@ -33,7 +33,7 @@ pub enum Keys {
     },
 }
 
-/// Internal. Returns the file from which a site reads its passphrase, or `None` if it reads the environment.
+/// Returns the file from which a site reads its passphrase, or `None` if it reads the environment.
 ///
 /// A file that the settings name is returned even if it is missing. Otherwise, the systemd credential comes before the
 /// home's own file.

@@ -81,8 +81,7 @@ impl Layout {
         })
     }
 
-    /// Internal. A site keeps its keys in its home, whatever the setting `keystore` says.
-    #[doc(hidden)]
+    /// A site keeps its keys in its home, whatever the setting `keystore` says.
     #[must_use]
     pub fn with_own_keystore(mut self) -> Self {
         self.keystore = self.home.join(KEYS);
@@ -109,8 +108,7 @@ impl Layout {
         saved.is_ok_and(|saved| saved.postgres.map(Secret) == self.postgres)
     }
 
-    /// Internal. Returns the free space on the home's disk in bytes, if the system reports it.
-    #[doc(hidden)]
+    /// Returns the free space on the home's disk in bytes, if the system reports it.
     pub fn free_bytes(&self) -> Option<u64> {
         #[cfg(unix)]
         if let Ok(disk) = rustix::fs::statvfs(&self.home) {
@@ -119,8 +117,7 @@ impl Layout {
         None
     }
 
-    /// Internal. Returns the file that holds disk space for a start on a full disk.
-    #[doc(hidden)]
+    /// Returns the file that holds disk space for a start on a full disk.
     pub fn reserve_file(&self) -> PathBuf {
         self.home.join(RESERVE)
     }

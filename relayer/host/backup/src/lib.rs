@@ -12,9 +12,7 @@ mod daily;
 mod encryption;
 mod error;
 mod files;
-#[doc(hidden)]
 pub mod inspection;
-#[doc(hidden)]
 pub mod internal;
 mod keys;
 mod layout;
@@ -24,33 +22,21 @@ mod planned_move;
 mod postgres;
 mod restore;
 mod sqlite;
-#[doc(hidden)]
 pub mod stored;
 
-/// Internal.
-#[doc(hidden)]
 pub use archive::read as unpack;
-#[doc(hidden)]
 pub use component::databases;
 pub use create::{Backup, LeftOut, Reason, backup};
-/// Internal.
-#[doc(hidden)]
 pub use daily::backup_on_request;
 pub use daily::{backup_if_due, keep_daily};
 pub use encryption::{Decryption, Encryption};
 pub use error::BackupError;
-/// Internal.
-#[doc(hidden)]
 pub use files::match_owner;
 pub use keys::Keys;
-/// Internal.
-#[doc(hidden)]
 pub use keys::passphrase_source;
 pub use layout::Layout;
 pub use manifest::{Entry, Manifest, Part, Postgres};
 pub use move_to_postgres::{MovedFile, move_to_postgres};
-/// Internal.
-#[doc(hidden)]
 pub use planned_move::retire;
 pub use restore::{RestoreOptions, Restored, restore};
 

@@ -29,7 +29,6 @@ pub(crate) const POSTGRES: &str = "postgres";
 
 /// The first entry of every backup.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Manifest {
     /// The version of the archive's layout.
     pub format: u32,
@@ -41,8 +40,7 @@ pub struct Manifest {
     /// Present if any data was in PostgreSQL.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub postgres: Option<Postgres>,
-    /// Internal. Whether the site was retired with this backup, so that nothing has happened there since.
-    #[doc(hidden)]
+    /// Whether the site was retired with this backup, so that nothing has happened there since.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_last: bool,
     /// In the order of the archive.
@@ -51,7 +49,6 @@ pub struct Manifest {
 
 /// One file in a backup.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Entry {
     /// Its path in a home with default settings, wherever the original was.
     pub name: String,

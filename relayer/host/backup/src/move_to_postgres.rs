@@ -15,7 +15,6 @@ use crate::{BackupError, Layout, blocking, sqlite};
 
 /// An SQLite database whose rows are now in PostgreSQL.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct MovedFile {
     /// The file's former path.
     pub file: PathBuf,

@@ -43,8 +43,7 @@ pub async fn retire(
 }
 
 impl Layout {
-    /// Internal. Returns the file that stops a site from starting once it has moved to another server.
-    #[doc(hidden)]
+    /// Returns the file that stops a site from starting once it has moved to another server.
     pub fn retirement_marker(&self) -> PathBuf {
         self.home.join(RETIRED)
     }

@@ -18,7 +18,6 @@ use crate::{
 
 /// The secrets and settings for a restore. The default suits an unencrypted backup.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct RestoreOptions {
     /// Opens an encrypted backup.
     pub decryption: Decryption,
@@ -26,14 +25,12 @@ pub struct RestoreOptions {
     pub passphrase: Option<SecretString>,
     /// An existing configuration that decides where files go, instead of the one in the backup.
     pub config: Option<PathBuf>,
-    /// Internal. Whether this completes a planned move, which revokes nothing and announces no loss.
-    #[doc(hidden)]
+    /// Whether this completes a planned move, which revokes nothing and announces no loss.
     pub is_move: bool,
 }
 
 /// The outcome of a restore.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct Restored {
     /// What the backup held.
     #[serde(flatten)]
@@ -49,8 +46,7 @@ pub struct Restored {
     /// Whether the home runs its own chain, so that votes and payments since the backup are lost. False for a relayer, and
     /// for a site that has moved to a network.
     pub chain_rolled_back: bool,
-    /// Internal. Whether the rows went into a PostgreSQL database that the restored `relay.toml` doesn't name.
-    #[doc(hidden)]
+    /// Whether the rows went into a PostgreSQL database that the restored `relay.toml` doesn't name.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub needs_postgres_setting: bool,
 }

@@ -1,4 +1,4 @@
-//! Internal. The backups in a site's `backups` folder. Their names are the only state.
+//! The backups in a site's `backups` folder. Their names are the only state.
 
 use std::path::PathBuf;
 use std::time::UNIX_EPOCH;

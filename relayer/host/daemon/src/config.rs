@@ -37,8 +37,6 @@ pub use error::ConfigError;
 pub use example::{Known, example};
 pub use file::ConfigFile;
 pub use folkmoot_engine::Fees;
-/// Internal.
-#[doc(hidden)]
 pub use folkmoot_engine::links::{ALL_SITES, site_name};
 pub use home::{HOME_VARIABLE, Home, HomeError};
 use layers::{environment, with_file};
@@ -184,8 +182,6 @@ impl Config {
     }
 
     /// Like [`Config::relayer_database`], for the web app's data.
-    /// Internal, and not part of the supported API.
-    #[doc(hidden)]
     pub fn pages_database(&self) -> Result<Source, ConfigError> {
         self.file_or_postgres(self.database.with_extension("pages.sqlite"))
     }
@@ -302,8 +298,7 @@ impl Config {
         })
     }
 
-    /// Internal: public for the tests.
-    #[doc(hidden)]
+    /// Public for the tests.
     pub fn of(figment: &Figment) -> Result<Self, ConfigError> {
         Options::of(figment)?;
         options::extract_config(figment)?.check()

@@ -1,4 +1,4 @@
-//! Internal: private items that the integration tests check directly.
+//! Private items that the integration tests check directly.
 
 pub use crate::api::middleware::client_address::client;
 pub use crate::config::unchecked::{all_settings, defaults};

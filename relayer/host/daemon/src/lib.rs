@@ -6,11 +6,9 @@
 pub mod api;
 mod compat;
 pub mod config;
-#[doc(hidden)]
 pub mod internal;
 pub mod log;
 pub mod relay;
 pub mod traces;
 
-#[doc(hidden)]
 pub use compat::{duty, health, metrics, peers};

@@ -6,8 +6,6 @@ use std::io::{IsTerminal, Write};
 use std::str::FromStr;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Internal.
-#[doc(hidden)]
 pub use folkmoot_database::internal::STATEMENT_LOG;
 use folkmoot_database::internal::log_statements;
 use thiserror::Error;
@@ -95,17 +93,15 @@ pub fn start(
         .map_err(|_| LogError::Started)
 }
 
-/// Internal. Discards all further log entries.
-#[doc(hidden)]
+/// Discards all further log entries.
 pub fn stop() {
     IS_STOPPED.store(true, Ordering::SeqCst);
 }
 
-/// Internal: public for the tests.
+/// Public for the tests.
 ///
 /// Escapes line breaks within an entry, so that text from a chain or a member can't forge a log line. Each write is one
 /// entry.
-#[doc(hidden)]
 pub struct OneLine<W>(pub W);
 
 impl<W: Write> Write for OneLine<W> {

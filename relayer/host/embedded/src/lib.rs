@@ -18,7 +18,6 @@ use folkmoot_localnet::{NativeCode, Options};
 use folkmoot_proxy::contract as proxy;
 use sha2::{Digest, Sha256};
 
-#[doc(hidden)]
 pub use self::releases::{EARLIER_PROXIES, earlier_releases};
 
 /// The group contract for real chains. `scripts/embed-wasm` builds it reproducibly, and CI checks it against the sources.
@@ -27,8 +26,7 @@ pub const GROUP_WASM: &[u8] = include_bytes!("../wasm/folkmoot_group.wasm");
 /// The ballot box, built like [`GROUP_WASM`]. It is uploaded when a group first needs it, on the embedded chain too.
 pub const BALLOT_BOX_WASM: &[u8] = include_bytes!("../wasm/folkmoot_ballot_box.wasm");
 
-/// Internal. The proxy, built like [`GROUP_WASM`]. It is uploaded for a site's first link, on the embedded chain too.
-#[doc(hidden)]
+/// The proxy, built like [`GROUP_WASM`]. It is uploaded for a site's first link, on the embedded chain too.
 pub const PROXY_WASM: &[u8] = include_bytes!("../wasm/folkmoot_proxy.wasm");
 
 /// The ballot box's name in its wasm file.
@@ -66,8 +64,7 @@ pub fn ballot_box_code() -> NativeCode {
     }
 }
 
-/// Internal. The native code that runs in place of [`PROXY_WASM`].
-#[doc(hidden)]
+/// The native code that runs in place of [`PROXY_WASM`].
 #[must_use]
 pub fn proxy_code() -> NativeCode {
     NativeCode {

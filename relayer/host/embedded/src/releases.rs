@@ -19,8 +19,7 @@ macro_rules! released {
     }};
 }
 
-/// Returns the contracts of each earlier release, oldest first. Internal to Folkmoot.
-#[doc(hidden)]
+/// Returns the contracts of each earlier release, oldest first.
 #[must_use]
 pub fn earlier_releases() -> Vec<Vec<NativeCode>> {
     vec![
@@ -62,8 +61,7 @@ pub fn earlier_releases() -> Vec<Vec<NativeCode>> {
     ]
 }
 
-/// Internal. The proxies of earlier releases, which groups trust by checksum.
-#[doc(hidden)]
+/// The proxies of earlier releases, which groups trust by checksum.
 pub static EARLIER_PROXIES: &[&[u8]] = &[
     include_bytes!("../releases/0.4.1/folkmoot_proxy.wasm"),
     include_bytes!("../releases/0.4.2/folkmoot_proxy.wasm"),

@@ -12,9 +12,8 @@ use crate::{Settings, SiteError};
 pub(crate) const CHECK: &str = "address";
 
 impl Settings {
-    /// Internal. Makes `given` the next address, or calls off a change if it is the current one. Returns true if members
+    /// Makes `given` the next address, or calls off a change if it is the current one. Returns true if members
     /// will need new passkeys there.
-    #[doc(hidden)]
     pub fn request_address(&mut self, given: &str) -> Result<bool, SiteError> {
         let new = public_url(given)?;
         if !allows_passkeys(&new) {
@@ -26,23 +25,20 @@ impl Settings {
         Ok(needs_passkeys)
     }
 
-    /// Internal. Forgets the current address, and returns to the last former one.
-    #[doc(hidden)]
+    /// Forgets the current address, and returns to the last former one.
     pub fn undo_address(&mut self) {
         if let Some(former) = self.former_urls.pop() {
             self.public_url = Some(former);
         }
     }
 
-    /// Internal. Stops accepting passkeys at the former addresses.
-    #[doc(hidden)]
+    /// Stops accepting passkeys at the former addresses.
     pub fn end_former_addresses(&mut self) {
         self.ended_urls.append(&mut self.former_urls);
     }
 
-    /// Internal. Returns the addresses that a proxy must serve, and marks them as unreached. A restored site may be behind
+    /// Returns the addresses that a proxy must serve, and marks them as unreached. A restored site may be behind
     /// another proxy than before.
-    #[doc(hidden)]
     pub fn expect_requests(&mut self) -> Vec<String> {
         let needs_proxy = |url: &&String| !has_same_host(url, "http://localhost");
         let in_use = self.addresses_in_use().filter(needs_proxy);
@@ -50,8 +46,7 @@ impl Settings {
         self.unreached_urls.clone()
     }
 
-    /// Internal. Warns of each address that the site relies on, but for which no request has arrived.
-    #[doc(hidden)]
+    /// Warns of each address that the site relies on, but for which no request has arrived.
     pub fn address_checks(&self) -> Vec<Check> {
         let mut checks = Vec::new();
         if let Some(url) = self.pending_url.clone() {

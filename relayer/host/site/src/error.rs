@@ -7,15 +7,12 @@ use folkmoot_daemon::relay::RelayError;
 
 /// A site cannot be started, or has stopped.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "each variant's message says what it is")]
 pub enum SiteError {
     #[error("{path}: {reason}")]
     File { path: PathBuf, reason: String },
     #[error("a site is already running in {0}")]
     AlreadyRunning(PathBuf),
-    /// Internal.
-    #[doc(hidden)]
     #[error(
         "this site has moved to another server. Only if it was never started there, you can call off the move: \
          delete the backup that was made for it, and the file {0}"
@@ -54,12 +51,8 @@ pub enum SiteError {
          \"Go back\" in the manual's page \"Move to a network\""
     )]
     Moved { height: u64, file: PathBuf },
-    /// Internal.
-    #[doc(hidden)]
     #[error("the site was not started, so that nothing more is lost.\n{0}")]
     DamagedFiles(String),
-    /// Internal.
-    #[doc(hidden)]
     #[error(
         "the mail settings are in relay.toml or in FOLKMOOT_MAIL_ variables: change them there, or remove them and restart the site"
     )]

@@ -20,7 +20,6 @@ pub struct SiteHome(Home);
 
 /// How other commands on this machine reach a running site.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Running {
     /// The address that members open.
     pub url: String,

@@ -72,8 +72,7 @@ fn open_keystore(home: &SiteHome, config: &Config) -> Result<Keystore, SiteError
 }
 
 impl SiteHome {
-    /// Internal. Makes the keys of a site that has none, with a spare key as the relayer's. Returns that key's address.
-    #[doc(hidden)]
+    /// Makes the keys of a site that has none, with a spare key as the relayer's. Returns that key's address.
     pub fn make_keys_with_spare(
         &self,
         config: &Config,
@@ -93,8 +92,7 @@ impl SiteHome {
         })
     }
 
-    /// Internal. Returns the file that [`Self::passphrase`] reads, if any.
-    #[doc(hidden)]
+    /// Returns the file that [`Self::passphrase`] reads, if any.
     pub fn passphrase_source(&self, named: Option<&Path>) -> Option<PathBuf> {
         folkmoot_backup::passphrase_source(named, &self.passphrase_file())
     }

@@ -5,18 +5,14 @@
 
 mod address;
 mod backups;
-/// Internal.
-#[doc(hidden)]
 pub mod clock;
 mod contracts;
 mod error;
 mod file_checks;
 pub mod genesis;
 mod home;
-#[doc(hidden)]
 pub mod internal;
 mod keys;
-#[doc(hidden)]
 pub mod mail;
 mod reserve;
 mod routes;
@@ -32,8 +28,6 @@ pub use home::{Running, SiteHome};
 pub use keys::{OPERATOR_KEY, RELAYER_KEY};
 pub use server::{ServeOptions, Site};
 pub use settings::Settings;
-/// Internal.
-#[doc(hidden)]
 pub use settings::public_url;
 pub use setup::SetupLink;
 

@@ -1,4 +1,4 @@
-//! Internal. Changes a site's mail settings, whether or not it is running.
+//! Changes a site's mail settings, whether or not it is running.
 
 pub use folkmoot_pages::{Mail, MailError, MailSecurity, MailServer, MailSettings};
 

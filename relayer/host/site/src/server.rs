@@ -36,7 +36,6 @@ const LAST_INSPECTION_TIMEOUT: std::time::Duration = std::time::Duration::from_s
 
 /// The flags of `folkmoot serve`. All but the listen addresses are remembered for later starts.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct ServeOptions {
     /// Where the web app, the REST API and the public RPC are served.
     pub listen: Option<SocketAddr>,
@@ -48,11 +47,9 @@ pub struct ServeOptions {
     pub commons: Option<String>,
     /// See [`Settings::daily_backups`].
     pub daily_backups: Option<usize>,
-    /// Internal. Believes the computer's clock even after a jump or a long gap. It isn't remembered.
-    #[doc(hidden)]
+    /// Believes the computer's clock even after a jump or a long gap. It isn't remembered.
     pub trust_clock: bool,
-    /// Internal, for tests: replaces the clock that counts the seconds since the computer started.
-    #[doc(hidden)]
+    /// For tests: replaces the clock that counts the seconds since the computer started.
     pub since_boot: Option<Arc<dyn Clock + RefUnwindSafe>>,
 }
 
@@ -127,8 +124,7 @@ impl Site {
         Self::start_with_clock(home, options, contracts, None).await
     }
 
-    /// Internal, for tests: runs the chain and the relayer by another wall clock.
-    #[doc(hidden)]
+    /// For tests: runs the chain and the relayer by another wall clock.
     pub async fn start_with_clock(
         home: SiteHome,
         options: &ServeOptions,

@@ -23,21 +23,18 @@ const HEADER: &str = "# Written by `folkmoot serve`. Stop the site before you ed
 /// The content of `site.toml`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Settings {
     /// Chosen at random, so that nothing signed for one site is valid on another.
     pub chain_id: String,
     /// The address that members open. Passkeys are bound to its host name.
     pub public_url: Option<String>,
-    /// Internal. Earlier addresses, at which members can still approve a passkey for the current one.
-    #[doc(hidden)]
+    /// Earlier addresses, at which members can still approve a passkey for the current one.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub former_urls: Vec<String>,
     /// Earlier addresses that only redirect.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) ended_urls: Vec<String>,
-    /// Internal. The address that becomes the public one when a request first arrives for it.
-    #[doc(hidden)]
+    /// The address that becomes the public one when a request first arrives for it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pending_url: Option<String>,
     /// The current and former addresses for which no request has arrived since a restore.
@@ -54,9 +51,8 @@ pub struct Settings {
     pub commons: Option<String>,
     /// How many daily backups to keep.
     pub daily_backups: Option<usize>,
-    /// Internal. Whether the chain's data needs a member's or the host's credential. Only `Some(false)` opens a closed
+    /// Whether the chain's data needs a member's or the host's credential. Only `Some(false)` opens a closed
     /// chain, so that an older copy of the file doesn't.
-    #[doc(hidden)]
     pub closed_chain: Option<bool>,
     /// The first block of the network that the site has moved to. While it is set, the site does not start.
     pub moved_at_height: Option<u64>,

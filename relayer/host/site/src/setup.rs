@@ -30,10 +30,9 @@ impl SetupLink {
         Self::write(home, url, &format!("{}-{expires}", random_hex(24)))
     }
 
-    /// Internal: public for the tests.
+    /// Public for the tests.
     ///
     /// Keeps a link that still works, at the site's current address, or else makes a new one.
-    #[doc(hidden)]
     pub fn keep_or_renew(home: &SiteHome, url: &str) -> Result<Self, SiteError> {
         match Self::read(home, SystemClock.now()) {
             Some(link) => Self::write(home, url, link.token()),
@@ -52,10 +51,9 @@ impl SetupLink {
         Ok(Self(link))
     }
 
-    /// Internal: public for the tests.
+    /// Public for the tests.
     ///
     /// The link, unless it was used or has expired.
-    #[doc(hidden)]
     pub fn read(home: &SiteHome, now: u64) -> Option<Self> {
         let text = std::fs::read_to_string(home.setup_link_file()).ok()?;
         let link = Self(text.trim().to_owned());
@@ -63,8 +61,7 @@ impl SetupLink {
         (now < expires.parse().ok()?).then_some(link)
     }
 
-    /// Internal: public for the tests.
-    #[doc(hidden)]
+    /// Public for the tests.
     pub fn token(&self) -> &str {
         self.0.rsplit('/').next().unwrap_or_default()
     }

@@ -1,4 +1,4 @@
-//! Internal: private items that the integration tests check directly.
+//! Private items that the integration tests check directly.
 
 pub use crate::charters::{BUFFER, INTERNAL, JOINT, preset, simple};
 pub use crate::error::{expect, expect_refused};

@@ -19,25 +19,19 @@ mod error;
 pub mod fellowship;
 pub mod food_coop;
 mod host;
-#[doc(hidden)]
 pub mod internal;
 pub mod joint_venture;
 mod narration;
 mod people;
 pub mod playground;
-/// Internal.
-#[doc(hidden)]
 pub mod scene;
 mod story;
 mod time_scale;
 pub mod two_houses;
-/// Internal.
-#[doc(hidden)]
 pub mod two_sites;
 pub mod variations;
 
 pub use catalog::UnknownStory;
-#[doc(hidden)]
 pub use compat::*;
 pub use error::{HostError, StoryError, StoryResult};
 pub use host::chain_config::ChainConfig;

@@ -30,7 +30,6 @@ enum Keys {
 
 /// The details of a proposal that a ballot's signature covers.
 #[derive(Debug, Clone)]
-#[doc(hidden)]
 pub struct BallotSubject {
     /// The ID of the chain that the group is on.
     pub chain_id: String,

@@ -32,7 +32,7 @@ async fn delete(req: &RequestContext, _: Done) -> Result<Done, Refusal> {
     delete_post_in(
         req.services(),
         req.segment("group"),
-        Kind::Remark,
+        Kind::Comment,
         req.id()?,
     )
     .await?;

@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 use super::operation::Operation;
 use super::routes::operations;
 
-/// Internal. Returns OpenAPI's path items, and adds their bodies to `generator`. They refer to the response `Problem`
+/// Returns OpenAPI's path items, and adds their bodies to `generator`. They refer to the response `Problem`
 /// and the security schemes `bearer` and `token`.
 pub fn site_api_paths(generator: &mut SchemaGenerator) -> Map<String, Value> {
     let mut paths = Map::new();

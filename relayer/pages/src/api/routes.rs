@@ -55,7 +55,7 @@ pub(super) fn operations() -> Vec<Operation> {
     all
 }
 
-/// Internal. Returns the router for private data, wrapped in the caller's limits by `guarded`. Without a web app, every
+/// Returns the router for private data, wrapped in the caller's limits by `guarded`. Without a web app, every
 /// route responds with `no-site`.
 pub fn site_api_routes(pages: Option<Pages>, guarded: impl FnOnce(Router) -> Router) -> Router {
     let mut router = Router::new();

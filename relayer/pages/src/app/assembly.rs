@@ -40,11 +40,11 @@ impl Pages {
         hub: Option<Arc<Hub>>,
         intake: impl Intake + 'static,
     ) -> Result<Self, DatabaseError> {
-        let database = Source::File(settings.talk.clone());
+        let database = Source::File(settings.database.clone());
         Self::open_at(database, settings, model, hub, intake).await
     }
 
-    /// Like [`Pages::open`], with a database other than [`Settings::talk`].
+    /// Like [`Pages::open`], with a database other than [`Settings::database`].
     ///
     /// # Errors
     /// The database can't be opened.
@@ -116,21 +116,18 @@ impl Pages {
         }))))
     }
 
-    /// Internal. Gives the host's page access to the site's backups. Only the first call has an effect.
-    #[doc(hidden)]
+    /// Gives the host's page access to the site's backups. Only the first call has an effect.
     pub fn set_backups(&self, backups: Arc<dyn Backups>) {
         self.0.backups.get_or_init(|| backups);
     }
 
-    /// Internal. Returns when the site's own chain was last restored from a backup, in Unix seconds.
-    #[doc(hidden)]
+    /// Returns when the site's own chain was last restored from a backup, in Unix seconds.
     pub fn chain_restored_at(&self) -> Option<u64> {
         let of_chain = self.0.restores.iter().filter(|restore| restore.has_chain);
         of_chain.map(|restore| restore.restored_at).max()
     }
 
-    /// Internal. Returns the list of health checks.
-    #[doc(hidden)]
+    /// Returns the list of health checks.
     pub fn checks(&self) -> &Checks {
         &self.0.checks
     }
@@ -170,14 +167,12 @@ impl Pages {
         self.0.outbox.stop();
     }
 
-    /// Internal. Uses other mail settings from the next message on.
-    #[doc(hidden)]
+    /// Uses other mail settings from the next message on.
     pub fn set_mail(&self, mail: Option<Mail>) {
         self.0.outbox.configure(mail);
     }
 
-    /// Internal. Logs in to the mail server if its settings are untried or have been failing, for the health check.
-    #[doc(hidden)]
+    /// Logs in to the mail server if its settings are untried or have been failing, for the health check.
     pub async fn check_mail(&self) {
         self.0.outbox.check().await;
     }
@@ -189,14 +184,12 @@ impl Pages {
         host.enforce_suspensions(self.suspension_check());
     }
 
-    /// Internal. Lets joint ventures switch on shared resources. Only the first call has an effect.
-    #[doc(hidden)]
+    /// Lets joint ventures switch on shared resources. Only the first call has an effect.
     pub fn set_on_demand(&self, commons: Arc<OnDemand>) {
         self.0.on_demand.get_or_init(|| commons);
     }
 
-    /// Internal. Returns what [`Pages::set_on_demand`] was given.
-    #[doc(hidden)]
+    /// Returns what [`Pages::set_on_demand`] was given.
     pub fn on_demand(&self) -> Option<&Arc<OnDemand>> {
         self.0.on_demand.get()
     }

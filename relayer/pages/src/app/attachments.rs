@@ -13,14 +13,12 @@ use crate::site::Pages;
 const INTERVAL: Duration = Duration::from_millis(500);
 
 impl Pages {
-    /// Internal. Returns the source and the store of the texts, summaries and comments that travel on links.
-    #[doc(hidden)]
+    /// Returns the source and the store of the texts, summaries and comments that travel on links.
     pub fn attachments(&self) -> Arc<dyn Attachments> {
         self.with_checks(self.0.exchange.clone())
     }
 
-    /// Internal. Wakes each link that has something new to share, until the future is dropped.
-    #[doc(hidden)]
+    /// Wakes each link that has something new to share, until the future is dropped.
     pub async fn watch_attachments(&self) {
         let mut model = self.0.model.clone();
         loop {

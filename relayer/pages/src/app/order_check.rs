@@ -17,8 +17,7 @@ type Check =
     Box<dyn Fn(String, Order, Vec<Order>) -> BoxFuture<'static, Result<(), Problem>> + Send + Sync>;
 
 impl Pages {
-    /// Internal. Returns the function with which the relayer checks each new entry and proposal.
-    #[doc(hidden)]
+    /// Returns the function with which the relayer checks each new entry and proposal.
     pub fn order_check(&self) -> Check {
         // The web app holds the relayer, so a strong pointer would keep both alive.
         let site = Arc::downgrade(&self.0);

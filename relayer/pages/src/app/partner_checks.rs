@@ -21,8 +21,7 @@ struct WithChecks {
 }
 
 impl Pages {
-    /// Internal. Wraps the attachments that carry a link's content.
-    #[doc(hidden)]
+    /// Wraps the attachments that carry a link's content.
     pub fn with_checks(&self, content: Arc<dyn Attachments>) -> Arc<dyn Attachments> {
         let site = Arc::downgrade(&self.0);
         Arc::new(WithChecks { content, site })

@@ -16,22 +16,19 @@ use crate::site::{Pages, Site};
 const REFRESH_INTERVAL: Duration = Duration::from_secs(2);
 
 impl Pages {
-    /// Internal. Names the groups that the usual model leaves out, and supplies a model that has them too.
-    #[doc(hidden)]
+    /// Names the groups that the usual model leaves out, and supplies a model that has them too.
     pub fn set_dropped(&self, groups: BTreeSet<String>, model: watch::Receiver<Arc<Model>>) {
         self.0.registers.restrictions.set_dropped(groups);
         self.0.model_with_dropped.get_or_init(|| model);
     }
 
-    /// Internal. Returns a function that says whether a group is suspended. It only reads memory.
-    #[doc(hidden)]
+    /// Returns a function that says whether a group is suspended. It only reads memory.
     pub fn suspension_check(&self) -> Box<dyn Fn(&str) -> bool + Send + Sync> {
         let registers = Arc::clone(&self.0.registers);
         Box::new(move |group| registers.restrictions.is_suspended(group))
     }
 
-    /// Internal. Follows the changes that commands and other processes make, until the future is dropped.
-    #[doc(hidden)]
+    /// Follows the changes that commands and other processes make, until the future is dropped.
     pub async fn watch_suspensions(&self) {
         let mut database = ChangeDetector::new(self.0.db.source().clone());
         loop {

@@ -7,7 +7,7 @@ use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::site::Pages;
 
-/// Internal, and not part of the supported API. A member's view of the site at one block.
+/// A member's view of the site at one block.
 pub struct DemoMember(RequestContext);
 
 impl DemoMember {
@@ -23,8 +23,7 @@ impl DemoMember {
 }
 
 impl Pages {
-    /// Internal, and not part of the supported API. Fails unless the playground is open.
-    #[doc(hidden)]
+    /// Fails unless the playground is open.
     pub async fn demo_member(&self, wallet: &str) -> Result<DemoMember, Error> {
         if self.0.playground.get().is_none() {
             return Err(Error::forbidden("refused").because("this site is not a demo"));

@@ -117,7 +117,7 @@ impl<'a> Discussion<'a> {
         {
             let own = Author::of(&member);
             let (posts, began_in) = threads::discussion_of(req.services(), group, proposal).await?;
-            let built = Thread::handle(page, group, &own, &name, &posts, Kind::Remark, proposer);
+            let built = Thread::handle(page, group, &own, &name, &posts, Kind::Comment, proposer);
             thread = Some(built.await?);
             tabs = audience::tabs(req, group, proposal, &posts).await?;
             origin = began_in.map(|thread| {
@@ -148,7 +148,7 @@ impl<'a> Discussion<'a> {
     ) -> Result<Self, Refusal> {
         let kind = match post.kind {
             Kind::Round => Kind::Share,
-            _ => Kind::Remark,
+            _ => Kind::Comment,
         };
         let name = post.id.to_string();
         let posts = read_thread(page.req.services(), group, &name).await?;

@@ -180,7 +180,6 @@ fn is_near_deadlock(proposal: &Proposal, now: u64) -> bool {
 /// The number of seats that have each weight.
 type Weights = BTreeMap<u64, u32>;
 
-#[doc(hidden)]
 pub fn count_weights(all: impl IntoIterator<Item = u64>) -> Weights {
     let mut weights = Weights::new();
     for weight in all.into_iter().filter(|weight| *weight > 0) {

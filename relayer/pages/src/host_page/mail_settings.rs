@@ -104,9 +104,8 @@ async fn send_test(outbox: &Outbox, words: &Words, to: &str) -> Result<(), Strin
 }
 
 impl Pages {
-    /// Internal. Sends a test message, as the host's page does. An error is a sentence in English. Returns `None` without
+    /// Sends a test message, as the host's page does. An error is a sentence in English. Returns `None` without
     /// a mail server, or for an address that the page wouldn't accept.
-    #[doc(hidden)]
     pub async fn send_test_mail(&self, to: &str) -> Option<Result<(), String>> {
         let outbox = &self.0.outbox;
         public_address(to).filter(|_| outbox.is_enabled())?;

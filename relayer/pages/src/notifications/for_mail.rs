@@ -27,20 +27,17 @@ impl Pages {
         self.0.mailer.send_due(self.0.clone()).await;
     }
 
-    /// Internal. Returns how often [`Self::send_mail`] has worked out a subscriber's notices.
-    #[doc(hidden)]
+    /// Returns how often [`Self::send_mail`] has worked out a subscriber's notices.
     pub fn mail_visits(&self) -> u64 {
         self.0.mailer.visits()
     }
 
-    /// Internal. Returns how often [`Self::send_mail`] has checked a group for mail to people who haven't signed in.
-    #[doc(hidden)]
+    /// Returns how often [`Self::send_mail`] has checked a group for mail to people who haven't signed in.
     pub fn mail_list_visits(&self) -> u64 {
         self.0.mailer.list_visits()
     }
 
-    /// Internal. A process that doesn't lead calls this instead of [`Self::send_mail`].
-    #[doc(hidden)]
+    /// A process that doesn't lead calls this instead of [`Self::send_mail`].
     pub async fn leave_mail_to_leader(&self) {
         self.0.mailer.leave_to_leader(&*self.0).await;
     }

@@ -13,7 +13,7 @@ pub(crate) async fn require_author(
     page: &mut Page<'_>,
     group: &Group,
 ) -> Result<Option<Author>, Refusal> {
-    page.lead = Some(page.req.t("talk-is-private"));
+    page.lead = Some(page.req.t("comments-are-private"));
     match require_sign_in(page).await {
         Some(_) => Ok(Some(author_in(page.req.services(), group)?)),
         None => Ok(None),
@@ -26,7 +26,7 @@ pub(crate) async fn require_author_in(
     group: &Group,
     thread: &str,
 ) -> Result<Option<Author>, Refusal> {
-    page.lead = Some(page.req.t("talk-is-private"));
+    page.lead = Some(page.req.t("comments-are-private"));
     if require_sign_in(page).await.is_none() {
         return Ok(None);
     }

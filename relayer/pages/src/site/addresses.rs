@@ -6,8 +6,7 @@ use folkmoot_services::addresses::has_same_host;
 use super::{Pages, Site};
 
 impl Pages {
-    /// Internal. Whether a request was sent to an address that the site has moved from.
-    #[doc(hidden)]
+    /// Whether a request was sent to an address that the site has moved from.
     pub fn is_earlier_address(&self, headers: &HeaderMap) -> bool {
         self.0.earlier_address(headers).is_some()
     }

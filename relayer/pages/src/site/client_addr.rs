@@ -6,7 +6,7 @@ use std::net::IpAddr;
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct ClientAddr(pub Option<IpAddr>);
 
-/// Internal. A request extension that identifies the member whose session or token the request has. It only chooses the
+/// A request extension that identifies the member whose session or token the request has. It only chooses the
 /// limits that apply, and grants no access.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct KnownMember(pub u64);

@@ -35,10 +35,9 @@ impl ClientQueues {
         self.enter_as(address, None).await
     }
 
-    /// Internal: public for the tests.
+    /// Public for the tests.
     ///
     /// Like [`Self::enter`], but a signed-in member has a queue of their own, because a meeting may share one address.
-    #[doc(hidden)]
     pub async fn enter_as(
         &self,
         address: Option<IpAddr>,

@@ -8,7 +8,7 @@ use tokio::sync::{mpsc, oneshot};
 
 use super::Pages;
 
-/// Internal. One visitor's tasks. Each is a proposal, with its group's address.
+/// One visitor's tasks. Each is a proposal, with its group's address.
 #[derive(Debug, Clone)]
 pub struct DemoTasks {
     /// The visitor's own group's vote on a joint decision.
@@ -17,7 +17,7 @@ pub struct DemoTasks {
     pub payment: (String, ProposalId),
 }
 
-/// Internal. One of the [`DemoTasks`].
+/// One of the [`DemoTasks`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DemoTask {
     /// The deciding vote on a joint decision.
@@ -26,7 +26,7 @@ pub enum DemoTask {
     Payment,
 }
 
-/// Internal. A visitor's request to do a task again.
+/// A visitor's request to do a task again.
 #[derive(Debug)]
 pub struct DemoRepeat {
     /// Identifies the visitor.
@@ -53,22 +53,19 @@ impl DemoTour {
 }
 
 impl Pages {
-    /// Internal. Receives the visitors who want to repeat a task. Only the first caller receives them.
-    #[doc(hidden)]
+    /// Receives the visitors who want to repeat a task. Only the first caller receives them.
     pub fn receive_demo_repeats(&self) -> mpsc::Receiver<DemoRepeat> {
         let (sender, repeats) = mpsc::channel(1);
         self.0.demo_tour.repeats.get_or_init(|| sender);
         repeats
     }
 
-    /// Internal. Returns what [`Pages::set_demo_tasks`] was last given for a wallet.
-    #[doc(hidden)]
+    /// Returns what [`Pages::set_demo_tasks`] was last given for a wallet.
     pub fn demo_tasks(&self, wallet: &str) -> Option<DemoTasks> {
         self.0.demo_tour.tasks_of(wallet)
     }
 
-    /// Internal. Shows these tasks to a visitor of the demo.
-    #[doc(hidden)]
+    /// Shows these tasks to a visitor of the demo.
     pub fn set_demo_tasks(&self, wallet: &str, tasks: DemoTasks) {
         let all = self.0.demo_tour.by_wallet.lock();
         let mut all = all.unwrap_or_else(PoisonError::into_inner);

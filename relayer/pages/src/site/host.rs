@@ -7,18 +7,15 @@ pub trait Host: Send + Sync {
     /// The public address, once it is fixed. No passkey is made before that.
     fn public_url(&self) -> Option<String>;
 
-    /// Internal. Returns the current and earlier addresses. The pages restart when they change.
-    #[doc(hidden)]
+    /// Returns the current and earlier addresses. The pages restart when they change.
     fn addresses(&self) -> Addresses {
         Addresses::default()
     }
 
-    /// Internal. Reports that a request has arrived for `_authority`, which is a host name with an optional port.
-    #[doc(hidden)]
+    /// Reports that a request has arrived for `_authority`, which is a host name with an optional port.
     fn note_request(&self, _authority: &str) {}
 
-    /// Internal. Whether no request has arrived for the public address since the site was restored.
-    #[doc(hidden)]
+    /// Whether no request has arrived for the public address since the site was restored.
     fn is_unreached(&self) -> bool {
         false
     }
@@ -29,20 +26,17 @@ pub trait Host: Send + Sync {
     /// Whether an address is one of the site's own accounts, which issue its coins.
     fn is_operator(&self, address: &str) -> bool;
 
-    /// Internal. Whether the chain's data needs a member's or the host's credential.
-    #[doc(hidden)]
+    /// Whether the chain's data needs a member's or the host's credential.
     fn is_chain_closed(&self) -> bool {
         false
     }
 
-    /// Internal. Closes the chain to strangers. The pages then restart.
-    #[doc(hidden)]
+    /// Closes the chain to strangers. The pages then restart.
     fn close_chain(&self) -> Result<(), String> {
         Err("this server has no chain of its own".to_owned())
     }
 
-    /// Internal. Makes the chain refuse members' transactions to every group that `_is_suspended` accepts.
-    #[doc(hidden)]
+    /// Makes the chain refuse members' transactions to every group that `_is_suspended` accepts.
     fn enforce_suspensions(&self, _is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {}
 
     /// Whether this is the secret of a setup link that is unused and has not expired.
@@ -54,18 +48,15 @@ pub trait Host: Send + Sync {
     /// Saves the public address and the mail settings. The pages then restart with them.
     fn configure(&self, url: &str, mail: Option<MailSettings>) -> Result<(), String>;
 
-    /// Internal. Whether the site makes no block until [`Self::confirm_clock`] is called or the clock is corrected.
-    #[doc(hidden)]
+    /// Whether the site makes no block until [`Self::confirm_clock`] is called or the clock is corrected.
     fn is_clock_paused(&self) -> bool {
         false
     }
 
-    /// Internal. Accepts the computer's clock as it is now, which ends a pause.
-    #[doc(hidden)]
+    /// Accepts the computer's clock as it is now, which ends a pause.
     fn confirm_clock(&self) {}
 
-    /// Internal. Saves the mail settings, or removes them. The caller applies them, without a restart.
-    #[doc(hidden)]
+    /// Saves the mail settings, or removes them. The caller applies them, without a restart.
     fn save_mail(&self, _mail: Option<MailSettings>) -> Result<(), String> {
         Err("this server can't save mail settings".to_owned())
     }

@@ -71,8 +71,7 @@ pub trait Intake: Send + Sync {
         Err(Refusal::missing("no-such-path"))
     }
 
-    /// Internal. Like [`Self::found`], with the arguments of [`Founding::with_set_up`]. The default implementation refuses.
-    #[doc(hidden)]
+    /// Like [`Self::found`], with the arguments of [`Founding::with_set_up`]. The default implementation refuses.
     async fn found_with_set_up(
         &self,
         _founding: &Founding,
@@ -83,8 +82,7 @@ pub trait Intake: Send + Sync {
         Err(Refusal::missing("no-such-path"))
     }
 
-    /// Internal. Like [`Self::found`], with the arguments of [`Founding::with_venture_terms`]. The default implementation refuses.
-    #[doc(hidden)]
+    /// Like [`Self::found`], with the arguments of [`Founding::with_venture_terms`]. The default implementation refuses.
     async fn found_venture(
         &self,
         _founding: &Founding,
@@ -105,38 +103,32 @@ pub trait Intake: Send + Sync {
         Err(Refusal::missing("no-such-path"))
     }
 
-    /// Internal: whether groups keep their code until they vote to upgrade, as they do on a network.
-    #[doc(hidden)]
+    /// Whether groups keep their code until they vote to upgrade, as they do on a network.
     async fn upgrades_by_vote(&self) -> Result<bool, Refusal> {
         Ok(false)
     }
 
-    /// Internal: returns the code id of this release's group contract, and uploads it if the chain lacks it.
-    #[doc(hidden)]
+    /// Returns the code id of this release's group contract, and uploads it if the chain lacks it.
     async fn current_code(&self) -> Result<u64, Refusal> {
         Err(Refusal::missing("no-such-path"))
     }
 
-    /// Internal: whether a code id runs this release's group contract.
-    #[doc(hidden)]
+    /// Whether a code id runs this release's group contract.
     async fn is_current_code(&self, _id: u64) -> Result<bool, Refusal> {
         Err(Refusal::missing("no-such-path"))
     }
 
-    /// Internal: like [`Self::ballot_box`], but never settles for an earlier release's box.
-    #[doc(hidden)]
+    /// Like [`Self::ballot_box`], but never settles for an earlier release's box.
     async fn current_ballot_box(&self) -> Result<String, Refusal> {
         Err(Refusal::missing("no-such-path"))
     }
 
-    /// Internal: whether a contract is the standard ballot box of an earlier release.
-    #[doc(hidden)]
+    /// Whether a contract is the standard ballot box of an earlier release.
     async fn is_earlier_box(&self, _address: &str) -> Result<bool, Refusal> {
         Ok(false)
     }
 
-    /// Internal. Returns the relayer's links with groups on other sites. By default there are none.
-    #[doc(hidden)]
+    /// Returns the relayer's links with groups on other sites. By default there are none.
     fn links(&self) -> Option<&dyn Links> {
         None
     }
@@ -156,14 +148,12 @@ pub trait Intake: Send + Sync {
     /// Returns the relayer's wall clock in Unix seconds.
     fn now(&self) -> u64;
 
-    /// Internal: how the site's own chain is running, and when it wasn't.
-    #[doc(hidden)]
+    /// How the site's own chain is running, and when it wasn't.
     fn uptime(&self) -> Uptime {
         Uptime::default()
     }
 
-    /// Internal. Returns the clock by which mail waits.
-    #[doc(hidden)]
+    /// Returns the clock by which mail waits.
     fn clock(&self) -> Arc<dyn Clock> {
         Arc::new(SystemClock)
     }

@@ -71,7 +71,7 @@ pub struct Settings {
     /// Display names and decimals for denominations.
     pub denominations: Arc<[Denomination]>,
     /// The SQLite file for off-chain data, such as discussions and mail subscriptions.
-    pub talk: PathBuf,
+    pub database: PathBuf,
     /// The wallets that may create groups, or [`ANYBODY`].
     pub founders: Vec<String>,
     /// The mail server. Without one, no mail is sent.

@@ -8,7 +8,7 @@ use tokio::time::Instant;
 /// A transfer ends after this long without progress. The largest file needs about 10 kB a second.
 pub(crate) const MAX_PAUSE: Duration = Duration::from_secs(300);
 
-/// Internal. A request extension that all requests on one connection share.
+/// A request extension that all requests on one connection share.
 #[derive(Debug, Clone, Default)]
 pub struct TransferProgress(Arc<Mutex<Option<Instant>>>);
 

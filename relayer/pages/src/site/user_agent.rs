@@ -28,7 +28,6 @@ const SYSTEMS: [(&str, &str); 7] = [
 
 /// The only parts of a `User-Agent` header that are stored.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[doc(hidden)]
 pub struct UserAgent {
     pub browser: Option<String>,
     pub system: Option<String>,

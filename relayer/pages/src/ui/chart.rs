@@ -35,7 +35,6 @@ struct Label {
 /// A step chart of an amount over time, with labelled axes.
 #[derive(Template)]
 #[template(path = "components/step_chart.html")]
-#[doc(hidden)]
 pub struct StepChart {
     description: String,
     /// The outline, in a box that is `WIDTH` wide and 100 high.

@@ -59,7 +59,6 @@ pub(crate) struct Link {
 /// A logo, or else initials on a colour that follows from the name. Screen readers skip it, so show the name next to it.
 #[derive(Debug, Clone, Template)]
 #[template(path = "components/avatar.html")]
-#[doc(hidden)]
 pub struct Avatar {
     pub initials: String,
     colour: usize,
@@ -155,7 +154,6 @@ impl Chip {
 /// A bar of coloured parts with an optional pass mark. Screen readers skip it, so give the figures in words too.
 #[derive(Debug, Clone, Template)]
 #[template(path = "components/bar.html")]
-#[doc(hidden)]
 pub struct Bar {
     /// The CSS class, start and width of each part, in percent.
     pub parts: Vec<(&'static str, f64, f64)>,

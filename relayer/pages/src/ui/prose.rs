@@ -10,7 +10,6 @@ const MAX_NAME_WORDS: usize = 4;
 
 #[derive(Default, Template)]
 #[template(path = "components/prose.html")]
-#[doc(hidden)]
 pub struct Prose(Vec<Piece>);
 
 impl askama::filters::HtmlSafe for Prose {}

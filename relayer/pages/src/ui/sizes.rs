@@ -3,8 +3,7 @@
 use folkmoot_services::file_store::quota::Usage;
 use folkmoot_words::{Words, say};
 
-/// Formats a size in kB or MB, with a decimal below 100 MB. It rounds up, so that only 0 bytes appear as 0 kB. Internal.
-#[doc(hidden)]
+/// Formats a size in kB or MB, with a decimal below 100 MB. It rounds up, so that only 0 bytes appear as 0 kB.
 pub fn describe_size(words: &Words, bytes: u64) -> String {
     let tenths = bytes.div_ceil(100_000);
     match bytes {

@@ -46,8 +46,7 @@ impl Schedule {
 }
 
 impl Pages {
-    /// Internal. Exchanges the terms and progress of invitations with other sites, until the future is dropped.
-    #[doc(hidden)]
+    /// Exchanges the terms and progress of invitations with other sites, until the future is dropped.
     pub async fn run_pairings(&self, is_leader: impl Fn() -> bool + Send + Sync) -> Infallible {
         // A pairing is `None` while its step runs. Steps run side by side, so a silent site delays no other.
         let mut schedules: HashMap<String, Option<Schedule>> = HashMap::new();

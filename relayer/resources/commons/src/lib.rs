@@ -22,7 +22,6 @@ mod search;
 mod state;
 pub mod wire;
 
-#[doc(hidden)]
 pub use compat::*;
 pub use error::{Refusal, Rule};
 pub use limits::{MAX_LIST, MAX_NAME, MAX_TEXT};

@@ -1,3 +1,3 @@
-//! Internal: private items that the integration tests check directly.
+//! Private items that the integration tests check directly.
 
 pub use crate::rest::middleware::is_heavy;

@@ -4,7 +4,6 @@
 
 mod graphql;
 pub mod grpc;
-#[doc(hidden)]
 pub mod internal;
 mod parsing;
 mod rest;

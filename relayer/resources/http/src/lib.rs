@@ -15,7 +15,6 @@ pub const PROBLEM_JSON: &str = "application/problem+json";
 
 /// An error that is sent as problem details (RFC 9457).
 #[derive(Debug)]
-#[non_exhaustive]
 pub enum ApiError {
     /// A `retry_after` field is repeated in the `Retry-After` header.
     Relayer(Problem),

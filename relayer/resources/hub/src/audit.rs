@@ -45,7 +45,6 @@ pub struct Refused {
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct RefusalQuery {
     /// Only this wallet's.
     pub wallet: Option<String>,

@@ -60,7 +60,6 @@ pub(crate) fn lock<G>(
 ///
 /// Allocators keep freed memory for the thread that used it. `offload` runs on a different thread each time, so every
 /// thread of the runtime would end up holding enough memory for the largest batch.
-#[doc(hidden)]
 pub struct DedicatedThreads {
     name: &'static str,
     count: usize,

@@ -21,7 +21,6 @@ const FIELD: &str = "signature";
 /// The kind of file. It is signed too, so one kind can't pass for another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Download {
     /// The record of a decision, from the web app.
     Record,
@@ -34,7 +33,6 @@ pub enum Download {
 /// A group account's ADR-036 signature of a file. `folkmoot verify` checks it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct DownloadSignature {
     /// What the file holds.
     pub kind: Download,

@@ -1,4 +1,4 @@
-//! Internal: private items that the integration tests check directly.
+//! Private items that the integration tests check directly.
 
 pub use crate::blocking::DedicatedThreads;
 pub use crate::event_store::id_filter::IdFilter;

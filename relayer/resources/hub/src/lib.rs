@@ -22,7 +22,6 @@ mod governance;
 mod hash;
 mod hub;
 mod identity;
-#[doc(hidden)]
 pub mod internal;
 mod metrics;
 mod on_demand;
@@ -37,23 +36,17 @@ mod settings;
 mod time;
 
 pub use audit::{RefusalQuery, Refused};
-/// Internal.
-#[doc(hidden)]
 pub use chain::Audience;
 pub use database::{DatabaseError, migrate, schema};
 pub use downloads::{Download, DownloadSignature};
 pub use event_store::{Checkpoint, Entry, Filter, Verified, VerifyError, verify};
 pub use federation::{Feed, FeedEntry, FeedRequest, is_loopback};
 pub use folkmoot_journal::Location;
-/// Internal.
-#[doc(hidden)]
 pub use governance::{SettledCost, Settlement};
 pub use governance::{cited, proposal_id};
 pub use hub::{Hub, OpenError};
 pub use identity::Claims;
 pub use metrics::Metrics;
-/// Internal.
-#[doc(hidden)]
 pub use on_demand::{OnDemand, is_used};
 pub use relayer::Relayer;
 pub use settings::{Provider, ProviderOptions, Settings};

@@ -17,7 +17,7 @@ use crate::settings::Settings;
 /// How often a process checks whether another one has created the tables in PostgreSQL.
 const CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
-/// Internal. A hub that is opened when it is first needed.
+/// A hub that is opened when it is first needed.
 pub struct OnDemand {
     settings: Settings,
     client: Client,
@@ -105,7 +105,7 @@ impl OnDemand {
     }
 }
 
-/// Internal. Whether the commons' database has been created.
+/// Whether the commons' database has been created.
 ///
 /// # Errors
 /// PostgreSQL is unreachable.

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// Internal. Holds a value like an `Arc`, but callers' proofs of `Send` and `Sync` stop here.
+/// Holds a value like an `Arc`, but callers' proofs of `Send` and `Sync` stop here.
 ///
 /// In a method under `#[async_trait]`, the compiler caches no such proof. It visits every field below `self` again,
 /// which takes seconds for a whole site.

@@ -16,8 +16,7 @@ pub trait Relayer: Send + Sync {
     /// Returns the key of a group's account. A server writes for the cooperatives whose keys it has.
     fn signer(&self, group: &str) -> Option<Arc<dyn Signer>>;
 
-    /// Internal. Whether the site's host has suspended a group, whose members then record nothing.
-    #[doc(hidden)]
+    /// Whether the site's host has suspended a group, whose members then record nothing.
     fn is_suspended(&self, _group: &str) -> bool {
         false
     }

@@ -45,7 +45,6 @@ pub struct Provider {
 
 /// Settings for a provider that assigns client ids, or whose tokens can't be made short.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct ProviderOptions {
     /// One client for all cooperatives. Without it, each has a public client named after its domain.
     pub client_id: Option<String>,

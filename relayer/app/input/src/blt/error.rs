@@ -4,7 +4,6 @@ use thiserror::Error;
 
 /// Why a BLT file can't be read. Lines are counted from 1.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "each message describes its variant")]
 pub enum BltError {
     #[error("it is empty")]
@@ -23,7 +22,6 @@ pub enum BltError {
 
 /// What is wrong with one line. Candidates are numbered from 1.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "each message describes its variant")]
 pub enum Problem {
     #[error("expected the numbers of candidates and places, each at least 1, such as “7 3”")]

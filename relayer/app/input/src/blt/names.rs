@@ -8,7 +8,6 @@ use super::numbers;
 
 /// A candidate as the file lists them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Candidate {
     /// The position in the file, counted from 1.
     pub number: usize,

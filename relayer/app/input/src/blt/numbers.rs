@@ -9,7 +9,6 @@ const MAX_QUOTED: usize = 30;
 
 /// A ranking, and how many voters cast it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Ballot {
     /// The number of identical ballots.
     pub count: u64,

@@ -13,7 +13,7 @@ const YEARS: std::ops::RangeInclusive<i16> = 1900..=2200;
 const RANGE_MARKS: [&str; 6] = [" - ", "–", "—", " to ", " a ", " bis "];
 const FILLERS: &str = "de agm annual meeting until since hasta desde bis seit";
 
-/// Internal. Returns the first and the last day of a date, a month, a year or a range of them.
+/// Returns the first and the last day of a date, a month, a year or a range of them.
 pub fn days_in(cell: &str, order: DateOrder) -> Option<(Date, Date)> {
     // A bare hyphen is tried last, because `2019-May-21` is one day.
     range(cell, &RANGE_MARKS, order)
@@ -21,7 +21,7 @@ pub fn days_in(cell: &str, order: DateOrder) -> Option<(Date, Date)> {
         .or_else(|| range(cell, &["-"], order))
 }
 
-/// Internal. Returns the month and the day of a cell such as `May 31`, which [`days_in`] reads as May 2031.
+/// Returns the month and the day of a cell such as `May 31`, which [`days_in`] reads as May 2031.
 pub fn day_without_year(cell: &str) -> Option<(i8, i8)> {
     let mut words = words(cell);
     words.retain(|word| !is_listed(FILLERS, word));
@@ -80,7 +80,7 @@ fn period(cell: &str, order: DateOrder) -> Option<(Date, Date)> {
     Some((first, first.last_of_month()))
 }
 
-/// Internal. Works out whether a list's dates start with the day or the month.
+/// Works out whether a list's dates start with the day or the month.
 ///
 /// # Errors
 /// A cell that has two meanings, if no other cell shows the order.

@@ -40,10 +40,9 @@ const NOTHING: &str = "na none nil unknown tbd tbc";
 const CURRENCIES: &str = "eur usd gbp chf cad aud";
 const TOTAL: &str = "total totals subtotal grandtotal sum suma totales summe gesamt totaal";
 
-/// Internal. What a row says besides the name and the address. Dates and amounts are as they were written, because
+/// What a row says besides the name and the address. Dates and amounts are as they were written, because
 /// reading them takes the whole column and the group's currency.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Details {
     /// In the order of the cell.
     pub offices: Vec<ListedOffice>,
@@ -106,7 +105,7 @@ fn has_other_unit(heading: &str, currency: &str) -> bool {
         || other_currency(heading, currency).is_some()
 }
 
-/// Internal. Returns the code or the symbol in a heading such as `Owes (USD)`, unless it can stand for `currency`.
+/// Returns the code or the symbol in a heading such as `Owes (USD)`, unless it can stand for `currency`.
 pub fn other_currency(heading: &str, currency: &str) -> Option<String> {
     let codes = words(heading).into_iter();
     let mut codes = codes.filter(|word| is_listed(CURRENCIES, word));

@@ -12,7 +12,7 @@ pub const HIDDEN_MARK: &str = "\t[hidden]";
 /// Starts the line above each of several sheets, such as `[sheet] 2027`.
 const SHEET_MARK: &str = "[sheet] ";
 
-/// Internal. Why a file can't be read as a list.
+/// Why a file can't be read as a list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 pub enum ListFileError {
     /// It is neither a workbook nor text.
@@ -23,7 +23,7 @@ pub enum ListFileError {
     Workbook(#[from] WorkbookError),
 }
 
-/// Internal. Decodes a text file, or writes a workbook's sheets of people with tabs between their cells.
+/// Decodes a text file, or writes a workbook's sheets of people with tabs between their cells.
 /// Use [`sheets_in`] to find out whether there are several.
 ///
 /// # Errors
@@ -60,7 +60,7 @@ pub fn decode_list(file: &[u8]) -> Result<Decoded, ListFileError> {
     })
 }
 
-/// Internal. Returns the name and the list of each sheet in a text from [`decode_list`]. A single list has none.
+/// Returns the name and the list of each sheet in a text from [`decode_list`]. A single list has none.
 pub fn sheets_in(text: &str) -> Vec<(&str, &str)> {
     let Some(sheets) = text.trim_start().strip_prefix(SHEET_MARK) else {
         return Vec::new();

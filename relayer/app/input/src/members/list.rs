@@ -36,7 +36,6 @@ pub struct MemberList {
 /// One row of a list. It has a wallet, an email address or both, unless it comes from
 /// [`MemberList::take_without_email`].
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Member {
     /// The line on which the row starts, counted from 1.
     pub line: usize,
@@ -50,19 +49,15 @@ pub struct Member {
     pub standing: Standing,
     /// Counts only in groups with fixed weights.
     pub weight: Option<u64>,
-    /// Internal. The cell that says that the person is no longer a member, such as `Expired`.
-    #[doc(hidden)]
+    /// The cell that says that the person is no longer a member, such as `Expired`.
     pub lapsed: Option<String>,
-    /// Internal. The day in a column such as `Expires`.
-    #[doc(hidden)]
+    /// The day in a column such as `Expires`.
     pub last_day: Option<Date>,
-    /// Internal. Empty unless the list was read with [`MemberList::parse_with`].
-    #[doc(hidden)]
+    /// Empty unless the list was read with [`MemberList::parse_with`].
     pub details: Details,
 }
 
-/// Internal. A row with content that is neither a person nor a problem.
-#[doc(hidden)]
+/// A row with content that is neither a person nor a problem.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SkippedRow {
     /// Counted from 1.
@@ -135,8 +130,7 @@ impl MemberList {
         self.members().map(|(_, notices)| (seats, notices))
     }
 
-    /// Internal. Warns of the people to invite who share a name or an address. Call it before any rows are taken.
-    #[doc(hidden)]
+    /// Warns of the people to invite who share a name or an address. Call it before any rows are taken.
     pub fn repeated_invitees(&self) -> Vec<Notice> {
         let rows = self.members.iter().chain(&self.without_email);
         let invitees: Vec<_> = rows.filter(|row| row.wallet.is_none()).cloned().collect();
@@ -147,46 +141,39 @@ impl MemberList {
         list.notices
     }
 
-    /// Internal. Removes and returns the questions about values that may decide who votes, column by column.
-    #[doc(hidden)]
+    /// Removes and returns the questions about values that may decide who votes, column by column.
     pub fn take_questions(&mut self) -> Vec<StatusQuestion> {
         std::mem::take(&mut self.questions)
     }
 
-    /// Internal. Returns how [`Self::parse_with`] read each column. A list that isn't a table has none.
-    #[doc(hidden)]
+    /// Returns how [`Self::parse_with`] read each column. A list that isn't a table has none.
     pub fn columns(&self) -> &[ListColumn] {
         &self.columns
     }
 
-    /// Internal. Returns the rows that have a valid name, with or without an address.
-    #[doc(hidden)]
+    /// Returns the rows that have a valid name, with or without an address.
     pub fn people(&self) -> impl Iterator<Item = &Member> {
         self.members.iter().chain(&self.without_email)
     }
 
-    /// Internal. Returns the questions that [`Self::parse_with`] has about the table's shape.
-    #[doc(hidden)]
+    /// Returns the questions that [`Self::parse_with`] has about the table's shape.
     pub const fn doubts(&self) -> &LayoutDoubts {
         &self.doubts
     }
 
-    /// Internal. Whether the list has the headings of the site's own download, in which each row is a different entry.
-    #[doc(hidden)]
+    /// Whether the list has the headings of the site's own download, in which each row is a different entry.
     pub const fn is_download(&self) -> bool {
         self.is_download
     }
 
-    /// Internal. Removes and returns the skipped rows in order, with the notice about them. The caller must show them.
-    #[doc(hidden)]
+    /// Removes and returns the skipped rows in order, with the notice about them. The caller must show them.
     pub fn take_skipped(&mut self) -> Vec<SkippedRow> {
         self.notices
             .retain(|notice| !matches!(notice, Notice::SkippedLines(_)));
         std::mem::take(&mut self.skipped)
     }
 
-    /// Internal. Takes people whose rows were skipped or left out. Their lines must not be in the list.
-    #[doc(hidden)]
+    /// Takes people whose rows were skipped or left out. Their lines must not be in the list.
     pub fn include(&mut self, people: Vec<Member>) {
         for person in people {
             if person.wallet.is_none() && person.email.is_none() {
@@ -198,8 +185,7 @@ impl MemberList {
         self.without_email.sort_by_key(|member| member.line);
     }
 
-    /// Internal. Applies an answer to the rows that a question is about.
-    #[doc(hidden)]
+    /// Applies an answer to the rows that a question is about.
     pub fn answer(&mut self, question: &StatusQuestion, answer: StatusAnswer) {
         // `No` or a date says little without its heading.
         let is_plain = question.value.len() > 3 && !question.is_departure;
@@ -210,9 +196,8 @@ impl MemberList {
         self.answer_rows(&question.lines, answer, &reason);
     }
 
-    /// Internal. Returns the lines that the spreadsheet hides, in order, which no longer count as lapsed. Call it straight
+    /// Returns the lines that the spreadsheet hides, in order, which no longer count as lapsed. Call it straight
     /// after [`Self::parse_with`].
-    #[doc(hidden)]
     pub fn take_hidden(&mut self) -> Vec<usize> {
         self.notices
             .retain(|notice| !matches!(notice, Notice::Lapsed(_)));
@@ -224,8 +209,7 @@ impl MemberList {
         lines
     }
 
-    /// Internal. Applies an answer to the rows on these lines, which must be in order. Former members keep the `reason`.
-    #[doc(hidden)]
+    /// Applies an answer to the rows on these lines, which must be in order. Former members keep the `reason`.
     pub fn answer_rows(&mut self, lines: &[usize], answer: StatusAnswer, reason: &str) {
         let is_other = |line: &usize| lines.binary_search(line).is_err();
         if answer == StatusAnswer::Voter {
@@ -330,8 +314,7 @@ fn repeated(members: &[Member], key: impl Fn(&Member) -> Option<String>) -> Vec<
 }
 
 impl Member {
-    /// Internal. Returns the cell that says that the person's membership ended before `now`, in Unix seconds.
-    #[doc(hidden)]
+    /// Returns the cell that says that the person's membership ended before `now`, in Unix seconds.
     pub fn lapse(&self, now: u64) -> Option<String> {
         let now = Timestamp::from_second(now.cast_signed()).unwrap_or_default();
         let today = TimeZone::UTC.to_datetime(now).date();

@@ -4,7 +4,7 @@ use jiff::civil::Date;
 
 use super::problem::Column;
 
-/// Internal. What a column holds.
+/// What a column holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Meaning {
     /// It isn't read.
@@ -109,7 +109,7 @@ impl Meaning {
     }
 }
 
-/// Internal. A column that has content.
+/// A column that has content.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ListColumn {
     /// Counted from 0.
@@ -122,7 +122,7 @@ pub struct ListColumn {
     pub meaning: Option<Meaning>,
 }
 
-/// Internal. Lets a person decide what each column means.
+/// Lets a person decide what each column means.
 #[derive(Clone, Copy)]
 pub struct Chooser<'a> {
     /// Earlier dates may have ended a membership.
@@ -135,7 +135,7 @@ pub struct Chooser<'a> {
     pub choose: &'a dyn Fn(&ListColumn) -> Option<Meaning>,
 }
 
-/// Internal. What the cells alone don't show about a table's shape.
+/// What the cells alone don't show about a table's shape.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct LayoutDoubts {
     /// The line that may be a person or the headings, because it has no known heading.
@@ -144,7 +144,7 @@ pub struct LayoutDoubts {
     pub second_people: Option<Column>,
 }
 
-/// Internal. The answers to [`LayoutDoubts`].
+/// The answers to [`LayoutDoubts`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct LayoutAnswers {
     /// The table has no headings.

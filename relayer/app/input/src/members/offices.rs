@@ -29,7 +29,7 @@ pub const BOARD: &str = "board boardmember boardofdirectors director directors d
 const NO_OFFICE: &str =
     "member members ordinarymember none no na socio socia miembro ninguno mitglied membre lid";
 
-/// Internal. One of the offices in a cell.
+/// One of the offices in a cell.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ListedOffice {
     /// Has the presets' name, such as `chair` for `President`.

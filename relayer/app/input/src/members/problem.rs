@@ -2,7 +2,6 @@
 
 /// A row that must be corrected before the list can be used.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Problem {
     /// Counted from 1.
     pub line: usize,
@@ -12,7 +11,6 @@ pub struct Problem {
 
 /// What can be wrong with a row.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Fault {
     /// A quoted cell never ends, or swallows later rows.
     OpenQuote,
@@ -63,8 +61,7 @@ pub enum Fault {
         /// The cell as written.
         value: String,
     },
-    /// Internal. Neither the headings nor the cells show which column holds the names. It is reported once.
-    #[doc(hidden)]
+    /// Neither the headings nor the cells show which column holds the names. It is reported once.
     UnknownColumns,
 }
 
@@ -79,7 +76,6 @@ pub enum Column {
 
 /// Something that the reader left out or assumed. Show every notice to the user.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Notice {
     /// These lines were skipped as titles, comments or repeated headings.
     SkippedLines(Vec<usize>),
@@ -106,16 +102,12 @@ pub enum Notice {
     RepeatedNames(Vec<usize>),
     /// The list has email addresses, which seats don't use.
     UnusedEmails,
-    /// Internal. These columns were read as the name because of what they hold.
-    #[doc(hidden)]
+    /// These columns were read as the name because of what they hold.
     ReadAsName(Vec<Column>),
-    /// Internal. These lines say that the person has left, lapsed or died.
-    #[doc(hidden)]
+    /// These lines say that the person has left, lapsed or died.
     Lapsed(Vec<usize>),
-    /// Internal. Each of these lines has the same email address as another.
-    #[doc(hidden)]
+    /// Each of these lines has the same email address as another.
     SharedAddresses(Vec<usize>),
-    /// Internal. Each of these lines has several email addresses in one cell, and only the first is used.
-    #[doc(hidden)]
+    /// Each of these lines has several email addresses in one cell, and only the first is used.
     SeveralAddresses(Vec<usize>),
 }

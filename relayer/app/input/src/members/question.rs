@@ -4,7 +4,7 @@ use folkmoot_api::msg::Standing;
 
 use super::problem::Column;
 
-/// Internal. What does `value` in `column` mean? Until it is answered, it makes no difference.
+/// What does `value` in `column` mean? Until it is answered, it makes no difference.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StatusQuestion {
     /// The column that has the value.
@@ -21,7 +21,7 @@ pub struct StatusQuestion {
     pub is_departure: bool,
 }
 
-/// Internal. How much a question needs an answer.
+/// How much a question needs an answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Need {
     /// Nothing suggests that these people don't vote.
@@ -32,7 +32,7 @@ pub enum Need {
     Required,
 }
 
-/// Internal. What a value means. Of several answers about one person, the last in this order applies.
+/// What a value means. Of several answers about one person, the last in this order applies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum StatusAnswer {
     /// The value is no reason to withhold a vote.

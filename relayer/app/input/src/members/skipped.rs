@@ -1,6 +1,6 @@
 //! Why the reader doesn't take a row as a person.
 
-/// Internal. Why a row isn't read as a person.
+/// Why a row isn't read as a person.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SkipReason {
     /// It is above the headings.

@@ -14,7 +14,6 @@ const MAX_ANSWERS: usize = 100;
 
 /// The transactions of a statement, oldest first.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Statement {
     /// There is at least one.
     pub transactions: Vec<Transaction>,
@@ -23,7 +22,6 @@ pub struct Statement {
 /// Why a statement can't be read. Lines are counted from 1.
 #[expect(missing_docs, reason = "each message explains its variant and fields")]
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum StatementError {
     #[error("no row has headings for a date and for an amount, or for money in and money out")]
     Headings,

@@ -4,13 +4,12 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-/// Internal. How to read the files that have the same headings.
+/// How to read the files that have the same headings.
 ///
 /// The reader works out every setting that is `None`, and asks if it can't. It still checks a file against the running
 /// balance, the currency and the order of dates when it is given a layout.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Layout {
     /// Identifies the headings in 16 hexadecimal digits. Store one layout for each id.
     pub id: String,
@@ -65,7 +64,7 @@ impl Layout {
     }
 }
 
-/// Internal. How the fee column relates to the amounts.
+/// How the fee column relates to the amounts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Fees {
@@ -75,7 +74,7 @@ pub enum Fees {
     Additional,
 }
 
-/// Internal. What a column holds. Only `Description` and `Party` can be given to several columns.
+/// What a column holds. Only `Description` and `Party` can be given to several columns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Role {
@@ -153,7 +152,7 @@ impl Role {
     }
 }
 
-/// Internal. The order of the numbers in a date.
+/// The order of the numbers in a date.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DateOrder {
@@ -165,7 +164,7 @@ pub enum DateOrder {
     YearFirst,
 }
 
-/// Internal. What a positive number in the amount column means.
+/// What a positive number in the amount column means.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Signs {
@@ -177,7 +176,7 @@ pub enum Signs {
     Mixed,
 }
 
-/// Internal. What a word in the direction or status column says about its row.
+/// What a word in the direction or status column says about its row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Meaning {

@@ -11,12 +11,11 @@ use crate::file::DecodeError;
 use crate::fold::{is_listed, key};
 use crate::workbook::WorkbookError;
 
-/// Internal. Introduces a reference that the file has apart from the description.
+/// Introduces a reference that the file has apart from the description.
 pub const REFERENCE_LABEL: &str = "Ref.";
 
 /// One row of a statement. Amounts are in the currency's smallest unit.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Transaction {
     /// The day on which the bank booked it.
     pub date: Date,
@@ -26,18 +25,15 @@ pub struct Transaction {
     pub description: String,
     /// The account's balance afterwards, if the statement gives it.
     pub balance: Option<i64>,
-    /// Internal. The payer or payee, if the file names them apart. The description starts with it.
-    #[doc(hidden)]
+    /// The payer or payee, if the file names them apart. The description starts with it.
     pub party: String,
-    /// Internal. Whether it is the charge in the fee column of the previous transaction's row.
-    #[doc(hidden)]
+    /// Whether it is the charge in the fee column of the previous transaction's row.
     pub is_fee: bool,
-    /// Internal. The bank's unique ID for it. Empty if the file has none.
-    #[doc(hidden)]
+    /// The bank's unique ID for it. Empty if the file has none.
     pub bank_id: String,
 }
 
-/// Internal. The result of reading a file that has no error.
+/// The result of reading a file that has no error.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Outcome {
     /// The file passed every check. See [`Reading::to_confirm`] before recording it.
@@ -46,7 +42,7 @@ pub enum Outcome {
     Ask(Question),
 }
 
-/// Internal. The kind of file.
+/// The kind of file.
 #[expect(missing_docs, reason = "each variant is the name of a file format")]
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -58,9 +54,8 @@ pub enum Format {
     Mt940,
 }
 
-/// Internal. What the reader understood.
+/// What the reader understood.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reading {
     /// The kind of file, which is recognised by its content.
     pub format: Format,
@@ -181,9 +176,8 @@ impl Transaction {
     }
 }
 
-/// Internal. A column as the treasurer sees it in the file.
+/// A column as the treasurer sees it in the file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Column {
     /// Empty if the file has no headings.
     pub heading: String,
@@ -191,9 +185,8 @@ pub struct Column {
     pub examples: Vec<String>,
 }
 
-/// Internal. A row that isn't a transaction.
+/// A row that isn't a transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct LeftOut {
     /// The line of a text file, or the row of a workbook.
     pub line: usize,
@@ -214,7 +207,7 @@ impl LeftOut {
     }
 }
 
-/// Internal. Why a row isn't a transaction.
+/// Why a row isn't a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Reason {
@@ -232,9 +225,8 @@ pub enum Reason {
     CorrectsEarlier,
 }
 
-/// Internal. A question for the treasurer. Change `layout` to answer it, and read the file again with that layout.
+/// A question for the treasurer. Change `layout` to answer it, and read the file again with that layout.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Question {
     /// What the reader can't settle.
     pub doubt: Doubt,
@@ -246,7 +238,7 @@ pub struct Question {
     pub settled: Vec<Settled>,
 }
 
-/// Internal. A question that has an answer. It can be answered again like an open one.
+/// A question that has an answer. It can be answered again like an open one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settled {
     /// The layout has the answer, unless `assumed` does.
@@ -264,9 +256,8 @@ impl From<Doubt> for Settled {
     }
 }
 
-/// Internal. A row whose direction only the treasurer knows.
+/// A row whose direction only the treasurer knows.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct UnsignedRow {
     /// The line of a text file, or the row of a workbook.
     pub line: usize,
@@ -278,7 +269,7 @@ pub struct UnsignedRow {
     pub amount: i64,
 }
 
-/// Internal. What the reader can't settle. Each variant names the field of [`Layout`] that answers it.
+/// What the reader can't settle. Each variant names the field of [`Layout`] that answers it.
 #[expect(missing_docs, reason = "each variant explains its fields")]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
@@ -333,7 +324,7 @@ pub enum Doubt {
     Undated { column: usize },
 }
 
-/// Internal. Why a statement can't be read, whatever the treasurer answers.
+/// Why a statement can't be read, whatever the treasurer answers.
 #[expect(missing_docs, reason = "each message explains its variant and fields")]
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum ReadError {

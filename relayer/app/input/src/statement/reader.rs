@@ -27,7 +27,7 @@ const LEGACY_ENCODINGS: [(&str, &str); 9] = [
     ("KRW", "euc-kr"),
 ];
 
-/// Internal. Reads statements in CSV, `.xlsx`, `.ods`, OFX, CAMT.053 and MT940, and ZIP archives of CAMT files.
+/// Reads statements in CSV, `.xlsx`, `.ods`, OFX, CAMT.053 and MT940, and ZIP archives of CAMT files.
 #[derive(Debug, Clone, Copy)]
 pub struct Reader<'a> {
     books: Books<'a>,

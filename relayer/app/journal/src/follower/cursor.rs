@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 /// A sample of the blocks that were read. It gets sparser with age.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-#[doc(hidden)]
 pub struct Cursor {
     pub chain: String,
     /// Oldest first.
@@ -15,7 +14,6 @@ pub struct Cursor {
 
 /// A block that was read.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-#[doc(hidden)]
 pub struct Checkpoint {
     pub height: u64,
     pub hash: String,

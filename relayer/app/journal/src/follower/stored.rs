@@ -9,11 +9,10 @@ use crate::model::Model;
 use crate::store::{PAGE_SIZE, Store};
 
 impl Model {
-    /// Internal. Returns the groups as the journal last stored them. It replays every event, and writes nothing.
+    /// Returns the groups as the journal last stored them. It replays every event, and writes nothing.
     ///
     /// # Errors
     /// The journal can't be read.
-    #[doc(hidden)]
     pub async fn stored(store: &dyn Store) -> Result<Self, JournalError> {
         let mut model = Self::default();
         if let Some(kept) = store.cursor().await? {

@@ -10,7 +10,6 @@ use crate::model::state::Proposal;
 
 /// A task for a member, or a pending change that they should know about.
 #[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
 pub struct InboxItem<'a> {
     /// The group that the seat belongs to.
     pub group: &'a Group,
@@ -78,7 +77,6 @@ impl<'a> InboxItem<'a> {
 
 /// The kinds of inbox item.
 #[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
 pub enum Topic<'a> {
     /// An action to take in a decision. It is never [`Matter::Wallet`], which [`Topic::WalletRemoval`] replaces.
     Matter(Matter<'a>),
@@ -125,7 +123,6 @@ impl Topic<'_> {
 
 /// What a proposal would do to a seat, from the least to the most serious.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum SeatEffect {
     /// Change its name, standing or weight.
     Change,
@@ -176,7 +173,6 @@ impl SeatEffect {
 
 /// The part that the reader of an inbox has in a recovery.
 #[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
 pub enum RecoveryNeed<'a> {
     /// The reader's own seat is being recovered.
     Own(&'a Recovery),

@@ -77,7 +77,6 @@ fn awaiting<'a>(
 
 /// The members who can start the recovery of a seat without a vote.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct Approvers {
     /// The seats whose approvals count.
     pub seats: Vec<SeatId>,

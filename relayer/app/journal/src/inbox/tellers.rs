@@ -4,8 +4,7 @@ use super::recovery::changed_holder_since;
 use crate::model::Group;
 
 impl Group {
-    /// Internal: whether enough tellers are still members to count a vote. The new holder of a teller's seat has no code.
-    #[doc(hidden)]
+    /// Whether enough tellers are still members to count a vote. The new holder of a teller's seat has no code.
     pub fn has_tellers(&self) -> bool {
         let Some((state, tellers)) = self
             .bylaws()

@@ -8,7 +8,6 @@ use crate::event::Event;
 
 /// Income or a reversal that a member has recorded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RecordedEntry {
     /// The amount and its reference.
     pub entry: Entry,
@@ -16,8 +15,7 @@ pub struct RecordedEntry {
     pub seat: SeatId,
     /// The height at which it was recorded.
     pub height: u64,
-    /// When it was recorded, in Unix seconds. Internal, and not part of the supported API.
-    #[doc(hidden)]
+    /// When it was recorded, in Unix seconds.
     #[serde(default)]
     pub at: u64,
     /// The member who confirmed or discarded it, and the height. `None` while it is waiting.

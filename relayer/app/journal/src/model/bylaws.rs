@@ -81,7 +81,6 @@ pub(crate) struct BoxVote {
 
 /// A seat's latest ballot in the box, without the encrypted marks, which can take kilobytes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct BoxBallotSummary {
     /// The seat whose vote it is.
     pub seat: SeatId,

@@ -18,8 +18,7 @@ use super::remote::{Proxy, Remote};
 use super::seats::{SeatSet, Seats};
 use super::state::{Proposal, State};
 
-/// Internal. The history of a group's books, as its site shares it with partners.
-#[doc(hidden)]
+/// The history of a group's books, as its site shares it with partners.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BooksHistory {
     pub movements: Vec<Movement>,
@@ -30,8 +29,7 @@ pub struct BooksHistory {
 }
 
 impl Group {
-    /// Internal. Builds a copy of a group on another site.
-    #[doc(hidden)]
+    /// Builds a copy of a group on another site.
     pub fn copy(state: State, mut history: History, books: BooksHistory, remote: Remote) -> Self {
         history.movements = Arc::new(books.movements);
         history.entries = Arc::new(books.entries);
@@ -42,27 +40,23 @@ impl Group {
         Self { state, history }
     }
 
-    /// Internal. Returns `None` unless this is a copy of a group on another site.
-    #[doc(hidden)]
+    /// Returns `None` unless this is a copy of a group on another site.
     pub fn remote(&self) -> Option<&Remote> {
         self.history.remote.as_deref()
     }
 
-    /// Internal. Returns the proxies that this group has linked with, or has proposed to link with.
-    #[doc(hidden)]
+    /// Returns the proxies that this group has linked with, or has proposed to link with.
     pub fn proxies(&self) -> &[Arc<Proxy>] {
         &self.history.proxies
     }
 
-    /// Internal. Adds the partners' accounts to a copy of a joint group.
-    #[doc(hidden)]
+    /// Adds the partners' accounts to a copy of a joint group.
     pub fn set_accounts(&mut self, accounts: Option<Accounts>, settlements: Settlements) {
         Arc::make_mut(&mut self.state.seats).accounts = accounts.map(Box::new);
         self.history.settlements = Arc::new(settlements);
     }
 
-    /// Internal. Looks up one of [`Group::proxies`].
-    #[doc(hidden)]
+    /// Looks up one of [`Group::proxies`].
     pub fn proxy(&self, address: &str) -> Option<&Proxy> {
         let mut all = self.proxies().iter().map(AsRef::as_ref);
         all.find(|proxy: &&Proxy| proxy.address() == address)
@@ -70,8 +64,7 @@ impl Group {
 }
 
 impl Seats {
-    /// Internal. Builds the seats of a copy.
-    #[doc(hidden)]
+    /// Builds the seats of a copy.
     pub fn of_copy(partners: Vec<SeatView>, joint_books: Option<JointBooks>) -> Self {
         Self {
             joint_books: joint_books.map(Box::new),
@@ -81,9 +74,8 @@ impl Seats {
 }
 
 impl Proposal {
-    /// Internal. Returns a copy with the totals, but without anything about an individual person: the only voters and
+    /// Returns a copy with the totals, but without anything about an individual person: the only voters and
     /// ballots are those of the groups that were asked.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_people(&self, group: &Group) -> Self {
         let asked: Vec<_> = self.asks.iter().map(|ask| ask.seat).collect();

@@ -69,8 +69,7 @@ pub fn dues<'a>(
     }
 }
 
-/// The payments of [`dues`], without a row for each seat that has paid nothing. Internal.
-#[doc(hidden)]
+/// The payments of [`dues`], without a row for each seat that has paid nothing.
 #[derive(Debug)]
 pub struct DuesPayments<'a> {
     seats: &'a Seats,

@@ -18,40 +18,34 @@ impl Group {
         self.state.seats.governance.as_deref().unwrap_or(&EMPTY)
     }
 
-    /// Internal. Returns the special rules in force, which are empty if the group has none.
-    #[doc(hidden)]
+    /// Returns the special rules in force, which are empty if the group has none.
     pub fn special_rules(&self) -> &SpecialRules {
         &self.governance().special_rules
     }
 
-    /// Internal. Returns each special rule that names an office, with the use of its limits.
-    #[doc(hidden)]
+    /// Returns each special rule that names an office, with the use of its limits.
     pub fn offices(&self) -> &[OfficeView] {
         &self.governance().offices
     }
 
-    /// Internal. Returns the rule of a proposal that an office decides, or `None` if the members decide it.
-    #[doc(hidden)]
+    /// Returns the rule of a proposal that an office decides, or `None` if the members decide it.
     pub fn office_decision(&self, proposal: ProposalId) -> Option<&AppliedRule> {
         let applied = self.state.proposals.get(&proposal)?.applied_rule()?;
         applied.office.is_some().then_some(applied)
     }
 
-    /// Internal. Returns what a new group is still waiting for.
-    #[doc(hidden)]
+    /// Returns what a new group is still waiting for.
     pub fn founding(&self) -> &FoundingView {
         &self.governance().founding
     }
 
-    /// Internal. Whether a place in the role is kept for a founding officer who hasn't been confirmed.
-    #[doc(hidden)]
+    /// Whether a place in the role is kept for a founding officer who hasn't been confirmed.
     pub fn is_reserved(&self, role: &str, now: u64) -> bool {
         self.founding().reserved_places(role, now) > 0
     }
 
-    /// Internal. Returns the holders of a role at an earlier Unix time. `next_height` is the height of the first decision
+    /// Returns the holders of a role at an earlier Unix time. `next_height` is the height of the first decision
     /// that was executed after that time.
-    #[doc(hidden)]
     pub fn holders_at(&self, role: &str, at: u64, next_height: u64) -> Vec<SeatId> {
         let mut terms = terms::begun_before(&self.history.terms, role, at, next_height);
         // The journal may lack the start of a current term.
@@ -71,8 +65,7 @@ impl Group {
         terms.into_keys().collect()
     }
 
-    /// Internal. Whether a seat's term has ended, and it stays in the role until it has a successor.
-    #[doc(hidden)]
+    /// Whether a seat's term has ended, and it stays in the role until it has a successor.
     pub fn holds_over(&self, role: &str, seat: SeatId, now: u64) -> bool {
         let roles = self.state.about.roles.iter();
         let mut holders = roles
@@ -84,16 +77,14 @@ impl Group {
 }
 
 impl Seats {
-    /// Internal. Adds the special rules to a copy of a group on another site.
-    #[doc(hidden)]
+    /// Adds the special rules to a copy of a group on another site.
     pub fn set_special_rules(&mut self, rules: SpecialRules) {
         self.governance.get_or_insert_default().special_rules = rules;
     }
 }
 
 impl Proposal {
-    /// Internal. Returns `None` if only the proposal's procedure applies. `is_outdated` is false once its status is final.
-    #[doc(hidden)]
+    /// Returns `None` if only the proposal's procedure applies. `is_outdated` is false once its status is final.
     pub fn applied_rule(&self) -> Option<&AppliedRule> {
         self.electorate.rule.as_deref()
     }

@@ -213,30 +213,22 @@ pub struct Movement {
 impl Movement {
     /// The cause of a movement that was inferred from the bank's balance. Its time is when it was noticed.
     pub const UNEXPLAINED: &str = "unexplained";
-    /// The cause of a joint group's payment to a former partner. Internal.
-    #[doc(hidden)]
+    /// The cause of a joint group's payment to a former partner.
     pub const PARTNER_SETTLED: &str = "partner_settled";
     /// The cause of a refund that is paid from a debt, and of the unpaid share that then counts as received. Neither
-    /// passes through the joint bank account. Internal.
-    #[doc(hidden)]
+    /// passes through the joint bank account.
     pub const DEBT_ASSIGNED: &str = "debt_assigned";
-    /// The cause of a cancelled share's return. `other` is the joint group's address, `/` and the share's reference. Internal.
-    #[doc(hidden)]
+    /// The cause of a cancelled share's return. `other` is the joint group's address, `/` and the share's reference.
     pub const SHARE_RETURNED: &str = "share_returned";
-    /// The cause of a stake's arrival. In the books, `other` is the owner's `funding::payee`. Internal.
-    #[doc(hidden)]
+    /// The cause of a stake's arrival. In the books, `other` is the owner's `funding::payee`.
     pub const STAKE_RECEIVED: &str = "stake_received";
-    /// The cause of a repayment that the owner of a stake asked for. Internal.
-    #[doc(hidden)]
+    /// The cause of a repayment that the owner of a stake asked for.
     pub const STAKE_RETURNED: &str = "stake_returned";
-    /// The cause of a repayment after a member has left or a cycle has ended. Internal.
-    #[doc(hidden)]
+    /// The cause of a repayment after a member has left or a cycle has ended.
     pub const CLAIM_PAID: &str = "claim_paid";
-    /// The cause of money from a committee's parent, or from a group's committee. Internal.
-    #[doc(hidden)]
+    /// The cause of money from a committee's parent, or from a group's committee.
     pub const BUDGET_RECEIVED: &str = "budget_received";
-    /// The cause of a cancelled payment's return. `other` is the payment's ID. Internal.
-    #[doc(hidden)]
+    /// The cause of a cancelled payment's return. `other` is the payment's ID.
     pub const PAYMENT_CANCELLED: &str = "payment_cancelled";
 }
 
@@ -249,32 +241,27 @@ impl History {
         &self.entries
     }
 
-    /// Returns a joint group's changes of account holder, oldest first. Internal.
-    #[doc(hidden)]
+    /// Returns a joint group's changes of account holder, oldest first.
     pub fn holder_changes(&self) -> &[HolderChange] {
         &self.holder_changes
     }
 
-    /// Returns a joint group's settled periods and the debts that they left. Internal.
-    #[doc(hidden)]
+    /// Returns a joint group's settled periods and the debts that they left.
     pub fn settlements(&self) -> &Settlements {
         &self.settlements
     }
 
-    /// Returns the height at which a joint group last asked for shares, or 0. Internal.
-    #[doc(hidden)]
+    /// Returns the height at which a joint group last asked for shares, or 0.
     pub fn shares_requested_height(&self) -> u64 {
         self.share_requests.last().copied().unwrap_or_default()
     }
 
-    /// Whether a decision has cancelled the payment with this ID. Internal.
-    #[doc(hidden)]
+    /// Whether a decision has cancelled the payment with this ID.
     pub fn is_cancelled(&self, payment: &str) -> bool {
         self.cancelled_payments.contains_key(payment)
     }
 
-    /// Returns the Unix time at which a seat last changed its delegation, if the journal saw that. Internal.
-    #[doc(hidden)]
+    /// Returns the Unix time at which a seat last changed its delegation, if the journal saw that.
     pub fn delegated_at(&self, seat: SeatId) -> Option<u64> {
         self.delegation_changes.get(&seat).map(|(_, at)| *at)
     }

@@ -148,8 +148,7 @@ impl Group {
         self.lookup(Key::Election, 0..=u64::MAX)
     }
 
-    /// Internal. Returns the motions whose meeting has this key. Any proposer can name any key.
-    #[doc(hidden)]
+    /// Returns the motions whose meeting has this key. Any proposer can name any key.
     pub fn motions_for(&self, key: u64) -> impl Iterator<Item = &Proposal> {
         self.lookup(Key::Meeting, key..=key)
     }

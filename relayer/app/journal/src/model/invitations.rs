@@ -46,8 +46,7 @@ impl Group {
         own.map(|claim| (claim.index, claim.seat)).collect()
     }
 
-    /// Returns the seat that one invitation has created, without listing the batch's other claims. Internal.
-    #[doc(hidden)]
+    /// Returns the seat that one invitation has created, without listing the batch's other claims.
     pub fn claimed_by(&self, batch: u32, index: u32) -> Option<SeatId> {
         let mut claims = self.history.claims.iter();
         let claim = claims.rfind(|claim| claim.batch == batch && claim.index == index)?;

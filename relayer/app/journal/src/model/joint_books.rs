@@ -6,10 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::event::Event;
 
-/// The passing of a joint group's money to another partner. Internal, and not part of the supported API.
-#[doc(hidden)]
+/// The passing of a joint group's money to another partner.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct HolderChange {
     pub from: String,
     pub to: String,
@@ -34,8 +32,7 @@ impl HolderChange {
     }
 }
 
-/// The results of a joint group's settlements, oldest first. Internal, and not part of the supported API.
-#[doc(hidden)]
+/// The results of a joint group's settlements, oldest first.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settlements {
     /// The last period of closed books appears again each time that it shares out late income.
@@ -53,8 +50,7 @@ pub struct Settlements {
     pub share_references: Vec<(String, u64)>,
 }
 
-/// Part of a handover, which the account holder at that height has received. Internal.
-#[doc(hidden)]
+/// Part of a handover, which the account holder at that height has received.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HandoverPart {
     pub reference: String,
@@ -63,8 +59,7 @@ pub struct HandoverPart {
 }
 
 /// One partner's claim on another, for money of a period that was settled without it. If both are the same, it is a cost
-/// that the account holder must enter in its own books. Internal.
-#[doc(hidden)]
+/// that the account holder must enter in its own books.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LateClaim {
     pub debtor: String,
@@ -80,8 +75,7 @@ pub struct LateClaim {
     pub suffix: String,
 }
 
-/// A period's final figures. Internal.
-#[doc(hidden)]
+/// A period's final figures.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SettledPeriod {
     pub period: Period,
@@ -91,8 +85,7 @@ pub struct SettledPeriod {
     pub height: u64,
 }
 
-/// Money that one group owes another outside the joint balance. If both are the same, nothing is owed. Internal.
-#[doc(hidden)]
+/// Money that one group owes another outside the joint balance. If both are the same, nothing is owed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DirectDebt {
     pub kind: DirectDebtKind,
@@ -107,8 +100,7 @@ pub struct DirectDebt {
     pub height: u64,
 }
 
-/// The origin of a [`DirectDebt`]. Internal.
-#[doc(hidden)]
+/// The origin of a [`DirectDebt`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DirectDebtKind {

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::event::Event;
 
-/// Internal. A payment that a treasurer has approved without a vote.
+/// A payment that a treasurer has approved without a vote.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PaidCost {
     /// The hash of the cost's terms in hex, according to the treasurer.

@@ -13,8 +13,7 @@ pub trait PrivateTexts: Send + Sync {
     fn name(&self, seat: SeatId, on_chain: &str) -> Option<String>;
 
     /// Whether a reference has no text yet, but may get one. [`Group::reveal_like`](crate::Group::reveal_like) resolves
-    /// such a reference again once its text has arrived. Internal.
-    #[doc(hidden)]
+    /// such a reference again once its text has arrived.
     fn is_missing(&self, _on_chain: &str) -> bool {
         false
     }

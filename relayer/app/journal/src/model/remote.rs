@@ -12,10 +12,8 @@ use folkmoot_protocol::links::proxy::statement::Answer;
 use folkmoot_protocol::links::proxy::terms::{Party, Terms, opposite};
 use folkmoot_rules::ProposalId;
 
-/// Internal. The state of a contract that represents a group on another site towards one group on this chain.
-#[doc(hidden)]
+/// The state of a contract that represents a group on another site towards one group on this chain.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Proxy {
     pub link_id: HexBinary,
     pub terms: Terms,
@@ -44,10 +42,8 @@ impl Proxy {
     }
 }
 
-/// Internal. A message from the local group that its proxy has stored as a statement.
-#[doc(hidden)]
+/// A message from the local group that its proxy has stored as a statement.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ProxyRequest {
     /// The statement's number.
     pub number: u64,
@@ -58,8 +54,7 @@ pub struct ProxyRequest {
     pub answer: Option<Answer>,
 }
 
-/// Internal. Marks a group as a read-only copy of one on another site, which is that site's word.
-#[doc(hidden)]
+/// Marks a group as a read-only copy of one on another site, which is that site's word.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Remote {
     /// The proxy through whose link the copy came. It is the copy's own address if the group is the link's partner.
@@ -100,8 +95,7 @@ pub struct Remote {
     pub reads_handover: bool,
 }
 
-/// Internal. Returns a proposal's number in its own group. A proxy adds an offset for each of its partner's restores.
-#[doc(hidden)]
+/// Returns a proposal's number in its own group. A proxy adds an offset for each of its partner's restores.
 pub const fn home_number(proposal: ProposalId) -> ProposalId {
     ProposalId(proposal.0 % RESTORE_OFFSET)
 }

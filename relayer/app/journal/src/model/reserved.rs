@@ -12,36 +12,31 @@ use super::history::Group;
 use super::paid_cost::PaidCost;
 
 impl Group {
-    /// Returns the name that ballots and orders sign, which never changes. Internal.
-    #[doc(hidden)]
+    /// Returns the name that ballots and orders sign, which never changes.
     pub fn founding_name(&self) -> &str {
         &self.state.about.group.name
     }
 
-    /// Returns the document whose title has replaced the founding name. Internal.
-    #[doc(hidden)]
+    /// Returns the document whose title has replaced the founding name.
     pub fn renaming(&self) -> Option<&DocumentView> {
         self.state.about.documents.iter().rfind(|document| {
             is_name(&document.kind, &document.title, &document.uri) && document.parties.is_empty()
         })
     }
 
-    /// Whether each voting member is a co-op, which pays dues and may vote through a delegate. Internal.
-    #[doc(hidden)]
+    /// Whether each voting member is a co-op, which pays dues and may vote through a delegate.
     pub fn is_federation(&self) -> bool {
         let mut documents = self.state.about.documents.iter();
         let latest = documents.rfind(|document| is_federation(&document.kind));
         latest.is_some_and(|document| document.uri == FEDERATION_LINK)
     }
 
-    /// Returns each delegate who has offered a group a seat, with that seat, oldest first. Internal.
-    #[doc(hidden)]
+    /// Returns each delegate who has offered a group a seat, with that seat, oldest first.
     pub fn seat_offers(&self) -> &[(SeatId, SeatId)] {
         &self.history.seat_offers
     }
 
-    /// Whether the group runs contract 0.4.2 or later. Internal.
-    #[doc(hidden)]
+    /// Whether the group runs contract 0.4.2 or later.
     pub fn knows_reserved_documents(&self) -> bool {
         let numbers = self.state.about.group.contract.split([' ', '.']);
         numbers
@@ -49,8 +44,7 @@ impl Group {
             .ge([0, 4, 2])
     }
 
-    /// Whether the contract would honour a limit for paying shared costs. Internal.
-    #[doc(hidden)]
+    /// Whether the contract would honour a limit for paying shared costs.
     pub fn can_have_payment_limit(&self) -> bool {
         self.knows_reserved_documents()
             && !self.state.about.charter.charter.has_houses()
@@ -58,18 +52,16 @@ impl Group {
             && self.budget().is_none()
     }
 
-    /// Returns how much the treasurer may pay to partners in each period without a vote. Internal.
-    #[doc(hidden)]
+    /// Returns how much the treasurer may pay to partners in each period without a vote.
     pub fn payment_limit(&self) -> Option<Allowance> {
         let mut documents = self.state.about.documents.iter();
         let document = documents.rfind(|document| is_payment_limit(&document.kind))?;
         payment_limit(&document.uri).filter(|_| self.can_have_payment_limit())
     }
 
-    /// Returns the rest of the payment limit. Periods run back to back from the first payment. Internal.
+    /// Returns the rest of the payment limit. Periods run back to back from the first payment.
     ///
     /// The contract's figure can differ if a decision has changed the period's length.
-    #[doc(hidden)]
     pub fn payment_limit_left(&self, now: u64) -> Option<Coin> {
         let Allowance { amount, period } = self.payment_limit()?;
         let first = self.paid_costs().first().map_or(now, |cost| cost.at);
@@ -80,8 +72,7 @@ impl Group {
         Some(Coin::new(amount.amount.saturating_sub(spent), amount.denom))
     }
 
-    /// Returns the payments that were made within the limit, oldest first. Internal.
-    #[doc(hidden)]
+    /// Returns the payments that were made within the limit, oldest first.
     pub fn paid_costs(&self) -> &[PaidCost] {
         &self.history.paid_costs
     }

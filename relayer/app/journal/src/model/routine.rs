@@ -9,7 +9,7 @@ use super::books::RecordedEntry;
 use super::history::Group;
 use super::state::Proposal;
 
-/// Internal. The result of [`Group::routine_changes_since`].
+/// The result of [`Group::routine_changes_since`].
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct RoutineChanges {
     /// The seats whose ballots have changed, including those that a delegate voted for.
@@ -23,9 +23,8 @@ pub struct RoutineChanges {
 }
 
 impl Group {
-    /// Internal. Returns `None` if anything else differs from `earlier`, such as an outcome, an objection or a role. If
+    /// Returns `None` if anything else differs from `earlier`, such as an outcome, an objection or a role. If
     /// any entry has changed, the caller must check that the entries explain the new movements.
-    #[doc(hidden)]
     pub fn routine_changes_since(&self, earlier: &Self) -> Option<RoutineChanges> {
         // Comparing whole groups makes every field count as a change unless it is copied here.
         let mut expected = earlier.clone();

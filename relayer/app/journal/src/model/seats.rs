@@ -158,14 +158,12 @@ impl Seats {
         self.table.map().as_slice()
     }
 
-    /// Iterates over the same seats as [`Seats::all`], without copying them. Internal.
-    #[doc(hidden)]
+    /// Iterates over the same seats as [`Seats::all`], without copying them.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &SeatView> + Clone {
         self.table.map().iter()
     }
 
-    /// Iterates over this seat and all later ones, including ended ones. Internal.
-    #[doc(hidden)]
+    /// Iterates over this seat and all later ones, including ended ones.
     pub fn starting_at(&self, first: SeatId) -> impl Iterator<Item = &SeatView> + Clone {
         self.table.map().starting_at(first)
     }
@@ -175,32 +173,27 @@ impl Seats {
         self.iter().filter(|seat| seat.left_at.is_none())
     }
 
-    /// Counts the seats that have not ended, without going through them. Internal.
-    #[doc(hidden)]
+    /// Counts the seats that have not ended, without going through them.
     pub fn held_count(&self) -> usize {
         self.table.held_count()
     }
 
-    /// Returns the seats that ended at this Unix time or later, earliest first, from an index. Internal.
-    #[doc(hidden)]
+    /// Returns the seats that ended at this Unix time or later, earliest first, from an index.
     pub fn ended_since(&self, at: u64) -> impl DoubleEndedIterator<Item = &SeatView> + Clone {
         self.table.ended_since(at)
     }
 
-    /// Returns the seats that a group holds, has held or has been offered, from an index. Internal.
-    #[doc(hidden)]
+    /// Returns the seats that a group holds, has held or has been offered, from an index.
     pub fn of_groups(&self) -> impl DoubleEndedIterator<Item = &SeatView> + Clone {
         self.table.of_groups()
     }
 
-    /// Returns the seats of [`Seats::of_groups`] that have not ended. Internal.
-    #[doc(hidden)]
+    /// Returns the seats of [`Seats::of_groups`] that have not ended.
     pub fn held_by_groups(&self) -> impl DoubleEndedIterator<Item = &SeatView> + Clone {
         self.of_groups().filter(|seat| seat.left_at.is_none())
     }
 
-    /// Returns every seat that has a wallet or contract, or had it when it ended, in order of their numbers. Internal.
-    #[doc(hidden)]
+    /// Returns every seat that has a wallet or contract, or had it when it ended, in order of their numbers.
     pub fn with_key(&self, key: &str) -> Vec<&SeatView> {
         let mut seats = self.table.with_key(key);
         seats.retain(|seat| seat.holder.keys().contains(&key));
@@ -223,20 +216,17 @@ impl Seats {
         self.keys.map().as_slice()
     }
 
-    /// Iterates over the same keys as [`Seats::all_keys`], without copying them. Internal.
-    #[doc(hidden)]
+    /// Iterates over the same keys as [`Seats::all_keys`], without copying them.
     pub fn iter_keys(&self) -> impl Iterator<Item = &KeysView> {
         self.keys.map().iter()
     }
 
-    /// Returns the keys of the seats that have a recovery, or approvals for one, from an index. Internal.
-    #[doc(hidden)]
+    /// Returns the keys of the seats that have a recovery, or approvals for one, from an index.
     pub fn recovering(&self) -> impl Iterator<Item = &KeysView> {
         self.keys.recovering()
     }
 
-    /// Internal. Returns the member groups that are ignoring joint votes.
-    #[doc(hidden)]
+    /// Returns the member groups that are ignoring joint votes.
     pub fn silent_groups(&self) -> &[Silence] {
         &self.silent
     }
@@ -278,7 +268,6 @@ impl Seats {
 
 /// The money of a seat that an unfinished proposal would remove or hand to another person.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Departure {
     /// The seat that the proposal names.
     pub seat: SeatId,
@@ -358,8 +347,7 @@ impl SeatSet {
         range.is_some_and(|(first, _)| *first <= seat.0)
     }
 
-    /// Counts the seats that aren't in a sorted list, a range at a time. Internal.
-    #[doc(hidden)]
+    /// Counts the seats that aren't in a sorted list, a range at a time.
     pub fn count_except(&self, sorted: &[SeatId]) -> usize {
         let counts = self.ranges.iter().map(|(first, last)| {
             let start = sorted.partition_point(|seat| seat.0 < *first);

@@ -290,20 +290,17 @@ impl Proposal {
         self.in_box()?.result.as_ref()
     }
 
-    /// Internal. Returns who took office in an executed election, if the contract kept a record of it.
-    #[doc(hidden)]
+    /// Returns who took office in an executed election, if the contract kept a record of it.
     pub fn seating(&self) -> Option<&Seating> {
         self.in_box()?.seating.as_ref()
     }
 
-    /// Internal. Returns the meeting and the amendments, if the proposal is a motion.
-    #[doc(hidden)]
+    /// Returns the meeting and the amendments, if the proposal is a motion.
     pub fn motion(&self) -> Option<&Motion> {
         self.electorate.vote.as_ref()?.motion.as_ref()
     }
 
-    /// Internal. Returns the motion that the proposal amends, and the suggested wording.
-    #[doc(hidden)]
+    /// Returns the motion that the proposal amends, and the suggested wording.
     pub fn amends(&self) -> Option<(ProposalId, &ProposalSpec)> {
         match self.content.actions.as_slice() {
             [Action::AmendMotion { motion, wording }] => Some((*motion, wording)),

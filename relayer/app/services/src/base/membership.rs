@@ -11,7 +11,6 @@ use folkmoot_rules::Status;
 
 /// One way in which a person belongs to a group.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct Membership<'m> {
     /// The group in which the person has a seat, and signs.
     pub home: &'m Group,

@@ -39,7 +39,6 @@ pub use common::access::{denom, require_recorder, require_running, require_state
 pub use common::category::{Category, LedgerPart, ReportRow};
 pub use common::decisions::propose;
 pub(crate) use common::decisions::titled;
-#[doc(hidden)]
 pub use common::dues_reference::printed as printed_reference;
 pub(crate) use common::input::check_line;
 pub use common::input::{

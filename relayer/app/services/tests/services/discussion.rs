@@ -119,7 +119,7 @@ async fn comments_are_paged_searched_and_deleted_only_by_their_author() {
     let found = recent::matching(ann, group, &sought).await.unwrap();
     let id = found[0].post.id;
     assert_eq!(refusal(delete_post(ann, id).await), (403, "not-yours"));
-    let elsewhere = delete_post_in(bea, "another group", Kind::Remark, id).await;
+    let elsewhere = delete_post_in(bea, "another group", Kind::Comment, id).await;
     assert_eq!(refusal(elsewhere), (404, "no-such-path"));
     delete_post(bea, id).await.unwrap();
     assert!(

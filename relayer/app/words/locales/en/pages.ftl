@@ -404,9 +404,9 @@ col-dues-paid = Paid
 col-dues-short = Outstanding
 col-dues-last = Last payment
 
-## Talk
+## Discussion
 
-talk-is-private = Comments aren't public. Only the group's members and the site's host can read them. You can permanently delete your own comments.
+comments-are-private = Comments aren't public. Only the group's members and the site's host can read them. You can permanently delete your own comments.
 how-rounds-go = Each member speaks once, for themselves. There are no replies.
 has-spoken = Has spoken
 deleted = Deleted by its author.

@@ -404,9 +404,9 @@ col-dues-paid = Pagado
 col-dues-short = Pendiente
 col-dues-last = Último pago
 
-## Talk
+## Discussion
 
-talk-is-private = Los comentarios no son públicos. Solo pueden leerlos los miembros del grupo y quien administra el sitio. Puedes eliminar los tuyos de forma permanente.
+comments-are-private = Los comentarios no son públicos. Solo pueden leerlos los miembros del grupo y quien administra el sitio. Puedes eliminar los tuyos de forma permanente.
 how-rounds-go = Cada miembro habla una vez, en su propio nombre. No hay respuestas.
 has-spoken = Ya ha hablado
 deleted = Borrado por quien lo escribió.

@@ -9,8 +9,7 @@ use crate::say;
 use crate::words::Words;
 
 impl Words {
-    /// Internal: says what each changed rule becomes, with one entry for each change.
-    #[doc(hidden)]
+    /// Says what each changed rule becomes, with one entry for each change.
     pub fn rule_changes(&self, changes: &[RuleChange]) -> Vec<String> {
         changes
             .iter()
@@ -18,8 +17,7 @@ impl Words {
             .collect()
     }
 
-    /// Internal: says what each changed bylaw becomes.
-    #[doc(hidden)]
+    /// Says what each changed bylaw becomes.
     pub fn bylaw_changes(&self, changes: &[BylawChange]) -> Vec<String> {
         changes
             .iter()
@@ -27,8 +25,7 @@ impl Words {
             .collect()
     }
 
-    /// Internal: describes one setting of the bylaws, including one that is switched off.
-    #[doc(hidden)]
+    /// Describes one setting of the bylaws, including one that is switched off.
     #[rustfmt::skip]
     pub fn bylaw(&self, bylaw: &Bylaw) -> String {
         let secrecy = |is_secret: bool, kinds: String| {

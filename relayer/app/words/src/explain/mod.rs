@@ -40,9 +40,8 @@ pub struct Seated {
 }
 
 impl Words {
-    /// Internal: explains all of a group's rules, for both pages and commands. The special rules come first, because they
+    /// Explains all of a group's rules, for both pages and commands. The special rules come first, because they
     /// are exceptions to the charter.
-    #[doc(hidden)]
     pub fn explain_rules(
         &self,
         charter: &CharterSpec,

@@ -9,8 +9,7 @@ use crate::say;
 use crate::words::Words;
 
 impl Words {
-    /// Internal: names a matter in lower case, without its limits.
-    #[doc(hidden)]
+    /// Names a matter in lower case, without its limits.
     pub fn topic(&self, topic: &Topic) -> String {
         match topic {
             Topic::Admit => say!(self, "matter-admit"),
@@ -38,8 +37,7 @@ impl Words {
         }
     }
 
-    /// Internal: names a rule by its matters, for a heading. A rule that only a proposer can choose has its own name.
-    #[doc(hidden)]
+    /// Names a rule by its matters, for a heading. A rule that only a proposer can choose has its own name.
     pub fn special_rule_title(&self, rule: &SpecialRule) -> String {
         if rule.topics.is_empty() {
             return self.preset_label(&rule.name);
@@ -50,16 +48,14 @@ impl Words {
         self.capitalised(&self.list(matters.map(|topic| self.topic(topic))))
     }
 
-    /// Internal: starts a phrase with a capital letter.
-    #[doc(hidden)]
+    /// Starts a phrase with a capital letter.
     pub fn capitalised(&self, phrase: &str) -> String {
         let mut letters = phrase.chars();
         let first = letters.next().into_iter().flat_map(char::to_uppercase);
         first.chain(letters).collect()
     }
 
-    /// Internal: returns a sentence for each limit of an office's rule.
-    #[doc(hidden)]
+    /// Returns a sentence for each limit of an office's rule.
     pub fn office_limits(&self, rule: &SpecialRule) -> Vec<String> {
         let mut lines = Vec::new();
         if rule.office.is_none() {
@@ -98,8 +94,7 @@ impl Words {
         lines
     }
 
-    /// Internal: says who calls meetings, with what notice, and how many members can demand one.
-    #[doc(hidden)]
+    /// Says who calls meetings, with what notice, and how many members can demand one.
     pub fn calling(&self, rule: Option<&Calling>) -> Vec<String> {
         let usual = Calling::default();
         let rule = rule.unwrap_or(&usual);
@@ -132,8 +127,7 @@ impl Words {
         lines
     }
 
-    /// Internal: explains every setting, so that two records differ exactly where their explanations do.
-    #[doc(hidden)]
+    /// Explains every setting, so that two records differ exactly where their explanations do.
     pub fn explain_special(&self, rules: &SpecialRules) -> Vec<Section> {
         let mut sections: Vec<_> = rules
             .rules
@@ -185,8 +179,7 @@ impl Words {
         self.list(rule.topics.iter().map(|topic| self.topic(topic)))
     }
 
-    /// Internal: explains one rule.
-    #[doc(hidden)]
+    /// Explains one rule.
     pub fn special_rule(&self, rule: &SpecialRule) -> Section {
         let mut lines = Vec::new();
         if rule.topics.is_empty() {

@@ -10,7 +10,6 @@ use crate::signing::file::SignedFile;
 
 /// The outcome for one file.
 #[derive(Debug, Serialize)]
-#[doc(hidden)]
 pub struct FileOutcome {
     pub file: PathBuf,
     #[serde(skip_serializing_if = "Option::is_none")]

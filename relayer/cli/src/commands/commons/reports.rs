@@ -144,7 +144,6 @@ impl Report for folkmoot_commons::Report {
 }
 
 #[derive(Serialize)]
-#[doc(hidden)]
 pub struct RecordReport<'a> {
     #[serde(flatten)]
     pub one: &'a Aggregate,

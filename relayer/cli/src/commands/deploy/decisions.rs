@@ -15,7 +15,6 @@ use crate::chain::session::Session;
 
 /// A proposal that a group has to pass to complete the deployment.
 #[derive(Debug, Clone)]
-#[doc(hidden)]
 pub struct Decision {
     pub group: String,
     pub address: String,

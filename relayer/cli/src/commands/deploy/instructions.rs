@@ -14,7 +14,6 @@ use crate::{CliError, display};
 
 /// The options that end each command, with their leading spaces.
 #[derive(Debug, Default)]
-#[doc(hidden)]
 pub struct MemberOptions {
     /// Those that name the chain.
     reading: String,

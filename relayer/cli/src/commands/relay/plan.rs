@@ -36,7 +36,6 @@ struct Due {
 /// When a due job will run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "next", rename_all = "snake_case")]
-#[doc(hidden)]
 pub enum Next {
     /// On the relayer's next pass.
     Now,

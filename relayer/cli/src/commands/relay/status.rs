@@ -22,7 +22,6 @@ const STALL_SECONDS: u64 = 300;
 const MISSED_SHOWN_FOR: u64 = 30 * 86_400;
 
 #[derive(Debug, Serialize)]
-#[doc(hidden)]
 pub struct Progress {
     pub chain_id: String,
     /// Whether a relayer answers at the configured admin address.

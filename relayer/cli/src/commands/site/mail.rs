@@ -101,7 +101,7 @@ pub async fn run(args: MailArgs, output: &mut Output) -> Result<(), CliError> {
             } else {
                 let origin = settings.public_url.unwrap_or_default();
                 let to = email.clone();
-                talk_to_server(move || mail.send_test(&Words::default(), &origin, &to)).await?;
+                contact_server(move || mail.send_test(&Words::default(), &origin, &to)).await?;
             }
             output.print(&Tested {
                 accepted_for: email,
@@ -115,7 +115,7 @@ pub async fn run(args: MailArgs, output: &mut Output) -> Result<(), CliError> {
     }
 }
 
-async fn talk_to_server(
+async fn contact_server(
     exchange: impl FnOnce() -> Result<(), String> + Send + 'static,
 ) -> Result<(), CliError> {
     let ended = tokio::task::spawn_blocking(exchange).await;
@@ -162,7 +162,7 @@ async fn set(args: &SetArgs) -> Result<Shown, CliError> {
     })?;
     let shown = Shown::of(Some(&mail));
     let origin = Settings::read(&home)?.public_url.unwrap_or_default();
-    talk_to_server(move || {
+    contact_server(move || {
         let tried = mail.try_out(&Words::default(), &origin);
         tried.map_err(|problem| format!("{problem} Nothing was saved."))
     })

@@ -32,7 +32,6 @@ pub fn check(path: &Path, signed_by: Option<&str>) -> Option<Result<String, Stri
     check_json(&folkmoot_input::read_file(path).ok()?.text, signed_by)
 }
 
-#[doc(hidden)]
 pub fn check_json(text: &str, signed_by: Option<&str>) -> Option<Result<String, String>> {
     let file: Value = serde_json::from_str(text).ok()?;
     file.get("chair").or_else(|| file.get("secretary"))?;

@@ -134,16 +134,14 @@ impl<N: Node + Clone> BlockReader<N> {
         self.is_early = self.in_flight.is_some();
     }
 
-    /// Internal. Reports that the node has no further block, so that a subscribed reader waits for its announcement.
-    #[doc(hidden)]
+    /// Reports that the node has no further block, so that a subscribed reader waits for its announcement.
     pub fn reached_head(&mut self) {
         if self.is_subscribed() && self.pending_pause.is_none() && self.in_flight.is_none() {
             self.pause(self.config.poll.saturating_mul(2), true);
         }
     }
 
-    /// Internal. Returns how often the node has failed to respond since the last call.
-    #[doc(hidden)]
+    /// Returns how often the node has failed to respond since the last call.
     pub fn take_failures(&mut self) -> u64 {
         std::mem::take(&mut self.failures)
     }

@@ -5,7 +5,7 @@ use crate::BlockView;
 /// The longest span of chain time that a follower leaves unsaved, in seconds.
 const MAX_SECONDS: u64 = 300;
 
-/// Internal. The blocks that a follower has read since it last saved its position.
+/// The blocks that a follower has read since it last saved its position.
 ///
 /// An idle chain makes an empty block every few seconds. Reading a few of those again after a crash costs less than a
 /// write for each.

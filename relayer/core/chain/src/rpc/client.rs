@@ -118,8 +118,7 @@ impl Client {
         self.in_lane(Lane::Writes)
     }
 
-    /// Internal. Returns a handle whose requests wait in this lane.
-    #[doc(hidden)]
+    /// Returns a handle whose requests wait in this lane.
     #[must_use]
     pub fn in_lane(&self, lane: Lane) -> Self {
         if lane == Lane::Background {
@@ -134,8 +133,7 @@ impl Client {
         cache.unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Internal. Returns the last status that any handle has received over the network, unless it is many seconds old.
-    #[doc(hidden)]
+    /// Returns the last status that any handle has received over the network, unless it is many seconds old.
     pub fn recent_status(&self) -> Option<Status> {
         self.cache().recent_head(self.shared.nodes.now())
     }
@@ -155,8 +153,7 @@ impl Client {
         self.shared.nodes.active().map_or("", Endpoint::redacted)
     }
 
-    /// Internal. Whether the client's only node runs in this process.
-    #[doc(hidden)]
+    /// Whether the client's only node runs in this process.
     pub fn is_in_process(&self) -> bool {
         self.in_process().is_some()
     }

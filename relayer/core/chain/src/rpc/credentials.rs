@@ -8,14 +8,12 @@ type Source = fn(&str) -> Option<Result<String, String>>;
 
 static SOURCE: OnceLock<Source> = OnceLock::new();
 
-/// Internal. Sets where all clients of this process get a token once their node has responded with 401.
-#[doc(hidden)]
+/// Sets where all clients of this process get a token once their node has responded with 401.
 pub fn set_token_source(source: Source) {
     SOURCE.get_or_init(|| source);
 }
 
-/// Internal. Asks the program's source for a node's token.
-#[doc(hidden)]
+/// Asks the program's source for a node's token.
 pub async fn token_for(url: &str) -> Option<Result<String, String>> {
     let source = *SOURCE.get()?;
     let url = url.to_owned();

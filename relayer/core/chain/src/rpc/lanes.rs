@@ -9,8 +9,7 @@ const MAX_READS: u32 = 16;
 /// The same limit for writers. Each transaction takes three or four requests in a row.
 const MAX_WRITES: u32 = 48;
 
-/// Internal. The queue in which a request waits. Under a rate limit, blocks, writes and jobs go first.
-#[doc(hidden)]
+/// The queue in which a request waits. Under a rate limit, blocks, writes and jobs go first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Lane {
     /// Following the chain's head. Everything else depends on that, so the concurrency is unlimited.

@@ -6,10 +6,8 @@ use cosmos_sdk_proto::cosmwasm::wasm::v1::{
 
 use crate::{ChainError, Client};
 
-/// Internal. The accounts that may do something with wasm code.
-#[doc(hidden)]
+/// The accounts that may do something with wasm code.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Access {
     Everybody,
     /// If the list is empty, only the chain's governance may.
@@ -36,10 +34,8 @@ impl Access {
     }
 }
 
-/// Internal. What a chain allows for new code.
-#[doc(hidden)]
+/// What a chain allows for new code.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct UploadRules {
     /// Who may store code.
     pub upload: Access,
@@ -48,8 +44,7 @@ pub struct UploadRules {
 }
 
 impl Client {
-    /// Internal. Returns the rules for code that `uploader` stores.
-    #[doc(hidden)]
+    /// Returns the rules for code that `uploader` stores.
     pub async fn upload_rules(&self, uploader: &str) -> Result<UploadRules, ChainError> {
         const PATH: &str = "/cosmwasm.wasm.v1.Query/Params";
         let answer: QueryParamsResponse = match self.query(PATH, &QueryParamsRequest {}).await {

@@ -122,8 +122,7 @@ impl Client {
         Ok(codes.into_iter().map(|(code, _)| code).collect())
     }
 
-    /// Internal. Like [`Self::codes`], and says who may instantiate each code, or migrate to it.
-    #[doc(hidden)]
+    /// Like [`Self::codes`], and says who may instantiate each code, or migrate to it.
     pub async fn codes_with_access(&self) -> Result<Vec<(CodeInfo, Access)>, ChainError> {
         const PATH: &str = "/cosmwasm.wasm.v1.Query/Codes";
         let mut codes = Vec::new();

@@ -3,8 +3,7 @@
 use sqlx::SqlStr;
 use sqlx::migrate::{Migration, MigrationType, Migrator};
 
-/// Internal. Embeds the listed files of a folder in the calling crate, and returns their [`Migrator`].
-#[doc(hidden)]
+/// Embeds the listed files of a folder in the calling crate, and returns their [`Migrator`].
 #[macro_export]
 macro_rules! __migrations {
     ($folder:literal, [$($file:literal),+ $(,)?]) => {

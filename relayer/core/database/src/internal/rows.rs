@@ -3,11 +3,10 @@
 use sqlx::any::AnyRow;
 use sqlx::{Any, Decode, Row, Type};
 
-/// Internal. Implements `FromRow` for a struct, by column name.
+/// Implements `FromRow` for a struct, by column name.
 ///
 /// In `from_row!(Post { id, group = "grp", seat as i64 })`, `group` is read from the column `grp`, and `seat` is read as
 /// an `i64` and converted with `TryFrom`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! __from_row {
     ($name:ident { $($field:ident $(= $column:literal)? $(as $stored:ty)?),+ $(,)? }) => {

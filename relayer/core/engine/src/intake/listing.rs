@@ -19,8 +19,7 @@ const CHUNK_SIZE: u32 = 30;
 /// The most chunks that one request searches. They hold more than the largest page.
 const MAX_CHUNKS: usize = 10;
 
-/// Internal. A proposal with the figures that its group's tally lacks.
-#[doc(hidden)]
+/// A proposal with the figures that its group's tally lacks.
 #[derive(Debug)]
 pub struct ListedProposal {
     pub view: ProposalView,
@@ -33,12 +32,11 @@ pub struct ListedProposal {
 }
 
 impl Intake {
-    /// Internal. Returns up to `limit` proposals with numbers below `before`, newest first, and the `before` of the next
+    /// Returns up to `limit` proposals with numbers below `before`, newest first, and the `before` of the next
     /// page. A page can be short without being the last, because the search for wanted proposals is limited.
     ///
     /// # Errors
     /// The group isn't followed, or the node doesn't answer.
-    #[doc(hidden)]
     pub async fn proposals(
         &self,
         group: &str,

@@ -34,8 +34,6 @@ pub use self::ballots::{Ballots, BatchWriterTask, parse_ballots};
 use self::ballots::{BatchWriter, ReadAhead};
 pub use self::batch::Batch;
 pub use self::json::parse_json;
-/// Internal.
-#[doc(hidden)]
 pub use self::listing::ListedProposal;
 pub use self::orders::{Orders, parse_orders};
 pub use self::proof::SignedReceipt;
@@ -95,14 +93,12 @@ impl Intake {
         (intake, task)
     }
 
-    /// Internal. Refuses new messages for every group that `is_suspended` accepts. Only the first call has an effect.
-    #[doc(hidden)]
+    /// Refuses new messages for every group that `is_suspended` accepts. Only the first call has an effect.
     pub fn enforce_suspensions(&self, is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {
         self.suspensions.set(is_suspended);
     }
 
-    /// Internal. Whether the site's host has suspended a group.
-    #[doc(hidden)]
+    /// Whether the site's host has suspended a group.
     pub fn is_suspended(&self, group: &str) -> bool {
         self.suspensions.includes(group)
     }

@@ -9,7 +9,6 @@ use serde::Deserialize;
 
 /// The fields of a receipt that its proof covers, as a member has saved them.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
-#[non_exhaustive]
 #[expect(
     missing_docs,
     reason = "the fields are those of the REST API's receipt"

@@ -1,4 +1,4 @@
-//! Internal. Carries statements between this chain's proxies and their partners on other sites.
+//! Carries statements between this chain's proxies and their partners on other sites.
 //!
 //! Each link has its own task, so a slow or flooding partner delays no other. The task does three things at once:
 //!

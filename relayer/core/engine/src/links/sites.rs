@@ -6,8 +6,7 @@ use std::sync::{PoisonError, RwLock};
 use folkmoot_protocol::links::{FederationPolicy, LinkError};
 use reqwest::Url;
 
-/// Internal. The stored entry that switches all links off.
-#[doc(hidden)]
+/// The stored entry that switches all links off.
 pub const ALL_SITES: &str = "*";
 const MAX_NAME: usize = 256;
 
@@ -66,8 +65,7 @@ impl Sites {
     }
 }
 
-/// Internal. Converts a URL or a host name to the form in which a site is blocked.
-#[doc(hidden)]
+/// Converts a URL or a host name to the form in which a site is blocked.
 pub fn site_name(text: &str) -> Result<String, LinkError> {
     let text = text.trim();
     let url = if text.contains("://") {

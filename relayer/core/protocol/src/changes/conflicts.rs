@@ -36,16 +36,14 @@ impl<'a> RulesInForce<'a> {
         }
     }
 
-    /// Internal: adds the special rules in force. Without them, the first change is trusted to name them.
-    #[doc(hidden)]
+    /// Adds the special rules in force. Without them, the first change is trusted to name them.
     #[must_use]
     pub const fn with_special_rules(mut self, special: &'a SpecialRules) -> Self {
         self.special = Some(special);
         self
     }
 
-    /// Internal: predicts for the contract that the `group` query names, instead of the current one.
-    #[doc(hidden)]
+    /// Predicts for the contract that the `group` query names, instead of the current one.
     #[must_use]
     pub fn on_contract(mut self, contract: &str) -> Self {
         self.merges_special_rules = !is_contract_before(contract, [0, 4, 3]);

@@ -1,4 +1,4 @@
-//! Internal: builds changes to named rules and bylaws for the front ends, and finds conflicts between proposals.
+//! Builds changes to named rules and bylaws for the front ends, and finds conflicts between proposals.
 
 mod actions;
 mod conflicts;

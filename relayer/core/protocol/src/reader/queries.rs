@@ -134,8 +134,7 @@ queries! {
 
 queries! {
     GroupQuery:
-    /// Internal. Returns the partners' accounts in a joint group's books.
-    #[doc(hidden)]
+    /// Returns the partners' accounts in a joint group's books.
     fn accounts() -> Option<Accounts> = Accounts;
 }
 
@@ -144,8 +143,7 @@ lists! {
     fn documents() -> Vec<DocumentView> = Documents, by |document| document.kind.clone();
     /// Returns every version of a document, oldest first.
     fn document_versions(kind: &DocumentKind) -> Vec<DocumentView> = DocumentVersions, by |document| document.version;
-    /// Internal. Returns the payments from a role's allowance, oldest first.
-    #[doc(hidden)]
+    /// Returns the payments from a role's allowance, oldest first.
     fn allowance_spends(role: &str) -> Vec<AllowanceSpendView> = AllowanceSpends, by |payment| payment.number;
     /// Returns every seat's delegation.
     fn delegations() -> Vec<DelegationView> = Delegations, by |delegation| delegation.seat;
@@ -199,8 +197,7 @@ impl<E: QueryError> GroupReader<'_, E> {
         self.seats_after(None, count).await
     }
 
-    /// Returns up to `count` seats with higher numbers than `after`. Internal.
-    #[doc(hidden)]
+    /// Returns up to `count` seats with higher numbers than `after`.
     pub async fn seats_after(
         &self,
         after: Option<SeatId>,
@@ -216,8 +213,7 @@ impl<E: QueryError> GroupReader<'_, E> {
         Ok(seats)
     }
 
-    /// Returns the recovery plans and pending changes of the seats with higher numbers than `after`. Internal.
-    #[doc(hidden)]
+    /// Returns the recovery plans and pending changes of the seats with higher numbers than `after`.
     pub async fn keys_after(&self, after: Option<SeatId>) -> Result<Vec<KeysView>, E> {
         let page = |last: Option<&KeysView>, limit| QueryMsg::Keys {
             start_after: last.map(|keys| keys.seat).or(after),
@@ -226,8 +222,7 @@ impl<E: QueryError> GroupReader<'_, E> {
         self.list(page).await
     }
 
-    /// Returns the first `count` ballots of the seats with higher numbers than `after`, and possibly more. Internal.
-    #[doc(hidden)]
+    /// Returns the first `count` ballots of the seats with higher numbers than `after`, and possibly more.
     pub async fn ballots_after(
         &self,
         proposal: ProposalId,
@@ -260,8 +255,7 @@ impl<E: QueryError> GroupReader<'_, E> {
         }
     }
 
-    /// Internal. Whether the contract knows the messages that `GroupMsg` adds, which came with the `founding` query.
-    #[doc(hidden)]
+    /// Whether the contract knows the messages that `GroupMsg` adds, which came with the `founding` query.
     pub async fn takes_added_messages(&self) -> Result<bool, E> {
         match self.with_error::<ChainError>().founding().await {
             Err(error) if error.is_unknown_query() => Ok(false),

@@ -89,14 +89,12 @@ impl fmt::Display for Mismatch {
     }
 }
 
-/// Whether `contract`, from the answer to the `group` query, is older than this release's. Internal to Folkmoot.
-#[doc(hidden)]
+/// Whether `contract`, from the answer to the `group` query, is older than this release's.
 pub fn is_earlier_contract(contract: &str) -> bool {
     numbers(CONTRACT_VERSION).is_some_and(|current| is_contract_before(contract, current))
 }
 
-/// Internal. Whether `contract` is older than the version that introduced a feature.
-#[doc(hidden)]
+/// Whether `contract` is older than the version that introduced a feature.
 pub fn is_contract_before(contract: &str, introduced: [u64; 3]) -> bool {
     let version = contract
         .strip_prefix(CONTRACT_NAME)

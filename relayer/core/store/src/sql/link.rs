@@ -9,8 +9,7 @@ use super::SqlStore;
 use super::columns::{get_u64, to_i64};
 use crate::StoreError;
 
-/// Internal. A link that the relayer serves. Times are in Unix seconds.
-#[doc(hidden)]
+/// A link that the relayer serves. Times are in Unix seconds.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct LinkRecord {
     pub proxy: String,
@@ -26,8 +25,7 @@ pub struct LinkRecord {
     pub unknown_statement_at: Option<u64>,
 }
 
-/// Internal. The tables of links. Clones share their connections.
-#[doc(hidden)]
+/// The tables of links. Clones share their connections.
 #[derive(Debug, Clone)]
 pub struct LinkStore {
     pub(super) store: SqlStore,

@@ -18,7 +18,6 @@ use async_trait::async_trait;
 use folkmoot_database::internal::migrations;
 use folkmoot_database::{AdvisoryLock, Database, Schema, Source, Transaction};
 
-#[doc(hidden)]
 pub use self::link::{LinkRecord, LinkStore};
 use crate::{
     BallotRepository, CursorRepository, DutyRepository, GroupRepository, OrderRepository,
@@ -133,8 +132,7 @@ impl SqlStore {
         matches!(source, Source::Postgres(_)).then(|| AdvisoryLock::new(source.clone(), LOCK_TABLE))
     }
 
-    /// Internal. Returns the tables of links with other sites.
-    #[doc(hidden)]
+    /// Returns the tables of links with other sites.
     pub fn links(&self) -> LinkStore {
         let store = self.clone();
         LinkStore { store }

@@ -1,4 +1,4 @@
-//! Internal. Finds the files and databases of a site that are lost, damaged, out of date or another site's.
+//! Finds the files and databases of a site that are lost, damaged, out of date or another site's.
 //!
 //! An empty or older database is valid in itself, so each is compared with the site's record of how it last saw them.
 

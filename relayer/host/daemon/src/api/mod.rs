@@ -31,7 +31,6 @@ pub use routes::openapi;
 pub(crate) use routes::{serve, serve_operator};
 pub(crate) use state::AppState;
 
-#[doc(hidden)]
 pub use crate::compat::Problem;
 
 /// The maximum size of a request body, in bytes. It fits more than 100 ballots with reasons.

@@ -44,8 +44,7 @@ impl Home {
         Self::among(named, |variable| std::env::var_os(variable))
     }
 
-    /// Internal: public for the tests.
-    #[doc(hidden)]
+    /// Public for the tests.
     pub fn among(
         named: Option<&Path>,
         variable: impl Fn(&str) -> Option<OsString>,

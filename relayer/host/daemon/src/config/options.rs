@@ -20,7 +20,6 @@ use super::values::{HTTP, is_http};
 
 /// Further settings for [`start_with_options`](crate::relay::start_with_options).
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Options {
     /// The gas limit as a percentage of the simulated gas. `None` keeps the writer's default.
     pub gas_percent: Option<u64>,
@@ -32,14 +31,11 @@ pub struct Options {
     pub oidc_client_secret: Option<Secret>,
     /// `None` accepts the provider's tokens for ten minutes.
     pub oidc_max_token_age_s: Option<u64>,
-    /// Internal. Whether groups may link with groups on other sites. `None` allows it.
-    #[doc(hidden)]
+    /// Whether groups may link with groups on other sites. `None` allows it.
     pub links: Option<bool>,
-    /// Internal. URLs or host names.
-    #[doc(hidden)]
+    /// URLs or host names.
     pub blocked_sites: Vec<String>,
-    /// Internal. The URLs of partner sites that may have any address.
-    #[doc(hidden)]
+    /// The URLs of partner sites that may have any address.
     pub private_sites: Vec<String>,
 }
 

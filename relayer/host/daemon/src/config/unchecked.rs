@@ -203,7 +203,6 @@ settings! {
 
 settings! {
     /// Settings that [`UncheckedConfig`] has no field for, as written.
-    #[non_exhaustive]
     UncheckedOptions, OPTION_SETTINGS;
     /// The gas limit of a transaction, as a percentage of its simulated gas.
     gas_percent: u64, Default 150;

@@ -26,14 +26,12 @@ impl Hosting {
         }
     }
 
-    /// Internal. Lets the host's page list and make backups.
-    #[doc(hidden)]
+    /// Lets the host's page list and make backups.
     pub fn set_backups(&mut self, backups: Arc<dyn Backups>) {
         self.backups = Some(backups);
     }
 
-    /// Internal. Returns the site's own health checks, which outlive a restart of its relayer.
-    #[doc(hidden)]
+    /// Returns the site's own health checks, which outlive a restart of its relayer.
     pub fn checks(&self) -> &Checks {
         &self.checks
     }

@@ -13,8 +13,7 @@ use super::error::RelayError;
 use crate::api::AppState;
 use crate::config::{Config, Options};
 
-/// Internal. The proxy contract, which a relayer uploads for its first link.
-#[doc(hidden)]
+/// The proxy contract, which a relayer uploads for its first link.
 pub static PROXY_WASM: &[u8] = include_bytes!("../../files/folkmoot_proxy.wasm");
 
 pub(super) fn settings(

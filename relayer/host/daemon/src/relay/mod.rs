@@ -24,8 +24,6 @@ pub use folkmoot_engine::orders::order_events;
 pub use folkmoot_engine::{Survey, heard, next_ballot, proposal_of};
 pub use hosting::Hosting;
 pub(crate) use journal_progress::JournalProgress;
-/// Internal.
-#[doc(hidden)]
 pub use links::PROXY_WASM;
 pub use running::Relay;
 pub use signers::Signers;
@@ -33,7 +31,6 @@ pub use start::{start, start_hosted, start_with, start_with_options};
 pub use storage::effective_storage;
 
 // The released names of types that now live in the engine.
-#[doc(hidden)]
 pub use folkmoot_engine::{
     BlockHistory as Trail,
     accounts::FeePayers as Payers,

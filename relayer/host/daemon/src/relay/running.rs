@@ -60,14 +60,12 @@ impl Relay {
         self.site.as_ref().map(|(pages, _)| pages)
     }
 
-    /// Internal. Returns the links with groups on other sites.
-    #[doc(hidden)]
+    /// Returns the links with groups on other sites.
     pub fn links(&self) -> &dyn Links {
         &self.links
     }
 
-    /// Internal. Returns how far the engine has read the chain.
-    #[doc(hidden)]
+    /// Returns how far the engine has read the chain.
     pub fn chain_status(&self) -> &SharedStatus {
         &self.engine.context().pulse
     }
@@ -140,11 +138,10 @@ impl Relay {
         Ok(self.engine.idle().await?)
     }
 
-    /// Internal. Returns the first time after the last block, and before `limit`, at which a job may become due.
+    /// Returns the first time after the last block, and before `limit`, at which a job may become due.
     ///
     /// # Errors
     /// The relayer has stopped.
-    #[doc(hidden)]
     pub async fn next_deadline(&self, limit: u64) -> Result<Option<u64>, RelayError> {
         Ok(self.engine.next_deadline(limit).await?)
     }

@@ -38,7 +38,7 @@ pub(super) async fn open(
         mail: site.mail.clone(),
         // The other half of the connections is reserved for voting.
         max_streams: config.limits.max_connections / 2,
-        talk: config.database.with_extension("pages.sqlite"),
+        database: config.database.with_extension("pages.sqlite"),
     };
     let client = LocalClient::new(state.clone(), None);
     state.hub = commons::open(config, context, &settings.origin, &indexer, client).await?;

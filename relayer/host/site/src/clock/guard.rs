@@ -5,12 +5,10 @@ use super::sources::Reading;
 /// How far the wall clock may move against the time that has really passed, in seconds. Corrections by NTP are smaller.
 pub const MAX_JUMP: u64 = 15 * 60;
 pub(super) const MAX_GAP_DAYS: u64 = 180;
-#[doc(hidden)]
 pub const MAX_GAP: u64 = MAX_GAP_DAYS * 86_400;
 
 /// Why the wall clock isn't believed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Doubt {
     /// It jumped while the site was running.
     Jump,
@@ -31,7 +29,6 @@ impl Doubt {
 }
 
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct Guard {
     /// The last reading that was believed. If none was, the last block's time stands in for the wall clock.
     anchor: Reading,

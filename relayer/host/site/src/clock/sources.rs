@@ -8,7 +8,6 @@ use folkmoot_chain::clock::Clock;
 
 /// Both clocks at one moment, in seconds.
 #[derive(Debug, Clone, Copy)]
-#[doc(hidden)]
 pub struct Reading {
     /// The Unix time, which anybody can set.
     pub wall: u64,

@@ -7,7 +7,6 @@ use crate::SiteError;
 
 /// A site cannot be exported as a genesis file.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "each variant's message says what it is")]
 pub enum GenesisError {
     #[error("the site in {0} is running: stop it first, so that no vote arrives after the export")]
@@ -32,8 +31,6 @@ pub enum GenesisError {
          their proofs stay in the site's blocks: start the site again, and move when the vote has been counted or has expired"
     )]
     SecretVote { group: String, proposal: u64 },
-    /// Internal.
-    #[doc(hidden)]
     #[error(
         "code {code} is the proxy of another release, whose checksum the groups trust: export with the release that uploaded it"
     )]

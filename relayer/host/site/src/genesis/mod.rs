@@ -37,7 +37,6 @@ const MAX_BLOCK_GAS: u64 = 1_000_000_000;
 
 /// What [`export`] did.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct Moved {
     /// The genesis file.
     pub file: PathBuf,
@@ -79,8 +78,7 @@ pub async fn export(
     export_with_proxies(home, built_in, &[], validators, template, file).await
 }
 
-/// Internal. Like [`export`], for a site whose links may have been made with one of these earlier wasm files.
-#[doc(hidden)]
+/// Like [`export`], for a site whose links may have been made with one of these earlier wasm files.
 pub async fn export_with_proxies(
     home: &SiteHome,
     built_in: &Contracts,

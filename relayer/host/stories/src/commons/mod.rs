@@ -29,7 +29,6 @@ pub static STORY: Story = Story {
     ],
 };
 
-#[doc(hidden)]
 pub use self::STORY as TALE;
 
 fn chapter(step: &str) -> &'static str {

@@ -6,8 +6,6 @@ mod joint;
 mod visitors;
 
 use self::coop::Coop;
-/// Internal, and not part of the supported API.
-#[doc(hidden)]
 pub use self::visitors::OpenElection;
 use crate::error::StoryResult;
 use crate::host::Host;

@@ -39,8 +39,7 @@ impl Reporter for Silent {
     }
 }
 
-/// Internal, and not part of the supported API. Gives each visitor of the demo a secret ballot to cast.
-#[doc(hidden)]
+/// Gives each visitor of the demo a secret ballot to cast.
 pub struct OpenElection<'h> {
     coop: Coop<'h>,
     election: ProposalId,

@@ -28,7 +28,6 @@ pub static STORY: Story = Story {
     highlights: &["acclaimed", "shared", "collective_founded", "dissolved"],
 };
 
-#[doc(hidden)]
 pub use self::STORY as TALE;
 
 fn chapter(step: &str) -> &'static str {

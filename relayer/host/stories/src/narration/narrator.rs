@@ -142,7 +142,6 @@ impl<'t> Narrator<'t> {
     }
 }
 
-#[doc(hidden)]
 pub fn rfc3339(instant: u64) -> StoryResult<String> {
     let unreadable = |reason: String| StoryError::Answer {
         what: "the time".to_owned(),

@@ -29,7 +29,6 @@ pub static STORY: Story = Story {
     highlights: &["ratified", "paid", "vetoed", "exit_completed"],
 };
 
-#[doc(hidden)]
 pub use self::STORY as TALE;
 
 fn chapter(step: &str) -> &'static str {

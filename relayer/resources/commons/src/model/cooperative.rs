@@ -44,15 +44,13 @@ pub struct Registration {
 const PLACEHOLDER_SUFFIX: &str = ".invalid";
 
 impl Registration {
-    /// Internal. Returns a unique domain for a group that wasn't asked for one.
-    #[doc(hidden)]
+    /// Returns a unique domain for a group that wasn't asked for one.
     pub fn placeholder_domain(group: &str) -> String {
         let id = uuid::Uuid::new_v5(&uuid::Uuid::NAMESPACE_URL, group.as_bytes());
         format!("{}{PLACEHOLDER_SUFFIX}", id.simple())
     }
 
-    /// Internal. Returns the domain, unless it is a placeholder.
-    #[doc(hidden)]
+    /// Returns the domain, unless it is a placeholder.
     pub fn real_domain(&self) -> Option<&str> {
         Some(self.domain.as_str()).filter(|domain| !domain.ends_with(PLACEHOLDER_SUFFIX))
     }

@@ -246,8 +246,7 @@ impl Booking {
         ctx.head.lapses_at = Some(self.request.period.end + HAND_OVER_GRACE);
     }
 
-    /// Internal. Returns when the hand-over can first be confirmed, and when the owner can confirm it alone.
-    #[doc(hidden)]
+    /// Returns when the hand-over can first be confirmed, and when the owner can confirm it alone.
     pub fn hand_over_times(&self) -> [DateTime<Utc>; 2] {
         [false, true].map(|is_alone| self.request.period.start - self.hand_over_lead(is_alone))
     }

@@ -11,21 +11,18 @@ use crate::search::ReservedPeriod;
 use crate::{Aggregate, Status};
 
 impl State {
-    /// Internal. Returns the proposed exchanges that ask for days.
-    #[doc(hidden)]
+    /// Returns the proposed exchanges that ask for days.
     pub fn dated_proposals(&self) -> impl Iterator<Item = &Aggregate> {
         self.pending()
             .filter(|one| one.head.status == Status::Proposed && one.held_days().is_some())
     }
 
-    /// Internal. Returns the proposed exchanges whose days others can book.
-    #[doc(hidden)]
+    /// Returns the proposed exchanges whose days others can book.
     pub fn released(&self) -> &HashSet<Uuid> {
         &self.released
     }
 
-    /// Internal. Frees the days of these proposed exchanges, and holds those of all others.
-    #[doc(hidden)]
+    /// Frees the days of these proposed exchanges, and holds those of all others.
     pub fn release(&mut self, exchanges: HashSet<Uuid>) {
         let changed: Vec<_> = self
             .released
@@ -41,8 +38,7 @@ impl State {
         }
     }
 
-    /// Internal. Whether a booking or an approved exchange has taken any of a proposed exchange's days.
-    #[doc(hidden)]
+    /// Whether a booking or an approved exchange has taken any of a proposed exchange's days.
     pub fn has_lost_days(&self, exchange: &Aggregate) -> bool {
         exchange.head.status == Status::Proposed && self.rival_of(exchange).is_some()
     }

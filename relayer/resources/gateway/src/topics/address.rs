@@ -28,8 +28,7 @@ pub struct Address {
     pub(super) kind: Kind,
     pub(super) uses_tls: bool,
     pub(super) servers: Vec<String>,
-    /// Internal: public for the tests.
-    #[doc(hidden)]
+    /// Public for the tests.
     pub login: Option<(String, SecretString)>,
 }
 

@@ -20,7 +20,7 @@ pub(crate) enum Tenure {
     CurrentOrFormer,
 }
 
-/// Internal. Narrows what a caller's roles allow to the records of their own partners.
+/// Narrows what a caller's roles allow to the records of their own partners.
 #[derive(Debug, Default)]
 pub struct Audience {
     own: Option<Uuid>,

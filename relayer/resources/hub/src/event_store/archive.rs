@@ -28,7 +28,6 @@ type Found = Vec<(usize, Aggregate)>;
 
 /// Selects the aggregates to list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Filter {
     /// The aggregates of a kind, or only those with a status.
     Kind(Kind, Option<Status>),

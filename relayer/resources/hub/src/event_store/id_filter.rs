@@ -6,7 +6,6 @@ use uuid::Uuid;
 const WORDS: usize = 1 << 19;
 
 /// Its size is fixed, so a longer log costs more queries and no more memory.
-#[doc(hidden)]
 pub struct IdFilter(Vec<u64>);
 
 impl Default for IdFilter {

@@ -22,7 +22,7 @@ use super::titles::proposal_title;
 use crate::chain::ChainReader;
 use crate::event_store::EventStore;
 
-/// Internal. One payment for several of a cooperative's costs.
+/// One payment for several of a cooperative's costs.
 #[derive(Debug)]
 pub struct Settlement {
     /// The total.

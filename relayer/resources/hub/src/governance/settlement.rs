@@ -20,7 +20,7 @@ pub(crate) fn short_hash(sha256: &str) -> &str {
     sha256.get(..10).unwrap_or(sha256)
 }
 
-/// Internal. One of the costs that a proposal pays together.
+/// One of the costs that a proposal pays together.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SettledCost {
     /// The booking or other agreement.

@@ -70,20 +70,17 @@ impl Hub {
         self.governance.proposals.results(caller, id)
     }
 
-    /// Internal. Like [`Hub::results`], but waits for the journal if only the chain has the proposal yet.
-    #[doc(hidden)]
+    /// Like [`Hub::results`], but waits for the journal if only the chain has the proposal yet.
     pub async fn current_results(&self, caller: &Caller, id: Uuid) -> Result<Results, Refusal> {
         self.governance.proposals.current_results(caller, id).await
     }
 
-    /// Internal. Returns the proposals with which a cooperative can pay several costs at once, one for each payee.
-    #[doc(hidden)]
+    /// Returns the proposals with which a cooperative can pay several costs at once, one for each payee.
     pub fn settlements(&self, payer: Uuid) -> Vec<Settlement> {
         self.governance.motions.settlements(payer)
     }
 
-    /// Internal. Returns the message with which a treasurer pays a cost without a vote, if the payer's limit covers it.
-    #[doc(hidden)]
+    /// Returns the message with which a treasurer pays a cost without a vote, if the payer's limit covers it.
     pub fn payment_within_limit(&self, head: &Head, payer: Uuid) -> Option<ExecuteMsg> {
         self.governance.motions.payment_within_limit(head, payer)
     }

@@ -21,8 +21,7 @@ impl Hub {
         self.authenticator.caller(wallet, cooperative)
     }
 
-    /// Internal. Like [`Hub::caller`], but a group that has left can still read and complete its own agreements.
-    #[doc(hidden)]
+    /// Like [`Hub::caller`], but a group that has left can still read and complete its own agreements.
     pub fn caller_or_former(
         &self,
         wallet: &str,
@@ -32,9 +31,8 @@ impl Hub {
             .caller_of(wallet, cooperative, Tenure::CurrentOrFormer)
     }
 
-    /// Internal. Returns the group and the seat of the member who started an aggregate, unless the seat has had another
+    /// Returns the group and the seat of the member who started an aggregate, unless the seat has had another
     /// holder since.
-    #[doc(hidden)]
     pub fn seat_of_initiator(&self, head: &Head) -> Option<(String, u32)> {
         self.members.seat_of_initiator(head)
     }
@@ -153,9 +151,8 @@ impl Hub {
         self.projector.project().await
     }
 
-    /// Internal. Returns the profile and the bound accounts of a seat's holder, who may have left, if there are any. The
+    /// Returns the profile and the bound accounts of a seat's holder, who may have left, if there are any. The
     /// caller must check who is asking.
-    #[doc(hidden)]
     pub async fn profile_of_seat(
         &self,
         group: &str,
@@ -168,9 +165,8 @@ impl Hub {
         Ok(Some(found).filter(|found| *found != Default::default()))
     }
 
-    /// Internal. Returns the bookings that a seat's holder has asked for since a Unix time. The caller must check who is
+    /// Returns the bookings that a seat's holder has asked for since a Unix time. The caller must check who is
     /// asking.
-    #[doc(hidden)]
     pub async fn bookings_of_seat(
         &self,
         group: &str,
@@ -183,8 +179,7 @@ impl Hub {
         }
     }
 
-    /// Internal. Like [`Hub::erase`] for a seat's holder, who may have left. The caller must check who is asking.
-    #[doc(hidden)]
+    /// Like [`Hub::erase`] for a seat's holder, who may have left. The caller must check who is asking.
     pub async fn erase_seat(&self, group: &str, seat: u32) -> Result<(), Refusal> {
         let Some(home) = self.store.cooperative_of(group) else {
             return Ok(());

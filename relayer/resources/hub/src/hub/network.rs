@@ -46,20 +46,17 @@ impl Hub {
         self.accounts.groups_of(wallet, Tenure::Current)
     }
 
-    /// Internal. Like [`Hub::groups_of`], including the groups that have left.
-    #[doc(hidden)]
+    /// Like [`Hub::groups_of`], including the groups that have left.
     pub fn groups_ever_of(&self, wallet: &str) -> Vec<String> {
         self.accounts.groups_of(wallet, Tenure::CurrentOrFormer)
     }
 
-    /// Internal. Returns the filter for aggregates that were found through [`Hub::read`].
-    #[doc(hidden)]
+    /// Returns the filter for aggregates that were found through [`Hub::read`].
     pub fn audience(&self, caller: &Caller) -> Audience {
         self.store.audience(caller)
     }
 
-    /// Internal. Returns the cooperatives with which the caller can start something new, including their own.
-    #[doc(hidden)]
+    /// Returns the cooperatives with which the caller can start something new, including their own.
     pub fn partners(&self, caller: &Caller) -> Vec<Uuid> {
         self.store.read(|state| {
             let hidden = self.chain.audience(state, caller).hidden;

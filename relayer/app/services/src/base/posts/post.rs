@@ -62,7 +62,8 @@ pub enum Kind {
     /// A member's single contribution to a sharing round.
     Share,
     /// A comment, or the opening post of a thread.
-    Remark,
+    #[serde(rename = "remark")]
+    Comment,
     /// An attachment in a discussion, a shared document, or a group's logo.
     File,
     /// The question of a poll, or the role of an election.

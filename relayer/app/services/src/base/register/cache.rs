@@ -188,8 +188,7 @@ impl Registers {
         db.cached(key, Box::pin(store::sum_of_versions(db))).await
     }
 
-    /// Internal. Like [`Self::refresh`], for a caller who has just read the sum of the registers' versions.
-    #[doc(hidden)]
+    /// Like [`Self::refresh`], for a caller who has just read the sum of the registers' versions.
     pub async fn refresh_to(&self, db: &Database, sum_of_versions: i64) -> Result<(), sqlx::Error> {
         if sum_of_versions != self.sum_of_versions.load(Ordering::SeqCst) {
             let _turn = self.refreshing.lock().await;
@@ -284,8 +283,7 @@ impl Registers {
         self.readable_after_refresh(db, chain, wallet).await
     }
 
-    /// Internal. Like [`Self::readable_by`], for a caller who has just refreshed the cache.
-    #[doc(hidden)]
+    /// Like [`Self::readable_by`], for a caller who has just refreshed the cache.
     pub async fn readable_after_refresh(
         &self,
         db: &Database,

@@ -56,8 +56,7 @@ pub trait Expiring: Serialize + DeserializeOwned + Send + Sync {
         Self::KIND
     }
 
-    /// Internal. Whether storing or replacing the value must survive a power cut.
-    #[doc(hidden)]
+    /// Whether storing or replacing the value must survive a power cut.
     fn needs_sync(&self) -> bool {
         true
     }
@@ -153,9 +152,8 @@ impl TokenStore {
         Ok(find(&mut db, token, now).await?)
     }
 
-    /// Internal. Like [`Self::get`], and returns the sum of the registers' versions from the same statement. Every request
+    /// Like [`Self::get`], and returns the sum of the registers' versions from the same statement. Every request
     /// of a signed-in member needs both.
-    #[doc(hidden)]
     pub async fn get_with_versions<T: Expiring>(
         &self,
         token: &str,

@@ -34,8 +34,7 @@ pub(crate) fn of(group: &str, seat: SeatId) -> String {
     groups.join(" ")
 }
 
-/// Internal. Returns a reference as a payer should type it: without its spaces if a bank would otherwise cut it short.
-#[doc(hidden)]
+/// Returns a reference as a payer should type it: without its spaces if a bank would otherwise cut it short.
 pub fn printed(reference: &str) -> String {
     if reference.len() > MAX_PRINTED {
         reference.replace(' ', "")

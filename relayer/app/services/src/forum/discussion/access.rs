@@ -153,7 +153,7 @@ pub fn require_own(cx: Context<'_>, post: &Post) -> Result<(), Error> {
 fn operation_of(thread: &str, kind: Kind) -> Operation {
     match kind {
         Kind::File if thread == LOGO_THREAD => Operation::ChangeLogo,
-        Kind::Round | Kind::Draft | Kind::Share | Kind::Remark | Kind::File => Operation::Comment,
+        Kind::Round | Kind::Draft | Kind::Share | Kind::Comment | Kind::File => Operation::Comment,
         Kind::Poll => Operation::AskOrAnswerPoll,
         Kind::Meeting => Operation::CallMeeting,
     }

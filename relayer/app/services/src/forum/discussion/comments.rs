@@ -104,7 +104,7 @@ pub(super) async fn list_thread(
     let posts = read_thread(cx, group, thread).await?;
     let request = PageRequest::<i64>::new(query)?;
     let rest = posts.iter().filter(|post| {
-        post.kind == Kind::Remark && !post.text.is_empty() && Some(post.id) > request.after
+        post.kind == Kind::Comment && !post.text.is_empty() && Some(post.id) > request.after
     });
     let page = request.take(rest, |post| post.id);
     let authors = PartnerAuthors::of(cx, &page.items).await?;
@@ -134,7 +134,7 @@ pub async fn add(
     comment: NewComment,
 ) -> Result<PostedComment, Error> {
     let thread = proposal_thread(group, proposal)?;
-    let id = add_to_thread(cx, group, &thread, Kind::Remark, comment).await?;
+    let id = add_to_thread(cx, group, &thread, Kind::Comment, comment).await?;
     Ok(PostedComment {
         id,
         readers: readers_of(cx, group, &thread),
@@ -182,7 +182,7 @@ pub async fn add_for_demo(
         .ok_or_else(|| Error::forbidden("not-a-member"))?;
     let post = Post {
         text: text.to_owned(),
-        ..Post::blank(member, wallet, &thread_of(proposal), Kind::Remark, at)
+        ..Post::blank(member, wallet, &thread_of(proposal), Kind::Comment, at)
     };
     Posts(db).add(&post).await
 }

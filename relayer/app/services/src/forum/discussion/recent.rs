@@ -93,7 +93,7 @@ pub(super) async fn possible_addressees<'a>(
     group: &'a Group,
     post: &Post,
 ) -> Option<Vec<&'a SeatView>> {
-    if post.kind != Kind::Remark || group.remote().is_some() {
+    if post.kind != Kind::Comment || group.remote().is_some() {
         return None;
     }
     let mut seats = Vec::new();

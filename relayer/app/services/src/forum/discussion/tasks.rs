@@ -134,7 +134,7 @@ pub async fn end(
         text: format!("{result}\n\n{note}"),
         reply_to: None,
     };
-    add_to_thread(cx, group, &id.to_string(), Kind::Remark, reply).await?;
+    add_to_thread(cx, group, &id.to_string(), Kind::Comment, reply).await?;
     let details = json!(task).to_string();
     let was_open = Posts(cx.db)
         .replace_details(id, &thread.post.details, &details)

@@ -36,7 +36,7 @@ pub(super) fn to_send(
     entries: Vec<Post>,
 ) -> Option<Value> {
     match post.kind {
-        Kind::Remark | Kind::Round | Kind::Share => Some(Value::Null),
+        Kind::Comment | Kind::Round | Kind::Share => Some(Value::Null),
         Kind::File => Some(json!(FileDetails::of(post)?)),
         Kind::Poll if answered_poll(&post.thread).is_some() => {
             Some(json!(from_json::<SharedAnswers>(&post.details)?))
@@ -84,7 +84,7 @@ pub(super) fn check(post: &SharedPost, stored: &str) -> Option<Checked> {
             demands::shared_details(&post.text, sent)?
         }
         (Kind::Meeting, Thread::Named(_)) => meetings::received_details(sent, MAX_TIME)?,
-        (Kind::Remark | Kind::Round | Kind::Share | Kind::Meeting, _) => json!({}),
+        (Kind::Comment | Kind::Round | Kind::Share | Kind::Meeting, _) => json!({}),
         (Kind::Draft, _) => return None,
     };
     Some(Checked {

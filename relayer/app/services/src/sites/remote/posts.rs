@@ -31,7 +31,7 @@ use crate::links::json::{from_json, to_json};
 /// The threads whose posts start a thread of their own, each with the kind of post that is shared.
 const TOPIC_THREADS: [(&str, Kind); 3] = [
     ("topics", Kind::Round),
-    ("threads", Kind::Remark),
+    ("threads", Kind::Comment),
     (POLLS, Kind::Poll),
 ];
 /// The other threads that a joint group's partners share.
@@ -83,7 +83,7 @@ fn is_shared(scope: &Scope<'_>, group: Option<&Group>, thread: &str, kind: Kind)
         let found = group.and_then(|group| Some((group, group.proposal(number)?)));
         found.is_some_and(|(group, proposal)| scope.shares_proposal(group, proposal))
     };
-    matches!(kind, Kind::Remark | Kind::File)
+    matches!(kind, Kind::Comment | Kind::File)
         && (scope.proxy.side != LinkSide::Reviewed || is_reviewed())
 }
 
@@ -331,7 +331,7 @@ async fn thread_of(
             demand.map(|(id, _)| id.to_string())
         }
         Thread::Under(key) => {
-            let is_reply = matches!(post.kind, Kind::Remark | Kind::Share | Kind::File);
+            let is_reply = matches!(post.kind, Kind::Comment | Kind::Share | Kind::File);
             let topic = find(db, group, key).await?.filter(|(_, thread)| {
                 let mut topics = TOPIC_THREADS.iter();
                 topics.any(|(name, kind)| name == thread && is_shared(scope, None, name, *kind))

@@ -20,7 +20,6 @@ const EXPIRY_WARNING: u64 = 14 * 86_400;
 
 /// The limits of a fee allowance.
 #[derive(Debug, Default, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Limits {
     /// The spending limit in the fee denomination, or `None` if only the granter's balance limits it.
     pub amount: Option<u128>,

@@ -38,8 +38,7 @@ fn target<'a>(home: &'a str, act: &'a GroupMsg) -> Option<&'a str> {
 }
 
 impl Intake {
-    /// Internal. Has `check` approve each new entry and proposal before it is stored. Only the first call has an effect.
-    #[doc(hidden)]
+    /// Has `check` approve each new entry and proposal before it is stored. Only the first call has an effect.
     pub fn check_orders_with(&self, check: Check) {
         self.gate.check.get_or_init(|| check);
     }

@@ -35,7 +35,14 @@ pub async fn note_proposal(
 ) -> Result<(), Error> {
     read(cx, group, thread).await?;
     let details = json!({ "reply_to": thread, "by_author": !is_draft, "hash": hash }).to_string();
-    let mut note = new_post(cx, group, PROPOSED, Kind::Remark, title.to_owned(), details)?;
+    let mut note = new_post(
+        cx,
+        group,
+        PROPOSED,
+        Kind::Comment,
+        title.to_owned(),
+        details,
+    )?;
     // It is compared with the block time at which a proposal opened.
     note.at = cx.now();
     Posts(cx.db).add(&note).await.map(drop)
@@ -99,8 +106,7 @@ pub async fn origin_of(
     origin_among(cx, group, proposal, &notes).await
 }
 
-/// Internal. Returns the posts under a proposal, oldest first, and its [`origin_of`]. Most proposals need one statement.
-#[doc(hidden)]
+/// Returns the posts under a proposal, oldest first, and its [`origin_of`]. Most proposals need one statement.
 pub async fn discussion_of(
     cx: Context<'_>,
     group: &Group,

@@ -106,7 +106,7 @@ pub(in crate::forum::discussion) async fn opening_post(
         cx,
         group,
         THREADS,
-        Kind::Remark,
+        Kind::Comment,
         String::new(),
         String::new(),
     )?;

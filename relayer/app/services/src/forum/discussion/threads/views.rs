@@ -64,7 +64,7 @@ pub async fn add_comment(
     read(cx, group, id).await?;
     let thread = id.to_string();
     Ok(PostedComment {
-        id: add_to_thread(cx, group, &thread, Kind::Remark, comment).await?,
+        id: add_to_thread(cx, group, &thread, Kind::Comment, comment).await?,
         readers: readers_of(cx, group, &thread),
     })
 }

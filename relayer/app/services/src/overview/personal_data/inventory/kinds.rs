@@ -35,7 +35,7 @@ pub const TEXT_KINDS: &[Class<TextKind>] = &[
 
 pub const POST_KINDS: &[Class<Kind>] = &[
     (
-        &[Kind::Round, Kind::Share, Kind::Draft, Kind::Remark],
+        &[Kind::Round, Kind::Share, Kind::Draft, Kind::Comment],
         EVERYWHERE,
     ),
     (

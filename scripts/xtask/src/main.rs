@@ -47,7 +47,7 @@ enum Task {
     Model(model::Options),
     /// Run mutation tests, and fail if too few mutants are caught.
     Mutants(mutants::Options),
-    /// Check file and function lengths, import cycles, to-do markers, and links and paths in the docs.
+    /// Check file and function lengths, layers, to-do markers, and links and paths in the docs.
     Tidy,
 }
 

@@ -1,4 +1,9 @@
-//! Checks the length of functions, assuming rustfmt's layout.
+//! Checks the length of functions. Clippy's `too_many_lines` can't exempt tests, or a function that is one flat `match`.
+
+use proc_macro2::Span;
+use syn::spanned::Spanned;
+use syn::visit::{self, Visit};
+use syn::{Block, ExprMatch, Signature};
 
 /// The limit for any function that is not one flat `match`.
 pub const MAX_LINES: usize = 70;
@@ -6,93 +11,82 @@ pub const MAX_LINES: usize = 70;
 const AROUND: usize = 40;
 const ARM: usize = 20;
 
-/// Returns the line number, name and length of each function that is too long.
-pub fn too_long(text: &str) -> Vec<(usize, &str, usize)> {
-    let lines: Vec<&str> = text.lines().collect();
-    let mut found = Vec::new();
-    for (start, line) in lines.iter().enumerate() {
-        let Some(name) = name(line) else { continue };
-        let Some(length) = length(&lines[start..], indent(line)) else {
-            continue;
-        };
-        let body = &lines[start..start + length];
-        if length > MAX_LINES && !is_flat_match(body, indent(line) + 4) {
-            found.push((start + 1, name, length));
+#[derive(Debug, PartialEq)]
+pub struct LongFunction {
+    pub line: usize,
+    pub function: String,
+    pub lines: usize,
+}
+
+pub fn too_long(source: &syn::File) -> Vec<LongFunction> {
+    let mut found = LongFunctions(Vec::new());
+    found.visit_file(source);
+    found.0
+}
+
+struct LongFunctions(Vec<LongFunction>);
+
+impl LongFunctions {
+    fn check(&mut self, signature: &Signature, body: &Block) {
+        let line = signature.ident.span().start().line;
+        let lines = body.brace_token.span.close().end().line - line + 1;
+        if lines <= MAX_LINES {
+            return;
+        }
+        let mut longest = LongestFlatMatch(0);
+        longest.visit_block(body);
+        if lines - longest.0 > AROUND {
+            let function = signature.ident.to_string();
+            self.0.push(LongFunction {
+                line,
+                function,
+                lines,
+            });
         }
     }
-    found
 }
 
-/// Returns the function's name, if this line starts a function.
-fn name(line: &str) -> Option<&str> {
-    let line = line.trim_start();
-    let line = match line.strip_prefix("pub(") {
-        Some(restricted) => restricted.split_once(')')?.1,
-        None => line,
-    };
-    let (qualifiers, name) = line.split('(').next()?.rsplit_once("fn ")?;
-    let known = ["pub", "const", "async", "unsafe", "extern"];
-    let plain = qualifiers
-        .split_whitespace()
-        .all(|word| known.contains(&word));
-    plain.then(|| name.split(['(', '<']).next().unwrap_or(name))
-}
-
-fn indent(line: &str) -> usize {
-    line.len() - line.trim_start().len()
-}
-
-/// Counts the lines of the block that starts at `lines[0]` and closes at the given indentation.
-fn length(lines: &[&str], indent_of: usize) -> Option<usize> {
-    let first = lines.first()?.trim_end();
-    if first.ends_with(';') || first.ends_with('}') {
-        return Some(1);
+impl Visit<'_> for LongFunctions {
+    fn visit_item_fn(&mut self, function: &syn::ItemFn) {
+        self.check(&function.sig, &function.block);
+        visit::visit_item_fn(self, function);
     }
-    let closes = |line: &&str| {
-        indent(line) == indent_of && matches!(line.trim(), "}" | "};" | "})" | "}?" | "})?")
-    };
-    let ends = |line: &&str| {
-        closes(line) || (indent(line) == indent_of && line.trim_start().starts_with("}"))
-    };
-    let at = lines
-        .iter()
-        .skip(1)
-        .position(|line| closes(line) || (ends(line) && !line.trim_end().ends_with('{')))?;
-    Some(at + 2)
+
+    fn visit_impl_item_fn(&mut self, method: &syn::ImplItemFn) {
+        self.check(&method.sig, &method.block);
+        visit::visit_impl_item_fn(self, method);
+    }
+
+    fn visit_trait_item_fn(&mut self, method: &syn::TraitItemFn) {
+        if let Some(body) = &method.default {
+            self.check(&method.sig, body);
+        }
+    }
 }
 
-/// Whether nearly all of a function is one match with short arms.
-fn is_flat_match(body: &[&str], inner: usize) -> bool {
-    let Some(start) = body.iter().position(|line| {
-        let line_of = line.trim_start();
-        indent(line) == inner
-            && line.trim_end().ends_with('{')
-            && (line_of.starts_with("match ")
-                || line_of.contains("(match ")
-                || line_of.contains("= match "))
-    }) else {
-        return false;
-    };
-    let Some(length) = length(&body[start..], inner) else {
-        return false;
-    };
-    let arms = &body[start + 1..start + length - 1];
-    // An arm starts at any line with the arms' indentation, unless the line continues the previous arm.
-    let begins = |line: &&str| {
-        indent(line) == inner + 4 && !line.trim_start().starts_with(['}', ')', ']', '|'])
-    };
-    let mut long = 0_usize;
-    let mut longest = 0_usize;
-    for line in arms {
-        long = if begins(line) { 1 } else { long + 1 };
-        longest = longest.max(long);
+/// The number of lines in the longest `match` whose arms are all short.
+struct LongestFlatMatch(usize);
+
+impl Visit<'_> for LongestFlatMatch {
+    fn visit_expr_match(&mut self, expression: &ExprMatch) {
+        let mut arms = expression.arms.iter();
+        if arms.all(|arm| line_count(arm.body.span()) <= ARM) {
+            self.0 = self.0.max(line_count(expression.span()));
+        }
     }
-    body.len() - length <= AROUND && longest <= ARM
+}
+
+fn line_count(span: Span) -> usize {
+    span.end().line - span.start().line + 1
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn too_long(text: &str) -> Vec<LongFunction> {
+        super::too_long(&syn::parse_file(text).unwrap())
+    }
 
     fn function(body: &str) -> String {
         format!("pub(crate) fn long(\n    a: u8,\n) {{\n{body}}}\n")
@@ -101,15 +95,25 @@ mod tests {
     #[test]
     fn a_long_function_is_named() {
         let text = function(&"    step();\n".repeat(MAX_LINES));
-        assert_eq!(too_long(&text), [(1, "long", MAX_LINES + 4)]);
+        assert_eq!(
+            too_long(&text),
+            [LongFunction {
+                line: 1,
+                function: "long".to_owned(),
+                lines: MAX_LINES + 4
+            }]
+        );
         assert!(too_long(&function("    step();\n")).is_empty());
     }
 
     #[test]
-    fn a_function_is_found_whatever_its_qualifiers() {
-        for qualifiers in ["", "pub async ", "pub(super) async ", "pub(crate) const "] {
-            assert_eq!(name(&format!("    {qualifiers}fn run<T>(")), Some("run"));
-        }
+    fn a_method_is_checked_too() {
+        let method = function(
+            &"    step();
+"
+            .repeat(MAX_LINES),
+        );
+        assert_eq!(too_long(&format!("impl Steps {{ {method} }}")).len(), 1);
     }
 
     #[test]

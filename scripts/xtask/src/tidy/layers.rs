@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::Result;
 
-use super::cycles::local_imports;
+use super::imports::local_imports;
 
 const WEB_APP: &str = "relayer/pages/src";
 const SERVICES: &str = "relayer/app/services/src";
@@ -92,7 +92,6 @@ const PARTS: &[&str] = &[
     // Routes and assembly
     "api",
     "app",
-    "compat",
     "internal",
 ];
 

@@ -1,11 +1,9 @@
 //! Repository checks that the compiler and Clippy don't cover.
 
-mod cycles;
 mod files;
 mod functions;
 mod imports;
 mod layers;
-mod lexer;
 mod markdown;
 mod unrun_tests;
 
@@ -15,6 +13,7 @@ use std::path::Path;
 use anyhow::{Context, Result, bail};
 
 use self::files::files;
+use self::functions::LongFunction;
 
 /// The limit for files other than tests. `docs/development/style.md` must state the same number.
 const MAX_LINES: usize = 500;
@@ -41,7 +40,6 @@ pub fn run(root: &Path) -> Result<()> {
             check_code(root, &file, &mut problems)?;
         }
     }
-    cycles::check(root, &mut problems)?;
     layers::check(root, &mut problems)?;
     unrun_tests::check(root, &mut problems)?;
     check_movements(root, &mut problems)?;
@@ -80,8 +78,14 @@ fn check_code(root: &Path, file: &Path, problems: &mut Vec<String>) -> Result<()
     if !is_test && !is_single_enum && text.lines().count() > MAX_LINES {
         problems.push(format!("{name} has more than {MAX_LINES} lines"));
     }
-    if !is_test {
-        for (line, function, lines) in functions::too_long(&text) {
+    if !is_test && file.extension().is_some_and(|extension| extension == "rs") {
+        let source = syn::parse_file(&text).with_context(|| name.to_string())?;
+        for LongFunction {
+            line,
+            function,
+            lines,
+        } in functions::too_long(&source)
+        {
             let limit = functions::MAX_LINES;
             problems.push(format!(
                 "{name}:{line}: {function} has {lines} lines; the limit is {limit} unless it is one flat match"

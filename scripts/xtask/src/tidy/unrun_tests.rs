@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 use serde_json::Value;
+use syn::visit::Visit;
 
 use super::files::files;
-use super::lexer::tokenize;
 use crate::workspace;
 
 /// Rustdoc tests a code block whose first label is one of these.
@@ -28,7 +28,7 @@ pub fn check(root: &Path, problems: &mut Vec<String>) -> Result<()> {
             };
             let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
             let name = file.strip_prefix(root).unwrap_or(&file).display();
-            if target["test"] == false && has_test(&text) {
+            if target["test"] == false && has_test(&text).with_context(|| name.to_string())? {
                 problems.push(format!(
                     "{name} has a test, but its target has `test = false`: move it to an integration test"
                 ));
@@ -54,10 +54,19 @@ fn target_of<'a>(file: &Path, src: &Path, targets: &'a [Value]) -> Option<&'a Va
 }
 
 /// Finds `#[test]` and `#[tokio::test]`.
-fn has_test(text: &str) -> bool {
-    tokenize(text)
-        .windows(3)
-        .any(|tokens| matches!(tokens, ["#", "[", "test"] | ["tokio", "::", "test"]))
+fn has_test(text: &str) -> syn::Result<bool> {
+    struct HasTest(bool);
+
+    impl Visit<'_> for HasTest {
+        fn visit_attribute(&mut self, attribute: &syn::Attribute) {
+            let name = attribute.path().segments.last();
+            self.0 |= name.is_some_and(|name| name.ident == "test");
+        }
+    }
+
+    let mut found = HasTest(false);
+    found.visit_file(&syn::parse_file(text)?);
+    Ok(found.0)
 }
 
 fn has_example(text: &str) -> bool {

@@ -32,6 +32,6 @@ mod state;
 pub use disk::Disk;
 pub use fault::Fault;
 pub use gate::Gate;
-pub use postgres::new_postgres_database;
+pub use postgres::{copy_postgres_database, new_postgres_database};
 pub use proxy::{Proxy, ProxyError};
 pub use rule::Rule;

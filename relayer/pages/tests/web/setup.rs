@@ -6,12 +6,12 @@
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
-use folkmoot_daemon::config::{Config, Site};
+use folkmoot_daemon::config::{Config, Secret, Site};
 use folkmoot_pages::Mail;
 use futures::future::LocalBoxFuture;
 use harness::port::ReservedPort;
 use harness::world::SavedWorld;
-use sqlx::{Connection, SqliteConnection};
+use sqlx::{AnyConnection, Connection};
 use tokio::sync::{OnceCell, oneshot};
 
 use super::outbox::eventually;
@@ -74,14 +74,11 @@ impl Setup {
             .or_insert_with(|| Box::leak(Box::new(Self::new())))
     }
 
-    /// Returns a copy of the result of `build`. On PostgreSQL, every test runs `build` itself.
+    /// Returns a copy of the result of `build`.
     pub(super) fn copy<T: Parts, F: Future<Output = T> + 'static>(
         &'static self,
         build: impl FnOnce() -> F + Send + 'static,
     ) -> LocalBoxFuture<'static, T> {
-        if std::env::var_os("TEST_POSTGRES").is_some() {
-            return Box::pin(build());
-        }
         let build: Builder = Box::new(|| Box::pin(async { build().await.into_parts() }));
         Box::pin(async move {
             let saved = self.0.get_or_init(|| build_and_save(build)).await;
@@ -95,6 +92,8 @@ type Builder = Box<dyn FnOnce() -> LocalBoxFuture<'static, Vec<Part>> + Send>;
 struct SavedPart {
     world: SavedWorld,
     site: Site,
+    /// The database from which each copy starts, if the set-up uses PostgreSQL.
+    postgres: Option<Secret>,
     /// The original's address, which its partners have stored.
     url: String,
     club_group: String,
@@ -131,6 +130,7 @@ async fn save(parts: Vec<Part>) -> Vec<SavedPart> {
         saved.push(SavedPart {
             world: club.world.save().await,
             site: club.config.pages.unwrap(),
+            postgres: club.config.postgres,
             url,
             club_group: club.group,
             groups: part.groups,
@@ -143,7 +143,7 @@ async fn save(parts: Vec<Part>) -> Vec<SavedPart> {
 /// A copy with an unfinished pairing would call the original's address.
 async fn wait_for_pairings(club: &Club) {
     let file = club.config.database.with_extension("pages.sqlite");
-    let mut db = connect(&file).await;
+    let mut db = connect(&club.config, &file).await;
     let have_ended = async || {
         let query = "SELECT count(*) FROM venture_pairings WHERE calls_until > 0";
         let count: i64 = sqlx::query_scalar(query).fetch_one(&mut db).await.unwrap();
@@ -182,7 +182,12 @@ impl SavedPart {
             mail: Some(Mail::new(&mailbox.url, "club@example.org").unwrap()),
             ..self.site.clone()
         };
+        let postgres = match &self.postgres {
+            Some(Secret(original)) => Some(Secret(faults::copy_postgres_database(original).await)),
+            None => None,
+        };
         let config = Config {
+            postgres,
             pages: Some(site),
             listen: port.address(),
             ..world.config("relay.db")
@@ -211,14 +216,19 @@ impl SavedPart {
 
 /// A site that moves announces its new address, but sites that move together couldn't reach each other to do that.
 async fn move_partner(config: &Config, old_url: &str, new_url: &str) {
-    let mut db = connect(&config.database).await;
+    let mut db = connect(config, &config.database).await;
     let update = sqlx::query("UPDATE links SET partner_url = $2 WHERE partner_url = $1");
     let update = update.bind(old_url).bind(new_url);
     update.execute(&mut db).await.unwrap();
     db.close().await.unwrap();
 }
 
-async fn connect(file: &std::path::Path) -> SqliteConnection {
-    let connection = SqliteConnection::connect(file.to_str().unwrap());
-    connection.await.unwrap()
+/// Opens the site's PostgreSQL database if it has one, and otherwise `file`.
+async fn connect(config: &Config, file: &std::path::Path) -> AnyConnection {
+    sqlx::any::install_default_drivers();
+    let url = match &config.postgres {
+        Some(Secret(url)) => url.clone(),
+        None => format!("sqlite://{}", file.display()),
+    };
+    AnyConnection::connect(&url).await.unwrap()
 }

@@ -7,7 +7,7 @@ on:
   workflow_dispatch:
     inputs:
       parts:
-        description: Parts of .ci/full, separated by spaces. Leave this empty for the weekly parts.
+        description: Parts or steps of .ci/full, separated by spaces. Leave this empty for the weekly parts.
         type: string
 
 permissions:
@@ -36,7 +36,7 @@ jobs:
       - name: Run .ci/full
         shell: bash
         env:
-          PARTS: ${{ inputs.parts || 'licences package manual typescript rest cosmjs shipped reproduce booth wasmd gas' }}
+          PARTS: ${{ inputs.parts || 'release wasm nodes gas guides rest typescript cosmjs' }}
         run: |
           read -ra parts <<< "$PARTS"
           .ci/full "${parts[@]}"

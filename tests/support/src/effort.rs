@@ -1,4 +1,4 @@
-//! Chooses how many cases a search runs. `cargo test` runs a few, and `.ci/full searches` runs them all.
+//! Chooses how many cases a search runs. `cargo test` runs a few, and `.ci/full thorough` runs them all.
 
 /// Whether `FOLKMOOT_THOROUGH` is set to 1.
 pub fn is_thorough() -> bool {

@@ -25,7 +25,7 @@ struct Venture {
 }
 
 #[test]
-#[ignore = "needs wasmd: .ci/full move"]
+#[ignore = "needs wasmd: .ci/full validators"]
 fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     let home = Home::new();
     let site = home.serve();

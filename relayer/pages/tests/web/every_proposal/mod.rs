@@ -67,7 +67,7 @@ async fn an_older_group_adopts_the_rules_that_a_new_one_starts_with() {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full proposals` runs it"]
+#[ignore = "slow: `.ci/full thorough` runs it"]
 async fn in_a_venture() {
     let (site, ..) = Box::pin(Venture::funded()).await;
     let [venture, hikers, swimmers] =
@@ -84,7 +84,7 @@ async fn in_a_venture() {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full proposals` runs it"]
+#[ignore = "slow: `.ci/full thorough` runs it"]
 async fn in_a_federation() {
     let (site, mut hikers, mut swimmers) = Box::pin(Venture::running()).await;
     let (league, rowers, mut members) = Box::pin(site.federate(&mut hikers, &mut swimmers)).await;
@@ -129,7 +129,7 @@ async fn under_review() -> Venture {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full proposals` runs it"]
+#[ignore = "slow: `.ci/full thorough` runs it"]
 async fn in_an_overseen_team() {
     let site = Box::pin(under_review()).await;
     let [team, funders] = [&site.hikers, &site.swimmers].map(String::clone);
@@ -139,7 +139,7 @@ async fn in_an_overseen_team() {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full proposals` runs it"]
+#[ignore = "slow: `.ci/full thorough` runs it"]
 async fn among_funders() {
     let site = Box::pin(under_review()).await;
     let [team, funders] = [&site.hikers, &site.swimmers].map(String::clone);
@@ -149,7 +149,7 @@ async fn among_funders() {
 }
 
 #[tokio::test]
-#[ignore = "slow: `.ci/full proposals` runs it"]
+#[ignore = "slow: `.ci/full thorough` runs it"]
 async fn in_a_committee() {
     let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
     let (club, mut members) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;

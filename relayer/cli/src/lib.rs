@@ -4,6 +4,11 @@
 //! passes a [`Report`] to the [`Output`]. Before that, `argv` replaces names with addresses and `parse` parses the
 //! values. `display` formats the results as text.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 mod archive_file;
 mod args;
 mod argv;

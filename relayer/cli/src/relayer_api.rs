@@ -99,7 +99,9 @@ impl RelayerApi {
     /// Creates a client. Fails if `url` isn't an HTTP or HTTPS address, or the HTTP client can't be built.
     pub fn at(url: &str) -> Result<Self, CliError> {
         check_address(url)?;
-        let http = reqwest::Client::builder().timeout(REQUEST_TIMEOUT).build();
+        let http = folkmoot_outbound::tls::http_client()
+            .timeout(REQUEST_TIMEOUT)
+            .build();
         Ok(Self {
             url: url.trim_end_matches('/').to_owned(),
             http: http.map_err(|error| unreachable(url, &error))?,

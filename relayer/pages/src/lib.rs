@@ -4,6 +4,11 @@
 //! [`Intake`]. A page is a function from a request to a screen: a typed view model with a template of its
 //! own (`templates/screens/`). Templates escape all text that members wrote. Every page works without JavaScript.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 mod account;
 mod api;
 mod app;

@@ -132,7 +132,7 @@ impl World {
         let mut world = Self {
             client,
             folder: folder.unwrap(),
-            http: reqwest::Client::new(),
+            http: folkmoot_outbound::tls::http_client().build().unwrap(),
             edition,
             nodes,
             time,

@@ -37,7 +37,9 @@ impl Chain {
             rpc,
             id,
             people,
-            http: reqwest::Client::new(),
+            http: folkmoot_outbound::tls::http_client()
+                .build()
+                .expect("the default settings are valid"),
         }
     }
 

@@ -67,7 +67,9 @@ impl Proxy {
         let address = listener.local_addr()?;
         let node = Node {
             url: url.trim_end_matches('/').to_owned(),
-            http: reqwest::Client::new(),
+            http: folkmoot_outbound::tls::http_client()
+                .build()
+                .map_err(std::io::Error::other)?,
             shortcut: OnceLock::new(),
         };
         let state = Arc::new(State::new(node, seed, tells_seed));

@@ -1,20 +1,24 @@
 //! The HTTP client of tests and benchmarks, and a way to call it from a test that isn't async.
 
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
+use folkmoot_outbound::tls::{RootCertStore, http_client_trusting};
 use reqwest::{Client, ClientBuilder, RequestBuilder};
 use tokio::runtime::{self, Runtime};
 
 /// A relayer closes a connection after 10 idle seconds, and a request that is sent at that moment is lost.
 const MAX_IDLE: Duration = Duration::from_secs(2);
 
+/// Trusts no certificate, because loading the system's is slow, and tests call only their own servers.
 pub fn builder() -> ClientBuilder {
-    Client::builder()
+    builder_trusting(Arc::new(RootCertStore::empty()))
+}
+
+pub fn builder_trusting(roots: Arc<RootCertStore>) -> ClientBuilder {
+    http_client_trusting(roots)
         .pool_idle_timeout(MAX_IDLE)
         .no_proxy()
-        // Loading the system's certificates is slow, and tests call only their own servers.
-        .tls_built_in_root_certs(false)
 }
 
 pub fn client() -> Client {

@@ -12,7 +12,7 @@ pub struct HttpClient {
 
 impl HttpClient {
     pub fn new(url: &str) -> Self {
-        let builder = reqwest::Client::builder().tls_built_in_root_certs(false);
+        let builder = folkmoot_outbound::tls::http_client();
         Self {
             url: url.to_owned(),
             http: builder.no_proxy().build().unwrap(),

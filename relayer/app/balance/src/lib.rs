@@ -9,6 +9,11 @@
 //!
 //! Amounts are in the currency's smallest unit, times are in Unix seconds, and groups are named by address.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 mod balances;
 mod dating;
 mod facts;

@@ -1,5 +1,10 @@
 //! Makes a new joint group wait for its founding groups, so that the first to join can't decide alone.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 use folkmoot_api::founding::SetUp;
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;

@@ -10,6 +10,11 @@
 //! [`events_of`] and [`History::apply`] are pure, and the [`Store`] trait abstracts the database. Only the [`Follower`]
 //! and [`Model::read`] talk to a chain.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 mod block_events;
 mod compat;
 mod decision_record;

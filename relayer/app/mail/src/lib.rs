@@ -3,6 +3,11 @@
 //! The outbox stores no message. Each sender keeps its unsent messages, and tries again when the outbox says so:
 //! notices in the database, and invitations in memory, because they contain secrets.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 mod absent;
 mod address;
 mod config;

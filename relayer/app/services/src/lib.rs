@@ -6,6 +6,11 @@
 //! Each layer imports only those before it: `base`, `links`, `signing`, `books`, `forum`, `governance`, `sites` and
 //! `overview`. Other crates name a feature without its layer, through the re-exports below.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 mod base;
 pub mod books;
 mod forum;

@@ -1,5 +1,10 @@
 //! Compares two texts or two charters by line or by word.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 use std::time::{Duration, Instant};
 
 use folkmoot_api::action::Action;

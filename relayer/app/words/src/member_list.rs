@@ -68,7 +68,6 @@ impl Words {
                 say!(self, "list-read-as-weight", column = self.quoted(column))
             }
             Notice::UnusedEmails => say!(self, "list-unused-emails"),
-            other => format!("{other:?}"),
         }
     }
 
@@ -147,7 +146,6 @@ impl Words {
                 value = self.quoted(value)
             ),
             Fault::UnknownColumns => say!(self, "list-unknown-columns"),
-            _ => say!(self, "list-unreadable"),
         }
     }
 

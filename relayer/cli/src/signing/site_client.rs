@@ -36,7 +36,7 @@ impl SiteClient {
                 "--relayer must be the address of the group's site, such as https://vote.example.org, but is {address:?}"
             ))
         })?;
-        let http = reqwest::Client::builder()
+        let http = folkmoot_outbound::tls::http_client()
             .redirect(Policy::none())
             .timeout(REQUEST_TIMEOUT);
         Ok(Self {

@@ -2,20 +2,18 @@
 
 use std::io;
 use std::net::{IpAddr, SocketAddr};
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use async_trait::async_trait;
 use hashlink::LruCache;
 use reqwest::{Method, StatusCode};
-use tokio_rustls::rustls::pki_types::CertificateDer;
-use tokio_rustls::rustls::pki_types::pem::PemObject;
-use tokio_rustls::rustls::{self, ClientConfig, RootCertStore};
+use tokio_rustls::rustls::RootCertStore;
 use url::Url;
 
 use crate::error::Error;
 use crate::policy::site;
-use crate::tls::{client_config, system_roots};
+use crate::tls::{http_client_trusting, system_roots_and};
 
 /// The most sites whose connections are kept for reuse.
 const MAX_POOLS: usize = 256;
@@ -76,7 +74,6 @@ type Destination = (url::Origin, Vec<IpAddr>);
 /// The real connector. Each destination has its own `reqwest` client, which can resolve the name only to those addresses.
 pub(crate) struct Https {
     authorities: Vec<u8>,
-    roots: OnceLock<Arc<RootCertStore>>,
     pools: Mutex<LruCache<Destination, reqwest::Client>>,
 }
 
@@ -84,7 +81,6 @@ impl Https {
     pub fn new(authorities: Vec<u8>) -> Self {
         Self {
             authorities,
-            roots: OnceLock::new(),
             pools: Mutex::new(LruCache::new(MAX_POOLS)),
         }
     }
@@ -104,40 +100,27 @@ impl Https {
 
     fn build_client(&self, request: &Request) -> Result<reqwest::Client, Error> {
         let url = &request.url;
-        let tls = self
-            .tls_config(url)
-            .map_err(|error| unreachable(url, &error))?;
+        let roots = match url.scheme() {
+            "https" => {
+                system_roots_and(&self.authorities).map_err(|error| unreachable(url, &error))?
+            }
+            _ => Arc::new(RootCertStore::empty()),
+        };
         // Port 0 means the URL's port.
         let sockets: Vec<_> = request
             .addresses
             .iter()
             .map(|address| SocketAddr::new(*address, 0))
             .collect();
-        reqwest::Client::builder()
+        http_client_trusting(roots)
             // Common firewall rules refuse a request without one.
             .user_agent(concat!("folkmoot/", env!("CARGO_PKG_VERSION")))
             .no_proxy()
             .redirect(reqwest::redirect::Policy::none())
             .pool_idle_timeout(IDLE_TIMEOUT)
-            .use_preconfigured_tls(tls)
             .resolve_to_addrs(url.host_str().unwrap_or_default(), &sockets)
             .build()
             .map_err(|error| unreachable(url, &error))
-    }
-
-    fn tls_config(&self, url: &Url) -> Result<ClientConfig, rustls::Error> {
-        let roots = match url.scheme() {
-            "https" => Arc::clone(self.roots.get_or_init(|| self.load_roots())),
-            _ => Arc::new(RootCertStore::empty()),
-        };
-        client_config(roots)
-    }
-
-    fn load_roots(&self) -> Arc<RootCertStore> {
-        let mut roots = system_roots().unwrap_or_else(|_| RootCertStore::empty());
-        roots
-            .add_parsable_certificates(CertificateDer::pem_slice_iter(&self.authorities).flatten());
-        Arc::new(roots)
     }
 }
 

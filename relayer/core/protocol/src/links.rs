@@ -2,6 +2,11 @@
 //!
 //! A link is named by the address of its proxy on this site's chain, except on the wire, where it is named by its ID.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 mod attachments;
 mod error;
 mod lenient;

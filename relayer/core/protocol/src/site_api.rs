@@ -2,6 +2,11 @@
 //!
 //! The JSON is a supported interface. These Rust items are internal, and may change in any release.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 pub mod founding;
 pub mod paging;
 mod route;

@@ -60,6 +60,7 @@ impl Encryption {
 }
 
 /// The error does not quote the text, which may be a private key given by mistake.
+#[expect(deprecated, reason = "`age-keygen` makes X25519 keys by default")]
 fn recipient(key: &str) -> Result<Box<dyn age::Recipient>, BackupError> {
     let key: age::x25519::Recipient = key.parse().map_err(BackupError::Recipient)?;
     Ok(Box::new(key))
@@ -92,7 +93,7 @@ impl Decryption {
         {
             return Ok(Box::new(input));
         }
-        let identities: Vec<Box<dyn age::Identity>> = match self {
+        let identities: Vec<Box<dyn age::Identity + Send + Sync>> = match self {
             Self::None => return Err(BackupError::Encrypted),
             Self::Passphrase(passphrase) => {
                 let mut identity = age::scrypt::Identity::new(passphrase.clone());
@@ -108,8 +109,9 @@ impl Decryption {
                     .map_err(|_| BackupError::WrongBackupKey)?
             }
         };
-        let stream = age::Decryptor::new_buffered(input)
-            .and_then(|decryptor| decryptor.decrypt(identities.iter().map(AsRef::as_ref)));
+        let stream = age::Decryptor::new_buffered(input).and_then(|decryptor| {
+            decryptor.decrypt(identities.iter().map(|identity| &**identity as _))
+        });
         match stream {
             Ok(stream) => Ok(Box::new(stream)),
             Err(

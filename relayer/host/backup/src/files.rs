@@ -1,5 +1,10 @@
 //! Private files and folders, work folders, and locks.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 use std::fs::{self, File, TryLockError};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};

@@ -1,7 +1,9 @@
 //! Exports spans to an OpenTelemetry collector over OTLP.
 
+use std::thread;
+
 use opentelemetry::trace::TracerProvider;
-use opentelemetry_otlp::{ExporterBuildError, SpanExporter, WithExportConfig};
+use opentelemetry_otlp::{ExporterBuildError, SpanExporter, WithExportConfig, WithHttpConfig};
 use opentelemetry_sdk::Resource;
 use opentelemetry_sdk::trace::SdkTracerProvider;
 use tracing::level_filters::LevelFilter;
@@ -31,7 +33,10 @@ impl Traces {
     /// The address is invalid. An unreachable collector is no error: it only loses spans.
     pub fn to(collector: &str) -> Result<Self, ExporterBuildError> {
         let url = format!("{}/v1/traces", collector.trim_end_matches('/'));
-        let exporter = SpanExporter::builder().with_http().with_endpoint(url);
+        let exporter = SpanExporter::builder()
+            .with_http()
+            .with_http_client(http_client()?)
+            .with_endpoint(url);
         let about = Resource::builder().with_service_name(SERVICE).build();
         let provider = SdkTracerProvider::builder()
             .with_batch_exporter(exporter.build()?)
@@ -57,4 +62,17 @@ impl Traces {
             warn!(%error, "the last spans were not sent");
         }
     }
+}
+
+/// Builds the exporter's client on its own thread, because a blocking client can't be built within Tokio's runtime.
+fn http_client() -> Result<reqwest::blocking::Client, ExporterBuildError> {
+    let build = || {
+        reqwest::blocking::ClientBuilder::from(folkmoot_outbound::tls::http_client())
+            .timeout(opentelemetry_otlp::OTEL_EXPORTER_OTLP_TIMEOUT_DEFAULT)
+            .build()
+    };
+    thread::spawn(build)
+        .join()
+        .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+        .map_err(|error| ExporterBuildError::InternalFailure(error.to_string()))
 }

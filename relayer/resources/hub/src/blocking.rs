@@ -1,5 +1,10 @@
 //! Keeps slow work and waits for locks off the runtime's workers, which also relay votes and answer `/healthz`.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 use std::future::poll_fn;
 use std::pin::{Pin, pin};
 use std::sync::{OnceLock, PoisonError, TryLockError, TryLockResult};

@@ -22,7 +22,9 @@ const POLL: Duration = Duration::from_secs(1);
 const MAX_POLLS: usize = 300;
 
 pub fn http_client() -> Result<Client, Failure> {
-    Ok(Client::builder().pool_idle_timeout(MAX_IDLE).build()?)
+    Ok(folkmoot_outbound::tls::http_client()
+        .pool_idle_timeout(MAX_IDLE)
+        .build()?)
 }
 
 #[derive(Deserialize)]

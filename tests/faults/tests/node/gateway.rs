@@ -63,7 +63,13 @@ pub async fn statuses_come_with_their_usual_bodies(stage: &Stage) {
     }
     stage.proxy.clear();
     stage.proxy.set(Fault::Status(429));
-    let answer = reqwest::get(stage.proxy.url()).await.unwrap();
+    let answer = folkmoot_outbound::tls::http_client()
+        .build()
+        .unwrap()
+        .get(stage.proxy.url())
+        .send()
+        .await
+        .unwrap();
     assert_eq!(answer.headers()["retry-after"], "3600");
     stage.proxy.clear();
     let spoilt = stage.proxy.spoilt();
@@ -71,7 +77,13 @@ pub async fn statuses_come_with_their_usual_bodies(stage: &Stage) {
     let seen = stage.seen.call("status", &json!({})).await.unwrap();
     assert_eq!(seen["http"], 429);
     assert_eq!(stage.proxy.spoilt(), spoilt + 1);
-    let answer = reqwest::get(stage.proxy.url()).await.unwrap();
+    let answer = folkmoot_outbound::tls::http_client()
+        .build()
+        .unwrap()
+        .get(stage.proxy.url())
+        .send()
+        .await
+        .unwrap();
     assert_eq!(answer.headers()["retry-after"], "1");
     stage.proxy.clear();
     let seen = stage.seen.call("status", &json!({})).await.unwrap();
@@ -126,7 +138,7 @@ pub async fn a_node_that_is_gone_has_seen_nothing(stage: &Stage) {
 
 pub async fn a_cut_answer_is_half_and_its_request_arrived(stage: &Stage) {
     stage.proxy.set(Fault::Cut);
-    let client = reqwest::Client::new();
+    let client = folkmoot_outbound::tls::http_client().build().unwrap();
     let ask = json!({"jsonrpc": "2.0", "id": 1, "method": "status"});
     let mut answer = client
         .post(stage.proxy.url())
@@ -222,7 +234,7 @@ pub async fn chance_is_the_same_from_the_same_seed(stage: &Stage) {
     let draws = async |seed| {
         let proxy = Proxy::seeded(&stage.real.rpc, seed).await.unwrap();
         proxy.set(Rule::of(Fault::Status(503)).odds(0.25));
-        let client = reqwest::Client::new();
+        let client = folkmoot_outbound::tls::http_client().build().unwrap();
         let mut drawn = Vec::new();
         for nth in 0..200 {
             // Requests for other methods must not affect the random choices.

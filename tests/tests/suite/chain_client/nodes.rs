@@ -48,7 +48,10 @@ impl Two {
 
     async fn mine(&self, blocks: u64) {
         let call = json!({"jsonrpc": "2.0", "id": 1, "method": "folkmoot_mine", "params": {"blocks": blocks}});
-        let http = reqwest::Client::new().post(self.chain.rpc_url());
+        let http = folkmoot_outbound::tls::http_client()
+            .build()
+            .unwrap()
+            .post(self.chain.rpc_url());
         let answer: serde_json::Value =
             http.json(&call).send().await.unwrap().json().await.unwrap();
         assert!(answer.get("error").is_none(), "{answer}");

@@ -34,7 +34,6 @@ list-standing = { $value } isn't a standing. Write core, contributor or observer
 list-weight = { $value } isn't a weight. Write a whole number from 1 to { $limit } in digits only, or rename the column to ignore it.
 list-second-table = Columns { $first } and { $second } hold a second table of members. Move its rows below the first table, or delete those columns.
 list-standing-without-heading = Column { $column } says { $value }, but has no heading, so this member would get a vote. Give the column the heading “standing”, or another heading to ignore it.
-list-unreadable = This row can't be read.
 list-unknown-columns = It isn't clear which column holds the names. Give it the heading “name”, in a first row of headings.
 list-unknown-file = This file can't be read as a list. Upload an Excel (.xlsx), OpenDocument (.ods), CSV or vCard file.
 list-workbook-too-large = This spreadsheet unpacks to more than { $limit } MB. Save only the list as CSV, and upload that.

@@ -34,7 +34,6 @@ list-standing = { $value } no es una categoría. Escribe core, colaborador u obs
 list-weight = { $value } no es un peso. Escribe un número entero entre 1 y { $limit }, solo con cifras, o cambia el nombre de la columna para ignorarla.
 list-second-table = Las columnas { $first } y { $second } contienen una segunda tabla de miembros. Mueve sus filas debajo de la primera tabla o borra esas columnas.
 list-standing-without-heading = La columna { $column } dice { $value }, pero no tiene encabezado, así que este miembro tendría voto. Ponle el encabezado «standing», u otro distinto para ignorarla.
-list-unreadable = No se puede leer esta fila.
 list-unknown-columns = No está claro qué columna contiene los nombres. Ponle el encabezado «nombre», en una primera fila de encabezados.
 list-unknown-file = Este archivo no se puede leer como lista. Sube un archivo de Excel (.xlsx), OpenDocument (.ods), CSV o vCard.
 list-workbook-too-large = Esta hoja de cálculo ocupa más de { $limit } MB al descomprimirla. Guarda solo la lista como CSV y súbela.

@@ -23,7 +23,9 @@ pub async fn checks(admin_url: &str) -> Result<Vec<Check>, reqwest::Error> {
 
 /// Like [`checks`], as the server words them.
 pub async fn reports(admin_url: &str) -> Result<Vec<Report>, reqwest::Error> {
-    let client = reqwest::Client::builder().no_proxy().timeout(TIMEOUT);
+    let client = folkmoot_outbound::tls::http_client()
+        .no_proxy()
+        .timeout(TIMEOUT);
     let request = client.build()?.get(format!("{admin_url}/readyz"));
     let readiness: Readiness = request.send().await?.json().await?;
     Ok(readiness.checks)

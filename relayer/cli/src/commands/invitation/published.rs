@@ -45,7 +45,9 @@ impl Published {
 }
 
 async fn fetch(page: &str) -> reqwest::Result<String> {
-    let request = reqwest::Client::new().get(format!("{page}?format=json"));
+    let request = folkmoot_outbound::tls::http_client()
+        .build()?
+        .get(format!("{page}?format=json"));
     request.timeout(REQUEST_TIMEOUT).send().await?.text().await
 }
 

@@ -68,7 +68,8 @@ pub async fn run(command: Command, output: &mut Output) -> Result<(), CliError> 
     let client = Client::connect(&chain.node).await?;
     let request = json!({ "jsonrpc": "2.0", "id": 1, "method": method, "params": params });
     let asked = async {
-        let sent = reqwest::Client::new()
+        let sent = folkmoot_outbound::tls::http_client()
+            .build()?
             .post(&chain.node)
             .json(&request)
             .send();

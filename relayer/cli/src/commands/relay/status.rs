@@ -115,7 +115,7 @@ async fn height_read(config: &Config) -> Option<u64> {
 }
 
 async fn ask_relayer(config: &Config, path: &str) -> Option<reqwest::Response> {
-    let http = reqwest::Client::builder()
+    let http = folkmoot_outbound::tls::http_client()
         .timeout(HEALTH_TIMEOUT)
         .build()
         .ok()?;

@@ -139,7 +139,7 @@ impl LocalSite {
 
     /// Makes a running site apply a change now. If this fails, the site notices the change within seconds.
     pub async fn notify(&self) {
-        let client = reqwest::Client::builder().no_proxy().build();
+        let client = folkmoot_outbound::tls::http_client().no_proxy().build();
         if let (Some(site), Ok(client)) = (&self.running, client) {
             let request = client.get(format!("{}/host", site.api));
             drop(request.timeout(NOTIFY_TIMEOUT).send().await);

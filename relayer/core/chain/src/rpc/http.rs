@@ -1,13 +1,10 @@
 //! The HTTP client for requests to nodes and relayers.
 
 use std::io::Read;
-use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use flate2::read::GzDecoder;
-use folkmoot_outbound::tls::{client_config, system_roots};
-use tokio_rustls::rustls::{self, ClientConfig, RootCertStore};
-use tracing::warn;
+use folkmoot_outbound::tls::http_client;
 
 /// How long an idle connection stays in the pool. CometBFT and the relayer both close one after ten seconds, and a
 /// request sent at that moment gets no response.
@@ -16,36 +13,18 @@ const IDLE: Duration = Duration::from_secs(5);
 /// Far more than any block, but a small response can't exhaust the memory.
 const MAX_UNPACKED_BYTES: u64 = 256 << 20;
 
-/// Shared by all clients, because reading the system's certificates takes longer than a request to a local node.
-static TLS: LazyLock<Result<ClientConfig, rustls::Error>> = LazyLock::new(|| {
-    let roots = system_roots().unwrap_or_else(|error| {
-        warn!(
-            error,
-            "can't read the system's certificates, so HTTPS won't work"
-        );
-        RootCertStore::empty()
-    });
-    let mut config = client_config(Arc::new(roots))?;
-    config.alpn_protocols = vec![b"http/1.1".to_vec()];
-    Ok(config)
-});
-
 /// Builds an HTTP client whose requests time out after `timeout`.
 ///
 /// # Errors
-/// Fails if TLS or the DNS resolver can't be initialised.
+/// Fails if the DNS resolver can't be initialised.
 pub fn http(timeout: Duration) -> Result<reqwest::Client, reqwest::Error> {
-    let mut builder = reqwest::Client::builder()
+    http_client()
         .user_agent(concat!("folkmoot/", env!("CARGO_PKG_VERSION")))
         // A websocket can only be opened over HTTP/1.1.
         .http1_only()
         .timeout(timeout)
-        .pool_idle_timeout(IDLE);
-    // Without a configuration, reqwest sets up TLS itself, and reports why that fails.
-    if let Ok(tls) = &*TLS {
-        builder = builder.use_preconfigured_tls(tls.clone());
-    }
-    builder.build()
+        .pool_idle_timeout(IDLE)
+        .build()
 }
 
 /// Unpacks a response's body, or returns why it can't.

@@ -1,5 +1,10 @@
 //! Reads who may store code on a chain, and who may create contracts from it.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     AccessConfig, AccessType, QueryParamsRequest, QueryParamsResponse,
 };

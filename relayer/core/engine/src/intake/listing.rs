@@ -1,5 +1,10 @@
 //! Lists a group's proposals from its contract, for a relayer that keeps no journal.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 use std::sync::Arc;
 
 use folkmoot_api::bylaws::Formalities;

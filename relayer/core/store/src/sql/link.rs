@@ -1,5 +1,10 @@
 //! What the relayer remembers about its links with other sites.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 use folkmoot_database::internal::ChangeDetector;
 use sqlx::any::{AnyArguments, AnyRow};
 use sqlx::query::Query;

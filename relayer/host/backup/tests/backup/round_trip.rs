@@ -250,6 +250,7 @@ async fn files_go_back_to_where_the_configuration_puts_them() {
 }
 
 #[tokio::test]
+#[expect(deprecated, reason = "`age-keygen` makes X25519 keys by default")]
 async fn an_encrypted_backup_opens_only_with_its_secret() {
     let site = Site::new().await;
     let [own, other] = ["own", "other"].map(|name| {

@@ -1,5 +1,10 @@
 //! Decides whether to believe the wall clock. Times are in Unix seconds, and nothing here reads a clock or a file.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 use super::sources::Reading;
 
 /// How far the wall clock may move against the time that has really passed, in seconds. Corrections by NTP are smaller.

@@ -28,7 +28,9 @@ pub(super) enum ChainClock {
 impl ChainClock {
     /// Detects whether the chain's clock can be moved.
     pub(super) async fn of(client: &Client) -> Result<Self, HostError> {
-        let http = reqwest::Client::new();
+        let http = folkmoot_outbound::tls::http_client()
+            .build()
+            .map_err(broken)?;
         match move_clock(&http, client.node_url(), Seconds::ZERO).await? {
             Ok(()) => Ok(Self::Movable(http)),
             Err(error) if error["code"] == NO_SUCH_METHOD => Ok(Self::RealTime),

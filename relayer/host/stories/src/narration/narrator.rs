@@ -1,5 +1,10 @@
 //! Fills in the time, group and vote counts of each step, and reports it.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 use std::cell::Cell;
 
 use folkmoot_api::msg::ProposalView;

@@ -5,13 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_nats::jetstream;
-use folkmoot_outbound::tls::{client_config, system_roots};
+use folkmoot_outbound::tls::{client_config, system_roots_and};
 use rskafka::client::partition::{Compression, PartitionClient, UnknownTopicHandling};
 use rskafka::client::{ClientBuilder, Credentials, SaslConfig};
 use secrecy::ExposeSecret;
-use tokio_rustls::rustls::pki_types::CertificateDer;
-use tokio_rustls::rustls::pki_types::pem::PemObject;
-use tokio_rustls::rustls::{ClientConfig, RootCertStore};
 use uuid::Uuid;
 
 use super::address::{Address, Kind, Mechanism};
@@ -50,7 +47,7 @@ impl Broker {
     ) -> Result<Self, BrokerError> {
         let tls = address
             .uses_tls
-            .then(|| tls_config(authorities))
+            .then(|| system_roots_and(authorities).map(client_config))
             .transpose()?;
         let login = address.login.as_ref();
         let login =
@@ -163,13 +160,4 @@ impl Broker {
         }
         Ok(())
     }
-}
-
-fn tls_config(authorities: &[u8]) -> Result<ClientConfig, BrokerError> {
-    // A broker with its own authority needs none of the system's.
-    let mut roots = system_roots().unwrap_or_else(|_| RootCertStore::empty());
-    for certificate in CertificateDer::pem_slice_iter(authorities) {
-        roots.add(certificate?)?;
-    }
-    Ok(client_config(Arc::new(roots))?)
 }

@@ -1,5 +1,10 @@
 //! A Bloom filter of event ids, which saves a query for almost every new command.
 
+#![expect(
+    missing_docs,
+    reason = "an item has a comment only where its name and type say too little"
+)]
+
 use uuid::Uuid;
 
 /// 4 MB, which is 32 bits for each event in a log of a million.

@@ -14,6 +14,7 @@ use std::time::Duration;
 use folkmoot_chain::Client;
 use folkmoot_chain::clock::Clock;
 use folkmoot_journal::{JournalError, Model, Store};
+use folkmoot_outbound::tls::{AuthorityError, http_client_trusting, system_roots_and};
 use tokio::sync::watch;
 
 use crate::audit::AuditLog;
@@ -47,7 +48,10 @@ pub enum OpenError {
     /// The journal can't be opened.
     #[error(transparent)]
     Journal(#[from] JournalError),
-    /// The HTTP client can't be built, usually because of an invalid certificate.
+    /// One of the extra certificate authorities is damaged.
+    #[error("a certificate authority can't be read: {0}")]
+    Authorities(#[from] AuthorityError),
+    /// The HTTP client can't be built.
     #[error("no connections to other servers can be made: {0}")]
     Connections(#[from] reqwest::Error),
 }
@@ -184,14 +188,11 @@ impl Hub {
 }
 
 /// Builds the client for the identity provider. It trusts `authorities` as well as the system's certificates.
-fn http_client(authorities: &[u8]) -> reqwest::Result<reqwest::Client> {
+fn http_client(authorities: &[u8]) -> Result<reqwest::Client, OpenError> {
     // A relayer closes idle connections after ten seconds.
-    let builder = reqwest::Client::builder()
+    let builder = http_client_trusting(system_roots_and(authorities)?)
         .timeout(HTTP_TIMEOUT)
         .pool_idle_timeout(HTTP_TIMEOUT / 2)
         .redirect(reqwest::redirect::Policy::none());
-    reqwest::Certificate::from_pem_bundle(authorities)?
-        .into_iter()
-        .fold(builder, reqwest::ClientBuilder::add_root_certificate)
-        .build()
+    Ok(builder.build()?)
 }

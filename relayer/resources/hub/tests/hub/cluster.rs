@@ -174,10 +174,8 @@ impl Cluster {
         );
         std::fs::write(&files[0], &certificate).unwrap();
         std::fs::write(&files[1], identity.signing_key.serialize_pem()).unwrap();
-        let http = harness::http::builder()
-            .add_root_certificate(reqwest::Certificate::from_pem(certificate.as_bytes()).unwrap())
-            .build()
-            .unwrap();
+        let roots = folkmoot_outbound::tls::system_roots_and(certificate.as_bytes()).unwrap();
+        let http = harness::http::builder_trusting(roots).build().unwrap();
         let mut cluster = Self {
             world,
             network,

@@ -12,6 +12,8 @@
 #   Hall        Since 0.1.3. A co-op that elects in the room. Hugo (secretary) and Hedy (treasurer) have changed its member
 #               list, and one more change waits. Hedy has a second passkey, Tablet. The annual meeting's minutes are signed,
 #               and both of its elections are being confirmed. Only Sue (chair) has signed the work day's minutes.
+#               Since 0.1.4, one handover confirms both elections before the terms end, Tom has signed in and his membership
+#               has ended, and Roy has a task.
 
 ports[valley]=18088
 valley_mail_port=18089

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # `record` sources this file, and defines the rest of the variables.
 # What `record` does with a release. `populate` fills the files that are kept. `use_again` then works with them, and the
-# compatibility suite replays its steps. Guard a step with `supports` if an earlier release lacks it.
+# compatibility suite replays its steps.
 
 # Published test keys.
 cleo_key=1111111111111111111111111111111111111111111111111111111111111111
@@ -32,9 +32,9 @@ populate() {
   configure
   start_relay
   decide
-  if supports sign; then sign_files; fi
-  if supports coop; then share; fi
-  if supports journal; then discuss; fi
+  sign_files
+  share
+  discuss
   leave_a_ballot_waiting
 }
 
@@ -55,13 +55,13 @@ name = "Bakery"
 deposit = "5000ustake"
 representatives = ["Ann"]
 group_accounts = ["$relayer"]
-charter = { preset = "majority", period = "3d", upstream_preset = "majority", upstream_period = "3d" }
+charter = { preset = "majority", period = "3d", upstream_rule = "majority", upstream_period = "3d" }
 seats = [{ name = "Ann", wallet = "$ann" }, { name = "Ben", wallet = "$ben" }, { name = "Eve", wallet = "$eve" }]
 
 [[groups]]
 name = "Farm"
 group_accounts = ["$relayer"]
-charter = { preset = "majority", period = "3d", upstream_preset = "majority", upstream_period = "3d" }
+charter = { preset = "majority", period = "3d", upstream_rule = "majority", upstream_period = "3d" }
 seats = [{ name = "Ann", wallet = "$ann" }, { name = "Ben", wallet = "$ben" }, { name = "Cléo", wallet = "$cleo" }]
 
 [[groups]]
@@ -79,30 +79,22 @@ TOML
   for preset in $(folkmoot charter presets --json | jq -r '.presets[].name'); do
     folkmoot charter show --preset "$preset" --json | jq -c .charter >"charters/$preset.json"
   done
-  if supports names; then folkmoot names add miller "$ben"; fi
+  folkmoot names add miller "$ben"
 }
 
 configure() {
-  local group
   {
     printf 'listen = "%s"\ncarrier = "relayer"\npoll_interval_ms = 100\n' "${api#http://}"
-    if supports relay init; then
-      printf 'admin_listen = "%s"\npublic_url = "%s"\n' "${admin#http://}" "${api/127.0.0.1/localhost}"
-      printf 'pages = true\ncommons = "%s"\n' "$valley"
-      folkmoot relay init --config "$work/init.toml" >&2
-      grep -vE '^(listen|admin_listen|carrier|poll_interval_ms|pages) ' "$work/init.toml"
-    else
-      printf 'nodes = ["%s"]\n' "$node"
-      for group in "$bakery" "$farm" "$valley" "$circle"; do
-        printf '\n[[groups]]\naddress = "%s"\nkey = "relayer"\n' "$group"
-      done
-    fi
+    printf 'admin_listen = "%s"\npublic_url = "%s"\n' "${admin#http://}" "${api/127.0.0.1/localhost}"
+    printf 'pages = true\ncommons = "%s"\n' "$valley"
+    folkmoot relay init --config "$work/init.toml" >&2
+    grep -vE '^(listen|admin_listen|carrier|poll_interval_ms|pages) ' "$work/init.toml"
   } >relay.toml
 }
 
-decide() {
+# Both clubs take their seats in the joint group, and name their representatives.
+finish_deploying() {
   local group number
-  # Both clubs take their seats in the joint group, and the Bakery names its representative.
   for _ in 1 2 3; do
     for group in "$bakery" "$farm"; do
       for number in $(folkmoot group show "$group" --proposals --json | jq '.proposals[] | select(.status == "open").proposal'); do
@@ -113,7 +105,10 @@ decide() {
     settle
     folkmoot deploy federation.toml --key ann
   done
+}
 
+decide() {
+  finish_deploying
   folkmoot propose "$bakery" --title 'Pay the miller' --text 'Rye, 40 kg' --spend "$ben:300ustake" --key ann
   paid=$(newest "$bakery")
   votes "$bakery" yes ann
@@ -209,18 +204,13 @@ leave_a_ballot_waiting() {
   relay_pid=''
 }
 
-# Runs before the restart, which adds events with new times and hashes.
-read_journal() {
-  if supports journal; then run values journal events; fi
-}
-
 use_again() {
   read_groups
   read_relayer
-  if supports journal; then read_pages; fi
-  if supports coop; then use_commons; fi
+  read_pages
+  use_commons
   go_on_deciding
-  if supports sign; then use_signed_files; fi
+  use_signed_files
 }
 
 read_groups() {
@@ -247,8 +237,8 @@ read_groups() {
   run values treasury claims "$bakery"
   run shape charter presets
   for file in charters/*.json; do run shape charter explain "$file"; done
-  if supports names; then run values names list; fi
-  if supports seat list; then run values seat list "$farm"; fi
+  run values names list
+  run values seat list "$farm"
 }
 
 read_relayer() {
@@ -258,15 +248,9 @@ read_relayer() {
   run shape group show "$bakery" --proposal "$oven"
   run shape relay status
   run shape relay duties
-  if [[ $admin == "$api" ]]; then
-    http values GET /healthz
-    http shape GET /readyz
-    http values GET "/api/v1/groups/$circle/proposals/1/ballot-form?choice=yes&wallet=$eve&reason=Fine"
-  else
-    http values POST "/api/v1/groups/$circle/proposals/1/ballot-form" "{\"choice\": \"yes\", \"wallet\": \"$eve\"}"
-    http shape POST "/api/v1/groups/$bakery/order-form" "{\"wallet\": \"$eve\", \"act\": {\"leave\": {}}}"
-    run shape relay plan
-  fi
+  http values POST "/api/v1/groups/$circle/proposals/1/ballot-form" "{\"choice\": \"yes\", \"wallet\": \"$eve\"}"
+  http shape POST "/api/v1/groups/$bakery/order-form" "{\"wallet\": \"$eve\", \"act\": {\"leave\": {}}}"
+  run shape relay plan
 }
 
 read_pages() {

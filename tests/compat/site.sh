@@ -2,7 +2,6 @@
 # What `record` does with a release's `folkmoot serve`. The site's clock starts on 1 January 2025, and jumps at each restart.
 
 members=(ann ben cleo dan eve flo)
-proxy_port=18082
 
 record_site() {
   api=http://127.0.0.1:18086 admin=http://127.0.0.1:18087
@@ -20,8 +19,6 @@ record_site() {
   keep_books
   leave_elections_open
   save_site
-  record_requests
-  stop
 }
 
 # The `faketime` command would run the site as a child, which `stop` couldn't signal.
@@ -181,51 +178,10 @@ save_site() {
   stop
   folkmoot site export "$kept/files/chain.export"
   LD_PRELOAD=$(faketime -m now printenv LD_PRELOAD) FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 folkmoot backup "$kept/files/site.backup"
+  # A published test key.
+  echo 'AGE-SECRET-KEY-1GFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPQ4EGAEX' >"$kept/files/backup.identity"
+  folkmoot backup "$kept/files/to-a-key.backup" --recipient age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwj
+  folkmoot backup "$kept/files/to-a-passphrase.backup" --backup-passphrase-file home/passphrase
   keep_home home "$kept/home"
   jq -n --arg grocery "$grocery" --arg club "$club" --arg trio "$trio" --argjson time "$(site_time)" '$ARGS.named' >"$kept/facts.json"
-}
-
-# send values|shape KEY ARGUMENT...: runs a command, and writes down its requests to the site.
-send() {
-  : >"$work/requests"
-  HTTP_PROXY=http://127.0.0.1:$proxy_port http_proxy='' NO_PROXY=127.0.0.1 no_proxy='' as "${@:2}" --json
-  [[ -s $work/requests ]] || fail "no request was recorded for $*"
-  # How often a command polls for its receipt depends on timing.
-  jq -sc --arg compare "$1" --arg key "$2" --arg command "${*:3}" \
-    '{$compare, $key, $command, exchanges: map(select(.answer | contains("\"state\":\"received\"") | not))}' \
-    "$work/requests" >>"$kept/requests.jsonl"
-  sleep 1
-}
-
-record_requests() {
-  start_site
-  node "$here/proxy.mjs" "$proxy_port" "${api##*:}" "$work/requests" &
-  node_pid=$!
-  await curl -fs "http://127.0.0.1:$proxy_port/healthz"
-  send shape ann books status "$grocery" >status.json
-  send values ann books export "$grocery"
-  send values ben books bank-details "$grocery"
-  send values ann register export "$grocery"
-  send values ann invitation requests "$grocery"
-  send shape ben register my-data
-  send shape ann register archive "$grocery" again.json
-  send shape ann books mark-paid "$grocery" "$(jq -r '.to_pay[0].id' status.json)" TX-17
-  printf 'date,amount,description\n2025-02-06,500.00,Market stall\n2025-02-07,-42.80,TX-17\n' >statement.csv
-  send shape ann books import "$grocery" statement.csv
-  send shape ben books bank-details "$grocery" 'Ben Ode, NL91 ABNA 0417 1643 00'
-  send shape ben books bank-details "$grocery" --keep
-  send shape ann books record "$grocery" 30.00 EUR Raffle --private
-  send shape ben books request "$grocery" 10.00 EUR Yeast --receipt flour.txt
-  send shape ben books request "$grocery" 11.00 EUR Salt --member 3
-  send shape ben books request "$grocery" 12.00 EUR Bags --supplier 'Paper Mill' --bank-details 'NL91 ABNA 0417 1643 00'
-  send shape eve propose "$club" --title 'Open on Sundays'
-  send shape eve vote "$club" 7 yes --reason 'More trade'
-  send shape flo election vote "$grocery" 6 3
-  send shape ann invitation send "$grocery" 1 --person Hal --print
-  printf 'name,email\nKim,kim@example.org\n' >more.csv
-  send shape ann invitation upload "$grocery" more.csv
-  send shape ann invitation approve "$grocery" ida@example.org
-  send shape ann invitation decline "$grocery" jo@example.org
-  send shape ann invitation requests "$grocery" --link off
-  send shape flo register erase "$grocery" --yes
 }

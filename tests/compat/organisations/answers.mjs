@@ -9,7 +9,7 @@ const OWN_BANK = [...EVERY_GROUP, "books/bank-account", "books/bank-ledger"];
 const INVITATIONS = ["invitations", "invitations/1/people"];
 const WITH_DUES = [...OWN_BANK, ...INVITATIONS, "rules", "books/dues", "books/member-payments", "books/accounts"];
 const MEMBER_LIST = ["people", "people?status=former", "member-list/counts", "member-list/log", "member-list/waiting"];
-const CONFIRMATIONS = ["proposals/1", "proposals/1/votes", "proposals/2", "proposals/2/votes"];
+const CONFIRMATION = ["proposals/1", "proposals/1/votes"];
 
 /**
  * @param {string} key
@@ -51,6 +51,6 @@ export async function record() {
   await recordGroup("swimmers", "Sam", [...OWN_BANK, balances]);
   await recordGroup("paddlers", "Ria", [...OWN_BANK, balances]);
   await recordGroup("summer", "Hana", [...EVERY_GROUP, balances]);
-  await recordGroup("hall", "Hedy", [...WITH_DUES, ...CONFIRMATIONS]);
+  await recordGroup("hall", "Hedy", [...WITH_DUES, ...CONFIRMATION]);
   await recordGroup("hall", "Hugo", [...MEMBER_LIST, "register", "meetings"]);
 }

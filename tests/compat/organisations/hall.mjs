@@ -3,8 +3,8 @@ import { found } from "./founding.mjs";
 import { Group } from "./group.mjs";
 import { Member, eventually } from "./member.mjs";
 
-const [hedy, hugo, sue, sol, rob, roy] = await Member.signedIn("Hedy", "Hugo", "Sue", "Sol", "Rob", "Roy");
-const hall = new Group("hall", [hedy, hugo, sue, sol, rob, roy]);
+const [hedy, hugo, sue, sol, rob, roy, tom] = await Member.signedIn("Hedy", "Hugo", "Sue", "Sol", "Rob", "Roy", "Tom");
+const hall = new Group("hall", [hedy, hugo, sue, sol, rob, roy, tom]);
 
 /**
  * Returns a current or former member's entry on the member list.
@@ -106,6 +106,16 @@ async function startConfirmation(meeting, index, voters) {
   for (const voter of voters) await voter.voteYes(hall.address, proposal);
 }
 
+/**
+ * @param {string} title
+ * @param {string} name The member who gets the task.
+ */
+async function giveTask(title, name) {
+  await hugo.send(`/groups/${hall.address}/threads/task`);
+  const { seat } = await entryOf(name);
+  await hugo.submit("task", { title, "task-member": String(seat), "task-due": "2025-09-01" });
+}
+
 export async function january() {
   await found(hall, {
     name: "Hall",
@@ -115,10 +125,11 @@ export async function january() {
       "Name;Email;Office;Term ends;Joined",
       "Hedy;hedy@example.org;Treasurer;2026-05-31;2015-03-14",
       "Hugo;hugo@example.org;Secretary;2026-05-31;2016-04-02",
-      "Sue;sue@example.org;Chair, board;2025-07-31;2017-06-20",
-      "Sol;sol@example.org;Board;2025-07-31;2018-04-05",
-      "Rob;rob@example.org;Board;2025-07-31;2019-11-17",
+      "Sue;sue@example.org;Chair, board;2025-09-15;2017-06-20",
+      "Sol;sol@example.org;Board;2025-09-15;2018-04-05",
+      "Rob;rob@example.org;Board;2025-09-15;2019-11-17",
       "Roy;roy@example.org;;;2020-01-30",
+      "Tom;tom@example.org;;;2020-09-05",
       "Vera Lind;vera@example.org;;;2021-02-08",
       "Walt Okafor;walt@example.org;;;2022-07-21",
       "Xena Marsh;xena@example.org;;;2023-05-09",
@@ -141,7 +152,7 @@ export async function march() {
 }
 
 export async function april() {
-  await requestChanges({ "Xena Marsh": "restore", "Yuri Falk": "erase" });
+  await requestChanges({ "Xena Marsh": "restore", "Yuri Falk": "erase", Tom: "end" });
   await confirmChanges();
 }
 
@@ -154,9 +165,9 @@ export async function august() {
   await hall.call(`${assembly}/record`, { items: [{ key, notes: "From September.", result: { yes: 4, no: 2, abstained: 1 } }] }, hugo);
   await signMinutes(assembly, "Sue thanked the café's volunteers.", [sue, hugo]);
   await startConfirmation(assembly, 0, [hugo, sue]);
-  await startConfirmation(assembly, 1, [hugo]);
 
   const workday = await enterMeeting("Work day", "2025-08-11T10:00Z", ["Hugo", "Sue", "Roy"]);
   await signMinutes(workday, "The roof needs new tiles.", [sue]);
+  await giveTask("Paint the door", "Roy");
   await requestChanges({ "Zoe Adler": { edit: { name: "Zoe Brandt" } } });
 }

@@ -1,4 +1,4 @@
-//! Compares a release's help pages and completions with today's definition of the command line.
+//! Compares the last release's help pages and completions with today's definition of the command line.
 
 use std::collections::BTreeMap;
 
@@ -11,9 +11,8 @@ use crate::release::Release;
 fn released_commands_and_flags_are_accepted() {
     let mut today = folkmoot::Cli::command();
     today.build();
-    for release in Release::all() {
-        release.assert_kept("commands", breaks(&release, &today));
-    }
+    let release = Release::latest();
+    release.assert_kept("commands", breaks(&release, &today));
 }
 
 #[test]

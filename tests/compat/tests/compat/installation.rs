@@ -98,7 +98,18 @@ pub fn unpack(release: &Release, source: &str) -> TempDir {
 impl Installation {
     pub async fn start(release: &Release) -> Self {
         let home = unpack(release, "home");
-        let start = release.recorded_at();
+        Self::open(home, ".", PASSPHRASE, release.recorded_at()).await
+    }
+
+    /// Starts the relayer that `deploy` made in the folder `relayer`.
+    pub async fn of_deployment(release: &Release) -> Self {
+        let home = unpack(release, "relayer");
+        let passphrase = release.text("relayer/relayer/passphrase");
+        let start = release.text("relayer/time.txt").trim().parse().unwrap();
+        Self::open(home, "relayer", passphrase.trim(), start).await
+    }
+
+    async fn open(home: TempDir, relayer_folder: &str, passphrase: &str, start: u64) -> Self {
         let chain = folkmoot_localnet::Config {
             state: Some(home.path().join("chain.json")),
             clock: folkmoot_localnet::Clock::Manual {
@@ -117,11 +128,15 @@ impl Installation {
         let mined = chain.caller().unwrap().answer(mine).await.unwrap();
         assert!(mined.get("error").is_none(), "{mined}");
 
-        let mut config = Config::read(None, &Home::find(Some(home.path())).unwrap()).unwrap();
+        let mut config = Config::read(
+            None,
+            &Home::find(Some(&home.path().join(relayer_folder))).unwrap(),
+        )
+        .unwrap();
         config.nodes = vec![chain.rpc_url()];
         config.listen.set_port(0);
         config.admin_listen.set_port(0);
-        let keystore = Keystore::open(&config.keystore, PASSPHRASE.into()).unwrap();
+        let keystore = Keystore::open(&config.keystore, passphrase.into()).unwrap();
         let signers = Signers::of_keystore(&config, &keystore).unwrap();
         let clock = Arc::new(RecordedClock::at(start));
         let relay = relay::start(&config, signers, clock).await.unwrap();

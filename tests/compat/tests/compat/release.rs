@@ -69,8 +69,12 @@ impl Release {
         self.text("time.txt").trim().parse().unwrap()
     }
 
+    pub fn latest() -> Self {
+        Self::all().pop().unwrap()
+    }
+
     pub fn is_latest(&self) -> bool {
-        Self::all().last().unwrap().commit == self.commit
+        Self::latest().commit == self.commit
     }
 
     pub fn has(&self, name: &str) -> bool {

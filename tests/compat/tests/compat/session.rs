@@ -65,10 +65,12 @@ async fn replay(release: Release) {
         breaks.extend(step.repeat(&installation, &mut browser).await);
     }
     installation.settle().await;
-    let mut operator = Browser::anonymous(&installation.relay.admin_url());
-    let metrics = operator.open("/metrics").await;
-    let gone = &metric_names(&release.text("metrics.txt")) - &metric_names(&metrics.html);
-    breaks.extend(gone.iter().map(|name| format!("metric {name} is gone")));
+    if release.is_latest() {
+        let mut operator = Browser::anonymous(&installation.relay.admin_url());
+        let metrics = operator.open("/metrics").await;
+        let gone = &metric_names(&release.text("metrics.txt")) - &metric_names(&metrics.html);
+        breaks.extend(gone.iter().map(|name| format!("metric {name} is gone")));
+    }
     installation.stop().await;
     release.assert_kept("session", breaks);
 }

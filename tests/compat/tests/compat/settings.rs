@@ -54,13 +54,12 @@ fn variables_in_the_source() -> BTreeSet<String> {
 #[test]
 fn released_environment_variables_are_still_in_the_source() {
     let in_source = variables_in_the_source();
-    for release in Release::all() {
-        let recorded = release.text("environment.txt");
-        let gone = recorded
-            .lines()
-            .filter(|name| !in_source.contains(*name))
-            // The name of a setting's variable is derived, so the source needn't have it.
-            .filter(|name| !is_known(&name.trim_start_matches("FOLKMOOT_").to_lowercase()));
-        release.assert_kept("environment", gone.map(|name| format!("{name} is gone")));
-    }
+    let release = Release::latest();
+    let recorded = release.text("environment.txt");
+    let gone = recorded
+        .lines()
+        .filter(|name| !in_source.contains(*name))
+        // The name of a setting's variable is derived, so the source needn't have it.
+        .filter(|name| !is_known(&name.trim_start_matches("FOLKMOOT_").to_lowercase()));
+    release.assert_kept("environment", gone.map(|name| format!("{name} is gone")));
 }

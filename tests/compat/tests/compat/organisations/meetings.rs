@@ -28,7 +28,7 @@ fn assert_signed(site: &Hosted, file: &Value, text: &str) {
     assert_eq!(report["files"][0]["good"], true, "{report}");
 }
 
-fn holders(member: &Member<'_>, role: &str) -> Vec<String> {
+pub fn holders(member: &Member<'_>, role: &str) -> Vec<String> {
     let mut names = Vec::new();
     for person in member.items("hall", "members") {
         if person["roles"].as_array().unwrap().contains(&json!(role)) {

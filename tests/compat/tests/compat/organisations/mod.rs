@@ -3,6 +3,7 @@
 mod balances;
 mod claims;
 mod devices;
+mod handover;
 mod meetings;
 mod member;
 mod member_list;

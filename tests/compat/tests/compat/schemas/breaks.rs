@@ -83,7 +83,7 @@ fn a_break_behind_many_paths_of_a_recursive_type_is_reported_once() {
 #[test]
 fn breaks_in_the_released_routes_are_noticed() {
     let file = "schema/relayer/openapi.json";
-    let old = Release::named("80006bb4").text(file);
+    let old = Release::latest().text(file);
     let mut new: Value = serde_json::from_str(&old).unwrap();
     new["paths"]["/api/v1/sign-out"] = json!({});
     new["paths"]["/api/v1/sign-in"]["post"]["requestBody"] = json!({});

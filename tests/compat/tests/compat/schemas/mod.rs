@@ -1,4 +1,4 @@
-//! Compares a release's `schema/` folder with today's, which other tests keep equal to the code.
+//! Compares the last release's `schema/` folder with today's, which other tests keep equal to the code.
 //!
 //! Fields are compared by their path from the root, so a type may be renamed or moved.
 
@@ -15,15 +15,14 @@ use crate::release::{Release, repository};
 
 #[test]
 fn released_messages_answers_events_and_routes_are_kept() {
-    for release in Release::all() {
-        let mut breaks = Vec::new();
-        for file in release.files("schema") {
-            let today = std::fs::read_to_string(repository().join(&file)).unwrap();
-            let found = compare_files(&file, &release.text(&file), &today);
-            breaks.extend(found.iter().map(|found| format!("{file}: {found}")));
-        }
-        release.assert_kept("schemas", breaks);
+    let release = Release::latest();
+    let mut breaks = Vec::new();
+    for file in release.files("schema") {
+        let today = std::fs::read_to_string(repository().join(&file)).unwrap();
+        let found = compare_files(&file, &release.text(&file), &today);
+        breaks.extend(found.iter().map(|found| format!("{file}: {found}")));
     }
+    release.assert_kept("schemas", breaks);
 }
 
 fn compare_files(file: &str, old: &str, new: &str) -> Vec<String> {

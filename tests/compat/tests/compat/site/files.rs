@@ -42,6 +42,22 @@ fn a_released_backup_restores() {
 }
 
 #[test]
+fn a_released_backup_that_is_encrypted_to_a_key_or_a_passphrase_restores() {
+    for arguments in [
+        "files/to-a-key.backup --identity files/backup.identity",
+        "files/to-a-passphrase.backup --backup-passphrase-file lost/passphrase",
+    ] {
+        let site = Hosted::of_release("3efa8d57");
+        let chain = export_chain(&site, "lost.gz");
+        std::fs::rename(site.path("home"), site.path("lost")).unwrap();
+        site.run(&format!(
+            "restore {arguments} --passphrase-file lost/passphrase"
+        ));
+        assert!(export_chain(&site, "restored.gz") == chain, "{arguments}");
+    }
+}
+
+#[test]
 fn a_released_archive_imports_at_a_host_without_the_register() {
     for mut site in Hosted::all() {
         for file in files_below(&site.path("home")) {

@@ -1,0 +1,67 @@
+//! Opens a relayer's folder that `deploy` made, and carries on. `relayer.sh` describes it.
+
+use serde_json::Value;
+
+use crate::installation::Installation;
+use crate::release::Release;
+
+fn json(installation: &Installation, line: &str) -> Value {
+    let home = if line.starts_with("relay ") {
+        "relayer"
+    } else {
+        "operator"
+    };
+    let arguments: Vec<_> = line
+        .split(' ')
+        .chain(["--home", home])
+        .map(str::to_owned)
+        .collect();
+    let output = installation.run(&arguments);
+    assert!(output.status.success(), "{line}: {output:?}");
+    serde_json::from_slice(&output.stdout).unwrap()
+}
+
+/// The chain and the relayer need worker threads, because this one blocks while a command runs.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_missed_job_stays_missed_and_the_manifest_and_the_fee_grants_still_work() {
+    for release in Release::all_with("relayer") {
+        let installation = Installation::of_deployment(&release).await;
+        installation.settle().await;
+        let missed = json(&installation, "relay duties --state missed");
+        assert_eq!(missed["duties"].as_array().unwrap().len(), 1, "{missed}");
+        let failed = json(&installation, "relay duties --state failed");
+        assert_eq!(failed["duties"].as_array().unwrap().len(), 0, "{failed}");
+
+        let manifest: Value =
+            serde_json::from_str(&release.text("relayer/federation.manifest.json")).unwrap();
+        let addresses = |deployed: &Value| -> Vec<Value> {
+            let groups = deployed["groups"].as_array().unwrap();
+            groups
+                .iter()
+                .map(|group| group["address"].clone())
+                .collect()
+        };
+        let deployed = json(&installation, "deploy federation.toml --key ann");
+        assert_eq!(addresses(&deployed), addresses(&manifest));
+
+        // Each group's account has no coins, so only a fee grant can pay for its vote.
+        json(
+            &installation,
+            "propose Bakery --upstream Valley --title Feast --key ann",
+        );
+        installation.settle().await;
+        for group in ["Bakery", "Farm"] {
+            let newest = &json(&installation, &format!("group show {group}"))["group"]["proposals"];
+            for key in ["ann", "ben"] {
+                json(
+                    &installation,
+                    &format!("vote {group} {newest} yes --key {key}"),
+                );
+            }
+        }
+        installation.settle().await;
+        let shown = json(&installation, "group show Valley --proposal 2");
+        assert_eq!(shown["proposal"]["status"], "executed", "{shown}");
+        installation.stop().await;
+    }
+}

@@ -5,7 +5,6 @@ mod account;
 mod assertion;
 mod compat;
 mod curves;
-mod der;
 mod invitation;
 mod normalize;
 mod sign;

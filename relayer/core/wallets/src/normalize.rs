@@ -22,7 +22,6 @@ use thiserror::Error;
 
 use super::account::{Account, AccountError};
 use super::curves::NativeCurves;
-use super::der;
 use super::verify::{SignatureError, check_signature};
 
 const RS: usize = 64;
@@ -136,7 +135,7 @@ pub fn unchecked_proof(wallet: &Wallet, answer: &Value) -> Result<Vec<u8>, Norma
         Wallet::Ethereum(_) => signature_of(answer),
         Wallet::Cosmos(_) => {
             let key = key_of(answer)?.ok_or(NormalizeError::Missing { part: "pub_key" })?;
-            let (rs, _) = der::low_s(&signature_of(answer)?, &der::SECP256K1);
+            let (rs, _) = low_s_secp256k1(&signature_of(answer)?);
             Ok(adr036_proof(&key, &rs))
         }
         Wallet::Passkey(_) => of_passkey(answer, None),
@@ -162,7 +161,7 @@ fn of_ethereum(bytes: &[u8]) -> Vec<Vec<u8>> {
     }
     let mut proofs = Vec::new();
     for (rs, v) in signatures {
-        let (rs, negated) = der::low_s(&rs, &der::SECP256K1);
+        let (rs, negated) = low_s_secp256k1(&rs);
         let v = 27 + (v ^ u8::from(negated));
         let typed = [rs.as_slice(), &[v]].concat();
         proofs.extend(text_proof(&typed));
@@ -188,7 +187,7 @@ fn of_cosmos(answer: &Value, address: &str, text: &str) -> Result<Vec<Vec<u8>>, 
         Some((key, rs)) if rs.len() == RS => (Some(key.to_vec()), rs),
         _ => (key_of(answer)?, bytes.as_slice()),
     };
-    let (rs, _) = der::low_s(rs, &der::SECP256K1);
+    let (rs, _) = low_s_secp256k1(rs);
     if rs.len() != RS {
         return Ok(vec![rs]);
     }
@@ -252,19 +251,37 @@ fn of_passkey(answer: &Value, text: Option<&str>) -> Result<Vec<u8>, NormalizeEr
     }
     let rs = match signature.len() {
         RS => signature,
-        bytes => der::of_der(&signature)
-            .ok_or(NormalizeError::Der { bytes })?
-            .into(),
+        bytes => decode_der(&signature).ok_or(NormalizeError::Der { bytes })?,
     };
-    let (rs, _) = der::low_s(&rs, &der::P256);
+    let rs = low_s_p256(&rs);
     Ok(passkey_proof(&rs, &authenticator, &client_data)?)
 }
 
 /// Normalises s in a passkey proof that is otherwise in the contract's format.
 fn normalize_passkey_proof(proof: &[u8]) -> Vec<u8> {
     let (rs, rest) = proof.split_at_checked(RS).unwrap_or((proof, &[]));
-    let (rs, _) = der::low_s(rs, &der::P256);
-    [rs.as_slice(), rest].concat()
+    [&low_s_p256(rs), rest].concat()
+}
+
+/// Converts a passkey's DER signature to r and s.
+fn decode_der(der: &[u8]) -> Option<Vec<u8>> {
+    Some(p256::ecdsa::Signature::from_der(der).ok()?.to_vec())
+}
+
+/// Returns r and s with s in the lower half of the curve's order. A malformed signature is returned unchanged.
+fn low_s_p256(rs: &[u8]) -> Vec<u8> {
+    let signature = p256::ecdsa::Signature::from_slice(rs).ok();
+    let negated = signature.and_then(|signature| signature.normalize_s());
+    negated.map_or_else(|| rs.to_vec(), |signature| signature.to_vec())
+}
+
+/// Like [`low_s_p256`], and also returns whether s was negated, which flips the recovery id.
+fn low_s_secp256k1(rs: &[u8]) -> (Vec<u8>, bool) {
+    let signature = k256::ecdsa::Signature::from_slice(rs).ok();
+    match signature.and_then(|signature| signature.normalize_s()) {
+        Some(negated) => (negated.to_vec(), true),
+        None => (rs.to_vec(), false),
+    }
 }
 
 fn check_challenge(client_data: &[u8], text: &str) -> Result<(), NormalizeError> {
@@ -312,7 +329,7 @@ pub fn passkeys_of(answer: &Value) -> Vec<Wallet> {
         let hash = Sha256::new()
             .chain_update(part("authenticatorData")?)
             .chain_update(Sha256::digest(part("clientDataJSON")?));
-        let (rs, _) = der::low_s(&der::of_der(&part("signature")?)?, &der::P256);
+        let rs = low_s_p256(&decode_der(&part("signature")?)?);
         let key = cosmwasm_crypto::secp256r1_recover_pubkey(&hash.finalize(), &rs, parity).ok()?;
         Some(Wallet::Passkey(hex::encode(compressed(&key)?)))
     };

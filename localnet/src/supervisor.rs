@@ -2,13 +2,12 @@
 
 use std::fmt;
 use std::ops::Range;
-use std::panic::RefUnwindSafe;
 
 use cosmwasm_std::Event;
 
 /// Decides what a chain with [`BlockMode::PerTransaction`](crate::BlockMode) includes, and when. A refusal leaves no
 /// trace in the chain, so a replay needs no supervisor.
-pub trait Supervisor: fmt::Debug + Send + Sync + RefUnwindSafe {
+pub trait Supervisor: fmt::Debug + Send + Sync {
     /// Returns the time of the block after one at `last_nanos`, which is 0 before the first block.
     ///
     /// # Errors

@@ -10,7 +10,7 @@ use folkmoot_chain::{Client, LocalSigner, Signer, execute};
 use folkmoot_group::limits::MAX_BATCH;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalSpec, ProposalView, QueryMsg, Text};
 use folkmoot_group::wallet::Wallet;
-use folkmoot_journal::{Follower, SqliteStore, Store};
+use folkmoot_journal::{Follower, SqlStore, Store};
 use folkmoot_localnet::{BlockMode, Config, Handle, spawn};
 use folkmoot_rules::Status;
 use folkmoot_rules::wallet_formats::eip191_digest;
@@ -186,7 +186,7 @@ pub async fn measure_journal(members: usize, proposals: u64) -> Result<(), Failu
     let proxy = faults::Proxy::before(&town.chain.rpc_url()).await?;
     proxy.set(faults::Fault::Late(Duration::from_millis(20)));
     let (store, client) = (
-        Arc::new(SqliteStore::open(&folder.path().join("journal")).await?),
+        Arc::new(SqlStore::open(&folder.path().join("journal")).await?),
         Client::connect(&proxy.url()).await?,
     );
     for what in ["read from nothing", "rebuilt"] {
@@ -212,7 +212,7 @@ pub async fn measure_journal(members: usize, proposals: u64) -> Result<(), Failu
         .map(|entry| entry.event())
         .collect::<Result<_, _>>()?;
     let (copy, begun) = (
-        SqliteStore::open(&folder.path().join("copy")).await?,
+        SqlStore::open(&folder.path().join("copy")).await?,
         Instant::now(),
     );
     for batch in events.chunks(1_000) {

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use faults::{Disk, Gate, Proxy};
 use folkmoot_chain::Node;
-use folkmoot_daemon::duty::Point;
+use folkmoot_engine::faults::FaultPoint;
 
 use crate::chain_params::{DENOM, GAS_PRICE, PREFIX};
 use crate::process::Process;
@@ -120,7 +120,7 @@ impl<'a> Machine<'a> {
         match trouble.kind {
             Kind::Nothing | Kind::SetBack | Kind::Outage => {}
             Kind::Death(point, nth) => {
-                let place = Point::ALL.iter().position(|place| *place == point);
+                let place = FaultPoint::ALL.iter().position(|place| *place == point);
                 self.arm(place.map(|place| (place, nth)));
             }
             Kind::Cut(method) => {

@@ -10,9 +10,9 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::{Clock, ManualClock, SystemClock};
 use folkmoot_daemon::config::{Config, Home};
-use folkmoot_daemon::duty::{Faults, Point};
 use folkmoot_daemon::log;
 use folkmoot_daemon::relay::{Relay, Signers, start_with};
+use folkmoot_engine::faults::{FaultPoint, Faults};
 use futures::future::BoxFuture;
 use serde::{Deserialize, Serialize};
 use tokio::sync::mpsc;
@@ -32,7 +32,7 @@ pub enum Order {
     Pass(u64),
     /// Skew the clock by this many seconds.
     BeWrong(i64),
-    /// Crash at a fault point, given as its index in [`Point::ALL`] and the number of hits. `None` disarms it.
+    /// Crash at a fault point, given as its index in [`FaultPoint::ALL`] and the number of hits. `None` disarms it.
     Die(Option<(usize, u32)>),
 }
 
@@ -219,9 +219,11 @@ impl Clock for Told {
 struct Death(Mutex<Option<(usize, u32)>>);
 
 impl Faults for Death {
-    fn reach(&self, point: Point) -> BoxFuture<'_, ()> {
+    fn reach(&self, point: FaultPoint) -> BoxFuture<'_, ()> {
         let mut place = self.0.lock().unwrap();
-        let here = place.as_mut().filter(|(at, _)| Point::ALL[*at] == point);
+        let here = place
+            .as_mut()
+            .filter(|(at, _)| FaultPoint::ALL[*at] == point);
         let Some((_, left)) = here else {
             return Box::pin(std::future::ready(()));
         };

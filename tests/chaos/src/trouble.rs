@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use faults::{Fault, Gate, Rule};
-use folkmoot_daemon::duty::Point;
+use folkmoot_engine::faults::FaultPoint;
 use rand::Rng;
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
@@ -22,7 +22,7 @@ pub enum Kind {
     /// The step has no fault.
     Nothing,
     /// The process crashes after reaching this fault point this many times.
-    Death(Point, u32),
+    Death(FaultPoint, u32),
     /// The process is killed during a request for this RPC method, or during a random request if `None`.
     Cut(Option<&'static str>),
     /// The process is killed after this many milliseconds, whatever it is doing.
@@ -139,13 +139,13 @@ const UNREADABLE: [(&str, Sick); 2] = [
     }),
 ];
 
-const DEATHS: [(&str, Point); 6] = [
-    ("death: ballot kept", Point::BallotKept),
-    ("death: duties claimed", Point::Claimed),
-    ("death: transaction signed", Point::Signed),
-    ("death: transaction included", Point::Included),
-    ("death: duty performed", Point::Performed),
-    ("death: block read", Point::BlockRead),
+const DEATHS: [(&str, FaultPoint); 6] = [
+    ("death: ballot kept", FaultPoint::BallotKept),
+    ("death: duties claimed", FaultPoint::Claimed),
+    ("death: transaction signed", FaultPoint::Signed),
+    ("death: transaction included", FaultPoint::Included),
+    ("death: duty performed", FaultPoint::Performed),
+    ("death: block read", FaultPoint::BlockRead),
 ];
 
 const OTHERS: [(&str, Kind); 9] = [

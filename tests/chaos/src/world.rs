@@ -16,8 +16,8 @@ use folkmoot_chain::{
     Client, Included, Job, LocalSigner, Node, Signer, WriteError, Writer, WriterConfig, coin,
     execute, instantiate2, send,
 };
-use folkmoot_daemon::relay::Contract;
 use folkmoot_embedded::group_code;
+use folkmoot_engine::contract::Contract;
 use folkmoot_localnet::{Clock as ChainClock, Config as ChainConfig, Handle, spawn};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 use k256::ecdsa::SigningKey;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_chain::Client;
-use folkmoot_journal::{Follower, Record, SqliteStore};
+use folkmoot_journal::{Follower, Record, SqlStore};
 use folkmoot_stories::{Host, Recorder, Rpc, Story};
 
 type Failure = Box<dyn std::error::Error>;
@@ -18,7 +18,7 @@ async fn follows(tale: &str) -> Result<(), Failure> {
     );
     let client = Client::connect(host.node_url()).await?;
     let mut follower = Follower::open(
-        Arc::new(SqliteStore::open(&folder.path().join("journal")).await?),
+        Arc::new(SqlStore::open(&folder.path().join("journal")).await?),
         client.clone(),
         4,
     )

@@ -54,20 +54,6 @@ impl Model {
                 .original(group, vote)
                 .is_some_and(|(_, joint)| joint.view.status == Status::Withdrawn)
     }
-
-    /// Returns the items of [`Model::inbox`] that a [`Matter`] can describe, nearest deadline first.
-    pub fn needs(&self, wallet: &str) -> Vec<Need<'_>> {
-        let items = self.inbox(wallet).into_iter();
-        let needs = items.filter_map(|item| {
-            let matter = match item.topic {
-                Topic::Matter(matter) => matter,
-                Topic::WalletRemoval(_) => Matter::Wallet,
-                _ => return None,
-            };
-            Some(item.need(matter))
-        });
-        needs.collect()
-    }
 }
 
 fn matters<'a>(

@@ -16,7 +16,6 @@
 )]
 
 mod block_events;
-mod compat;
 mod decision_record;
 mod error;
 mod event;
@@ -30,7 +29,6 @@ mod reader;
 mod store;
 
 pub use block_events::events_of;
-pub use compat::*;
 pub use decision_record::{Record, RecordError};
 pub use error::JournalError;
 pub use event::{Entry, Event, Hash, Place, names};

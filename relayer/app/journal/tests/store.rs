@@ -3,7 +3,7 @@
 #[path = "store/units/mod.rs"]
 mod units;
 
-use folkmoot_journal::{Event, JournalError, Row, SqliteStore, Store, verify};
+use folkmoot_journal::{Event, JournalError, Row, SqlStore, Store, verify};
 
 fn events(numbers: std::ops::Range<u64>) -> Vec<Event> {
     let event = |height| Event {
@@ -24,8 +24,8 @@ async fn two_writers_make_one_chain_with_each_event_once() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("journal");
     let (one, other) = (
-        SqliteStore::open(&path).await.unwrap(),
-        SqliteStore::open(&path).await.unwrap(),
+        SqlStore::open(&path).await.unwrap(),
+        SqlStore::open(&path).await.unwrap(),
     );
     let (early, late) = (
         [events(0..400), events(399..400)].concat(),
@@ -60,7 +60,7 @@ async fn an_event_that_is_changed_or_taken_out_is_found() {
     ] {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("journal");
-        let store = SqliteStore::open(&path).await.unwrap();
+        let store = SqlStore::open(&path).await.unwrap();
         store.append(&events(0..5), None).await.unwrap();
         let options = sqlx::sqlite::SqliteConnectOptions::new().filename(&path);
         let mut raw = sqlx::ConnectOptions::connect(&options).await.unwrap();

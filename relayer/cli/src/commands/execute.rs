@@ -4,7 +4,7 @@ use clap::Args;
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{ExecuteMsg, LinkState, ProposalId, ProposalView, SeatId, UplinkView};
 use folkmoot_chain::Node;
-use folkmoot_daemon::relay::proposal_of;
+use folkmoot_engine::proposal_of;
 use folkmoot_plan::{Kind, due};
 use folkmoot_rules::{Outcome, Status};
 use serde::Serialize;

@@ -4,7 +4,7 @@ use clap::Args;
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::msg::{ConsentView, ExecuteMsg, ProposalView, SeatView, WeightView};
 use folkmoot_booth::Selection;
-use folkmoot_daemon::relay::proposal_of;
+use folkmoot_engine::proposal_of;
 use folkmoot_plan::{Ballot, DelegatedSeat, assess_with};
 use folkmoot_rules::{Choice, Counted, SeatId, Status};
 use serde::Serialize;

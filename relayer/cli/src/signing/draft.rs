@@ -2,7 +2,7 @@
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::msg::{ExecuteMsg, ProposalView, SeatId, Subject};
-use folkmoot_daemon::relay::next_ballot;
+use folkmoot_engine::next_ballot;
 use folkmoot_rules::{Choice, Seconds, Status};
 use rand::RngCore;
 use rand::rngs::OsRng;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
 use folkmoot_chain::keystore::{KeyInfo, KeyKind};
 use folkmoot_chain::{Client, Event};
-use folkmoot_daemon::relay::order_events;
+use folkmoot_engine::orders::order_events;
 use folkmoot_protocol::intake::ReceiptState;
 use folkmoot_rules::Seconds;
 use folkmoot_wallets::{sign_adr036, sign_eip712};

@@ -10,7 +10,6 @@
 
 mod blocks;
 pub mod clock;
-mod compat;
 mod error;
 mod gas;
 pub mod in_process;
@@ -27,7 +26,6 @@ mod writer;
 
 pub use blocks::UnsavedBlocks;
 pub use blocks::{BlockFeed, BlockReader, BlockSubscription, KnownBlocks, LagTimer, PollConfig};
-pub use compat::*;
 pub use error::{ChainError, Refusal};
 pub use gas::{FeeMarket, GasPrice, GasPriceError, is_denom};
 pub use node::Node;

@@ -122,7 +122,6 @@ macro_rules! metrics {
                     registry.register($name, help, Clone::clone(&$field));
                 )+
                 let metrics = Self { $($field,)+ registry: Arc::default() };
-                metrics.register_former_names(&mut registry);
                 metrics.create_labelled_counters();
                 Self { registry: Arc::new(registry), ..metrics }
             }
@@ -219,12 +218,6 @@ impl Metrics {
         let mut text = String::new();
         encode(&mut text, &self.registry)?;
         Ok(text)
-    }
-
-    /// Dashboards and alerts that were written for an earlier release still use these.
-    fn register_former_names(&self, registry: &mut Registry) {
-        let help = "The former name of folkmoot_chain_blocks_read";
-        registry.register("blocks_read", help, self.blocks_read.clone());
     }
 
     /// Prometheus sees a counter's first increase only if it has seen the counter at zero.

@@ -8,7 +8,6 @@
 
 mod assessment;
 mod ballots;
-mod compat;
 mod context;
 mod duty;
 mod overdue;
@@ -21,7 +20,6 @@ mod view;
 pub use assessment::{Assessment, assess, assess_with};
 pub use ballots::MAX_BALLOTS_PER_BATCH;
 pub use ballots::accepts_ballots;
-pub use compat::*;
 pub use duty::{Duty, Key, KeyError, Kind, Refused};
 pub use overdue::overdue_jobs;
 pub use planner::{URGENT_BEFORE, URGENT_WAIT, due, plan};

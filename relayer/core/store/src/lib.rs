@@ -12,7 +12,6 @@
 //! Lookups return `Option`, and lists are paginated. Times are in Unix seconds, and the caller always supplies them.
 
 mod ballot;
-mod compat;
 mod cursor;
 mod duty;
 mod error;
@@ -30,7 +29,6 @@ mod sql;
 pub use ballot::{
     Ballot, BallotFilter, BallotRepository, BallotState, NewBallot, Received, VoterKey, Waiting,
 };
-pub use compat::*;
 pub use cursor::CursorRepository;
 pub use duty::DutyOutcome;
 pub use duty::{Duty, DutyFilter, DutyRepository, DutyState, FailedAttempt, NewDuty, Planned};

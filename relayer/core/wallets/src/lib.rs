@@ -3,7 +3,6 @@
 
 mod account;
 mod assertion;
-mod compat;
 mod curves;
 mod invitation;
 mod normalize;
@@ -13,7 +12,6 @@ mod verify;
 
 pub use account::{Account, AccountError, passkey, wallet_of};
 pub use assertion::Assertion;
-pub use compat::*;
 pub use invitation::InvitationKey;
 pub use normalize::{
     NormalizeError, normalize_signature, normalize_text_signature, passkeys_of, unchecked_proof,

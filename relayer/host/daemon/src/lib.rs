@@ -4,11 +4,8 @@
 //! is a file in [`api`].
 
 pub mod api;
-mod compat;
 pub mod config;
 pub mod internal;
 pub mod log;
 pub mod relay;
 pub mod traces;
-
-pub use compat::{duty, health, metrics, peers};

@@ -1,7 +1,5 @@
 //! Logging to stderr, as text or JSON. Stdout is reserved for a command's output.
 
-pub(crate) mod moved_modules;
-
 use std::io::{IsTerminal, Write};
 use std::str::FromStr;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -14,7 +12,6 @@ use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{EnvFilter, Layer};
 
 use crate::traces::Traces;
-use moved_modules::with_moved_modules;
 
 static IS_STOPPED: AtomicBool = AtomicBool::new(false);
 
@@ -59,10 +56,10 @@ impl FromStr for LogFormat {
     }
 }
 
-/// Parses a filter such as `info,folkmoot=debug`. Directives for `folkmoot_daemon` also apply to `folkmoot_engine`.
+/// Parses a filter such as `info,folkmoot=debug`.
 pub fn filter(text: &str) -> Result<EnvFilter, LogError> {
     EnvFilter::builder()
-        .parse(with_moved_modules(text))
+        .parse(text)
         .map_err(|error| LogError::Filter {
             filter: text.to_owned(),
             reason: error.to_string(),

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::net::{Ipv4Addr, SocketAddr};
-use std::panic::RefUnwindSafe;
 use std::pin::pin;
 use std::sync::{Arc, Mutex};
 
@@ -50,7 +49,7 @@ pub struct ServeOptions {
     /// Believes the computer's clock even after a jump or a long gap. It isn't remembered.
     pub trust_clock: bool,
     /// For tests: replaces the clock that counts the seconds since the computer started.
-    pub since_boot: Option<Arc<dyn Clock + RefUnwindSafe>>,
+    pub since_boot: Option<Arc<dyn Clock>>,
 }
 
 impl ServeOptions {

@@ -13,7 +13,6 @@ mod catalog;
 mod charters;
 mod client;
 pub mod commons;
-mod compat;
 pub mod election;
 mod error;
 pub mod fellowship;
@@ -32,7 +31,6 @@ pub mod two_sites;
 pub mod variations;
 
 pub use catalog::UnknownStory;
-pub use compat::*;
 pub use error::{HostError, StoryError, StoryResult};
 pub use host::chain_config::ChainConfig;
 pub use host::in_process::InProcess;

@@ -1,6 +1,6 @@
 //! Members' own money in the books: shares, funding rounds, leaving, and a committee's budget.
 
-use folkmoot_daemon::metrics::DutyLabels;
+use folkmoot_engine::metrics::DutyLabels;
 use folkmoot_group::msg::SubgroupView;
 use serde_json::json;
 

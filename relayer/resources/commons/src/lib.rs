@@ -12,7 +12,6 @@
 //!
 //! The modules form layers. `model` has the data types, `state` stores and indexes them, and `rules` decides commands.
 
-mod compat;
 mod error;
 mod limits;
 mod model;
@@ -22,7 +21,6 @@ mod search;
 mod state;
 pub mod wire;
 
-pub use compat::*;
 pub use error::{Refusal, Rule};
 pub use limits::{MAX_LIST, MAX_NAME, MAX_TEXT};
 pub use model::aggregate::{Aggregate, Body, Head, Kind, Status};

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_chain::{Client, LocalSigner, Signer, execute, instantiate};
-use folkmoot_daemon::relay::Contract;
+use folkmoot_engine::contract::Contract;
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{ExecuteMsg, InstantiateMsg, ProposalSpec, ProposalView, SeatSpec, Text};

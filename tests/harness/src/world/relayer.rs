@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_daemon::config::{Config, Fees};
-use folkmoot_daemon::duty::{Faults, NoFaults};
 use folkmoot_daemon::relay::{Relay, Signers, start_with};
+use folkmoot_engine::faults::{Faults, NoFaults};
 use folkmoot_rules::{Choice, ProposalId};
 use serde_json::Value;
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::{Client, Node, UnsavedBlocks};
 use folkmoot_daemon::config::Config;
-use folkmoot_daemon::health::Health;
+use folkmoot_engine::health::Health;
 use folkmoot_store::{BallotState, DutyOutcome, DutyState, Store};
 use serde::Serialize;
 

@@ -5,7 +5,7 @@ use std::io::Read;
 use std::path::Path;
 
 use cosmwasm_std::Event;
-use folkmoot_daemon::api::SignedReceipt;
+use folkmoot_engine::intake::SignedReceipt;
 use folkmoot_localnet::{Checkpoint, Replay, ReplayError, replay_releases};
 use serde::Serialize;
 

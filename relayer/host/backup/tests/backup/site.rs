@@ -39,7 +39,7 @@ impl Site {
         ] {
             fs::write(home.join(name), text).unwrap();
         }
-        folkmoot_store::SqliteStore::open(&home.join("folkmoot.sqlite"))
+        folkmoot_store::SqlStore::open(&home.join("folkmoot.sqlite"))
             .await
             .unwrap();
         Location::Sqlite(home.join("folkmoot.journal.sqlite"))

@@ -22,16 +22,12 @@ mod receipts;
 mod routes;
 mod state;
 
-pub use folkmoot_engine::intake::SignedReceipt;
 use folkmoot_http::ApiError;
-pub use folkmoot_protocol::intake::ReceiptProof;
 pub(crate) use local_client::LocalClient;
 pub(crate) use middleware::acceptor;
 pub use routes::openapi;
 pub(crate) use routes::{serve, serve_operator};
 pub(crate) use state::AppState;
-
-pub use crate::compat::Problem;
 
 /// The maximum size of a request body, in bytes. It fits more than 100 ballots with reasons.
 pub const MAX_BODY: usize = 64 * 1024;

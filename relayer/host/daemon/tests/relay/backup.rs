@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_daemon::duty::NoFaults;
+use folkmoot_engine::faults::NoFaults;
 use folkmoot_rules::{Choice, Status};
 use harness::backup::backup;
 use harness::builders::spend;

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use cosmwasm_std::testing::MockApi;
 use cosmwasm_std::{Api, Binary};
-use folkmoot_daemon::duty::NoFaults;
 use folkmoot_daemon::relay::Relay;
+use folkmoot_engine::faults::NoFaults;
 use folkmoot_group::charter::Stage;
 use folkmoot_group::msg::{ExecuteMsg, SignedBallot, WalletSignature};
 use folkmoot_group::wallet::Wallet;

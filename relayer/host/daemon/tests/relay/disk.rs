@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use faults::Disk;
 use folkmoot_chain::clock::Clock;
-use folkmoot_daemon::duty::NoFaults;
 use folkmoot_daemon::relay::{Signers, start};
+use folkmoot_engine::faults::NoFaults;
 use folkmoot_rules::Choice;
 use harness::builders::{account, charter, member, signer};
 use harness::world::{DAY, World};

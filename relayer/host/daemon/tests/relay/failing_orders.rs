@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use faults::{Fault, Gate, Proxy, Rule};
 use folkmoot_daemon::config::Config;
-use folkmoot_daemon::metrics::DutyLabels;
 use folkmoot_daemon::relay::Relay;
+use folkmoot_engine::metrics::DutyLabels;
 use folkmoot_group::msg::Text;
 use harness::builders::{charter, signer};
 use harness::world::World;

@@ -7,7 +7,7 @@ use folkmoot_chain::Node;
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_daemon::relay::{Signers, start};
 use folkmoot_rules::{Choice, Status};
-use folkmoot_store::{SqliteStore, Store};
+use folkmoot_store::{SqlStore, Store};
 use harness::builders::{account, charter, member, spend};
 use harness::world::World;
 use tokio::sync::Semaphore;
@@ -74,7 +74,7 @@ async fn a_locked_database_is_waited_for() {
     let world = &venture.world;
     let relay = venture.relay().await;
     relay.settle().await.unwrap();
-    let other = SqliteStore::open(&world.folder.path().join("relay.db"))
+    let other = SqlStore::open(&world.folder.path().join("relay.db"))
         .await
         .unwrap();
     let lock = other.begin().await.unwrap();

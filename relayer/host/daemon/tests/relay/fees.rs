@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use folkmoot_chain::Node;
 use folkmoot_daemon::config::Config;
-use folkmoot_daemon::metrics::SpentLabels;
 use folkmoot_daemon::relay::Relay;
+use folkmoot_engine::metrics::SpentLabels;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_store::{DutyFilter, PageRequest};

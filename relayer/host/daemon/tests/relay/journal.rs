@@ -12,7 +12,7 @@ use folkmoot_chain::{Client, Node};
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{Cast, ExecuteMsg};
 use folkmoot_journal::{
-    Event, Follower, Group, MovementCache, Record, RecordError, SqliteStore, Store,
+    Event, Follower, Group, MovementCache, Record, RecordError, SqlStore, Store,
 };
 use folkmoot_rules::{Choice, Outcome, ProposalId, SeatId, Status};
 use harness::builders::{charter, member, signer, spend};
@@ -24,7 +24,7 @@ struct Club {
 }
 
 struct Kept {
-    store: Arc<SqliteStore>,
+    store: Arc<SqlStore>,
     follower: Follower,
     groups: BTreeSet<String>,
 }
@@ -66,7 +66,7 @@ impl Club {
 
     async fn journal(&self, file: &str, client: &Client) -> Kept {
         let store = Arc::new(
-            SqliteStore::open(&self.world.folder.path().join(file))
+            SqlStore::open(&self.world.folder.path().join(file))
                 .await
                 .unwrap(),
         );

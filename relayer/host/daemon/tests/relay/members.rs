@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use folkmoot_daemon::metrics::DutyLabels;
 use folkmoot_daemon::relay::Relay;
+use folkmoot_engine::metrics::DutyLabels;
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Basis, CharterSpec, Round, Stage};
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, ProposalView, Text};

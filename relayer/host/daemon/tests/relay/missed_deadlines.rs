@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use faults::{Fault, Proxy, Rule};
-use folkmoot_daemon::duty::NoFaults;
 use folkmoot_daemon::relay::Relay;
+use folkmoot_engine::faults::NoFaults;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_store::{DutyFilter, DutyState, PageRequest};

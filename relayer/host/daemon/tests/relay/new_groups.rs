@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
-use folkmoot_daemon::duty::{Faults, Point};
+use folkmoot_engine::faults::{FaultPoint, Faults};
 use folkmoot_rules::Choice;
 use futures::future::BoxFuture;
 use harness::builders::account;
@@ -19,9 +19,9 @@ struct SchedulerPause {
 }
 
 impl Faults for SchedulerPause {
-    fn reach(&self, point: Point) -> BoxFuture<'_, ()> {
+    fn reach(&self, point: FaultPoint) -> BoxFuture<'_, ()> {
         Box::pin(async move {
-            if point == Point::BlockRead && self.lock.try_lock().is_err() {
+            if point == FaultPoint::BlockRead && self.lock.try_lock().is_err() {
                 self.has_begun.notify_one();
                 drop(self.lock.lock().await);
             }

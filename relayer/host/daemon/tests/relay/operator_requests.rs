@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use folkmoot_rules::{Choice, Status};
-use folkmoot_store::{DutyState, SqliteStore, Store};
+use folkmoot_store::{DutyState, SqlStore, Store};
 use harness::builders::{charter, member, spend};
 use harness::world::World;
 
@@ -19,7 +19,7 @@ async fn a_duty_is_left_alone_until_the_operator_wants_it_done() {
         .await;
     world.contribute(&north, 1_000).await;
     let key = format!("{}/{north}/1/execute", world.chain.chain_id());
-    let store = SqliteStore::open(&world.config("relay.db").database)
+    let store = SqlStore::open(&world.config("relay.db").database)
         .await
         .unwrap();
     let mut book = store.begin().await.unwrap();

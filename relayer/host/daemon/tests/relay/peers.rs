@@ -8,9 +8,9 @@ use std::time::Duration;
 use faults::{Fault, Proxy, Rule};
 use folkmoot_chain::Node;
 use folkmoot_daemon::config::{Config, Fees};
-use folkmoot_daemon::duty::{Faults, NoFaults, Point};
-use folkmoot_daemon::peers::PeerAddresses;
 use folkmoot_daemon::relay::{Relay, Signers, start_with};
+use folkmoot_engine::PeerAddresses;
+use folkmoot_engine::faults::{FaultPoint, Faults, NoFaults};
 use folkmoot_localnet::BlockMode;
 use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_store::ReceiptId;
@@ -30,10 +30,10 @@ const BLOCK: u64 = 6;
 const NAMES: [&str; 5] = ["founder", "carrier", "Ann", "caterer", "north's relayer"];
 
 /// Makes a relayer hang at this fault point.
-struct StuckAt(Point);
+struct StuckAt(FaultPoint);
 
 impl Faults for StuckAt {
-    fn reach(&self, point: Point) -> BoxFuture<'_, ()> {
+    fn reach(&self, point: FaultPoint) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             if point == self.0 {
                 std::future::pending::<()>().await;
@@ -171,7 +171,7 @@ async fn a_ballot_survives_the_loss_of_the_receiving_relayers_disk() {
     let mut pair = Pair::new().await;
     let (world, north) = (&pair.world, &pair.north);
     let first = pair
-        .start(0, "first.db", Arc::new(StuckAt(Point::Claimed)))
+        .start(0, "first.db", Arc::new(StuckAt(FaultPoint::Claimed)))
         .await;
     let second = pair.start(1, "second.db", Arc::new(NoFaults)).await;
     second.settle().await.unwrap();
@@ -321,7 +321,7 @@ async fn a_returning_relayer_receives_pending_submissions() {
 #[tokio::test]
 async fn a_late_ballot_from_a_peer_does_not_replace_a_newer_one() {
     let (world, north, id) = super::ballots::group(true).await;
-    let stuck = Arc::new(StuckAt(Point::Claimed));
+    let stuck = Arc::new(StuckAt(FaultPoint::Claimed));
     let relay = world
         .relay_with("relay.db", &[("north", &north)], stuck)
         .await;

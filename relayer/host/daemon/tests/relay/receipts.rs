@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use faults::{Fault, Proxy, Rule};
 use folkmoot_chain::Signer;
-use folkmoot_daemon::duty::{Faults, Point};
 use folkmoot_daemon::relay::{Relay, Signers, start};
+use folkmoot_engine::faults::{FaultPoint, Faults};
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{Choice, ProposalId};
@@ -271,9 +271,9 @@ async fn a_ballot_on_a_proposal_that_can_not_be_read_any_more_ends() {
 pub struct Gate(pub Semaphore);
 
 impl Faults for Gate {
-    fn reach(&self, point: Point) -> BoxFuture<'_, ()> {
+    fn reach(&self, point: FaultPoint) -> BoxFuture<'_, ()> {
         Box::pin(async move {
-            if point == Point::Claimed {
+            if point == FaultPoint::Claimed {
                 self.0.acquire().await.unwrap().forget();
             }
         })

@@ -6,8 +6,8 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use folkmoot_chain::Node;
-use folkmoot_daemon::duty::{Faults, NoFaults, Point};
 use folkmoot_daemon::relay::Relay;
+use folkmoot_engine::faults::{FaultPoint, Faults, NoFaults};
 use folkmoot_rules::{Choice, Status};
 use folkmoot_store::DutyState;
 use futures::future::BoxFuture;
@@ -23,13 +23,13 @@ const RETRY_DELAY: Duration = Duration::from_secs(120);
 
 /// Simulates a crash the nth time that the relayer reaches a fault point.
 struct Crash {
-    point: Point,
+    point: FaultPoint,
     left: AtomicU32,
     crashed: Notify,
 }
 
 impl Faults for Crash {
-    fn reach(&self, point: Point) -> BoxFuture<'_, ()> {
+    fn reach(&self, point: FaultPoint) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             if point == self.point && self.left.fetch_sub(1, Ordering::SeqCst) == 1 {
                 self.crashed.notify_one();
@@ -56,7 +56,7 @@ struct RestartingRelay<'a> {
 }
 
 impl<'a> RestartingRelay<'a> {
-    async fn start(venture: &'a Venture, point: Point, nth: u32, memory: Database) -> Self {
+    async fn start(venture: &'a Venture, point: FaultPoint, nth: u32, memory: Database) -> Self {
         let crash = Arc::new(Crash {
             point,
             left: AtomicU32::new(nth),
@@ -131,7 +131,7 @@ pub async fn events(world: &World) -> BTreeMap<String, u32> {
 }
 
 /// Runs a joint decision with a crash, and checks that the outcome is unaffected. Returns the number of crashes.
-async fn play(point: Point, nth: u32, memory: Database) -> u32 {
+async fn play(point: FaultPoint, nth: u32, memory: Database) -> u32 {
     let venture = Venture::new().await;
     let (world, joint) = (&venture.world, &venture.joint);
     let caterer = world.address("caterer");
@@ -219,7 +219,7 @@ async fn assert_nothing_happened_twice(world: &World, case: &str) {
 }
 
 /// Crashes at each of the first few times that `point` is reached, with and without losing the database.
-async fn survives(point: Point) {
+async fn survives(point: FaultPoint) {
     let crashes = [
         (1, Database::Kept),
         (2, Database::Lost),
@@ -238,30 +238,30 @@ async fn survives(point: Point) {
 
 #[tokio::test]
 async fn a_crash_after_storing_a_ballot_changes_nothing() {
-    survives(Point::BallotKept).await;
+    survives(FaultPoint::BallotKept).await;
 }
 
 #[tokio::test]
 async fn a_crash_after_claiming_duties_changes_nothing() {
-    survives(Point::Claimed).await;
+    survives(FaultPoint::Claimed).await;
 }
 
 #[tokio::test]
 async fn a_crash_between_signing_and_sending_changes_nothing() {
-    survives(Point::Signed).await;
+    survives(FaultPoint::Signed).await;
 }
 
 #[tokio::test]
 async fn a_crash_after_a_transaction_is_included_changes_nothing() {
-    survives(Point::Included).await;
+    survives(FaultPoint::Included).await;
 }
 
 #[tokio::test]
 async fn a_crash_before_a_duty_is_marked_done_changes_nothing() {
-    survives(Point::Performed).await;
+    survives(FaultPoint::Performed).await;
 }
 
 #[tokio::test]
 async fn a_crash_after_reading_a_block_changes_nothing() {
-    survives(Point::BlockRead).await;
+    survives(FaultPoint::BlockRead).await;
 }

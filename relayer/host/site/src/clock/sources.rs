@@ -1,6 +1,5 @@
 //! Reads the computer's two clocks.
 
-use std::panic::RefUnwindSafe;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -19,7 +18,7 @@ pub struct Reading {
 #[derive(Debug)]
 pub(crate) struct Sources {
     pub wall: Option<Arc<dyn Clock>>,
-    pub since_boot: Option<Arc<dyn Clock + RefUnwindSafe>>,
+    pub since_boot: Option<Arc<dyn Clock>>,
 }
 
 impl Sources {

@@ -1,7 +1,6 @@
 //! Applies the site's clock to its chain, whoever sends a transaction.
 
 use std::ops::Range;
-use std::panic::RefUnwindSafe;
 use std::sync::Arc;
 
 use cosmwasm_std::Event;
@@ -20,9 +19,6 @@ pub(crate) struct ChainSupervisor {
     /// The only account that may act while the chain's time is in the past.
     pub relayer: String,
 }
-
-// The clock recovers its lock after a panic.
-impl RefUnwindSafe for ChainSupervisor {}
 
 #[derive(Deserialize)]
 struct Proposal {

@@ -29,8 +29,6 @@ pub static STORY: Story = Story {
     ],
 };
 
-pub use self::STORY as TALE;
-
 fn chapter(step: &str) -> &'static str {
     match step {
         "founded" | "registered" | "delegated" => "Five cooperatives form a network",

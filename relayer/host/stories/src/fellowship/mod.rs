@@ -28,8 +28,6 @@ pub static STORY: Story = Story {
     highlights: &["acclaimed", "shared", "collective_founded", "dissolved"],
 };
 
-pub use self::STORY as TALE;
-
 fn chapter(step: &str) -> &'static str {
     match step {
         "groups_founded" | "circle_founded" | "joined" => "Twelve groups form a regional circle",

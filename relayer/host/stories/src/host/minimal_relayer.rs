@@ -4,7 +4,7 @@
 use folkmoot_api::msg::{
     AskView, ContentView, ExecuteMsg, GroupView, NoticeView, ProposalView, QueryMsg,
 };
-use folkmoot_daemon::relay::proposal_of;
+use folkmoot_engine::proposal_of;
 use folkmoot_plan::{Duty, due};
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use serde::de::DeserializeOwned;

@@ -29,8 +29,6 @@ pub static STORY: Story = Story {
     highlights: &["rolled_up", "paid"],
 };
 
-pub use self::STORY as TALE;
-
 fn chapter(step: &str) -> &'static str {
     match step {
         "group_founded" | "joint_group_founded" => "Two clubs plan a barbecue",

@@ -29,8 +29,6 @@ pub static STORY: Story = Story {
     highlights: &["ratified", "paid", "vetoed", "exit_completed"],
 };
 
-pub use self::STORY as TALE;
-
 fn chapter(step: &str) -> &'static str {
     match step {
         "group_founded" | "linked" | "charter_amended" => {

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use folkmoot_chain::Client;
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_daemon::config::Config;
-use folkmoot_daemon::relay::{Contract, survey};
+use folkmoot_daemon::relay::survey;
+use folkmoot_engine::contract::Contract;
 
 use crate::CliError;
 use crate::commands::doctor::report::Check;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use folkmoot_group::action::Action;
-use folkmoot_journal::{Follower, SqliteStore};
+use folkmoot_journal::{Follower, SqlStore};
 use folkmoot_rules::Choice;
 
 use crate::relay::venture::Venture;
@@ -31,7 +31,7 @@ async fn a_partner_that_has_left_stays_in_earlier_decisions() {
         }
         relay.settle().await.unwrap();
     }
-    let store = SqliteStore::open(&world.folder.path().join("journal")).await;
+    let store = SqlStore::open(&world.folder.path().join("journal")).await;
     let follower = Follower::open(Arc::new(store.unwrap()), world.client.clone(), 4).await;
     let mut follower = follower.unwrap();
     let groups = BTreeSet::from([joint.clone()]);

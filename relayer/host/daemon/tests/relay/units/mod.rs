@@ -3,4 +3,3 @@
 mod client_address;
 mod home_folder;
 mod log;
-mod moved_modules;

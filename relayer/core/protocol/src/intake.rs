@@ -5,7 +5,6 @@
 
 mod call;
 mod forms;
-mod json_transport;
 mod lenient;
 pub mod paths;
 mod problem;
@@ -17,7 +16,6 @@ pub use call::Call;
 pub use forms::{
     BallotForm, BallotRequest, GroupOrderRequest, Message, OrderForm, OrderRequest, UnsignedOrder,
 };
-pub use json_transport::JsonTransport;
 pub use lenient::require_defaulted_fields;
 pub use problem::{Code, Problem};
 pub use receipt::{OpenedProposal, Receipt, ReceiptProof, ReceiptState};

@@ -136,12 +136,7 @@ pub trait BallotRepository: Send {
     async fn receive(&mut self, ballot: NewBallot, now: u64) -> Result<Received, StoreError>;
 
     /// Like [`BallotRepository::receive`] for each ballot, in order.
-    async fn receive_all(&mut self, ballots: Vec<NewBallot>, now: u64) -> Result<(), StoreError> {
-        for ballot in ballots {
-            self.receive(ballot, now).await?;
-        }
-        Ok(())
-    }
+    async fn receive_all(&mut self, ballots: Vec<NewBallot>, now: u64) -> Result<(), StoreError>;
 
     /// Finds a ballot by its receipt.
     async fn lookup(&mut self, receipt: &ReceiptId) -> Result<Option<Ballot>, StoreError>;
@@ -167,14 +162,11 @@ pub trait BallotRepository: Send {
         seat: u64,
     ) -> Result<Vec<Ballot>, StoreError>;
 
-    /// Returns those of the voters who have no stored ballot in any state. It only saves the caller from looking up each one,
-    /// so an implementation may leave voters out.
+    /// Returns those of the voters who have no stored ballot in any state.
     async fn without_ballots(
         &mut self,
-        _voters: &[VoterKey],
-    ) -> Result<BTreeSet<VoterKey>, StoreError> {
-        Ok(BTreeSet::new())
-    }
+        voters: &[VoterKey],
+    ) -> Result<BTreeSet<VoterKey>, StoreError>;
 
     /// Records the signed transaction that relays these ballots. Save this before broadcasting it.
     async fn signed(
@@ -198,17 +190,7 @@ pub trait BallotRepository: Send {
         &mut self,
         results: &[(ReceiptId, String)],
         now: u64,
-    ) -> Result<u64, StoreError> {
-        let mut changed = 0;
-        for (receipt, result) in results {
-            match self.carried(receipt, result, now).await {
-                Ok(()) => changed += 1,
-                Err(StoreError::Conflict { .. } | StoreError::Unknown { .. }) => {}
-                Err(error) => return Err(error),
-            }
-        }
-        Ok(changed)
-    }
+    ) -> Result<u64, StoreError>;
 
     /// Moves a ballot from received to refused, and stores the reason.
     async fn refused(

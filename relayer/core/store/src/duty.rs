@@ -194,22 +194,14 @@ pub trait DutyRepository: Send {
 
     /// Records that a stored duty has missed its deadline, and returns false if that was already known. The duty
     /// is failed from then on, except while it runs: a late vote is still submitted.
-    async fn miss(&mut self, key: &str, sentence: &str, now: u64) -> Result<bool, StoreError> {
-        self.fail(key, sentence, now).await.map(|()| true)
-    }
+    async fn miss(&mut self, key: &str, sentence: &str, now: u64) -> Result<bool, StoreError>;
 
     /// Stores the outcome of a duty that has met its deadline.
-    async fn describe(&mut self, _key: &str, _sentence: &str) -> Result<(), StoreError> {
-        Ok(())
-    }
+    async fn describe(&mut self, key: &str, sentence: &str) -> Result<(), StoreError>;
 
     /// Returns what [`Self::miss`] or [`Self::describe`] stored.
-    async fn outcome(&mut self, _key: &str) -> Result<Option<DutyOutcome>, StoreError> {
-        Ok(None)
-    }
+    async fn outcome(&mut self, key: &str) -> Result<Option<DutyOutcome>, StoreError>;
 
     /// Lists the duties that were found to have missed their deadline at `since` or later, latest first.
-    async fn missed_since(&mut self, _since: u64) -> Result<Vec<DutyOutcome>, StoreError> {
-        Ok(Vec::new())
-    }
+    async fn missed_since(&mut self, since: u64) -> Result<Vec<DutyOutcome>, StoreError>;
 }

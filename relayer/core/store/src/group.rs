@@ -28,28 +28,20 @@ pub trait GroupRepository: Send {
     /// Returns one page of entries.
     async fn list(&mut self, page: PageRequest) -> Result<Page<Group>, StoreError>;
 
-    /// Inserts or replaces one chunk of a group's serialized seats. By default, no seats are stored.
+    /// Inserts or replaces one chunk of a group's serialized seats.
     async fn keep_seats(
         &mut self,
-        _address: &str,
-        _chunk: u32,
-        _seats: &str,
-    ) -> Result<(), StoreError> {
-        Ok(())
-    }
+        address: &str,
+        chunk: u32,
+        seats: &str,
+    ) -> Result<(), StoreError>;
 
     /// Returns the chunks of a group's seats, in order.
-    async fn seats(&mut self, _address: &str) -> Result<Vec<String>, StoreError> {
-        Ok(Vec::new())
-    }
+    async fn seats(&mut self, address: &str) -> Result<Vec<String>, StoreError>;
 
     /// Deletes the seats of the groups that have no entry.
-    async fn forget_unused_seats(&mut self) -> Result<(), StoreError> {
-        Ok(())
-    }
+    async fn forget_unused_seats(&mut self) -> Result<(), StoreError>;
 
     /// Deletes a group's seats.
-    async fn forget_seats(&mut self, _address: &str) -> Result<(), StoreError> {
-        Ok(())
-    }
+    async fn forget_seats(&mut self, address: &str) -> Result<(), StoreError>;
 }

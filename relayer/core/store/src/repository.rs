@@ -22,9 +22,7 @@ pub trait Store: Send + Sync {
 
     /// Like [`Store::read`], but each query sees the latest data and not a snapshot. That saves the
     /// statements that begin and end a transaction.
-    async fn read_latest(&self) -> Result<Box<dyn Repository>, StoreError> {
-        self.read().await
-    }
+    async fn read_latest(&self) -> Result<Box<dyn Repository>, StoreError>;
 
     /// Checks that there is disk space for new submissions. Some is reserved, so that their results can still be
     /// recorded.

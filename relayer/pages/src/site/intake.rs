@@ -11,7 +11,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::clock::{Clock, SystemClock, Uptime};
 use folkmoot_chain::{Client, Signer};
 use folkmoot_founding::{CodeInfo, Founding};
-use folkmoot_protocol::intake::{JsonTransport, Problem, Service};
+use folkmoot_protocol::intake::Service;
 use folkmoot_protocol::links::Links;
 use folkmoot_rules::SeatId;
 use serde_json::Value;
@@ -20,20 +20,10 @@ use crate::Call;
 use crate::error::Refusal;
 
 /// The relayer, as the web app uses it: for queries, signed messages and the creation of groups.
-///
-/// Implement either [`Self::service`] or [`Self::ask`].
 #[async_trait]
 pub trait Intake: Send + Sync {
-    /// Returns the service that takes signed ballots and orders. By default it calls [`Self::ask`].
-    fn service(&self) -> Box<dyn Service + '_> {
-        Box::new(Untyped(self))
-    }
-
-    /// Calls the REST API (`docs/integrating/api.md`) at a path under `/api/v1/`. Uses POST if there is a body. The default
-    /// implementation finds nothing.
-    async fn ask(&self, _path: &str, _body: Option<Value>) -> Result<Value, Refusal> {
-        Err(Refusal::missing("no-such-path"))
-    }
+    /// Returns the service that takes signed ballots and orders.
+    fn service(&self) -> Box<dyn Service + '_>;
 
     /// Sends a permissionless message at a seat's request and the group's expense. Returns the block height.
     async fn call(&self, group: &str, seat: SeatId, message: &ExecuteMsg) -> Result<u64, Refusal>;
@@ -161,14 +151,5 @@ pub trait Intake: Send + Sync {
     /// The key of a group's account, for signing downloads. By default there is none, and downloads are unsigned.
     fn group_signer(&self, _group: &str) -> Option<Arc<dyn Signer>> {
         None
-    }
-}
-
-struct Untyped<'a, I: ?Sized>(&'a I);
-
-#[async_trait]
-impl<I: Intake + ?Sized> JsonTransport for Untyped<'_, I> {
-    async fn request(&self, path: &str, body: Option<Value>) -> Result<Value, Problem> {
-        Ok(self.0.ask(path, body).await?)
     }
 }

@@ -5,7 +5,7 @@ use folkmoot_api::msg::Order;
 use folkmoot_rules::ProposalId;
 
 use super::forms::{BallotForm, BallotRequest, GroupOrderRequest, OrderForm, OrderRequest};
-use super::problem::{Code, Problem};
+use super::problem::Problem;
 use super::receipt::Receipt;
 use super::submission::Submission;
 
@@ -29,26 +29,15 @@ pub trait Service: Send + Sync {
     async fn submit(&self, group: &str, submission: Submission) -> Result<String, Problem>;
 
     /// Like [`Self::order_form`], for any message. The form's `order.act` is `None` unless the message is an `ExecuteMsg`.
-    /// The default implementation refuses other messages.
     async fn group_order_form(
         &self,
         group: &str,
         request: &GroupOrderRequest,
-    ) -> Result<OrderForm, Problem> {
-        let request = request.to_base().ok_or_else(unknown_message)?;
-        self.order_form(group, &request).await
-    }
+    ) -> Result<OrderForm, Problem>;
 
-    /// Like [`Self::submit`], for an order with any message. The default implementation takes only an `ExecuteMsg`.
-    async fn submit_order(&self, group: &str, order: Order) -> Result<String, Problem> {
-        let order = order.to_base().ok_or_else(unknown_message)?;
-        self.submit(group, Submission::Order(order)).await
-    }
+    /// Like [`Self::submit`], for an order with any message.
+    async fn submit_order(&self, group: &str, order: Order) -> Result<String, Problem>;
 
     /// Returns the status of a submission, asking the relayer's peers if necessary.
     async fn receipt(&self, id: &str) -> Result<Receipt, Problem>;
-}
-
-fn unknown_message() -> Problem {
-    Problem::new(Code::NotAnAct, "this relayer doesn't accept this message")
 }

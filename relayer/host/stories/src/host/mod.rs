@@ -148,14 +148,10 @@ pub trait Host {
     }
 
     /// Returns the address of the chain's ballot box, after deploying it if necessary.
-    async fn ballot_box(&self) -> Result<String, HostError> {
-        Err(broken("this story needs a ballot box"))
-    }
+    async fn ballot_box(&self) -> Result<String, HostError>;
 
     /// Queries the ballot box at an address.
-    async fn query_box(&self, _address: &str, _query: &BoxQuery) -> Result<Value, HostError> {
-        Err(broken("this story needs a ballot box"))
-    }
+    async fn query_box(&self, address: &str, query: &BoxQuery) -> Result<Value, HostError>;
 
     /// Submits signed ballots through the relayer, or directly while the relayer is stopped.
     async fn carry(

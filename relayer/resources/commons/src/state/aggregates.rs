@@ -28,15 +28,11 @@ pub trait Archive: Send + Sync {
     /// The storage is unavailable.
     fn all(&self) -> Result<Vec<(usize, Aggregate)>, Refusal>;
 
-    /// Returns the disputes about an aggregate. The default implementation reads the whole archive.
+    /// Returns the disputes about an aggregate.
     ///
     /// # Errors
     /// The storage is unavailable.
-    fn disputes(&self, about: Uuid) -> Result<Vec<(usize, Aggregate)>, Refusal> {
-        let mut all = self.all()?;
-        all.retain(|(_, one)| one.dispute().is_some_and(|it| it.complaint.about == about));
-        Ok(all)
-    }
+    fn disputes(&self, about: Uuid) -> Result<Vec<(usize, Aggregate)>, Refusal>;
 }
 
 #[derive(Default)]

@@ -81,14 +81,17 @@ async fn governance_events(hub: &Hub) -> u64 {
 
 struct WithoutAccounts;
 
-#[async_trait]
 impl Relayer for WithoutAccounts {
     fn signer(&self, _: &str) -> Option<Arc<dyn Signer>> {
         None
     }
 
-    async fn post(&self, path: &str, _: Value) -> Result<Value, Refusal> {
-        Err(Rule::Unavailable.because(path))
+    fn is_suspended(&self, _: &str) -> bool {
+        false
+    }
+
+    fn service(&self) -> Box<dyn folkmoot_protocol::intake::Service + '_> {
+        unreachable!("publishing events submits no vote")
     }
 }
 

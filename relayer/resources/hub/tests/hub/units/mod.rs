@@ -6,4 +6,3 @@ mod heavy_requests;
 mod id_filter;
 mod loopback;
 mod open_errors;
-mod untyped_relayer;

@@ -44,7 +44,6 @@ fn strangers_get_no_chain_data_on_any_interface() {
         "/rpc/status".to_owned(),
         "/rpc/block?height=2".to_owned(),
         format!("/rpc/cosmos/bank/v1beta1/balances/{group}"),
-        format!("{api}/proposals/1/ballot-form?choice=yes&wallet={wallet}"),
     ] {
         let (status, body) = site.get(&path);
         assert_eq!(status, 401, "{path}: {body}");
@@ -52,6 +51,9 @@ fn strangers_get_no_chain_data_on_any_interface() {
     }
     let status = json!({"jsonrpc": "2.0", "id": 1, "method": "status"});
     assert_eq!(site.request("/rpc", Some(&status)).unwrap().0, 401);
+    let ballot = json!({"choice": "yes", "wallet": wallet});
+    let form = site.request(&format!("{api}/proposals/1/ballot-form"), Some(&ballot));
+    assert_eq!(form.unwrap().0, 401);
     let order = site.request(&format!("{api}/order-form"), Some(&json!({})));
     assert_eq!(order.unwrap().0, 401);
     for below in [

@@ -81,29 +81,6 @@ async fn members_see_whether_the_relayer_is_ready_but_no_details() {
 }
 
 #[tokio::test]
-async fn a_ballot_form_is_the_same_by_get_and_by_post() {
-    let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
-    let seats = vec![member("Ann"), signer("Eve")];
-    let north = world.create_group("north", charter(3), seats).await;
-    let id = world.propose("Ann", &north, "A tent", vec![]).await;
-    let relay = world.relay(&[("north", &north)]).await;
-    relay.settle().await.unwrap();
-    let wallet = ethereum("Eve").address();
-    let wanted = json!({ "choice": "no", "wallet": wallet, "reason": "too small" });
-    let by_post = world.ballot_form(&relay, &north, id, &wanted).await;
-    assert_eq!(by_post.0, 200, "{}", by_post.1);
-    let path = format!("/api/v1/groups/{north}/proposals/{id}/ballot-form?wallet={wallet}");
-    let asked = format!("{path}&choice=no&reason=too+small&_=1");
-    assert_eq!(world.get(&relay, &asked).await, by_post);
-    let (status, problem) = world.get(&relay, &path).await;
-    assert_eq!(status, 400);
-    assert!(
-        problem["detail"].as_str().unwrap().contains("`choice`"),
-        "{problem}"
-    );
-}
-
-#[tokio::test]
 async fn wrong_paths_and_methods_return_problems_and_cors_is_allowed() {
     let (world, north) = group().await;
     let relay = world.relay(&[("north", &north)]).await;

@@ -503,9 +503,9 @@ async fn a_form_only_lacks_the_signature() {
         let expected = format!("/problems/{slug}");
         assert_eq!(answer["type"], expected, "{wanted}: {answer}");
     }
-    // The GET variant, which release 26a1be1 had, also needs a wallet.
+    // Proxies log URLs, so a choice is never read from one.
     let path = format!("/api/v1/groups/{north}/proposals/{id}/ballot-form?choice=yes");
-    assert_eq!(world.get(&relay, &path).await.0, 400);
+    assert_eq!(world.get(&relay, &path).await.0, 405);
 }
 
 /// Checks a signature as the contract does, with the chain's public key recovery.

@@ -117,7 +117,12 @@ async fn start(
         ..Config::inside(&[chain.rpc_url()], folder, fees)?
     };
     let signers = Signers::default().with_group(group, Arc::new(carrier));
-    Ok(relay::start(&config, signers, Arc::new(SystemClock)).await?)
+    Ok(relay::start(
+        &config,
+        signers,
+        relay::Environment::new(Arc::new(SystemClock)),
+    )
+    .await?)
 }
 
 /// Signs a ballot for each voter.

@@ -11,7 +11,7 @@ use std::time::Duration;
 use folkmoot_chain::clock::{Clock, ManualClock, SystemClock};
 use folkmoot_daemon::config::{Config, Home};
 use folkmoot_daemon::log;
-use folkmoot_daemon::relay::{Relay, Signers, start_with};
+use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_engine::faults::{FaultPoint, Faults};
 use futures::future::BoxFuture;
 use serde::{Deserialize, Serialize};
@@ -70,7 +70,14 @@ pub async fn serve(config: &Path, start: &str) -> anyhow::Result<()> {
     let death = Arc::new(Death::default());
     let mut orders = orders();
     let signers = signers(&config, &start.edition);
-    let starting = start_with(&config, signers, clock.clone(), death.clone());
+    let starting = start(
+        &config,
+        signers,
+        Environment {
+            faults: death.clone(),
+            ..Environment::new(clock.clone())
+        },
+    );
     tokio::pin!(starting);
     let relay = loop {
         tokio::select! {

@@ -16,7 +16,6 @@ pub(super) mod storage;
 mod watch_only;
 
 use clap::{Args, Subcommand};
-use folkmoot_daemon::config::Options;
 use folkmoot_store::DutyState;
 
 use crate::runtime::with_log;
@@ -133,8 +132,7 @@ fn duty_state(text: &str) -> Result<DutyState, String> {
 pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
     let Some(command) = args.command else {
         let config = args.config.read()?;
-        let options = Options::read(args.config.config.as_deref(), &args.config.home.find()?)?;
-        return with_log(&config, run::run(&config, &options, output)).await;
+        return with_log(&config, run::run(&config, output)).await;
     };
     match command {
         Command::Init(args) => init::run(args, output).await,

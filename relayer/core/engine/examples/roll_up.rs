@@ -52,7 +52,7 @@ pub(crate) async fn start(
         chain_id: None,
         prefix: prefix.to_string(),
         fees: Fees::at(gas_price),
-        gas_percent: None,
+        gas_percent: 150,
         // The contracts' state says which jobs are due, so a restart with an empty database loses none.
         database: Source::Memory,
         poll_interval: Duration::from_secs(1),

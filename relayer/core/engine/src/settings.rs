@@ -24,8 +24,8 @@ pub struct Settings {
     pub prefix: String,
     /// The limits on fees.
     pub fees: Fees,
-    /// The gas limit as a percentage of the simulated gas. `None` keeps the writer's default.
-    pub gas_percent: Option<u64>,
+    /// The gas limit as a percentage of the simulated gas.
+    pub gas_percent: u64,
     /// The database of jobs and receipts.
     pub database: Source,
     /// The interval between checks for a new block.

@@ -35,7 +35,7 @@ pub(crate) fn context(
     let mut writing = WriterConfig::new(&settings.prefix, settings.fees.gas_price.clone());
     writing.poll = settings.poll_interval.min(MAX_WRITER_POLL);
     writing.joined_gas = JOINED_GAS;
-    writing.gas_percent = settings.gas_percent.unwrap_or(writing.gas_percent);
+    writing.gas_percent = settings.gas_percent;
     let fees = &settings.fees;
     Ok(Context {
         accounts: Accounts::start(client.clone(), Arc::clone(&clock), writing, fees, keys)?,

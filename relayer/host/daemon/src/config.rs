@@ -12,7 +12,7 @@ mod file;
 mod home;
 mod layers;
 mod limits;
-mod options;
+mod links;
 mod site;
 pub(crate) mod unchecked;
 mod values;
@@ -29,10 +29,11 @@ use folkmoot_chain::keystore::KeyName;
 use folkmoot_database::Source;
 use folkmoot_engine::{PeerAddresses, Settings};
 use folkmoot_journal::Location;
+use folkmoot_pages::ChainEndpoints;
 use serde::Serialize;
 
 use crate::log::LogFormat;
-pub use commons::{Commons, Secret, Tls};
+pub use commons::{Commons, Provider, Secret, Tls};
 pub use error::ConfigError;
 pub use example::{Known, example};
 pub use file::ConfigFile;
@@ -41,7 +42,7 @@ pub use folkmoot_engine::links::{ALL_SITES, site_name};
 pub use home::{HOME_VARIABLE, Home, HomeError};
 use layers::{environment, with_file};
 pub use limits::{Limits, ProxyHeader};
-pub use options::Options;
+pub use links::Links;
 pub use site::Site;
 use unchecked::defaults;
 pub use unchecked::{
@@ -66,6 +67,8 @@ pub struct Config {
     pub prefix: String,
     /// The limits on fees.
     pub fees: Fees,
+    /// The gas limit as a percentage of the simulated gas.
+    pub gas_percent: u64,
     /// The keystore's folder.
     pub keystore: PathBuf,
     /// A file whose first line is the keystore's passphrase.
@@ -74,6 +77,10 @@ pub struct Config {
     pub database: PathBuf,
     /// The web app's settings, if it is enabled. The web app needs a journal.
     pub pages: Option<Site>,
+    /// If set, the web app asks wallets to add the chain with these addresses.
+    pub endpoints: Option<ChainEndpoints>,
+    /// Which other sites the groups may link with.
+    pub links: Links,
     /// The commons' settings, if they are enabled. The commons need the web app.
     pub commons: Option<Commons>,
     /// The PostgreSQL URL. Without it, all data is in `database` and the files next to it.
@@ -121,14 +128,14 @@ pub struct GroupAccount {
 
 impl Config {
     /// Picks out the settings that the engine needs.
-    pub(crate) fn engine_settings(&self, options: &Options) -> Result<Settings, ConfigError> {
+    pub(crate) fn engine_settings(&self) -> Result<Settings, ConfigError> {
         Ok(Settings {
             nodes: self.nodes.clone(),
             requests_per_second: self.requests_per_second,
             chain_id: self.chain_id.clone(),
             prefix: self.prefix.clone(),
             fees: self.fees.clone(),
-            gas_percent: options.gas_percent,
+            gas_percent: self.gas_percent,
             database: self.relayer_database()?,
             poll_interval: self.poll_interval,
             websocket: self.websocket,
@@ -300,7 +307,6 @@ impl Config {
 
     /// Public for the tests.
     pub fn of(figment: &Figment) -> Result<Self, ConfigError> {
-        Options::of(figment)?;
-        options::extract_config(figment)?.check()
+        file::extract(figment)?.check()
     }
 }

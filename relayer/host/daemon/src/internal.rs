@@ -1,4 +1,4 @@
 //! Private items that the integration tests check directly.
 
 pub use crate::api::middleware::client_address::client;
-pub use crate::config::unchecked::{all_settings, defaults};
+pub use crate::config::unchecked::defaults;

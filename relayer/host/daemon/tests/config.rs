@@ -10,9 +10,9 @@ use std::time::Duration;
 use figment::Figment;
 use figment::providers::{Format, Toml};
 use folkmoot_daemon::config::{
-    Config, ConfigError, GROUP_SETTINGS, Home, Known, Limits, UncheckedGroup, example,
+    Config, ConfigError, GROUP_SETTINGS, Home, Known, Limits, SETTINGS, UncheckedGroup, example,
 };
-use folkmoot_daemon::internal::{all_settings, defaults};
+use folkmoot_daemon::internal::defaults;
 
 const GROUP: &str = "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
 
@@ -213,7 +213,7 @@ fn the_example_has_every_setting_with_its_comment_and_parses() {
         .collect();
     let config = read(&set).unwrap();
     assert_eq!(config.groups.len(), 1);
-    for setting in all_settings().chain(GROUP_SETTINGS) {
+    for setting in SETTINGS.iter().chain(GROUP_SETTINGS) {
         assert!(
             setting.help.concat().len() > 10,
             "{} has no comment",

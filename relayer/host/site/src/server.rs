@@ -10,7 +10,7 @@ use folkmoot_backup::Layout;
 use folkmoot_backup::inspection::Depth;
 use folkmoot_chain::Client;
 use folkmoot_chain::clock::Clock;
-use folkmoot_daemon::config::{self, Config, MAX_GROUPS};
+use folkmoot_daemon::config::{Config, MAX_GROUPS};
 use folkmoot_daemon::relay::{self, Hosting, Relay, Signers};
 use folkmoot_localnet::{ChainFile, Handle, Hosted, Options};
 use folkmoot_pages::ChainEndpoints;
@@ -275,14 +275,15 @@ impl Parts {
         for group in self.new_groups().await? {
             signers = signers.with_group(&group, Arc::clone(&self.keys.relayer));
         }
-        let clock: Arc<dyn Clock> = self.host.clock.clone();
-        let hosting = self.hosting.clone();
-        let options = config::Options::read(None, home.home())?;
-        let relay = relay::start_hosted(&config, &options, signers, clock, hosting).await?;
+        let environment = relay::Environment {
+            hosting: Some(self.hosting.clone()),
+            ..relay::Environment::new(self.host.clock.clone())
+        };
+        let relay = relay::start(&config, signers, environment).await?;
         (self.listen, self.admin_listen) = relay.addresses();
 
         let url = relay.pages().map(|pages| pages.url()).unwrap_or_default();
-        if let (Some(pages), None) = (relay.pages(), &options.endpoints) {
+        if let (Some(pages), None) = (relay.pages(), &config.endpoints) {
             let rpc = format!("{url}/rpc");
             pages.suggest_chain(ChainEndpoints::new(&rpc, &rpc));
         }

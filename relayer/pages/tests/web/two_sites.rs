@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::Node;
 use folkmoot_daemon::config::Config;
-use folkmoot_daemon::relay::{Relay, Signers, start};
+use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_founding::is_group;
 use folkmoot_pages::ANYBODY;
 use folkmoot_protocol::links::Links;
@@ -150,5 +150,7 @@ pub(super) async fn start_relay(world: &World, config: &Config, club: &str) -> R
             signers = signers.with_group(&address, key.clone());
         }
     }
-    start(config, signers, world.clock.clone()).await.unwrap()
+    start(config, signers, Environment::new(world.clock.clone()))
+        .await
+        .unwrap()
 }

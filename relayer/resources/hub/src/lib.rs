@@ -49,4 +49,4 @@ pub use identity::Claims;
 pub use metrics::Metrics;
 pub use on_demand::{OnDemand, is_used};
 pub use relayer::Relayer;
-pub use settings::{Provider, ProviderOptions, Settings};
+pub use settings::{Provider, Settings};

@@ -35,17 +35,12 @@ pub struct Settings {
 }
 
 /// An OpenID Connect provider, such as a Keycloak realm.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub struct Provider {
     /// The `iss` claim of its tokens.
     pub issuer: String,
     /// The `aud` claim of its tokens for this server.
     pub audience: String,
-}
-
-/// Settings for a provider that assigns client ids, or whose tokens can't be made short.
-#[derive(Clone, Debug, Default)]
-pub struct ProviderOptions {
     /// One client for all cooperatives. Without it, each has a public client named after its domain.
     pub client_id: Option<String>,
     /// Sent to the token endpoint, if the client is confidential.

@@ -139,7 +139,9 @@ impl Installation {
         let keystore = Keystore::open(&config.keystore, passphrase.into()).unwrap();
         let signers = Signers::of_keystore(&config, &keystore).unwrap();
         let clock = Arc::new(RecordedClock::at(start));
-        let relay = relay::start(&config, signers, clock).await.unwrap();
+        let relay = relay::start(&config, signers, relay::Environment::new(clock))
+            .await
+            .unwrap();
         Self {
             relay,
             keystore,

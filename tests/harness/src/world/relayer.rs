@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_daemon::config::{Config, Fees};
-use folkmoot_daemon::relay::{Relay, Signers, start_with};
+use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_engine::faults::{Faults, NoFaults};
 use folkmoot_rules::{Choice, ProposalId};
 use serde_json::Value;
@@ -59,9 +59,16 @@ impl World {
             let signer = Arc::new(account(&format!("{name}'s relayer")));
             signers = signers.with_group(address, signer);
         }
-        start_with(config, signers, self.clock.clone(), faults)
-            .await
-            .unwrap()
+        start(
+            config,
+            signers,
+            Environment {
+                faults,
+                ..Environment::new(self.clock.clone())
+            },
+        )
+        .await
+        .unwrap()
     }
 
     /// Returns whether any file in the world's folder contains `text`.

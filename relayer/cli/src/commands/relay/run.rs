@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::private_files;
-use folkmoot_daemon::config::{Config, Options};
+use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::{self, Signers};
 use serde::Serialize;
 
@@ -22,16 +22,17 @@ struct Started {
 }
 
 /// Runs the relayer until Ctrl-C or SIGTERM.
-pub async fn run(config: &Config, options: &Options, output: &mut Output) -> Result<(), CliError> {
+pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     let stop = stop_signal();
     tokio::pin!(stop);
     let signers = signers(config)?;
     if let Some(folder) = config.database.parent() {
         private_files::create_folder(folder).map_err(CliError::file(folder))?;
     }
+    let environment = relay::Environment::new(Arc::new(SystemClock));
     // Startup waits for an unreachable node, so it must be interruptible.
     let started = tokio::select! {
-        started = relay::start_with_options(config, options, signers, Arc::new(SystemClock)) => started,
+        started = relay::start(config, signers, environment) => started,
         stopped = &mut stop => return stopped,
     };
     let relay = started.map_err(|error| CliError::other("the relayer can't start", error))?;

@@ -1,17 +1,20 @@
 //! Validates the configuration as written, and converts it to a [`Config`].
 
 use std::collections::BTreeSet;
+use std::net::SocketAddr;
 use std::num::NonZeroU32;
 use std::time::Duration;
 
 use folkmoot_chain::is_denom;
 use folkmoot_engine::PeerAddresses;
+use folkmoot_pages::ChainEndpoints;
 use folkmoot_plan::Key;
 
 use super::commons::{Commons, Secret, Tls};
 use super::error::{ConfigError, invalid};
 use super::fees::check_fees;
 use super::limits::Limits;
+use super::links::Links;
 use super::site::Site;
 use super::unchecked::{UncheckedConfig, UncheckedGroup};
 use super::values::{HTTP, check_address, check_key, check_listen, is_http};
@@ -29,13 +32,9 @@ impl UncheckedConfig {
             NonZeroU32::new(most).ok_or_else(|| invalid("requests_per_second", most, "1 or more"))
         });
         let fees = check_fees(&self)?;
-        let listen = check_listen("listen", &self.listen)?;
-        let admin_listen = check_listen("admin_listen", &self.admin_listen)?;
-        if admin_listen == listen && listen.port() != 0 {
-            let expected = "a different address or port from listen";
-            return Err(invalid("admin_listen", admin_listen, expected));
-        }
+        let (listen, admin_listen) = check_listeners(&self)?;
         let pages = Site::of(&self)?;
+        let (endpoints, links) = (check_endpoints(&self)?, Links::of(&self)?);
         let (commons, tls) = (Commons::of(&self)?, Tls::of(&self)?);
         let postgres = Secret::of("postgres", self.postgres.as_ref(), &["postgres"])?;
         let limits = Limits::of(&self)?;
@@ -63,10 +62,13 @@ impl UncheckedConfig {
             chain_id: self.chain_id,
             prefix: self.prefix,
             fees,
+            gas_percent: self.gas_percent,
             keystore: self.keystore,
             passphrase_file: self.passphrase_file,
             database: self.database,
             pages,
+            endpoints,
+            links,
             commons,
             postgres,
             tls,
@@ -94,7 +96,35 @@ fn check_chain(config: &UncheckedConfig) -> Result<(), ConfigError> {
         let expected = "a denomination such as ustake";
         return Err(invalid("denom", &config.denom, expected));
     }
+    if !(100..=1_000).contains(&config.gas_percent) {
+        return Err(invalid("gas_percent", config.gas_percent, "100 to 1000"));
+    }
     Ok(())
+}
+
+/// Returns the members' address and the operator's.
+fn check_listeners(config: &UncheckedConfig) -> Result<(SocketAddr, SocketAddr), ConfigError> {
+    let listen = check_listen("listen", &config.listen)?;
+    let admin_listen = check_listen("admin_listen", &config.admin_listen)?;
+    if admin_listen == listen && listen.port() != 0 {
+        let expected = "a different address or port from listen";
+        return Err(invalid("admin_listen", admin_listen, expected));
+    }
+    Ok((listen, admin_listen))
+}
+
+fn check_endpoints(config: &UncheckedConfig) -> Result<Option<ChainEndpoints>, ConfigError> {
+    if config.public_rpc.is_none() && config.public_rest.is_none() {
+        return Ok(None);
+    }
+    let check = |key: &str, url: Option<String>| match url {
+        Some(url) if is_http(&url) => Ok(url),
+        Some(url) => Err(invalid(key, url, HTTP)),
+        None => Err(invalid(key, "missing", "both public_rpc and public_rest")),
+    };
+    let rpc = check("public_rpc", config.public_rpc.clone())?;
+    let rest = check("public_rest", config.public_rest.clone())?;
+    Ok(Some(ChainEndpoints::new(&rpc, &rest)))
 }
 
 fn check_reading(config: &UncheckedConfig) -> Result<(), ConfigError> {

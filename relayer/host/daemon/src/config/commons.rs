@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use folkmoot_chain::keystore::KeyName;
 use folkmoot_gateway::topics::Address;
-use folkmoot_hub::{Provider, is_loopback};
+use folkmoot_hub::is_loopback;
 use secrecy::{ExposeSecret, SecretString};
 
 use super::error::{ConfigError, invalid};
@@ -32,6 +32,35 @@ pub struct Commons {
     pub broker: Option<Secret>,
     /// Keys that used to sign for this relayer's groups, each with its account number.
     pub former_keys: Vec<(KeyName, Option<u32>)>,
+}
+
+/// An OpenID Connect provider, with the client's secret still unread.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Provider {
+    /// The `iss` claim of its tokens.
+    pub issuer: String,
+    /// The `aud` claim of its tokens for this server.
+    pub audience: String,
+    /// One client for all cooperatives.
+    pub client_id: Option<String>,
+    /// May name a file that exists only while the service runs.
+    pub client_secret: Option<Secret>,
+    /// `None` accepts the provider's tokens for ten minutes.
+    pub max_token_age_s: Option<u64>,
+}
+
+impl Provider {
+    /// Reads the client's secret.
+    pub(crate) fn reveal(self) -> Result<folkmoot_hub::Provider, ConfigError> {
+        let client_secret = self.client_secret.as_ref().map(Secret::reveal);
+        Ok(folkmoot_hub::Provider {
+            issuer: self.issuer,
+            audience: self.audience,
+            client_id: self.client_id,
+            client_secret: client_secret.transpose()?,
+            max_token_age_s: self.max_token_age_s,
+        })
+    }
 }
 
 /// The PEM files for TLS.
@@ -160,6 +189,7 @@ impl Tls {
 impl Commons {
     /// Returns `None` if no network is configured.
     pub(super) fn of(config: &UncheckedConfig) -> Result<Option<Self>, ConfigError> {
+        check_client(config)?;
         let Some(network) = config.commons.clone() else {
             let is_meant = config.grpc_listen.is_some()
                 || config.broker.is_some()
@@ -183,15 +213,6 @@ impl Commons {
                 Err(invalid(key, url, "an address that starts with https://"))
             }
         };
-        let wallets = |key: &str, all: &[String]| -> Result<Vec<String>, ConfigError> {
-            all.iter()
-                .map(|text| {
-                    folkmoot_wallets::wallet_of(text)
-                        .map(|wallet| wallet.key().to_owned())
-                        .map_err(|_| invalid(key, text, "a wallet"))
-                })
-                .collect()
-        };
         let issuer = config
             .oidc_issuer
             .as_ref()
@@ -209,11 +230,14 @@ impl Commons {
                 .iter()
                 .map(|url| secure("federation", url))
                 .collect::<Result<_, _>>()?,
-            admins: wallets("network_admins", &config.network_admins)?,
-            auditors: wallets("auditors", &config.auditors)?,
+            admins: check_wallets("network_admins", &config.network_admins)?,
+            auditors: check_wallets("auditors", &config.auditors)?,
             provider: issuer.map(|issuer| Provider {
                 issuer,
                 audience: config.oidc_audience.clone(),
+                client_id: config.oidc_client_id.clone(),
+                client_secret: config.oidc_client_secret.clone().map(Secret),
+                max_token_age_s: config.oidc_max_token_age_s,
             }),
             grpc_listen: config
                 .grpc_listen
@@ -228,6 +252,28 @@ impl Commons {
                 .collect::<Result<_, _>>()?,
         }))
     }
+}
+
+fn check_client(config: &UncheckedConfig) -> Result<(), ConfigError> {
+    if config.oidc_client_secret.is_some() && config.oidc_client_id.is_none() {
+        let expected = "a value, because oidc_client_secret is set";
+        return Err(invalid("oidc_client_id", "missing", expected));
+    }
+    match config.oidc_max_token_age_s {
+        Some(age) if !(60..=86_400).contains(&age) => {
+            Err(invalid("oidc_max_token_age_s", age, "60 to 86400"))
+        }
+        _ => Ok(()),
+    }
+}
+
+fn check_wallets(key: &str, wallets: &[String]) -> Result<Vec<String>, ConfigError> {
+    let check = |text: &String| {
+        let wallet =
+            folkmoot_wallets::wallet_of(text).map_err(|_| invalid(key, text, "a wallet"))?;
+        Ok(wallet.key().to_owned())
+    };
+    wallets.iter().map(check).collect()
 }
 
 fn check_former(text: &str) -> Result<(KeyName, Option<u32>), ConfigError> {

@@ -1,6 +1,6 @@
 //! Generates a commented configuration file from the settings' descriptions.
 
-use super::unchecked::{Absent, GROUP_SETTINGS, Setting, UncheckedGroup, all_settings};
+use super::unchecked::{Absent, GROUP_SETTINGS, SETTINGS, Setting, UncheckedGroup};
 
 /// The only setting that is an array of tables, which must come last in TOML.
 const GROUPS: &str = "groups";
@@ -27,7 +27,7 @@ pub fn example(known: &Known) -> String {
     let about = "# The relayer's configuration. Relative paths start from Folkmoot's home folder.\n\
                  # Environment variables override this file. For example, FOLKMOOT_LISTEN overrides listen.\n";
     let mut text = about.to_owned();
-    for setting in all_settings() {
+    for setting in SETTINGS {
         text.push('\n');
         text.push_str(&help(setting));
         if setting.key == GROUPS {

@@ -11,7 +11,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use super::error::ConfigError;
-use super::unchecked::PREFIX;
+use super::unchecked::{PREFIX, UncheckedConfig};
 
 /// Settings that can name a file, whose name may really contain an invisible character.
 const PATHS: [&str; 8] = [
@@ -81,14 +81,10 @@ impl Provider for ConfigFile {
     }
 }
 
-/// Extracts the merged settings whose keys `keep` accepts.
-pub(super) fn extract<T: DeserializeOwned>(
-    figment: &Figment,
-    keep: impl Fn(&str) -> bool,
-) -> Result<T, ConfigError> {
+/// Extracts the merged settings. Unknown keys are refused.
+pub(super) fn extract(figment: &Figment) -> Result<UncheckedConfig, ConfigError> {
     let settings = figment.extract::<serde_json::Map<String, Value>>();
     let mut settings = settings.map_err(|error| ConfigError::Shape(Box::new(error)))?;
-    settings.retain(|key, _| keep(key));
     for key in DECIMALS {
         if let Some(price) = settings.get(key).and_then(Value::as_f64) {
             settings.insert(key.to_owned(), price.to_string().into());

@@ -78,6 +78,8 @@ settings! {
     max_gas_price: Option<String>, Nothing "0.25";
     /// The percentage of the chain's gas price to pay. The margin covers a price rise before the next block.
     gas_price_percent: u64, Default 110;
+    /// The gas limit of a transaction, as a percentage of its simulated gas.
+    gas_percent: u64, Default 150;
     /// The maximum gas for one transaction. A job that needs more isn't sent, and is listed by `folkmoot relay duties`.
     max_gas: u64, Default 20_000_000;
     /// The maximum fees per group per day (UTC), in `denom`. The last 20% is reserved for submitting the group's votes to
@@ -122,6 +124,13 @@ settings! {
     oidc_issuer: Option<String>, Nothing "https://id.example.org/realms/icn";
     /// The audience that OpenID Connect tokens must have.
     oidc_audience: String, Default "folkmoot";
+    /// The client that the OpenID Connect provider has assigned to this server, for all its cooperatives. Without it, each
+    /// cooperative needs a public client that is named after its domain.
+    oidc_client_id: Option<String>, Nothing "folkmoot";
+    /// The client's secret, if any. Write `file:NAME` to read it from a file.
+    oidc_client_secret: Option<String>, Nothing "file:oidc-secret";
+    /// The maximum age of a provider's token in seconds, even if it expires later. The default is 600.
+    oidc_max_token_age_s: Option<u64>, Nothing 3_600;
     /// The address to serve gRPC on. It has no rate limits, so expose it only to your own services.
     grpc_listen: Option<String>, Nothing "127.0.0.1:50051";
     /// The message broker to publish events to: nats:// or kafka://, or with TLS, tls:// or kafka+tls://. Write
@@ -175,6 +184,17 @@ settings! {
     peers: Vec<String>, Default [];
     /// This relayer's public URL, as members open it and as other relayers list it in `peers`.
     public_url: Option<String>, Nothing "https://relay.example.org";
+    /// The chain's RPC address for members' wallets. Set it and `public_rest` if Keplr doesn't know the chain: the web app then
+    /// offers to add the chain to Keplr. Every visitor can read both addresses.
+    public_rpc: Option<String>, Nothing "https://rpc.example.org";
+    /// The chain's REST address for members' wallets.
+    public_rest: Option<String>, Nothing "https://rest.example.org";
+    /// Set this to false to switch off all links with groups on other sites. Their messages wait meanwhile.
+    links: Option<bool>, Nothing false;
+    /// Sites that no group may link or exchange messages with. A name without a port blocks every port.
+    blocked_sites: Option<Vec<String>>, Nothing ["spam.example.org"];
+    /// Partner sites that the relayer may connect to although their addresses aren't on the public internet.
+    private_sites: Option<Vec<String>>, Nothing ["https://farm.lan"];
     /// The key of the account that pays to submit members' signed votes and to open votes in member groups.
     carrier: Option<String>, Nothing "relayer";
     /// Jobs to skip, by the keys that `folkmoot relay duties` shows, such as "GROUP/7/execute".
@@ -201,41 +221,11 @@ settings! {
     account: Option<u32>, Nothing 1;
 }
 
-settings! {
-    /// Settings that [`UncheckedConfig`] has no field for, as written.
-    UncheckedOptions, OPTION_SETTINGS;
-    /// The gas limit of a transaction, as a percentage of its simulated gas.
-    gas_percent: u64, Default 150;
-    /// The client that the OpenID Connect provider has assigned to this server, for all its cooperatives. Without it, each
-    /// cooperative needs a public client that is named after its domain.
-    oidc_client_id: Option<String>, Nothing "folkmoot";
-    /// The client's secret, if any. Write `file:NAME` to read it from a file.
-    oidc_client_secret: Option<String>, Nothing "file:oidc-secret";
-    /// The maximum age of a provider's token in seconds, even if it expires later. The default is 600.
-    oidc_max_token_age_s: Option<u64>, Nothing 3_600;
-    /// The chain's RPC address for members' wallets. Set it and `public_rest` if Keplr doesn't know the chain: the web app then
-    /// offers to add the chain to Keplr. Every visitor can read both addresses.
-    public_rpc: Option<String>, Nothing "https://rpc.example.org";
-    /// The chain's REST address for members' wallets.
-    public_rest: Option<String>, Nothing "https://rest.example.org";
-    /// Set this to false to switch off all links with groups on other sites. Their messages wait meanwhile.
-    links: Option<bool>, Nothing false;
-    /// Sites that no group may link or exchange messages with. A name without a port blocks every port.
-    blocked_sites: Option<Vec<String>>, Nothing ["spam.example.org"];
-    /// Partner sites that the relayer may connect to although their addresses aren't on the public internet.
-    private_sites: Option<Vec<String>>, Nothing ["https://farm.lan"];
-}
-
-/// Every top-level setting.
-pub fn all_settings() -> impl Iterator<Item = &'static Setting> {
-    // `groups` is the last of `SETTINGS`, and has to stay last in a file.
-    let (plain, tables) = SETTINGS.split_at(SETTINGS.len() - 1);
-    plain.iter().chain(OPTION_SETTINGS).chain(tables)
-}
-
 /// Returns the defaults as TOML. `nodes` has none, because a relayer must not guess its node.
 pub fn defaults() -> String {
-    let defaults = all_settings().filter(|setting| setting.absent == Absent::Default);
+    let defaults = SETTINGS
+        .iter()
+        .filter(|setting| setting.absent == Absent::Default);
     defaults
         .map(|setting| format!("{} = {}\n", setting.key, setting.value))
         .collect()
@@ -244,5 +234,5 @@ pub fn defaults() -> String {
 /// Returns the keys that environment variables can set. Other variables with the prefix, such as the passphrase, are
 /// ignored.
 pub(super) fn keys() -> Vec<&'static str> {
-    all_settings().map(|setting| setting.key).collect()
+    SETTINGS.iter().map(|setting| setting.key).collect()
 }

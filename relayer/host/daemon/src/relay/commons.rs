@@ -15,7 +15,7 @@ use super::error::RelayError;
 use super::indexer::Indexer;
 use super::listener::listen;
 use crate::api::LocalClient;
-use crate::config::{Commons, Config};
+use crate::config::{Commons, Config, Provider};
 
 /// A relayer's running commons services.
 pub struct Serving {
@@ -42,7 +42,7 @@ fn settings(
         peers: commons.federation,
         admins: commons.admins,
         auditors: commons.auditors,
-        provider: commons.provider,
+        provider: commons.provider.map(Provider::reveal).transpose()?,
         authorities: config.tls.read_authorities()?,
         former_accounts: context.accounts.former().to_vec(),
     })

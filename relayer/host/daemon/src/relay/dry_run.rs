@@ -6,7 +6,7 @@ use folkmoot_chain::clock::Clock;
 use folkmoot_engine::Survey;
 
 use super::{RelayError, Signers};
-use crate::config::{Config, Options};
+use crate::config::Config;
 
 /// Reads all groups that a relayer with this configuration follows, and plans their jobs. Nothing is signed or written: the
 /// signers only supply addresses, and the database, if it exists, supplies pending ballots.
@@ -18,6 +18,6 @@ pub async fn survey(
     signers: Signers,
     clock: Arc<dyn Clock>,
 ) -> Result<Survey, RelayError> {
-    let settings = config.engine_settings(&Options::default())?;
+    let settings = config.engine_settings()?;
     Ok(folkmoot_engine::survey(&settings, signers.keys, clock).await?)
 }

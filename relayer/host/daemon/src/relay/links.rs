@@ -11,14 +11,13 @@ use folkmoot_services::link_health;
 
 use super::error::RelayError;
 use crate::api::AppState;
-use crate::config::{Config, Options};
+use crate::config::Config;
 
 /// The proxy contract, which a relayer uploads for its first link.
 pub static PROXY_WASM: &[u8] = include_bytes!("../../files/folkmoot_proxy.wasm");
 
 pub(super) fn settings(
     config: &Config,
-    options: &Options,
     listen: SocketAddr,
 ) -> Result<TransportSettings, RelayError> {
     let own_url = match config.pages {
@@ -26,12 +25,12 @@ pub(super) fn settings(
         None => config.peers.own.clone(),
     };
     let policy = Policy::of_site(&own_url)
-        .allowing(&options.private_sites)
+        .allowing(&config.links.private_sites)
         .trusting(&config.tls.read_authorities()?);
     Ok(TransportSettings {
         own_url,
-        enabled: options.links.unwrap_or(true),
-        blocked: options.blocked_sites.clone(),
+        enabled: config.links.enabled,
+        blocked: config.links.blocked_sites.clone(),
         client: GuardedClient::new(policy),
         wasm: PROXY_WASM,
     })

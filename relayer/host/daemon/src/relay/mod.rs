@@ -23,5 +23,5 @@ pub(crate) use journal_progress::JournalProgress;
 pub use links::PROXY_WASM;
 pub use running::Relay;
 pub use signers::Signers;
-pub use start::{start, start_hosted, start_with, start_with_options};
+pub use start::{Environment, start};
 pub use storage::effective_storage;

@@ -13,92 +13,56 @@ use tracing::info;
 use super::listener::listen;
 use super::{Hosting, Relay, RelayError, Signers, commons, links, site, storage};
 use crate::api::{self, AppState};
-use crate::config::{Config, Options};
+use crate::config::Config;
+
+/// The parts of a relayer that its caller supplies, and that no setting describes.
+pub struct Environment {
+    /// Times every wait and deadline.
+    pub clock: Arc<dyn Clock>,
+    /// Hooks at which tests simulate a crash.
+    pub faults: Arc<dyn Faults>,
+    /// Set by a site that runs its own chain.
+    pub hosting: Option<Hosting>,
+}
+
+impl Environment {
+    /// Describes a relayer that runs by itself, without simulated crashes.
+    pub fn new(clock: Arc<dyn Clock>) -> Self {
+        Self {
+            clock,
+            faults: Arc::new(NoFaults),
+            hosting: None,
+        }
+    }
+}
 
 /// Starts a relayer. It waits for an unreachable node or a locked database.
 ///
+/// The future is boxed, because it is too large for the stack of a caller that starts several relayers.
+///
 /// # Errors
 /// A failure that waiting can't fix.
-pub async fn start(
+pub fn start(
     config: &Config,
     signers: Signers,
-    clock: Arc<dyn Clock>,
-) -> Result<Relay, RelayError> {
-    start_with(config, signers, clock, Arc::new(NoFaults)).await
-}
-
-/// Like [`start`], with hooks at which tests can simulate a crash.
-///
-/// # Errors
-/// As [`start`].
-pub async fn start_with(
-    config: &Config,
-    signers: Signers,
-    clock: Arc<dyn Clock>,
-    faults: Arc<dyn Faults>,
-) -> Result<Relay, RelayError> {
-    launch(config, &Options::default(), signers, clock, faults, None).await
-}
-
-/// Like [`start`], which uses the default options.
-///
-/// # Errors
-/// As [`start`].
-pub async fn start_with_options(
-    config: &Config,
-    options: &Options,
-    signers: Signers,
-    clock: Arc<dyn Clock>,
-) -> Result<Relay, RelayError> {
-    launch(config, options, signers, clock, Arc::new(NoFaults), None).await
-}
-
-/// Starts the relayer of a site that runs its own chain.
-///
-/// # Errors
-/// As [`start`].
-pub async fn start_hosted(
-    config: &Config,
-    options: &Options,
-    signers: Signers,
-    clock: Arc<dyn Clock>,
-    hosting: Hosting,
-) -> Result<Relay, RelayError> {
-    launch(
-        config,
-        options,
-        signers,
-        clock,
-        Arc::new(NoFaults),
-        Some(hosting),
-    )
-    .await
-}
-
-/// The future is boxed, because it is too large for the stack of a caller that starts several relayers.
-fn launch<'a>(
-    config: &'a Config,
-    options: &'a Options,
-    signers: Signers,
-    clock: Arc<dyn Clock>,
-    faults: Arc<dyn Faults>,
-    hosting: Option<Hosting>,
-) -> Pin<Box<dyn Future<Output = Result<Relay, RelayError>> + Send + 'a>> {
-    Box::pin(assemble(config, options, signers, clock, faults, hosting))
+    environment: Environment,
+) -> Pin<Box<dyn Future<Output = Result<Relay, RelayError>> + Send + '_>> {
+    Box::pin(assemble(config, signers, environment))
 }
 
 async fn assemble(
     config: &Config,
-    options: &Options,
     signers: Signers,
-    clock: Arc<dyn Clock>,
-    faults: Arc<dyn Faults>,
-    hosting: Option<Hosting>,
+    environment: Environment,
 ) -> Result<Relay, RelayError> {
-    let provider_options = options.provider()?;
+    let Environment {
+        clock,
+        faults,
+        hosting,
+    } = environment;
     let lock = lock_database(config)?;
     let config = &storage::wait_for(config, clock.as_ref()).await?;
-    let settings = config.engine_settings(options)?;
+    let settings = config.engine_settings()?;
     let engine = Engine::open(&settings, signers.keys, clock, faults).await?;
     let (handle, from) = (engine.handle(), engine.start_height());
     let members = listen(config.listen).await?;
@@ -108,9 +72,7 @@ async fn assemble(
 
     let stop = handle.stop_token();
     let mut tasks = TaskGroup::new(stop.clone());
-    let transport = engine
-        .open_links(links::settings(config, options, api)?)
-        .await;
+    let transport = engine.open_links(links::settings(config, api)?).await;
     let (mut state, batch_writer) =
         AppState::new(config, handle.clone(), transport.clone(), hosting);
     let site = site::open(config, &mut state, api).await?;
@@ -139,11 +101,8 @@ async fn assemble(
         tasks: AbortOnDropHandle::new(tokio::spawn(tasks.run())),
         _lock: lock,
     };
-    if let (Some(pages), Some(endpoints)) = (relay.pages(), &options.endpoints) {
+    if let (Some(pages), Some(endpoints)) = (relay.pages(), &config.endpoints) {
         pages.suggest_chain(endpoints.clone());
-    }
-    if let Some(commons) = relay.commons() {
-        commons.hub.set_provider_options(provider_options);
     }
     Ok(relay)
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use faults::Disk;
 use folkmoot_chain::clock::Clock;
-use folkmoot_daemon::relay::{Signers, start};
+use folkmoot_daemon::relay::{Environment, Signers, start};
 use folkmoot_engine::faults::NoFaults;
 use folkmoot_rules::Choice;
 use harness::builders::{account, charter, member, signer};
@@ -120,7 +120,12 @@ async fn a_second_relayer_reports_which_process_holds_the_database() {
     let relay = world.relay(&[("north", &north)]).await;
     let signers = Signers::default().with_carrier(Arc::new(account("carrier")));
     let config = world.config("relay.db");
-    let second = start(&config, signers.clone(), world.clock.clone()).await;
+    let second = start(
+        &config,
+        signers.clone(),
+        Environment::new(world.clock.clone()),
+    )
+    .await;
     let error = second.unwrap_err().to_string();
     let process = format!("process {}", std::process::id());
     assert!(
@@ -128,7 +133,9 @@ async fn a_second_relayer_reports_which_process_holds_the_database() {
         "{error}"
     );
     relay.stop().await.unwrap();
-    start(&config, signers, world.clock.clone()).await.unwrap();
+    start(&config, signers, Environment::new(world.clock.clone()))
+        .await
+        .unwrap();
 }
 
 #[tokio::test]

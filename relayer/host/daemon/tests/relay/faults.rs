@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use folkmoot_chain::Node;
 use folkmoot_chain::clock::SystemClock;
-use folkmoot_daemon::relay::{Signers, start};
+use folkmoot_daemon::relay::{Environment, Signers, start};
 use folkmoot_rules::{Choice, Status};
 use folkmoot_store::{SqlStore, Store};
 use harness::builders::{account, charter, member, spend};
@@ -98,9 +98,13 @@ async fn a_node_that_is_gone_is_waited_for() {
         .await;
     let signers = Signers::default().with_group(&north, Arc::new(account("north's relayer")));
     let clock = Arc::new(SystemClock);
-    let relay = start(&world.config("relay.db"), signers.clone(), clock.clone())
-        .await
-        .unwrap();
+    let relay = start(
+        &world.config("relay.db"),
+        signers.clone(),
+        Environment::new(clock.clone()),
+    )
+    .await
+    .unwrap();
     relay.settle().await.unwrap();
     let id = world.propose("Ann", &north, "A tent", vec![]).await;
     world.vote("Ann", &north, id, Choice::Yes).await;
@@ -117,7 +121,7 @@ async fn a_node_that_is_gone_is_waited_for() {
     world.vote("Ann", &north, id, Choice::Yes).await;
     let config = world.config("relay.db");
     let stopped = world.stopped().await;
-    let starting = start(&config, signers, clock);
+    let starting = start(&config, signers, Environment::new(clock));
     tokio::pin!(starting);
     tokio::select! {
         _ = &mut starting => panic!("it started without a node"),

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use faults::{Fault, Gate, Proxy, Rule};
 use folkmoot_chain::{Client, Node};
-use folkmoot_daemon::relay::{Relay, Signers, start};
+use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_group::charter::{CharterSpec, Stage};
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_group::wallet::{Holder, Wallet};
@@ -70,7 +70,7 @@ impl ProxiedChain {
             let own = account(&format!("{name}'s relayer"));
             signers = signers.with_group(group, Arc::new(own));
         }
-        start(&config, signers, self.world.clock.clone())
+        start(&config, signers, Environment::new(self.world.clock.clone()))
             .await
             .unwrap()
     }
@@ -642,7 +642,9 @@ async fn a_withdrawn_objection_is_retried_after_the_node_has_refused_it() {
     let mut config = world.config("relay.db");
     config.nodes = vec![behind.proxy.url()];
     let signers = Signers::default().with_group(&group, Arc::new(account("west's relayer")));
-    let relay = start(&config, signers, world.clock.clone()).await.unwrap();
+    let relay = start(&config, signers, Environment::new(world.clock.clone()))
+        .await
+        .unwrap();
     relay.settle().await.unwrap();
     let out_of_gas = Fault::Refused {
         code: 11,

@@ -8,7 +8,7 @@ use std::time::Duration;
 use faults::{Fault, Proxy, Rule};
 use folkmoot_chain::Node;
 use folkmoot_daemon::config::{Config, Fees};
-use folkmoot_daemon::relay::{Relay, Signers, start_with};
+use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_engine::PeerAddresses;
 use folkmoot_engine::faults::{FaultPoint, Faults, NoFaults};
 use folkmoot_localnet::BlockMode;
@@ -96,7 +96,16 @@ impl Pair {
         let own = Arc::new(account("north's relayer"));
         let signers = Signers::default().with_group(&self.north, own);
         let clock = self.world.clock.clone();
-        start_with(&config, signers, clock, faults).await.unwrap()
+        start(
+            &config,
+            signers,
+            Environment {
+                faults,
+                ..Environment::new(clock)
+            },
+        )
+        .await
+        .unwrap()
     }
 
     /// Produces a block, and lets each relayer do the work that is due.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use faults::{Fault, Gate, Proxy, Rule};
-use folkmoot_daemon::relay::{Signers, start};
+use folkmoot_daemon::relay::{Environment, Signers, start};
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, Status};
 use harness::builders::{account, charter, member, signer};
@@ -102,7 +102,9 @@ async fn a_roll_up_takes_six_requests() {
         let own = account(&format!("{name}'s relayer"));
         signers = signers.with_group(group, Arc::new(own));
     }
-    let relay = start(&config, signers, world.clock.clone()).await.unwrap();
+    let relay = start(&config, signers, Environment::new(world.clock.clone()))
+        .await
+        .unwrap();
     let joint = venture.propose(vec![]).await;
     relay.settle().await.unwrap();
     let mirror = venture.mirror(north, joint).await.proposal;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use faults::{Fault, Proxy, Rule};
 use folkmoot_chain::Signer;
-use folkmoot_daemon::relay::{Relay, Signers, start};
+use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_engine::faults::{FaultPoint, Faults};
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_group::wallet::Wallet;
@@ -32,7 +32,9 @@ async fn with_stored_ballot(world: &World, north: &str, id: ProposalId) -> (Rela
     drop(before);
     let signers = Signers::default().with_group(north, Arc::new(account("somebody poor")));
     let config = world.config("relay.db");
-    let relay = start(&config, signers, world.clock.clone()).await.unwrap();
+    let relay = start(&config, signers, Environment::new(world.clock.clone()))
+        .await
+        .unwrap();
     relay.settle().await.unwrap();
     assert_eq!(world.receipt(&relay, &receipt).await["state"], "received");
     (relay, receipt)
@@ -88,7 +90,9 @@ async fn a_crowd_of_strangers_costs_two_queries_per_proposal_and_block() {
     // Don't poll for blocks while requests are being counted.
     config.poll_interval = Duration::from_secs(3_600);
     let signers = Signers::default().with_group(&north, Arc::new(account("north's relayer")));
-    let relay = start(&config, signers, world.clock.clone()).await.unwrap();
+    let relay = start(&config, signers, Environment::new(world.clock.clone()))
+        .await
+        .unwrap();
     relay.settle().await.unwrap();
     let stranger = world.ballot("Mallory", &north, id, Choice::No).await;
     let mut forged = stranger.clone();

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use faults::{Fault, Gate, Rule};
-use folkmoot_daemon::relay::{Relay, Signers, start};
+use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use harness::builders::account;
 
 use super::faulty_nodes::ProxiedChain;
@@ -16,7 +16,9 @@ async fn relay_with_pages(behind: &ProxiedChain) -> Relay {
         .with_group(&behind.north, Arc::new(account("north's relayer")))
         .with_group(&behind.south, Arc::new(account("south's relayer")));
     let clock = behind.world.clock.clone();
-    start(&config, signers, clock).await.unwrap()
+    start(&config, signers, Environment::new(clock))
+        .await
+        .unwrap()
 }
 
 async fn catch_up(relay: &Relay) {

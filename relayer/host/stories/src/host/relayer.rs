@@ -7,7 +7,7 @@ use folkmoot_api::msg::SignedBallot;
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::keystore::{KeyKind, KeyName, KeySource, Keystore};
 use folkmoot_chain::{LocalSigner, Signer, http};
-use folkmoot_daemon::config::{Commons, Config, Fees, Secret, Site};
+use folkmoot_daemon::config::{Commons, Config, Fees, Provider, Secret, Site};
 use folkmoot_daemon::relay::{self, Relay, Signers};
 use folkmoot_pages::{ANYBODY, Pages};
 use folkmoot_protocol::intake::{Problem, Receipt, ReceiptState, Submitted};
@@ -123,7 +123,12 @@ impl Relayer {
         for (group, key) in &self.groups {
             signers = signers.with_group(group, Arc::new(self.load(key)?));
         }
-        let started = relay::start(&self.config, signers, Arc::new(SystemClock)).await;
+        let started = relay::start(
+            &self.config,
+            signers,
+            relay::Environment::new(Arc::new(SystemClock)),
+        )
+        .await;
         self.running = Some(started.map_err(broken)?);
         Ok(())
     }
@@ -206,9 +211,10 @@ impl Relayer {
             admin_listen,
         } = self.services.clone();
         self.config.admin_listen = admin_listen.unwrap_or(self.config.admin_listen);
-        let provider = oidc_issuer.map(|issuer| folkmoot_hub::Provider {
+        let provider = oidc_issuer.map(|issuer| Provider {
             issuer,
             audience: "folkmoot".to_owned(),
+            ..Provider::default()
         });
         self.config.pages = Some(Site {
             denominations: vec![format!("{denom}:2:EUR").parse().map_err(broken)?],

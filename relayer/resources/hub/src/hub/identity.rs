@@ -8,7 +8,6 @@ use super::Hub;
 use crate::audit::{RefusalQuery, Refused};
 use crate::chain::Tenure;
 use crate::identity::Claims;
-use crate::settings::ProviderOptions;
 
 impl Hub {
     /// Looks up an authenticated wallet's seat and roles.
@@ -77,11 +76,6 @@ impl Hub {
     /// The account belongs to another cooperative.
     pub async fn bind(&self, caller: &Caller, claims: &Claims) -> Result<(), Refusal> {
         self.authenticator.bind(caller, claims).await
-    }
-
-    /// Sets the identity provider's options, which apply from the next request.
-    pub fn set_provider_options(&self, options: ProviderOptions) {
-        self.authenticator.oidc().set_options(options);
     }
 
     /// Returns the client id through which the members of the cooperative with this domain sign in.

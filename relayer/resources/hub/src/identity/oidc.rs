@@ -8,13 +8,12 @@ use jsonwebtoken::{Algorithm, Validation};
 use secrecy::ExposeSecret;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use tokio::sync::watch;
 
 use super::oidc_keys::{KeyCache, fetch};
 use super::sessions::ACCESS_TOKEN_SECS;
 use super::signing_key::TOKEN_TYPE;
 use crate::hash::digest;
-use crate::settings::{Provider, ProviderOptions};
+use crate::settings::Provider;
 
 /// The verified claims of a provider's token.
 #[derive(Clone, Serialize, Deserialize)]
@@ -46,7 +45,6 @@ pub(super) fn is_provider_token(token: &str) -> bool {
 
 pub(crate) struct OidcClient {
     provider: Option<Provider>,
-    options: watch::Sender<ProviderOptions>,
     http: reqwest::Client,
     keys: KeyCache,
 }
@@ -56,20 +54,17 @@ impl OidcClient {
         super::jwt_backend::install();
         Self {
             provider,
-            options: watch::Sender::default(),
             http: http.clone(),
             keys: KeyCache::new(http, clock),
         }
     }
 
-    /// Sets the identity provider's options, which apply from the next request.
-    pub fn set_options(&self, options: ProviderOptions) {
-        self.options.send_replace(options);
-    }
-
     /// Returns the client id through which the members of the cooperative with this domain sign in.
     pub fn client_id(&self, domain: &str) -> String {
-        let shared = self.options.borrow().client_id.clone();
+        let shared = self
+            .provider
+            .as_ref()
+            .and_then(|provider| provider.client_id.clone());
         shared.unwrap_or_else(|| domain.to_owned())
     }
 
@@ -90,8 +85,8 @@ impl OidcClient {
         code: &str,
         verifier: &str,
     ) -> Result<Claims, Refusal> {
-        let discovery = self.keys.discovery(self.provider()?).await?;
-        let options = self.options.borrow().clone();
+        let provider = self.provider()?;
+        let discovery = self.keys.discovery(provider).await?;
         let mut request = self
             .http
             .post(discovery["token_endpoint"].as_str().unwrap_or_default());
@@ -102,7 +97,7 @@ impl OidcClient {
             ("code", code),
             ("code_verifier", verifier),
         ];
-        if let Some(secret) = options
+        if let Some(secret) = provider
             .client_secret
             .as_ref()
             .map(ExposeSecret::expose_secret)
@@ -118,7 +113,7 @@ impl OidcClient {
         let access_token = tokens["access_token"].as_str().unwrap_or_default();
         // Only the ID token is standard. A realm set up for this server puts its claims into the access token.
         match tokens["id_token"].as_str() {
-            Some(id_token) if options.client_id.is_some() || !is_provider_token(access_token) => {
+            Some(id_token) if provider.client_id.is_some() || !is_provider_token(access_token) => {
                 self.verify_token(id_token, &[client]).await
             }
             _ => self.verify_bearer(access_token).await,
@@ -132,14 +127,15 @@ impl OidcClient {
 
     /// Checks a bearer token: an access token for this server, or an ID token for the configured client.
     pub async fn verify_bearer(&self, token: &str) -> Result<Claims, Refusal> {
-        let client_id = self.options.borrow().client_id.clone();
-        let mut audiences = vec![self.provider()?.audience.as_str()];
-        audiences.extend(client_id.as_deref());
+        let provider = self.provider()?;
+        let mut audiences = vec![provider.audience.as_str()];
+        audiences.extend(provider.client_id.as_deref());
         self.verify_token(token, &audiences).await
     }
 
     async fn verify_token(&self, token: &str, audiences: &[&str]) -> Result<Claims, Refusal> {
-        let issuer = self.provider()?.issuer.trim_end_matches('/');
+        let provider = self.provider()?;
+        let issuer = provider.issuer.trim_end_matches('/');
         let invalid = |error: jsonwebtoken::errors::Error| {
             Rule::SignedOut.because(format!("the token from {issuer} is invalid: {error}"))
         };
@@ -156,16 +152,16 @@ impl OidcClient {
         validation.set_required_spec_claims(&["exp", "iss", "aud"]);
         validation.leeway = 0;
         let decoded = jsonwebtoken::decode::<Claims>(token, &key, &validation);
-        let (claims, options) = (decoded.map_err(invalid)?.claims, self.options.borrow());
+        let claims = decoded.map_err(invalid)?.claims;
         let age = jsonwebtoken::get_current_timestamp().saturating_sub(claims.iat);
-        let max_age = options.max_token_age_s.unwrap_or(ACCESS_TOKEN_SECS);
+        let max_age = provider.max_token_age_s.unwrap_or(ACCESS_TOKEN_SECS);
         ensure!(
             age <= max_age,
             SignedOut,
             "the token was issued {age} seconds ago, and the limit is {max_age}; get a new one"
         );
         ensure!(
-            claims.cooperative.is_some() || options.client_id.is_some(),
+            claims.cooperative.is_some() || provider.client_id.is_some(),
             SignedOut,
             "the token has no claim `cooperative`; add it at the provider, or set oidc_client_id"
         );

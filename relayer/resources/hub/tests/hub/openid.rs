@@ -9,7 +9,7 @@ use axum::{Form, Json, Router};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use folkmoot_commons::Role;
-use folkmoot_hub::{Provider, ProviderOptions};
+use folkmoot_daemon::config::{Provider, Secret};
 use harness::browser::{Browser, between};
 use p256::ecdsa::signature::Signer;
 use p256::ecdsa::{Signature, SigningKey};
@@ -74,13 +74,22 @@ pub async fn provider() -> String {
     issuer
 }
 
+fn provider_at(issuer: &str) -> Provider {
+    Provider {
+        // The configuration drops a trailing slash.
+        issuer: issuer.trim_end_matches('/').to_owned(),
+        audience: "folkmoot".to_owned(),
+        ..Provider::default()
+    }
+}
+
 pub async fn cluster_with(issuer: &str) -> Cluster {
+    cluster_of(provider_at(issuer)).await
+}
+
+async fn cluster_of(provider: Provider) -> Cluster {
     Cluster::of(2, 1, |config| {
-        config.commons.as_mut().unwrap().provider = Some(Provider {
-            // The configuration drops a trailing slash.
-            issuer: issuer.trim_end_matches('/').to_owned(),
-            audience: "folkmoot".to_owned(),
-        });
+        config.commons.as_mut().unwrap().provider = Some(provider.clone());
     })
     .await
 }
@@ -131,12 +140,14 @@ async fn the_id_token_is_used_where_the_access_token_is_opaque() {
 #[tokio::test]
 async fn a_member_links_an_account_through_a_client_that_the_provider_assigned() {
     let issuer = provider().await;
-    let cluster = cluster_with(&issuer).await;
-    let (hub, mut options) = (cluster.hub(0), ProviderOptions::default());
-    options.client_id = Some(CLIENT_ID.to_owned());
-    options.client_secret = Some(CLIENT_SECRET.into());
-    options.max_token_age_s = Some(3_600);
-    hub.set_provider_options(options);
+    let cluster = cluster_of(Provider {
+        client_id: Some(CLIENT_ID.to_owned()),
+        client_secret: Some(Secret(CLIENT_SECRET.to_owned())),
+        max_token_age_s: Some(3_600),
+        ..provider_at(&issuer)
+    })
+    .await;
+    let hub = cluster.hub(0);
 
     let mut browser = Browser::of(cluster.relay(0), "bakery's hand").await;
     browser.sign_in("/commons/profile").await;

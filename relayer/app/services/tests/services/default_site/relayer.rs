@@ -27,7 +27,7 @@ impl Relayer {
             chain_id: None,
             prefix: "wasm".to_owned(),
             fees: Fees::at(format!("0{DENOM}").parse().unwrap()),
-            gas_percent: None,
+            gas_percent: 150,
             database: Source::File(world.folder.path().join("relay.db")),
             poll_interval: Duration::from_secs(1),
             websocket: false,

@@ -260,7 +260,7 @@ async fn a_blocked_or_switched_off_link_carries_nothing_and_loses_nothing() {
     venture.town.restart().await;
     assert_stopped(&venture, LinkFault::SwitchedOff).await;
 
-    venture.town.options.blocked_sites = vec!["127.0.0.1".to_owned()];
+    venture.town.config.links.blocked_sites = vec!["127.0.0.1".to_owned()];
     venture.town.restart().await;
     venture.town.links().set_enabled(true).await.unwrap();
     assert!(
@@ -273,7 +273,7 @@ async fn a_blocked_or_switched_off_link_carries_nothing_and_loses_nothing() {
     );
     assert_stopped(&venture, LinkFault::Blocked).await;
 
-    venture.town.options.blocked_sites.clear();
+    venture.town.config.links.blocked_sites.clear();
     venture.town.restart().await;
     venture.agree_until_paid(10).await;
     venture.agree_until_paid(20).await;

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use folkmoot_chain::Node;
-use folkmoot_daemon::config::{Config, Fees, Options};
-use folkmoot_daemon::relay::{Relay, Signers, start_with_options};
+use folkmoot_daemon::config::{Config, Fees};
+use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_database::{Database, Source};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::CharterSpec;
@@ -31,7 +31,6 @@ pub struct Site {
     pub world: World,
     pub gate: Gate,
     pub config: Config,
-    pub options: Options,
     /// The name of the key that signs for each group.
     pub keys: BTreeMap<String, String>,
     pub former_key: Option<&'static str>,
@@ -59,7 +58,6 @@ impl Site {
             world,
             gate,
             config,
-            options: Options::default(),
             keys: BTreeMap::new(),
             former_key: None,
             relay: None,
@@ -78,7 +76,7 @@ impl Site {
             signers = signers.with_former(Arc::new(account(key)));
         }
         let clock = self.world.clock.clone();
-        let relay = start_with_options(&self.config, &self.options, signers, clock).await;
+        let relay = start(&self.config, signers, Environment::new(clock)).await;
         let relay = relay.unwrap();
         self.gate.lead_to(relay.api_url());
         self.relay = Some(relay);

@@ -35,12 +35,9 @@ impl Claims {
     }
 }
 
-/// Whether a token is a JWT that this server did not issue. Earlier releases issued HS256 tokens that name no key.
+/// Whether a token is a JWT that this server did not issue.
 pub(super) fn is_provider_token(token: &str) -> bool {
-    jsonwebtoken::decode_header(token).is_ok_and(|header| {
-        header.typ.as_deref() != Some(TOKEN_TYPE)
-            && (header.kid.is_some() || header.alg != Algorithm::HS256)
-    })
+    jsonwebtoken::decode_header(token).is_ok_and(|header| header.typ.as_deref() != Some(TOKEN_TYPE))
 }
 
 pub(crate) struct OidcClient {

@@ -41,6 +41,17 @@ pub struct Config {
     pub min_gas_price: Decimal256,
     /// The most gas that a query may use. wasmd's default is 3,000,000, to protect public nodes.
     pub query_gas: u64,
+    /// With [`BlockMode::PerTransaction`], produces an empty block after this long without a block, so that deadlines
+    /// pass on a quiet chain.
+    pub idle_blocks: Option<Duration>,
+    /// Runs on each contract's own storage whenever a chain is opened or loaded from a file.
+    pub upgrade: Option<Upgrade>,
+    /// Makes the chain safe to expose to the internet.
+    pub hosted: Option<Hosted>,
+    /// Native contracts that aren't stored at genesis, but run once their wasm is uploaded. Adding one changes no code id.
+    pub uploadable: Vec<NativeCode>,
+    /// Chooses block times in place of [`Config::clock`], and may refuse transactions.
+    pub supervisor: Option<Arc<dyn Supervisor>>,
 }
 
 impl Default for Config {
@@ -60,28 +71,17 @@ impl Default for Config {
             extra_balances: Vec::new(),
             min_gas_price: Decimal256::zero(),
             query_gas: 100_000_000,
+            idle_blocks: None,
+            upgrade: None,
+            hosted: None,
+            uploadable: Vec::new(),
+            supervisor: None,
         }
     }
 }
 
-/// Further settings, for [`spawn_with`](crate::spawn_with). Start from [`Options::default`].
-#[derive(Debug, Clone, Default)]
-pub struct Options {
-    /// With [`BlockMode::PerTransaction`], produces an empty block after this long without a block, so that deadlines
-    /// pass on a quiet chain.
-    pub idle_blocks: Option<Duration>,
-    /// Runs on each contract's own storage whenever a chain is opened or loaded from a file.
-    pub upgrade: Option<Upgrade>,
-    /// Makes the chain safe to expose to the internet.
-    pub hosted: Option<Hosted>,
-    /// Native contracts that aren't stored at genesis, but run once their wasm is uploaded. Adding one changes no code id.
-    pub uploadable: Vec<NativeCode>,
-    /// Chooses block times in place of [`Config::clock`], and may refuse transactions.
-    pub supervisor: Option<Arc<dyn Supervisor>>,
-}
-
-impl Options {
-    /// A value for [`Options::idle_blocks`] that matches public chains. Windows that are measured in blocks assume this
+impl Config {
+    /// A value for [`Config::idle_blocks`] that matches public chains. Windows that are measured in blocks assume this
     /// pace.
     pub const USUAL_BLOCK_TIME: Duration = Duration::from_secs(5);
 }

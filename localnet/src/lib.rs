@@ -14,7 +14,7 @@
 //! block per transaction or at an interval, and can skip time and revert to snapshots. It runs no wasm: the native
 //! contracts in [`Config::codes`] run in place of their wasm files. Gas is a deterministic estimate.
 //!
-//! With [`Config::state`] it keeps every block in a SQLite file, and with [`Options::hosted`] it is
+//! With [`Config::state`] it keeps every block in a SQLite file, and with [`Config::hosted`] it is
 //! safe to expose to the internet.
 //!
 //! The `rpc` module is the transport, and does not depend on `chain`. Neither module knows about groups.
@@ -27,9 +27,7 @@ mod rpc;
 mod supervisor;
 
 pub use accounts::{DevAccount, WalletError, dev_accounts};
-pub use chain::{
-    ChainFile, Checkpoint, FileError, Replay, ReplayError, ReplayedBlock, replay, replay_releases,
-};
-pub use config::{BlockMode, Clock, Config, Hosted, NativeCode, Options, Upgrade};
-pub use node::{Caller, Code, Error, Handle, spawn, spawn_with};
+pub use chain::{ChainFile, Checkpoint, FileError, Replay, ReplayError, ReplayedBlock, replay};
+pub use config::{BlockMode, Clock, Config, Hosted, NativeCode, Upgrade};
+pub use node::{Caller, Code, Error, Handle, spawn};
 pub use supervisor::{BlockTime, Supervisor, Trial};

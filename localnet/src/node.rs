@@ -13,7 +13,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::accounts::{DevAccount, WalletError, dev_accounts};
 use crate::chain::{self, ChainClient, StartError};
-use crate::config::{Config, Options};
+use crate::config::Config;
 use crate::rpc::{self, Backend, RpcError, Source};
 
 /// The chain cannot be started or stopped.
@@ -107,11 +107,6 @@ impl Caller {
 
 /// Starts a chain and its server.
 pub async fn spawn(config: Config) -> Result<Handle, Error> {
-    spawn_with(config, Options::default()).await
-}
-
-/// Starts a chain and its server, with further settings.
-pub async fn spawn_with(config: Config, options: Options) -> Result<Handle, Error> {
     let port = config.port;
     let failed = |source| Error::Listen { port, source };
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port))
@@ -124,8 +119,7 @@ pub async fn spawn_with(config: Config, options: Options) -> Result<Handle, Erro
     let codes = codes.collect();
     let (chain_id, prefix) = (config.chain_id.clone(), config.prefix.clone());
     let denom = config.denom.clone();
-    let (client, resumed_at) =
-        chain::start(config, options, accounts.clone(), address.to_string()).await?;
+    let (client, resumed_at) = chain::start(config, accounts.clone(), address.to_string()).await?;
     let shutdown = CancellationToken::new();
     let password = rpc::Password::default();
     let serving = rpc::serve(listener, client.clone(), password.clone(), shutdown.clone());

@@ -13,7 +13,7 @@ use super::tx::{Admission, ChainParams};
 use super::wasm::Native;
 use super::{address, auth, bank, gas};
 use crate::accounts::DevAccount;
-use crate::config::{BlockMode, Config, Hosted, Options};
+use crate::config::{BlockMode, Config, Hosted};
 
 /// The module that receives fees.
 pub const FEE_COLLECTOR: &str = "fee_collector";
@@ -36,18 +36,14 @@ fn params(config: &Config, hosted: Option<&Hosted>) -> Result<ChainParams, AbciE
 }
 
 /// Builds the application on the state in `database`.
-pub fn machine(
-    config: &Config,
-    options: &Options,
-    database: Rc<Database>,
-) -> Result<Machine, AbciError> {
-    let codes = config.codes.iter().chain(&options.uploadable);
+pub fn machine(config: &Config, database: Rc<Database>) -> Result<Machine, AbciError> {
+    let codes = config.codes.iter().chain(&config.uploadable);
     let natives = codes.map(|code| Native {
         name: code.name.clone(),
         version: code.version.clone(),
         contract: (code.contract)(),
     });
-    let params = params(config, options.hosted.as_ref())?;
+    let params = params(config, config.hosted.as_ref())?;
     Ok(Machine::new(
         params,
         natives.collect(),

@@ -34,4 +34,4 @@ pub use actor::start::{StartError, start};
 pub use persistence::chain_file::ChainFile;
 pub use persistence::checkpoint::Checkpoint;
 pub use persistence::database::FileError;
-pub use persistence::replay::{Replay, ReplayError, ReplayedBlock, replay, replay_releases};
+pub use persistence::replay::{Replay, ReplayError, ReplayedBlock, replay};

@@ -6,9 +6,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use cosmwasm_std::Binary;
-use folkmoot_localnet::{
-    ChainFile, Config, Hosted, Options, ReplayError, dev_accounts, replay, spawn,
-};
+use folkmoot_localnet::{ChainFile, Config, Hosted, ReplayError, dev_accounts, replay, spawn};
 use serde_json::json;
 use tendermint_rpc::Order;
 use tendermint_rpc::client::Client;
@@ -37,15 +35,14 @@ async fn height(net: &Net) -> u64 {
 /// Starts a hosted chain. Returns it with its operator and a person who has no account yet.
 async fn hosted(path: &Path) -> (Net, Person, Person) {
     let accounts = dev_accounts(7, 2, "wasm").expect("two accounts");
-    let mut options = Options::default();
-    options.hosted = Some(Hosted {
-        operators: vec![(accounts[0].address.clone(), 1_000_000_000)],
-    });
     let config = Config {
+        hosted: Some(Hosted {
+            operators: vec![(accounts[0].address.clone(), 1_000_000_000)],
+        }),
         accounts: 0,
         ..kept_in(path)
     };
-    let net = Net::with_options(config, options).await;
+    let net = Net::with(config).await;
     (net, Person::of(&accounts[0]), Person::of(&accounts[1]))
 }
 
@@ -155,9 +152,11 @@ async fn a_web_page_can_read_but_not_control_the_chain() {
 async fn a_quiet_chain_makes_idle_blocks_that_survive_a_restart() {
     let folder = tempfile::tempdir().unwrap();
     let config = kept_in(&folder.path().join("chain"));
-    let mut options = Options::default();
-    options.idle_blocks = Some(Duration::from_millis(1));
-    let net = Net::with_options(config.clone(), options).await;
+    let net = Net::with(Config {
+        idle_blocks: Some(Duration::from_millis(1)),
+        ..config.clone()
+    })
+    .await;
     while height(&net).await < 10 {
         tokio::task::yield_now().await;
     }
@@ -170,25 +169,24 @@ async fn a_quiet_chain_makes_idle_blocks_that_survive_a_restart() {
 #[tokio::test]
 async fn an_upgrade_sees_each_contract_and_changes_nothing_if_it_fails() {
     let folder = tempfile::tempdir().unwrap();
-    let config = kept_in(&folder.path().join("chain"));
+    let mut config = kept_in(&folder.path().join("chain"));
     let net = Net::with(config.clone()).await;
     let counter = net.counter(&net.person(0), 7).await;
     let before: Vec<Binary> = net.smart(&counter, &Ask::Keys {}).await;
     net.handle.shutdown().await.unwrap();
 
-    let mut options = Options::default();
-    options.upgrade = Some(|storage| {
+    config.upgrade = Some(|storage| {
         storage.set(b"half", b"done");
         Err("no way".to_owned())
     });
-    let failed = folkmoot_localnet::spawn_with(config.clone(), options.clone()).await;
+    let failed = spawn(config.clone()).await;
     let error = failed.err().unwrap().to_string();
     assert!(error.contains(&format!("{counter}: no way")), "{error}");
-    options.upgrade = Some(|storage| {
+    config.upgrade = Some(|storage| {
         storage.set(b"upgraded", b"yes");
         Ok(true)
     });
-    let net = Net::with_options(config, options).await;
+    let net = Net::with(config).await;
     let after: Vec<Binary> = net.smart(&counter, &Ask::Keys {}).await;
     assert_eq!(after, [before, vec![b"upgraded".into()]].concat());
 }
@@ -265,7 +263,7 @@ async fn an_export_replays_to_the_same_hashes_and_a_changed_one_does_not() {
     let (top, hash) = (tip.block.header.height.value(), tip.block_id.hash);
     let mut export = Vec::new();
     ChainFile::open(&path).unwrap().export(&mut export).unwrap();
-    let run = |export: &[u8]| replay(export, &config().codes, &BTreeSet::from([top]));
+    let run = |export: &[u8]| replay(export, &[config().codes], &BTreeSet::from([top]));
 
     let found = run(&export).unwrap();
     assert_eq!(found.blocks[&top].hash, hash.as_bytes());

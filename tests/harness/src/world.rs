@@ -19,9 +19,9 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::{self, ManualClock, SystemClock};
 use folkmoot_chain::{Client, Prices, Signer, Writer, WriterConfig};
-use folkmoot_embedded::{chain_options, earlier_releases, group_code};
+use folkmoot_embedded::{earlier_releases, group_code, uploadable_codes};
 use folkmoot_localnet::{
-    BlockMode, Clock, Config as ChainConfig, Handle, Hosted, NativeCode, spawn_with,
+    BlockMode, Clock, Config as ChainConfig, Handle, Hosted, NativeCode, spawn,
 };
 use tempfile::TempDir;
 
@@ -60,9 +60,7 @@ impl StoppedWorld {
             chain_config,
             writers,
         } = self;
-        let mut chain = spawn_with(chain_config.clone(), chain_options())
-            .await
-            .unwrap();
+        let mut chain = spawn(chain_config.clone()).await.unwrap();
         chain.serve_in_process();
         World {
             client: Client::connect(&chain.rpc_url()).await.unwrap(),
@@ -126,13 +124,11 @@ impl World {
         let mut stopped = self.stopped().await;
         stopped.chain_config.codes = vec![group_code()];
         // Only a site's chain migrates at its start, but its clock can't be advanced.
-        let mut options = chain_options();
-        options.hosted = Some(Hosted {
-            operators: Vec::new(),
-        });
-        let migrated = spawn_with(stopped.chain_config.clone(), options)
-            .await
-            .unwrap();
+        let hosted = ChainConfig {
+            hosted: Some(Hosted::default()),
+            ..stopped.chain_config.clone()
+        };
+        let migrated = spawn(hosted).await.unwrap();
         migrated.shutdown().await.unwrap();
         Self {
             clock,
@@ -174,11 +170,10 @@ impl World {
             },
             accounts: 1,
             extra_balances: names.iter().map(|name| (address(name), FUNDS)).collect(),
+            uploadable: [uploadable_codes(), vec![group_code()]].concat(),
             ..config
         };
-        let mut options = chain_options();
-        options.uploadable.push(group_code());
-        let mut chain = spawn_with(chain_config.clone(), options).await.unwrap();
+        let mut chain = spawn(chain_config.clone()).await.unwrap();
         chain.serve_in_process();
         let client = Client::connect(&chain.rpc_url()).await.unwrap();
         let clock = Arc::new(ManualClock::at(start));

@@ -45,7 +45,7 @@ impl Actor {
 
     /// Returns the result of a transaction, unless the supervisor refuses it.
     fn admit(&mut self, tx: &DecodedTx, result: TxResult) -> Result<TxResult, AbciError> {
-        let Some(supervisor) = &self.parts.options.supervisor else {
+        let Some(supervisor) = &self.parts.supervisor else {
             return Ok(result);
         };
         // The last query may have come from a client with a lower limit.
@@ -116,7 +116,7 @@ impl Actor {
 
     /// Asks the supervisor, if there is one, for the time of the block after one at `last`.
     pub(super) fn supervised_time(&self, last: u64) -> Option<Result<u64, AbciError>> {
-        let supervisor = self.parts.options.supervisor.as_ref()?;
+        let supervisor = self.parts.supervisor.as_ref()?;
         let time = supervisor.block_time(last).and_then(|time| {
             if let Some(outage) = time.outage {
                 let recorded = outages::record(&self.parts.database, outage);

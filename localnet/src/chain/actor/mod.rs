@@ -15,6 +15,7 @@ use std::collections::HashSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 use std::rc::Rc;
+use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
@@ -32,8 +33,9 @@ use super::persistence::database::{Database, FileError};
 use super::persistence::ledger::Ledger;
 use super::query;
 use super::tx::DecodedTx;
-use crate::config::{BlockMode, Options};
+use crate::config::{BlockMode, Hosted, Upgrade};
 use crate::rpc::RpcError;
+use crate::supervisor::Supervisor;
 
 /// Requests that are already queued share one commit for at most this long. With longer batches
 /// all clients wait for the same sync, and the chain has nothing to do until it ends.
@@ -53,7 +55,10 @@ pub struct Parts {
     pub machine: Machine,
     pub clock: ChainClock,
     pub mode: BlockMode,
-    pub options: Options,
+    pub idle_blocks: Option<Duration>,
+    pub upgrade: Option<Upgrade>,
+    pub hosted: Option<Hosted>,
+    pub supervisor: Option<Arc<dyn Supervisor>>,
     pub database: Rc<Database>,
     /// The server's address, for `status`.
     pub address: String,
@@ -145,7 +150,7 @@ impl Actor {
     /// The longest time between two blocks.
     fn period(&self) -> Option<Duration> {
         match self.parts.mode {
-            BlockMode::PerTransaction => self.parts.options.idle_blocks,
+            BlockMode::PerTransaction => self.parts.idle_blocks,
             BlockMode::Interval(interval) => Some(interval.max(Duration::from_millis(1))),
         }
     }

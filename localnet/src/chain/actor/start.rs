@@ -21,7 +21,7 @@ use crate::chain::persistence::{checkpoint, json_file};
 use crate::chain::store::{Changes, Layer, apply};
 use crate::chain::wasm::{self, ContractStorage};
 use crate::chain::{address, bank, genesis};
-use crate::config::{Config, Options};
+use crate::config::Config;
 use crate::rpc::{Notification, RpcError};
 
 /// How many notifications a slow subscriber may fall behind before it is dropped.
@@ -49,7 +49,6 @@ pub enum StartError {
 /// Starts the chain, and returns once it has a block. Also returns the height that it resumed from, if any.
 pub async fn start(
     config: Config,
-    options: Options,
     accounts: Vec<DevAccount>,
     address: String,
 ) -> Result<(ChainClient, Option<u64>), StartError> {
@@ -62,13 +61,13 @@ pub async fn start(
         head.subscribe(),
         config.chain_id.clone(),
         config.prefix.clone(),
-        options.hosted.is_none(),
+        config.hosted.is_none(),
     );
     let (ready, started) = oneshot::channel();
     let run = move || {
         let opened = open(&config).and_then(|(database, lock)| {
             let outbox = Outbox::new(notifications, head);
-            let mut actor = actor(&config, options, database, outbox)?;
+            let mut actor = actor(&config, database, outbox)?;
             actor.parts.address = address;
             actor.parts.genesis = genesis::describe(&config, &accounts);
             let resumed_at = actor.begin(&config, &accounts)?;
@@ -123,16 +122,18 @@ fn open(config: &Config) -> Result<(Database, Option<File>), StartError> {
 /// Builds an actor for the chain in `database`, which may have no blocks yet.
 pub(crate) fn actor(
     config: &Config,
-    options: Options,
     database: Database,
     outbox: Outbox,
 ) -> Result<Actor, AbciError> {
     let database = Rc::new(database);
     let parts = Parts {
-        machine: genesis::machine(config, &options, Rc::clone(&database))?,
+        machine: genesis::machine(config, Rc::clone(&database))?,
         clock: ChainClock::new(config.clock),
         mode: config.block,
-        options,
+        idle_blocks: config.idle_blocks,
+        upgrade: config.upgrade,
+        hosted: config.hosted.clone(),
+        supervisor: config.supervisor.clone(),
         database,
         address: String::new(),
         genesis: serde_json::Value::Null,
@@ -157,7 +158,7 @@ impl Actor {
             let stored = Identity::read(&database).map_err(failed)?;
             stored.check(&identity).map_err(failed)?;
             self.resume().map_err(failed)?;
-            if self.parts.options.hosted.is_some() {
+            if self.parts.hosted.is_some() {
                 checkpoint::upgrade(&mut self.parts.machine, &database, height, &config.codes)
                     .map_err(failed)?;
             }
@@ -177,7 +178,7 @@ impl Actor {
     /// Continues from blocks and state that were loaded from a file.
     pub(crate) fn resume(&mut self) -> Result<(), FileError> {
         // A hosted chain never skips time, so a clock that was once wrong must not keep it ahead.
-        if let (Some(last), None) = (self.ledger.last(), &self.parts.options.hosted) {
+        if let (Some(last), None) = (self.ledger.last(), &self.parts.hosted) {
             self.parts.clock.resume(last.nanos);
         }
         let upgraded = self.upgrade_contracts();
@@ -188,7 +189,7 @@ impl Actor {
 
     /// Upgrades all contracts, or none.
     fn upgrade_contracts(&mut self) -> Result<(), FileError> {
-        let Some(upgrade) = self.parts.options.upgrade else {
+        let Some(upgrade) = self.parts.upgrade else {
             return Ok(());
         };
         let machine = &mut self.parts.machine;
@@ -210,7 +211,7 @@ impl Actor {
         let failed = |error| state_error(config, &error);
         let mut grants = Grant::read(&self.parts.database).map_err(failed)?;
         let known = grants.len();
-        let hosted = self.parts.options.hosted.clone();
+        let hosted = self.parts.hosted.clone();
         for (address, amount) in hosted.into_iter().flat_map(|hosted| hosted.operators) {
             if grants.iter().all(|grant| grant.address != address) {
                 address::decode(&config.prefix, &address)?;

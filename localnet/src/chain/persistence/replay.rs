@@ -17,7 +17,7 @@ use crate::chain::actor::outbox::Outbox;
 use crate::chain::actor::start::{self, STACK_SIZE};
 use crate::chain::block::{Block, Executed, Hash};
 use crate::chain::{bank, genesis, tx};
-use crate::config::{Config, NativeCode, Options};
+use crate::config::{Config, NativeCode};
 
 /// Why an export can't be replayed.
 #[derive(Debug, thiserror::Error)]
@@ -58,9 +58,6 @@ pub struct Replay {
     pub transactions: u64,
     /// The requested blocks, as the replay computed them.
     pub blocks: BTreeMap<u64, ReplayedBlock>,
-    /// Whether the state was compared too. [`replay`] doesn't compare it if the chain ran another version of a contract.
-    /// [`replay_releases`] always does.
-    pub is_state_checked: bool,
     /// The contracts' versions at genesis, by name.
     pub first_versions: Versions,
     /// The upgrades since then, oldest first.
@@ -76,46 +73,33 @@ pub struct ReplayedBlock {
     pub events: Vec<Event>,
 }
 
-/// Executes every transaction of an export again with these native contracts, and returns the
-/// blocks at `heights`.
+/// Executes every transaction of an export again, and returns the blocks at `heights`.
+///
+/// Each block runs with the contracts of the release that made it. The state is compared at every upgrade and at the end.
 pub fn replay(
-    export: impl Read + Send,
-    codes: &[NativeCode],
-    heights: &BTreeSet<u64>,
-) -> Result<Replay, ReplayError> {
-    run_on_large_stack(export, Contracts::Only(codes), heights)
-}
-
-/// Like [`replay`], but executes each block with the contracts of the release that made it. The state is compared at every
-/// upgrade and at the end.
-pub fn replay_releases(
     export: impl Read + Send,
     releases: &[Vec<NativeCode>],
     heights: &BTreeSet<u64>,
 ) -> Result<Replay, ReplayError> {
-    run_on_large_stack(export, Contracts::ByRelease(releases), heights)
+    std::thread::scope(|scope| {
+        let thread = std::thread::Builder::new().stack_size(STACK_SIZE);
+        let running = thread.spawn_scoped(scope, || run(export, releases, heights));
+        let ended = running.map_err(FileError::from)?.join();
+        ended.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+    })
 }
 
-#[derive(Clone, Copy)]
-enum Contracts<'a> {
-    Only(&'a [NativeCode]),
-    ByRelease(&'a [Vec<NativeCode>]),
-}
-
-impl<'a> Contracts<'a> {
-    fn select(self, versions: &Versions) -> Result<&'a [NativeCode], ReplayError> {
-        let releases = match self {
-            Self::Only(codes) => return Ok(codes),
-            Self::ByRelease(releases) => releases,
-        };
-        let found = releases.iter().find(|codes| has_versions(codes, versions));
-        found.map(Vec::as_slice).ok_or_else(|| {
-            let names = versions
-                .iter()
-                .map(|(name, version)| format!("{name} {version}"));
-            ReplayError::UnknownRelease(names.collect::<Vec<_>>().join(", "))
-        })
-    }
+fn select_release<'a>(
+    releases: &'a [Vec<NativeCode>],
+    versions: &Versions,
+) -> Result<&'a [NativeCode], ReplayError> {
+    let found = releases.iter().find(|codes| has_versions(codes, versions));
+    found.map(Vec::as_slice).ok_or_else(|| {
+        let names = versions
+            .iter()
+            .map(|(name, version)| format!("{name} {version}"));
+        ReplayError::UnknownRelease(names.collect::<Vec<_>>().join(", "))
+    })
 }
 
 fn has_versions(codes: &[NativeCode], versions: &Versions) -> bool {
@@ -126,26 +110,13 @@ fn has_versions(codes: &[NativeCode], versions: &Versions) -> bool {
     })
 }
 
-fn run_on_large_stack(
-    export: impl Read + Send,
-    contracts: Contracts<'_>,
-    heights: &BTreeSet<u64>,
-) -> Result<Replay, ReplayError> {
-    std::thread::scope(|scope| {
-        let thread = std::thread::Builder::new().stack_size(STACK_SIZE);
-        let running = thread.spawn_scoped(scope, || run(export, contracts, heights));
-        let ended = running.map_err(FileError::from)?.join();
-        ended.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
-    })
-}
-
 fn malformed(reason: impl ToString) -> ReplayError {
     ReplayError::Malformed(reason.to_string())
 }
 
 fn run(
     export: impl Read,
-    contracts: Contracts<'_>,
+    releases: &[Vec<NativeCode>],
     heights: &BTreeSet<u64>,
 ) -> Result<Replay, ReplayError> {
     let reader = BufReader::new(GzDecoder::new(export));
@@ -157,7 +128,7 @@ fn run(
     let Line::Start(start) = next()? else {
         return Err(malformed("its first line is not a header"));
     };
-    let mut replayer = Replayer::new(start, contracts, heights)?;
+    let mut replayer = Replayer::new(start, releases, heights)?;
     loop {
         match next()? {
             Line::Start(_) => return Err(malformed("it has two headers")),
@@ -193,7 +164,7 @@ fn run(
 struct Replayer<'a> {
     actor: Actor,
     config: Config,
-    contracts: Contracts<'a>,
+    releases: &'a [Vec<NativeCode>],
     /// The upgrades that the replay has yet to reach.
     upgrades: VecDeque<Checkpoint>,
     grants: Vec<Grant>,
@@ -205,7 +176,7 @@ struct Replayer<'a> {
 impl<'a> Replayer<'a> {
     fn new(
         start: Start,
-        contracts: Contracts<'a>,
+        releases: &'a [Vec<NativeCode>],
         heights: &'a BTreeSet<u64>,
     ) -> Result<Self, ReplayError> {
         if start.format != FORMAT {
@@ -217,7 +188,7 @@ impl<'a> Replayer<'a> {
             .iter()
             .map(|code| (code.name.clone(), code.version.clone()))
             .collect();
-        let codes = contracts.select(&first_versions)?;
+        let codes = select_release(releases, &first_versions)?;
         let mut config = Config {
             chain_id: start.chain_id.clone(),
             prefix: start.prefix.clone(),
@@ -225,8 +196,7 @@ impl<'a> Replayer<'a> {
             ..Config::default()
         };
         let outbox = Outbox::new(broadcast::channel(1).0, Default::default());
-        let mut actor = start::actor(&config, Options::default(), Database::temporary()?, outbox)
-            .map_err(malformed)?;
+        let mut actor = start::actor(&config, Database::temporary()?, outbox).map_err(malformed)?;
         // Genesis must store the codes with their original versions and checksums.
         config.codes.clear();
         for stored in start.codes {
@@ -242,7 +212,7 @@ impl<'a> Replayer<'a> {
         Ok(Self {
             actor,
             config,
-            contracts,
+            releases,
             upgrades: start.checkpoints.into(),
             heights,
             last: None,
@@ -250,7 +220,6 @@ impl<'a> Replayer<'a> {
                 chain_id: start.chain_id,
                 prefix: start.prefix,
                 operators: start.grants.iter().map(|one| one.address.clone()).collect(),
-                is_state_checked: has_versions(codes, &first_versions),
                 first_versions,
                 ..Replay::default()
             },
@@ -299,11 +268,9 @@ impl<'a> Replayer<'a> {
             "the site's state before its upgrade",
         )?;
 
-        self.config.codes = self.contracts.select(&checkpoint.versions)?.to_vec();
-        self.found.is_state_checked &= has_versions(&self.config.codes, &checkpoint.versions);
+        self.config.codes = select_release(self.releases, &checkpoint.versions)?.to_vec();
         let database = Rc::clone(&self.actor.parts.database);
-        self.actor.parts.machine =
-            genesis::machine(&self.config, &Options::default(), database).map_err(malformed)?;
+        self.actor.parts.machine = genesis::machine(&self.config, database).map_err(malformed)?;
         self.actor.set_block(checkpoint.height, nanos);
         checkpoint::migrate_contracts(&mut self.actor.parts.machine, &checkpoint.versions);
         self.found.checkpoints.push(checkpoint);
@@ -312,7 +279,7 @@ impl<'a> Replayer<'a> {
 
     fn compare_state(&self, claimed: &HexBinary, subject: &str) -> Result<(), ReplayError> {
         let store = self.actor.parts.machine.storage();
-        if self.found.is_state_checked && state_hash(store) != *claimed {
+        if state_hash(store) != *claimed {
             return Err(ReplayError::Diverged {
                 height: self.found.height,
                 reason: format!("{subject} is not what its transactions lead to"),

@@ -24,9 +24,7 @@ use cosmrs::proto::cosmwasm::wasm::v1::{
 use cosmrs::proto::prost::{Message, Name};
 use cosmrs::tx::{BodyBuilder, Fee, SignDoc, SignerInfo};
 use cosmrs::{Any, Coin};
-use folkmoot_localnet::{
-    BlockMode, Clock, Config, DevAccount, Handle, NativeCode, Options, spawn_with,
-};
+use folkmoot_localnet::{BlockMode, Clock, Config, DevAccount, Handle, NativeCode, spawn};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tendermint_rpc::client::Client;
@@ -72,11 +70,7 @@ impl Net {
     }
 
     pub async fn with(config: Config) -> Self {
-        Self::with_options(config, Options::default()).await
-    }
-
-    pub async fn with_options(config: Config, options: Options) -> Self {
-        let handle = spawn_with(config, options).await.unwrap();
+        let handle = spawn(config).await.unwrap();
         let client = HttpClient::new(handle.rpc_url().as_str());
         Self { handle, client }
     }

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-use folkmoot_embedded::{chain_options, group_code, upgrade_state};
-use folkmoot_localnet::{BlockMode, Config, Handle, Options};
+use folkmoot_embedded::{group_code, upgrade_state, uploadable_codes};
+use folkmoot_localnet::{BlockMode, Config, Handle};
 use serde::Serialize;
 
 use crate::output::{Report, bold, print_stderr};
@@ -78,20 +78,20 @@ pub async fn run(args: LocalnetArgs, output: &mut Output) -> Result<(), CliError
     let block = args
         .block_time
         .map_or(BlockMode::PerTransaction, BlockMode::Interval);
-    let mut options = chain_options();
-    options.idle_blocks = args.state.as_ref().map(|_| Options::USUAL_BLOCK_TIME);
-    options.upgrade = Some(upgrade_state);
     let config = Config {
         port: args.port,
         block,
         accounts: usize::try_from(args.accounts).unwrap_or_default(),
         state: args.state.clone(),
         codes: vec![group_code()],
+        uploadable: uploadable_codes(),
+        idle_blocks: args.state.as_ref().map(|_| Config::USUAL_BLOCK_TIME),
+        upgrade: Some(upgrade_state),
         ..Config::default()
     };
     // Listen first, so that a signal during startup still causes a clean shutdown.
     let stop = stop_signal();
-    let chain = folkmoot_localnet::spawn_with(config, options)
+    let chain = folkmoot_localnet::spawn(config)
         .await
         .map_err(|error| CliError::other("the chain can't start", error))?;
     output.print(&started(&chain)?)?;

@@ -1,6 +1,6 @@
 //! Plugs the group contract and the ballot box into the embedded chain as native code, and holds their wasm.
 //!
-//! Give a chain [`group_code`], [`chain_options`] and [`upgrade_state`].
+//! Give a chain [`group_code`], [`uploadable_codes`] and [`upgrade_state`].
 //! [`innermost`] extracts the contract's own message from an error.
 
 mod interpreter;
@@ -14,7 +14,7 @@ use folkmoot_group::contract::{CONTRACT_NAME, CONTRACT_VERSION, instantiate, mig
 use folkmoot_group::entry::{execute, query};
 use folkmoot_group::json::Json;
 use folkmoot_group::msg::MigrateMsg;
-use folkmoot_localnet::{NativeCode, Options};
+use folkmoot_localnet::NativeCode;
 use folkmoot_proxy::contract as proxy;
 use sha2::{Digest, Sha256};
 
@@ -78,16 +78,14 @@ pub fn proxy_code() -> NativeCode {
     }
 }
 
-/// Returns the options with which a chain accepts the upload of [`BALLOT_BOX_WASM`] and of the proxy.
+/// Returns the contracts that run once their wasm is uploaded: the ballot box and the proxy.
 #[must_use]
-pub fn chain_options() -> Options {
-    let mut options = Options::default();
-    options.uploadable = vec![ballot_box_code(), proxy_code()];
-    options
+pub fn uploadable_codes() -> Vec<NativeCode> {
+    vec![ballot_box_code(), proxy_code()]
 }
 
 /// Converts one contract's storage if it is a group of release 26a1be1, and returns whether it did. Pass it as
-/// [`Options::upgrade`](folkmoot_localnet::Options::upgrade).
+/// [`Config::upgrade`](folkmoot_localnet::Config::upgrade).
 ///
 /// # Errors
 /// A record can't be converted. The storage is then unchanged.

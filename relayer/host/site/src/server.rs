@@ -12,7 +12,7 @@ use folkmoot_chain::Client;
 use folkmoot_chain::clock::Clock;
 use folkmoot_daemon::config::{Config, MAX_GROUPS};
 use folkmoot_daemon::relay::{self, Hosting, Relay, Signers};
-use folkmoot_localnet::{ChainFile, Handle, Hosted, Options};
+use folkmoot_localnet::{ChainFile, Handle, Hosted};
 use folkmoot_pages::ChainEndpoints;
 use futures::{FutureExt, StreamExt};
 use tokio::sync::Notify;
@@ -329,12 +329,12 @@ async fn start_chain(
         (keys.operator_address.clone(), RESERVE),
         (keys.relayer_address.clone(), 0),
     ];
-    let (config, mut options) = chain_setup(home, settings, contracts, operators);
-    options.supervisor = Some(Arc::new(ChainSupervisor {
+    let mut config = chain_setup(home, settings, contracts, operators);
+    config.supervisor = Some(Arc::new(ChainSupervisor {
         clock: Arc::clone(clock),
         relayer: keys.relayer_address.clone(),
     }));
-    let mut chain = folkmoot_localnet::spawn_with(config, options).await?;
+    let mut chain = folkmoot_localnet::spawn(config).await?;
     chain.serve_in_process();
     let file = home.chain_file();
     let outages = ChainFile::open(&file).and_then(|file| file.outages());
@@ -347,19 +347,17 @@ pub(crate) fn chain_setup(
     settings: &Settings,
     contracts: &Contracts,
     operators: Vec<(String, u128)>,
-) -> (folkmoot_localnet::Config, Options) {
-    let config = folkmoot_localnet::Config {
+) -> folkmoot_localnet::Config {
+    folkmoot_localnet::Config {
         chain_id: settings.chain_id.clone(),
         accounts: 0,
         codes: vec![contracts.group.clone()],
         state: Some(home.chain_file()),
+        uploadable: vec![contracts.ballot_box.clone(), proxy_code()],
+        idle_blocks: Some(folkmoot_localnet::Config::USUAL_BLOCK_TIME),
+        hosted: Some(Hosted { operators }),
         ..Default::default()
-    };
-    let mut options = Options::default();
-    options.uploadable = vec![contracts.ballot_box.clone(), proxy_code()];
-    options.idle_blocks = Some(Options::USUAL_BLOCK_TIME);
-    options.hosted = Some(Hosted { operators });
-    (config, options)
+    }
 }
 
 /// The address at which a listener is reached from its own machine.

@@ -118,11 +118,10 @@ impl Installation {
             },
             accounts: 3,
             codes: vec![folkmoot_embedded::group_code()],
+            upgrade: Some(folkmoot_embedded::upgrade_state),
             ..Default::default()
         };
-        let mut options = folkmoot_localnet::Options::default();
-        options.upgrade = Some(folkmoot_embedded::upgrade_state);
-        let chain = folkmoot_localnet::spawn_with(chain, options).await.unwrap();
+        let chain = folkmoot_localnet::spawn(chain).await.unwrap();
         // Mine blocks as `record` does, so that the transaction that was in the mempool times out.
         let mine = json!({ "jsonrpc": "2.0", "id": 1, "method": "folkmoot_mine", "params": { "blocks": 25 } });
         let mined = chain.caller().unwrap().answer(mine).await.unwrap();

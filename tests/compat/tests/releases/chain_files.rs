@@ -6,7 +6,7 @@ use std::path::Path;
 use cosmwasm_std::Storage;
 use cosmwasm_std::testing::MockStorage;
 use folkmoot_embedded::{group_code, upgrade_state};
-use folkmoot_localnet::{Clock, Config, Handle, Options, spawn_with};
+use folkmoot_localnet::{Clock, Config, Handle, spawn};
 use serde_json::json;
 
 use crate::federation::{ANN, BEN, CLEO, DAN, Federation, People, group_seat};
@@ -21,11 +21,10 @@ async fn open(state: &Path) -> (Handle, People) {
             start: 0,
             step_millis: 1_000,
         },
+        upgrade: Some(upgrade_state),
         ..Config::default()
     };
-    let mut options = Options::default();
-    options.upgrade = Some(upgrade_state);
-    let chain = spawn_with(config, options).await.unwrap();
+    let chain = spawn(config).await.unwrap();
     let accounts = chain.accounts().iter();
     let accounts = accounts.map(|account| (account.mnemonic.as_str(), account.path.as_str()));
     let people = People::connect(&chain.rpc_url(), accounts).await;

@@ -17,7 +17,7 @@ use folkmoot_group::msg::{
     ExecuteMsg, InstantiateMsg, ProposalSpec, ProposalView, QueryMsg, SeatSpec, Text,
 };
 use folkmoot_group::wallet::{Holder, Wallet};
-use folkmoot_localnet::{Clock, Config, Handle, Options, spawn, spawn_with};
+use folkmoot_localnet::{Clock, Config, Handle, spawn};
 use folkmoot_rules::{Choice, ProposalId, Rule, Seconds};
 use sha2::{Digest, Sha256};
 use tokio::task::JoinSet;
@@ -265,19 +265,15 @@ async fn restart(path: &Path) -> Result<()> {
 /// Produces idle blocks as fast as possible, five seconds apart by the chain's clock.
 async fn idle(path: &Path, days: u64) -> Result<()> {
     let step = Options::USUAL_BLOCK_TIME;
-    let mut options = Options::default();
-    options.idle_blocks = Some(Duration::ZERO);
     let clock = Clock::Manual {
         start: 1_800_000_000,
         step_millis: step.as_secs() * 1_000,
     };
-    let chain = spawn_with(
-        Config {
-            clock,
-            ..config(path)
-        },
-        options,
-    )
+    let chain = spawn(Config {
+        idle_blocks: Some(Duration::ZERO),
+        clock,
+        ..config(path)
+    })
     .await?;
     let client = Client::connect(&chain.rpc_url()).await?;
     for quarter in 1..=4 {

@@ -41,7 +41,7 @@ pub struct GenesisArgs {
 
 pub async fn run(args: GenesisArgs, output: &mut Output) -> Result<(), CliError> {
     let home = site_discovery::existing(&args.home)?;
-    let moved = genesis::export_with_proxies(
+    let moved = genesis::export(
         &home,
         &contracts(),
         folkmoot_embedded::EARLIER_PROXIES,

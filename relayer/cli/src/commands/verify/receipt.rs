@@ -6,7 +6,7 @@ use std::path::Path;
 
 use cosmwasm_std::Event;
 use folkmoot_engine::intake::SignedReceipt;
-use folkmoot_localnet::{Checkpoint, Replay, ReplayError, replay_releases};
+use folkmoot_localnet::{Checkpoint, Replay, ReplayError};
 use serde::Serialize;
 
 use crate::CliError;
@@ -17,7 +17,6 @@ pub struct Replayed {
     chain_id: String,
     height: u64,
     transactions: u64,
-    state_checked: bool,
     /// The contracts' versions at the first block.
     first_versions: BTreeMap<String, String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -30,7 +29,6 @@ impl Replayed {
             chain_id: replay.chain_id.clone(),
             height: replay.height,
             transactions: replay.transactions,
-            state_checked: replay.is_state_checked,
             first_versions: replay.first_versions.clone(),
             checkpoints: replay.checkpoints.clone(),
         }
@@ -119,7 +117,7 @@ pub fn replay(export: impl Read + Send, heights: &BTreeSet<u64>) -> Result<Repla
         folkmoot_embedded::proxy_code(),
     ]];
     releases.extend(folkmoot_embedded::earlier_releases());
-    replay_releases(export, &releases, heights)
+    folkmoot_localnet::replay(export, &releases, heights)
 }
 
 /// Returns what a receipt shows, or what is wrong with it or with the chain.

@@ -26,9 +26,9 @@ pub(super) async fn complete(
     let groups: BTreeSet<String> = contracts::groups(&file, built_in).collect();
     drop(file);
 
-    let (chain_config, mut options) = chain_setup(home, settings, built_in, Vec::new());
-    options.idle_blocks = None;
-    let chain = folkmoot_localnet::spawn_with(chain_config, options).await;
+    let mut chain_config = chain_setup(home, settings, built_in, Vec::new());
+    chain_config.idle_blocks = None;
+    let chain = folkmoot_localnet::spawn(chain_config).await;
     let chain = chain.map_err(SiteError::from)?;
     let model = read(config, &chain.rpc_url(), &groups).await;
     chain.shutdown().await.map_err(SiteError::from)?;

@@ -68,18 +68,9 @@ pub struct Moved {
 ///
 /// `validators` is a TOML file of public keys, and `template` the genesis file that `wasmd init` writes. The same site
 /// and inputs give the same bytes. The site is not marked if an input is refused.
+///
+/// `earlier_proxies` has the wasm files of earlier releases, with which the site's links may have been made.
 pub async fn export(
-    home: &SiteHome,
-    built_in: &Contracts,
-    validators: &Path,
-    template: &Path,
-    file: &Path,
-) -> Result<Moved, GenesisError> {
-    export_with_proxies(home, built_in, &[], validators, template, file).await
-}
-
-/// Like [`export`], for a site whose links may have been made with one of these earlier wasm files.
-pub async fn export_with_proxies(
     home: &SiteHome,
     built_in: &Contracts,
     earlier_proxies: &[&'static [u8]],

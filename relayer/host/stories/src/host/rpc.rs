@@ -17,9 +17,9 @@ use folkmoot_chain::{
     ChainError, Client, Included, Job, Node, WriteError, Writer, WriterConfig, coin, execute,
     instantiate2, send,
 };
-use folkmoot_embedded::{BALLOT_BOX_WASM, chain_options};
+use folkmoot_embedded::{BALLOT_BOX_WASM, uploadable_codes};
 use folkmoot_founding::StandardBox;
-use folkmoot_localnet::{Config, Handle, spawn_with};
+use folkmoot_localnet::{Config, Handle, spawn};
 use folkmoot_rules::{ProposalId, Seconds};
 use prost::{Message as _, Name};
 use serde_json::Value;
@@ -72,7 +72,12 @@ impl Rpc {
     }
 
     async fn start_chain(config: Config, edition: &str) -> Result<Self, HostError> {
-        let mut chain = spawn_with(config, chain_options()).await.map_err(broken)?;
+        let mut chain = spawn(Config {
+            uploadable: uploadable_codes(),
+            ..config
+        })
+        .await
+        .map_err(broken)?;
         chain.serve_in_process();
         let chain_config = ChainConfig {
             edition: edition.to_owned(),

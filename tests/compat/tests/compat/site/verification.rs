@@ -47,7 +47,6 @@ fn assert_refused(site: &Hosted, reason: &str) {
 fn a_released_export_and_its_receipts_verify_although_a_step_is_now_refused() {
     for site in Hosted::all() {
         let verified = site.json(&format!("verify --chain files/chain.export {RECEIPTS}"));
-        assert_eq!(verified["chain"]["state_checked"], true);
         if site.release.commit == "6a8c008" {
             let export = site.release.bytes("site/files/chain.export");
             let today = replay(

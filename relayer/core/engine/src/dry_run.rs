@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_chain::{Client, Node};
-use folkmoot_plan::{Duty, DutyTracker, Now, View, plan_with_timed_jobs};
+use folkmoot_plan::{Duty, DutyTracker, Now, View, plan};
 use folkmoot_store::SqlStore;
 
 use crate::error::EngineError;
@@ -77,7 +77,7 @@ pub async fn survey(
         ));
     }
     Ok(Survey {
-        due: plan_with_timed_jobs(&view, &cache.timed_jobs(), &DutyTracker::default(), now),
+        due: plan(&view, &DutyTracker::default(), now),
         view,
         unread,
     })

@@ -13,7 +13,6 @@ mod duty;
 mod overdue;
 mod planner;
 mod time;
-mod timed;
 mod tracker;
 mod view;
 
@@ -24,7 +23,6 @@ pub use duty::{Duty, Key, KeyError, Kind, Refused};
 pub use overdue::overdue_jobs;
 pub use planner::{URGENT_BEFORE, URGENT_WAIT, due, plan};
 pub use time::Now;
-pub use timed::{TimedJob, plan_with_timed_jobs};
 pub use tracker::{DutyTracker, Progress};
 pub use view::{
     Announced, Ballot, DelegatedSeat, Group, GroupSeat, Mirror, Proposal, View, WaitingBallot,

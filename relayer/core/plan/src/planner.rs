@@ -35,6 +35,8 @@ pub fn plan(view: &View, tracker: &DutyTracker, now: Now) -> Vec<Duty> {
             .seats
             .iter()
             .filter_map(|seat| refresh_weight(&context, group, seat))
+            .chain(end_venture(&context, group))
+            .chain(settle_books(&context, group))
         {
             push_if_admitted(&context, &mut found, duty, group.height, u64::MAX);
         }
@@ -284,5 +286,28 @@ fn refresh_weight(context: &Context, group: &Group, seat: &GroupSeat) -> Option<
     wanted.then(|| Duty::RefreshWeight {
         group: group.address.clone(),
         seat: seat.seat,
+    })
+}
+
+/// A venture's contract keeps the money while a proposal may still need it.
+fn end_venture(context: &Context, group: &Group) -> Option<Duty> {
+    let now = context.now.chain;
+    let may_spend =
+        |proposal: &Proposal| proposal.mirror.is_none() && !assess(proposal, now).status.is_final();
+    let wanted = group.venture_ends_at? <= now
+        && !group.proposals.iter().any(may_spend)
+        && context.can_pay(group);
+    wanted.then(|| Duty::EndVenture {
+        group: group.address.clone(),
+    })
+}
+
+/// A venture that has an end gets its money back through [`end_venture`] instead.
+fn settle_books(context: &Context, group: &Group) -> Option<Duty> {
+    let wanted = group.books_due_at? <= context.now.chain
+        && group.venture_ends_at.is_none()
+        && context.can_pay(group);
+    wanted.then(|| Duty::SettleBooks {
+        group: group.address.clone(),
     })
 }

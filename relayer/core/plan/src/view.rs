@@ -39,6 +39,11 @@ pub struct Group {
     /// Ballots that were submitted but not yet relayed, in order of arrival.
     #[serde(skip)]
     pub ballots: Vec<WaitingBallot>,
+    /// When a joint venture must return its partners' money, in Unix seconds. 0 means at once.
+    #[serde(skip)]
+    pub venture_ends_at: Option<u64>,
+    /// When the books need their next step, in Unix seconds.
+    pub books_due_at: Option<u64>,
 }
 
 /// A seat that a linked member group holds.

@@ -4,6 +4,7 @@
 mod plan {
     mod ballots;
     mod fixtures;
+    mod money;
     mod properties;
     mod table;
     mod weights;

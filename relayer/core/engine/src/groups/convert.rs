@@ -44,7 +44,6 @@ pub(super) struct Structure {
     /// Whether the contract only stands in for a group on another site.
     pub is_proxy: bool,
     pub venture_end: Option<VentureEnd>,
-    pub books_due_at: Option<u64>,
 }
 
 /// Reads a group's totals and links as of `height` or later, and applies `changes` to its known `seats`.
@@ -88,7 +87,6 @@ async fn proxy_structure(
         is_joint: false,
         is_proxy: true,
         venture_end: None,
-        books_due_at: None,
     }))
 }
 
@@ -113,7 +111,7 @@ async fn structure_with(
     structure.neighbours.extend(houses);
     structure.neighbours.extend(reviewed.iter().cloned());
     structure.reviewed = reviewed;
-    structure.books_due_at = next_books_step(contract).await?.map(|step| step.at);
+    structure.group.books_due_at = next_books_step(contract).await?.map(|step| step.at);
     Ok(structure)
 }
 
@@ -151,7 +149,6 @@ fn structure_of(
         is_joint,
         is_proxy: false,
         venture_end: None,
-        books_due_at: None,
         roster: Roster::new(
             view.name.clone(),
             ProposalId(view.proposals),

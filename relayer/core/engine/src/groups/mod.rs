@@ -89,9 +89,6 @@ struct CachedGroup {
     #[serde(default)]
     is_proxy: bool,
     venture_end: Option<VentureEnd>,
-    /// When the books need their next step, in Unix seconds.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    books_due_at: Option<u64>,
     /// Proposals of a kind that this release doesn't know.
     newer: BTreeSet<ProposalId>,
     /// Finished proposals that the scheduler has yet to check for missed deadlines.
@@ -237,6 +234,7 @@ impl GroupCache {
         let own = |group: &Group| context.accounts.own(&group.address).is_some();
         let groups = self.groups.values().map(|known| Group {
             own_account: own(&known.group),
+            venture_ends_at: known.venture_end.as_ref().map(|end| end.at),
             ..known.group.clone()
         });
         View {
@@ -360,7 +358,6 @@ impl GroupCache {
                 reviewed: fresh.reviewed,
                 is_proxy: fresh.is_proxy,
                 venture_end: fresh.venture_end,
-                books_due_at: fresh.books_due_at,
                 newer: BTreeSet::new(),
                 overdue: BTreeSet::new(),
                 finished_through: ProposalId::default(),

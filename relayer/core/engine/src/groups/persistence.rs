@@ -18,7 +18,7 @@ use crate::contract::Roster;
 use crate::jobs::JobError;
 
 /// Another version may cache different facts. Raise the suffix when they change within a version.
-const PROGRAM: &str = concat!(env!("CARGO_PKG_VERSION"), "+4");
+const PROGRAM: &str = concat!(env!("CARGO_PKG_VERSION"), "+5");
 const PAGE: u32 = 500;
 
 /// A group's saved form, for writing.

@@ -1,33 +1,9 @@
 //! Keeps the ends of joint ventures current. A refusal happens in a partner's contract, so the venture emits no event.
 
-use folkmoot_plan::{Duty, TimedJob};
-
 use super::GroupCache;
 use crate::contract::VentureEnd;
 
 impl GroupCache {
-    /// Returns the ventures that the planner must end in time, and the books that are waiting for a step.
-    pub(crate) fn timed_jobs(&self) -> Vec<TimedJob> {
-        let mut jobs = Vec::new();
-        for (group, known) in &self.groups {
-            if let Some(end) = &known.venture_end {
-                let duty = Duty::EndVenture {
-                    group: group.clone(),
-                };
-                jobs.push(TimedJob {
-                    duty,
-                    due_at: end.at,
-                });
-            } else if let Some(due_at) = known.books_due_at {
-                let duty = Duty::SettleBooks {
-                    group: group.clone(),
-                };
-                jobs.push(TimedJob { duty, due_at });
-            }
-        }
-        jobs
-    }
-
     /// Marks the time of a group's next timed job as stale. A step that only pays, such as the return of a committee's
     /// budget, emits no event that would refresh the group.
     pub(crate) fn recheck_timed_job(&mut self, group: &str) {

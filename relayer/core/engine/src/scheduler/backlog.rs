@@ -3,9 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use folkmoot_plan::{
-    Duty, DutyTracker, Key, Kind, Now, Proposal, TimedJob, View, plan_with_timed_jobs,
-};
+use folkmoot_plan::{Duty, DutyTracker, Key, Kind, Now, Proposal, View, plan};
 use folkmoot_rules::reached;
 
 use crate::metrics::Metrics;
@@ -26,7 +24,6 @@ impl Backlog {
         &mut self,
         metrics: &Metrics,
         view: &View,
-        timed: &[TimedJob],
         now: Now,
         is_skipped: impl Fn(&Duty) -> bool,
     ) {
@@ -37,7 +34,7 @@ impl Backlog {
             return;
         }
         self.counted_at = Some(now.clock);
-        let mut due = plan_with_timed_jobs(view, timed, &DutyTracker::default(), now);
+        let mut due = plan(view, &DutyTracker::default(), now);
         due.retain(|duty| !is_skipped(duty));
         let keys: BTreeSet<Key> = due.iter().map(|duty| duty.key(&view.chain)).collect();
         self.since.retain(|key, _| keys.contains(key));

@@ -1,10 +1,10 @@
 //! Closes jobs that wait for a retry but are no longer needed, because their deadline passed or someone else did them.
 //!
-//! A job that missed its deadline stays failed: see `deadlines.rs`.
+//! A job that missed its deadline stays missed: see `deadlines.rs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use folkmoot_plan::{DutyTracker, Key, Kind, Now, Progress, TimedJob, View, plan_with_timed_jobs};
+use folkmoot_plan::{DutyTracker, Key, Kind, Now, Progress, View, plan};
 use folkmoot_store::StoreError;
 use tracing::{debug, info};
 
@@ -17,11 +17,10 @@ pub(super) async fn close_all(
     context: &Context,
     tracker: &mut DutyTracker,
     view: View,
-    timed: &[TimedJob],
     unread: &BTreeMap<String, String>,
     now: Now,
 ) {
-    for key in obsolete_keys(tracker, view, timed, unread, now) {
+    for key in obsolete_keys(tracker, view, unread, now) {
         match close(context, &key).await {
             Ok(true) => tracker.forget(&key),
             Ok(false) => {}
@@ -56,7 +55,6 @@ const fn is_of_ballots(key: &Key) -> bool {
 fn obsolete_keys(
     tracker: &DutyTracker,
     mut view: View,
-    timed: &[TimedJob],
     unread: &BTreeMap<String, String>,
     now: Now,
 ) -> Vec<Key> {
@@ -83,7 +81,7 @@ fn obsolete_keys(
         group.ballots.clear();
     }
     let groups: BTreeSet<&str> = view.groups.iter().map(|one| one.address.as_str()).collect();
-    let duties = plan_with_timed_jobs(&view, timed, &DutyTracker::default(), now);
+    let duties = plan(&view, &DutyTracker::default(), now);
     let wanted: BTreeSet<Key> = duties.iter().map(|duty| duty.key(&view.chain)).collect();
     waiting.retain(|key| groups.contains(key.group.as_str()) && !wanted.contains(key));
     waiting

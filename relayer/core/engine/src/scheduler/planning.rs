@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_chain::clock::Pace;
-use folkmoot_plan::{Duty, Kind, Now, plan_with_timed_jobs};
+use folkmoot_plan::{Duty, Kind, Now, plan};
 
 use super::{Scheduler, obsolete, outages, queue};
 use crate::faults::FaultPoint;
@@ -24,15 +24,14 @@ impl Scheduler {
         };
         let view = self.cache.view(&self.context);
         let now = Now { chain, clock };
-        let timed = self.cache.timed_jobs();
-        let mut duties = plan_with_timed_jobs(&view, &timed, &self.tracker, now);
+        let mut duties = plan(&view, &self.tracker, now);
         {
             let is_skipped = |duty: &Duty| {
                 self.operator.skips(duty) || outages::holds_back(&uptime, &view, duty)
             };
             duties.retain(|duty| !is_skipped(duty));
             self.backlog
-                .count(&self.context.metrics, &view, &timed, now, is_skipped);
+                .count(&self.context.metrics, &view, now, is_skipped);
         }
         // Only a real block time can expire a ballot.
         duties.retain(|duty| !(is_guess && duty.kind() == Kind::RefuseBallots));
@@ -49,7 +48,7 @@ impl Scheduler {
         (self.deadlines)
             .check(context, &mut self.cache, &view, tracker, block_time)
             .await;
-        obsolete::close_all(context, tracker, view, &timed, &self.cache.unread(), now).await;
+        obsolete::close_all(context, tracker, view, &self.cache.unread(), now).await;
         started
     }
 

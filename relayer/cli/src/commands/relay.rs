@@ -81,7 +81,7 @@ enum Command {
     /// List the relayer's jobs (duties), newest first
     #[command(after_help = "Example:\n  folkmoot relay duties --state failed")]
     Duties {
-        /// Only jobs in this state: planned, running, done or failed
+        /// Only jobs in this state: planned, running, done, failed or missed
         #[arg(long, value_parser = duty_state)]
         state: Option<DutyState>,
         /// Only jobs for this group

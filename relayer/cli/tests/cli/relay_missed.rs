@@ -26,7 +26,7 @@ fn every_command_says_which_group_lost_what() {
     let lost = "Swim Buddies #1 passed, but expired: not executed before the deadline";
     wait::until_ok(|| {
         let status = run(&net, &["relay", "status"]).text();
-        let is_reported = status.contains(lost) && status.contains("1 failed");
+        let is_reported = status.contains(lost) && status.contains("0 failed, 1 missed");
         is_reported.then_some(()).ok_or(status)
     });
     let key = format!("{group}/1/execute");

@@ -13,6 +13,9 @@ use crate::{Page, PageRequest, SignedTx, StoreError};
 ///    ├──────retry──────┘ └──fail──► failed ──reopen──┐  │
 ///    └───────────────────────────────────────────────┴──┘
 /// ```
+///
+/// `miss` moves a duty to missed. A late vote is still submitted, so a missed duty can be reopened and claimed, but
+/// every attempt then ends in missed again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DutyState {
@@ -22,13 +25,21 @@ pub enum DutyState {
     Running,
     /// Completed, by this relayer or by anyone else.
     Done,
-    /// Abandoned, or too late. Only an operator or a change on chain reopens it.
+    /// Abandoned. Only an operator or a change on chain reopens it.
     Failed,
+    /// Not done by its deadline. The record is never deleted, so that the loss is reported only once.
+    Missed,
 }
 
 impl DutyState {
     /// Every state, in declaration order.
-    pub const ALL: [Self; 4] = [Self::Planned, Self::Running, Self::Done, Self::Failed];
+    pub const ALL: [Self; 5] = [
+        Self::Planned,
+        Self::Running,
+        Self::Done,
+        Self::Failed,
+        Self::Missed,
+    ];
 
     /// Returns the name used in the database and the API.
     pub fn name(self) -> &'static str {
@@ -37,6 +48,7 @@ impl DutyState {
             Self::Running => "running",
             Self::Done => "done",
             Self::Failed => "failed",
+            Self::Missed => "missed",
         }
     }
 
@@ -174,7 +186,7 @@ pub trait DutyRepository: Send {
     /// Moves a planned or running duty to failed, and stores the reason.
     async fn fail(&mut self, key: &str, error: &str, now: u64) -> Result<(), StoreError>;
 
-    /// Moves a done or failed duty back to planned, or reschedules a planned one. Call it at an operator's request, or
+    /// Moves a closed duty back to planned, or reschedules a planned one. Call it at an operator's request, or
     /// when the chain shows that the duty is still needed.
     async fn reopen(&mut self, key: &str, not_before: u64, now: u64) -> Result<(), StoreError>;
 
@@ -189,11 +201,10 @@ pub trait DutyRepository: Send {
     async fn count(&mut self, state: DutyState) -> Result<u64, StoreError>;
 
     /// Deletes up to `limit` done or failed duties that last changed before `before`, and returns the number deleted.
-    /// It keeps the duties that missed their deadline, so that none is reported twice.
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError>;
 
-    /// Records that a stored duty has missed its deadline, and returns false if that was already known. The duty
-    /// is failed from then on, except while it runs: a late vote is still submitted.
+    /// Moves a stored duty to missed, and returns false if it had missed its deadline before. A running duty moves when
+    /// its attempt ends.
     async fn miss(&mut self, key: &str, sentence: &str, now: u64) -> Result<bool, StoreError>;
 
     /// Stores the outcome of a duty that has met its deadline.

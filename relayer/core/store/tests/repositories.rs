@@ -46,6 +46,51 @@ async fn a_duty_rejects_invalid_state_transitions() {
 }
 
 #[tokio::test]
+async fn a_late_attempt_leaves_a_duty_missed() {
+    on_each_backend(scenarios::duty::stays_missed).await;
+}
+
+#[tokio::test]
+async fn a_missed_duty_that_was_stored_as_failed_is_converted() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut sources = vec![(Source::File(folder.path().join("old.sqlite")), 13)];
+    let postgres = faults::new_postgres_database().await;
+    sources.extend(postgres.map(|url| (Source::Postgres(url.into()), 5)));
+    for (source, version) in sources {
+        let schema = folkmoot_store::schema();
+        schema.migrate(&source, Some(version)).await.unwrap();
+        let pool = source.pool(1, "").unwrap();
+        let old_rows = "INSERT INTO duties (unique_key, kind, group_address, proposal, state, attempts, failures, \
+             not_before, last_error, created_at, updated_at, outcome, missed_at) VALUES \
+             ('lost', 'execute', 'g', 1, 'failed', 3, 2, 10, 'too late', 11, 12, 'too late', 13), \
+             ('refused', 'execute', 'g', 2, 'failed', 1, 0, 10, 'no', 11, 12, NULL, NULL), \
+             ('late', 'roll_up', 'g', 3, 'running', 1, 0, 10, 'late', 11, 12, 'late', 14)";
+        sqlx::query(old_rows).execute(&pool).await.unwrap();
+        pool.close().await;
+
+        let store = SqlStore::connect(source).await.unwrap();
+        let mut book = store.begin().await.unwrap();
+        let mut duties = book.duties();
+        let lost = duties.lookup("lost").await.unwrap().unwrap();
+        assert_eq!(lost.state, DutyState::Missed);
+        assert_eq!((lost.attempts, lost.failures), (3, 2));
+        assert_eq!(
+            (lost.not_before, lost.created_at, lost.updated_at),
+            (10, 11, 12)
+        );
+        let outcome = duties.outcome("lost").await.unwrap().unwrap();
+        assert_eq!(
+            (&*outcome.sentence, outcome.missed_at),
+            ("too late", Some(13))
+        );
+        for (key, state) in [("refused", DutyState::Failed), ("late", DutyState::Running)] {
+            assert_eq!(duties.lookup(key).await.unwrap().unwrap().state, state);
+        }
+        assert_eq!(duties.plan(duty("new"), 20).await.unwrap(), Planned::New);
+    }
+}
+
+#[tokio::test]
 async fn duties_are_listed_in_pages() {
     on_each_backend(scenarios::duty::listed).await;
 }

@@ -94,7 +94,7 @@ pub(super) fn attempts(duty: &Duty) -> String {
 fn duty(duty: &Duty, outcome: Option<&String>) -> String {
     let state = match duty.state {
         DutyState::Done => good(duty.state.name()),
-        DutyState::Failed => bad(duty.state.name()),
+        DutyState::Failed | DutyState::Missed => bad(duty.state.name()),
         DutyState::Planned | DutyState::Running => duty.state.name().to_owned(),
     };
     let proposal = duty

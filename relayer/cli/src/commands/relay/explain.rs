@@ -164,11 +164,14 @@ impl Report for Explained {
             (None, None) => "not due".to_owned(),
         };
         let mut lines = vec![format!("{} is {stands}.", bold(&self.key))];
-        let is_failed = (self.entry.as_ref()).is_some_and(|entry| entry.state == DutyState::Failed);
+        let state = self.entry.as_ref().map(|entry| entry.state);
         let error = (self.entry.as_ref()).and_then(|entry| entry.last_error.as_ref());
         match (error, &self.outcome) {
-            (Some(error), _) if is_failed => {
+            (Some(error), _) if state == Some(DutyState::Failed) => {
                 lines.push(format!("  {} {}", bad("Failed:"), display::line(error)));
+            }
+            (_, Some(outcome)) if state == Some(DutyState::Missed) => {
+                lines.push(format!("  {} {}", bad("Missed:"), display::line(outcome)));
             }
             (_, Some(outcome)) => lines.push(format!("  {}", display::line(outcome))),
             _ => {}

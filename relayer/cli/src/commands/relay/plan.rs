@@ -91,7 +91,7 @@ pub fn next(entry: Option<&Duty>, is_skipped: bool, now: u64) -> Next {
     match entry.map(|entry| (entry.state, entry.not_before)) {
         Some((DutyState::Running, _)) => Next::Running,
         Some((DutyState::Planned, until)) if until > now => Next::Waits { until, error },
-        Some((DutyState::Failed, _)) => Next::GivenUp { error },
+        Some((DutyState::Failed | DutyState::Missed, _)) => Next::GivenUp { error },
         _ => Next::Now,
     }
 }

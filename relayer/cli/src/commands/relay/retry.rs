@@ -14,10 +14,10 @@ use crate::{CliError, Output, display};
 struct Reopened {
     keys: Vec<String>,
     #[serde(skip)]
-    too_late: usize,
+    too_late: u64,
 }
 
-/// Reopens one job, or every failed job that hasn't missed its deadline.
+/// Reopens one job, or every failed job.
 pub async fn run(
     config: &Config,
     key: Option<String>,
@@ -28,13 +28,12 @@ pub async fn run(
     let mut keys = Vec::new();
     let chain = store.chain_id().await?.unwrap_or_default();
     let mut repository = store.begin().await?;
-    let missed = repository.duties().missed_since(0).await?;
-    let find_missed = |key: &str| missed.iter().find(|job| job.key == key);
     match key {
         Some(key) => {
             let key = key_on(chain, key);
-            if let Some(job) = find_missed(&key) {
-                let sentence = display::line(&job.sentence);
+            let outcome = repository.duties().outcome(&key).await?;
+            if let Some(missed) = outcome.filter(|outcome| outcome.missed_at.is_some()) {
+                let sentence = display::line(&missed.sentence);
                 return Err(CliError::refused(format!(
                     "it is too late to try again: {sentence}"
                 )));
@@ -53,14 +52,13 @@ pub async fn run(
                 request = page.next.map(|mark| current.after(mark));
                 keys.extend(page.items.into_iter().map(|duty| duty.key));
             }
-            keys.retain(|key| find_missed(key).is_none());
             for key in &keys {
                 repository.duties().reopen(key, now, now).await?;
             }
         }
     }
+    let too_late = repository.duties().count(DutyState::Missed).await?;
     repository.save().await?;
-    let too_late = missed.len();
     output.print(&Reopened { keys, too_late })
 }
 
@@ -72,8 +70,11 @@ fn key_on(chain: String, key: String) -> String {
 impl Report for Reopened {
     fn words(&self) -> String {
         let mut lines = vec![match self.keys.len() {
-            0 if self.too_late > 0 => "The failed duties have missed their deadlines.".to_owned(),
-            0 => "No duty has failed.".to_owned(),
+            0 if self.too_late > 0 => {
+                "No job has failed. Jobs that missed their deadline can't be tried again."
+                    .to_owned()
+            }
+            0 => "No job has failed.".to_owned(),
             _ => "Will be tried again:".to_owned(),
         }];
         lines.extend(self.keys.iter().map(|key| format!("  {key}")));

@@ -28,7 +28,7 @@ impl MissedJob {
         }
     }
 
-    /// Stores the job as failed, even if it was never tried. A later report replaces the sentence, but doesn't count again.
+    /// Stores the job as missed, even if it was never tried. A later report replaces the sentence, but doesn't count again.
     pub(crate) async fn report(&self, context: &Context) -> Result<(), StoreError> {
         let now = context.stamp();
         let job = NewDuty {

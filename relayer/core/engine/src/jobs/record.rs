@@ -77,7 +77,9 @@ impl JobRecord {
                     };
                     duties.retry(&key, attempt, now).await?;
                 }
-                DutyState::Done | DutyState::Failed => duties.reopen(&key, now, now).await?,
+                DutyState::Done | DutyState::Failed | DutyState::Missed => {
+                    duties.reopen(&key, now, now).await?
+                }
                 DutyState::Planned => before = Some(known.not_before).filter(|time| *time > now),
             }
         }

@@ -155,7 +155,7 @@ impl DutyRepository for Duties<'_> {
 
     async fn finish(&mut self, key: &str, now: u64) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET state = CASE WHEN missed_at IS NULL THEN 'done' ELSE 'failed' END, \
+            "UPDATE duties SET state = CASE WHEN missed_at IS NULL THEN 'done' ELSE 'missed' END, \
              last_error = CASE WHEN missed_at IS NULL THEN NULL ELSE outcome END, failures = 0, updated_at = $1 \
              WHERE unique_key = $2 AND state IN ('planned', 'running')",
         )
@@ -173,7 +173,7 @@ impl DutyRepository for Duties<'_> {
         now: u64,
     ) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET state = CASE WHEN missed_at IS NULL THEN 'planned' ELSE 'failed' END, not_before = $1, \
+            "UPDATE duties SET state = CASE WHEN missed_at IS NULL THEN 'planned' ELSE 'missed' END, not_before = $1, \
              last_error = CASE WHEN missed_at IS NULL THEN $2 ELSE outcome END, failures = failures + $3, \
              foreseen = $4, updated_at = $5 WHERE unique_key = $6 AND state = 'running'",
         )
@@ -190,7 +190,8 @@ impl DutyRepository for Duties<'_> {
 
     async fn fail(&mut self, key: &str, error: &str, now: u64) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET state = 'failed', last_error = CASE WHEN missed_at IS NULL THEN $1 ELSE outcome END, \
+            "UPDATE duties SET state = CASE WHEN missed_at IS NULL THEN 'failed' ELSE 'missed' END, \
+             last_error = CASE WHEN missed_at IS NULL THEN $1 ELSE outcome END, \
              updated_at = $2 WHERE unique_key = $3 AND state IN ('planned', 'running')",
         )
         .bind(printable(error))
@@ -204,14 +205,14 @@ impl DutyRepository for Duties<'_> {
     async fn reopen(&mut self, key: &str, not_before: u64, now: u64) -> Result<(), StoreError> {
         let done = sqlx::query(
             "UPDATE duties SET state = 'planned', not_before = $1, updated_at = $2 \
-             WHERE unique_key = $3 AND state IN ('planned', 'done', 'failed')",
+             WHERE unique_key = $3 AND state IN ('planned', 'done', 'failed', 'missed')",
         )
         .bind(to_i64("not before", not_before)?)
         .bind(to_i64("now", now)?)
         .bind(key)
         .execute(&mut *self.db)
         .await?;
-        self.check_changed(key, "planned, done or failed", &done)
+        self.check_changed(key, "planned, done, failed or missed", &done)
             .await
     }
 
@@ -240,7 +241,7 @@ impl DutyRepository for Duties<'_> {
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError> {
         let done = sqlx::query(
             "DELETE FROM duties WHERE id IN (SELECT id FROM duties \
-             WHERE state IN ('done', 'failed') AND missed_at IS NULL AND updated_at < $1 LIMIT $2)",
+             WHERE state IN ('done', 'failed') AND updated_at < $1 LIMIT $2)",
         )
         .bind(to_i64("before", before)?)
         .bind(i64::from(limit))
@@ -252,7 +253,7 @@ impl DutyRepository for Duties<'_> {
     async fn miss(&mut self, key: &str, sentence: &str, now: u64) -> Result<bool, StoreError> {
         let before = self.outcome(key).await?;
         let done = sqlx::query(
-            "UPDATE duties SET state = CASE WHEN state = 'running' THEN state ELSE 'failed' END, outcome = $1, \
+            "UPDATE duties SET state = CASE WHEN state = 'running' THEN state ELSE 'missed' END, outcome = $1, \
              last_error = $1, missed_at = COALESCE(missed_at, $2), updated_at = $2 WHERE unique_key = $3",
         )
         .bind(printable(sentence))

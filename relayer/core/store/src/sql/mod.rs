@@ -50,7 +50,8 @@ pub fn schema() -> Schema {
                 "0010_group_seats.sql",
                 "0011_links.sql",
                 "0012_partner_releases.sql",
-                "0013_outcomes.sql"
+                "0013_outcomes.sql",
+                "0014_missed_state.sql"
             ]
         ),
         postgres: migrations!(
@@ -60,7 +61,8 @@ pub fn schema() -> Schema {
                 "0002_group_seats.sql",
                 "0003_links.sql",
                 "0004_partner_releases.sql",
-                "0005_outcomes.sql"
+                "0005_outcomes.sql",
+                "0006_missed_state.sql"
             ]
         ),
         pragmas: PRAGMAS,

@@ -114,14 +114,14 @@ pub async fn lifecycle(store: Arc<dyn Store>) {
 
 /// Tries every transition from every state. Only those in the diagram on [`DutyState`] may succeed.
 pub async fn every_forbidden_change_is_refused(store: Arc<dyn Store>) {
-    use DutyState::{Done, Failed, Planned, Running};
+    use DutyState::{Done, Failed, Missed, Planned, Running};
     let changes: [(&str, &[DutyState], DutyState); 6] = [
         ("claim", &[Planned], Running),
         ("signed", &[Running], Running),
         ("finish", &[Planned, Running], Done),
         ("retry", &[Running], Planned),
         ("fail", &[Planned, Running], Failed),
-        ("reopen", &[Planned, Done, Failed], Planned),
+        ("reopen", &[Planned, Done, Failed, Missed], Planned),
     ];
     for (verb, from, to) in changes {
         for state in DutyState::ALL {
@@ -153,6 +153,22 @@ pub async fn every_forbidden_change_is_refused(store: Arc<dyn Store>) {
     }
 }
 
+/// However a late attempt ends, the duty is missed again, keeps its sentence, and is never deleted.
+pub async fn stays_missed(store: Arc<dyn Store>) {
+    for verb in ["finish", "retry", "fail"] {
+        let mut book = store.begin().await.unwrap();
+        bring_to(book.as_mut(), DutyState::Missed).await;
+        for step in ["reopen", "claim", verb] {
+            change(book.as_mut(), step).await.unwrap();
+        }
+        assert_eq!(book.duties().forget(1_000, 10).await.unwrap(), 0);
+        let after = known(book.as_mut(), "k").await;
+        assert_eq!(after.state, DutyState::Missed, "{verb}");
+        assert_eq!(after.last_error.as_deref(), Some("lost"), "{verb}");
+        book.cancel().await.unwrap();
+    }
+}
+
 async fn bring_to(book: &mut dyn Repository, state: DutyState) {
     book.duties().plan(roll_up("k"), 1).await.unwrap();
     match state {
@@ -160,6 +176,7 @@ async fn bring_to(book: &mut dyn Repository, state: DutyState) {
         DutyState::Running => drop(book.duties().claim("k", 2).await.unwrap()),
         DutyState::Done => book.duties().finish("k", 2).await.unwrap(),
         DutyState::Failed => book.duties().fail("k", "no", 2).await.unwrap(),
+        DutyState::Missed => assert!(book.duties().miss("k", "lost", 2).await.unwrap()),
     }
 }
 

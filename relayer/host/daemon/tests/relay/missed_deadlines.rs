@@ -15,10 +15,10 @@ use serde_json::json;
 use super::orders;
 use super::venture::Venture;
 
-/// Returns the reasons of the failed jobs of one kind, in alphabetical order.
+/// Returns the reasons of the missed jobs of one kind, in alphabetical order.
 pub(super) async fn failures(relay: &Relay, kind: &str) -> Vec<String> {
     let filter = DutyFilter {
-        state: Some(DutyState::Failed),
+        state: Some(DutyState::Missed),
         kind: Some(kind.to_owned()),
         ..DutyFilter::default()
     };
@@ -115,7 +115,7 @@ async fn a_late_vote_that_somebody_else_submitted_is_reported_without_the_old_da
 }
 
 #[tokio::test]
-async fn a_vote_that_an_empty_account_loses_stays_failed() {
+async fn a_vote_that_an_empty_account_loses_stays_missed() {
     let venture = Venture::new().await;
     let world = &venture.world;
     let id = asked_and_stopped(&venture).await;

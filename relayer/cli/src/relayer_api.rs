@@ -252,9 +252,7 @@ pub fn is_refusal(error: &CliError) -> bool {
 
 /// Extracts the message of a problem document (RFC 9457), or else returns the start of the body.
 pub fn problem(body: &str) -> String {
-    // Parsed as a value first, because a relayer of release 26a1be1 can repeat a key.
-    let document = serde_json::from_str(body).and_then(serde_json::from_value);
-    let Problem { detail, title, .. } = document.unwrap_or_default();
+    let Problem { detail, title, .. } = serde_json::from_str(body).unwrap_or_default();
     [detail, title]
         .into_iter()
         .find(|text| !text.is_empty())

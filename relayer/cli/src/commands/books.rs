@@ -259,13 +259,8 @@ impl Record {
         } else if self.sign.private && session.dry_run {
             entry.reference = Reference([0; 32]).to_string();
         } else if self.sign.private || is_joint {
-            let income = income::Income {
-                group: &self.group,
-                amount: &self.amount,
-                payer: self.payer,
-                at: reader.now().await?,
-            };
-            let work = async |app: &WebApp| income.store(app, &entry).await;
+            let work =
+                async |app: &WebApp| income::store(app, &self.group, self.payer, &entry).await;
             let (own, act) = WebApp::with(&SignInArgs::from(&*self.sign), work).await?;
             let sent = session.act_sealed(&own, act).await?;
             return Books::read(&reader, Some(Transaction::from(&sent))).await;

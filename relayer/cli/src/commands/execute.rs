@@ -72,7 +72,6 @@ struct StepReport {
     group: String,
     step: Step,
     /// The proposal after the step or, in a dry run, as it is now.
-    #[serde(serialize_with = "crate::former_names::add")]
     proposal: ProposalView,
     #[serde(flatten)]
     transaction: Transaction,

@@ -8,7 +8,6 @@ mod people;
 mod published;
 mod requests;
 mod review;
-pub(crate) mod sending;
 mod status;
 
 use std::path::{Path, PathBuf};

@@ -13,7 +13,6 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::archive_file::{NewArchive, import_body};
-use crate::compat::register as compat;
 use crate::output::{Report, sanitize};
 use crate::signing::web_app::{OnSite, SignInArgs, WebApp};
 use crate::{CliError, Output, input};
@@ -114,9 +113,7 @@ pub async fn run(args: RegisterArgs, output: &mut Output) -> Result<(), CliError
 }
 
 async fn export(app: &WebApp, group: &str, output: &mut Output) -> Result<(), CliError> {
-    let Some(entries) = app.list_if_supported(&REGISTER, &[group]).await? else {
-        return compat::export(app, group, output).await;
-    };
+    let entries = app.list(&REGISTER, &[group]).await?;
     if !output.is_json() {
         let rows = sanitize(csv(&entries).trim_start_matches('\u{feff}').trim_end());
         // The byte order mark tells a spreadsheet that this is UTF-8.
@@ -160,25 +157,18 @@ fn csv(entries: &[RegisterEntry]) -> String {
 }
 
 async fn my_data(app: &WebApp) -> Result<Value, CliError> {
-    match app.call_if_supported(&EXPORT, &[], &()).await? {
-        Some(data) => Ok(json!(data)),
-        None => compat::my_data(app).await,
-    }
+    Ok(json!(app.call(&EXPORT, &[], &()).await?))
 }
 
 async fn archive(app: &WebApp, group: &str, path: &Path) -> Result<Done, CliError> {
     let mut file = NewArchive::create(path)?;
-    if app.token().is_some() {
-        let mut response = app
-            .transfer(archive_routes::EXPORT.info, &[group], None)
-            .await?;
-        let interrupted =
-            |error: reqwest::Error| CliError::other("the download was interrupted", error);
-        while let Some(chunk) = response.chunk().await.map_err(interrupted)? {
-            file.write(&chunk)?;
-        }
-    } else {
-        file.write(compat::archive(app, group).await?.as_bytes())?;
+    let mut response = app
+        .transfer(archive_routes::EXPORT.info, &[group], None)
+        .await?;
+    let interrupted =
+        |error: reqwest::Error| CliError::other("the download was interrupted", error);
+    while let Some(chunk) = response.chunk().await.map_err(interrupted)? {
+        file.write(&chunk)?;
     }
     file.finish()?;
     Ok(Done::Saved(path.to_owned()))
@@ -191,35 +181,22 @@ async fn import(
     allow_missing: bool,
 ) -> Result<Done, CliError> {
     // This is checked before a large file is uploaded.
-    let status = app
-        .call_if_supported(&archive_routes::STATUS, &[group], &())
-        .await?;
-    let is_allowed = match &status {
-        Some(status) => status.host_allows_import,
-        None => compat::host_allows_import(app, group).await?,
-    };
-    if !is_allowed {
+    let status = app.call(&archive_routes::STATUS, &[group], &()).await?;
+    if !status.host_allows_import {
         return Err(CliError::refused(format!(
             "the site's host must allow the import: ask them to add {} to the site's `founders`",
             app.wallet()?
         )));
     }
-    if status.is_some() {
-        let body = import_body(path, allow_missing)?;
-        app.transfer(archive_routes::IMPORT.info, &[group], Some(body))
-            .await?;
-    } else {
-        compat::import(app, group, path, allow_missing).await?;
-    }
+    let body = import_body(path, allow_missing)?;
+    app.transfer(archive_routes::IMPORT.info, &[group], Some(body))
+        .await?;
     Ok(Done::Imported(path.to_owned()))
 }
 
 async fn erase(app: &WebApp, group: &str) -> Result<Done, CliError> {
-    let numbers = match app.call_if_supported(&ERASE, &[group], &Erasure {}).await? {
-        Some(erased) => erased.member_numbers,
-        None => compat::erase(app, group).await?,
-    };
-    Ok(Done::Erased(numbers))
+    let erased = app.call(&ERASE, &[group], &Erasure {}).await?;
+    Ok(Done::Erased(erased.member_numbers))
 }
 
 impl Report for Done {

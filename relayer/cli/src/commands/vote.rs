@@ -51,7 +51,6 @@ struct Voted {
     name: String,
     choice: Choice,
     /// The proposal with the ballot counted. In a dry run, this is a prediction.
-    #[serde(serialize_with = "crate::former_names::add")]
     proposal: ProposalView,
     #[serde(flatten)]
     transaction: Transaction,

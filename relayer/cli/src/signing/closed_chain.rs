@@ -57,7 +57,5 @@ fn token_for_site(site: &str) -> Result<String, CliError> {
             )
         })?,
     };
-    let token = state.session.insert(session).app.token();
-    let token = token.ok_or_else(|| CliError::refused("the site issued no token"))?;
-    Ok(token.to_owned())
+    Ok(state.session.insert(session).app.token().to_owned())
 }

@@ -17,11 +17,10 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(120);
 /// Allows for a large archive on a slow connection.
 const TRANSFER_TIMEOUT: Duration = Duration::from_secs(24 * 3_600);
 
-#[derive(Clone)]
 pub struct SiteClient {
     /// Such as `https://vote.example.org`.
     pub origin: String,
-    pub http: reqwest::Client,
+    http: reqwest::Client,
     /// The address of the key that signs in. `None` for a script's token.
     pub wallet: Option<String>,
 }
@@ -46,23 +45,21 @@ impl SiteClient {
         })
     }
 
-    /// Returns `None` if the site lacks the route. `parameters` fill its path, in order.
+    /// `parameters` fill its path, in order.
     pub async fn call<I: Serialize, O: DeserializeOwned>(
         &self,
         token: Option<&str>,
         route: &Route<I, O>,
         parameters: &[&str],
         input: &I,
-    ) -> Result<Option<O>, CliError> {
+    ) -> Result<O, CliError> {
         let request = self.request(token, route.info, parameters)?;
         let request = match route.info.method {
             Method::Get => request.query(input),
             Method::Post => request.json(input),
         };
-        let Some(response) = self.send(request).await? else {
-            return Ok(None);
-        };
-        parse_json(&response.text().await.map_err(request_failed)?).map(Some)
+        let response = self.send(request).await?;
+        parse_json(&response.text().await.map_err(request_failed)?)
     }
 
     /// Like [`Self::call`], for JSON of any size. The caller reads the response.
@@ -72,7 +69,7 @@ impl SiteClient {
         route: RouteInfo,
         parameters: &[&str],
         body: Option<Body>,
-    ) -> Result<Option<Response>, CliError> {
+    ) -> Result<Response, CliError> {
         let mut request = self.request(Some(token), route, parameters)?;
         if let Some(body) = body {
             request = request.header(CONTENT_TYPE, "application/json").body(body);
@@ -101,17 +98,17 @@ impl SiteClient {
         })
     }
 
-    async fn send(&self, request: RequestBuilder) -> Result<Option<Response>, CliError> {
+    async fn send(&self, request: RequestBuilder) -> Result<Response, CliError> {
         let response = request.send().await.map_err(request_failed)?;
         let status = response.status();
         if status.is_success() {
-            return Ok(Some(response));
+            return Ok(response);
         }
         let body = response.text().await.map_err(request_failed)?;
         // A proxy in front of the site may have answered with a page of its own.
         let problem: Problem = parse_json(&body).unwrap_or_default();
         let explanation = match &problem.code {
-            Code::NoSuchPath => return Ok(None),
+            Code::NoSuchPath => return Err(self.unsupported()),
             code if code.as_str() == "/problems/members-only" => String::new(),
             Code::Other(_) if problem.title != problem.detail => {
                 format!("{} {}", problem.title, problem.detail)
@@ -121,7 +118,18 @@ impl SiteClient {
         Err(self.refusal(status, &explanation))
     }
 
-    pub fn refusal(&self, status: StatusCode, explanation: &str) -> CliError {
+    fn unsupported(&self) -> CliError {
+        let feature = match self.wallet {
+            Some(_) => "this command",
+            None => "tokens for scripts",
+        };
+        CliError::refused(format!(
+            "{} doesn't support {feature}: ask its host to update Folkmoot",
+            self.origin
+        ))
+    }
+
+    fn refusal(&self, status: StatusCode, explanation: &str) -> CliError {
         CliError::refused(match (explanation, status, &self.wallet) {
             (_, StatusCode::UNAUTHORIZED, None) => format!(
                 "{} doesn't accept the token in FOLKMOOT_TOKEN: it may have expired, or been revoked",
@@ -139,11 +147,11 @@ impl SiteClient {
     }
 }
 
-pub fn parse_json<T: DeserializeOwned>(body: &str) -> Result<T, CliError> {
+fn parse_json<T: DeserializeOwned>(body: &str) -> Result<T, CliError> {
     serde_json::from_str(body)
         .map_err(|error| CliError::other("the site's response can't be read", error))
 }
 
-pub fn request_failed(error: reqwest::Error) -> CliError {
+fn request_failed(error: reqwest::Error) -> CliError {
     CliError::other("the site can't be reached", error)
 }

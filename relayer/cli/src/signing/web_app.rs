@@ -12,7 +12,6 @@ use serde::de::DeserializeOwned;
 use super::site_client::SiteClient;
 use super::text_signer::TextSigner;
 use crate::args::{ActingArgs, ChainArgs, SignerArgs};
-use crate::compat::browser::Browser;
 use crate::output::Report;
 use crate::{CliError, Output, parse};
 
@@ -92,8 +91,6 @@ enum Credential {
     /// A session of the REST API.
     Session(String),
     ScriptToken(String),
-    /// A browser's session, on a site that has no REST routes for private data.
-    Cookies(Box<Browser>),
 }
 
 impl WebApp {
@@ -135,21 +132,13 @@ impl WebApp {
         let is_own = running.is_some_and(|own| own.api == site.origin);
         let origin = (!is_own).then_some(site.origin.as_str());
         let request = ChallengeRequest { wallet };
-        let credential = match site.call(None, &CHALLENGE, &[], &request).await? {
-            Some(form) => {
-                let signed = SignedChallenge {
-                    signature: sign_challenge(&key, &form.text, origin).await?.into(),
-                    challenge: form.challenge,
-                };
-                let session = site.call(None, &SIGN_IN, &[], &signed).await?;
-                Credential::Session(session.ok_or_else(|| unsupported(&site))?.token)
-            }
-            None => {
-                let sign = async |text: &str| sign_challenge(&key, text, origin).await;
-                let browser = Browser::sign_in(&site, &request.wallet, sign).await?;
-                Credential::Cookies(Box::new(browser))
-            }
+        let form = site.call(None, &CHALLENGE, &[], &request).await?;
+        let signed = SignedChallenge {
+            signature: sign_challenge(&key, &form.text, origin).await?.into(),
+            challenge: form.challenge,
         };
+        let session = site.call(None, &SIGN_IN, &[], &signed).await?;
+        let credential = Credential::Session(session.token);
         Ok(Self {
             site,
             key: Some(key),
@@ -161,15 +150,13 @@ impl WebApp {
     pub async fn sign_out(self) {
         match &self.credential {
             Credential::Session(_) => drop(self.call(&SIGN_OUT, &[], &Done {}).await),
-            Credential::Cookies(browser) => drop(browser.sign_out().await),
             Credential::ScriptToken(_) => {}
         }
     }
 
-    pub fn token(&self) -> Option<&str> {
+    pub fn token(&self) -> &str {
         match &self.credential {
-            Credential::Session(token) | Credential::ScriptToken(token) => Some(token),
-            Credential::Cookies(_) => None,
+            Credential::Session(token) | Credential::ScriptToken(token) => token,
         }
     }
 
@@ -198,23 +185,9 @@ impl WebApp {
         parameters: &[&str],
         input: &I,
     ) -> Result<O, CliError> {
-        let output = self.call_if_supported(route, parameters, input).await?;
-        output.ok_or_else(|| unsupported(&self.site))
-    }
-
-    /// Like [`Self::call`], but returns `None` if the site runs a release that lacks the route.
-    pub async fn call_if_supported<I: Serialize, O: DeserializeOwned>(
-        &self,
-        route: &Route<I, O>,
-        parameters: &[&str],
-        input: &I,
-    ) -> Result<Option<O>, CliError> {
-        match &self.credential {
-            Credential::Session(token) | Credential::ScriptToken(token) => {
-                self.site.call(Some(token), route, parameters, input).await
-            }
-            Credential::Cookies(_) => Ok(None),
-        }
+        self.site
+            .call(Some(self.token()), route, parameters, input)
+            .await
     }
 
     /// Like [`Self::call`], for JSON of any size. The caller reads the response.
@@ -224,30 +197,9 @@ impl WebApp {
         parameters: &[&str],
         body: Option<reqwest::Body>,
     ) -> Result<reqwest::Response, CliError> {
-        let token = self.token().ok_or_else(|| unsupported(&self.site))?;
-        let response = self.site.transfer(token, route, parameters, body).await?;
-        response.ok_or_else(|| unsupported(&self.site))
-    }
-
-    /// Like [`Self::call_if_supported`], for all the pages of a list.
-    pub async fn list_if_supported<T: DeserializeOwned>(
-        &self,
-        route: &Route<PageQuery, Paged<T>>,
-        parameters: &[&str],
-    ) -> Result<Option<Vec<T>>, CliError> {
-        let mut items = Vec::new();
-        let mut query = PageQuery {
-            cursor: None,
-            limit: Some(MAX_PAGE_SIZE),
-        };
-        while let Some(page) = self.call_if_supported(route, parameters, &query).await? {
-            items.extend(page.items);
-            if page.next.is_none() {
-                return Ok(Some(items));
-            }
-            query.cursor = page.next;
-        }
-        Ok(None)
+        self.site
+            .transfer(self.token(), route, parameters, body)
+            .await
     }
 
     /// Like [`Self::call`], for all the pages of a list.
@@ -256,28 +208,20 @@ impl WebApp {
         route: &Route<PageQuery, Paged<T>>,
         parameters: &[&str],
     ) -> Result<Vec<T>, CliError> {
-        let items = self.list_if_supported(route, parameters).await?;
-        items.ok_or_else(|| unsupported(&self.site))
-    }
-
-    /// Fails on a site that has the REST routes. Only `compat` can request pages with it.
-    pub fn browser(&self) -> Result<&Browser, CliError> {
-        match &self.credential {
-            Credential::Cookies(browser) => Ok(browser),
-            Credential::Session(_) | Credential::ScriptToken(_) => Err(unsupported(&self.site)),
+        let mut items = Vec::new();
+        let mut query = PageQuery {
+            cursor: None,
+            limit: Some(MAX_PAGE_SIZE),
+        };
+        loop {
+            let page = self.call(route, parameters, &query).await?;
+            items.extend(page.items);
+            if page.next.is_none() {
+                return Ok(items);
+            }
+            query.cursor = page.next;
         }
     }
-}
-
-fn unsupported(site: &SiteClient) -> CliError {
-    let feature = match site.wallet {
-        Some(_) => "this command",
-        None => "tokens for scripts",
-    };
-    CliError::refused(format!(
-        "{} doesn't support {feature}: ask its host to update Folkmoot",
-        site.origin
-    ))
 }
 
 async fn sign_challenge(

@@ -8,7 +8,7 @@ use folkmoot_services::books::routes::{
 
 use crate::output::Report;
 use crate::signing::web_app::WebApp;
-use crate::{CliError, compat, display};
+use crate::{CliError, display};
 
 pub async fn run(
     app: &WebApp,
@@ -17,12 +17,7 @@ pub async fn run(
     keep: bool,
 ) -> Result<OwnBankDetails, CliError> {
     if keep {
-        let kept = app
-            .call_if_supported(&KEEP_BANK_DETAILS, &[group], &Done {})
-            .await?;
-        if kept.is_none() {
-            compat::books::keep_bank_details(app, group).await?;
-        }
+        app.call(&KEEP_BANK_DETAILS, &[group], &Done {}).await?;
     }
     if let Some(details) = details
         && let Some(page) = change(app, group, details.trim()).await?
@@ -31,29 +26,18 @@ pub async fn run(
             "your membership needs more signatures: add them on the site's page {page:?}"
         )));
     }
-    match app.call_if_supported(&BANK_DETAILS, &[group], &()).await? {
-        Some(saved) => Ok(saved),
-        None => Ok(compat::books::bank_details(app, group).await?.into()),
-    }
+    app.call(&BANK_DETAILS, &[group], &()).await
 }
 
 /// Signs new details. Returns the page on which the member's other keys must sign, if any must.
 async fn change(app: &WebApp, group: &str, details: &str) -> Result<Option<String>, CliError> {
-    let sign = async |text: &str| {
-        check_message(text, group, details)?;
-        app.sign(text).await
-    };
     let new = NewBankDetails {
         details: details.to_owned(),
     };
-    let Some(form) = app
-        .call_if_supported(&BANK_DETAILS_FORM, &[group], &new)
-        .await?
-    else {
-        return compat::books::change_bank_details(app, group, details, sign).await;
-    };
+    let form = app.call(&BANK_DETAILS_FORM, &[group], &new).await?;
+    check_message(&form.text, group, details)?;
     let signed = BankDetailsSignature {
-        signature: sign(&form.text).await?.into(),
+        signature: app.sign(&form.text).await?.into(),
         request: form.request,
     };
     let progress = app.call(&SIGN_BANK_DETAILS, &[group], &signed).await?;

@@ -7,16 +7,14 @@ use serde_json::Value;
 
 use crate::output::sanitize;
 use crate::signing::web_app::WebApp;
-use crate::{CliError, Output, compat, display};
+use crate::{CliError, Output, display};
 
 /// Only CSV has these, for spreadsheets whose locale would misread a decimal point.
 const MINOR_UNIT_COLUMNS: [&str; 2] = ["in_minor_units", "out_minor_units"];
 const CATEGORY: &str = "category";
 
 pub async fn run(app: &WebApp, group: &str, output: &mut Output) -> Result<(), CliError> {
-    let Some(rows) = app.list_if_supported(&LEDGER, &[group]).await? else {
-        return compat::books::export(app, group, output).await;
-    };
+    let rows = app.list(&LEDGER, &[group]).await?;
     let rows: Vec<_> = rows.into_iter().flat_map(LedgerRow::split).collect();
     if output.is_json() {
         return rows.iter().try_for_each(|(row, category)| {

@@ -20,7 +20,6 @@ use crate::args::ActingArgs;
 use crate::chain::events::ProposalWarning;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
-use crate::compat::books::{PaymentForm, request_payment};
 use crate::output::{Report, warn};
 use crate::signing::sealing::base_message;
 use crate::signing::web_app::{SignInArgs, WebApp};
@@ -166,13 +165,7 @@ async fn store(
         },
         (None, None) => Payee::Me,
     };
-    let Some(status) = app.call_if_supported(&STATUS, &[&args.group], &()).await? else {
-        if args.from_round {
-            return Err(no_round());
-        }
-        let act = store_by_form(app, args, &payee, coin).await?;
-        return Ok((args.group.clone(), act));
-    };
+    let status = app.call(&STATUS, &[&args.group], &()).await?;
     let request = PaymentRequest {
         payee,
         amount: units(coin, &status)?,
@@ -228,31 +221,6 @@ fn message(args: &RequestArgs, amount: &Coin, to: String, title: String) -> Exec
             },
         },
     }
-}
-
-/// Stores the request on a site without the REST routes, and returns the message.
-async fn store_by_form(
-    app: &WebApp,
-    args: &RequestArgs,
-    payee: &Payee,
-    coin: &Coin,
-) -> Result<ExecuteMsg, CliError> {
-    let form = PaymentForm {
-        payee,
-        amount: &args.amount,
-        description: &args.purpose,
-        receipt: args.receipt.as_deref(),
-    };
-    let draft = request_payment(app, &args.group, form).await?;
-    if let ExecuteMsg::Propose { proposal } = &draft
-        && let [Action::Spend { to, amount, .. }] = proposal.actions.as_slice()
-    {
-        check_amount(coin, amount)?;
-        return Ok(message(args, coin, to.clone(), proposal.title.clone()));
-    }
-    Err(CliError::refused(
-        "the site prepared something other than a payment",
-    ))
 }
 
 impl Report for Requested {

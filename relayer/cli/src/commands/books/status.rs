@@ -4,42 +4,35 @@ use std::io::Read;
 use std::path::Path;
 
 use cosmwasm_std::Binary;
-use folkmoot_protocol::site::BooksStatus;
 use folkmoot_services::books::routes::{
     FileContent, IMPORT_STATEMENT, MARK_PAID, PaymentMade, STATEMENT, STATUS,
 };
-use folkmoot_services::books::{StatementView, Status, released_status};
+use folkmoot_services::books::{StatementView, Status};
+use folkmoot_words::say;
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
 use super::statement;
 use crate::output::{Report, indent};
 use crate::signing::web_app::WebApp;
-use crate::{CliError, compat, display, private_texts};
+use crate::{CliError, display, private_texts};
 
 /// The largest file that a site accepts, in bytes.
 const MAX_UPLOAD: u64 = 2_000_000;
 
 pub struct StatusReport {
-    sentences: BooksStatus,
-    /// `None` on a site without the REST routes.
-    data: Option<Status>,
+    status: Status,
     /// Set after an import.
     statement: Option<StatementView>,
 }
 
 pub async fn read(app: &WebApp, group: &str) -> Result<StatusReport, CliError> {
-    let data = app.call_if_supported(&STATUS, &[group], &()).await?;
-    let sentences = match &data {
-        Some(status) => released_status(display::locale(), status),
-        None => compat::books::status(app, group).await?,
-    };
-    for entry in &sentences.to_confirm {
+    let status = app.call(&STATUS, &[group], &()).await?;
+    for entry in &status.to_confirm {
         private_texts::keep_as_id(&entry.id);
     }
     Ok(StatusReport {
-        sentences,
-        data,
+        status,
         statement: None,
     })
 }
@@ -50,7 +43,7 @@ pub async fn mark_paid(
     id: &str,
     reference: &str,
 ) -> Result<StatusReport, CliError> {
-    let waiting = read(app, group).await?.sentences.to_pay;
+    let waiting = read(app, group).await?.status.to_pay;
     if !waiting.iter().any(|payment| payment.id == id) {
         return Err(CliError::refused(format!(
             "no payment {id:?} is waiting: `folkmoot books status` lists the payments to make"
@@ -60,13 +53,7 @@ pub async fn mark_paid(
         id: id.to_owned(),
         reference: reference.to_owned(),
     };
-    if app
-        .call_if_supported(&MARK_PAID, &[group], &payment)
-        .await?
-        .is_none()
-    {
-        compat::books::mark_paid(app, group, id, reference).await?;
-    }
+    app.call(&MARK_PAID, &[group], &payment).await?;
     read(app, group).await
 }
 
@@ -74,14 +61,9 @@ pub async fn import(app: &WebApp, group: &str, file: &Path) -> Result<StatusRepo
     let statement = FileContent {
         content: read_upload(file)?,
     };
-    let imported = app
-        .call_if_supported(&IMPORT_STATEMENT, &[group], &statement)
-        .await?;
-    if imported.is_none() {
-        compat::books::import(app, group, file).await?;
-    }
+    app.call(&IMPORT_STATEMENT, &[group], &statement).await?;
     let mut report = read(app, group).await?;
-    report.statement = app.call_if_supported(&STATEMENT, &[group], &()).await?;
+    report.statement = Some(app.call(&STATEMENT, &[group], &()).await?);
     Ok(report)
 }
 
@@ -100,21 +82,15 @@ pub fn read_upload(path: &Path) -> Result<Binary, CliError> {
     Ok(content.into())
 }
 
-/// Adds the site's data to the sentences. `debts` is taken by sentences, so the debts' data is in `transfers`.
+/// Prints the site's answer, with its debts under the name of the command that records them.
 impl Serialize for StatusReport {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Some(data) = &self.data else {
-            return self.sentences.serialize(serializer);
-        };
-        let mut all = json!(data);
-        all["transfers"] = json!(data.debts);
-        all["debts"] = json!(self.sentences.debts);
+        let mut all = json!(self.status);
+        if let Some(debts) = all.as_object_mut().and_then(|all| all.remove("debts")) {
+            all["transfers"] = debts;
+        }
         if let Some(statement) = &self.statement {
             all["statement"] = json!(statement);
-        }
-        let payments = all["to_pay"].as_array_mut().into_iter().flatten();
-        for (payment, described) in payments.zip(&self.sentences.to_pay) {
-            payment["details"] = json!(described.details);
         }
         all.serialize(serializer)
     }
@@ -122,78 +98,99 @@ impl Serialize for StatusReport {
 
 impl Report for StatusReport {
     fn words(&self) -> String {
-        let mut lines = vec![self.sentences.words()];
-        if let Some(data) = &self.data {
-            if let Some(bank) = &data.bank {
-                for (label, items) in [
-                    ("May be in the books already", &bank.questions),
-                    ("Not seen at the bank yet", &bank.unseen),
-                ] {
-                    lines.extend(
-                        items
-                            .iter()
-                            .map(|item| indent(&format!("{label}: {}", display::line(item)))),
-                    );
-                }
-            }
-            lines.extend(self.statement.iter().flat_map(statement::reading));
-            for heading in &data.unconfirmed {
-                lines.push(format!(
-                    "To check in the web app: {}",
-                    display::line(heading)
-                ));
-            }
-            for payment in &data.to_return {
-                lines.push(format!("To put back: {}", display::line(&payment.heading)));
-                lines.push(indent(&format!("ID: {}", payment.id)));
-            }
-            let debts = data.debts.iter().filter(|debt| debt.step.is_some());
-            let handovers = data.handovers.iter().filter(|handover| handover.may_accept);
-            let debts = debts.map(|debt| (&debt.money, &debt.payer, &debt.id));
-            let handovers =
-                handovers.map(|handover| (&handover.money, &handover.from, &handover.id));
-            for (money, payer, id) in debts.chain(handovers) {
-                let amount = display::locale().money(&money.coin());
-                lines.push(format!(
-                    "To record once it is transferred: {amount} from {}",
-                    display::line(&payer.name)
-                ));
-                lines.push(indent(&format!("ID: {id}")));
-            }
-            lines.extend(
-                data.share_requests
-                    .iter()
-                    .map(|request| request.heading.clone()),
-            );
+        let status = &self.status;
+        let mut lines = entries_and_payments(status);
+        lines.extend(debts(status));
+        lines.extend(bank_comparison(status));
+        lines.extend(self.statement.iter().flat_map(statement::reading));
+        for heading in &status.unconfirmed {
+            lines.push(format!(
+                "To check in the web app: {}",
+                display::line(heading)
+            ));
         }
+        for payment in &status.to_return {
+            lines.push(format!("To put back: {}", display::line(&payment.heading)));
+            lines.push(indent(&format!("ID: {}", payment.id)));
+        }
+        lines.extend(transfers_to_record(status));
+        let requests = status.share_requests.iter();
+        lines.extend(requests.map(|request| request.heading.clone()));
         lines.join("\n")
     }
 }
 
-impl Report for BooksStatus {
-    fn words(&self) -> String {
-        let mut lines = Vec::new();
-        for (label, items) in [("To confirm", &self.to_confirm), ("To pay", &self.to_pay)] {
-            for item in items {
-                lines.push(format!("{label}: {}", item.heading));
-                lines.extend(item.details.iter().map(|one| indent(one)));
-                lines.push(indent(&format!("ID: {}", item.id)));
-            }
-        }
-        if self.to_pay.is_empty() {
-            lines.push("No approved payment is waiting.".to_owned());
-        }
-        lines.extend(self.debts.iter().cloned());
-        if let Some(bank) = &self.bank {
-            lines.push(bank.summary.clone());
-            for (label, items) in [
-                ("Income that only the bank shows", &bank.missing),
-                ("A payment that only the bank shows", &bank.unexplained),
-                ("Only in the books", &bank.absent),
-            ] {
-                lines.extend(items.iter().map(|one| indent(&format!("{label}: {one}"))));
-            }
-        }
-        lines.join("\n")
+fn entries_and_payments(status: &Status) -> Vec<String> {
+    let words = display::locale();
+    let mut lines = Vec::new();
+    for entry in &status.to_confirm {
+        lines.push(format!("To confirm: {}", entry.heading));
+        lines.extend(entry.details.iter().map(|detail| indent(detail)));
+        lines.push(indent(&format!("ID: {}", entry.id)));
     }
+    for payment in &status.to_pay {
+        lines.push(format!("To pay: {}", payment.heading));
+        lines.push(indent(&words.foreign(&payment.description)));
+        if let Some(file) = &payment.receipt {
+            let name = words.foreign(&file.name);
+            lines.push(indent(&say!(words, "receipt-file", name = name)));
+        }
+        lines.extend(payment.bank_details.as_deref().map(indent));
+        lines.extend(payment.warning.as_deref().map(indent));
+        lines.push(indent(&format!("ID: {}", payment.id)));
+    }
+    if status.to_pay.is_empty() {
+        lines.push("No approved payment is waiting.".to_owned());
+    }
+    lines
+}
+
+fn debts(status: &Status) -> Vec<String> {
+    let debts = status.debts.iter().map(|debt| match &debt.warning {
+        Some(warning) => format!("{} {warning}", debt.heading),
+        None => debt.heading.clone(),
+    });
+    let differences = status.differences.iter();
+    let differences =
+        differences.map(|view| format!("{}. {}", view.heading, view.progress.join(" ")));
+    debts.chain(differences).collect()
+}
+
+fn bank_comparison(status: &Status) -> Vec<String> {
+    let Some(bank) = &status.bank else {
+        return Vec::new();
+    };
+    let mut lines = vec![bank.summary.clone()];
+    for (label, items) in [
+        ("Income that only the bank shows", &bank.missing),
+        ("A payment that only the bank shows", &bank.unexplained),
+        ("Only in the books", &bank.absent),
+        ("May be in the books already", &bank.questions),
+        ("Not seen at the bank yet", &bank.unseen),
+    ] {
+        for item in items {
+            lines.push(indent(&format!("{label}: {}", display::line(item))));
+        }
+    }
+    lines
+}
+
+fn transfers_to_record(status: &Status) -> Vec<String> {
+    let debts = status.debts.iter().filter(|debt| debt.step.is_some());
+    let debts = debts.map(|debt| (&debt.money, &debt.payer, &debt.id));
+    let handovers = status
+        .handovers
+        .iter()
+        .filter(|handover| handover.may_accept);
+    let handovers = handovers.map(|handover| (&handover.money, &handover.from, &handover.id));
+    let mut lines = Vec::new();
+    for (money, payer, id) in debts.chain(handovers) {
+        let amount = display::locale().money(&money.coin());
+        let payer = display::line(&payer.name);
+        lines.push(format!(
+            "To record once it is transferred: {amount} from {payer}"
+        ));
+        lines.push(indent(&format!("ID: {id}")));
+    }
+    lines
 }

@@ -62,8 +62,6 @@ async fn confirm_public(
         Err(error) => return Err(withheld(&error.chain(), Some(Detail::Unconfirmed))),
     };
     match request.refusal_code(proposal).await {
-        // Release 26a1be1 serves forms only by GET, and has no secret votes.
-        Some(Code::NoSuchMethod) => Ok(()),
         // A member sends a ballot again to get its receipt. A closed secret vote has another code.
         Some(Code::ProposalNotOpen) => Ok(()),
         _ => Err(withheld(&error, None)),

@@ -29,7 +29,6 @@ pub struct AdmissionArgs {
 struct AdmissionReport {
     by: String,
     #[serde(flatten)]
-    #[serde(serialize_with = "crate::former_names::add")]
     admission: AdmissionView,
     #[serde(skip)]
     candidate: String,

@@ -24,7 +24,6 @@ pub struct ListArgs {
 #[derive(Debug, Serialize)]
 struct GroupList {
     code_id: u64,
-    #[serde(serialize_with = "crate::former_names::add")]
     groups: Vec<GroupView>,
 }
 

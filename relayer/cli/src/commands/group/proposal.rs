@@ -28,7 +28,6 @@ use crate::{CliError, display};
 #[derive(Serialize)]
 pub struct ProposalReport {
     now: u64,
-    #[serde(serialize_with = "crate::former_names::add")]
     proposal: ProposalView,
     content: ContentView,
     ballots: Vec<Named<BallotView>>,

@@ -53,7 +53,7 @@ pub struct ShowArgs {
     #[arg(long)]
     seats: bool,
     /// Sign in to show private names and texts, even if that needs a passphrase. JSON gets them as `private_texts`
-    #[arg(long, alias = "private")]
+    #[arg(long)]
     show_private: bool,
     /// The address of the group's site, which has its private names and texts
     #[arg(
@@ -71,7 +71,6 @@ pub struct ShowArgs {
 
 #[derive(Debug, Serialize)]
 struct GroupReport {
-    #[serde(serialize_with = "crate::former_names::add")]
     group: GroupView,
     charter: CharterView,
     #[serde(skip_serializing_if = "SpecialRules::is_empty")]
@@ -108,7 +107,6 @@ struct Proposals {
 #[derive(Serialize)]
 struct ProposalEntry {
     #[serde(flatten)]
-    #[serde(serialize_with = "crate::former_names::add")]
     view: ProposalView,
     #[serde(flatten)]
     progress: Option<Progress>,

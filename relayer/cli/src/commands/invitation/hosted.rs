@@ -6,7 +6,7 @@ use clap::Args;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_protocol::site::{DraftInvitations, InvitationLink, StoredList, UnclaimedInvitee};
+use folkmoot_protocol::site::{DraftInvitations, InvitationLink, StoredList};
 use folkmoot_protocol::site_api::paging::MAX_PAGE_SIZE;
 use folkmoot_services::invitations::routes::{
     self, InvitedPerson, LinkAction, LinkRequest, LinkSignature, PeopleQuery, PeopleToInvite,
@@ -18,12 +18,10 @@ use super::create::{Created, ask_for_approval};
 use super::issue::print_links;
 use super::people::{Row, read_rows, warn_of_paper};
 use super::review;
-use super::sending::{check_mail, only_match};
 use crate::args::ActingArgs;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
-use crate::compat::invitations as former;
 use crate::output::{Report, print_stderr, warn};
 use crate::signing::sealing::base_message;
 use crate::signing::web_app::{SignInArgs, WebApp};
@@ -82,10 +80,9 @@ pub fn stored(list: PreparedList) -> StoredList {
 }
 
 async fn store(app: &WebApp, group: &str, list: &PeopleToInvite) -> Result<StoredList, CliError> {
-    match (app.call_if_supported(&routes::PROPOSE_LIST, &[group], list)).await? {
-        Some(prepared) => Ok(stored(prepared)),
-        None => former::upload(app, group, list).await,
-    }
+    app.call(&routes::PROPOSE_LIST, &[group], list)
+        .await
+        .map(stored)
 }
 
 fn list_of(rows: &[Row]) -> PeopleToInvite {
@@ -114,10 +111,9 @@ pub async fn upload(
     let own = reader.require_seat(&session.address).await?;
     let mut reviewed = Vec::new();
     let work = async |app: &WebApp| {
-        if let Some(found) = review::fetch(app, group, &rows).await? {
-            review::apply(file, &found, include, &mut rows)?;
-            reviewed = found.people;
-        }
+        let found = review::fetch(app, group, &rows).await?;
+        review::apply(file, &found, include, &mut rows)?;
+        reviewed = found.people;
         if session.dry_run {
             Ok(None)
         } else {
@@ -226,11 +222,11 @@ async fn prepare(
     let path = [args.group.as_str(), &batch];
     let dry_run = args.sign.sign.dry_run;
     let person = args.person.as_deref();
-    let Some(details) = app.call_if_supported(&routes::BATCH, &path, &()).await? else {
-        return former::issue(app, path, action, person, dry_run).await;
-    };
-    if details.may_send {
-        check_mail(action, details.can_mail)?;
+    let details = app.call(&routes::BATCH, &path, &()).await?;
+    if details.may_send && action == LinkAction::Mail && !details.can_mail {
+        return Err(CliError::refused(
+            "this site sends no mail: add --print, and send the links yourself",
+        ));
     }
     let place = match person.filter(|_| details.may_send) {
         Some(person) => Some(find(app, &path, person).await?),
@@ -283,14 +279,19 @@ async fn find(app: &WebApp, path: &[&str], person: &str) -> Result<u32, CliError
             break;
         }
     }
-    let unclaimed = found.into_iter().filter(|invited| invited.seat.is_none());
-    let candidates = unclaimed.map(|invited| UnclaimedInvitee {
-        place: invited.place,
-        name: invited.name,
-        email: invited.email.unwrap_or_default(),
-        needs_link: invited.status.needs_link(),
+    let sought = person.to_lowercase();
+    let is_sought = |text: &str| text.to_lowercase() == sought;
+    found.retain(|invited| {
+        invited.seat.is_none()
+            && (is_sought(&invited.name) || invited.email.as_deref().is_some_and(is_sought))
     });
-    Ok(only_match(candidates.collect(), person)?.place)
+    match found.as_slice() {
+        [invited] => Ok(invited.place),
+        _ => Err(CliError::refused(format!(
+            "{person:?} matches {} people who haven't joined, but must match one",
+            found.len()
+        ))),
+    }
 }
 
 impl Report for Issued {
@@ -311,13 +312,7 @@ pub async fn claim(page: &str, signature: &HexBinary, sign: &ActingArgs) -> Resu
         signature: signature.clone(),
     };
     WebApp::with(&SignInArgs::from(sign), async |app| {
-        match app
-            .call_if_supported(&routes::CLAIM, &[token], &input)
-            .await?
-        {
-            Some(_) => Ok(()),
-            None => former::claim(app, token, signature).await,
-        }
+        app.call(&routes::CLAIM, &[token], &input).await.map(drop)
     })
     .await
 }

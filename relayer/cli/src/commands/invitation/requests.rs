@@ -3,8 +3,7 @@
 use clap::Args;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::BatchSpec;
-use folkmoot_protocol::site::{Applicant, JoinQueue, StoredList};
-use folkmoot_protocol::site_api::paging::{MAX_PAGE_SIZE, PageQuery};
+use folkmoot_protocol::site::{Applicant, JoinQueue};
 use folkmoot_services::invitations::routes::{self, JoinRequestIds, JoinRequestSwitch};
 
 use super::create::{Created, ask_for_approval};
@@ -12,7 +11,6 @@ use super::hosted::{NAMES_ARE_PUBLIC, stored};
 use crate::args::ActingArgs;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
-use crate::compat::invitations as former;
 use crate::output::{Report, print_stderr, warn};
 use crate::signing::web_app::{SignInArgs, WebApp};
 use crate::{CliError, display};
@@ -48,36 +46,15 @@ impl Applicants {
 }
 
 async fn read(app: &WebApp, group: &str) -> Result<JoinQueue, CliError> {
-    let Some(link) = (app.call_if_supported(&routes::REQUEST_LINK, &[group], &())).await? else {
-        return former::queue(app, group).await;
-    };
+    let link = app.call(&routes::REQUEST_LINK, &[group], &()).await?;
     if let Some(link) = &link.link {
         crate::local_links::print_warning(link);
     }
-    let mut queue = JoinQueue {
+    let requests = app.list(&routes::REQUESTS, &[group]).await?;
+    Ok(JoinQueue {
         link: link.link,
-        requests: Vec::new(),
-    };
-    let mut query = PageQuery {
-        cursor: None,
-        limit: Some(MAX_PAGE_SIZE),
-    };
-    loop {
-        let page = app.call(&routes::REQUESTS, &[group], &query).await?;
-        let applicants = page.items.into_iter().map(Applicant::from);
-        queue.requests.extend(applicants);
-        query.cursor = page.next;
-        if query.cursor.is_none() {
-            return Ok(queue);
-        }
-    }
-}
-
-async fn store(app: &WebApp, group: &str, chosen: &JoinRequestIds) -> Result<StoredList, CliError> {
-    match (app.call_if_supported(&routes::APPROVE, &[group], chosen)).await? {
-        Some(prepared) => Ok(stored(prepared)),
-        None => former::approve(app, group, &chosen.ids).await,
-    }
+        requests: requests.into_iter().map(Applicant::from).collect(),
+    })
 }
 
 /// Returns the queue, after turning the group's link `on` or `off` if asked to.
@@ -86,10 +63,8 @@ pub async fn list(app: &WebApp, group: &str, link: Option<&str>) -> Result<JoinQ
         let switch = JoinRequestSwitch {
             is_on: state == "on",
         };
-        let route = &routes::SWITCH_REQUEST_LINK;
-        if (app.call_if_supported(route, &[group], &switch).await?).is_none() {
-            former::switch_link(app, group, state).await?;
-        }
+        app.call(&routes::SWITCH_REQUEST_LINK, &[group], &switch)
+            .await?;
     }
     read(app, group).await
 }
@@ -100,13 +75,7 @@ pub async fn decline(
     people: &Applicants,
 ) -> Result<JoinQueue, CliError> {
     let chosen = people.find(app, group).await?;
-    if (app
-        .call_if_supported(&routes::DECLINE, &[group], &chosen)
-        .await?)
-        .is_none()
-    {
-        former::decline(app, group, &chosen.ids).await?;
-    }
+    app.call(&routes::DECLINE, &[group], &chosen).await?;
     read(app, group).await
 }
 
@@ -127,7 +96,7 @@ pub async fn approve(
             list: HexBinary::from([0_u8; 32]),
         };
         if !session.dry_run {
-            let stored = store(app, group, &chosen).await?;
+            let stored = stored(app.call(&routes::APPROVE, &[group], &chosen).await?);
             if !stored.hides_names {
                 print_stderr(&format!("{}{NAMES_ARE_PUBLIC}", warn("warning: ")));
             }

@@ -13,12 +13,7 @@ use crate::{CliError, display, input};
 /// The most names in one line of output.
 const MAX_NAMES: usize = 20;
 
-/// Returns `None` if the site is too old to review a list.
-pub async fn fetch(
-    app: &WebApp,
-    group: &str,
-    rows: &[Row],
-) -> Result<Option<ListReview>, CliError> {
+pub async fn fetch(app: &WebApp, group: &str, rows: &[Row]) -> Result<ListReview, CliError> {
     let people = rows.iter().map(|row| PersonToReview {
         name: row.person.name.clone(),
         email: Some(row.person.email.clone()).filter(|email| !email.is_empty()),
@@ -28,8 +23,7 @@ pub async fn fetch(
     let list = ListToReview {
         people: people.collect(),
     };
-    app.call_if_supported(&routes::REVIEW_LIST, &[group], &list)
-        .await
+    app.call(&routes::REVIEW_LIST, &[group], &list).await
 }
 
 /// Prints the review, and keeps the rows of the people to invite. `include` has the lines of doubtful rows to keep.

@@ -28,10 +28,8 @@ pub async fn open_link(app: &WebApp, link: &str) -> Result<PartnerInvitation, Cl
         return known;
     }
     let link = link.to_owned();
-    let opened = app
-        .call_if_supported(&ventures::OPEN_LINK, &[], &ForeignLink { link })
-        .await?;
-    opened.map_or(known, Ok)
+    app.call(&ventures::OPEN_LINK, &[], &ForeignLink { link })
+        .await
 }
 
 /// Returns the plan with this ID, or else the only unfinished plan with this name. Oversight has the names of both its groups.

@@ -11,14 +11,13 @@ use crate::cli::relay::command;
 fn a_ballot_is_withheld_if_the_relayer_gives_no_clear_answer() {
     let (coop, runtime) = (Coop::new(), tokio::runtime::Runtime::new().unwrap());
     coop.write_open_ballot(1);
-    for (status, body, is_sent) in [
-        (200, "<html>", false),
-        (404, r#"{"type":"/problems/proposal-unknown"}"#, false),
-        (405, "<html>", false),
-        (429, r#"{"type":"/problems/too-many-requests"}"#, false),
-        (503, r#"{"type":"/problems/node-gone"}"#, false),
-        // The answer of release 26a1be1.
-        (405, r#"{"type":"/problems/no-such-method"}"#, true),
+    for (status, body) in [
+        (200, "<html>"),
+        (404, r#"{"type":"/problems/proposal-unknown"}"#),
+        (405, "<html>"),
+        (429, r#"{"type":"/problems/too-many-requests"}"#),
+        (503, r#"{"type":"/problems/node-gone"}"#),
+        (405, r#"{"type":"/problems/no-such-method"}"#),
     ] {
         let listener = runtime
             .block_on(tokio::net::TcpListener::bind("127.0.0.1:0"))
@@ -27,8 +26,8 @@ fn a_ballot_is_withheld_if_the_relayer_gives_no_clear_answer() {
         let answer = move |_: String| async move { (StatusCode::from_u16(status).unwrap(), body) };
         runtime.spawn(axum::serve(listener, axum::Router::new().fallback(answer)).into_future());
         let output = coop.run(1, &format!("carry open.json --relayer {}", relayer.url));
-        assert_eq!(relayer.take().contains("abstain"), is_sent, "{status}");
-        assert_eq!(output.stdout.contains("was not sent"), !is_sent);
+        assert!(!relayer.take().contains("abstain"), "{status}");
+        assert_has(&output.stdout, &["was not sent"]);
     }
 }
 

@@ -19,8 +19,8 @@ pub use locale::{denominations, locale, use_site_denominations};
 pub use numbers::{coins, count, instant, sums, treasury, until};
 pub use oversight::house;
 pub use proposal::{
-    choices, describe_roll_up, numbered_title, outcome, proposal_title, proposal_title_in,
-    record_tally, status, tally,
+    choices, describe_roll_up, numbered_title, outcome, proposal_title, proposal_title_in, status,
+    tally,
 };
 pub use reason::plain_reason;
 pub use references::title_with;

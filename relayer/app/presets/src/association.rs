@@ -8,8 +8,6 @@ use super::{Blueprint, Setting};
 
 pub static BLUEPRINT: Blueprint = Blueprint {
     name: "association",
-    for_whom: "For a club or an association in which nobody stays in charge: a majority decides, the rules take two thirds, \
-               and the members take turns as chair, secretary and treasurer.",
     charter,
 };
 

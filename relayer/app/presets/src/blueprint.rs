@@ -9,7 +9,5 @@ use crate::Setting;
 pub struct Blueprint {
     /// The name that users type, such as `worker-cooperative`.
     pub name: &'static str,
-    /// One sentence that says who the template suits.
-    pub for_whom: &'static str,
     pub(crate) charter: fn(&Setting) -> CharterSpec,
 }

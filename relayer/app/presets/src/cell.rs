@@ -12,8 +12,6 @@ const CORE_TEAM: u32 = 9;
 
 pub static BLUEPRINT: Blueprint = Blueprint {
     name: "cell",
-    for_whom: "For a core team of fewer than ten that does the work by consent, with contributors who may propose and have \
-               no vote; a house may look at its budgets and its charter.",
     charter,
 };
 

@@ -8,8 +8,6 @@ use super::{Adjustment, Blueprint, Setting, deciding};
 
 pub static BLUEPRINT: Blueprint = Blueprint {
     name: "consumer-cooperative",
-    for_whom: "For a shop or service that its customers own: a majority decides day to day and admits members, budgets and \
-               the rules take two thirds, and a vote is valid if a quarter of the members take part.",
     charter,
 };
 

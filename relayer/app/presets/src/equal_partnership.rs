@@ -7,8 +7,6 @@ use super::{Blueprint, Setting};
 
 pub static BLUEPRINT: Blueprint = Blueprint {
     name: "equal-partnership",
-    for_whom: "For two or a few groups that do something together as equals, whatever their size: each has one vote, and \
-               of two both must say yes.",
     charter,
 };
 

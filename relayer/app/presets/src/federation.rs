@@ -10,9 +10,6 @@ use super::{Blueprint, Setting};
 
 pub static BLUEPRINT: Blueprint = Blueprint {
     name: "federation",
-    for_whom: "For several groups that stay autonomous and decide a few things together: each has one vote whatever its \
-               size, two thirds of them decide who belongs and the rules, and representatives decide small payments, for \
-               meetings and outreach, where the charter says what is small.",
     charter,
 };
 

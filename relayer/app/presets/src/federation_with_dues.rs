@@ -13,8 +13,6 @@ const LEAD_TIME: Seconds = Seconds::days(10);
 
 pub static BLUEPRINT: Blueprint = Blueprint {
     name: "federation-with-dues",
-    for_whom: "For cooperatives that fund a federation with dues: each has one vote, a majority decides day to day, and \
-               membership and the rules take two thirds.",
     charter,
 };
 

@@ -8,8 +8,6 @@ use super::{Blueprint, Setting};
 
 pub static BLUEPRINT: Blueprint = Blueprint {
     name: "housing-cooperative",
-    for_whom: "For people who own their homes together, one household one vote: a majority decides day to day, budgets take \
-               two thirds, who lives there and the rules three quarters; whoever is away may name a neighbour.",
     charter,
 };
 

@@ -7,8 +7,6 @@ use super::{Blueprint, Setting};
 
 pub static BLUEPRINT: Blueprint = Blueprint {
     name: "joint-venture-double-majority",
-    for_whom: "For groups of very different size, 50 members and 4, that neither want the small one outvoted nor the \
-               members of the large one to count for less: it takes most of the members and most of the groups.",
     charter,
 };
 

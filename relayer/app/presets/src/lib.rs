@@ -96,18 +96,6 @@ impl Preset {
         }
     }
 
-    /// Returns one sentence that says who the preset suits.
-    #[must_use]
-    pub fn for_whom(self) -> String {
-        match self {
-            Self::Made(blueprint) => blueprint.for_whom.to_owned(),
-            Self::Plain(rule) => {
-                let rule = rule.as_str().replace('_', " ");
-                format!("For whoever wants one plain rule for everything: {rule}.")
-            }
-        }
-    }
-
     /// Whether the preset comes with bylaws, and so needs a ballot box.
     #[must_use]
     pub fn has_bylaws(self) -> bool {

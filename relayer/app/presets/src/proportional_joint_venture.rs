@@ -9,8 +9,6 @@ use super::{Blueprint, Setting};
 
 pub static BLUEPRINT: Blueprint = Blueprint {
     name: "proportional-joint-venture",
-    for_whom: "For groups of different size that want every member to count alike: a group weighs as much as it has \
-               members, but the rules and who belongs take most of the groups as well.",
     charter,
 };
 

@@ -7,8 +7,6 @@ use super::{Blueprint, Setting};
 
 pub static BLUEPRINT: Blueprint = Blueprint {
     name: "sociocratic-circle",
-    for_whom: "For a team that works by consent: a proposal passes when nobody objects, and whoever objects says why, so \
-               that it can be made better.",
     charter,
 };
 

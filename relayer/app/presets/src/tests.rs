@@ -47,11 +47,6 @@ fn every_preset_has_a_name_of_its_own_and_a_sentence() {
         let found = name.replace('-', "_").parse::<Preset>().unwrap();
         assert_eq!(found.name(), name);
         assert_eq!(names.iter().filter(|other| **other == name).count(), 1);
-        let sentence = preset.for_whom();
-        assert!(
-            sentence.starts_with("For ") && sentence.ends_with('.'),
-            "{name}: {sentence}"
-        );
     }
     let unknown = "mob".parse::<Preset>().unwrap_err().to_string();
     assert!(

@@ -8,8 +8,6 @@ use super::{Blueprint, Setting};
 
 pub static BLUEPRINT: Blueprint = Blueprint {
     name: "worker-cooperative",
-    for_whom: "For people who work together, one person one vote: a majority decides day to day, budgets, who belongs and \
-               the rules take 66 %.",
     charter,
 };
 

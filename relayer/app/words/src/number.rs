@@ -15,11 +15,6 @@ impl Words {
         )
     }
 
-    /// Like [`Self::percentage`], with a space before the sign in every language. Exports use this form.
-    pub fn percent(&self, part: u128, whole: u128) -> String {
-        format!("{} %", self.percent_figure(part, whole))
-    }
-
     fn percent_figure(&self, part: u128, whole: u128) -> String {
         let Some(scaled) = part.checked_mul(10_000).filter(|_| whole > 0) else {
             return "–".to_owned();

@@ -244,23 +244,11 @@ impl Verdict {
         let mut lines = vec![match &self.reason {
             None => format!("{path}: {}", good("valid")),
             Some(reason) if self.not_checked => {
-                format!(
-                    "{path}: {}: {}",
-                    warn("not checked"),
-                    display::line(&partner_vote::plain_claim(reason))
-                )
+                format!("{path}: {}: {}", warn("not checked"), display::line(reason))
             }
-            Some(reason) => format!(
-                "{path}: {}: {}",
-                bad("invalid"),
-                display::line(&partner_vote::plain_claim(reason))
-            ),
+            Some(reason) => format!("{path}: {}: {}", bad("invalid"), display::line(reason)),
         }];
-        // Only an order or a ballot expires, and its text must appear exactly as it is signed.
-        lines.extend(self.text.as_deref().map(|text| match self.expires {
-            Some(_) => indent(text),
-            None => indent(&download::plain_summary(&partner_vote::plain_claim(text))),
-        }));
+        lines.extend(self.text.as_deref().map(indent));
         let signers = self.signed_by.iter();
         lines.extend(signers.map(|one| format!("Signed by {} ({}).", one.wallet, one.format)));
         lines.join("\n")

@@ -95,55 +95,17 @@ pub fn outcome(outcome: Outcome) -> String {
     locale().term("status", outcome.as_str())
 }
 
-/// The catalog keys of the phrases that name a tally's units.
-struct Units {
-    seats: &'static str,
-    weight: &'static str,
-    answers: &'static str,
-    votes: &'static str,
-    neutral: &'static str,
-}
-
 /// Describes a tally in the measures that the rule counts, including the missing votes.
 pub fn tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
-    let units = Units {
-        seats: "cli-seats",
-        weight: "cli-weight",
-        answers: "cli-answers",
-        votes: "cli-votes",
-        neutral: "cli-votes-neutral",
-    };
-    tally_in(&units, rule, electorate, tally)
-}
-
-/// Like [`tally`], in the words and spacing that programs expect in the JSON of `folkmoot verify`.
-pub fn record_tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
-    let units = Units {
-        seats: "cli-record-seats",
-        weight: "cli-record-weight",
-        answers: "cli-record-answers",
-        votes: "cli-record-votes",
-        neutral: "cli-record-votes-neutral",
-    };
-    tally_in(&units, rule, electorate, tally).replace('%', " %")
-}
-
-fn tally_in(units: &Units, rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
     let (words, all_seats) = (locale(), u128::from(electorate.seats));
-    let of_seats = say!(words, units.seats, count = all_seats);
+    let of_seats = say!(words, "cli-seats", count = all_seats);
     let Rule::Threshold(threshold) = rule else {
-        return answers(units, rule.ballot_options(), electorate, tally, &of_seats);
+        return answers(rule.ballot_options(), electorate, tally, &of_seats);
     };
-    let of_weight = say!(words, units.weight, weight = electorate.weight);
+    let of_weight = say!(words, "cli-weight", weight = electorate.weight);
     let weight = |units: u128| words.weight(units);
-    let weights = |of: &str| votes(units, &tally.weight, electorate.units(), weight, of);
-    let seats = votes(
-        units,
-        &tally.seats,
-        all_seats,
-        |one| one.to_string(),
-        &of_seats,
-    );
+    let weights = |of: &str| votes(&tally.weight, electorate.units(), weight, of);
+    let seats = votes(&tally.seats, all_seats, |one| one.to_string(), &of_seats);
     // If every seat has a weight of 1, both measures are the same.
     let alike = electorate.weight == u64::from(electorate.seats);
     match threshold.count {
@@ -155,33 +117,21 @@ fn tally_in(units: &Units, rule: &Rule, electorate: &Electorate, tally: &Tally) 
 }
 
 /// Describes a consent round's tally in seats, with the share of the total weight that took part.
-fn answers(
-    units: &Units,
-    options: BallotOptions,
-    electorate: &Electorate,
-    tally: &Tally,
-    of: &str,
-) -> String {
+fn answers(options: BallotOptions, electorate: &Electorate, tally: &Tally, of: &str) -> String {
     let (words, all) = (locale(), u128::from(electorate.seats));
     if tally.seats.answered() == 0 {
         return say!(words, "cli-no-answers", of = of);
     }
     let counts = counts(options, &tally.seats, all, |seats| seats.to_string());
     let part = words.percentage(tally.weight.present(), electorate.units());
-    say!(words, units.answers, counts = counts, of = of, part = part)
+    say!(words, "cli-answers", counts = counts, of = of, part = part)
 }
 
-fn votes(
-    units: &Units,
-    measure: &Measure,
-    all: u128,
-    figure: impl Fn(u128) -> String,
-    of: &str,
-) -> String {
+fn votes(measure: &Measure, all: u128, figure: impl Fn(u128) -> String, of: &str) -> String {
     let key = match (measure.answered(), measure.cast()) {
         (0, _) => "cli-no-votes",
-        (_, 0) => units.neutral,
-        _ => units.votes,
+        (_, 0) => "cli-votes-neutral",
+        _ => "cli-votes",
     };
     let (words, counts) = (locale(), counts(BallotOptions::Vote, measure, all, figure));
     let yes = words.percentage(measure.yes, measure.cast());

@@ -120,7 +120,7 @@ fn play(terminal: &Terminal, new_link: impl Fn() -> String) {
     pay_in(terminal, &hikers, &swimmers, &venture);
     hold_the_barbecue(&hikers, &swimmers, &venture);
     for (outsider, group) in [("ria", &venture), ("sam", &hikers.address)] {
-        for command in ["books status", "group show --proposal 1 --private"] {
+        for command in ["books status", "group show --proposal 1 --show-private"] {
             let refusal = terminal
                 .run(outsider, &format!("{command} {group}"))
                 .error();
@@ -185,7 +185,7 @@ fn hold_the_barbecue(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str) {
     assert_eq!(swimmers.vote(3, 1), 2);
     assert_eq!(hikers.vote(4, 2), 2);
     let own_vote = swimmers.text(&format!(
-        "group show {} --proposal 2 --private",
+        "group show {} --proposal 2 --show-private",
         swimmers.address
     ));
     assert_has(&own_vote, &["Barbecue", "sid Quillfeather"]);

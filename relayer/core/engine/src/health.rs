@@ -129,7 +129,7 @@ fn summarize(mut all: impl ExactSizeIterator<Item = String>) -> String {
 fn node(context: &Context, status: &Status) -> Part {
     let mut detail = format!("chain {} at height {}", status.chain_id, status.height);
     for node in context.client.passed_over() {
-        detail.push_str("; passed over: ");
+        detail.push_str("; skipping node ");
         detail.push_str(&node);
     }
     if status.catching_up {

@@ -346,7 +346,7 @@ fn payee(req: &RequestContext, group: &Group, address: &str) -> Text {
 }
 
 fn share(words: &Words, part: u128, whole: u128) -> Text {
-    Text::from(words.percentage(part, whole)).valued(words.percent(part, whole))
+    Text::from(words.percentage(part, whole))
 }
 
 /// Sums the parts by key. Returns the key with the largest sum, that sum, and the total.

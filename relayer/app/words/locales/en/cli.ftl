@@ -108,17 +108,6 @@ cli-in-pools = { $amount } in funding cycle pools
 cli-in-claims = { $amount } in claims that are due
 cli-in-deposits = { $amount } in deposits
 
-## Tallies in the JSON of `folkmoot verify`, which must not be reworded
-
-cli-record-seats = { $count ->
-        [one] 1 seat
-       *[other] { $count } seats
-    }
-cli-record-weight = a weight of { $weight }
-cli-record-votes = { $counts }, of { $of }: { $yes } of yes and no are yes, { $part } of all took part
-cli-record-votes-neutral = { $counts }, of { $of }: no yes or no yet, { $part } of all took part
-cli-record-answers = { $counts }, of { $of }: { $part } of all weight took part
-
 ## Errors that the site words for the command line
 
 cli-archive-missing = The archive lacks { $missing } of the { $all } private texts that the chain refers to. If members have erased their data, add --allow-missing. Otherwise, use a fresh archive.

@@ -105,17 +105,6 @@ cli-in-pools = { $amount } en bolsas de ciclos de financiación
 cli-in-claims = { $amount } en cobros pendientes
 cli-in-deposits = { $amount } en fianzas
 
-## Tallies in the JSON of `folkmoot verify`, which must not be reworded
-
-cli-record-seats = { $count ->
-        [one] 1 puesto
-       *[other] { $count } puestos
-    }
-cli-record-weight = un peso de { $weight }
-cli-record-votes = { $counts }, de { $of }: el { $yes } de los síes y noes son síes, y participó el { $part } del total
-cli-record-votes-neutral = { $counts }, de { $of }: aún no hay síes ni noes, y participó el { $part } del total
-cli-record-answers = { $counts }, de { $of }: participó el { $part } del peso total
-
 ## Errors that the site words for the command line
 
 cli-archive-missing = Al archivo le faltan { $missing } de los { $all } textos privados a los que remite la cadena. Si algún miembro ha borrado sus datos, añade --allow-missing. Si no, usa un archivo reciente.

@@ -57,7 +57,7 @@ fn every_preset_in_plain_words() {
     for preset in Preset::all() {
         let words = text(&explain(&preset.charter(&setting), None));
         if let Preset::Made(_) = preset {
-            insta::assert_snapshot!(preset.name(), format!("{}\n\n{words}", preset.for_whom()));
+            insta::assert_snapshot!(preset.name(), words);
         }
         assert!(words.contains("What this means in practice"), "{preset}");
     }

@@ -24,11 +24,9 @@ struct Presets {
 struct Listed {
     name: String,
     for_whom: String,
-    #[serde(skip)]
-    description: String,
 }
 
-/// Describes a preset for people. The JSON keeps the released wording of [`Preset::for_whom`].
+/// Says who a preset suits.
 pub(super) fn describe(preset: Preset) -> String {
     let (words, name) = (display::locale(), preset.name());
     match preset {
@@ -40,8 +38,7 @@ pub(super) fn describe(preset: Preset) -> String {
 pub fn run(PresetsArgs {}: &PresetsArgs, output: &mut Output) -> Result<(), CliError> {
     let presets = Preset::all().map(|preset| Listed {
         name: preset.name(),
-        for_whom: preset.for_whom(),
-        description: describe(preset),
+        for_whom: describe(preset),
     });
     output.print(&Presets {
         presets: presets.collect(),
@@ -53,7 +50,7 @@ impl Report for Presets {
         let lines = self
             .presets
             .iter()
-            .map(|one| format!("{}\n  {}", bold(&one.name), one.description));
+            .map(|one| format!("{}\n  {}", bold(&one.name), one.for_whom));
         lines.collect::<Vec<_>>().join("\n")
     }
 }

@@ -55,8 +55,6 @@ struct CharterReport {
 struct PresetReport {
     preset: String,
     for_whom: String,
-    #[serde(skip)]
-    description: String,
     charter: CharterSpec,
     #[serde(skip)]
     named: Words,
@@ -67,8 +65,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         let (preset, charter) = (args.preset.preset(), args.preset.charter(&[])?);
         return output.print(&PresetReport {
             preset: preset.name(),
-            for_whom: preset.for_whom(),
-            description: super::presets::describe(preset),
+            for_whom: super::presets::describe(preset),
             named: NameCache::groups_at(&args.chain.node, &charter).await,
             charter,
         });
@@ -111,7 +108,7 @@ impl Report for PresetReport {
         let head = bold(&format!("Preset {}", self.preset));
         format!(
             "{head}. {}\n{}",
-            self.description,
+            self.for_whom,
             display::charter(&self.named, &self.charter)
         )
     }

@@ -128,7 +128,7 @@ impl Progress {
     fn troubles(&self) -> Vec<String> {
         let mut troubles: Vec<String> = self.node_error.iter().cloned().collect();
         match (&self.health, self.time) {
-            (Some(health), _) => troubles.extend(health.troubles().map(plain_detail)),
+            (Some(health), _) => troubles.extend(health.troubles().map(str::to_owned)),
             (None, Some(time)) => {
                 let now = SystemClock.now();
                 let made = display::until(time, now);
@@ -141,11 +141,6 @@ impl Progress {
         }
         troubles
     }
-}
-
-/// Rewords a detail of `/readyz` for the terminal. JSON output keeps the relayer's text.
-fn plain_detail(detail: &str) -> String {
-    detail.replace("; passed over: ", "; skipping node ")
 }
 
 impl Report for Progress {

@@ -12,15 +12,8 @@ use serde_json::Value;
 use super::repeated_fields;
 use crate::display;
 
-const CONSISTENT: &str = "Content hash, tally and outcome follow from the rest of the file.";
-const OFFLINE_LIMIT: &str = "Whether the chain has this receipt, this rule, these ballots and any link only a node can say.";
-
-/// Rewords a summary from [`check`] for the terminal. JSON output keeps the released sentences.
-pub fn plain_summary(summary: &str) -> String {
-    summary
-        .replace(CONSISTENT, "The content hash, tally and outcome match the rest of the file.")
-        .replace(OFFLINE_LIMIT, "This offline check can't confirm that the receipt, rule, ballots and any link are on the chain.")
-}
+const CONSISTENT: &str = "The content hash, tally and outcome match the rest of the file.";
+const OFFLINE_LIMIT: &str = "This offline check can't confirm that the receipt, rule, ballots and any link are on the chain.";
 
 /// The signers that a download is checked against: `--signed-by`, and the operators of a replayed chain.
 #[derive(Clone, Copy)]
@@ -104,7 +97,7 @@ fn summarise_record(record: &Record) -> Result<String, String> {
         ));
     }
     record.check().map_err(|error| error.to_string())?;
-    let tally = display::record_tally(&record.rule, &receipt.electorate, &receipt.tally);
+    let tally = display::tally(&record.rule, &receipt.electorate, &receipt.tally);
     Ok(format!(
         "#{} {title}, of group {} on {}: {} on {}.\n{tally}\n{CONSISTENT}",
         receipt.proposal,

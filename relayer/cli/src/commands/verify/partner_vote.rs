@@ -18,13 +18,6 @@ use super::partner_chain::{PartnerArgs, download, events_at, has, is_from, node_
 use super::repeated_fields;
 use crate::{display, runtime};
 
-const OVER_LINK: &str = "over the link with the fingerprint";
-
-/// Rewords a result of [`check`] for the terminal, in the web app's terms. JSON output keeps the released sentence.
-pub fn plain_claim(result: &str) -> String {
-    result.replace(OVER_LINK, "over the connection with the code")
-}
-
 /// Reads a partner's vote. Returns `None` for any other file.
 pub fn read(path: &Path) -> Option<Result<PartnerVote, String>> {
     let text = folkmoot_input::read_file(path).ok()?.text;
@@ -58,7 +51,7 @@ pub fn check(
         VoteKind::NoVeto => return Err("the statement is not a vote".to_owned().into()),
     };
     let claim = display::line(&format!(
-        "{} {act} proposal {}, {OVER_LINK} {}",
+        "{} {act} proposal {}, over the connection with the code {}",
         party.name,
         vote.proposal,
         fingerprint(&link_id)

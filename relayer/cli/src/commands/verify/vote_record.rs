@@ -40,6 +40,6 @@ fn recount(text: &str) -> Result<String, String> {
         "The record of a group's proposal {}, with the hash {}.\n{}\n{support} {result}.\n{LIMIT}",
         record.mirror,
         hash(text).to_hex(),
-        display::record_tally(&record.rule, &record.electorate, &record.tally),
+        display::tally(&record.rule, &record.electorate, &record.tally),
     ))
 }

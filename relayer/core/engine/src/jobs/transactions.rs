@@ -22,10 +22,6 @@ impl Context {
     }
 
     /// Returns the result for a job that turns out to be done already.
-    pub async fn already(&self) -> Result<Done, JobError> {
-        self.already_done().await
-    }
-
     pub(crate) async fn already_done(&self) -> Result<Done, JobError> {
         let height = self.height().await?;
         Ok(Done { height })

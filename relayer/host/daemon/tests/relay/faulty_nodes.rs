@@ -511,7 +511,7 @@ async fn another_node_is_used_and_the_bad_one_is_named() {
         let (status, health) = behind.ready(&relay).await;
         assert_eq!(status, 200, "{fault:?}: {health}");
         let detail = health["node"]["detail"].as_str().unwrap();
-        let is_named = detail.contains(&format!("passed over: {bad}:"));
+        let is_named = detail.contains(&format!("skipping node {bad}:"));
         assert!(is_named && !detail.contains("API-KEY"), "{health}");
     }
 }

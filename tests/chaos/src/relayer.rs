@@ -144,7 +144,7 @@ async fn take_turn(relay: &Relay) {
 
 async fn has_missed(relay: &Relay, key: &str) -> anyhow::Result<bool> {
     let mut store = relay.store().read().await?;
-    let job = store.duties().lookup(key).await?;
+    let job = store.jobs().lookup(key).await?;
     store.cancel().await?;
     let failed = job.filter(|job| job.state.name() == "failed");
     let reason = failed.and_then(|job| job.last_error);

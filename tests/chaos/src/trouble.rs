@@ -141,10 +141,10 @@ const UNREADABLE: [(&str, Sick); 2] = [
 
 const DEATHS: [(&str, FaultPoint); 6] = [
     ("death: ballot kept", FaultPoint::BallotKept),
-    ("death: duties claimed", FaultPoint::Claimed),
+    ("death: jobs claimed", FaultPoint::Claimed),
     ("death: transaction signed", FaultPoint::Signed),
     ("death: transaction included", FaultPoint::Included),
-    ("death: duty performed", FaultPoint::Performed),
+    ("death: job performed", FaultPoint::Performed),
     ("death: block read", FaultPoint::BlockRead),
 ];
 

@@ -263,7 +263,7 @@ async fn check_counted(reader: &Reader<'_>, view: &ProposalView) -> Result<(), C
 fn check_executable(group: &str, view: &ProposalView, now: u64) -> Result<(), CliError> {
     let number = view.proposal;
     let due = due(group, proposal_of(view, 0, now), now);
-    let is_due = |kind| due.iter().any(|duty| duty.kind() == kind);
+    let is_due = |kind| due.iter().any(|job| job.kind() == kind);
     let may_resolve = view.consent.is_some_and(|consent| consent.may_resolve);
     if is_due(Kind::Refer) {
         return Err(needs_referral(number));

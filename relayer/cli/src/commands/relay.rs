@@ -16,7 +16,7 @@ pub(super) mod storage;
 mod watch_only;
 
 use clap::{Args, Subcommand};
-use folkmoot_store::DutyState;
+use folkmoot_store::JobState;
 
 use crate::runtime::with_log;
 use crate::{CliError, Output};
@@ -47,7 +47,7 @@ enum Command {
         #[command(flatten)]
         config: ConfigArgs,
     },
-    /// List the jobs (duties) that are due now. Needs no passphrase and changes nothing
+    /// List the jobs that are due now. Needs no passphrase and changes nothing
     #[command(after_help = "Example:\n  folkmoot relay plan")]
     Plan {
         #[command(flatten)]
@@ -78,12 +78,12 @@ enum Command {
         #[command(flatten)]
         config: ConfigArgs,
     },
-    /// List the relayer's jobs (duties), newest first
+    /// List the relayer's jobs, newest first
     #[command(after_help = "Example:\n  folkmoot relay duties --state failed")]
     Duties {
         /// Only jobs in this state: planned, running, done, failed or missed
-        #[arg(long, value_parser = duty_state)]
-        state: Option<DutyState>,
+        #[arg(long, value_parser = job_state)]
+        state: Option<JobState>,
         /// Only jobs for this group
         #[arg(long, value_name = "GROUP")]
         group: Option<String>,
@@ -122,9 +122,9 @@ enum Command {
     },
 }
 
-fn duty_state(text: &str) -> Result<DutyState, String> {
-    DutyState::of_name(text).ok_or_else(|| {
-        let names = DutyState::ALL.map(DutyState::name);
+fn job_state(text: &str) -> Result<JobState, String> {
+    JobState::of_name(text).ok_or_else(|| {
+        let names = JobState::ALL.map(JobState::name);
         format!("choose from {}", names.join(", "))
     })
 }

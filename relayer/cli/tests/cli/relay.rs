@@ -202,15 +202,12 @@ fn inspecting(net: Net) {
     net.json(1, &["propose", &group, "--title", "BBQ"]);
     net.json(1, &["vote", &group, "1", "yes"]);
     relay.stop();
-    let duties = run(&net, &["relay", "duties", "--json"]).json();
-    assert!(
-        duties["duties"].is_array() && duties["more"] == false,
-        "{duties}"
-    );
-    let error = run(&net, &["relay", "retry", "no-such-duty"]).error();
-    assert!(error.contains("duty no-such-duty is unknown"), "{error}");
+    let jobs = run(&net, &["relay", "duties", "--json"]).json();
+    assert!(jobs["duties"].is_array() && jobs["more"] == false, "{jobs}");
+    let error = run(&net, &["relay", "retry", "no-such-job"]).error();
+    assert!(error.contains("job no-such-job is unknown"), "{error}");
     let none = run(&net, &["relay", "retry", "--all"]).text();
-    assert!(none.contains("No duty has failed."), "{none}");
+    assert!(none.contains("No job has failed."), "{none}");
     let moved = run(&net, &["relay", "replay", "--from", "1", "--json"]).json();
     assert_eq!(moved["next_height"], 1);
     let status = run(&net, &["relay", "status", "--json"]).json();

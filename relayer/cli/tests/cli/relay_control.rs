@@ -24,7 +24,7 @@ fn until(what: &str, ask: impl Fn() -> Value, is_right: impl Fn(&Value) -> bool)
 }
 
 #[test]
-fn a_duty_can_be_skipped_and_retried_on_a_running_relayer() {
+fn a_job_can_be_skipped_and_retried_on_a_running_relayer() {
     let net = Net::start();
     let group = prepared(&net);
     run(&net, &["relay", "init"]).text();
@@ -45,8 +45,8 @@ fn a_duty_can_be_skipped_and_retried_on_a_running_relayer() {
     assert_eq!(plan["due"][0]["next"], "skipped");
     let words = run(&net, &["relay", "explain", &key]).text();
     assert!(words.contains("skipped by the operator"), "{words}");
-    let duties = run(&net, &["relay", "duties"]).text();
-    assert!(duties.contains(&key), "{duties}");
+    let jobs = run(&net, &["relay", "duties"]).text();
+    assert!(jobs.contains(&key), "{jobs}");
 
     run(&net, &["relay", "skip", &key, "--undo"]).text();
     let proposal = || net.json(0, &["group", "show", &group, "--proposal", "1"]);
@@ -75,7 +75,7 @@ fn a_duty_can_be_skipped_and_retried_on_a_running_relayer() {
 }
 
 #[test]
-fn relay_check_suggests_fixes_and_duties_are_listed_without_a_node() {
+fn relay_check_suggests_fixes_and_jobs_are_listed_without_a_node() {
     let net = Net::start();
     let group = prepared(&net);
     run(&net, &["relay", "init"]).text();
@@ -128,7 +128,7 @@ fn relay_check_suggests_fixes_and_duties_are_listed_without_a_node() {
     assert!(
         alone(&["retry", "--all"])
             .text()
-            .contains("No duty has failed")
+            .contains("No job has failed")
     );
     alone(&["replay", "--from", "1"]).text();
 }

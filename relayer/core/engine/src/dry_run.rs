@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_chain::{Client, Node};
-use folkmoot_plan::{Duty, DutyTracker, Now, View, plan};
+use folkmoot_plan::{Job, JobTracker, Now, View, plan};
 use folkmoot_store::SqlStore;
 
 use crate::error::EngineError;
@@ -21,7 +21,7 @@ pub struct Survey {
     /// The followed groups, with their unfinished proposals.
     pub view: View,
     /// The jobs that are due, most urgent first, ignoring earlier attempts.
-    pub due: Vec<Duty>,
+    pub due: Vec<Job>,
     /// Why groups can't be read, by their addresses. A group is listed too if only some of its proposals can't be.
     pub unread: BTreeMap<String, String>,
 }
@@ -51,9 +51,7 @@ pub async fn survey(
     cache.find_ballots(&context).await?;
     let since = moment(&context.client.status().await?);
     loop {
-        let refreshed = cache
-            .refresh(&context, &DutyTracker::default(), since)
-            .await;
+        let refreshed = cache.refresh(&context, &JobTracker::default(), since).await;
         if let Some(outage) = refreshed.outage {
             return Err(outage.into());
         }
@@ -77,7 +75,7 @@ pub async fn survey(
         ));
     }
     Ok(Survey {
-        due: plan(&view, &DutyTracker::default(), now),
+        due: plan(&view, &JobTracker::default(), now),
         view,
         unread,
     })

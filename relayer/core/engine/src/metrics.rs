@@ -20,7 +20,7 @@ use prometheus_client::registry::Registry;
 
 /// The labels of metrics about jobs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
-pub struct DutyLabels {
+pub struct JobLabels {
     /// The kind of job, such as `roll_up`.
     pub kind: String,
 }
@@ -161,19 +161,19 @@ metrics! {
     /// The seconds by which the clock of a link's partner is ahead.
     link_skew: Family<LinkLabels, Gauge> = "link_clock_skew_seconds";
     /// Completed jobs, by kind.
-    duties_done: Family<DutyLabels, Counter> = "duties_done";
+    jobs_done: Family<JobLabels, Counter> = "duties_done";
     /// Failed attempts at jobs, by kind.
-    duties_failed: Family<DutyLabels, Counter> = "duties_failed";
+    jobs_failed: Family<JobLabels, Counter> = "duties_failed";
     /// Jobs that missed their deadline, by group and kind.
-    duties_missed: Family<MissedLabels, Counter> = "duties_missed";
+    jobs_missed: Family<MissedLabels, Counter> = "duties_missed";
     /// When a job was last found to have missed its deadline, as a Unix timestamp in seconds, by group and kind.
     last_missed: Family<MissedLabels, Gauge> = "duties_last_missed_seconds";
     /// Whether a peer relayer answered at the last attempt: 1 if so, and otherwise 0.
     peer_up: Family<PeerLabels, Gauge> = "peer_up";
     /// Jobs that are due but not complete, by kind.
-    duties_undone: Family<DutyLabels, Gauge> = "duties_undone";
+    jobs_undone: Family<JobLabels, Gauge> = "duties_undone";
     /// How long the oldest incomplete job has been due, in seconds, by kind.
-    oldest_undone: Family<DutyLabels, Gauge> = "duties_undone_oldest_seconds";
+    oldest_undone: Family<JobLabels, Gauge> = "duties_undone_oldest_seconds";
     /// The share of the relay buffer used by the most overdue group vote awaiting submission, from 0 to 1.
     relay_buffer_used: Gauge<f64, AtomicU64> = "relay_buffer_used_ratio";
     /// Proposals decided in the groups that the relayer follows, by outcome.
@@ -224,9 +224,9 @@ impl Metrics {
     fn create_labelled_counters(&self) {
         for kind in Kind::ALL {
             let kind = kind.as_str().to_owned();
-            let labels = DutyLabels { kind };
-            self.duties_done.get_or_create(&labels).inc_by(0);
-            self.duties_failed.get_or_create(&labels).inc_by(0);
+            let labels = JobLabels { kind };
+            self.jobs_done.get_or_create(&labels).inc_by(0);
+            self.jobs_failed.get_or_create(&labels).inc_by(0);
         }
         for outcome in [
             Outcome::Passed,
@@ -259,24 +259,24 @@ impl Metrics {
     }
 
     /// Counts a completed job.
-    pub fn duty_done(&self, kind: &str) {
+    pub fn job_done(&self, kind: &str) {
         let kind = kind.to_owned();
-        self.duties_done.get_or_create(&DutyLabels { kind }).inc();
+        self.jobs_done.get_or_create(&JobLabels { kind }).inc();
     }
 
     /// Counts a failed attempt at a job.
-    pub fn duty_failed(&self, kind: &str) {
+    pub fn job_failed(&self, kind: &str) {
         let kind = kind.to_owned();
-        self.duties_failed.get_or_create(&DutyLabels { kind }).inc();
+        self.jobs_failed.get_or_create(&JobLabels { kind }).inc();
     }
 
     /// Counts a job that missed its deadline. Alerts use the time, because Prometheus can't see a counter's first increase.
-    pub(crate) fn duty_missed(&self, group: &str, kind: &str, now: u64) {
+    pub(crate) fn job_missed(&self, group: &str, kind: &str, now: u64) {
         let labels = MissedLabels {
             group: group.to_owned(),
             kind: kind.to_owned(),
         };
-        self.duties_missed.get_or_create(&labels).inc();
+        self.jobs_missed.get_or_create(&labels).inc();
         let now = i64::try_from(now).unwrap_or(i64::MAX);
         self.last_missed.get_or_create(&labels).set(now);
     }
@@ -303,8 +303,8 @@ impl Metrics {
     /// Sets how many jobs of a kind are due, and for how many seconds the oldest has been.
     pub fn undone(&self, kind: &str, count: i64, oldest: u64) {
         let kind = kind.to_owned();
-        let labels = DutyLabels { kind };
-        self.duties_undone.get_or_create(&labels).set(count);
+        let labels = JobLabels { kind };
+        self.jobs_undone.get_or_create(&labels).set(count);
         let oldest = i64::try_from(oldest).unwrap_or(i64::MAX);
         self.oldest_undone.get_or_create(&labels).set(oldest);
     }
@@ -375,9 +375,9 @@ mod tests {
     fn metrics_are_exported_by_name() {
         let metrics = Metrics::new();
         metrics.blocks_read.inc_by(3);
-        metrics.duty_done("roll_up");
-        metrics.duty_done("roll_up");
-        metrics.duty_failed("fan_out");
+        metrics.job_done("roll_up");
+        metrics.job_done("roll_up");
+        metrics.job_failed("fan_out");
         metrics.roll_up_lag.observe(1.5);
         metrics.balance("wasm1a", "ustake", 250_000);
         metrics.spent("wasm1g", "roll_up", 7);
@@ -402,9 +402,9 @@ mod tests {
     /// Encodes all metrics, with one sample for each labelled metric.
     fn everything() -> String {
         let metrics = Metrics::new();
-        metrics.duty_done("roll_up");
-        metrics.duty_failed("roll_up");
-        metrics.duty_missed("wasm1g", "roll_up", 5);
+        metrics.job_done("roll_up");
+        metrics.job_failed("roll_up");
+        metrics.job_missed("wasm1g", "roll_up", 5);
         let peer = "http://b:1".to_owned();
         metrics.peer_up.get_or_create(&PeerLabels { peer }).set(1);
         metrics.undone("roll_up", 1, 5);

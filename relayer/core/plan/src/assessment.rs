@@ -85,7 +85,7 @@ fn phase(proposal: &Proposal) -> Phase {
 }
 
 /// The planner considers only time, not block heights. If a window still needs more blocks, the contract reports that
-/// when the duty checks it.
+/// when the job checks it.
 const fn moment(at: u64) -> Moment {
     Moment {
         at,

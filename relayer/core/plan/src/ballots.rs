@@ -3,7 +3,7 @@
 use folkmoot_rules::Status;
 
 use crate::context::Context;
-use crate::{Assessment, Ballot, Duty, Group, Proposal, Refused, WaitingBallot, assess_with};
+use crate::{Assessment, Ballot, Group, Job, Proposal, Refused, WaitingBallot, assess_with};
 
 /// The most ballots relayed in one batch. They use about a tenth of a typical block's gas.
 pub const MAX_BALLOTS_PER_BATCH: usize = 600;
@@ -50,28 +50,28 @@ impl<'a> PendingBallots<'a> {
     }
 }
 
-/// Returns the duties that relay or reject a proposal's pending ballots.
+/// Returns the jobs that relay or reject a proposal's pending ballots.
 pub(crate) fn plan(
     context: &Context,
     group: &Group,
     proposal: &Proposal,
     at: &Assessment,
     waiting: &PendingBallots,
-) -> Vec<Duty> {
-    let mut duties = Vec::new();
+) -> Vec<Job> {
+    let mut jobs = Vec::new();
     if context.is_relaying_ballots(group, proposal) {
         // Wait for the result of the batch that is in flight.
-        return duties;
+        return jobs;
     }
     if !waiting.refused.is_empty() {
-        duties.push(Duty::RefuseBallots {
+        jobs.push(Job::RefuseBallots {
             group: group.address.clone(),
             proposal: proposal.proposal,
             refused: waiting.refused.clone(),
         });
     }
     if waiting.relayable.is_empty() || !context.can_pay(group) {
-        return duties;
+        return jobs;
     }
     let take = waiting.relayable.len().min(MAX_BALLOTS_PER_BATCH);
     let (batch, left) = waiting.relayable.split_at(take);
@@ -82,13 +82,13 @@ pub(crate) fn plan(
             .as_ref()
             .is_some_and(|mirror| !mirror.rolled_up)
         && makes_final(proposal, at, batch, context.now.chain);
-    duties.push(Duty::CarryBallots {
+    jobs.push(Job::CarryBallots {
         group: group.address.clone(),
         proposal: proposal.proposal,
         receipts: batch.iter().map(|one| one.receipt.clone()).collect(),
         then_roll_up,
     });
-    duties
+    jobs
 }
 
 /// Returns whether this batch would make the mirror's vote final. Returns false if delegated votes were counted,

@@ -1,16 +1,16 @@
 //! The planner's inputs, and the checks that several rules share.
 
-use crate::{DutyTracker, Group, Key, Kind, Now, Progress, Proposal, View};
+use crate::{Group, JobTracker, Key, Kind, Now, Progress, Proposal, View};
 
 /// The planner's inputs.
 pub(crate) struct Context<'a> {
     pub view: &'a View,
-    pub tracker: &'a DutyTracker,
+    pub tracker: &'a JobTracker,
     pub now: Now,
 }
 
 impl Context<'_> {
-    /// Returns whether the relayer has an account that can pay for the group's permissionless duties.
+    /// Returns whether the relayer has an account that can pay for the group's permissionless jobs.
     pub(crate) fn can_pay(&self, group: &Group) -> bool {
         group.own_account || self.view.carrier
     }
@@ -21,7 +21,7 @@ impl Context<'_> {
         self.tracker.progress(&key) == Some(Progress::Running)
     }
 
-    /// Returns whether the proposal's ballots can be relayed now. If so, duties that would close the vote wait for
+    /// Returns whether the proposal's ballots can be relayed now. If so, jobs that would close the vote wait for
     /// them.
     pub(crate) fn can_relay_ballots(&self, group: &Group, proposal: &Proposal) -> bool {
         let key = self.carry_key(group, proposal);

@@ -1,54 +1,54 @@
-//! The rules for when each duty is due, and the order in which duties run.
+//! The rules for when each job is due, and the order in which jobs run.
 
 use folkmoot_rules::{Outcome, Status};
 
 use crate::ballots::{self, PendingBallots};
 use crate::context::Context;
-use crate::{Assessment, Duty, DutyTracker, Group, GroupSeat, Kind, Now, Proposal, View, assess};
+use crate::{Assessment, Group, GroupSeat, Job, JobTracker, Kind, Now, Proposal, View, assess};
 
 /// A roll-up becomes urgent this many seconds before the joint deadline.
 pub const URGENT_BEFORE: u64 = 600;
-/// The longest backoff for an urgent duty, in seconds.
+/// The longest backoff for an urgent job, in seconds.
 pub const URGENT_WAIT: u64 = 2;
 /// The contract's limit on seats counted as absent in one message.
 const MAX_ABSENT: usize = 30;
 
-/// Returns the duties to perform now, most urgent first. It omits those that are running, are backing off, or were
+/// Returns the jobs to perform now, most urgent first. It omits those that are running, are backing off, or were
 /// completed after the view was read.
 #[must_use]
-pub fn plan(view: &View, tracker: &DutyTracker, now: Now) -> Vec<Duty> {
+pub fn plan(view: &View, tracker: &JobTracker, now: Now) -> Vec<Job> {
     let context = Context { view, tracker, now };
     let mut found = Vec::new();
     for group in &view.groups {
         for proposal in &group.proposals {
-            for duty in duties_for_proposal(&context, group, proposal) {
+            for job in jobs_for_proposal(&context, group, proposal) {
                 push_if_admitted(
                     &context,
                     &mut found,
-                    duty,
+                    job,
                     proposal.height,
                     deadline_of(proposal),
                 );
             }
         }
-        for duty in group
+        for job in group
             .seats
             .iter()
             .filter_map(|seat| refresh_weight(&context, group, seat))
             .chain(end_venture(&context, group))
             .chain(settle_books(&context, group))
         {
-            push_if_admitted(&context, &mut found, duty, group.height, u64::MAX);
+            push_if_admitted(&context, &mut found, job, group.height, u64::MAX);
         }
     }
-    found.sort_by_key(|(rank, duty)| (priority(duty), *rank));
-    found.into_iter().map(|(_, duty)| duty).collect()
+    found.sort_by_key(|(rank, job)| (priority(job), *rank));
+    found.into_iter().map(|(_, job)| job).collect()
 }
 
-/// Returns the duties that are due for one proposal, most urgent first, for a user who performs them manually. It
+/// Returns the jobs that are due for one proposal, most urgent first, for a user who performs them manually. It
 /// assumes no earlier attempts and no pending ballots.
 #[must_use]
-pub fn due(group: &str, proposal: Proposal, now: u64) -> Vec<Duty> {
+pub fn due(group: &str, proposal: Proposal, now: u64) -> Vec<Job> {
     let group = Group {
         address: group.to_owned(),
         own_account: true,
@@ -63,48 +63,45 @@ pub fn due(group: &str, proposal: Proposal, now: u64) -> Vec<Duty> {
         chain: now,
         clock: now,
     };
-    plan(&view, &DutyTracker::default(), now)
+    plan(&view, &JobTracker::default(), now)
 }
 
-/// Adds a duty to `found`, unless it is running, backing off or already done.
+/// Adds a job to `found`, unless it is running, backing off or already done.
 fn push_if_admitted(
     context: &Context,
-    found: &mut Vec<(u64, Duty)>,
-    duty: Duty,
+    found: &mut Vec<(u64, Job)>,
+    job: Job,
     height: u64,
     rank: u64,
 ) {
-    let most = matches!(duty, Duty::RollUp { urgent: true, .. }).then_some(URGENT_WAIT);
-    // Pending ballots prove that these two duties are needed, so an earlier completion must not suppress them.
-    let height = match duty.kind() {
+    let most = matches!(job, Job::RollUp { urgent: true, .. }).then_some(URGENT_WAIT);
+    // Pending ballots prove that these two jobs are needed, so an earlier completion must not suppress them.
+    let height = match job.kind() {
         Kind::CarryBallots | Kind::RefuseBallots => u64::MAX,
         _ => height,
     };
     if context
         .tracker
-        .admits(&duty.key(&context.view.chain), height, context.now, most)
+        .admits(&job.key(&context.view.chain), height, context.now, most)
     {
-        found.push((rank, duty));
+        found.push((rank, job));
     }
 }
 
-/// Returns a duty's priority, lowest first: roll-ups, then ballots, then duties that unblock other people.
-const fn priority(duty: &Duty) -> u8 {
-    match duty {
-        Duty::RollUp { .. } => 0,
-        Duty::CarryBallots { .. } => 1,
-        Duty::FanOut { .. } => 2,
-        Duty::CountAbsent { .. } => 3,
-        Duty::MoveOn { .. }
-        | Duty::Refer { .. }
-        | Duty::Execute { .. }
-        | Duty::ReportVeto { .. } => 4,
-        Duty::RefuseBallots { .. } => 5,
-        Duty::RefreshWeight { .. } | Duty::EndVenture { .. } | Duty::SettleBooks { .. } => 6,
+/// Returns a job's priority, lowest first: roll-ups, then ballots, then jobs that unblock other people.
+const fn priority(job: &Job) -> u8 {
+    match job {
+        Job::RollUp { .. } => 0,
+        Job::CarryBallots { .. } => 1,
+        Job::FanOut { .. } => 2,
+        Job::CountAbsent { .. } => 3,
+        Job::MoveOn { .. } | Job::Refer { .. } | Job::Execute { .. } | Job::ReportVeto { .. } => 4,
+        Job::RefuseBallots { .. } => 5,
+        Job::RefreshWeight { .. } | Job::EndVenture { .. } | Job::SettleBooks { .. } => 6,
     }
 }
 
-/// Returns the deadline that orders duties of equal priority.
+/// Returns the deadline that orders jobs of equal priority.
 fn deadline_of(proposal: &Proposal) -> u64 {
     match &proposal.mirror {
         Some(mirror) => mirror.deadline,
@@ -112,29 +109,29 @@ fn deadline_of(proposal: &Proposal) -> u64 {
     }
 }
 
-fn duties_for_proposal(context: &Context, group: &Group, proposal: &Proposal) -> Vec<Duty> {
+fn jobs_for_proposal(context: &Context, group: &Group, proposal: &Proposal) -> Vec<Job> {
     let now = context.now.chain;
     let at = assess(proposal, now);
     let waiting = PendingBallots::of(group, proposal, &at, now);
-    let mut duties = ballots::plan(context, group, proposal, &at, &waiting);
+    let mut jobs = ballots::plan(context, group, proposal, &at, &waiting);
     let is_over =
         proposal.facts.ended.is_some() || (at.status.is_final() && !needs_roll_up(proposal));
     if is_over {
-        duties.extend(report_veto(context, group, proposal, &at));
-        return duties;
+        jobs.extend(report_veto(context, group, proposal, &at));
+        return jobs;
     }
-    duties.extend(fan_out(context, group, proposal, &at));
-    duties.extend(count_absent(context, group, proposal, &at));
+    jobs.extend(fan_out(context, group, proposal, &at));
+    jobs.extend(count_absent(context, group, proposal, &at));
     let ballots_first = !waiting.relayable.is_empty() && context.can_relay_ballots(group, proposal);
     if at.may_resolve {
-        duties.extend(begin_resolving(context, group, proposal, ballots_first));
-        return duties;
+        jobs.extend(begin_resolving(context, group, proposal, ballots_first));
+        return jobs;
     }
-    duties.extend(match &proposal.mirror {
+    jobs.extend(match &proposal.mirror {
         Some(_) => roll_up(context, group, proposal, &at, ballots_first),
         None => conclude(context, group, proposal, &at, ballots_first),
     });
-    duties
+    jobs
 }
 
 /// Returns whether the proposal is a mirror whose vote hasn't been rolled up.
@@ -145,12 +142,12 @@ fn needs_roll_up(proposal: &Proposal) -> bool {
         .is_some_and(|mirror| !mirror.rolled_up)
 }
 
-fn fan_out(context: &Context, group: &Group, proposal: &Proposal, at: &Assessment) -> Option<Duty> {
+fn fan_out(context: &Context, group: &Group, proposal: &Proposal, at: &Assessment) -> Option<Job> {
     let wanted = at.status == Status::Open
         && !proposal.to_ask.is_empty()
         && context.now.chain < proposal.ask_until
         && context.can_pay(group);
-    wanted.then(|| Duty::FanOut {
+    wanted.then(|| Job::FanOut {
         group: group.address.clone(),
         proposal: proposal.proposal,
     })
@@ -161,10 +158,10 @@ fn count_absent(
     group: &Group,
     proposal: &Proposal,
     at: &Assessment,
-) -> Option<Duty> {
+) -> Option<Job> {
     let waited_for = at.status == Status::Open && proposal.early_finish && !at.ripe;
     let wanted = waited_for && !proposal.absent.is_empty() && context.can_pay(group);
-    wanted.then(|| Duty::CountAbsent {
+    wanted.then(|| Job::CountAbsent {
         group: group.address.clone(),
         proposal: proposal.proposal,
         seats: proposal.absent.iter().copied().take(MAX_ABSENT).collect(),
@@ -178,7 +175,7 @@ fn roll_up(
     proposal: &Proposal,
     at: &Assessment,
     ballots_first: bool,
-) -> Option<Duty> {
+) -> Option<Job> {
     let mirror = proposal
         .mirror
         .as_ref()
@@ -187,7 +184,7 @@ fn roll_up(
     let left = mirror.deadline.saturating_sub(now);
     let urgent = left > 0 && left <= URGENT_BEFORE;
     let wanted = at.ripe && group.own_account && (urgent || !ballots_first);
-    wanted.then(|| Duty::RollUp {
+    wanted.then(|| Job::RollUp {
         group: group.address.clone(),
         mirror: proposal.proposal,
         urgent,
@@ -200,8 +197,8 @@ fn begin_resolving(
     group: &Group,
     proposal: &Proposal,
     ballots_first: bool,
-) -> Option<Duty> {
-    (context.can_pay(group) && !ballots_first).then(|| Duty::MoveOn {
+) -> Option<Job> {
+    (context.can_pay(group) && !ballots_first).then(|| Job::MoveOn {
         group: group.address.clone(),
         proposal: proposal.proposal,
     })
@@ -214,7 +211,7 @@ fn conclude(
     proposal: &Proposal,
     at: &Assessment,
     ballots_first: bool,
-) -> Option<Duty> {
+) -> Option<Job> {
     if !context.can_pay(group) || ballots_first {
         return None;
     }
@@ -222,20 +219,20 @@ fn conclude(
     let proposal_id = proposal.proposal;
     let decided_early = at.status == Status::Open && at.ripe && at.outcome == Outcome::Passed;
     match at.status {
-        Status::Open if decided_early && !proposal.facts.later.is_empty() => Some(Duty::MoveOn {
+        Status::Open if decided_early && !proposal.facts.later.is_empty() => Some(Job::MoveOn {
             group,
             proposal: proposal_id,
         }),
-        Status::Open if is_lost_by_all(proposal, at) => Some(Duty::MoveOn {
+        Status::Open if is_lost_by_all(proposal, at) => Some(Job::MoveOn {
             group,
             proposal: proposal_id,
         }),
         Status::Open if !decided_early => None,
-        Status::Open | Status::Passed | Status::ExecutionFailed => Some(Duty::Execute {
+        Status::Open | Status::Passed | Status::ExecutionFailed => Some(Job::Execute {
             group,
             proposal: proposal_id,
         }),
-        Status::Referred { .. } if at.to_refer => Some(Duty::Refer {
+        Status::Referred { .. } if at.to_refer => Some(Job::Refer {
             group,
             proposal: proposal_id,
         }),
@@ -256,16 +253,16 @@ fn report_veto(
     group: &Group,
     proposal: &Proposal,
     at: &Assessment,
-) -> Option<Duty> {
+) -> Option<Job> {
     let failed = at.status.is_final() && at.status != Status::Executed;
-    (proposal.holds && failed && context.can_pay(group)).then(|| Duty::ReportVeto {
+    (proposal.holds && failed && context.can_pay(group)).then(|| Job::ReportVeto {
         group: group.address.clone(),
         proposal: proposal.proposal,
     })
 }
 
 /// If seats are weighted by members, refreshes a seat whose weight is out of date or whose announced increase is due.
-fn refresh_weight(context: &Context, group: &Group, seat: &GroupSeat) -> Option<Duty> {
+fn refresh_weight(context: &Context, group: &Group, seat: &GroupSeat) -> Option<Job> {
     if !group.by_members || !context.can_pay(group) {
         return None;
     }
@@ -283,31 +280,31 @@ fn refresh_weight(context: &Context, group: &Group, seat: &GroupSeat) -> Option<
         (None, Some(members)) => capped(members) != seat.weight,
         (_, None) => false,
     };
-    wanted.then(|| Duty::RefreshWeight {
+    wanted.then(|| Job::RefreshWeight {
         group: group.address.clone(),
         seat: seat.seat,
     })
 }
 
 /// A venture's contract keeps the money while a proposal may still need it.
-fn end_venture(context: &Context, group: &Group) -> Option<Duty> {
+fn end_venture(context: &Context, group: &Group) -> Option<Job> {
     let now = context.now.chain;
     let may_spend =
         |proposal: &Proposal| proposal.mirror.is_none() && !assess(proposal, now).status.is_final();
     let wanted = group.venture_ends_at? <= now
         && !group.proposals.iter().any(may_spend)
         && context.can_pay(group);
-    wanted.then(|| Duty::EndVenture {
+    wanted.then(|| Job::EndVenture {
         group: group.address.clone(),
     })
 }
 
 /// A venture that has an end gets its money back through [`end_venture`] instead.
-fn settle_books(context: &Context, group: &Group) -> Option<Duty> {
+fn settle_books(context: &Context, group: &Group) -> Option<Job> {
     let wanted = group.books_due_at? <= context.now.chain
         && group.venture_ends_at.is_none()
         && context.can_pay(group);
-    wanted.then(|| Duty::SettleBooks {
+    wanted.then(|| Job::SettleBooks {
         group: group.address.clone(),
     })
 }

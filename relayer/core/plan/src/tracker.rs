@@ -1,16 +1,16 @@
-//! Tracks which duties are running, backing off or finished, and decides when one may be retried.
+//! Tracks which jobs are running, backing off or finished, and decides when one may be retried.
 
 use std::collections::BTreeMap;
 
 use crate::{Key, Now};
 
-/// The longest backoff for an urgent duty whose attempts each cost a fee, in seconds.
+/// The longest backoff for an urgent job whose attempts each cost a fee, in seconds.
 const URGENT_PAID_WAIT: u64 = 60;
 
-/// The state of a duty that has been started.
+/// The state of a job that has been started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// A worker is performing the duty.
+    /// A worker is performing the job.
     Running,
     /// The last attempt failed, and the next must wait. Times are Unix seconds on the relayer's clock.
     BackingOff {
@@ -19,7 +19,7 @@ pub enum Progress {
         /// When the next attempt may start.
         until: u64,
     },
-    /// The last attempt cost a fee without completing the duty, or a simulation shows that the next one would. Times
+    /// The last attempt cost a fee without completing the job, or a simulation shows that the next one would. Times
     /// are Unix seconds on the relayer's clock.
     Stuck {
         /// When the last attempt ended.
@@ -30,36 +30,36 @@ pub enum Progress {
         /// change on chain.
         foreseen: bool,
     },
-    /// The duty is complete. Chain state from this height or later overrides this entry.
+    /// The job is complete. Chain state from this height or later overrides this entry.
     Done {
-        /// A height at which the duty's effect is on chain.
+        /// A height at which the job's effect is on chain.
         height: u64,
     },
-    /// The duty was abandoned, because the contract will reject it until something changes.
+    /// The job was abandoned, because the contract will reject it until something changes.
     GivenUp {
         /// The first height at which something may have changed.
         height: u64,
     },
 }
 
-/// The progress of every started duty, by key.
+/// The progress of every started job, by key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct DutyTracker {
+pub struct JobTracker {
     entries: BTreeMap<Key, Progress>,
 }
 
-impl DutyTracker {
-    /// Records a duty's progress, replacing any previous entry.
+impl JobTracker {
+    /// Records a job's progress, replacing any previous entry.
     pub fn note(&mut self, key: Key, progress: Progress) {
         self.entries.insert(key, progress);
     }
 
-    /// Removes a duty's entry, so that it can be planned again immediately.
+    /// Removes a job's entry, so that it can be planned again immediately.
     pub fn forget(&mut self, key: &Key) {
         self.entries.remove(key);
     }
 
-    /// Returns a duty's progress, or `None` if it isn't tracked.
+    /// Returns a job's progress, or `None` if it isn't tracked.
     #[must_use]
     pub fn progress(&self, key: &Key) -> Option<Progress> {
         self.entries.get(key).copied()
@@ -75,7 +75,7 @@ impl DutyTracker {
         self.entries.retain(|key, progress| keep(key, *progress));
     }
 
-    /// Returns whether a duty planned from state at `height` may start now. For an urgent duty, `most` caps the backoff
+    /// Returns whether a job planned from state at `height` may start now. For an urgent job, `most` caps the backoff
     /// in seconds.
     #[must_use]
     pub fn admits(&self, key: &Key, height: u64, now: Now, most: Option<u64>) -> bool {
@@ -87,7 +87,7 @@ impl DutyTracker {
                 // Check `since` too, so that setting the clock back doesn't extend the wait.
                 !(since..until).contains(&now.clock)
             }
-            // An urgent duty is worth some fees, but not one every two seconds.
+            // An urgent job is worth some fees, but not one every two seconds.
             Some(Progress::Stuck { since, until, .. }) => {
                 let until =
                     most.map_or(until, |_| until.min(since.saturating_add(URGENT_PAID_WAIT)));
@@ -97,7 +97,7 @@ impl DutyTracker {
         }
     }
 
-    /// Returns whether the duty's last attempt failed and it is waiting for a retry.
+    /// Returns whether the job's last attempt failed and it is waiting for a retry.
     #[must_use]
     pub fn is_backing_off(&self, key: &Key) -> bool {
         matches!(

@@ -5,10 +5,10 @@ use folkmoot_rules::{
 };
 use serde::{Deserialize, Serialize};
 
-/// All the groups that the relayer follows, and the accounts it has to pay for their duties.
+/// All the groups that the relayer follows, and the accounts it has to pay for their jobs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// The chain id, which is part of every duty's key.
+    /// The chain id, which is part of every job's key.
     pub chain: String,
     /// Whether the relayer has a shared account for groups whose own key it doesn't hold.
     pub carrier: bool,
@@ -68,7 +68,7 @@ pub struct Announced {
     pub from: u64,
 }
 
-/// The state of a proposal, as far as duties depend on it.
+/// The state of a proposal, as far as jobs depend on it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proposal {
     /// The proposal's number in its group.

@@ -66,7 +66,7 @@ pub enum StoreError {
     /// A record isn't in the state that the change requires.
     #[error("{what} {id} is {found}, expected {expected}")]
     Conflict {
-        /// The kind of record, such as `duty`.
+        /// The kind of record, such as `job`.
         what: &'static str,
         /// The record's key.
         id: String,
@@ -78,7 +78,7 @@ pub enum StoreError {
     /// A required record doesn't exist.
     #[error("{what} {id} is unknown")]
     Unknown {
-        /// The kind of record, such as `duty`.
+        /// The kind of record, such as `job`.
         what: &'static str,
         /// The record's key.
         id: String,

@@ -1,4 +1,4 @@
-//! The relayer's database: its position in the chain, its duties (jobs), submitted ballots and orders, fees and cached
+//! The relayer's database: its position in the chain, its jobs, submitted ballots and orders, fees and cached
 //! groups.
 //!
 //! The chain is the source of truth. If the database is lost, the relayer still does the right thing, only later. The
@@ -7,15 +7,15 @@
 //! - A [`Repository`] is a transaction. [`Repository::save`] commits it, and [`Repository::cancel`] or dropping it
 //!   rolls it back.
 //! - Every state change is a compare-and-set in SQL. An unexpected state gives [`StoreError::Conflict`], so two
-//!   relayers on one database never both run a duty.
+//!   relayers on one database never both run a job.
 //!
 //! Lookups return `Option`, and lists are paginated. Times are in Unix seconds, and the caller always supplies them.
 
 mod ballot;
 mod cursor;
-mod duty;
 mod error;
 mod group;
+mod job;
 mod lock;
 mod order;
 mod pagination;
@@ -30,12 +30,12 @@ pub use ballot::{
     Ballot, BallotFilter, BallotRepository, BallotState, NewBallot, Received, VoterKey, Waiting,
 };
 pub use cursor::CursorRepository;
-pub use duty::DutyOutcome;
-pub use duty::{Duty, DutyFilter, DutyRepository, DutyState, FailedAttempt, NewDuty, Planned};
 pub use error::StoreError;
 pub use folkmoot_database::internal::{ChangeDetector, STATEMENT_LOG};
 pub use folkmoot_database::{AdvisoryLock, Source};
 pub use group::{Group, GroupRepository};
+pub use job::JobOutcome;
+pub use job::{FailedAttempt, Job, JobFilter, JobRepository, JobState, NewJob, Planned};
 pub use lock::Lock;
 pub use order::{NewOrder, Order as SignedOrder, OrderRepository};
 pub use pagination::{MAX_PAGE, Order, Page, PageRequest};

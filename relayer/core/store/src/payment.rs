@@ -1,4 +1,4 @@
-//! Transaction fees, by group, kind of duty and day.
+//! Transaction fees, by group, kind of job and day.
 
 use async_trait::async_trait;
 
@@ -7,16 +7,16 @@ use crate::StoreError;
 /// The number of seconds in a day. Days are counted from the Unix epoch, in UTC.
 pub const DAY: u64 = 24 * 60 * 60;
 
-/// The fee that a signed transaction will pay on inclusion. If duties share the transaction, this is one duty's share.
+/// The fee that a signed transaction will pay on inclusion. If jobs share the transaction, this is one job's share.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Payment {
     /// The transaction's hash, in upper-case hexadecimal.
     pub hash: String,
-    /// The index of the duty's first message in the transaction.
+    /// The index of the job's first message in the transaction.
     pub place: u64,
     /// The address of the group that the fee is charged to.
     pub group: String,
-    /// The duty's kind, such as `roll_up`.
+    /// The job's kind, such as `roll_up`.
     pub kind: String,
     /// The account that pays: the signer, or a fee granter.
     pub payer: String,
@@ -26,12 +26,12 @@ pub struct Payment {
     pub timeout_height: u64,
 }
 
-/// The total spent for one group on one kind of duty.
+/// The total spent for one group on one kind of job.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Spent {
     /// The group's address.
     pub group: String,
-    /// The duty's kind, such as `roll_up`.
+    /// The job's kind, such as `roll_up`.
     pub kind: String,
     /// The sum of the fees, in the fee denomination's base unit.
     pub amount: u128,

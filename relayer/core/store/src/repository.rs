@@ -3,7 +3,7 @@
 use async_trait::async_trait;
 
 use crate::{
-    BallotRepository, CursorRepository, DutyRepository, GroupRepository, OrderRepository,
+    BallotRepository, CursorRepository, GroupRepository, JobRepository, OrderRepository,
     PaymentRepository, SkipRepository, StoreError,
 };
 
@@ -41,10 +41,10 @@ pub trait Repository: Send {
     /// Accesses the relayer's position in the chain.
     fn cursor(&mut self) -> Box<dyn CursorRepository + '_>;
 
-    /// Accesses the queue of duties.
-    fn duties(&mut self) -> Box<dyn DutyRepository + '_>;
+    /// Accesses the queue of jobs.
+    fn jobs(&mut self) -> Box<dyn JobRepository + '_>;
 
-    /// Accesses the list of duties that the operator has disabled.
+    /// Accesses the list of jobs that the operator has disabled.
     fn skips(&mut self) -> Box<dyn SkipRepository + '_>;
 
     /// Accesses the submitted ballots.

@@ -1,4 +1,4 @@
-//! The record of a signed transaction, which duties, ballots and orders share.
+//! The record of a signed transaction, which jobs, ballots and orders share.
 
 use serde::Serialize;
 

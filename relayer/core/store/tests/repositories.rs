@@ -7,9 +7,7 @@ use std::future::Future;
 use std::path::Path;
 use std::sync::Arc;
 
-use folkmoot_store::{
-    DutyState, NewDuty, PageRequest, Planned, Source, SqlStore, Store, StoreError,
-};
+use folkmoot_store::{JobState, NewJob, PageRequest, Planned, Source, SqlStore, Store, StoreError};
 
 /// Runs a scenario on an in-memory database, on a file, and on PostgreSQL if `TEST_POSTGRES` names a server.
 async fn on_each_backend<F, Fut>(story: F)
@@ -36,22 +34,22 @@ async fn a_cursor_moves_without_gaps() {
 }
 
 #[tokio::test]
-async fn a_duty_is_planned_run_retried_and_done() {
-    on_each_backend(scenarios::duty::lifecycle).await;
+async fn a_job_is_planned_run_retried_and_done() {
+    on_each_backend(scenarios::job::lifecycle).await;
 }
 
 #[tokio::test]
-async fn a_duty_rejects_invalid_state_transitions() {
-    on_each_backend(scenarios::duty::every_forbidden_change_is_refused).await;
+async fn a_job_rejects_invalid_state_transitions() {
+    on_each_backend(scenarios::job::every_forbidden_change_is_refused).await;
 }
 
 #[tokio::test]
-async fn a_late_attempt_leaves_a_duty_missed() {
-    on_each_backend(scenarios::duty::stays_missed).await;
+async fn a_late_attempt_leaves_a_job_missed() {
+    on_each_backend(scenarios::job::stays_missed).await;
 }
 
 #[tokio::test]
-async fn a_missed_duty_that_was_stored_as_failed_is_converted() {
+async fn a_missed_job_that_was_stored_as_failed_is_converted() {
     let folder = tempfile::tempdir().unwrap();
     let mut sources = vec![(Source::File(folder.path().join("old.sqlite")), 13)];
     let postgres = faults::new_postgres_database().await;
@@ -70,29 +68,29 @@ async fn a_missed_duty_that_was_stored_as_failed_is_converted() {
 
         let store = SqlStore::connect(source).await.unwrap();
         let mut book = store.begin().await.unwrap();
-        let mut duties = book.duties();
-        let lost = duties.lookup("lost").await.unwrap().unwrap();
-        assert_eq!(lost.state, DutyState::Missed);
+        let mut jobs = book.jobs();
+        let lost = jobs.lookup("lost").await.unwrap().unwrap();
+        assert_eq!(lost.state, JobState::Missed);
         assert_eq!((lost.attempts, lost.failures), (3, 2));
         assert_eq!(
             (lost.not_before, lost.created_at, lost.updated_at),
             (10, 11, 12)
         );
-        let outcome = duties.outcome("lost").await.unwrap().unwrap();
+        let outcome = jobs.outcome("lost").await.unwrap().unwrap();
         assert_eq!(
             (&*outcome.sentence, outcome.missed_at),
             ("too late", Some(13))
         );
-        for (key, state) in [("refused", DutyState::Failed), ("late", DutyState::Running)] {
-            assert_eq!(duties.lookup(key).await.unwrap().unwrap().state, state);
+        for (key, state) in [("refused", JobState::Failed), ("late", JobState::Running)] {
+            assert_eq!(jobs.lookup(key).await.unwrap().unwrap().state, state);
         }
-        assert_eq!(duties.plan(duty("new"), 20).await.unwrap(), Planned::New);
+        assert_eq!(jobs.plan(job("new"), 20).await.unwrap(), Planned::New);
     }
 }
 
 #[tokio::test]
-async fn duties_are_listed_in_pages() {
-    on_each_backend(scenarios::duty::listed).await;
+async fn jobs_are_listed_in_pages() {
+    on_each_backend(scenarios::job::listed).await;
 }
 
 #[tokio::test]
@@ -137,12 +135,12 @@ async fn a_store_that_is_opened_again_has_what_was_saved_and_no_more() {
     let store = open(&path).await;
     let mut saved = store.begin().await.unwrap();
     saved.cursor().start("chain-1", 5).await.unwrap();
-    saved.duties().plan(duty("kept"), 1).await.unwrap();
-    saved.duties().claim("kept", 2).await.unwrap();
+    saved.jobs().plan(job("kept"), 1).await.unwrap();
+    saved.jobs().claim("kept", 2).await.unwrap();
     saved.save().await.unwrap();
     let mut lost = store.begin().await.unwrap();
     lost.cursor().advance("chain-1", 5, 6).await.unwrap();
-    lost.duties().plan(duty("lost"), 3).await.unwrap();
+    lost.jobs().plan(job("lost"), 3).await.unwrap();
     // Simulate a crash: the transaction is neither saved nor cancelled before the file is reopened.
     drop(lost);
     drop(store);
@@ -154,13 +152,13 @@ async fn a_store_that_is_opened_again_has_what_was_saved_and_no_more() {
         Some(5)
     );
     assert_eq!(
-        found.duties().lookup("kept").await.unwrap().unwrap().state,
-        DutyState::Running
+        found.jobs().lookup("kept").await.unwrap().unwrap().state,
+        JobState::Running
     );
-    assert_eq!(found.duties().lookup("lost").await.unwrap(), None);
+    assert_eq!(found.jobs().lookup("lost").await.unwrap(), None);
     assert_eq!(
         found
-            .duties()
+            .jobs()
             .list(&Default::default(), PageRequest::first(9))
             .await
             .unwrap()
@@ -171,15 +169,15 @@ async fn a_store_that_is_opened_again_has_what_was_saved_and_no_more() {
 }
 
 #[tokio::test]
-async fn two_relayers_on_one_file_never_both_claim_a_duty() {
+async fn two_relayers_on_one_file_never_both_claim_a_job() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("book.sqlite");
     let (one, two) = (open(&path).await, open(&path).await);
     let mut plan = one.begin().await.unwrap();
     for number in 0..20 {
         assert_eq!(
-            plan.duties()
-                .plan(duty(&format!("duty-{number}")), 1)
+            plan.jobs()
+                .plan(job(&format!("job-{number}")), 1)
                 .await
                 .unwrap(),
             Planned::New
@@ -194,7 +192,7 @@ async fn claim_all(store: SqlStore) -> u32 {
     let mut claimed = 0;
     for number in 0..20 {
         let mut book = store.begin().await.unwrap();
-        let outcome = book.duties().claim(&format!("duty-{number}"), 2).await;
+        let outcome = book.jobs().claim(&format!("job-{number}"), 2).await;
         match outcome {
             Ok(_) => {
                 book.save().await.unwrap();
@@ -225,8 +223,8 @@ async fn a_file_that_is_not_a_database_is_refused_by_name() {
     assert!(error.contains("folder.sqlite"), "{error}");
 }
 
-fn duty(key: &str) -> NewDuty {
-    NewDuty {
+fn job(key: &str) -> NewJob {
+    NewJob {
         key: key.to_owned(),
         kind: "roll_up".to_owned(),
         group: "wasm1group".to_owned(),

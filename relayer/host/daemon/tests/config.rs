@@ -117,7 +117,7 @@ fn an_invalid_value_is_reported_with_its_key() {
         ),
         (
             "skip = [\"7/execute\"]",
-            "skip[0] is 7/execute, expected a duty such as",
+            "skip[0] is 7/execute, expected a job such as",
         ),
         (
             "log_format = \"xml\"",

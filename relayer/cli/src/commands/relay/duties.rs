@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_daemon::config::Config;
 use folkmoot_plan::Kind;
-use folkmoot_store::{Duty, DutyFilter, DutyState, MAX_PAGE, PageRequest, Store};
+use folkmoot_store::{Job, JobFilter, JobState, MAX_PAGE, PageRequest, Store};
 use serde::Serialize;
 
 use super::storage;
@@ -13,8 +13,9 @@ use crate::output::{Report, bad, good, indent, warn};
 use crate::{CliError, Output, display};
 
 #[derive(Debug, Serialize)]
-struct DutyList {
-    duties: Vec<Duty>,
+struct JobList {
+    #[serde(rename = "duties")]
+    jobs: Vec<Job>,
     /// A sentence for each upstream vote and each missed deadline, by key.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     outcomes: BTreeMap<String, String>,
@@ -26,37 +27,37 @@ struct DutyList {
 
 pub async fn run(
     config: &Config,
-    state: Option<DutyState>,
+    state: Option<JobState>,
     group: Option<String>,
     limit: u32,
     output: &mut Output,
 ) -> Result<(), CliError> {
     let store = storage::open_database(config).await?;
-    let filter = DutyFilter {
+    let filter = JobFilter {
         state,
         group,
-        ..DutyFilter::default()
+        ..JobFilter::default()
     };
     let mut page = PageRequest::latest(limit.min(MAX_PAGE));
     let wanted = usize::try_from(limit).unwrap_or(usize::MAX);
-    let mut list = DutyList {
-        duties: Vec::new(),
+    let mut list = JobList {
+        jobs: Vec::new(),
         outcomes: BTreeMap::new(),
         skipped: Vec::new(),
         more: true,
     };
     let mut repository = store.read().await?;
     list.skipped = repository.skips().list().await?;
-    while list.more && list.duties.len() < wanted {
-        let found = repository.duties().list(&filter, page).await?;
-        list.duties.extend(found.items);
+    while list.more && list.jobs.len() < wanted {
+        let found = repository.jobs().list(&filter, page).await?;
+        list.jobs.extend(found.items);
         list.more = found.next.is_some();
         page = found.next.map_or(page, |mark| page.after(mark));
     }
-    list.more |= list.duties.len() > wanted;
-    list.duties.truncate(wanted);
-    for duty in &list.duties {
-        if let Some(outcome) = repository.duties().outcome(&duty.key).await? {
+    list.more |= list.jobs.len() > wanted;
+    list.jobs.truncate(wanted);
+    for job in &list.jobs {
+        if let Some(outcome) = repository.jobs().outcome(&job.key).await? {
             list.outcomes.insert(outcome.key, outcome.sentence);
         }
     }
@@ -64,12 +65,12 @@ pub async fn run(
     output.print(&list)
 }
 
-impl Report for DutyList {
+impl Report for JobList {
     fn words(&self) -> String {
-        let describe = |one: &Duty| duty(one, self.outcomes.get(&one.key));
-        let mut lines: Vec<String> = self.duties.iter().map(describe).collect();
+        let describe = |one: &Job| job(one, self.outcomes.get(&one.key));
+        let mut lines: Vec<String> = self.jobs.iter().map(describe).collect();
         if lines.is_empty() {
-            lines.push("No duties found.".to_owned());
+            lines.push("No jobs found.".to_owned());
         }
         if !self.skipped.is_empty() {
             lines.push(warn("Skipped at your request:"));
@@ -83,41 +84,41 @@ impl Report for DutyList {
 }
 
 /// The job for a proposal's ballots runs again for each batch, so a high count doesn't mean that it failed.
-pub(super) fn attempts(duty: &Duty) -> String {
-    match (duty.kind == Kind::CarryBallots.as_str(), duty.attempts) {
+pub(super) fn attempts(job: &Job) -> String {
+    match (job.kind == Kind::CarryBallots.as_str(), job.attempts) {
         (true, 1) => "1 batch".to_owned(),
         (true, count) => format!("{count} batches"),
         (false, count) => display::count(count, "attempt"),
     }
 }
 
-fn duty(duty: &Duty, outcome: Option<&String>) -> String {
-    let state = match duty.state {
-        DutyState::Done => good(duty.state.name()),
-        DutyState::Failed | DutyState::Missed => bad(duty.state.name()),
-        DutyState::Planned | DutyState::Running => duty.state.name().to_owned(),
+fn job(job: &Job, outcome: Option<&String>) -> String {
+    let state = match job.state {
+        JobState::Done => good(job.state.name()),
+        JobState::Failed | JobState::Missed => bad(job.state.name()),
+        JobState::Planned | JobState::Running => job.state.name().to_owned(),
     };
-    let proposal = duty
+    let proposal = job
         .proposal
         .map(|proposal| format!(" #{proposal}"))
         .unwrap_or_default();
     let subject = match outcome {
         Some(sentence) => display::line(sentence),
-        None => format!("{}{proposal}", duty.group),
+        None => format!("{}{proposal}", job.group),
     };
-    let attempts = attempts(duty);
-    let mut lines = vec![format!("{state}  {}  {subject}  {attempts}", duty.kind)];
+    let attempts = attempts(job);
+    let mut lines = vec![format!("{state}  {}  {subject}  {attempts}", job.kind)];
     lines.push(format!(
         "{}, last change {}",
-        duty.key,
-        display::instant(duty.updated_at)
+        job.key,
+        display::instant(job.updated_at)
     ));
     let now = SystemClock.now();
-    if duty.state == DutyState::Planned && duty.not_before > now {
-        lines.push(format!("next try {}", display::until(duty.not_before, now)));
+    if job.state == JobState::Planned && job.not_before > now {
+        lines.push(format!("next try {}", display::until(job.not_before, now)));
     }
     lines.extend(
-        duty.last_error
+        job.last_error
             .clone()
             .filter(|error| Some(error) != outcome),
     );

@@ -9,7 +9,7 @@ use folkmoot_daemon::relay::survey;
 use folkmoot_engine::Survey;
 use folkmoot_plan::{Key, Kind};
 use folkmoot_rules::ProposalId;
-use folkmoot_store::{Duty, DutyState, Store};
+use folkmoot_store::{Job, JobState, Store};
 use serde::Serialize;
 
 use super::duties::attempts;
@@ -33,7 +33,7 @@ struct Explained {
     #[serde(skip_serializing_if = "Option::is_none")]
     outcome: Option<String>,
     /// The job's record in the database.
-    entry: Option<Duty>,
+    entry: Option<Job>,
     /// The cost of the job's last transaction, if it can be looked up.
     cost: Option<Cost>,
 }
@@ -68,7 +68,7 @@ pub async fn run(config: &Config, key: &str, output: &mut Output) -> Result<(), 
     };
     let (entry, is_skipped) = JobRecords::open(config).await?.of(&key).await?;
     let mut due = seen.due.iter();
-    let is_due = due.any(|duty| duty.key(&seen.view.chain) == key);
+    let is_due = due.any(|job| job.key(&seen.view.chain) == key);
     let client = Client::connect_any(&config.nodes).await?;
     let why_not = if is_due {
         None
@@ -90,20 +90,20 @@ async fn stored_outcome(
     config: &Config,
     chain: &str,
     key: &str,
-) -> Result<Option<(Duty, String)>, CliError> {
+) -> Result<Option<(Job, String)>, CliError> {
     let Some(store) = storage::existing_database(config).await? else {
         return Ok(None);
     };
     let prefix = format!("{chain}/");
     let key = format!("{prefix}{}", key.strip_prefix(&prefix).unwrap_or(key));
     let mut repository = store.read().await?;
-    let entry = repository.duties().lookup(&key).await?;
-    let outcome = repository.duties().outcome(&key).await?;
+    let entry = repository.jobs().lookup(&key).await?;
+    let outcome = repository.jobs().outcome(&key).await?;
     repository.cancel().await?;
     Ok(entry.zip(outcome.map(|outcome| outcome.sentence)))
 }
 
-async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Duty>) -> String {
+async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Job>) -> String {
     let group = &key.group;
     if let Some(why) = seen.unread.get(group) {
         return format!("group {group} can't be read: {}", display::line(why));
@@ -113,7 +113,7 @@ async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Duty>
             "this relayer does not follow {group}: add it, or a group linked to it, under [[groups]]"
         );
     }
-    if entry.is_some_and(|entry| entry.state == DutyState::Done) {
+    if entry.is_some_and(|entry| entry.state == JobState::Done) {
         return "it is done".to_owned();
     }
     if key.kind == Kind::EndVenture {
@@ -145,7 +145,7 @@ async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Duty>
 }
 
 /// Looks up the last transaction's cost. Returns `None` if the node has no index or has pruned the transaction.
-async fn cost(config: &Config, client: &Client, entry: Option<&Duty>) -> Option<Cost> {
+async fn cost(config: &Config, client: &Client, entry: Option<&Job>) -> Option<Cost> {
     let hash = entry?.tx.as_ref()?.hash.parse().ok()?;
     let found = client.transaction(hash).await.ok()??;
     let price = &config.fees.gas_price;
@@ -167,10 +167,10 @@ impl Report for Explained {
         let state = self.entry.as_ref().map(|entry| entry.state);
         let error = (self.entry.as_ref()).and_then(|entry| entry.last_error.as_ref());
         match (error, &self.outcome) {
-            (Some(error), _) if state == Some(DutyState::Failed) => {
+            (Some(error), _) if state == Some(JobState::Failed) => {
                 lines.push(format!("  {} {}", bad("Failed:"), display::line(error)));
             }
-            (_, Some(outcome)) if state == Some(DutyState::Missed) => {
+            (_, Some(outcome)) if state == Some(JobState::Missed) => {
                 lines.push(format!("  {} {}", bad("Missed:"), display::line(outcome)));
             }
             (_, Some(outcome)) => lines.push(format!("  {}", display::line(outcome))),

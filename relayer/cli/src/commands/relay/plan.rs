@@ -7,7 +7,7 @@ use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::survey;
 use folkmoot_plan::Key;
-use folkmoot_store::{Duty, DutyState, SqlStore, Store};
+use folkmoot_store::{Job, JobState, SqlStore, Store};
 use serde::Serialize;
 
 use super::watch_only::watch_only_signers;
@@ -67,14 +67,14 @@ impl JobRecords {
     }
 
     /// Returns a job's record, and whether the job is skipped.
-    pub async fn of(&self, key: &Key) -> Result<(Option<Duty>, bool), CliError> {
+    pub async fn of(&self, key: &Key) -> Result<(Option<Job>, bool), CliError> {
         let is_configured = self.skip.contains(&key.without_chain());
         let Some(store) = &self.store else {
             return Ok((None, is_configured));
         };
         let key = key.to_string();
         let mut repository = store.read().await?;
-        let entry = repository.duties().lookup(&key).await?;
+        let entry = repository.jobs().lookup(&key).await?;
         let is_skipped = repository.skips().list().await?.contains(&key);
         repository.cancel().await?;
         Ok((entry, is_configured || is_skipped))
@@ -82,16 +82,16 @@ impl JobRecords {
 }
 
 /// Works out from its record when a due job will run.
-pub fn next(entry: Option<&Duty>, is_skipped: bool, now: u64) -> Next {
+pub fn next(entry: Option<&Job>, is_skipped: bool, now: u64) -> Next {
     if is_skipped {
         return Next::Skipped;
     }
     let error = entry.and_then(|entry| entry.last_error.clone());
     let error = error.unwrap_or_default();
     match entry.map(|entry| (entry.state, entry.not_before)) {
-        Some((DutyState::Running, _)) => Next::Running,
-        Some((DutyState::Planned, until)) if until > now => Next::Waits { until, error },
-        Some((DutyState::Failed | DutyState::Missed, _)) => Next::GivenUp { error },
+        Some((JobState::Running, _)) => Next::Running,
+        Some((JobState::Planned, until)) if until > now => Next::Waits { until, error },
+        Some((JobState::Failed | JobState::Missed, _)) => Next::GivenUp { error },
         _ => Next::Now,
     }
 }
@@ -103,8 +103,8 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
         .map_err(|error| CliError::other("the groups can't be read", error))?;
     let records = JobRecords::open(config).await?;
     let mut due = Vec::with_capacity(seen.due.len());
-    for duty in &seen.due {
-        let key = duty.key(&seen.view.chain);
+    for job in &seen.due {
+        let key = job.key(&seen.view.chain);
         let (entry, is_skipped) = records.of(&key).await?;
         due.push(Due {
             next: next(entry.as_ref(), is_skipped, SystemClock.now()),
@@ -153,7 +153,7 @@ impl Report for PlanReport {
                 "{} due in {groups} of {}:",
                 bold(&format!(
                     "{due} {}",
-                    if due == 1 { "duty is" } else { "duties are" }
+                    if due == 1 { "job is" } else { "jobs are" }
                 )),
                 self.chain_id
             ),

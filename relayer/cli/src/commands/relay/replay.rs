@@ -58,7 +58,7 @@ impl Report for CursorReport {
             .map(|from| format!(" instead of {from}"))
             .unwrap_or_default();
         format!(
-            "The relayer will read {} starting at block {}{before}. Completed duties won't be repeated.",
+            "The relayer will read {} starting at block {}{before}. Completed jobs won't be repeated.",
             self.chain_id, self.next_height
         )
     }

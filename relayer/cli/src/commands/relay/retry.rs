@@ -3,7 +3,7 @@
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_daemon::config::Config;
 use folkmoot_plan::Key;
-use folkmoot_store::{DutyFilter, DutyState, MAX_PAGE, PageRequest, Store};
+use folkmoot_store::{JobFilter, JobState, MAX_PAGE, PageRequest, Store};
 use serde::Serialize;
 
 use super::storage;
@@ -31,33 +31,33 @@ pub async fn run(
     match key {
         Some(key) => {
             let key = key_on(chain, key);
-            let outcome = repository.duties().outcome(&key).await?;
+            let outcome = repository.jobs().outcome(&key).await?;
             if let Some(missed) = outcome.filter(|outcome| outcome.missed_at.is_some()) {
                 let sentence = display::line(&missed.sentence);
                 return Err(CliError::refused(format!(
                     "it is too late to try again: {sentence}"
                 )));
             }
-            repository.duties().reopen(&key, now, now).await?;
+            repository.jobs().reopen(&key, now, now).await?;
             keys.push(key);
         }
         None => {
-            let filter = DutyFilter {
-                state: Some(DutyState::Failed),
-                ..DutyFilter::default()
+            let filter = JobFilter {
+                state: Some(JobState::Failed),
+                ..JobFilter::default()
             };
             let mut request = Some(PageRequest::first(MAX_PAGE));
             while let Some(current) = request {
-                let page = repository.duties().list(&filter, current).await?;
+                let page = repository.jobs().list(&filter, current).await?;
                 request = page.next.map(|mark| current.after(mark));
-                keys.extend(page.items.into_iter().map(|duty| duty.key));
+                keys.extend(page.items.into_iter().map(|job| job.key));
             }
             for key in &keys {
-                repository.duties().reopen(key, now, now).await?;
+                repository.jobs().reopen(key, now, now).await?;
             }
         }
     }
-    let too_late = repository.duties().count(DutyState::Missed).await?;
+    let too_late = repository.jobs().count(JobState::Missed).await?;
     repository.save().await?;
     output.print(&Reopened { keys, too_late })
 }

@@ -7,7 +7,7 @@ use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::{Client, Node, UnsavedBlocks};
 use folkmoot_daemon::config::Config;
 use folkmoot_engine::health::Health;
-use folkmoot_store::{BallotState, DutyOutcome, DutyState, Store};
+use folkmoot_store::{BallotState, JobOutcome, JobState, Store};
 use serde::Serialize;
 
 use super::storage;
@@ -40,12 +40,13 @@ pub struct Progress {
     pub next_height: Option<u64>,
     /// The number of blocks that the relayer has yet to read.
     pub behind: Option<u64>,
-    pub duties: BTreeMap<&'static str, u64>,
+    #[serde(rename = "duties")]
+    pub jobs: BTreeMap<&'static str, u64>,
     pub ballots: BTreeMap<&'static str, u64>,
     pub next_due: Option<u64>,
     /// The jobs that missed their deadline in the last 30 days, latest first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub missed: Vec<DutyOutcome>,
+    pub missed: Vec<JobOutcome>,
 }
 
 /// Prints the status. If no node answers, the report comes from the database alone.
@@ -62,17 +63,17 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     let height = last.map(|(height, _)| height);
     let mut repository = store.read().await?;
     let mut next_height = repository.cursor().next_height(&chain_id).await?;
-    let mut duties = BTreeMap::new();
-    for state in DutyState::ALL {
-        duties.insert(state.name(), repository.duties().count(state).await?);
+    let mut jobs = BTreeMap::new();
+    for state in JobState::ALL {
+        jobs.insert(state.name(), repository.jobs().count(state).await?);
     }
     let mut ballots = BTreeMap::new();
     for state in BallotState::ALL {
         ballots.insert(state.name(), repository.ballots().count(state).await?);
     }
-    let next_due = repository.duties().next_due().await?;
+    let next_due = repository.jobs().next_due().await?;
     let since = SystemClock.now().saturating_sub(MISSED_SHOWN_FOR);
-    let missed = repository.duties().missed_since(since).await?;
+    let missed = repository.jobs().missed_since(since).await?;
     repository.cancel().await?;
     let health = health(config).await;
     if health.is_some()
@@ -95,7 +96,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
         node_error,
         next_height,
         behind: behind.map(|(height, next)| height.saturating_add(1).saturating_sub(next)),
-        duties,
+        jobs,
         ballots,
         next_due,
         missed,
@@ -186,9 +187,9 @@ impl Report for Progress {
         });
         let missed: String = missed.collect();
         format!(
-            "{} {running}{troubles}\n  {read}\n  Duties: {}{missed}\n  Ballots: {}",
+            "{} {running}{troubles}\n  {read}\n  Jobs: {}{missed}\n  Ballots: {}",
             bold(&format!("Relayer of {}", self.chain_id)),
-            counts(&self.duties),
+            counts(&self.jobs),
             counts(&self.ballots)
         )
     }

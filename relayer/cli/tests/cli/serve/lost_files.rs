@@ -255,7 +255,7 @@ fn a_new_site_backs_up_daily_and_a_failure_is_only_a_warning() {
     let mut site = Site::start();
     wait_for_backup(&site);
     site.stop();
-    assert_has(&site.text(&["relay", "duties"]), &["No duties"]);
+    assert_has(&site.text(&["relay", "duties"]), &["No jobs"]);
     assert_has(&site.run(&["relay", "plan"]).error(), &["folkmoot serve"]);
     let folder = site.home().join("backups");
     let first = backups(&site).remove(0);

@@ -1,11 +1,11 @@
 //! The next step that `relay plan` shows for a job.
 
 use folkmoot::internal::{Next, next};
-use folkmoot_store::{Duty, DutyState};
+use folkmoot_store::{Job, JobState};
 
 #[test]
-fn the_next_step_of_a_duty_follows_from_its_stored_state() {
-    let entry = |state, not_before| Duty {
+fn the_next_step_of_a_job_follows_from_its_stored_state() {
+    let entry = |state, not_before| Job {
         key: "k".to_owned(),
         kind: "execute".to_owned(),
         group: "g".to_owned(),
@@ -22,18 +22,18 @@ fn the_next_step_of_a_duty_follows_from_its_stored_state() {
     };
     let error = "no".to_owned();
     let table = [
-        (DutyState::Planned, 9, Next::Now),
+        (JobState::Planned, 9, Next::Now),
         (
-            DutyState::Planned,
+            JobState::Planned,
             11,
             Next::Waits {
                 until: 11,
                 error: error.clone(),
             },
         ),
-        (DutyState::Running, 9, Next::Running),
-        (DutyState::Done, 9, Next::Now),
-        (DutyState::Failed, 9, Next::GivenUp { error }),
+        (JobState::Running, 9, Next::Running),
+        (JobState::Done, 9, Next::Now),
+        (JobState::Failed, 9, Next::GivenUp { error }),
     ];
     for (state, not_before, expected) in table {
         assert_eq!(next(Some(&entry(state, not_before)), false, 10), expected);

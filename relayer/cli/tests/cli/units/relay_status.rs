@@ -16,7 +16,7 @@ fn a_rollback_is_reported() {
         node_error: None,
         next_height: Some(next),
         behind: Some(0),
-        duties: BTreeMap::new(),
+        jobs: BTreeMap::new(),
         ballots: BTreeMap::new(),
         next_due: None,
         missed: Vec::new(),

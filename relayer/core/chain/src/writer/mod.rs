@@ -25,7 +25,7 @@
 //!
 //! Signatures are deterministic. If two writers of one account sign the same messages and memo, with the same sequence
 //! and at the same height, they produce one transaction and both see it succeed. Two relayers that perform the same
-//! duty therefore perform it once. To send two separate transactions, use different memos.
+//! job therefore perform it once. To send two separate transactions, use different memos.
 //!
 //! Before each broadcast, a [`BroadcastHook`] receives the transaction's hash and heights so that it can store them.
 //! After a restart, pass them to [`crate::tx_outcome`] to find out what happened.

@@ -1,6 +1,6 @@
 //! Loads pending ballots into the group cache.
 
-use folkmoot_plan::{DutyTracker, Key, Kind, MAX_BALLOTS_PER_BATCH, Progress, WaitingBallot};
+use folkmoot_plan::{JobTracker, Key, Kind, MAX_BALLOTS_PER_BATCH, Progress, WaitingBallot};
 use folkmoot_rules::{Moment, ProposalId, SeatId};
 use folkmoot_store::{Ballot, StoreError, Waiting};
 use futures::future::{BoxFuture, Shared};
@@ -78,7 +78,7 @@ impl GroupCache {
     pub(super) async fn refresh_all_ballots(
         &mut self,
         context: &Context,
-        tracker: &DutyTracker,
+        tracker: &JobTracker,
         since: Moment,
         refreshed: &mut Refreshed,
     ) {
@@ -191,12 +191,7 @@ impl GroupCache {
     }
 }
 
-fn is_carrying(
-    context: &Context,
-    tracker: &DutyTracker,
-    group: &str,
-    proposal: ProposalId,
-) -> bool {
+fn is_carrying(context: &Context, tracker: &JobTracker, group: &str, proposal: ProposalId) -> bool {
     let key = Key {
         chain: context.client.chain_id().to_owned(),
         group: group.to_owned(),

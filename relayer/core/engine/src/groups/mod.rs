@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use folkmoot_chain::ChainError;
-use folkmoot_plan::{DutyTracker, Group, Proposal, View, assess, overdue_jobs};
+use folkmoot_plan::{Group, JobTracker, Proposal, View, assess, overdue_jobs};
 use folkmoot_protocol::seats::SeatTable;
 use folkmoot_rules::{Moment, Outcome, ProposalId, SeatId};
 use folkmoot_store::Ballot;
@@ -249,7 +249,7 @@ impl GroupCache {
     pub(crate) async fn refresh(
         &mut self,
         context: &Context,
-        tracker: &DutyTracker,
+        tracker: &JobTracker,
         since: Moment,
     ) -> Refreshed {
         let now = context.clock.now();

@@ -12,7 +12,7 @@ use folkmoot_store::{Ballot, BallotState};
 use tracing::info;
 
 use super::error::{JobError, Reason};
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use super::record::JobRecord;
 use super::results::{
     ReceiptResult, decode_results, pair_results, recorded_if_sent, recorded_result, save_results,
@@ -41,7 +41,7 @@ pub(crate) struct Handover {
     pub is_database_shared: bool,
 }
 
-impl Job for CarryBallots {
+impl Runnable for CarryBallots {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let mut ballots = self.waiting(context, self.handed_over()).await?;
         loop {

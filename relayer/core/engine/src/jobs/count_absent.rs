@@ -5,7 +5,7 @@ use folkmoot_plan::Key;
 use folkmoot_rules::{Heard, ProposalId, SeatId, Status};
 
 use super::error::JobError;
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use crate::context::Context;
 use crate::groups::convert::heard;
 
@@ -15,7 +15,7 @@ pub(super) struct CountAbsent {
     pub seats: Vec<SeatId>,
 }
 
-impl Job for CountAbsent {
+impl Runnable for CountAbsent {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let contract = context.contract(&self.group);
         if contract.proposal(self.proposal).await?.status != Status::Open {

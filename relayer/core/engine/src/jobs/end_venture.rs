@@ -3,7 +3,7 @@
 use folkmoot_plan::Key;
 
 use super::error::JobError;
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use crate::context::Context;
 use crate::contract::VentureEnd;
 
@@ -11,7 +11,7 @@ pub(super) struct EndVenture {
     pub group: String,
 }
 
-impl Job for EndVenture {
+impl Runnable for EndVenture {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let Some(end) = VentureEnd::read(&context.client, &self.group).await? else {
             return context.already_done().await;

@@ -10,7 +10,7 @@ use folkmoot_rules::{ProposalId, Status};
 
 use super::error::{JobError, Reason};
 use super::events::attention_reason;
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use crate::context::Context;
 
 /// A failed execution has no effect. Until the execution window ends, it is retried whenever a simulation predicts
@@ -20,7 +20,7 @@ pub(super) struct Execute {
     pub proposal: ProposalId,
 }
 
-impl Job for Execute {
+impl Runnable for Execute {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let contract = context.contract(&self.group);
         let status = contract.proposal(self.proposal).await?.status;

@@ -11,7 +11,7 @@ use folkmoot_rules::{ProposalId, SeatId, Status};
 
 use super::error::{JobError, Reason};
 use super::events::{attention_reason, events_of};
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use crate::context::Context;
 
 /// Until the time for asking ends, seats that failed are retried whenever a simulation predicts that one of them will
@@ -21,7 +21,7 @@ pub(super) struct FanOut {
     pub proposal: ProposalId,
 }
 
-impl Job for FanOut {
+impl Runnable for FanOut {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let asks = self.remaining_asks(context).await?;
         // Seats that failed before come last, so that they don't hold up the others.

@@ -2,7 +2,7 @@
 
 use folkmoot_plan::Key;
 use folkmoot_rules::ProposalId;
-use folkmoot_store::{NewDuty, StoreError};
+use folkmoot_store::{NewJob, StoreError};
 use tracing::warn;
 
 use crate::context::Context;
@@ -31,7 +31,7 @@ impl MissedJob {
     /// Stores the job as missed, even if it was never tried. A later report replaces the sentence, but doesn't count again.
     pub(crate) async fn report(&self, context: &Context) -> Result<(), StoreError> {
         let now = context.stamp();
-        let job = NewDuty {
+        let job = NewJob {
             key: self.key.clone(),
             kind: self.kind.to_owned(),
             group: self.group.clone(),
@@ -39,13 +39,13 @@ impl MissedJob {
             not_before: now,
         };
         let mut store = context.store.begin().await?;
-        store.duties().plan(job, now).await?;
-        let is_new = store.duties().miss(&self.key, &self.sentence, now).await?;
+        store.jobs().plan(job, now).await?;
+        let is_new = store.jobs().miss(&self.key, &self.sentence, now).await?;
         store.save().await?;
         warn!(job = self.key, "{}", self.sentence);
         if is_new {
             let clock = context.clock.now();
-            context.metrics.duty_missed(&self.group, self.kind, clock);
+            context.metrics.job_missed(&self.group, self.kind, clock);
         }
         Ok(())
     }

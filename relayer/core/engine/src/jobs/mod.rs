@@ -1,6 +1,6 @@
 //! The jobs that the scheduler runs, one per file. Each checks the contract before it acts, so running it twice is harmless.
 //!
-//! [`folkmoot_plan`] decides which jobs are due, and calls them duties. Two jobs with the same [`folkmoot_plan::Key`] are the
+//! [`folkmoot_plan`] decides which jobs are due. Two jobs with the same [`folkmoot_plan::Key`] are the
 //! same job.
 
 mod carry_ballots;

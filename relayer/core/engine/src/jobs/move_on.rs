@@ -5,7 +5,7 @@ use folkmoot_plan::Key;
 use folkmoot_rules::{ProposalId, Status};
 
 use super::error::JobError;
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use crate::context::Context;
 
 pub(super) struct MoveOn {
@@ -13,7 +13,7 @@ pub(super) struct MoveOn {
     pub proposal: ProposalId,
 }
 
-impl Job for MoveOn {
+impl Runnable for MoveOn {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let view = context
             .contract(&self.group)

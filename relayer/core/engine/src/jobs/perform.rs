@@ -21,7 +21,7 @@ pub trait Perform: Send + Sync {
 }
 
 /// [`Perform`] with a plain `async fn`, which is much quicker to compile than a body under `#[async_trait]`.
-pub(super) trait Job: Send + Sync {
+pub(super) trait Runnable: Send + Sync {
     fn run(
         &self,
         context: &Context,
@@ -29,14 +29,14 @@ pub(super) trait Job: Send + Sync {
     ) -> impl Future<Output = Result<Done, JobError>> + Send;
 }
 
-pub(super) fn boxed(job: impl Job + 'static) -> Box<dyn Perform> {
+pub(super) fn boxed(job: impl Runnable + 'static) -> Box<dyn Perform> {
     Box::new(Performer(job))
 }
 
 struct Performer<J>(J);
 
 #[async_trait]
-impl<J: Job> Perform for Performer<J> {
+impl<J: Runnable> Perform for Performer<J> {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         self.0.run(context, key).await
     }

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use folkmoot_plan::Key;
 use folkmoot_rules::ProposalId;
-use folkmoot_store::{DutyState, FailedAttempt, NewDuty, Planned, Repository, StoreError};
+use folkmoot_store::{FailedAttempt, JobState, NewJob, Planned, Repository, StoreError};
 use tracing::warn;
 
 /// A job's earlier attempts, as its row recorded them when it was claimed.
@@ -56,34 +56,34 @@ impl JobRecord {
         }
         let now = self.started_at;
         let key = self.key.to_string();
-        let new = NewDuty {
+        let new = NewJob {
             key: key.clone(),
             kind: self.key.kind.as_str().to_owned(),
             group: self.key.group.clone(),
             proposal: self.proposal.map(|id| id.0),
             not_before: now,
         };
-        let mut duties = store.duties();
+        let mut jobs = store.jobs();
         let mut before = None;
-        if let Planned::Known(known) = duties.plan(new, now).await? {
+        if let Planned::Known(known) = jobs.plan(new, now).await? {
             match known.state {
                 // No other process uses this database, so the last attempt's result couldn't be recorded.
-                DutyState::Running => {
+                JobState::Running => {
                     let attempt = FailedAttempt {
                         not_before: now,
                         error: "how the last try ended is not known",
                         paid: false,
                         foreseen: false,
                     };
-                    duties.retry(&key, attempt, now).await?;
+                    jobs.retry(&key, attempt, now).await?;
                 }
-                DutyState::Done | DutyState::Failed | DutyState::Missed => {
-                    duties.reopen(&key, now, now).await?
+                JobState::Done | JobState::Failed | JobState::Missed => {
+                    jobs.reopen(&key, now, now).await?
                 }
-                DutyState::Planned => before = Some(known.not_before).filter(|time| *time > now),
+                JobState::Planned => before = Some(known.not_before).filter(|time| *time > now),
             }
         }
-        let row = duties.claim(&key, now).await?;
+        let row = jobs.claim(&key, now).await?;
         Ok(Claim {
             attempts: row.attempts,
             failures: row.failures,
@@ -102,7 +102,7 @@ impl JobRecord {
         now: u64,
     ) -> Result<(), StoreError> {
         let key = self.key.to_string();
-        match store.duties().finish(&key, now).await {
+        match store.jobs().finish(&key, now).await {
             Err(error @ (StoreError::Conflict { .. } | StoreError::Unknown { .. })) => {
                 // An operator has changed the job by hand.
                 warn!(key, %error, "can't update the job's record");

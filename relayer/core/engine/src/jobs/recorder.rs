@@ -90,7 +90,7 @@ impl TxRecorder {
                     claimed = Some((record, record.write_claim(store.as_mut()).await?));
                 }
                 let key = key.to_string();
-                store.duties().signed(&key, &tx, now).await?;
+                store.jobs().signed(&key, &tx, now).await?;
                 store.ballots().signed(&self.receipts, &tx, now).await?;
             }
             Purpose::Orders { .. } => {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{TxHash, TxOutcome, TxResult, tx_outcome};
 use folkmoot_plan::{Key, Kind};
-use folkmoot_store::{Ballot, BallotFilter, BallotState, Duty, PageRequest, SignedTx};
+use folkmoot_store::{Ballot, BallotFilter, BallotState, Job, PageRequest, SignedTx};
 use tracing::{info, warn};
 
 use super::error::JobError;
@@ -23,10 +23,10 @@ const BACKOFF: (Duration, Duration) = (Duration::from_millis(50), Duration::from
 /// A transaction that is still pending isn't awaited. The next attempt checks the contract first and signs with the
 /// same account and sequence number, so only one of the two can be included. If both do run, one after the other, the
 /// second finds nothing to do.
-pub(crate) async fn recover(context: &Context, duty: &Duty) {
+pub(crate) async fn recover(context: &Context, job: &Job) {
     let mut backoff = Backoff::new(BACKOFF.0, BACKOFF.1);
     loop {
-        match check_transaction(context, duty).await {
+        match check_transaction(context, job).await {
             Ok(()) => return,
             Err(error) if error.is_retry() => {
                 let wait = backoff.step();
@@ -41,8 +41,8 @@ pub(crate) async fn recover(context: &Context, duty: &Duty) {
     }
 }
 
-async fn check_transaction(context: &Context, duty: &Duty) -> Result<(), JobError> {
-    let hash = duty.tx.as_ref().map(|tx| (tx, tx.hash.parse::<TxHash>()));
+async fn check_transaction(context: &Context, job: &Job) -> Result<(), JobError> {
+    let hash = job.tx.as_ref().map(|tx| (tx, tx.hash.parse::<TxHash>()));
     let Some((tx, Ok(hash))) = hash else {
         return Ok(());
     };
@@ -52,15 +52,15 @@ async fn check_transaction(context: &Context, duty: &Duty) -> Result<(), JobErro
     match fate {
         Ok(TxOutcome::Included(found)) => {
             context.mark_paid(&tx.hash).await;
-            if let Ok(key) = duty.key.parse::<Key>()
+            if let Ok(key) = job.key.parse::<Key>()
                 && key.kind == Kind::RollUp
                 && let Some(vote) = UpstreamVote::in_own_transaction(context, &key, &found.events)
             {
                 vote.report(context, &key, found.height).await;
             }
-            let has_ballot_results = duty.kind == Kind::CarryBallots.as_str() && found.code == 0;
+            let has_ballot_results = job.kind == Kind::CarryBallots.as_str() && found.code == 0;
             if has_ballot_results {
-                write_results(context, duty, tx, &found).await
+                write_results(context, job, tx, &found).await
             } else {
                 Ok(())
             }
@@ -73,11 +73,11 @@ async fn check_transaction(context: &Context, duty: &Duty) -> Result<(), JobErro
 
 async fn write_results(
     context: &Context,
-    duty: &Duty,
+    job: &Job,
     tx: &SignedTx,
     found: &TxResult,
 ) -> Result<(), JobError> {
-    let ballots = carried_by(context, duty, tx).await?;
+    let ballots = carried_by(context, job, tx).await?;
     let results = match decode_results(&tx.hash, &found.data, tx.place, ballots.len()) {
         Ok(results) => results,
         Err(error) => {
@@ -85,21 +85,17 @@ async fn write_results(
             return Ok(());
         }
     };
-    let contract = context.contract(&duty.group);
+    let contract = context.contract(&job.group);
     let outcome = pair_results(contract, &ballots, results, found.height).await?;
     save_results(context, outcome).await
 }
 
 /// Returns a transaction's ballots in their order there, which is their order of arrival.
-async fn carried_by(
-    context: &Context,
-    duty: &Duty,
-    tx: &SignedTx,
-) -> Result<Vec<Ballot>, JobError> {
+async fn carried_by(context: &Context, job: &Job, tx: &SignedTx) -> Result<Vec<Ballot>, JobError> {
     let filter = BallotFilter {
         state: Some(BallotState::Received),
-        group: Some(duty.group.clone()),
-        proposal: duty.proposal,
+        group: Some(job.group.clone()),
+        proposal: job.proposal,
     };
     let mut found = Vec::new();
     let mut page = PageRequest::first(PAGE);

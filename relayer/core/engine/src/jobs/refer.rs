@@ -10,7 +10,7 @@ use folkmoot_rules::ProposalId;
 
 use super::error::{JobError, Reason};
 use super::events::attention_reason;
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use crate::context::Context;
 
 /// While time remains, a rejected referral is retried whenever a simulation predicts success. The chain counts
@@ -20,7 +20,7 @@ pub(super) struct Refer {
     pub proposal: ProposalId,
 }
 
-impl Job for Refer {
+impl Runnable for Refer {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let contract = context.contract(&self.group);
         if !contract.proposal(self.proposal).await?.is_untold() {

@@ -5,7 +5,7 @@ use folkmoot_plan::Key;
 use folkmoot_rules::SeatId;
 
 use super::error::JobError;
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use crate::context::Context;
 
 /// Running it twice is harmless.
@@ -14,7 +14,7 @@ pub(super) struct RefreshWeight {
     pub seat: SeatId,
 }
 
-impl Job for RefreshWeight {
+impl Runnable for RefreshWeight {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let seat = context.contract(&self.group).seat(self.seat).await?;
         if seat.left_at.is_some() {

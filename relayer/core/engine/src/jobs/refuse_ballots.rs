@@ -7,7 +7,7 @@ use folkmoot_store::ReceiptId;
 
 use super::error::JobError;
 use super::missed::{MissedJob, proposal_name};
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use super::results::{ReceiptResult, on_chain, save_results};
 use crate::context::Context;
 
@@ -17,7 +17,7 @@ pub(super) struct RefuseBallots {
     pub refused: Vec<(String, Refused)>,
 }
 
-impl Job for RefuseBallots {
+impl Runnable for RefuseBallots {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let done = context.already_done().await?;
         let mut results = Vec::new();

@@ -1,6 +1,6 @@
 //! Maps each planned job to its implementation.
 
-use folkmoot_plan::Duty;
+use folkmoot_plan::Job;
 
 use super::carry_ballots::Handover;
 use super::perform::{Perform, boxed};
@@ -10,23 +10,23 @@ use super::{
 };
 
 /// Returns the implementation of a planned job. Each is named after its [`folkmoot_plan::Kind`].
-pub fn performer(duty: Duty) -> Box<dyn Perform> {
-    performer_with(duty, None)
+pub fn performer(job: Job) -> Box<dyn Perform> {
+    performer_with(job, None)
 }
 
 /// Only the job that submits ballots uses a `handover`.
-pub(crate) fn performer_with(duty: Duty, handover: Option<Handover>) -> Box<dyn Perform> {
-    match duty {
-        Duty::FanOut { group, proposal } => boxed(fan_out::FanOut { group, proposal }),
-        Duty::RollUp { group, mirror, .. } => boxed(roll_up::RollUp { group, mirror }),
-        Duty::MoveOn { group, proposal } => boxed(move_on::MoveOn { group, proposal }),
-        Duty::Refer { group, proposal } => boxed(refer::Refer { group, proposal }),
-        Duty::Execute { group, proposal } => boxed(execute::Execute { group, proposal }),
-        Duty::EndVenture { group } => boxed(end_venture::EndVenture { group }),
-        Duty::SettleBooks { group } => boxed(settle_books::SettleBooks { group }),
-        Duty::ReportVeto { group, proposal } => boxed(report_veto::ReportVeto { group, proposal }),
-        Duty::RefreshWeight { group, seat } => boxed(refresh_weight::RefreshWeight { group, seat }),
-        Duty::CountAbsent {
+pub(crate) fn performer_with(job: Job, handover: Option<Handover>) -> Box<dyn Perform> {
+    match job {
+        Job::FanOut { group, proposal } => boxed(fan_out::FanOut { group, proposal }),
+        Job::RollUp { group, mirror, .. } => boxed(roll_up::RollUp { group, mirror }),
+        Job::MoveOn { group, proposal } => boxed(move_on::MoveOn { group, proposal }),
+        Job::Refer { group, proposal } => boxed(refer::Refer { group, proposal }),
+        Job::Execute { group, proposal } => boxed(execute::Execute { group, proposal }),
+        Job::EndVenture { group } => boxed(end_venture::EndVenture { group }),
+        Job::SettleBooks { group } => boxed(settle_books::SettleBooks { group }),
+        Job::ReportVeto { group, proposal } => boxed(report_veto::ReportVeto { group, proposal }),
+        Job::RefreshWeight { group, seat } => boxed(refresh_weight::RefreshWeight { group, seat }),
+        Job::CountAbsent {
             group,
             proposal,
             seats,
@@ -35,7 +35,7 @@ pub(crate) fn performer_with(duty: Duty, handover: Option<Handover>) -> Box<dyn 
             proposal,
             seats,
         }),
-        Duty::CarryBallots {
+        Job::CarryBallots {
             group,
             proposal,
             receipts,
@@ -47,7 +47,7 @@ pub(crate) fn performer_with(duty: Duty, handover: Option<Handover>) -> Box<dyn 
             then_roll_up,
             handover,
         }),
-        Duty::RefuseBallots { group, refused, .. } => {
+        Job::RefuseBallots { group, refused, .. } => {
             boxed(refuse_ballots::RefuseBallots { group, refused })
         }
     }

@@ -5,7 +5,7 @@ use folkmoot_plan::Key;
 use folkmoot_rules::ProposalId;
 
 use super::error::JobError;
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use crate::context::Context;
 
 /// Without the report, the overseen group would wait until the hold expires.
@@ -14,7 +14,7 @@ pub(super) struct ReportVeto {
     pub proposal: ProposalId,
 }
 
-impl Job for ReportVeto {
+impl Runnable for ReportVeto {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let contract = context.contract(&self.group);
         if !contract.holds_by_veto(self.proposal).await? {

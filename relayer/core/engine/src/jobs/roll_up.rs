@@ -10,7 +10,7 @@ use folkmoot_rules::ProposalId;
 
 use super::error::{JobError, Reason};
 use super::events::events_of;
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use super::transactions::call;
 use super::upstream_vote::UpstreamVote;
 use crate::context::Context;
@@ -21,7 +21,7 @@ pub(super) struct RollUp {
     pub mirror: ProposalId,
 }
 
-impl Job for RollUp {
+impl Runnable for RollUp {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let writer = context.own_writer(&self.group)?;
         let mirror = self.mirror;

@@ -4,7 +4,7 @@ use folkmoot_chain::Node;
 use folkmoot_plan::Key;
 
 use super::error::JobError;
-use super::perform::{Done, Job};
+use super::perform::{Done, Runnable};
 use crate::context::Context;
 use crate::contract::next_books_step;
 
@@ -16,7 +16,7 @@ pub(super) struct SettleBooks {
     pub group: String,
 }
 
-impl Job for SettleBooks {
+impl Runnable for SettleBooks {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let Some(step) = next_books_step(context.contract(&self.group)).await? else {
             return context.already_done().await;

@@ -80,9 +80,9 @@ impl Context {
     /// Checks whether the job's latest attempts paid a fee and failed.
     pub async fn has_paid_for(&self, key: &Key) -> Result<bool, JobError> {
         let mut store = self.store.read().await?;
-        let duty = store.duties().lookup(&key.to_string()).await?;
+        let job = store.jobs().lookup(&key.to_string()).await?;
         store.cancel().await?;
-        Ok(duty.is_some_and(|duty| duty.failures > 0))
+        Ok(job.is_some_and(|job| job.failures > 0))
     }
 
     /// Sends messages in one transaction. Before the broadcast, its hash is recorded with the job and with the ballots

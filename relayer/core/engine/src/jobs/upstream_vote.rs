@@ -104,7 +104,7 @@ impl UpstreamVote {
             MissedJob::new(key, sentence.clone()).report(context).await
         } else {
             info!(height, "{sentence}");
-            context.metrics.duty_done(key.kind.as_str());
+            context.metrics.job_done(key.kind.as_str());
             describe(context, key, &sentence).await
         };
         if let Err(error) = stored {
@@ -115,6 +115,6 @@ impl UpstreamVote {
 
 async fn describe(context: &Context, key: &Key, sentence: &str) -> Result<(), StoreError> {
     let mut store = context.store.begin_light().await?;
-    store.duties().describe(&key.to_string(), sentence).await?;
+    store.jobs().describe(&key.to_string(), sentence).await?;
     store.save().await
 }

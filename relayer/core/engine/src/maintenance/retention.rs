@@ -40,14 +40,14 @@ async fn delete_expired(context: &Context) -> Result<u64, StoreError> {
     let mut forgotten = 0_u64;
     loop {
         let mut store = context.store.begin().await?;
-        let duties = now.saturating_sub(JOB_RETENTION);
-        let duties = store.duties().forget(duties, BATCH_SIZE).await?;
+        let jobs = now.saturating_sub(JOB_RETENTION);
+        let jobs = store.jobs().forget(jobs, BATCH_SIZE).await?;
         let ballots = now.saturating_sub(RECEIPT_RETENTION);
         let ballots = store.ballots().forget(ballots, BATCH_SIZE).await?;
         let orders = now.saturating_sub(RECEIPT_RETENTION);
         let orders = store.orders().forget(orders, BATCH_SIZE).await?;
         store.save().await?;
-        let portion = duties.saturating_add(ballots).saturating_add(orders);
+        let portion = jobs.saturating_add(ballots).saturating_add(orders);
         if portion == 0 {
             return Ok(forgotten);
         }

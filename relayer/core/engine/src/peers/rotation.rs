@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use folkmoot_plan::{Duty, Key};
+use folkmoot_plan::{Job, Key};
 use sha2::{Digest, Sha256};
 
 use crate::settings::PeerAddresses;
@@ -40,14 +40,14 @@ impl Rotation {
     }
 
     /// Keeps the due jobs for which it is this relayer's turn. Each ballot waits for its own turn.
-    pub(crate) fn keep(&mut self, duties: Vec<Duty>, chain: &str, now: HeightAndTime) -> Vec<Duty> {
+    pub(crate) fn keep(&mut self, jobs: Vec<Job>, chain: &str, now: HeightAndTime) -> Vec<Job> {
         if self.addresses.others.is_empty() {
-            return duties;
+            return jobs;
         }
         let before = std::mem::take(&mut self.since);
-        let mut kept = Vec::with_capacity(duties.len());
-        for duty in duties {
-            let key = duty.key(chain);
+        let mut kept = Vec::with_capacity(jobs.len());
+        for job in jobs {
+            let key = job.key(chain);
             let rank = self.rank(&key);
             let mut has_turn = |part: Option<String>| {
                 let part = (key.clone(), part);
@@ -55,8 +55,8 @@ impl Rotation {
                 self.since.insert(part, since);
                 turn_has_come(since, now, rank)
             };
-            match duty {
-                Duty::CarryBallots {
+            match job {
+                Job::CarryBallots {
                     group,
                     proposal,
                     receipts,
@@ -67,7 +67,7 @@ impl Rotation {
                     receipts.retain(|receipt| has_turn(Some(receipt.clone())));
                     if !receipts.is_empty() {
                         let then_roll_up = then_roll_up && receipts.len() == all;
-                        kept.push(Duty::CarryBallots {
+                        kept.push(Job::CarryBallots {
                             group,
                             proposal,
                             receipts,
@@ -76,8 +76,8 @@ impl Rotation {
                     }
                 }
                 // One costs nothing, and the other can't wait.
-                Duty::RefuseBallots { .. } | Duty::RollUp { urgent: true, .. } => kept.push(duty),
-                _ if has_turn(None) => kept.push(duty),
+                Job::RefuseBallots { .. } | Job::RollUp { urgent: true, .. } => kept.push(job),
+                _ if has_turn(None) => kept.push(job),
                 _ => {}
             }
         }
@@ -132,8 +132,8 @@ mod tests {
         }))
     }
 
-    fn fan_out(number: u64) -> Duty {
-        Duty::FanOut {
+    fn fan_out(number: u64) -> Job {
+        Job::FanOut {
             group: "wasm1group".to_owned(),
             proposal: ProposalId(number),
         }
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn each_duty_has_one_first_relayer_and_the_others_follow_two_blocks_apart() {
+    fn each_job_has_one_first_relayer_and_the_others_follow_two_blocks_apart() {
         let mut firsts = [0; 3];
         for number in 1..=300 {
             let mut starts = Vec::new();
@@ -164,14 +164,14 @@ mod tests {
 
     #[test]
     fn each_ballot_has_its_own_takeover_delay() {
-        let carry = |receipts: &[&str]| Duty::CarryBallots {
+        let carry = |receipts: &[&str]| Job::CarryBallots {
             group: "wasm1group".to_owned(),
             proposal: ProposalId(1),
             receipts: receipts.iter().map(|one| (*one).to_owned()).collect(),
             then_roll_up: true,
         };
-        let carried = |duties: Vec<Duty>| match duties.first() {
-            Some(Duty::CarryBallots {
+        let carried = |jobs: Vec<Job>| match jobs.first() {
+            Some(Job::CarryBallots {
                 receipts,
                 then_roll_up,
                 ..

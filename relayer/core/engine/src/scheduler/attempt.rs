@@ -17,17 +17,17 @@ pub(super) struct Finished {
     pub progress: Option<Progress>,
 }
 
-pub(super) async fn perform(context: Context, job: ClaimedJob, tries: u32) -> Finished {
+pub(super) async fn perform(context: Context, claimed: ClaimedJob, tries: u32) -> Finished {
     let ClaimedJob {
-        duty,
+        planned,
         record,
         handover,
-    } = job;
+    } = claimed;
     let key = record.key.clone();
     let span = span(&key, record.claim().map_or(1, |claim| claim.attempts));
     async {
         let claims_itself = handover.is_some();
-        let result = performer_with(duty, handover).run(&context, &key).await;
+        let result = performer_with(planned, handover).run(&context, &key).await;
         context.faults.reach(FaultPoint::Performed).await;
         // The job may have ended before it recorded a transaction.
         if claims_itself
@@ -89,7 +89,7 @@ fn classify(
             // A roll-up reports its own vote, which may have come too late.
             if key.kind != Kind::RollUp {
                 info!(height, "done");
-                context.metrics.duty_done(kind);
+                context.metrics.job_done(kind);
             }
             (AttemptResult::Done, Progress::Done { height })
         }
@@ -111,7 +111,7 @@ fn classify(
                 Some(_) => debug!(%error, "job is still failing"),
                 None => {
                     warn!(%error, wait_s = until.saturating_sub(since), "job failed; will retry");
-                    context.metrics.duty_failed(kind);
+                    context.metrics.job_failed(kind);
                 }
             }
             let ending = AttemptResult::Retry {
@@ -131,7 +131,7 @@ fn classify(
         }
         Err(error) => {
             warn!(%error, "job failed; no retry until something changes");
-            context.metrics.duty_failed(kind);
+            context.metrics.job_failed(kind);
             let reason = error.to_string();
             // The scheduler fills in the height that it has read to.
             (
@@ -143,21 +143,17 @@ fn classify(
 }
 
 /// Finds out what happened to a job that was running before a restart. The planner then decides again.
-pub(super) async fn recover_job(
-    context: Context,
-    duty: folkmoot_store::Duty,
-    key: Key,
-) -> Finished {
-    let span = info_span!("duty", key = duty.key, "recovering");
+pub(super) async fn recover_job(context: Context, job: folkmoot_store::Job, key: Key) -> Finished {
+    let span = info_span!("duty", key = job.key, "recovering");
     async {
-        recover(&context, &duty).await;
+        recover(&context, &job).await;
         let now = context.clock.now();
         let ending = AttemptResult::Retry {
             not_before: now,
             reason: "the relayer was started again".to_owned(),
             cost: Cost::default(),
         };
-        close(&context, &duty.key, &ending).await;
+        close(&context, &job.key, &ending).await;
         Finished {
             key,
             // Like any job that waits, it is closed if the planner no longer wants it.

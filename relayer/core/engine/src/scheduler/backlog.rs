@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use folkmoot_plan::{Duty, DutyTracker, Key, Kind, Now, Proposal, View, plan};
+use folkmoot_plan::{Job, JobTracker, Key, Kind, Now, Proposal, View, plan};
 use folkmoot_rules::reached;
 
 use crate::metrics::Metrics;
@@ -25,7 +25,7 @@ impl Backlog {
         metrics: &Metrics,
         view: &View,
         now: Now,
-        is_skipped: impl Fn(&Duty) -> bool,
+        is_skipped: impl Fn(&Job) -> bool,
     ) {
         if self
             .counted_at
@@ -34,9 +34,9 @@ impl Backlog {
             return;
         }
         self.counted_at = Some(now.clock);
-        let mut due = plan(view, &DutyTracker::default(), now);
-        due.retain(|duty| !is_skipped(duty));
-        let keys: BTreeSet<Key> = due.iter().map(|duty| duty.key(&view.chain)).collect();
+        let mut due = plan(view, &JobTracker::default(), now);
+        due.retain(|job| !is_skipped(job));
+        let keys: BTreeSet<Key> = due.iter().map(|job| job.key(&view.chain)).collect();
         self.since.retain(|key, _| keys.contains(key));
         for key in keys {
             self.since.entry(key).or_insert(now.clock);
@@ -56,15 +56,15 @@ impl Backlog {
 }
 
 /// Returns the share of its relay buffer that the most overdue roll-up has used, from 0 to 1.
-fn buffer_used(view: &View, due: &[Duty], now: u64) -> f64 {
-    let late = due.iter().filter(|duty| duty.kind() == Kind::RollUp);
-    let mirrors = late.filter_map(|duty| {
+fn buffer_used(view: &View, due: &[Job], now: u64) -> f64 {
+    let late = due.iter().filter(|job| job.kind() == Kind::RollUp);
+    let mirrors = late.filter_map(|job| {
         let group = view
             .groups
             .iter()
-            .find(|group| group.address == duty.group())?;
+            .find(|group| group.address == job.group())?;
         let mut proposals = group.proposals.iter();
-        proposals.find(|one| Some(one.proposal) == duty.proposal())
+        proposals.find(|one| Some(one.proposal) == job.proposal())
     });
     mirrors.map(|mirror| used(mirror, now)).fold(0.0, f64::max)
 }

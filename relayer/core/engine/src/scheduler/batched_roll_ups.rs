@@ -5,8 +5,8 @@
 use std::time::Duration;
 
 use folkmoot_chain::{BlockView, Event, TxResult};
-use folkmoot_plan::{DutyTracker, Key, Kind, Progress};
-use folkmoot_store::{DutyState, NewDuty, Planned, StoreError};
+use folkmoot_plan::{JobTracker, Key, Kind, Progress};
+use folkmoot_store::{JobState, NewJob, Planned, StoreError};
 use tracing::{Instrument, warn};
 
 use super::attempt::span;
@@ -14,7 +14,7 @@ use crate::context::Context;
 use crate::jobs::UpstreamVote;
 
 /// Lists, logs and counts each roll-up in a block that this relayer sent with ballots.
-pub(super) async fn record(context: &Context, tracker: &mut DutyTracker, block: &BlockView) {
+pub(super) async fn record(context: &Context, tracker: &mut JobTracker, block: &BlockView) {
     for tx in &block.txs {
         for event in &tx.events {
             let Some(key) = key_of(context, event).filter(|_| tx.code == 0) else {
@@ -51,7 +51,7 @@ async fn record_one(context: &Context, key: &Key, tx: &TxResult) -> Result<bool,
         ..key.clone()
     };
     let mut store = context.store.read().await?;
-    let batch = store.duties().lookup(&batch_key.to_string()).await?;
+    let batch = store.jobs().lookup(&batch_key.to_string()).await?;
     store.cancel().await?;
     let Some(batch) = batch else {
         return Ok(false);
@@ -62,7 +62,7 @@ async fn record_one(context: &Context, key: &Key, tx: &TxResult) -> Result<bool,
 
     let text = key.to_string();
     let now = context.stamp();
-    let new = NewDuty {
+    let new = NewJob {
         key: text.clone(),
         kind: key.kind.as_str().to_owned(),
         group: key.group.clone(),
@@ -70,18 +70,18 @@ async fn record_one(context: &Context, key: &Key, tx: &TxResult) -> Result<bool,
         not_before: now,
     };
     let mut store = context.store.begin_light().await?;
-    let planned = store.duties().plan(new, now).await?;
+    let planned = store.jobs().plan(new, now).await?;
     if let Planned::Known(known) = planned {
         // A running job reports its own result.
-        if matches!(known.state, DutyState::Running | DutyState::Done) {
+        if matches!(known.state, JobState::Running | JobState::Done) {
             store.cancel().await?;
             return Ok(false);
         }
-        store.duties().reopen(&text, now, now).await?;
+        store.jobs().reopen(&text, now, now).await?;
     }
-    let claimed = store.duties().claim(&text, now).await?;
-    store.duties().signed(&text, &signed, now).await?;
-    store.duties().finish(&text, now).await?;
+    let claimed = store.jobs().claim(&text, now).await?;
+    store.jobs().signed(&text, &signed, now).await?;
+    store.jobs().finish(&text, now).await?;
     store.save().await?;
 
     if let Some(vote) = UpstreamVote::in_own_transaction(context, key, &tx.events) {

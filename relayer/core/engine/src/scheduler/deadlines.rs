@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use folkmoot_api::msg::{AskState, ProposalView};
-use folkmoot_plan::{DutyTracker, Key, Kind, Progress, View, overdue_jobs};
+use folkmoot_plan::{JobTracker, Key, Kind, Progress, View, overdue_jobs};
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use tracing::debug;
 
@@ -28,7 +28,7 @@ impl Deadlines {
         context: &Context,
         cache: &mut GroupCache,
         view: &View,
-        tracker: &DutyTracker,
+        tracker: &JobTracker,
         now: u64,
     ) {
         let mut overdue = BTreeSet::new();
@@ -90,8 +90,8 @@ async fn check_proposal(
             kind,
         };
         let mut store = context.store.read().await?;
-        let outcome = store.duties().outcome(&key.to_string()).await?;
-        let job = store.duties().lookup(&key.to_string()).await?;
+        let outcome = store.jobs().outcome(&key.to_string()).await?;
+        let job = store.jobs().lookup(&key.to_string()).await?;
         store.cancel().await?;
         if outcome.is_some_and(|outcome| outcome.missed_at.is_some()) {
             continue;

@@ -39,8 +39,8 @@ impl IdleWaiters {
 
     /// Whether all running jobs and order tasks wait for a block after `height`. A task has at most one write at a
     /// time.
-    pub(super) fn are_all_blocked(&self, duties: usize, height: u64) -> bool {
-        let tasks = duties.saturating_add(*self.order_tasks.borrow());
+    pub(super) fn are_all_blocked(&self, jobs: usize, height: u64) -> bool {
+        let tasks = jobs.saturating_add(*self.order_tasks.borrow());
         self.accounts.jobs_blocked_after(height) >= tasks
     }
 

@@ -22,7 +22,7 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{BlockReader, BlockView, ChainError, Client};
-use folkmoot_plan::{DutyTracker, Kind, Progress};
+use folkmoot_plan::{JobTracker, Kind, Progress};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::Waiting;
 use tokio::sync::{mpsc, oneshot};
@@ -62,7 +62,7 @@ pub(crate) struct Scheduler {
     commands: mpsc::Receiver<Command>,
     follower: BlockFollower,
     cache: GroupCache,
-    tracker: DutyTracker,
+    tracker: JobTracker,
     pool: JobPool,
     rotation: Rotation,
     rechecks: Rechecks,
@@ -101,7 +101,7 @@ impl Scheduler {
             context,
             commands,
             cache: GroupCache::default(),
-            tracker: DutyTracker::default(),
+            tracker: JobTracker::default(),
             rechecks: Rechecks::default(),
             backlog: Backlog::default(),
             deadlines: Deadlines::default(),

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use folkmoot_plan::{DutyTracker, Key, Kind, Now, Progress, View, plan};
+use folkmoot_plan::{JobTracker, Key, Kind, Now, Progress, View, plan};
 use folkmoot_store::StoreError;
 use tracing::{debug, info};
 
@@ -15,7 +15,7 @@ use crate::groups::pending_ballots;
 /// Closes all obsolete jobs. Skips the groups in `unread`, whose cached state is stale.
 pub(super) async fn close_all(
     context: &Context,
-    tracker: &mut DutyTracker,
+    tracker: &mut JobTracker,
     view: View,
     unread: &BTreeMap<String, String>,
     now: Now,
@@ -53,7 +53,7 @@ const fn is_of_ballots(key: &Key) -> bool {
 }
 
 fn obsolete_keys(
-    tracker: &DutyTracker,
+    tracker: &JobTracker,
     mut view: View,
     unread: &BTreeMap<String, String>,
     now: Now,
@@ -81,8 +81,8 @@ fn obsolete_keys(
         group.ballots.clear();
     }
     let groups: BTreeSet<&str> = view.groups.iter().map(|one| one.address.as_str()).collect();
-    let duties = plan(&view, &DutyTracker::default(), now);
-    let wanted: BTreeSet<Key> = duties.iter().map(|duty| duty.key(&view.chain)).collect();
+    let jobs = plan(&view, &JobTracker::default(), now);
+    let wanted: BTreeSet<Key> = jobs.iter().map(|job| job.key(&view.chain)).collect();
     waiting.retain(|key| groups.contains(key.group.as_str()) && !wanted.contains(key));
     waiting
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_plan::{Duty, DutyTracker, Key, Progress};
+use folkmoot_plan::{Job, JobTracker, Key, Progress};
 use folkmoot_store::{ChangeDetector, StoreError};
 use futures::future::BoxFuture;
 use tracing::{Instrument, debug, info};
@@ -47,15 +47,15 @@ impl OperatorRequests {
         }
     }
 
-    pub(super) fn skips(&self, duty: &Duty) -> bool {
-        let key = duty.key(self.context.client.chain_id());
+    pub(super) fn skips(&self, job: &Job) -> bool {
+        let key = job.key(self.context.client.chain_id());
         let (short, long) = (key.without_chain(), key.to_string());
         self.configured.contains(&short) || self.skipped.contains(&long)
     }
 
     /// Waits for the next request, which may never come. `saved` is the cursor as this process last wrote it. This is
     /// cancel-safe.
-    pub(super) async fn next(&mut self, tracker: &DutyTracker, saved: u64) -> OperatorRequest {
+    pub(super) async fn next(&mut self, tracker: &JobTracker, saved: u64) -> OperatorRequest {
         loop {
             while let Some(timer) = &mut self.pause {
                 timer.as_mut().await;
@@ -76,19 +76,19 @@ impl OperatorRequests {
     /// Returns what has changed since the last poll, if anything.
     pub(super) async fn poll(
         &mut self,
-        tracker: &DutyTracker,
+        tracker: &JobTracker,
         saved: u64,
     ) -> Result<Option<OperatorRequest>, StoreError> {
         let now = self.context.clock.now();
         let mut store = self.context.store.read_latest().await?;
-        let due = store.duties().due(now, PAGE).await?;
+        let due = store.jobs().due(now, PAGE).await?;
         let skipped = store.skips().list().await?;
         let cursor = store
             .cursor()
             .next_height(self.context.client.chain_id())
             .await?;
         store.cancel().await?;
-        let keys = due.iter().filter_map(|duty| duty.key.parse().ok());
+        let keys = due.iter().filter_map(|job| job.key.parse().ok());
         let request = OperatorRequest {
             retry: keys.filter(|key| waits(tracker, key, now)).collect(),
             replay: cursor.filter(|cursor| *cursor < saved),
@@ -112,7 +112,7 @@ fn pause(context: &Context) -> BoxFuture<'static, ()> {
 }
 
 /// Whether this process wouldn't run the job now by itself.
-fn waits(tracker: &DutyTracker, key: &Key, now: u64) -> bool {
+fn waits(tracker: &JobTracker, key: &Key, now: u64) -> bool {
     match tracker.progress(key) {
         None | Some(Progress::Running) => false,
         Some(Progress::BackingOff { until, .. } | Progress::Stuck { until, .. }) => until > now,

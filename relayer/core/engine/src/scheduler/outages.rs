@@ -1,16 +1,16 @@
 //! What the scheduler does differently on a site that was down, or whose clock may be wrong.
 
 use folkmoot_chain::clock::{Pace, Uptime};
-use folkmoot_plan::{Duty, Proposal, View, assess};
+use folkmoot_plan::{Job, Proposal, View, assess};
 use folkmoot_protocol::outages::has_interrupted_review;
 
 /// Whether a job that is due must not run now.
-pub(super) fn holds_back(uptime: &Uptime, view: &View, duty: &Duty) -> bool {
-    match (uptime.pace, duty) {
+pub(super) fn holds_back(uptime: &Uptime, view: &View, job: &Job) -> bool {
+    match (uptime.pace, job) {
         (Pace::Paused, _) => true,
         // These give members time to act, which must not pass while they can't.
-        (Pace::CatchingUp, Duty::FanOut { .. } | Duty::Refer { .. }) => true,
-        (_, Duty::Execute { group, proposal }) => {
+        (Pace::CatchingUp, Job::FanOut { .. } | Job::Refer { .. }) => true,
+        (_, Job::Execute { group, proposal }) => {
             let groups = view.groups.iter().filter(|one| one.address == *group);
             let mut proposals = groups.flat_map(|group| &group.proposals);
             proposals.any(|one| {

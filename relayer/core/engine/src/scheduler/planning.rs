@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_chain::clock::Pace;
-use folkmoot_plan::{Duty, Kind, Now, plan};
+use folkmoot_plan::{Job, Kind, Now, plan};
 
 use super::{Scheduler, obsolete, outages, queue};
 use crate::faults::FaultPoint;
@@ -24,24 +24,23 @@ impl Scheduler {
         };
         let view = self.cache.view(&self.context);
         let now = Now { chain, clock };
-        let mut duties = plan(&view, &self.tracker, now);
+        let mut jobs = plan(&view, &self.tracker, now);
         {
-            let is_skipped = |duty: &Duty| {
-                self.operator.skips(duty) || outages::holds_back(&uptime, &view, duty)
-            };
-            duties.retain(|duty| !is_skipped(duty));
+            let is_skipped =
+                |job: &Job| self.operator.skips(job) || outages::holds_back(&uptime, &view, job);
+            jobs.retain(|job| !is_skipped(job));
             self.backlog
                 .count(&self.context.metrics, &view, now, is_skipped);
         }
         // Only a real block time can expire a ballot.
-        duties.retain(|duty| !(is_guess && duty.kind() == Kind::RefuseBallots));
+        jobs.retain(|job| !(is_guess && job.kind() == Kind::RefuseBallots));
         let height = self.follower.next_height();
-        duties = self.rotation.keep(
-            duties,
+        jobs = self.rotation.keep(
+            jobs,
             self.context.client.chain_id(),
             HeightAndTime { height, clock },
         );
-        let started = self.start(self.pool.admit(duties)).await;
+        let started = self.start(self.pool.admit(jobs)).await;
         // These come last, so that they delay no job.
         let block_time = self.follower.last_time();
         let (context, tracker) = (&self.context, &mut self.tracker);
@@ -52,17 +51,17 @@ impl Scheduler {
         started
     }
 
-    async fn start(&mut self, duties: Vec<Duty>) -> Result<usize, JobError> {
-        if duties.is_empty() {
+    async fn start(&mut self, jobs: Vec<Job>) -> Result<usize, JobError> {
+        if jobs.is_empty() {
             return Ok(0);
         }
-        let jobs = queue::claim_jobs(&self.context, &mut self.tracker, duties).await?;
+        let claimed = queue::claim_jobs(&self.context, &mut self.tracker, jobs).await?;
         self.context.faults.reach(FaultPoint::Claimed).await;
-        let started = jobs.len();
-        for mut job in jobs {
-            if let Duty::CarryBallots {
+        let started = claimed.len();
+        for mut job in claimed {
+            if let Job::CarryBallots {
                 group, proposal, ..
-            } = &job.duty
+            } = &job.planned
             {
                 job.handover = Some(Handover {
                     record: Arc::clone(&job.record),

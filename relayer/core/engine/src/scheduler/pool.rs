@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use folkmoot_chain::Lane;
-use folkmoot_plan::{Duty, Key, Kind, Progress};
+use folkmoot_plan::{Job, Key, Kind, Progress};
 use tokio::task::{Id, JoinError, JoinSet};
 use tracing::{debug, info, warn};
 
@@ -55,7 +55,7 @@ impl JobPool {
 
     /// Keeps the jobs that fit into the pool, in order. Each account has its own limit, so no job waits for another
     /// account's transactions.
-    pub(super) fn admit(&self, mut duties: Vec<Duty>) -> Vec<Duty> {
+    pub(super) fn admit(&self, mut jobs: Vec<Job>) -> Vec<Job> {
         let account = |group: &str| {
             let writer = self.context.any_writer(group);
             writer.map_or_else(|_| String::new(), |writer| writer.address().to_owned())
@@ -66,8 +66,8 @@ impl JobPool {
             *count = count.saturating_add(1);
         }
         let mut room = MAX.saturating_sub(self.tasks.len());
-        duties.retain(|duty| {
-            let count = of_accounts.entry(account(duty.group())).or_default();
+        jobs.retain(|job| {
+            let count = of_accounts.entry(account(job.group())).or_default();
             let is_admitted = room > 0 && *count < MAX_PER_ACCOUNT;
             if is_admitted {
                 *count = count.saturating_add(1);
@@ -75,12 +75,12 @@ impl JobPool {
             }
             is_admitted
         });
-        duties
+        jobs
     }
 
     pub(super) fn start(&mut self, job: ClaimedJob) {
         let key = job.record.key.clone();
-        debug!(%key, duty = ?job.duty, "set going");
+        debug!(%key, job = ?job.planned, "set going");
         let now = (self.context.clock.now(), self.context.metrics.height.get());
         self.since.entry(key.clone()).or_insert(now);
         let tries = self.tries.entry(key.clone()).or_default();
@@ -92,8 +92,8 @@ impl JobPool {
     }
 
     /// Starts recovering a job that was running before a restart.
-    pub(super) fn recover_job(&mut self, duty: folkmoot_store::Duty, key: Key) {
-        let task = recover_job(self.context.clone(), duty, key.clone());
+    pub(super) fn recover_job(&mut self, job: folkmoot_store::Job, key: Key) {
+        let task = recover_job(self.context.clone(), job, key.clone());
         let id = self.tasks.spawn(task).id();
         self.keys.insert(id, key);
     }

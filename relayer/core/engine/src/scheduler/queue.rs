@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
-use folkmoot_plan::{Duty, DutyTracker, Kind, Progress};
+use folkmoot_plan::{Job, JobTracker, Kind, Progress};
 use folkmoot_store::{
-    DutyFilter, DutyState, FailedAttempt, Order, PageRequest, Repository, StoreError,
+    FailedAttempt, JobFilter, JobState, Order, PageRequest, Repository, StoreError,
 };
 use tracing::warn;
 
@@ -21,7 +21,7 @@ const MAX_WRITE_ATTEMPTS: u32 = 5;
 
 /// A job that is about to start.
 pub(super) struct ClaimedJob {
-    pub duty: Duty,
+    pub planned: Job,
     pub record: Arc<JobRecord>,
     /// Set for a job that submits ballots.
     pub handover: Option<Handover>,
@@ -46,21 +46,21 @@ pub(super) enum AttemptResult {
 /// Adds the waiting jobs to `tracker`, and returns the jobs that were running when the relayer last stopped.
 pub(super) async fn open(
     context: &Context,
-    tracker: &mut DutyTracker,
-) -> Result<Vec<folkmoot_store::Duty>, StoreError> {
+    tracker: &mut JobTracker,
+) -> Result<Vec<folkmoot_store::Job>, StoreError> {
     let mut store = context.store.read().await?;
-    let running = list(store.as_mut(), DutyState::Running).await?;
-    let waiting = list(store.as_mut(), DutyState::Planned).await?;
+    let running = list(store.as_mut(), JobState::Running).await?;
+    let waiting = list(store.as_mut(), JobState::Planned).await?;
     store.cancel().await?;
     let since = context.clock.now();
-    for duty in waiting {
-        if let Ok(key) = duty.key.parse() {
-            let until = duty.not_before;
-            let progress = if duty.foreseen || duty.failures > 0 {
+    for job in waiting {
+        if let Ok(key) = job.key.parse() {
+            let until = job.not_before;
+            let progress = if job.foreseen || job.failures > 0 {
                 Progress::Stuck {
                     since,
                     until,
-                    foreseen: duty.foreseen,
+                    foreseen: job.foreseen,
                 }
             } else {
                 Progress::BackingOff { since, until }
@@ -73,11 +73,11 @@ pub(super) async fn open(
 
 async fn list(
     store: &mut dyn Repository,
-    state: DutyState,
-) -> Result<Vec<folkmoot_store::Duty>, StoreError> {
-    let filter = DutyFilter {
+    state: JobState,
+) -> Result<Vec<folkmoot_store::Job>, StoreError> {
+    let filter = JobFilter {
         state: Some(state),
-        ..DutyFilter::default()
+        ..JobFilter::default()
     };
     let mut page = PageRequest {
         after: None,
@@ -86,7 +86,7 @@ async fn list(
     };
     let mut found = Vec::new();
     loop {
-        let part = store.duties().list(&filter, page).await?;
+        let part = store.jobs().list(&filter, page).await?;
         found.extend(part.items);
         match part.next {
             Some(mark) => page = page.after(mark),
@@ -101,30 +101,30 @@ async fn list(
 /// A first attempt at submitting ballots is left out of that transaction. It claims itself when it records its own.
 pub(super) async fn claim_jobs(
     context: &Context,
-    tracker: &mut DutyTracker,
-    duties: Vec<Duty>,
+    tracker: &mut JobTracker,
+    due: Vec<Job>,
 ) -> Result<Vec<ClaimedJob>, StoreError> {
     let now = context.clock.now();
-    let mut jobs = Vec::with_capacity(duties.len());
-    for duty in duties {
-        let key = duty.key(context.client.chain_id());
+    let mut jobs = Vec::with_capacity(due.len());
+    for planned in due {
+        let key = planned.key(context.client.chain_id());
         jobs.push(ClaimedJob {
-            record: Arc::new(JobRecord::new(key, duty.proposal(), now)),
-            duty,
+            record: Arc::new(JobRecord::new(key, planned.proposal(), now)),
+            planned,
             handover: None,
         });
     }
     let claims_itself = |job: &ClaimedJob| {
-        job.duty.kind() == Kind::CarryBallots && !tracker.is_backing_off(&job.record.key)
+        job.planned.kind() == Kind::CarryBallots && !tracker.is_backing_off(&job.record.key)
     };
     let unclaimed = jobs.iter().filter(|job| !claims_itself(job));
     let records: Vec<_> = unclaimed.map(|job| job.record.as_ref()).collect();
     if let Err(error) = claim_all(context, &records).await {
-        jobs.retain(|job| job.duty.needs_no_note());
+        jobs.retain(|job| job.planned.needs_no_note());
         if jobs.is_empty() {
             return Err(error);
         }
-        warn!(%error, duties = jobs.len(), "can't record jobs in the database; continuing");
+        warn!(%error, jobs = jobs.len(), "can't record jobs in the database; continuing");
     }
     for job in &jobs {
         tracker.note(job.record.key.clone(), Progress::Running);
@@ -178,7 +178,7 @@ pub(super) async fn write(
     let now = context.stamp();
     let mut store = context.store.begin_light().await?;
     match ending {
-        AttemptResult::Done => store.duties().finish(key, now).await?,
+        AttemptResult::Done => store.jobs().finish(key, now).await?,
         AttemptResult::Retry {
             not_before,
             reason,
@@ -190,9 +190,9 @@ pub(super) async fn write(
                 paid: cost.paid,
                 foreseen: cost.foreseen,
             };
-            store.duties().retry(key, attempt, now).await?;
+            store.jobs().retry(key, attempt, now).await?;
         }
-        AttemptResult::Failed { reason } => store.duties().fail(key, reason, now).await?,
+        AttemptResult::Failed { reason } => store.jobs().fail(key, reason, now).await?,
     }
     store.save().await
 }

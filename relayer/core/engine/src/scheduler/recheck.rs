@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use folkmoot_chain::BlockView;
-use folkmoot_plan::{DutyTracker, Key, Progress};
+use folkmoot_plan::{JobTracker, Key, Progress};
 
 /// Rechecks per block for jobs whose group the block mentions, for example through a payment, a new charter or a vote.
 const MAX_MENTIONED: usize = 8;
@@ -18,7 +18,7 @@ pub(super) struct Rechecks {
 
 impl Rechecks {
     /// Marks as due the stuck jobs that are worth rechecking after these blocks.
-    pub(super) fn mark_due(&mut self, tracker: &mut DutyTracker, blocks: &[BlockView], now: u64) {
+    pub(super) fn mark_due(&mut self, tracker: &mut JobTracker, blocks: &[BlockView], now: u64) {
         let is_stuck = |progress| matches!(progress, Progress::Stuck { foreseen: true, until, .. } if until > now);
         let stuck = tracker.iter().filter(|(_, progress)| is_stuck(*progress));
         let mut stuck: Vec<Key> = stuck.map(|(key, _)| key.clone()).collect();
@@ -72,8 +72,8 @@ mod tests {
         }
     }
 
-    fn tracker() -> DutyTracker {
-        let mut tracker = DutyTracker::default();
+    fn tracker() -> JobTracker {
+        let mut tracker = JobTracker::default();
         for subject in 0..10 {
             for group in ["north", "south"] {
                 let stuck = Progress::Stuck {
@@ -87,7 +87,7 @@ mod tests {
         tracker
     }
 
-    fn due(tracker: &DutyTracker) -> Vec<Key> {
+    fn due(tracker: &JobTracker) -> Vec<Key> {
         let due = |progress| matches!(progress, Progress::Stuck { until, .. } if until <= 5);
         let found = tracker.iter().filter(|(_, progress)| due(*progress));
         found.map(|(key, _)| key.clone()).collect()
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn every_stuck_duty_gets_its_turn() {
+    fn every_stuck_job_gets_its_turn() {
         let (mut tracker, mut rechecks) = (tracker(), Rechecks::default());
         for blocks in 1..=10 {
             rechecks.mark_due(&mut tracker, &[], 5);
@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn duties_of_a_group_mentioned_in_a_block_are_rechecked_immediately() {
+    fn jobs_of_a_group_mentioned_in_a_block_are_rechecked_immediately() {
         let (mut tracker, mut rechecks) = (tracker(), Rechecks::default());
         rechecks.mark_due(&mut tracker, &[gift("south")], 5);
         let due = due(&tracker);

@@ -57,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_repeated_duty_waits_longer_each_time() {
+    fn a_repeated_job_waits_longer_each_time() {
         let key = Key {
             chain: "chain-1".to_owned(),
             group: "north".to_owned(),

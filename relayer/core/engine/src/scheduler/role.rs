@@ -44,12 +44,12 @@ impl Scheduler {
         (self.tracker).retain(|_, progress| progress == Progress::Running);
         let running = queue::open(&self.context, &mut self.tracker).await?;
         (self.operator.poll(&self.tracker, self.follower.saved())).await?;
-        for duty in running {
-            if let Ok(key) = duty.key.parse::<Key>()
+        for job in running {
+            if let Ok(key) = job.key.parse::<Key>()
                 && self.tracker.progress(&key) != Some(Progress::Running)
             {
                 self.tracker.note(key.clone(), Progress::Running);
-                self.pool.recover_job(duty, key);
+                self.pool.recover_job(job, key);
             }
         }
         Ok(())

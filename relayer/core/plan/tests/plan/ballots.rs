@@ -1,6 +1,6 @@
 //! How ballots are batched, and when a roll-up joins the batch.
 
-use folkmoot_plan::{Duty, DutyTracker, MAX_BALLOTS_PER_BATCH, Progress, Refused, plan};
+use folkmoot_plan::{Job, JobTracker, MAX_BALLOTS_PER_BATCH, Progress, Refused, plan};
 use folkmoot_rules::Choice::{No, Yes};
 use folkmoot_rules::{Counted, Ended, Translation};
 
@@ -8,16 +8,16 @@ use super::fixtures::*;
 
 /// Expects a single batch. Returns its receipts, and whether it includes the roll-up.
 #[track_caller]
-fn batch(duties: &[Duty]) -> (Vec<&str>, bool) {
+fn batch(jobs: &[Job]) -> (Vec<&str>, bool) {
     let [
-        Duty::CarryBallots {
+        Job::CarryBallots {
             receipts,
             then_roll_up,
             ..
         },
-    ] = duties
+    ] = jobs
     else {
-        panic!("{duties:?}")
+        panic!("{jobs:?}")
     };
     (receipts.iter().map(String::as_str).collect(), *then_roll_up)
 }
@@ -80,8 +80,8 @@ fn batches_are_bounded_and_a_roll_up_waits_for_the_remaining_ballots() {
     ours.ballots = (0..=MAX_BALLOTS_PER_BATCH)
         .map(|n| ballot(&n.to_string(), u32::try_from(n).unwrap(), Yes))
         .collect();
-    let duties = planned(&view(vec![ours.clone()]), OPENED);
-    let (receipts, then_roll_up) = batch(&duties);
+    let jobs = planned(&view(vec![ours.clone()]), OPENED);
+    let (receipts, then_roll_up) = batch(&jobs);
     assert_eq!(
         (receipts.len(), then_roll_up),
         (MAX_BALLOTS_PER_BATCH, false)
@@ -102,7 +102,7 @@ fn closing_a_vote_waits_for_ballots_that_can_be_relayed() {
     // If the batch is backing off after a failure, the roll-up goes alone.
     let view = view(vec![ours.clone()]);
     let key = planned(&view, OPENED)[0].key("test-1");
-    let mut book = DutyTracker::default();
+    let mut book = JobTracker::default();
     book.note(
         key.clone(),
         Progress::BackingOff {
@@ -112,7 +112,7 @@ fn closing_a_vote_waits_for_ballots_that_can_be_relayed() {
     );
     let kinds: Vec<_> = plan(&view, &book, at(OPENED))
         .iter()
-        .map(Duty::kind)
+        .map(Job::kind)
         .collect();
     assert_eq!(kinds, [folkmoot_plan::Kind::RollUp]);
 
@@ -137,8 +137,8 @@ fn expired_ballots_are_refused_with_a_reason() {
     ours.ballots = vec![old, ballot("good", 2, Yes)];
     let at_its_end = planned(&view(vec![ours.clone()]), OPENED + 10);
     let [
-        Duty::CarryBallots { receipts, .. },
-        Duty::RefuseBallots { refused, .. },
+        Job::CarryBallots { receipts, .. },
+        Job::RefuseBallots { refused, .. },
     ] = at_its_end.as_slice()
     else {
         panic!("{at_its_end:?}")
@@ -152,7 +152,7 @@ fn expired_ballots_are_refused_with_a_reason() {
 
     ours.proposals[0].facts.ended = Some(Ended::Withdrawn);
     let ended = planned(&view(vec![ours.clone()]), OPENED);
-    let [Duty::RefuseBallots { refused, .. }] = ended.as_slice() else {
+    let [Job::RefuseBallots { refused, .. }] = ended.as_slice() else {
         panic!("{ended:?}")
     };
     assert!(refused.iter().all(|(_, why)| *why

@@ -1,8 +1,8 @@
-//! Builders for the planner's input. For example, `kinds(&view(vec![group(vec![own()])]), OPENED)` lists the duties for
+//! Builders for the planner's input. For example, `kinds(&view(vec![group(vec![own()])]), OPENED)` lists the jobs for
 //! one group with a new proposal.
 
 use folkmoot_plan::{
-    Ballot, Duty, DutyTracker, Group, Mirror, Now, Proposal, View, WaitingBallot, plan,
+    Ballot, Group, Job, JobTracker, Mirror, Now, Proposal, View, WaitingBallot, plan,
 };
 use folkmoot_rules::{
     Choice, Electorate, Facts, ProposalId, Rounds, Rule, SeatId, Seconds, Tally, Translation,
@@ -129,12 +129,12 @@ pub fn at(chain: u64) -> Now {
     }
 }
 
-pub fn planned(view: &View, now: u64) -> Vec<Duty> {
-    plan(view, &DutyTracker::default(), at(now))
+pub fn planned(view: &View, now: u64) -> Vec<Job> {
+    plan(view, &JobTracker::default(), at(now))
 }
 
-/// Returns the kind of each planned duty, by name.
+/// Returns the kind of each planned job, by name.
 pub fn kinds(view: &View, now: u64) -> Vec<&'static str> {
-    let duties = planned(view, now);
-    duties.iter().map(|duty| duty.kind().as_str()).collect()
+    let jobs = planned(view, now);
+    jobs.iter().map(|job| job.kind().as_str()).collect()
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use folkmoot_plan::{Duty, DutyTracker, Kind, Mirror, Now, Progress, Proposal, View, assess, plan};
+use folkmoot_plan::{Job, JobTracker, Kind, Mirror, Now, Progress, Proposal, View, assess, plan};
 use folkmoot_rules::{
     Choice, Electorate, Ended, Facts, Later, Moved, Outcome, ProposalId, Rounds, Rule, SeatId,
     Seconds, Status, Tally, Translation,
@@ -154,19 +154,19 @@ proptest! {
     #[test]
     fn no_key_is_planned_twice_nor_while_it_is_running_or_done(view in view(), chain in 0_u64..130) {
         let now = Now { chain, clock: 0 };
-        let duties = plan(&view, &DutyTracker::default(), now);
-        let keys: BTreeSet<_> = duties.iter().map(|duty| duty.key("test-1")).collect();
-        prop_assert_eq!(keys.len(), duties.len());
+        let jobs = plan(&view, &JobTracker::default(), now);
+        let keys: BTreeSet<_> = jobs.iter().map(|job| job.key("test-1")).collect();
+        prop_assert_eq!(keys.len(), jobs.len());
         let ballots = [Kind::CarryBallots, Kind::RefuseBallots];
         for progress in [Progress::Running, Progress::Done { height: 20 }, Progress::GivenUp { height: 20 }] {
-            let mut book = DutyTracker::default();
+            let mut book = JobTracker::default();
             for key in &keys {
                 book.note(key.clone(), progress);
             }
-            for duty in plan(&view, &book, now) {
-                // Ballots have their own states, so their duties are planned again while any are waiting.
-                let waits = progress != Progress::Running && ballots.contains(&duty.kind());
-                prop_assert!(waits || !keys.contains(&duty.key("test-1")), "{:?} is {:?}", duty, progress);
+            for job in plan(&view, &book, now) {
+                // Ballots have their own states, so their jobs are planned again while any are waiting.
+                let waits = progress != Progress::Running && ballots.contains(&job.kind());
+                prop_assert!(waits || !keys.contains(&job.key("test-1")), "{:?} is {:?}", job, progress);
             }
         }
     }
@@ -174,40 +174,40 @@ proptest! {
     #[test]
     fn a_decided_mirror_of_our_own_is_planned_until_it_is_rolled_up(view in view(), chain in 0_u64..130) {
         let group = &view.groups[0];
-        let duties = plan(&view, &DutyTracker::default(), Now { chain, clock: 0 });
+        let jobs = plan(&view, &JobTracker::default(), Now { chain, clock: 0 });
         for proposal in &group.proposals {
             let Some(mirror) = &proposal.mirror else { continue };
             let ripe = assess(proposal, chain).ripe;
             let expected = ripe && !mirror.rolled_up && proposal.facts.ended.is_none() && group.own_account;
             // Ballots that can still be cast go first, in a batch that includes the roll-up.
-            let carried = duties.iter().any(|duty| matches!(duty,
-                Duty::CarryBallots { proposal: id, .. } if *id == proposal.proposal));
-            let planned = duties.iter().any(|duty| matches!(duty,
-                Duty::RollUp { mirror, .. } if *mirror == proposal.proposal));
-            prop_assert!(planned == expected || (expected && carried), "{:?}", duties);
+            let carried = jobs.iter().any(|job| matches!(job,
+                Job::CarryBallots { proposal: id, .. } if *id == proposal.proposal));
+            let planned = jobs.iter().any(|job| matches!(job,
+                Job::RollUp { mirror, .. } if *mirror == proposal.proposal));
+            prop_assert!(planned == expected || (expected && carried), "{:?}", jobs);
         }
     }
 
     #[test]
-    fn the_only_duty_for_a_finished_proposal_is_refusing_ballots(view in view(), chain in 0_u64..130) {
-        let duties = plan(&view, &DutyTracker::default(), Now { chain, clock: 0 });
+    fn the_only_job_for_a_finished_proposal_is_refusing_ballots(view in view(), chain in 0_u64..130) {
+        let jobs = plan(&view, &JobTracker::default(), Now { chain, clock: 0 });
         for proposal in view.groups[0].proposals.iter().filter(|one| is_over(one, chain)) {
-            for duty in duties.iter().filter(|duty| duty.proposal() == Some(proposal.proposal)) {
-                prop_assert_eq!(duty.kind(), Kind::RefuseBallots);
+            for job in jobs.iter().filter(|job| job.proposal() == Some(proposal.proposal)) {
+                prop_assert_eq!(job.kind(), Kind::RefuseBallots);
             }
         }
     }
 
     #[test]
     fn every_pending_ballot_is_either_relayed_or_refused(view in view(), chain in 0_u64..130) {
-        let duties = plan(&view, &DutyTracker::default(), Now { chain, clock: 0 });
+        let jobs = plan(&view, &JobTracker::default(), Now { chain, clock: 0 });
         let group = &view.groups[0];
         let open = assess(&group.proposals[0], chain).status == Status::Open;
         for one in &group.ballots {
-            let carried = duties.iter().any(|duty| matches!(duty,
-                Duty::CarryBallots { receipts, .. } if receipts.contains(&one.receipt)));
-            let refused = duties.iter().any(|duty| matches!(duty,
-                Duty::RefuseBallots { refused, .. } if refused.iter().any(|(id, _)| *id == one.receipt)));
+            let carried = jobs.iter().any(|job| matches!(job,
+                Job::CarryBallots { receipts, .. } if receipts.contains(&one.receipt)));
+            let refused = jobs.iter().any(|job| matches!(job,
+                Job::RefuseBallots { refused, .. } if refused.iter().any(|(id, _)| *id == one.receipt)));
             let good = open && one.expires > chain;
             prop_assert_eq!(carried, good && (group.own_account || view.carrier));
             prop_assert_eq!(refused, !good);

@@ -1,6 +1,6 @@
-//! The duties that are planned for each state and time.
+//! The jobs that are planned for each state and time.
 
-use folkmoot_plan::{Duty, DutyTracker, Now, Progress, Proposal, URGENT_BEFORE, URGENT_WAIT, plan};
+use folkmoot_plan::{Job, JobTracker, Now, Progress, Proposal, URGENT_BEFORE, URGENT_WAIT, plan};
 use folkmoot_rules::Choice::{Abstain, Block, No, Yes};
 use folkmoot_rules::{
     Choice, Electorate, Ended, Fallback, Height, Later, Moment, Moved, Outcome, ProposalId,
@@ -80,7 +80,7 @@ fn mirrors_are_rolled_up_when_their_vote_is_final() {
 fn a_roll_up_needs_the_group_account_and_is_urgent_near_the_joint_deadline() {
     let mut ours = group(vec![cast(mirror(), &[Yes, Yes])]);
     let urgent = |now| match planned(&view(vec![ours.clone()]), now).as_slice() {
-        [Duty::RollUp { urgent, .. }] => *urgent,
+        [Job::RollUp { urgent, .. }] => *urgent,
         other => panic!("{other:?}"),
     };
     assert!(!urgent(OPENED));
@@ -304,13 +304,13 @@ fn seats_that_left_are_counted_while_they_are_waited_for() {
     check("decided at the deadline anyway", slow, &[(OPENED, &[])]);
     let many = with(left, |one| one.absent = (1..=70).map(SeatId).collect());
     match planned(&view(vec![group(vec![many])]), OPENED).as_slice() {
-        [Duty::CountAbsent { seats, .. }] => assert_eq!(seats.len(), 30),
+        [Job::CountAbsent { seats, .. }] => assert_eq!(seats.len(), 30),
         other => panic!("{other:?}"),
     }
 }
 
 #[test]
-fn duties_need_an_account_and_the_carrier_takes_permissionless_ones() {
+fn jobs_need_an_account_and_the_carrier_takes_permissionless_ones() {
     let proposals = [joint(), cast(own(), &[Yes, Yes])];
     for (proposal, kind) in proposals.into_iter().zip(["fan_out", "execute"]) {
         let mut others = group(vec![proposal]);
@@ -323,11 +323,11 @@ fn duties_need_an_account_and_the_carrier_takes_permissionless_ones() {
 }
 
 #[test]
-fn the_tracker_holds_back_running_finished_and_backing_off_duties() {
+fn the_tracker_holds_back_running_finished_and_backing_off_jobs() {
     let view = view(vec![group(vec![cast(mirror(), &[Yes, Yes])])]);
     let key = planned(&view, OPENED)[0].key("test-1");
     let with = |progress, chain, clock| {
-        let mut book = DutyTracker::default();
+        let mut book = JobTracker::default();
         book.note(key.clone(), progress);
         plan(&view, &book, Now { chain, clock }).len()
     };
@@ -368,7 +368,7 @@ fn votes_are_planned_first_in_order_of_deadline() {
     let view = view(vec![group(vec![due, later, asks, sooner])]);
     let order: Vec<_> = planned(&view, OPENED)
         .iter()
-        .map(|duty| duty.proposal().unwrap())
+        .map(|job| job.proposal().unwrap())
         .collect();
     assert_eq!(order, [3, 2, 4, 5]);
 }

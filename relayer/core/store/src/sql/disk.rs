@@ -10,7 +10,7 @@ const CHECKPOINT_PAGES: u32 = 2_048;
 /// The same threshold on a disk with less than [`LOW_SPACE`] bytes free, so that the log doesn't fill it.
 const CHECKPOINT_PAGES_ON_LOW_SPACE: u32 = 32;
 const LOW_SPACE: u64 = 64 * 1024 * 1024;
-/// The disk space reserved for recording the results of ballots and duties, in bytes.
+/// The disk space reserved for recording the results of ballots and jobs, in bytes.
 const RESERVED_SPACE: u64 = 64 * 1024;
 
 pub(super) fn checkpoint_pages(source: &Source) -> u32 {

@@ -4,8 +4,8 @@ mod ballot;
 mod columns;
 mod cursor;
 mod disk;
-mod duty;
 mod group;
+mod job;
 mod link;
 mod listing;
 mod order;
@@ -20,7 +20,7 @@ use folkmoot_database::{AdvisoryLock, Database, Schema, Source, Transaction};
 
 pub use self::link::{LinkRecord, LinkStore};
 use crate::{
-    BallotRepository, CursorRepository, DutyRepository, GroupRepository, OrderRepository,
+    BallotRepository, CursorRepository, GroupRepository, JobRepository, OrderRepository,
     PaymentRepository, Repository, SkipRepository, Store, StoreError,
 };
 
@@ -241,9 +241,9 @@ impl Repository for SqlRepository {
         Box::new(cursor::Cursors { db })
     }
 
-    fn duties(&mut self) -> Box<dyn DutyRepository + '_> {
+    fn jobs(&mut self) -> Box<dyn JobRepository + '_> {
         let db = self.transaction.connection();
-        Box::new(duty::Duties { db })
+        Box::new(job::Jobs { db })
     }
 
     fn skips(&mut self) -> Box<dyn SkipRepository + '_> {

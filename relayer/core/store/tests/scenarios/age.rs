@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
-use folkmoot_store::{DutyState, Store};
+use folkmoot_store::{JobState, Store};
 
-use super::{ballot, duty};
+use super::{ballot, job};
 
 pub async fn forgotten(store: Arc<dyn Store>) {
     let mut book = store.begin().await.unwrap();
     for (key, at) in [("old", 10), ("older", 5), ("young", 20), ("undone", 1)] {
-        book.duties().plan(duty::roll_up(key), at).await.unwrap();
+        book.jobs().plan(job::roll_up(key), at).await.unwrap();
         if key != "undone" {
-            book.duties().finish(key, at).await.unwrap();
+            book.jobs().finish(key, at).await.unwrap();
         }
     }
     let ballots = [("old", 10), ("older", 5), ("young", 20), ("waiting", 1)];
@@ -25,9 +25,9 @@ pub async fn forgotten(store: Arc<dyn Store>) {
             _ => book.ballots().carried(&receipt, "cast", at).await.unwrap(),
         }
     }
-    assert_eq!(book.duties().forget(20, 1).await.unwrap(), 1);
-    assert_eq!(book.duties().forget(20, 9).await.unwrap(), 1);
-    assert_eq!(book.duties().forget(20, 9).await.unwrap(), 0);
+    assert_eq!(book.jobs().forget(20, 1).await.unwrap(), 1);
+    assert_eq!(book.jobs().forget(20, 9).await.unwrap(), 1);
+    assert_eq!(book.jobs().forget(20, 9).await.unwrap(), 0);
     assert_eq!(book.ballots().forget(20, 9).await.unwrap(), 2);
     for (key, left) in [
         ("old", false),
@@ -35,7 +35,7 @@ pub async fn forgotten(store: Arc<dyn Store>) {
         ("young", true),
         ("undone", true),
     ] {
-        let found = book.duties().lookup(key).await.unwrap();
+        let found = book.jobs().lookup(key).await.unwrap();
         assert_eq!(found.is_some(), left, "{key}");
     }
     for (wallet, left) in [
@@ -48,6 +48,6 @@ pub async fn forgotten(store: Arc<dyn Store>) {
         let found = book.ballots().lookup(&receipt).await.unwrap();
         assert_eq!(found.is_some(), left, "{wallet}");
     }
-    assert_eq!(book.duties().count(DutyState::Planned).await.unwrap(), 1);
+    assert_eq!(book.jobs().count(JobState::Planned).await.unwrap(), 1);
     book.save().await.unwrap();
 }

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use folkmoot_store::{BallotState, DutyState, Group, PageRequest, Repository, Store, StoreError};
+use folkmoot_store::{BallotState, Group, JobState, PageRequest, Repository, Store, StoreError};
 
-use super::{ballot, duty};
+use super::{ballot, job};
 
 async fn write_everything(book: &mut dyn Repository) {
     book.cursor().start("a", 1).await.unwrap();
-    book.duties().plan(duty::roll_up("k"), 1).await.unwrap();
+    book.jobs().plan(job::roll_up("k"), 1).await.unwrap();
     book.ballots().receive(ballot::of("w", 1), 1).await.unwrap();
     let group = Group {
         address: "wasm1a".to_owned(),
@@ -20,7 +20,7 @@ async fn write_everything(book: &mut dyn Repository) {
 async fn nothing_is_there(store: &Arc<dyn Store>) {
     let mut book = store.begin().await.unwrap();
     assert_eq!(book.cursor().next_height("a").await.unwrap(), None);
-    assert_eq!(book.duties().count(DutyState::Planned).await.unwrap(), 0);
+    assert_eq!(book.jobs().count(JobState::Planned).await.unwrap(), 0);
     assert_eq!(
         book.ballots().count(BallotState::Received).await.unwrap(),
         0

@@ -4,6 +4,6 @@ pub mod age;
 pub mod ballot;
 pub mod crash;
 pub mod cursor;
-pub mod duty;
 pub mod group;
+pub mod job;
 pub mod payment;

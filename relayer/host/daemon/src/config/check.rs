@@ -221,13 +221,13 @@ fn check_groups(
         .collect()
 }
 
-fn check_skip(duties: &[String]) -> Result<BTreeSet<String>, ConfigError> {
+fn check_skip(jobs: &[String]) -> Result<BTreeSet<String>, ConfigError> {
     let short = |(index, text): (usize, &String)| match Key::on("", text) {
         Ok(key) => Ok(key.without_chain()),
         Err(_) => {
-            let expected = "a duty such as wasm1…/7/execute: folkmoot relay duties names them";
+            let expected = "a job such as wasm1…/7/execute: folkmoot relay duties names them";
             Err(invalid(format!("skip[{index}]"), text, expected))
         }
     };
-    duties.iter().enumerate().map(short).collect()
+    jobs.iter().enumerate().map(short).collect()
 }

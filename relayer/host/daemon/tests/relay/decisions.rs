@@ -6,7 +6,7 @@ use folkmoot_daemon::relay::Relay;
 use folkmoot_group::charter::Stage;
 use folkmoot_group::msg::Verdict;
 use folkmoot_rules::{Choice, Outcome, Seconds, Signal, Status, UpstreamBallot};
-use folkmoot_store::{Duty, DutyFilter, DutyState, PageRequest};
+use folkmoot_store::{Job, JobFilter, JobState, PageRequest};
 use harness::builders::{account, charter, member, spend};
 use harness::world::{DAY, World};
 use serde_json::json;
@@ -95,7 +95,7 @@ async fn the_roll_up_shares_a_transaction_with_the_deciding_ballots() {
     assert_eq!(recorded[0].group, venture.south);
     assert_eq!(
         (recorded[0].state, recorded[0].attempts),
-        (DutyState::Done, 1)
+        (JobState::Done, 1)
     );
     assert!(recorded[0].tx.is_some());
     assert_roll_ups_counted(&relay, 1);
@@ -110,20 +110,20 @@ async fn the_roll_up_shares_a_transaction_with_the_deciding_ballots() {
     let votes = [("south", "voted no"), ("north", "cast no vote")];
     for (job, (group, vote)) in roll_ups(&relay).await.iter().zip(votes) {
         let signer = world.address(&format!("{group}'s relayer"));
-        let outcome = store.duties().outcome(&job.key).await.unwrap().unwrap();
+        let outcome = store.jobs().outcome(&job.key).await.unwrap().unwrap();
         let sentence = format!("{group} {vote} in joint #{id}: counted, signed by {signer}");
         assert_eq!(outcome.sentence, sentence);
     }
 }
 
-pub(super) async fn roll_ups(relay: &Relay) -> Vec<Duty> {
-    let filter = DutyFilter {
+pub(super) async fn roll_ups(relay: &Relay) -> Vec<Job> {
+    let filter = JobFilter {
         kind: Some("roll_up".to_owned()),
-        ..DutyFilter::default()
+        ..JobFilter::default()
     };
     let store = relay.store();
     let mut store = store.read().await.unwrap();
-    let page = store.duties().list(&filter, PageRequest::first(10)).await;
+    let page = store.jobs().list(&filter, PageRequest::first(10)).await;
     store.cancel().await.unwrap();
     page.unwrap().items
 }
@@ -240,7 +240,7 @@ async fn a_delayed_decision_is_executed_after_its_delay() {
 }
 
 #[tokio::test]
-async fn the_carrier_performs_only_permissionless_duties_for_neighbours() {
+async fn the_carrier_performs_only_permissionless_jobs_for_neighbours() {
     let venture = Venture::new().await;
     let world = &venture.world;
     let relay = world.relay(&[("north", &venture.north)]).await;

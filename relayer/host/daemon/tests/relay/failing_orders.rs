@@ -5,7 +5,7 @@ use std::time::Duration;
 use faults::{Fault, Gate, Proxy, Rule};
 use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::Relay;
-use folkmoot_engine::metrics::DutyLabels;
+use folkmoot_engine::metrics::JobLabels;
 use folkmoot_group::msg::Text;
 use harness::builders::{charter, signer};
 use harness::world::World;
@@ -101,8 +101,8 @@ async fn an_order_in_flight_delays_no_other_group_and_counts_as_pending() {
     two.assert_submitted(&relay, &other).await;
     assert_eq!(two.world.receipt(&relay, &held).await["state"], "received");
     let kind = "carry_orders".to_owned();
-    let undone = &relay.metrics().duties_undone;
-    assert!(undone.get_or_create(&DutyLabels { kind }).get() > 0);
+    let undone = &relay.metrics().jobs_undone;
+    assert!(undone.get_or_create(&JobLabels { kind }).get() > 0);
 }
 
 #[tokio::test]

@@ -5,7 +5,7 @@ use std::time::Duration;
 use folkmoot_chain::{Node, Signer};
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::{Choice, ProposalId, Status};
-use folkmoot_store::{DutyFilter, DutyState, PageRequest};
+use folkmoot_store::{JobFilter, JobState, PageRequest};
 use harness::builders::{account, charter, member, spend};
 use harness::world::{DAY, GENESIS, World};
 
@@ -95,7 +95,7 @@ async fn a_restart_does_not_pay_for_failed_transactions_again() {
 }
 
 #[tokio::test]
-async fn an_expired_duty_is_closed() {
+async fn an_expired_job_is_closed() {
     let fixture = Underfunded::new().await;
     let relay = fixture.relay().await;
     relay.settle().await.unwrap();
@@ -104,12 +104,12 @@ async fn an_expired_duty_is_closed() {
     pass(&fixture.world, &relay, HOUR).await;
     let store = relay.store();
     let mut book = store.begin().await.unwrap();
-    let all = DutyFilter::default();
-    let duties = book.duties().list(&all, PageRequest::first(10)).await;
-    let duties = duties.unwrap().items;
-    assert_eq!(duties.len(), 1, "{duties:?}");
-    assert_eq!(duties[0].state, DutyState::Failed);
-    let reason = duties[0].last_error.as_deref().unwrap();
+    let all = JobFilter::default();
+    let jobs = book.jobs().list(&all, PageRequest::first(10)).await;
+    let jobs = jobs.unwrap().items;
+    assert_eq!(jobs.len(), 1, "{jobs:?}");
+    assert_eq!(jobs[0].state, JobState::Failed);
+    let reason = jobs[0].last_error.as_deref().unwrap();
     assert!(reason.contains("expired"), "{reason}");
 }
 

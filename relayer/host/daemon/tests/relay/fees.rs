@@ -8,7 +8,7 @@ use folkmoot_daemon::relay::Relay;
 use folkmoot_engine::metrics::SpentLabels;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, ProposalId, Status};
-use folkmoot_store::{DutyFilter, PageRequest};
+use folkmoot_store::{JobFilter, PageRequest};
 use harness::builders::{charter, member, spend};
 use harness::world::{DAY, World};
 
@@ -93,7 +93,7 @@ async fn a_price_that_rises_is_followed_up_to_the_ceiling() {
 }
 
 #[tokio::test]
-async fn a_duty_that_needs_too_much_gas_is_refused_and_reported() {
+async fn a_job_that_needs_too_much_gas_is_refused_and_reported() {
     let fixture = Fixture::new().await;
     let mut config = fixture.config();
     config.fees.max_gas = 600_000;
@@ -104,12 +104,12 @@ async fn a_duty_that_needs_too_much_gas_is_refused_and_reported() {
     assert_eq!(fixture.status(cheap).await, Status::Executed);
     let store = relay.store();
     let mut book = store.begin().await.unwrap();
-    let about = DutyFilter {
+    let about = JobFilter {
         proposal: Some(dear.0),
-        ..DutyFilter::default()
+        ..JobFilter::default()
     };
-    let duties = book.duties().list(&about, PageRequest::first(9)).await;
-    let error = duties.unwrap().items[0].last_error.clone().unwrap();
+    let jobs = book.jobs().list(&about, PageRequest::first(9)).await;
+    let error = jobs.unwrap().items[0].last_error.clone().unwrap();
     assert!(
         error.contains("more than max_gas, which is 600000"),
         "{error}"
@@ -228,7 +228,7 @@ async fn unfunded_accounts_roll_up_votes_using_a_fee_grant() {
 }
 
 #[tokio::test]
-async fn duties_that_share_a_transaction_stay_within_the_budget_together() {
+async fn jobs_that_share_a_transaction_stay_within_the_budget_together() {
     let fixture = Fixture::new().await;
     for _ in 0..20 {
         fixture.decides(1).await;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use folkmoot_daemon::relay::Relay;
-use folkmoot_engine::metrics::DutyLabels;
+use folkmoot_engine::metrics::JobLabels;
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Basis, CharterSpec, Round, Stage};
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, ProposalView, Text};
@@ -170,8 +170,8 @@ async fn settles(relay: &Relay) {
 
 fn counted_absent(relay: &Relay) -> u64 {
     let kind = "count_absent".to_owned();
-    let done = &relay.metrics().duties_done;
-    done.get_or_create(&DutyLabels { kind }).get()
+    let done = &relay.metrics().jobs_done;
+    done.get_or_create(&JobLabels { kind }).get()
 }
 
 #[tokio::test]

@@ -7,7 +7,7 @@ use folkmoot_daemon::relay::Relay;
 use folkmoot_engine::faults::NoFaults;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, ProposalId, Status};
-use folkmoot_store::{DutyFilter, DutyState, PageRequest};
+use folkmoot_store::{JobFilter, JobState, PageRequest};
 use harness::builders::spend;
 use harness::world::DAY;
 use serde_json::json;
@@ -17,13 +17,13 @@ use super::venture::Venture;
 
 /// Returns the reasons of the missed jobs of one kind, in alphabetical order.
 pub(super) async fn failures(relay: &Relay, kind: &str) -> Vec<String> {
-    let filter = DutyFilter {
-        state: Some(DutyState::Missed),
+    let filter = JobFilter {
+        state: Some(JobState::Missed),
         kind: Some(kind.to_owned()),
-        ..DutyFilter::default()
+        ..JobFilter::default()
     };
     let mut store = relay.store().read().await.unwrap();
-    let page = store.duties().list(&filter, PageRequest::first(10)).await;
+    let page = store.jobs().list(&filter, PageRequest::first(10)).await;
     store.cancel().await.unwrap();
     let jobs = page.unwrap().items.into_iter();
     let mut reasons: Vec<String> = jobs.filter_map(|job| job.last_error).collect();

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use folkmoot_rules::{Choice, Status};
-use folkmoot_store::{DutyState, SqlStore, Store};
+use folkmoot_store::{JobState, SqlStore, Store};
 use harness::builders::{charter, member, spend};
 use harness::world::World;
 
@@ -11,7 +11,7 @@ use harness::world::World;
 const MAX_POLLS: usize = 1_000;
 
 #[tokio::test]
-async fn a_duty_is_left_alone_until_the_operator_wants_it_done() {
+async fn a_job_is_left_alone_until_the_operator_wants_it_done() {
     let names = ["founder", "carrier", "Ann", "caterer", "north's relayer"];
     let world = World::with(&names).await;
     let north = world
@@ -46,8 +46,8 @@ async fn a_duty_is_left_alone_until_the_operator_wants_it_done() {
     }
     relay.settle().await.unwrap();
     let mut book = store.begin().await.unwrap();
-    let entry = book.duties().lookup(&key).await.unwrap().unwrap();
-    assert_eq!(entry.state, DutyState::Done);
+    let entry = book.jobs().lookup(&key).await.unwrap().unwrap();
+    assert_eq!(entry.state, JobState::Done);
     book.cancel().await.unwrap();
     let figures = relay.metrics().text().unwrap();
     assert!(figures.contains("folkmoot_blocks_behind 0"), "{figures}");

@@ -9,7 +9,7 @@ use folkmoot_chain::Node;
 use folkmoot_daemon::relay::Relay;
 use folkmoot_engine::faults::{FaultPoint, Faults, NoFaults};
 use folkmoot_rules::{Choice, Status};
-use folkmoot_store::DutyState;
+use folkmoot_store::JobState;
 use futures::future::BoxFuture;
 use harness::builders::spend;
 use harness::world::World;
@@ -192,7 +192,7 @@ async fn play(point: FaultPoint, nth: u32, memory: Database) -> u32 {
         let recorded = super::decisions::roll_ups(relay.relay.as_ref().unwrap()).await;
         assert_eq!(recorded.len(), 2, "{point:?} {nth}: {recorded:?}");
         let mut store = relay.relay.as_ref().unwrap().store().read().await.unwrap();
-        let planned = store.duties().count(DutyState::Planned).await.unwrap();
+        let planned = store.jobs().count(JobState::Planned).await.unwrap();
         assert_eq!(
             planned, 0,
             "{point:?} {nth}: a finished job is still planned"
@@ -242,7 +242,7 @@ async fn a_crash_after_storing_a_ballot_changes_nothing() {
 }
 
 #[tokio::test]
-async fn a_crash_after_claiming_duties_changes_nothing() {
+async fn a_crash_after_claiming_jobs_changes_nothing() {
     survives(FaultPoint::Claimed).await;
 }
 
@@ -257,7 +257,7 @@ async fn a_crash_after_a_transaction_is_included_changes_nothing() {
 }
 
 #[tokio::test]
-async fn a_crash_before_a_duty_is_marked_done_changes_nothing() {
+async fn a_crash_before_a_job_is_marked_done_changes_nothing() {
     survives(FaultPoint::Performed).await;
 }
 

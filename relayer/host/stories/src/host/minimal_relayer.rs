@@ -5,7 +5,7 @@ use folkmoot_api::msg::{
     AskView, ContentView, ExecuteMsg, GroupView, NoticeView, ProposalView, QueryMsg,
 };
 use folkmoot_engine::proposal_of;
-use folkmoot_plan::{Duty, due};
+use folkmoot_plan::{Job, due};
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use serde::de::DeserializeOwned;
 
@@ -82,17 +82,17 @@ async fn first_due(
         proposal.holds = holds(host, group, number).await?;
     }
     let first = due(group, proposal, now).into_iter().next();
-    Ok(first.and_then(|duty| match duty {
-        Duty::FanOut { proposal, .. } => Some(ExecuteMsg::FanOut {
+    Ok(first.and_then(|job| match job {
+        Job::FanOut { proposal, .. } => Some(ExecuteMsg::FanOut {
             proposal,
             seats: None,
         }),
-        Duty::RollUp { mirror, .. } => Some(ExecuteMsg::RollUp { mirror }),
-        Duty::MoveOn { proposal, .. } => Some(ExecuteMsg::MoveOn { proposal }),
-        Duty::Refer { proposal, .. } => Some(ExecuteMsg::Refer { proposal }),
-        Duty::Execute { .. } if view.status == Status::ExecutionFailed => None,
-        Duty::Execute { proposal, .. } => Some(ExecuteMsg::Execute { proposal }),
-        Duty::ReportVeto { proposal, .. } => Some(ExecuteMsg::ReportVeto { proposal }),
+        Job::RollUp { mirror, .. } => Some(ExecuteMsg::RollUp { mirror }),
+        Job::MoveOn { proposal, .. } => Some(ExecuteMsg::MoveOn { proposal }),
+        Job::Refer { proposal, .. } => Some(ExecuteMsg::Refer { proposal }),
+        Job::Execute { .. } if view.status == Status::ExecutionFailed => None,
+        Job::Execute { proposal, .. } => Some(ExecuteMsg::Execute { proposal }),
+        Job::ReportVeto { proposal, .. } => Some(ExecuteMsg::ReportVeto { proposal }),
         // This relayer receives no ballots, and doesn't track weights or departures.
         _ => None,
     }))

@@ -1,4 +1,4 @@
-//! The relayer's duties (jobs), and the keys that deduplicate them.
+//! The relayer's jobs, and the keys that deduplicate them.
 
 use core::fmt;
 use core::str::FromStr;
@@ -8,7 +8,7 @@ use thiserror::Error;
 
 /// A job for the relayer to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Duty {
+pub enum Job {
     /// Opens a mirror in each member group that hasn't been asked yet.
     FanOut {
         /// The joint group's address.
@@ -139,13 +139,13 @@ impl fmt::Display for Refused {
     }
 }
 
-/// Defines [`Kind`] and the name of each kind of duty.
+/// Defines [`Kind`] and the name of each kind of job.
 macro_rules! kinds {
     ($($(#[$attribute:meta])* $kind:ident => $name:literal),* $(,)?) => {
-        /// A [`Duty`] variant without its data.
+        /// A [`Job`] variant without its data.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
         pub enum Kind {
-            $(#[doc = concat!("See [`Duty::", stringify!($kind), "`].")] $(#[$attribute])* $kind,)*
+            $(#[doc = concat!("See [`Job::", stringify!($kind), "`].")] $(#[$attribute])* $kind,)*
         }
 
         impl Kind {
@@ -161,7 +161,7 @@ macro_rules! kinds {
             }
         }
 
-        impl Duty {
+        impl Job {
             /// Returns the variant without its data.
             #[must_use]
             pub const fn kind(&self) -> Kind {
@@ -188,7 +188,7 @@ kinds! {
     SettleBooks => "settle_books",
 }
 
-/// Identifies a duty for deduplication. It is written as `chain/group/number/kind`.
+/// Identifies a job for deduplication. It is written as `chain/group/number/kind`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Key {
     /// The chain id.
@@ -237,7 +237,7 @@ impl Key {
 
 /// The error for text that isn't a valid key.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("duty {0:?} is not written as chain/group/number/kind")]
+#[error("job {0:?} is not written as chain/group/number/kind")]
 pub struct KeyError(
     /// The text as given.
     pub String,
@@ -262,8 +262,8 @@ impl FromStr for Key {
     }
 }
 
-impl Duty {
-    /// Returns the address of the group for which the duty is performed.
+impl Job {
+    /// Returns the address of the group for which the job is performed.
     #[must_use]
     pub fn group(&self) -> &str {
         match self {
@@ -282,7 +282,7 @@ impl Duty {
         }
     }
 
-    /// Returns the proposal that the duty concerns, if any.
+    /// Returns the proposal that the job concerns, if any.
     #[must_use]
     pub const fn proposal(&self) -> Option<ProposalId> {
         match self {
@@ -299,14 +299,14 @@ impl Duty {
         }
     }
 
-    /// Returns whether the duty can run without being recorded, because the contract makes it idempotent. Duties that
+    /// Returns whether the job can run without being recorded, because the contract makes it idempotent. Jobs that
     /// handle members' ballots can't, because the receipts must show the result.
     #[must_use]
     pub const fn needs_no_note(&self) -> bool {
         !matches!(self, Self::CarryBallots { .. } | Self::RefuseBallots { .. })
     }
 
-    /// Returns the duty's deduplication key on this chain.
+    /// Returns the job's deduplication key on this chain.
     #[must_use]
     pub fn key(&self, chain: &str) -> Key {
         let subject = match self {
@@ -328,7 +328,7 @@ mod tests {
 
     #[test]
     fn a_key_names_chain_contract_subject_and_kind_and_is_read_back() {
-        let refresh = Duty::RefreshWeight {
+        let refresh = Job::RefreshWeight {
             group: "wasm1joint".into(),
             seat: SeatId(3),
         };
@@ -336,7 +336,7 @@ mod tests {
             refresh.key("test-1").to_string(),
             "test-1/wasm1joint/3/refresh_weight"
         );
-        let roll_up = Duty::RollUp {
+        let roll_up = Job::RollUp {
             group: "wasm1child".into(),
             mirror: ProposalId(7),
             urgent: true,
@@ -345,8 +345,8 @@ mod tests {
             roll_up.key("test-1").to_string(),
             "test-1/wasm1child/7/roll_up"
         );
-        for duty in [refresh, roll_up] {
-            let key = duty.key("test-1");
+        for job in [refresh, roll_up] {
+            let key = job.key("test-1");
             assert_eq!(key.to_string().parse(), Ok(key.clone()));
             assert_eq!(Key::on("test-1", &key.without_chain()), Ok(key));
         }

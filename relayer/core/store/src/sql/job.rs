@@ -1,4 +1,4 @@
-//! [`DutyRepository`] in SQL.
+//! [`JobRepository`] in SQL.
 
 use async_trait::async_trait;
 use sqlx::any::{AnyQueryResult, AnyRow};
@@ -10,22 +10,22 @@ use super::columns::{
 };
 use super::listing::Listing;
 use crate::{
-    Duty, DutyFilter, DutyOutcome, DutyRepository, DutyState, FailedAttempt, MAX_PAGE, NewDuty,
-    Page, PageRequest, Planned, SignedTx, StoreError,
+    FailedAttempt, Job, JobFilter, JobOutcome, JobRepository, JobState, MAX_PAGE, NewJob, Page,
+    PageRequest, Planned, SignedTx, StoreError,
 };
 
-pub(super) struct Duties<'a> {
+pub(super) struct Jobs<'a> {
     pub(super) db: &'a mut AnyConnection,
 }
 
-fn duty(row: &AnyRow) -> Result<Duty, StoreError> {
+fn job(row: &AnyRow) -> Result<Job, StoreError> {
     let state: String = row.try_get("state")?;
-    Ok(Duty {
+    Ok(Job {
         key: row.try_get("unique_key")?,
         kind: row.try_get("kind")?,
         group: row.try_get("group_address")?,
         proposal: get_u64_option(row, "proposal")?,
-        state: DutyState::of_name(&state).ok_or_else(|| unknown_state(&state))?,
+        state: JobState::of_name(&state).ok_or_else(|| unknown_state(&state))?,
         attempts: get_u32(row, "attempts")?,
         failures: get_u32(row, "failures")?,
         foreseen: get_u64(row, "foreseen")? != 0,
@@ -37,23 +37,23 @@ fn duty(row: &AnyRow) -> Result<Duty, StoreError> {
     })
 }
 
-fn outcome(row: &AnyRow) -> Result<DutyOutcome, StoreError> {
-    Ok(DutyOutcome {
+fn outcome(row: &AnyRow) -> Result<JobOutcome, StoreError> {
+    Ok(JobOutcome {
         key: row.try_get("unique_key")?,
         sentence: row.try_get("outcome")?,
         missed_at: get_u64_option(row, "missed_at")?,
     })
 }
 
-impl Duties<'_> {
-    async fn require(&mut self, key: &str) -> Result<Duty, StoreError> {
+impl Jobs<'_> {
+    async fn require(&mut self, key: &str) -> Result<Job, StoreError> {
         self.lookup(key).await?.ok_or_else(|| StoreError::Unknown {
-            what: "duty",
+            what: "job",
             id: key.to_owned(),
         })
     }
 
-    /// Fails with the reason if an update changed no row: the duty is unknown, or in another state.
+    /// Fails with the reason if an update changed no row: the job is unknown, or in another state.
     async fn check_changed(
         &mut self,
         key: &str,
@@ -65,7 +65,7 @@ impl Duties<'_> {
         }
         let found = self.require(key).await?;
         Err(StoreError::Conflict {
-            what: "duty",
+            what: "job",
             id: key.to_owned(),
             expected: expected.to_owned(),
             found: found.state.name().to_owned(),
@@ -74,18 +74,18 @@ impl Duties<'_> {
 }
 
 #[async_trait]
-impl DutyRepository for Duties<'_> {
-    async fn plan(&mut self, duty: NewDuty, now: u64) -> Result<Planned, StoreError> {
+impl JobRepository for Jobs<'_> {
+    async fn plan(&mut self, job: NewJob, now: u64) -> Result<Planned, StoreError> {
         let now = to_i64("now", now)?;
         let done = sqlx::query(
             "INSERT INTO duties (unique_key, kind, group_address, proposal, state, not_before, created_at, updated_at) \
              VALUES ($1, $2, $3, $4, 'planned', $5, $6, $7) ON CONFLICT DO NOTHING",
         )
-        .bind(&duty.key)
-        .bind(&duty.kind)
-        .bind(&duty.group)
-        .bind(to_i64_option("proposal", duty.proposal)?)
-        .bind(to_i64("not before", duty.not_before)?)
+        .bind(&job.key)
+        .bind(&job.kind)
+        .bind(&job.group)
+        .bind(to_i64_option("proposal", job.proposal)?)
+        .bind(to_i64("not before", job.not_before)?)
         .bind(now)
         .bind(now)
         .execute(&mut *self.db)
@@ -93,19 +93,19 @@ impl DutyRepository for Duties<'_> {
         if done.rows_affected() == 1 {
             Ok(Planned::New)
         } else {
-            Ok(Planned::Known(Box::new(self.require(&duty.key).await?)))
+            Ok(Planned::Known(Box::new(self.require(&job.key).await?)))
         }
     }
 
-    async fn lookup(&mut self, key: &str) -> Result<Option<Duty>, StoreError> {
+    async fn lookup(&mut self, key: &str) -> Result<Option<Job>, StoreError> {
         let row = sqlx::query("SELECT * FROM duties WHERE unique_key = $1")
             .bind(key)
             .fetch_optional(&mut *self.db)
             .await?;
-        row.as_ref().map(duty).transpose()
+        row.as_ref().map(job).transpose()
     }
 
-    async fn due(&mut self, now: u64, limit: u32) -> Result<Vec<Duty>, StoreError> {
+    async fn due(&mut self, now: u64, limit: u32) -> Result<Vec<Job>, StoreError> {
         let rows = sqlx::query(
             "SELECT * FROM duties WHERE state = 'planned' AND not_before <= $1 ORDER BY not_before, id LIMIT CAST($2 AS BIGINT)",
         )
@@ -113,7 +113,7 @@ impl DutyRepository for Duties<'_> {
         .bind(i64::from(limit.min(MAX_PAGE)))
         .fetch_all(&mut *self.db)
         .await?;
-        rows.iter().map(duty).collect()
+        rows.iter().map(job).collect()
     }
 
     async fn next_due(&mut self) -> Result<Option<u64>, StoreError> {
@@ -124,7 +124,7 @@ impl DutyRepository for Duties<'_> {
         next.map(scalar_u64).transpose()
     }
 
-    async fn claim(&mut self, key: &str, now: u64) -> Result<Duty, StoreError> {
+    async fn claim(&mut self, key: &str, now: u64) -> Result<Job, StoreError> {
         let done = sqlx::query(
             "UPDATE duties SET state = 'running', attempts = attempts + CASE WHEN not_before <= $1 THEN 1 ELSE 0 END, \
              updated_at = $1 WHERE unique_key = $2 AND state = 'planned'",
@@ -218,19 +218,19 @@ impl DutyRepository for Duties<'_> {
 
     async fn list(
         &mut self,
-        filter: &DutyFilter,
+        filter: &JobFilter,
         page: PageRequest,
-    ) -> Result<Page<Duty>, StoreError> {
+    ) -> Result<Page<Job>, StoreError> {
         Listing::of("duties")
-            .and("state =", filter.state.map(DutyState::name))?
+            .and("state =", filter.state.map(JobState::name))?
             .and("group_address =", filter.group.as_deref())?
             .and("kind =", filter.kind.as_deref())?
             .and("proposal =", to_i64_option("proposal", filter.proposal)?)?
-            .page(self.db, page, duty)
+            .page(self.db, page, job)
             .await
     }
 
-    async fn count(&mut self, state: DutyState) -> Result<u64, StoreError> {
+    async fn count(&mut self, state: JobState) -> Result<u64, StoreError> {
         let count: i64 = sqlx::query_scalar("SELECT COUNT(*) FROM duties WHERE state = $1")
             .bind(state.name())
             .fetch_one(&mut *self.db)
@@ -274,7 +274,7 @@ impl DutyRepository for Duties<'_> {
         Ok(())
     }
 
-    async fn outcome(&mut self, key: &str) -> Result<Option<DutyOutcome>, StoreError> {
+    async fn outcome(&mut self, key: &str) -> Result<Option<JobOutcome>, StoreError> {
         let row = sqlx::query("SELECT * FROM duties WHERE unique_key = $1 AND outcome IS NOT NULL")
             .bind(key)
             .fetch_optional(&mut *self.db)
@@ -282,7 +282,7 @@ impl DutyRepository for Duties<'_> {
         row.as_ref().map(outcome).transpose()
     }
 
-    async fn missed_since(&mut self, since: u64) -> Result<Vec<DutyOutcome>, StoreError> {
+    async fn missed_since(&mut self, since: u64) -> Result<Vec<JobOutcome>, StoreError> {
         let rows = sqlx::query(
             "SELECT * FROM duties WHERE missed_at >= $1 ORDER BY missed_at DESC, id DESC",
         )

@@ -1,14 +1,14 @@
-//! The queue of duties.
+//! The queue of jobs.
 
 use std::sync::Arc;
 
 use folkmoot_store::{
-    Duty, DutyFilter, DutyState, FailedAttempt, NewDuty, PageRequest, Planned, Repository,
-    SignedTx, Store, StoreError,
+    FailedAttempt, Job, JobFilter, JobState, NewJob, PageRequest, Planned, Repository, SignedTx,
+    Store, StoreError,
 };
 
-pub fn roll_up(key: &str) -> NewDuty {
-    NewDuty {
+pub fn roll_up(key: &str) -> NewJob {
+    NewJob {
         key: key.to_owned(),
         kind: "roll_up".to_owned(),
         group: "wasm1cell".to_owned(),
@@ -26,20 +26,20 @@ fn tx() -> SignedTx {
     }
 }
 
-async fn known(book: &mut dyn Repository, key: &str) -> Duty {
-    book.duties().lookup(key).await.unwrap().unwrap()
+async fn known(book: &mut dyn Repository, key: &str) -> Job {
+    book.jobs().lookup(key).await.unwrap().unwrap()
 }
 
 pub async fn lifecycle(store: Arc<dyn Store>) {
     let mut book = store.begin().await.unwrap();
     assert_eq!(
-        book.duties().plan(roll_up("k"), 50).await.unwrap(),
+        book.jobs().plan(roll_up("k"), 50).await.unwrap(),
         Planned::New
     );
     let again = book
-        .duties()
+        .jobs()
         .plan(
-            NewDuty {
+            NewJob {
                 not_before: 1,
                 ..roll_up("k")
             },
@@ -47,32 +47,30 @@ pub async fn lifecycle(store: Arc<dyn Store>) {
         )
         .await
         .unwrap();
-    assert!(
-        matches!(again, Planned::Known(duty) if duty.not_before == 100 && duty.created_at == 50)
-    );
-    assert_eq!(book.duties().due(99, 10).await.unwrap(), []);
-    assert_eq!(book.duties().next_due().await.unwrap(), Some(100));
-    assert_eq!(book.duties().due(100, 10).await.unwrap().len(), 1);
-    let claimed = book.duties().claim("k", 100).await.unwrap();
+    assert!(matches!(again, Planned::Known(job) if job.not_before == 100 && job.created_at == 50));
+    assert_eq!(book.jobs().due(99, 10).await.unwrap(), []);
+    assert_eq!(book.jobs().next_due().await.unwrap(), Some(100));
+    assert_eq!(book.jobs().due(100, 10).await.unwrap().len(), 1);
+    let claimed = book.jobs().claim("k", 100).await.unwrap();
     assert_eq!(
         (claimed.state, claimed.attempts, claimed.tx),
-        (DutyState::Running, 1, None)
+        (JobState::Running, 1, None)
     );
-    assert_eq!(book.duties().due(100, 10).await.unwrap(), []);
-    assert_eq!(book.duties().next_due().await.unwrap(), None);
-    book.duties().signed("k", &tx(), 101).await.unwrap();
+    assert_eq!(book.jobs().due(100, 10).await.unwrap(), []);
+    assert_eq!(book.jobs().next_due().await.unwrap(), None);
+    book.jobs().signed("k", &tx(), 101).await.unwrap();
     let attempt = FailedAttempt {
         not_before: 200,
         error: "node gone",
         paid: true,
         foreseen: true,
     };
-    book.duties().retry("k", attempt, 102).await.unwrap();
+    book.jobs().retry("k", attempt, 102).await.unwrap();
     book.save().await.unwrap();
 
     let mut book = store.begin().await.unwrap();
     let waiting = known(book.as_mut(), "k").await;
-    assert_eq!(waiting.state, DutyState::Planned);
+    assert_eq!(waiting.state, JobState::Planned);
     assert_eq!(
         (waiting.not_before, waiting.last_error.as_deref()),
         (200, Some("node gone"))
@@ -82,7 +80,7 @@ pub async fn lifecycle(store: Arc<dyn Store>) {
         Some(tx()),
         "the last transaction can still be looked for"
     );
-    let early = book.duties().claim("k", 199).await.unwrap();
+    let early = book.jobs().claim("k", 199).await.unwrap();
     assert_eq!(
         (early.attempts, early.failures, early.foreseen),
         (1, 1, true)
@@ -91,31 +89,31 @@ pub async fn lifecycle(store: Arc<dyn Store>) {
         paid: false,
         ..attempt
     };
-    book.duties().retry("k", attempt, 199).await.unwrap();
-    let again = book.duties().claim("k", 200).await.unwrap();
+    book.jobs().retry("k", attempt, 199).await.unwrap();
+    let again = book.jobs().claim("k", 200).await.unwrap();
     assert_eq!((again.attempts, again.failures), (2, 1));
-    book.duties().finish("k", 201).await.unwrap();
+    book.jobs().finish("k", 201).await.unwrap();
     let done = known(book.as_mut(), "k").await;
     assert_eq!(
         (done.state, done.last_error, done.updated_at),
-        (DutyState::Done, None, 201)
+        (JobState::Done, None, 201)
     );
     assert_eq!(done.failures, 0);
-    book.duties().reopen("k", 300, 202).await.unwrap();
-    book.duties().fail("k", "refused", 301).await.unwrap();
+    book.jobs().reopen("k", 300, 202).await.unwrap();
+    book.jobs().fail("k", "refused", 301).await.unwrap();
     assert_eq!(
         known(book.as_mut(), "k").await.last_error.as_deref(),
         Some("refused")
     );
-    book.duties().reopen("k", 300, 302).await.unwrap();
-    assert_eq!(known(book.as_mut(), "k").await.state, DutyState::Planned);
+    book.jobs().reopen("k", 300, 302).await.unwrap();
+    assert_eq!(known(book.as_mut(), "k").await.state, JobState::Planned);
     book.save().await.unwrap();
 }
 
-/// Tries every transition from every state. Only those in the diagram on [`DutyState`] may succeed.
+/// Tries every transition from every state. Only those in the diagram on [`JobState`] may succeed.
 pub async fn every_forbidden_change_is_refused(store: Arc<dyn Store>) {
-    use DutyState::{Done, Failed, Missed, Planned, Running};
-    let changes: [(&str, &[DutyState], DutyState); 6] = [
+    use JobState::{Done, Failed, Missed, Planned, Running};
+    let changes: [(&str, &[JobState], JobState); 6] = [
         ("claim", &[Planned], Running),
         ("signed", &[Running], Running),
         ("finish", &[Planned, Running], Done),
@@ -124,7 +122,7 @@ pub async fn every_forbidden_change_is_refused(store: Arc<dyn Store>) {
         ("reopen", &[Planned, Done, Failed, Missed], Planned),
     ];
     for (verb, from, to) in changes {
-        for state in DutyState::ALL {
+        for state in JobState::ALL {
             let mut book = store.begin().await.unwrap();
             bring_to(book.as_mut(), state).await;
             let outcome = change(book.as_mut(), verb).await;
@@ -153,38 +151,38 @@ pub async fn every_forbidden_change_is_refused(store: Arc<dyn Store>) {
     }
 }
 
-/// However a late attempt ends, the duty is missed again, keeps its sentence, and is never deleted.
+/// However a late attempt ends, the job is missed again, keeps its sentence, and is never deleted.
 pub async fn stays_missed(store: Arc<dyn Store>) {
     for verb in ["finish", "retry", "fail"] {
         let mut book = store.begin().await.unwrap();
-        bring_to(book.as_mut(), DutyState::Missed).await;
+        bring_to(book.as_mut(), JobState::Missed).await;
         for step in ["reopen", "claim", verb] {
             change(book.as_mut(), step).await.unwrap();
         }
-        assert_eq!(book.duties().forget(1_000, 10).await.unwrap(), 0);
+        assert_eq!(book.jobs().forget(1_000, 10).await.unwrap(), 0);
         let after = known(book.as_mut(), "k").await;
-        assert_eq!(after.state, DutyState::Missed, "{verb}");
+        assert_eq!(after.state, JobState::Missed, "{verb}");
         assert_eq!(after.last_error.as_deref(), Some("lost"), "{verb}");
         book.cancel().await.unwrap();
     }
 }
 
-async fn bring_to(book: &mut dyn Repository, state: DutyState) {
-    book.duties().plan(roll_up("k"), 1).await.unwrap();
+async fn bring_to(book: &mut dyn Repository, state: JobState) {
+    book.jobs().plan(roll_up("k"), 1).await.unwrap();
     match state {
-        DutyState::Planned => {}
-        DutyState::Running => drop(book.duties().claim("k", 2).await.unwrap()),
-        DutyState::Done => book.duties().finish("k", 2).await.unwrap(),
-        DutyState::Failed => book.duties().fail("k", "no", 2).await.unwrap(),
-        DutyState::Missed => assert!(book.duties().miss("k", "lost", 2).await.unwrap()),
+        JobState::Planned => {}
+        JobState::Running => drop(book.jobs().claim("k", 2).await.unwrap()),
+        JobState::Done => book.jobs().finish("k", 2).await.unwrap(),
+        JobState::Failed => book.jobs().fail("k", "no", 2).await.unwrap(),
+        JobState::Missed => assert!(book.jobs().miss("k", "lost", 2).await.unwrap()),
     }
 }
 
 async fn change(book: &mut dyn Repository, verb: &str) -> Result<(), StoreError> {
     match verb {
-        "claim" => book.duties().claim("k", 9).await.map(drop),
-        "signed" => book.duties().signed("k", &tx(), 9).await,
-        "finish" => book.duties().finish("k", 9).await,
+        "claim" => book.jobs().claim("k", 9).await.map(drop),
+        "signed" => book.jobs().signed("k", &tx(), 9).await,
+        "finish" => book.jobs().finish("k", 9).await,
         "retry" => {
             let attempt = FailedAttempt {
                 not_before: 10,
@@ -192,62 +190,58 @@ async fn change(book: &mut dyn Repository, verb: &str) -> Result<(), StoreError>
                 paid: false,
                 foreseen: false,
             };
-            book.duties().retry("k", attempt, 9).await
+            book.jobs().retry("k", attempt, 9).await
         }
-        "fail" => book.duties().fail("k", "no", 9).await,
-        _ => book.duties().reopen("k", 10, 9).await,
+        "fail" => book.jobs().fail("k", "no", 9).await,
+        _ => book.jobs().reopen("k", 10, 9).await,
     }
 }
 
 pub async fn listed(store: Arc<dyn Store>) {
     let mut book = store.begin().await.unwrap();
     for number in 0..5 {
-        book.duties()
+        book.jobs()
             .plan(roll_up(&format!("k{number}")), 1)
             .await
             .unwrap();
     }
-    let other = NewDuty {
+    let other = NewJob {
         kind: "refresh".to_owned(),
         proposal: None,
         not_before: 5,
         ..roll_up("other")
     };
-    book.duties().plan(other, 1).await.unwrap();
-    book.duties().finish("k3", 2).await.unwrap();
+    book.jobs().plan(other, 1).await.unwrap();
+    book.jobs().finish("k3", 2).await.unwrap();
 
     let mut keys = Vec::new();
     let mut page = PageRequest::first(4);
     loop {
-        let found = book
-            .duties()
-            .list(&DutyFilter::default(), page)
-            .await
-            .unwrap();
-        keys.extend(found.items.into_iter().map(|duty| duty.key));
+        let found = book.jobs().list(&JobFilter::default(), page).await.unwrap();
+        keys.extend(found.items.into_iter().map(|job| job.key));
         match found.next {
             Some(mark) => page = page.after(mark),
             None => break,
         }
     }
     assert_eq!(keys, ["k0", "k1", "k2", "k3", "k4", "other"]);
-    let filter = DutyFilter {
-        state: Some(DutyState::Planned),
+    let filter = JobFilter {
+        state: Some(JobState::Planned),
         kind: Some("roll_up".to_owned()),
         group: Some("wasm1cell".to_owned()),
         proposal: Some(7),
     };
     let found = book
-        .duties()
+        .jobs()
         .list(&filter, PageRequest::latest(2))
         .await
         .unwrap();
-    let keys: Vec<&str> = found.items.iter().map(|duty| duty.key.as_str()).collect();
+    let keys: Vec<&str> = found.items.iter().map(|job| job.key.as_str()).collect();
     assert_eq!(keys, ["k4", "k2"]);
     assert!(found.next.is_some());
-    let due = book.duties().due(100, 10).await.unwrap();
+    let due = book.jobs().due(100, 10).await.unwrap();
     assert_eq!(due[0].key, "other", "the longest waiting comes first");
-    assert_eq!(book.duties().count(DutyState::Planned).await.unwrap(), 5);
-    assert_eq!(book.duties().count(DutyState::Done).await.unwrap(), 1);
+    assert_eq!(book.jobs().count(JobState::Planned).await.unwrap(), 5);
+    assert_eq!(book.jobs().count(JobState::Done).await.unwrap(), 1);
     book.cancel().await.unwrap();
 }

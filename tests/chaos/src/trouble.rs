@@ -69,8 +69,10 @@ const NODES: [(&str, Sick); 28] = [
     ("rate limit", |_, _| {
         Rule::of(Fault::Limited { a_second: 10 })
     }),
-    ("rate limit of nginx", |_, _| Rule::nginx(10)),
-    ("mempool full", |_, _| Rule::mempool_full()),
+    ("rate limit of nginx", |_, _| {
+        Rule::of(Fault::Nginx { a_second: 10 })
+    }),
+    ("mempool full", |_, _| Rule::of(Fault::MempoolFull)),
     ("blocks pruned", |height, _| {
         Rule::of(Fault::Pruned { below: height + 3 })
     }),

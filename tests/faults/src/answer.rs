@@ -12,7 +12,6 @@ use crate::Fault;
 use crate::cache::Kept;
 use crate::call::{Answer, Call, Node, hash_of, unsent};
 use crate::heights::{Heights, real_height};
-use crate::rule::Variant;
 
 /// The ABCI query path for simulating a transaction.
 const SIMULATE: &str = "/cosmos.tx.v1beta1.Service/Simulate";
@@ -33,16 +32,10 @@ pub(crate) enum Reply {
 }
 
 /// Responds to `call` as a node with `fault` would.
-pub(crate) async fn misbehave(
-    node: &Node,
-    kept: &Kept,
-    fault: &Fault,
-    variant: Option<Variant>,
-    call: Call,
-) -> Reply {
+pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Call) -> Reply {
     let answer = match fault {
-        _ if matches!(variant, Some(Variant::MempoolFull)) => call.error(MEMPOOL_FULL),
-        _ if matches!(variant, Some(Variant::NewerNode)) => {
+        Fault::MempoolFull => call.error(MEMPOOL_FULL),
+        Fault::NewerNode => {
             let answer = call.ask(node).await;
             answer.map(|result| of_a_newer_node(&call.method, result))
         }
@@ -54,6 +47,8 @@ pub(crate) async fn misbehave(
         }
         Fault::Late(_) | Fault::Held(_) => kept.keep(&call, call.ask(node).await),
         Fault::Status(status) => of_status(*status),
+        Fault::Nginx { .. } => of_status(503),
+        Fault::NoBatches => of_status(400),
         Fault::Limited { .. } => too_many_requests(1),
         Fault::Html => Answer::text(
             200,

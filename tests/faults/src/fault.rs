@@ -142,4 +142,17 @@ pub enum Fault {
     NoIndex,
     /// A mempool that evicts transactions, or restarts. Transactions are checked and accepted, but never included.
     Swallowed,
+    /// A node whose mempool is full. Rejects each transaction with CometBFT's JSON-RPC error −32603.
+    MempoolFull,
+    /// nginx's `limit_req` with its defaults. A request that follows the last accepted one too soon gets a 503, without a
+    /// `retry-after`. The limit uses real time, and counts a batch once.
+    Nginx {
+        /// The `rate`, in requests per second.
+        a_second: u32,
+    },
+    /// A provider that answers a batch of calls with status 400.
+    NoBatches,
+    /// A later release of CometBFT. Its status, blocks and results have unknown types of keys and evidence, in fields
+    /// that say nothing about transactions.
+    NewerNode,
 }

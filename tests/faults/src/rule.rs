@@ -13,22 +13,12 @@ use crate::call::Call;
 #[derive(Debug, Clone)]
 pub struct Rule {
     pub(crate) fault: Fault,
-    pub(crate) variant: Option<Variant>,
     methods: Option<Vec<String>>,
     about: Option<String>,
     odds: f64,
     left: Option<u32>,
     /// The times of the requests that still count towards a rate limit.
     passed: VecDeque<Instant>,
-}
-
-/// Changes what a rule's fault does. [`Fault`] is released, so it can't gain variants.
-#[derive(Debug, Clone, Copy)]
-pub(crate) enum Variant {
-    Nginx { a_second: u32 },
-    NoBatches,
-    MempoolFull,
-    NewerNode,
 }
 
 impl From<Fault> for Rule {
@@ -43,46 +33,12 @@ impl Rule {
     pub fn of(fault: Fault) -> Self {
         Self {
             fault,
-            variant: None,
             methods: None,
             about: None,
             odds: 1.0,
             left: None,
             passed: VecDeque::new(),
         }
-    }
-
-    fn with_variant(fault: Fault, variant: Variant) -> Self {
-        Self {
-            variant: Some(variant),
-            ..Self::of(fault)
-        }
-    }
-
-    /// nginx's `limit_req` with its defaults, and this `rate`. A request that follows the last accepted one too
-    /// soon gets a 503, without a `retry-after`. The limit uses real time, and counts a batch once.
-    #[must_use]
-    pub fn nginx(a_second: u32) -> Self {
-        Self::with_variant(Fault::Status(503), Variant::Nginx { a_second })
-    }
-
-    /// A provider that answers a batch of calls with status 400.
-    #[must_use]
-    pub fn no_batches() -> Self {
-        Self::with_variant(Fault::Status(400), Variant::NoBatches)
-    }
-
-    /// A node whose mempool is full. Rejects each transaction with CometBFT's JSON-RPC error −32603.
-    #[must_use]
-    pub fn mempool_full() -> Self {
-        Self::with_variant(Fault::Closed, Variant::MempoolFull)
-    }
-
-    /// A later release of CometBFT. Its status, blocks and results have unknown types of keys and evidence, in
-    /// fields that say nothing about transactions.
-    #[must_use]
-    pub fn newer_node() -> Self {
-        Self::with_variant(Fault::Newer, Variant::NewerNode)
     }
 
     /// Limits the rule to these RPC methods, such as `block`. Opening a websocket counts as `websocket`.
@@ -144,21 +100,18 @@ impl Rule {
                 return false;
             }
         }
-        match (self.variant, &self.fault) {
-            (Some(Variant::NoBatches), _) => call.place_in_batch.is_some(),
-            (Some(Variant::NewerNode), _) => matches!(method, "status" | "block" | "block_results"),
-            (Some(Variant::Nginx { .. }), _) | (_, Fault::Late(_)) => {
-                call.place_in_batch.unwrap_or(0) == 0
-            }
+        match self.fault {
+            Fault::NoBatches => call.place_in_batch.is_some(),
+            Fault::Nginx { .. } | Fault::Late(_) => call.place_in_batch.unwrap_or(0) == 0,
             _ => self.fault.is_of(method),
         }
     }
 
     /// Whether a request at `now` exceeds the rate limit. Always true for other faults.
     fn is_beyond_the_limit(&mut self, now: Instant) -> bool {
-        let (limit, window) = match (self.variant, &self.fault) {
-            (Some(Variant::Nginx { a_second }), _) => (1, Duration::from_secs(1) / a_second),
-            (_, Fault::Limited { a_second }) => (*a_second, Duration::from_secs(1)),
+        let (limit, window) = match self.fault {
+            Fault::Nginx { a_second } => (1, Duration::from_secs(1) / a_second),
+            Fault::Limited { a_second } => (a_second, Duration::from_secs(1)),
             _ => return true,
         };
         let is_over = |passed: &mut Instant| now.duration_since(*passed) >= window;
@@ -208,6 +161,8 @@ impl Fault {
             | Self::Twice
             | Self::Status(_)
             | Self::Limited { .. }
+            | Self::Nginx { .. }
+            | Self::NoBatches
             | Self::Html
             | Self::ErrorBody
             | Self::OtherJson => true,
@@ -232,7 +187,8 @@ impl Fault {
             | Self::Unparsable { .. } => method == "block_results",
             Self::HiddenTx { .. } => method == "tx",
             Self::NoIndex => matches!(method, "tx" | "tx_search" | "status"),
-            Self::Swallowed | Self::Closed => is_broadcast,
+            Self::NewerNode => matches!(method, "status" | "block" | "block_results"),
+            Self::Swallowed | Self::Closed | Self::MempoolFull => is_broadcast,
         }
     }
 }

@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 use crate::answer::{Reply, misbehave};
 use crate::cache::Kept;
 use crate::call::{Answer, Call, Node};
-use crate::rule::Variant;
 use crate::{Fault, Rule};
 
 #[derive(Debug)]
@@ -45,7 +44,7 @@ impl State {
     }
 
     /// Counts a request, and returns the faults that apply to it: any delays, then at most one other fault.
-    fn take(&self, call: &Call) -> Vec<(Fault, Option<Variant>)> {
+    fn take(&self, call: &Call) -> Vec<Fault> {
         let mut switches = self.switches();
         let Switches {
             rules,
@@ -60,9 +59,9 @@ impl State {
             let is_wait = matches!(rule.fault, Fault::Late(_) | Fault::Held(_));
             if (is_wait || other.is_none()) && rule.takes(call, *nth, self.seed) {
                 if is_wait {
-                    waits.push((rule.fault.clone(), rule.variant));
+                    waits.push(rule.fault.clone());
                 } else {
-                    other = Some((rule.fault.clone(), rule.variant));
+                    other = Some(rule.fault.clone());
                 }
             }
         }
@@ -101,12 +100,12 @@ impl State {
 
     /// Counts a request and responds to it. An empty response to `websocket` means that the upgrade may proceed.
     pub(crate) async fn answer(&self, call: Call) -> Reply {
-        for (fault, variant) in self.take(&call) {
+        for fault in self.take(&call) {
             match fault {
                 Fault::Late(by) => tokio::time::sleep(by).await,
                 Fault::Held(gate) => gate.pass().await,
                 Fault::Stalled { .. } if call.method == "websocket" => {}
-                other => return misbehave(&self.node, &self.kept, &other, variant, call).await,
+                other => return misbehave(&self.node, &self.kept, &other, call).await,
             }
         }
         if call.method == "websocket" {

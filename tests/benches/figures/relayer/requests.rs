@@ -101,7 +101,7 @@ pub async fn measure(ventures: usize, idle_blocks: u64) -> Result<(), Failure> {
         url: chain.rpc_url(),
         ..setup
     };
-    let nginx = Rule::nginx(LIMIT);
+    let nginx = Rule::of(Fault::Nginx { a_second: LIMIT });
     let provider = Rule::of(Fault::Limited {
         a_second: usize::try_from(LIMIT)?,
     });

@@ -269,7 +269,7 @@ async fn a_limit_that_nginx_signals_with_503_fails_no_request() {
     let chain = spawn(Config::default()).await.unwrap();
     let node = Proxy::before(&chain.rpc_url()).await.unwrap();
     let client = Client::connect(&node.url()).await.unwrap();
-    node.set(Rule::nginx(10));
+    node.set(Fault::Nginx { a_second: 10 });
 
     try_join_all((0..16).map(|_| client.codes())).await.unwrap();
     assert!(node.spoilt() > 0, "the limit was never reached");
@@ -314,7 +314,7 @@ async fn waiting_for_a_rate_limit_does_not_count_towards_the_failover_timeout() 
 async fn unknown_types_of_keys_and_evidence_do_no_harm() {
     let two = Two::new().await;
     let expected = two.client.block(2).await.unwrap();
-    two.first.set(Rule::newer_node());
+    two.first.set(Fault::NewerNode);
 
     let client = Client::connect(&two.first.url()).await.unwrap();
     assert_eq!(client.block(2).await.unwrap(), expected);

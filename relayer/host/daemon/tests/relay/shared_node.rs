@@ -75,7 +75,7 @@ async fn the_journal_sends_batches_unless_the_node_refuses_them() {
     assert!(calls(&behind, "batch") > 10);
 
     let behind = ProxiedChain::new().await;
-    behind.proxy.set(Rule::no_batches());
+    behind.proxy.set(Fault::NoBatches);
     let relay = relay_with_pages(&behind).await;
     catch_up(&relay).await;
     assert_pages_answer(&behind, &relay).await;

@@ -282,14 +282,19 @@ async fn no_vote_is_lost_doubled_or_moved_and_no_payment_is_doubled() {
     Box::pin(run_batch(0..cases(1, 2))).await;
 }
 
-/// `FOLKMOOT_LINK_SEEDS=40..60` picks other seeds.
+/// Makes `FOLKMOOT_LINK_RUNS` runs, by default 500. Their seeds count up from `FOLKMOOT_SEED`, by default 0.
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "takes half an hour of CPU time: .ci/full links"]
-async fn five_hundred_runs() {
-    let seeds = std::env::var("FOLKMOOT_LINK_SEEDS").unwrap_or_else(|_| "0..500".to_owned());
-    let (first, end) = seeds.split_once("..").unwrap();
-    let end: u64 = end.parse().unwrap();
-    let starts = (first.parse().unwrap()..end).step_by(usize::try_from(BATCH).unwrap());
+#[ignore = "500 runs take half an hour of CPU time: .ci/full searches"]
+async fn many_runs() {
+    let setting =
+        |name, default: u64| std::env::var(name).map_or(default, |text| text.parse().unwrap());
+    let (first, runs) = (
+        setting("FOLKMOOT_SEED", 0),
+        setting("FOLKMOOT_LINK_RUNS", 500),
+    );
+    println!("FOLKMOOT_SEED={first} FOLKMOOT_LINK_RUNS={runs}");
+    let end = first + runs;
+    let starts = (first..end).step_by(usize::try_from(BATCH).unwrap());
     let cores = std::thread::available_parallelism().unwrap().get();
     let batch = |first: u64| Box::pin(run_batch(first..end.min(first + BATCH)));
     futures::stream::iter(starts)

@@ -15,15 +15,13 @@ use super::serve::site::Site;
 pub const NEW_LINK: [&str; 4] = ["site", "founder-link", "new", "--json"];
 
 #[test]
-#[ignore = "repeats the default site's story: .ci/full barbecue"]
-fn two_clubs_hold_a_barbecue_through_a_relayer() {
-    through_a_relayer(&Net::start());
-}
-
-#[test]
 #[ignore = "needs wasmd: scripts/suite-wasmd"]
 fn two_clubs_hold_a_barbecue_on_wasmd() {
-    through_a_relayer(&Net::wasmd(1));
+    let net = Net::wasmd(1);
+    let (_relay, terminal) = start_relayer(&net);
+    play(&terminal, || {
+        text(&relay::run(&net, &NEW_LINK).json()["link"])
+    });
 }
 
 #[test]
@@ -59,13 +57,6 @@ pub fn terminal_for(site: &Site) -> Terminal {
     let mut terminal = Terminal::new(node, url);
     terminal.binary.clone_from(&site.binary);
     terminal
-}
-
-fn through_a_relayer(net: &Net) {
-    let (_relay, terminal) = start_relayer(net);
-    play(&terminal, || {
-        text(&relay::run(net, &NEW_LINK).json()["link"])
-    });
 }
 
 /// Starts `folkmoot relay` with the web app.

@@ -1,6 +1,6 @@
 //! The rollback detection that the followers share.
 
-use folkmoot_chain::{BlockView, KnownBlocks, LagTimer};
+use folkmoot_chain::{BlockView, KnownBlocks, LagTimer, Status};
 
 /// A follower that remembers only block 9 of fork `a`.
 struct Follower;
@@ -55,4 +55,26 @@ fn only_an_unbroken_lag_counts_as_a_rollback() {
         timer.observe(is_below, now);
         assert_eq!(timer.has_expired(15, now), has_expired, "at {now}");
     }
+}
+
+#[test]
+fn a_network_that_waits_for_its_validators_is_never_taken_for_a_rollback() {
+    let has_rolled_back = |height, catching_up| {
+        let node = Status {
+            chain_id: "test-1".to_owned(),
+            height,
+            hash: String::new(),
+            time: 0,
+            catching_up,
+            is_embedded: false,
+        };
+        let mut timer = LagTimer::default();
+        for now in [0, 3_600] {
+            timer.observe(node.is_below(100), now);
+        }
+        timer.has_expired(15, 3_600)
+    };
+    assert!(!has_rolled_back(0, false));
+    assert!(!has_rolled_back(50, true));
+    assert!(has_rolled_back(50, false));
 }

@@ -2,7 +2,7 @@
 
 use folkmoot_commons::wire::{Request, Reservation, Series};
 use folkmoot_commons::{Kind, Rule};
-use folkmoot_hub::{migrate, verify};
+use folkmoot_hub::{migrate, schema, verify};
 use folkmoot_journal::Location;
 use futures::future::join_all;
 use harness::backup::backup;
@@ -185,13 +185,22 @@ async fn a_booking_waits_for_another_process_that_is_slow_to_commit() {
         None => "BEGIN IMMEDIATE",
     };
     run(&mut db, lock).await.unwrap();
-    let slow_commit = async {
-        // SQLite waits in real time, by default for five seconds.
-        tokio::time::sleep(std::time::Duration::from_secs(6)).await;
-        run(&mut db, "COMMIT").await.unwrap();
-    };
-    let (booking, ()) = tokio::join!(cluster.book(0, van, 0), slow_commit);
-    assert!(cluster.get(1, booking.unwrap()).is_some());
+    let mut booking = Box::pin(cluster.book(0, van, 0));
+    let blocked = tokio::time::timeout(std::time::Duration::from_millis(100), &mut booking);
+    assert!(blocked.await.is_err());
+    run(&mut db, "COMMIT").await.unwrap();
+    assert!(cluster.get(1, booking.await.unwrap()).is_some());
+}
+
+/// SQLite waits by the real clock, so this reads the limit instead of reaching it.
+#[tokio::test]
+async fn sqlite_waits_25_seconds_for_another_process() {
+    let pool = folkmoot_database::Source::Memory
+        .pool(1, schema().pragmas)
+        .unwrap();
+    let limit = sqlx::query_scalar("PRAGMA busy_timeout").fetch_one(&pool);
+    let milliseconds: i64 = limit.await.unwrap();
+    assert_eq!(milliseconds, 25_000);
 }
 
 #[tokio::test]

@@ -284,7 +284,7 @@ async fn no_vote_is_lost_doubled_or_moved_and_no_payment_is_doubled() {
 
 /// Makes `FOLKMOOT_LINK_RUNS` runs, by default 500. Their seeds count up from `FOLKMOOT_SEED`, by default 0.
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "500 runs take half an hour of CPU time: .ci/full searches"]
+#[ignore = "500 runs take half an hour of CPU time: .ci/full links"]
 async fn many_runs() {
     let setting =
         |name, default: u64| std::env::var(name).map_or(default, |text| text.parse().unwrap());

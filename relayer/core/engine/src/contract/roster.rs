@@ -57,11 +57,6 @@ impl Roster {
         self.seats.map().get(seat).filter(is_held)
     }
 
-    /// Returns the numbers of all seats.
-    pub fn seat_ids(&self) -> impl Iterator<Item = SeatId> {
-        self.seat_ids_from(SeatId(0))
-    }
-
     /// Returns the numbers of the seats from this one on.
     pub(crate) fn seat_ids_from(&self, first: SeatId) -> impl Iterator<Item = SeatId> {
         let seats = self.seats.map().starting_at(first);

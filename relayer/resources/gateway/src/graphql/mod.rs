@@ -133,7 +133,7 @@ impl Query {
     #[graphql(complexity = "cost(Some(1), child_complexity)")]
     async fn proposal(&self, context: &Context<'_>, id: ID) -> Result<Proposal> {
         let (hub, caller) = hub_and_caller(context)?;
-        let results = hub.current_results(caller, arguments(json!(id))?).await;
+        let results = hub.results(caller, arguments(json!(id))?).await;
         Ok(results.map_err(to_error)?.into())
     }
 

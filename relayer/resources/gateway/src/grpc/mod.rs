@@ -267,7 +267,7 @@ impl Governance for Services {
                 electorate,
                 votes,
                 ..
-            } = self.0.current_results(&caller, id).await?;
+            } = self.0.results(&caller, id).await?;
             let mut result = GovernanceResult {
                 id: id.to_string(),
                 status,

@@ -62,16 +62,11 @@ impl Hub {
         self.governance.proofs.verify(proof, motion).await
     }
 
-    /// Returns a proposal's status, rule and votes.
+    /// Returns a proposal's status, rule and votes. It waits for the journal if only the chain has the proposal yet.
     ///
     /// # Errors
     /// The caller may not read, or no followed group has the proposal.
-    pub fn results(&self, caller: &Caller, id: Uuid) -> Result<Results, Refusal> {
-        self.governance.proposals.results(caller, id)
-    }
-
-    /// Like [`Hub::results`], but waits for the journal if only the chain has the proposal yet.
-    pub async fn current_results(&self, caller: &Caller, id: Uuid) -> Result<Results, Refusal> {
+    pub async fn results(&self, caller: &Caller, id: Uuid) -> Result<Results, Refusal> {
         self.governance.proposals.current_results(caller, id).await
     }
 
@@ -111,7 +106,7 @@ impl Hub {
     /// # Errors
     /// See [`Hub::results`].
     pub async fn signed_results(&self, caller: &Caller, id: Uuid) -> Result<Value, Refusal> {
-        let results = self.current_results(caller, id).await?;
+        let results = self.results(caller, id).await?;
         let (file, group) = (json!(results), Some(results.group));
         Ok(self
             .downloads

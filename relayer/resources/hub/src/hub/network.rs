@@ -18,11 +18,6 @@ impl Hub {
         self.chain.now()
     }
 
-    /// Returns true if a group is the network's own, or has ever had a seat in it.
-    pub fn is_of_the_network(&self, group: &str) -> bool {
-        self.chain.is_in_network(group)
-    }
-
     /// Checks that the network's group has been read, and each member group that this server signs for.
     ///
     /// # Errors

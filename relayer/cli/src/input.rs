@@ -6,7 +6,7 @@ use std::path::Path;
 use folkmoot_api::charter::{CharterSpec, UPSTREAM};
 use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_input::document::{Document, DocumentError, Format};
-use folkmoot_input::{Decoded, clean, read_file};
+use folkmoot_input::{clean, read_file};
 use folkmoot_services::rules::{LowShare, RuleId};
 use serde::de::DeserializeOwned;
 use zeroize::Zeroizing;
@@ -21,30 +21,9 @@ pub fn read_text(path: &Path) -> Result<String, CliError> {
     read_exact(path).map(|text| clean(&text))
 }
 
-/// Reads a text file in any common encoding, and keeps its invisible characters.
+/// Reads a text file, and keeps its invisible characters.
 pub fn read_exact(path: &Path) -> Result<String, CliError> {
-    let file = read_file(path).map_err(CliError::file(path))?;
-    Ok(checked_text(path, file))
-}
-
-/// Warns if the file's encoding was guessed.
-pub fn checked_text(path: &Path, file: Decoded) -> String {
-    if file.is_guessed {
-        let mut words = file
-            .text
-            .split(|character: char| !character.is_alphabetic());
-        let example = words
-            .find(|word| !word.is_ascii())
-            .map(|word| format!(", such as in “{word}”"));
-        let example = example.unwrap_or_default();
-        warn(
-            path,
-            &format!(
-                "This file isn't UTF-8, so it was read as Windows-1252. Check the accents{example}."
-            ),
-        );
-    }
-    file.text
+    read_file(path).map_err(CliError::file(path))
 }
 
 /// Reads a JSON file that a person may have written. `what` names its content in errors.
@@ -128,7 +107,7 @@ pub fn warn_of_low_shares(path: &Path, charter: &CharterSpec) {
 /// secret itself was typed there.
 pub fn read_secret(file: Option<&Path>, prompt: &str) -> io::Result<Zeroizing<String>> {
     Ok(Zeroizing::new(match file {
-        Some(path) => read_file(path)?.text,
+        Some(path) => read_file(path)?,
         None if stdin().is_terminal() => rpassword::prompt_password(prompt)?,
         None => stdin().lines().next().transpose()?.unwrap_or_default(),
     }))

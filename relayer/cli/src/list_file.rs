@@ -100,7 +100,7 @@ fn read_sheet(path: &Path) -> Result<MemberList, CliError> {
     let bytes = std::fs::read(path).map_err(CliError::file(path))?;
     let file =
         decode_list(&bytes).map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error));
-    let text = input::checked_text(path, file.map_err(CliError::file(path))?);
+    let text = file.map_err(CliError::file(path))?;
     let sheets = sheets_in(&text);
     match sheets.iter().find(|(name, _)| *name == wanted) {
         Some((_, sheet)) => Ok(MemberList::parse(sheet)),

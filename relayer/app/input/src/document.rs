@@ -1,7 +1,7 @@
 //! Reads TOML and JSON that people wrote by hand.
 //!
 //! A valid document means what its format says. In addition, typographic quotes and spaces are accepted as syntax, and a whole
-//! number may be written with or without quotes. Errors give the line and a remedy. They never quote the line, which may hold
+//! number may be written with or without quotes. Errors give the line and the fault. They never quote the line, which may hold
 //! a password.
 
 mod lenient;
@@ -40,7 +40,6 @@ pub struct DocumentError {
     line: Option<usize>,
     path: Vec<String>,
     message: String,
-    remedy: Option<&'static str>,
 }
 
 /// Reads a whole document into a type.
@@ -62,12 +61,10 @@ pub fn from_value<T: DeserializeOwned>(value: &Value) -> Result<T, DocumentError
             Segment::Map { key } | Segment::Enum { variant: key } => Some(key.clone()),
             Segment::Unknown => None,
         });
-        let message = error.inner().to_string();
         DocumentError {
             line: None,
             path: path.collect(),
-            remedy: syntax::type_remedy(&message),
-            message,
+            message: error.inner().to_string(),
         }
     })
 }
@@ -86,10 +83,10 @@ impl Document {
         let value = match format {
             Format::Json => serde_json::from_str::<UniqueKeys>(&text)
                 .and_then(|_| serde_json::from_str(&text))
-                .map_err(|error| (error.line(), json_message(&error), Some(error))),
+                .map_err(|error| (error.line(), json_message(&error))),
             Format::Toml => toml::from_str(&text)
                 .map(toml_to_json)
-                .map_err(|error| (toml_line(&text, &error), toml_message(&text, &error), None)),
+                .map_err(|error| (toml_line(&text, &error), toml_message(&text, &error))),
         };
         match value {
             Ok(value) => Ok(Self {
@@ -97,10 +94,9 @@ impl Document {
                 text,
                 value,
             }),
-            Err((line, message, json)) => Err(DocumentError {
+            Err((line, message)) => Err(DocumentError {
                 line: Some(line.max(1)),
                 path: Vec::new(),
-                remedy: syntax::remedy(format, &text, line, &message, json.as_ref()),
                 message,
             }),
         }
@@ -183,7 +179,7 @@ impl fmt::Display for DocumentError {
         if !self.path.is_empty() {
             write!(f, " (at {})", self.path.join("."))?;
         }
-        self.remedy.map_or(Ok(()), |remedy| write!(f, ": {remedy}"))
+        Ok(())
     }
 }
 
@@ -205,10 +201,12 @@ fn clean_strings(value: &mut Value, verbatim: &[&str]) {
 /// Returns the message without the line number that `serde_json` appends.
 fn json_message(error: &serde_json::Error) -> String {
     let message = error.to_string();
-    match message.rsplit_once(" at line ") {
-        Some((message, _)) => format!("{message} at column {}", error.column()),
-        None => message,
-    }
+    let Some((fault, _)) = message.rsplit_once(" at line ") else {
+        return message;
+    };
+    // For a comment, the parser says only what it expected instead.
+    let hint = if error.is_syntax() { " (JSON allows no comments)" } else { "" };
+    format!("{fault} at column {}{hint}", error.column())
 }
 
 /// The parser points at a repeated key without naming it. No other text is quoted, because a value may be a password.

@@ -16,7 +16,7 @@ mod xml;
 
 pub use amount::{AmountError, AmountFormat, currencies_of_symbol};
 pub use clean::clean;
-pub use file::{DecodeError, Decoded, decode, read_file};
+pub use file::{DecodeError, decode, read_file};
 pub use workbook::WorkbookError;
 
 /// Whether a line opens or closes a Markdown code block, which is often copied along with its content.

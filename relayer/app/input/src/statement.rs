@@ -7,7 +7,6 @@ mod accounts;
 mod balance;
 mod camt;
 mod columns;
-mod compat;
 mod context;
 mod currency;
 pub(crate) mod dates;
@@ -29,7 +28,6 @@ mod tabular;
 mod vocabulary;
 mod zipped;
 
-pub use compat::{Statement, StatementError};
 pub use layout::{DateOrder, Fees, Layout, Meaning, Role, Signs};
 pub use outcome::Transaction;
 pub use outcome::{

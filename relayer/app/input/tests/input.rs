@@ -15,6 +15,5 @@ mod input {
     mod statement_formats;
     mod statements;
     mod text;
-    mod units;
     mod workbooks;
 }

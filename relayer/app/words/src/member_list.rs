@@ -111,6 +111,7 @@ impl Words {
     fn list_fault(&self, fault: &Fault) -> String {
         match fault {
             Fault::OpenQuote => say!(self, "list-open-quote"),
+            Fault::Encoding => say!(self, "list-encoding"),
             Fault::Commented => say!(self, "list-commented"),
             Fault::AboveHeadings => say!(self, "list-above-headings"),
             Fault::NeedsHeadings => say!(self, "list-needs-headings"),

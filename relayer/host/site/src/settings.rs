@@ -63,8 +63,7 @@ impl Settings {
     pub fn read(home: &SiteHome) -> Result<Self, SiteError> {
         let path = home.settings_file();
         let text = folkmoot_input::read_file(&path)
-            .map_err(SiteError::file(&path))?
-            .text;
+            .map_err(SiteError::file(&path))?;
         parse_toml(&text).map_err(SiteError::file(&path))
     }
 

@@ -106,7 +106,7 @@ impl Form<'_> {
                 ListFileError::Workbook(WorkbookError::TooLarge { limit_mb }) => {
                     say!(req.words, "list-workbook-too-large", limit = limit_mb)
                 }
-                ListFileError::Decode(DecodeError::Encoding { .. }) => req.t("fault-encoding"),
+                ListFileError::Decode(DecodeError::Encoding { line }) => say!(req.words, "fault-encoding", line = line),
                 _ => req.t("list-unknown-file"),
             };
             self.replace_error(FIELD, fault);
@@ -148,10 +148,10 @@ impl RequestContext {
     /// Treats a file that was uploaded with a list of members as if it had been pasted.
     pub(crate) fn paste_uploaded_list(&mut self) {
         if let Some(list) = self.posted.get_mut(FIELD)
-            && let Ok(file) = decode_list(&self.file)
-            && !file.text.is_empty()
+            && let Ok(text) = decode_list(&self.file)
+            && !text.is_empty()
         {
-            *list = file.text;
+            *list = text;
         }
     }
 }

@@ -18,8 +18,7 @@ impl Document {
         Err(self.locate(DocumentError {
             line: None,
             path,
-            message: "a member's name contains an email address".to_owned(),
-            remedy: Some("names are public, so leave out the email address"),
+            message: "a member's name contains an email address: names are public, so leave out the email address".to_owned(),
         }))
     }
 }

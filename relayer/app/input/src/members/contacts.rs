@@ -1,6 +1,6 @@
 //! Reads the lists that address books and mail programs produce: vCards, and the To line of an email.
 
-use encoding_rs::WINDOWS_1252;
+use encoding_rs::{Encoding, UTF_8};
 
 use super::list::{Member, MemberList};
 use super::problem::Fault;
@@ -109,13 +109,22 @@ impl Property {
         self.head.contains("QUOTED-PRINTABLE")
     }
 
+    /// Returns `None` if the value isn't valid in the character set that it declares, which is UTF-8 by default.
+    fn decoded(&self) -> Option<String> {
+        if !self.is_quoted_printable() {
+            return Some(self.value.clone());
+        }
+        let mut parameters = self.head.split(';');
+        let label = parameters.find_map(|parameter| parameter.strip_prefix("CHARSET="));
+        let encoding = label.map_or(Some(UTF_8), |label| Encoding::for_label(label.as_bytes()))?;
+        let bytes = decode_quoted_printable(&self.value);
+        let text = encoding.decode_without_bom_handling_and_without_replacement(&bytes)?;
+        Some(text.into_owned())
+    }
+
     /// Returns the parts between unescaped semicolons.
     fn parts(&self) -> Vec<String> {
-        let value = if self.is_quoted_printable() {
-            decode_quoted_printable(&self.value)
-        } else {
-            self.value.clone()
-        };
+        let value = self.decoded().unwrap_or_default();
         let mut parts = Vec::new();
         let mut part = String::new();
         let mut characters = value.chars();
@@ -135,7 +144,7 @@ impl Property {
     }
 }
 
-fn decode_quoted_printable(text: &str) -> String {
+fn decode_quoted_printable(text: &str) -> Vec<u8> {
     let mut pieces = text.split('=');
     let mut bytes = pieces.next().unwrap_or_default().as_bytes().to_vec();
     for piece in pieces {
@@ -146,8 +155,7 @@ fn decode_quoted_printable(text: &str) -> String {
         bytes.push(byte);
         bytes.extend(rest.bytes());
     }
-    String::from_utf8(bytes)
-        .unwrap_or_else(|error| WINDOWS_1252.decode(error.as_bytes()).0.into_owned())
+    bytes
 }
 
 /// Joins the lines that were folded.
@@ -179,6 +187,10 @@ fn vcards(text: &str, list: &mut MemberList) {
             .chain(named("X-ADDRESSBOOKSERVER-KIND"))
             .any(is_group)
         {
+            continue;
+        }
+        if named("FN").chain(named("N")).any(|name| name.decoded().is_none()) {
+            list.add(card[0].line, Err(Fault::Encoding));
             continue;
         }
         let whole = named("FN").next().map(|name| name.parts().join(";"));

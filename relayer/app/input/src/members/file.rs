@@ -4,7 +4,7 @@ use thiserror::Error;
 
 use super::headings::Headings;
 use super::values::has_wallet_cell;
-use crate::file::{DecodeError, Decoded, decode};
+use crate::file::{DecodeError, decode};
 use crate::workbook::{self, Sheet, WorkbookError, is_zip};
 
 /// Ends the line of a row that the spreadsheet hides.
@@ -28,7 +28,7 @@ pub enum ListFileError {
 ///
 /// # Errors
 /// The file isn't text, `.xlsx` or `.ods`.
-pub fn decode_list(file: &[u8]) -> Result<Decoded, ListFileError> {
+pub fn decode_list(file: &[u8]) -> Result<String, ListFileError> {
     if !is_zip(file) {
         return Ok(decode(file)?);
     }
@@ -54,10 +54,7 @@ pub fn decode_list(file: &[u8]) -> Result<Decoded, ListFileError> {
             marked.collect::<Vec<_>>().concat()
         }
     };
-    Ok(Decoded {
-        text,
-        is_guessed: false,
-    })
+    Ok(text)
 }
 
 /// Returns the name and the list of each sheet in a text from [`decode_list`]. A single list has none.

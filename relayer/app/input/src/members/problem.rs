@@ -14,6 +14,8 @@ pub struct Problem {
 pub enum Fault {
     /// A quoted cell never ends, or swallows later rows.
     OpenQuote,
+    /// A vCard's name isn't valid in the character set that the card declares.
+    Encoding,
     /// The row starts with `#`, so it could be a member or a comment.
     Commented,
     /// The row has a wallet but comes before the headings.

@@ -29,12 +29,6 @@ impl Books<'_> {
 pub enum Stop {
     Ask(Doubt),
     Fail(ReadError),
-    /// This cell names the currency `found`.
-    Currency {
-        line: usize,
-        cell: String,
-        found: String,
-    },
 }
 
 impl From<Doubt> for Stop {

@@ -1,6 +1,7 @@
 //! Checks every currency that a table's titles, headings and rows name.
 
-use super::context::{Books, Stop};
+use super::context::Books;
+use super::outcome::ReadError;
 use super::layout::Role;
 use super::money::{Money, is_unit, stands_for, unit_in};
 use super::table::{Row, Table};
@@ -12,10 +13,8 @@ pub fn check<'a>(
     roles: &[Role],
     rows: impl Iterator<Item = &'a Row>,
     books: Books<'_>,
-) -> Result<(), Stop> {
-    let refuse = |line, cell: &str, unit: &str| Stop::Currency {
-        line,
-        cell: cell.to_owned(),
+) -> Result<(), ReadError> {
+    let refuse = |unit: &str| ReadError::Currency {
         found: match unit {
             "€" => "EUR".to_owned(),
             "£" => "GBP".to_owned(),
@@ -28,7 +27,7 @@ pub fn check<'a>(
         .collect();
     for heading in money.iter().map(|column| &table.headings[*column]) {
         if let Some(unit) = unit_in(heading).filter(is_foreign) {
-            return Err(refuse(table.headings_line, heading, unit));
+            return Err(refuse(unit));
         }
     }
     let currency_column = roles.iter().position(|role| *role == Role::Currency);
@@ -41,14 +40,14 @@ pub fn check<'a>(
         if let Some(name) = named.filter(is_foreign)
             && (is_unit(name) || *first_name.get_or_insert(name) != name)
         {
-            return Err(refuse(row.line, name, name));
+            return Err(refuse(name));
         }
         for cell in money.iter().map(|column| row.cell(*column)) {
             if let Some(unit) = Money::parse(cell)
                 .and_then(|money| money.unit)
                 .filter(is_foreign)
             {
-                return Err(refuse(row.line, cell, unit));
+                return Err(refuse(unit));
             }
         }
     }

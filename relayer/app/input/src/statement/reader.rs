@@ -1,6 +1,5 @@
 //! Recognises the kind of a file, and reads it with the layout that the treasurer chose for it.
 
-use encoding_rs::Encoding;
 use jiff::civil::Date;
 
 use super::accounts::{self, Part};
@@ -10,22 +9,8 @@ use super::outcome::{Column, Doubt, Format, Outcome, Question, ReadError, Readin
 use super::table::Table;
 use super::{camt, mt940, ofx, selection, size, zipped};
 use crate::clean;
-use crate::file::{DecodeError, decode};
-use crate::fold::is_listed;
+use crate::file::decode_statement;
 use crate::workbook::{self, is_plain_zip, is_zip};
-
-/// The encodings that banks use in place of Unicode, where that isn't Windows-1252.
-const LEGACY_ENCODINGS: [(&str, &str); 9] = [
-    ("BAM CZK HUF PLN RON", "windows-1250"),
-    ("BGN BYN KZT MKD RUB UAH", "windows-1251"),
-    ("TRY", "windows-1254"),
-    ("ILS", "windows-1255"),
-    ("THB", "windows-874"),
-    ("JPY", "shift_jis"),
-    ("CNY", "gbk"),
-    ("TWD", "big5"),
-    ("KRW", "euc-kr"),
-];
 
 /// Reads statements in CSV, `.xlsx`, `.ods`, OFX, CAMT.053 and MT940, and ZIP archives of CAMT files.
 #[derive(Debug, Clone, Copy)]
@@ -117,7 +102,7 @@ impl<'a> Reader<'a> {
         };
         let result = if !is_zip(file) {
             size::check_files([file], self.books)?;
-            self.read_text(&self.decode(file)?, &mut progress)
+            self.read_text(&decode_statement(file, self.books.currency)?, &mut progress)
         } else if is_plain_zip(file) {
             self.read_archive(file, &mut progress)
         } else {
@@ -137,32 +122,7 @@ impl<'a> Reader<'a> {
                 columns: progress.columns,
                 layout: progress.layout,
             })),
-            Err(Stop::Currency { found, .. }) => Err(ReadError::Currency { found }),
             Err(Stop::Fail(error)) => Err(error),
-        }
-    }
-
-    fn decode(self, file: &[u8]) -> Result<String, DecodeError> {
-        let decoded = decode(file);
-        let is_legacy = match &decoded {
-            Ok(decoded) => decoded.is_guessed,
-            Err(error) => *error != DecodeError::NotText && !file.contains(&0),
-        };
-        let mut encodings = LEGACY_ENCODINGS.into_iter();
-        let local = encodings
-            .find(|(currencies, _)| is_legacy && is_listed(currencies, self.books.currency))
-            .and_then(|(_, label)| Encoding::for_label(label.as_bytes()))
-            .and_then(|encoding| {
-                encoding.decode_without_bom_handling_and_without_replacement(file)
-            });
-        match local {
-            Some(text) => Ok(text.replace("\r\n", "\n").replace('\r', "\n")),
-            None => decoded.map(|decoded| decoded.text).or_else(|error| {
-                // Nobody can save these formats again in another encoding. Unreadable letters show as `�`.
-                let text = String::from_utf8_lossy(file).replace("\r\n", "\n");
-                let is_bank_format = is_legacy && (ofx::is_ofx(&text) || mt940::is_mt940(&text));
-                is_bank_format.then_some(text).ok_or(error)
-            }),
         }
     }
 
@@ -201,7 +161,8 @@ impl<'a> Reader<'a> {
         )?;
         match files.as_slice() {
             [(_, only)] if !is_zip(only) => {
-                self.read_text(&self.decode(only).map_err(ReadError::from)?, progress)
+                let text = decode_statement(only, self.books.currency).map_err(ReadError::from)?;
+self.read_text(&text, progress)
             }
             files => progress.read_parts(zipped::parse(files, self.books)?, Format::Camt),
         }

@@ -71,7 +71,13 @@ impl Table {
     /// Returns `None` if the text has neither a statement's headings nor a row with a date and a number.
     pub fn of_text(text: &str) -> Option<Self> {
         let text = clean(text).replace("\r\n", "\n");
-        Self::of_lines(&text).or_else(|| Self::of_one_column(&split(&text, ';', usize::MAX)))
+        let score = |delimiter: &char| {
+            let rows = split(&text, *delimiter, SAMPLE);
+            let is_understood = |row: &&Row| row.is_data() || row.has_known_headings();
+            rows.iter().filter(is_understood).count()
+        };
+        let delimiter = DELIMITERS.into_iter().rev().max_by_key(score)?;
+        Self::of_rows(split(&text, delimiter, usize::MAX), delimiter == ',')
     }
 
     pub fn of_sheet(rows: Vec<Vec<String>>) -> Option<Self> {
@@ -81,32 +87,7 @@ impl Table {
             is_broken: false,
         });
         let rows: Vec<_> = rows.filter(|row| row.filled().next().is_some()).collect();
-        Self::of_one_column(&rows).or_else(|| Self::of_rows(rows, false))
-    }
-
-    /// Reads a CSV file that a spreadsheet opened with the wrong delimiter, and saved again.
-    fn of_one_column(rows: &[Row]) -> Option<Self> {
-        let mut text = String::new();
-        let mut line = 1;
-        for row in rows {
-            if row.filled().count() > 1 {
-                return None;
-            }
-            text.push_str(&"\n".repeat(row.line.saturating_sub(line)));
-            text.extend(row.filled().map(String::as_str));
-            line = row.line;
-        }
-        Self::of_lines(&text)
-    }
-
-    fn of_lines(text: &str) -> Option<Self> {
-        let score = |delimiter: &char| {
-            let rows = split(text, *delimiter, SAMPLE);
-            let is_understood = |row: &&Row| row.is_data() || row.has_known_headings();
-            rows.iter().filter(is_understood).count()
-        };
-        let delimiter = DELIMITERS.into_iter().rev().max_by_key(score)?;
-        Self::of_rows(split(text, delimiter, usize::MAX), delimiter == ',')
+        Self::of_rows(rows, false)
     }
 
     fn of_rows(mut rows: Vec<Row>, is_split_by_commas: bool) -> Option<Self> {

@@ -6,7 +6,7 @@ use super::accounts::Part;
 use super::camt;
 use super::context::Books;
 use super::outcome::ReadError;
-use crate::file::decode;
+use crate::file::decode_statement;
 use crate::{clean, workbook};
 
 /// Returns the names and contents of the files, without printable copies and the files that an operating system adds.
@@ -28,8 +28,8 @@ pub fn parse(files: &[(String, Vec<u8>)], books: Books<'_>) -> Result<Vec<Part>,
     let mut first_kind = None;
     for (path, content) in files {
         let name: String = path.chars().take(120).collect();
-        let text = decode(content)
-            .map(|decoded| clean(&decoded.text))
+        let text = decode_statement(content, books.currency)
+            .map(|text| clean(&text))
             .unwrap_or_default();
         let kind = ["BkToCstmrStmt", "BkToCstmrAcctRpt"].map(|element| text.contains(element));
         if !camt::is_camt(&text) || *first_kind.get_or_insert(kind) != kind {

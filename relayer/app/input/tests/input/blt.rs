@@ -43,10 +43,9 @@ fn layout_and_comments_make_no_difference() {
 fn encodings_make_no_difference() {
     let marked = format!("\u{feff}{}", FILE.replace('\n', "\r\n"));
     let utf_16 = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    let windows = FILE.chars().map(|one| u8::try_from(one).unwrap()).collect();
-    for bytes in [marked.into_bytes(), utf_16, windows] {
+    for bytes in [marked.into_bytes(), utf_16] {
         assert_eq!(
-            parse(&decode(&bytes).unwrap().text).unwrap(),
+            parse(&decode(&bytes).unwrap()).unwrap(),
             parse(FILE).unwrap()
         );
     }

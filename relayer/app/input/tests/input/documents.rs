@@ -56,59 +56,18 @@ fn typographic_syntax_is_read_and_strings_keep_their_own() {
 }
 
 #[test]
-fn errors_name_the_line_and_the_remedy() {
+fn errors_name_the_line_and_the_fault() {
     for (format, text, line, part) in [
-        (Json, "{\n\"name\": \"A\",\n}", 3, "remove the comma"),
-        (
-            Json,
-            "{\n// ours\n\"name\": \"A\"}",
-            2,
-            "remove the comment",
-        ),
-        (Json, "{\n'name': 'A'}", 2, "in double quotes"),
-        (
-            Json,
-            "{\"name\": \"A\",\n\"name\": \"B\"}",
-            2,
-            "keep only one",
-        ),
-        (
-            Json,
-            "{\n\"name\": 1.000}",
-            2,
-            "put the value in double quotes",
-        ),
-        (
-            Json,
-            "{\"name\": \"A\", \"seats\": [{},\n{\"wieght\": 1}]}",
-            2,
-            "unknown field `wieght`",
-        ),
-        (Json, "", 1, "the file is empty"),
-        (Toml, "\nname = Mill", 2, "put text in double quotes"),
-        (Toml, "name = \"Mill”", 1, "straight quotes"),
-        (Toml, "name = \"C:\\Users\\ann\"", 1, "each backslash twice"),
-        (Toml, "name = \"C:\\data\"", 1, "each backslash twice"),
-        (Toml, "name = 'A'\nname = 'B'", 2, "key `name`: keep only"),
-        (Toml, "name = “The “Mill” group”", 1, "quotes inside it"),
-        (Toml, "name = ““Mill” group”", 1, "quotes inside it"),
-        (Toml, "name = ‘Ann’s’", 1, "quotes inside it"),
-        (Toml, "name = \"The \"Mill\"\"", 1, "quotes inside it"),
-        (Json, "{“name”: “The “Mill””}", 1, "quotes inside it"),
-        (Toml, "name: Mill", 1, "write key = value"),
-        (Toml, "name = 'A'\nseats = 'Ann'", 2, "square brackets"),
-        (
-            Toml,
-            "name = 'A'\n[[seats]]\n[[seats]]\nweight = 1,5",
-            4,
-            "decimal point",
-        ),
-        (
-            Toml,
-            "name = 'A'\n[[seats]]\n[[seats]]\nweight = 'five'",
-            4,
-            "(at seats.1.weight): write a whole number",
-        ),
+        (Json, "{\n\"name\": \"A\",\n}", 3, "trailing comma"),
+        (Json, "{\n// ours\n\"name\": \"A\"}", 2, "JSON allows no comments"),
+        (Json, "{\"name\": \"A\",\n\"name\": \"B\"}", 2, "duplicate key"),
+        (Json, "{\n\"name\": 1.000}", 2, "expected a string"),
+        (Json, "{\"name\": \"A\", \"seats\": [{},\n{\"wieght\": 1}]}", 2, "unknown field `wieght`"),
+        (Toml, "\nname = Mill", 2, "must be quoted"),
+        (Toml, "name = \"C:\\data\"", 1, "escape"),
+        (Toml, "name = 'A'\nname = 'B'", 2, "duplicate key `name`"),
+        (Toml, "name = 'A'\nseats = 'Ann'", 2, "expected a sequence"),
+        (Toml, "name = 'A'\n[[seats]]\n[[seats]]\nweight = 'five'", 4, "(at seats.1.weight)"),
     ] {
         let error = parse::<Group>(format, text).unwrap_err().to_string();
         assert!(
@@ -161,7 +120,7 @@ fn an_email_address_is_found_in_any_member_name() {
     ] {
         let error = check(text).unwrap_err();
         assert!(
-            error.contains(&format!("(at {path}): names are public")),
+            error.contains("names are public") && error.ends_with(&format!("(at {path})")),
             "{error}"
         );
     }

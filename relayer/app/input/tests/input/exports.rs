@@ -87,3 +87,15 @@ fn standings_are_not_taken_for_names() {
     let read = MemberList::parse(list).members();
     assert!(read.is_err(), "{read:?}");
 }
+
+#[test]
+fn a_vcards_name_is_decoded_only_as_the_card_declares() {
+    let read = |charset: &str| {
+        let card = format!(
+            "BEGIN:VCARD\nVERSION:2.1\nFN{charset};ENCODING=QUOTED-PRINTABLE:Ji=F8=ED\nEMAIL:j@example.org\nEND:VCARD"
+        );
+        MemberList::parse(&card).members()
+    };
+    assert_eq!(read(";CHARSET=windows-1250").unwrap().0[0].name, "Jiří");
+    assert_eq!(read("").unwrap_err()[0].fault, Fault::Encoding);
+}

@@ -49,22 +49,17 @@ fn files_are_decoded_however_they_were_saved() {
             .flat_map(bytes)
             .collect()
     };
-    for (bytes, is_guessed) in [
-        (text.as_bytes().to_vec(), false),
-        (format!("\u{feff}{text}").into_bytes(), false),
-        (text.replace("\r\n", "\r").into_bytes(), false),
-        (utf_16("\u{feff}", u16::to_le_bytes), false),
-        (utf_16("\u{feff}", u16::to_be_bytes), false),
-        (utf_16("", u16::to_le_bytes), false),
-        (utf_16("", u16::to_be_bytes), false),
-        (b"Jos\xe9 M\xfcller\r\n5 \x80\r\n".to_vec(), true),
+    for bytes in [
+        text.as_bytes().to_vec(),
+        format!("\u{feff}{text}").into_bytes(),
+        text.replace("\r\n", "\r").into_bytes(),
+        utf_16("\u{feff}", u16::to_le_bytes),
+        utf_16("\u{feff}", u16::to_be_bytes),
     ] {
-        let decoded = decode(&bytes).unwrap();
-        assert_eq!(
-            (&*decoded.text, decoded.is_guessed),
-            ("José Müller\n5 €\n", is_guessed)
-        );
+        assert_eq!(decode(&bytes).unwrap(), "José Müller\n5 €\n");
     }
+    let unmarked = utf_16("", u16::to_le_bytes);
+    assert_eq!(decode(&unmarked), Err(DecodeError::Encoding { line: 1 }));
 }
 
 #[test]
@@ -73,6 +68,8 @@ fn other_encodings_and_workbooks_are_refused() {
         ("Mac Roman", &b"name\nJos\x8e"[..]),
         ("Windows-1251", b"name\n\xcc\xe0\xf0\xe8\xff"),
         ("Windows-1250", b"name\nMicha\xb3"),
+        ("Czech in Windows-1250", b"name\nJi\xf8\xed"),
+        ("Windows-1252", b"name\nJos\xe9"),
         ("mixed", b"Jos\xc3\xa9\nJos\xe9"),
     ] {
         assert_eq!(

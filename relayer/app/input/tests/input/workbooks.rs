@@ -105,7 +105,7 @@ fn members_keep_the_numbers_of_their_rows() {
         ods_texts(&ida)
     );
     for file in [xlsx(&excel), ods(&open_document)] {
-        let text = decode_list(&file).unwrap().text;
+        let text = decode_list(&file).unwrap();
         let (members, _) = MemberList::parse(&text).members().unwrap();
         let read = members
             .iter()
@@ -177,7 +177,7 @@ fn every_visible_sheet_of_people_is_offered() {
         ),
         ("name='Autumn'", "Name,Email\nJo,jo@example.org"),
     ]);
-    let text = decode_list(&file).unwrap().text;
+    let text = decode_list(&file).unwrap();
     let sizes = sheets_in(&text)
         .into_iter()
         .map(|(name, list)| (name, MemberList::parse(list).members().unwrap().0.len()));
@@ -200,7 +200,7 @@ fn a_hidden_row_looks_lapsed() {
         "<table-row>{headings}</table-row><table-row visibility='filter'>{ida}</table-row><table-row>{al}</table-row>"
     ));
     for file in [excel, open_document] {
-        let list = MemberList::parse(&decode_list(&file).unwrap().text);
+        let list = MemberList::parse(&decode_list(&file).unwrap());
         let read = list
             .people()
             .map(|person| (&*person.name, person.lapsed.is_some()));

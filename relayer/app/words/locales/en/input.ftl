@@ -17,6 +17,7 @@ list-more-problems = { $count ->
        *[other] { $count } more rows have problems.
     }
 list-open-quote = A quotation mark (") is opened here and not closed. Close it or remove it.
+list-encoding = The characters of this name can't be read. Export the contacts again as UTF-8.
 list-commented = This row starts with #, so it could be a member or a comment. Delete the row, remove the #, or put the first cell in double quotes.
 list-above-headings = This row has a wallet but is above the headings. Move it below them, or delete it.
 list-needs-headings = It isn't clear which cells are the name. Add a first row of headings, with “name” and either “email” or “wallet” among them.

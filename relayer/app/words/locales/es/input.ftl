@@ -17,6 +17,7 @@ list-more-problems = { $count ->
        *[other] Hay { $count } filas más con problemas.
     }
 list-open-quote = Aquí se abren unas comillas (") que no se cierran. Ciérralas o quítalas.
+list-encoding = No se pueden leer los caracteres de este nombre. Exporta los contactos de nuevo como UTF-8.
 list-commented = Esta fila empieza por #, así que puede ser un miembro o un comentario. Borra la fila, quita el # o pon la primera celda entre comillas dobles.
 list-above-headings = Esta fila tiene una cartera, pero está encima de los encabezados. Muévela debajo o bórrala.
 list-needs-headings = No está claro qué celdas forman el nombre. Añade una primera fila de encabezados que incluya «nombre», y «correo» o «cartera».

@@ -67,7 +67,7 @@ impl Manifest {
     /// Returns `None` if the file doesn't exist.
     pub fn read(path: &Path) -> Result<Option<Self>, CliError> {
         let text = match folkmoot_input::read_file(path) {
-            Ok(file) => file.text,
+            Ok(text) => text,
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
             Err(error) => return Err(CliError::file(path)(error)),
         };

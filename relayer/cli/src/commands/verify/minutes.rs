@@ -29,7 +29,7 @@ struct Signer {
 
 /// Returns the minutes' text and signers, or the reason that they are invalid. Returns `None` for any other file.
 pub fn check(path: &Path, signed_by: Option<&str>) -> Option<Result<String, String>> {
-    check_json(&folkmoot_input::read_file(path).ok()?.text, signed_by)
+    check_json(&folkmoot_input::read_file(path).ok()?, signed_by)
 }
 
 pub fn check_json(text: &str, signed_by: Option<&str>) -> Option<Result<String, String>> {

@@ -20,7 +20,7 @@ use crate::{display, runtime};
 
 /// Reads a partner's vote. Returns `None` for any other file.
 pub fn read(path: &Path) -> Option<Result<PartnerVote, String>> {
-    let text = folkmoot_input::read_file(path).ok()?.text;
+    let text = folkmoot_input::read_file(path).ok()?;
     let file: serde_json::Value = serde_json::from_str(&text).ok()?;
     let vote = PartnerVote::deserialize(file.get("partner_vote")?);
     Some(repeated_fields::check(&text).and(vote.map_err(|error| error.to_string())))

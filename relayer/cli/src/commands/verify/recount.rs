@@ -89,7 +89,7 @@ pub fn from_file(path: &Path, tracking_code: Option<&str>) -> Option<Result<Reco
         vote: Option<IgnoredAny>,
         electorate: Option<IgnoredAny>,
     }
-    let text = folkmoot_input::read_file(path).ok()?.text;
+    let text = folkmoot_input::read_file(path).ok()?;
     let outline: Outline = serde_json::from_str(&text)
         .ok()
         .filter(|_| text.trim_start().starts_with('{'))?;

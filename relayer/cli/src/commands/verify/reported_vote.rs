@@ -20,7 +20,7 @@ const LIMIT: &str = "This check finds the proposal by its number, and doesn't co
 
 /// Reads a reported vote. Returns `None` for any other file.
 pub fn read(path: &Path) -> Option<Result<ReportedVote, String>> {
-    let text = folkmoot_input::read_file(path).ok()?.text;
+    let text = folkmoot_input::read_file(path).ok()?;
     let file: serde_json::Value = serde_json::from_str(&text).ok()?;
     let vote = ReportedVote::deserialize(file.get("reported_vote")?);
     Some(repeated_fields::check(&text).and(vote.map_err(|error| error.to_string())))

@@ -42,7 +42,7 @@ impl ConfigFile {
     pub fn read(path: &Path) -> Result<Self, ConfigError> {
         let path = path.to_owned();
         let text = match read_file(&path) {
-            Ok(file) => file.text,
+            Ok(text) => text,
             Err(source) => return Err(ConfigError::File { path, source }),
         };
         match Document::parse(Format::Toml, &text) {

@@ -1,3 +1,0 @@
-//! Tests of single functions and types.
-
-mod released_statement;

@@ -44,6 +44,8 @@ pub struct FoundingMember {
 /// A founder's answers to the wizard.
 pub struct NewClub {
     pub people: Vec<FoundingMember>,
+    /// The founder's time zone, where no browser supplies one.
+    pub zone: &'static str,
     answers: BTreeMap<String, String>,
     lists_keys: bool,
 }
@@ -53,6 +55,7 @@ impl NewClub {
     pub fn new(name: &str, people: &[&str]) -> Self {
         let mut club = Self {
             people: Vec::new(),
+            zone: "UTC",
             answers: BTreeMap::new(),
             lists_keys: false,
         };

@@ -205,7 +205,11 @@ fn json_message(error: &serde_json::Error) -> String {
         return message;
     };
     // For a comment, the parser says only what it expected instead.
-    let hint = if error.is_syntax() { " (JSON allows no comments)" } else { "" };
+    let hint = if error.is_syntax() {
+        " (JSON allows no comments)"
+    } else {
+        ""
+    };
     format!("{fault} at column {}{hint}", error.column())
 }
 

@@ -19,7 +19,9 @@ pub enum DecodeError {
     )]
     NotText,
     /// The file is damaged, mixes encodings, or uses a legacy encoding.
-    #[error("line {line} isn't in UTF-8: save the file as UTF-8, which a spreadsheet calls “CSV UTF-8”")]
+    #[error(
+        "line {line} isn't in UTF-8: save the file as UTF-8, which a spreadsheet calls “CSV UTF-8”"
+    )]
     Encoding {
         /// The first line affected, counted from 1.
         line: usize,

@@ -25,7 +25,10 @@ fn a_spreadsheets_list_is_read_and_what_is_left_out_is_named() {
     write(&net, "list.csv", windows_1252.collect::<Vec<_>>());
     let create = "group create --name Club --weighting fixed --members-file list.csv --json";
     let create: Vec<_> = create.split(' ').collect();
-    assert_has(&net.error(0, &create), &["line 4 isn't in UTF-8", "“CSV UTF-8”"]);
+    assert_has(
+        &net.error(0, &create),
+        &["line 4 isn't in UTF-8", "“CSV UTF-8”"],
+    );
     write(&net, "list.csv", list);
     let said = net.run(0, &create);
     let created = said.json();

@@ -62,8 +62,7 @@ impl Settings {
     /// Reads the settings of an existing site.
     pub fn read(home: &SiteHome) -> Result<Self, SiteError> {
         let path = home.settings_file();
-        let text = folkmoot_input::read_file(&path)
-            .map_err(SiteError::file(&path))?;
+        let text = folkmoot_input::read_file(&path).map_err(SiteError::file(&path))?;
         parse_toml(&text).map_err(SiteError::file(&path))
     }
 

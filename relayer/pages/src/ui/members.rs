@@ -106,7 +106,9 @@ impl Form<'_> {
                 ListFileError::Workbook(WorkbookError::TooLarge { limit_mb }) => {
                     say!(req.words, "list-workbook-too-large", limit = limit_mb)
                 }
-                ListFileError::Decode(DecodeError::Encoding { line }) => say!(req.words, "fault-encoding", line = line),
+                ListFileError::Decode(DecodeError::Encoding { line }) => {
+                    say!(req.words, "fault-encoding", line = line)
+                }
                 _ => req.t("list-unknown-file"),
             };
             self.replace_error(FIELD, fault);

@@ -109,6 +109,14 @@ impl Books {
         self.get("Eve", "books").await["balance"].take()
     }
 
+    /// Has the members approve a supplier's bill.
+    pub(super) async fn approve(&mut self, supplier: &str, cents: u64) {
+        let payee = json!({ "supplier": { "name": supplier } });
+        let request = json!({ "payee": payee, "amount": cents, "description": "Supplies" });
+        self.sign("Ada", "books/payments", request).await;
+        self.pass().await;
+    }
+
     /// Passes the newest proposal, and returns its page.
     pub(super) async fn pass(&mut self) -> String {
         self.coop.passes(&mut self.members, "").await

@@ -213,11 +213,11 @@ async fn a_moved_meeting_passes_two_rule_changes_and_an_amended_motion_and_elect
     eve.open(&club.at(&page))
         .await
         .shows(200, "Amended on the suggestion of Fay");
-    // Earlier releases had a form for each item.
     let key = between(&eve.html, "data-item=\"", "\"").to_owned();
+    let notes = format!("{key}-notes");
     eve.send(
-        &format!("item-notes{key}"),
-        &[("item-notes", "The roof leaks.")],
+        "minutes",
+        &[(&notes, "The roof leaks."), ("button", "save-record")],
     )
     .await;
     eve.send(&format!("move-up{key}"), &[("button", "move-down")])

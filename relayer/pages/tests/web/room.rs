@@ -95,6 +95,56 @@ async fn one_form_saves_every_note_and_the_minutes_have_the_unsaved_ones() {
         .shows(200, "Notes: We are rich.");
 }
 
+/// Returns the value of a hidden field on the page, or nothing.
+fn hidden(browser: &Browser, name: &str) -> String {
+    let rest = browser
+        .html
+        .split(&format!("name=\"{name}\" value=\""))
+        .nth(1);
+    let value = rest.and_then(|rest| rest.split('"').next());
+    value.unwrap_or_default().to_owned()
+}
+
+#[tokio::test]
+async fn two_editors_of_one_item_keep_each_others_counts_and_notes() {
+    let (coop, [_, mut bo, _]) = Coop::with_members("members").await;
+    let (mut eve, id) = from_paper(&coop).await;
+    let page = eve.path.clone();
+    eve.open(&coop.at(&format!("propose/statement?meeting={id}")))
+        .await;
+    eve.send("review", &[("title", "Open on Sundays"), ("meeting", &id)])
+        .await;
+    eve.open(&page).await;
+    bo.open(&page).await;
+    let seen = hidden(&eve, &format!("{}-seen", key(&eve, 1)));
+    let seen_notes = hidden(&eve, "seen-notes");
+    // Without JavaScript, a page posts all of its fields.
+    let item = |yes, no, notes| {
+        [
+            (1, "seen", &*seen),
+            (1, "yes", yes),
+            (1, "no", no),
+            (1, "notes", notes),
+        ]
+    };
+    let closing = |notes| [SAVE, ("seen-notes", &*seen_notes), ("minutes-notes", notes)];
+    let mut second_tab = eve.copy_for(&coop.club.relay);
+    second_tab.open(&page).await;
+
+    enter(&mut eve, &item("3", "1", ""), &closing("Tea was served.")).await;
+    enter(&mut bo, &item("", "", "A long debate."), &closing("")).await;
+    bo.shows(200, "For: 3, Against: 1.")
+        .shows(200, "A long debate.")
+        .shows(200, "Tea was served.");
+
+    let more = [&SIGNERS, &closing("")[1..]].concat();
+    enter(&mut second_tab, &item("", "0", ""), &more).await;
+    second_tab
+        .shows(200, "For: 3, Against: 0.")
+        .shows(200, "Notes: A long debate.")
+        .shows(200, "Tea was served.");
+}
+
 #[tokio::test]
 async fn a_mistyped_count_loses_nothing_else() {
     let (coop, _) = Coop::with_members("members").await;

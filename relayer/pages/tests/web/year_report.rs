@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::DAY;
-use super::books_steps::Books;
+use super::books_steps::{Books, column};
 use super::joint_steps::today;
 use super::remote_steps::save_page;
 
@@ -113,4 +113,50 @@ async fn share_capital_that_has_bought_a_building_is_no_shortfall() {
     eve.shows(200, "Capital that has been spent")
         .shows(200, "8,000");
     save_page(eve.lacks("Shortfall"), "spent-capital");
+}
+
+#[tokio::test]
+async fn a_transfer_that_is_marked_late_has_the_banks_date_in_the_report_and_the_download() {
+    let mut books = Books::new().await;
+    books.income(100_000, "2025-12-01", None).await;
+    books.approve("Mill", 12_000).await;
+    let paid_on = today(&mut books.coop.eve, &books.coop.group).await;
+    wait(&mut books, 40).await;
+    let file = format!("Date,Text,Amount,Balance\n{paid_on},Mill,-120,880");
+    books.import(&file).await;
+    let payment = books.get("Eve", "books").await["to_pay"][0]["id"].take();
+    books
+        .post(
+            "Eve",
+            "books/mark-paid",
+            json!({ "id": payment, "reference": "TX-1" }),
+        )
+        .await;
+    assert_eq!(books.get("Eve", "books").await["bank"]["agrees"], true);
+    let report = books.get("Bo", "books/report").await;
+    assert_eq!(report["bank"]["statement"]["expected_balance"], 88_000);
+
+    // The transfer was made in January, the last month of this year, and marked in the next.
+    let check = async |books: &Books| {
+        let report = books
+            .get("Bo", "books/report?year=2025&first_month=2")
+            .await;
+        assert_eq!(figures(&report), json!([88_000, 0, 0, 88_000, 88_000]));
+        assert_eq!(report["position"]["owes"], json!([]));
+        let download = books.get("Eve", "books/bank-ledger").await;
+        assert_eq!(
+            column(&download["items"], "date"),
+            json!(["2025-12-01", paid_on])
+        );
+        let ledger = books.get("Eve", "books/ledger").await;
+        assert_eq!(ledger["items"][1]["paid_on"], json!(paid_on));
+    };
+    check(&books).await;
+    // The statement's rows are deleted after some months.
+    wait(&mut books, 300).await;
+    let day = today(&mut books.coop.eve, &books.coop.group).await;
+    books
+        .import(&format!("Date,Text,Amount,Balance\n{day},Fee,-2,878"))
+        .await;
+    check(&books).await;
 }

@@ -189,7 +189,10 @@ fn vcards(text: &str, list: &mut MemberList) {
         {
             continue;
         }
-        if named("FN").chain(named("N")).any(|name| name.decoded().is_none()) {
+        if named("FN")
+            .chain(named("N"))
+            .any(|name| name.decoded().is_none())
+        {
             list.add(card[0].line, Err(Fault::Encoding));
             continue;
         }

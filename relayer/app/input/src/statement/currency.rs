@@ -1,9 +1,9 @@
 //! Checks every currency that a table's titles, headings and rows name.
 
 use super::context::Books;
-use super::outcome::ReadError;
 use super::layout::Role;
 use super::money::{Money, is_unit, stands_for, unit_in};
+use super::outcome::ReadError;
 use super::table::{Row, Table};
 use super::vocabulary::CURRENCY;
 use crate::fold::{mentions, words};

@@ -162,7 +162,7 @@ impl<'a> Reader<'a> {
         match files.as_slice() {
             [(_, only)] if !is_zip(only) => {
                 let text = decode_statement(only, self.books.currency).map_err(ReadError::from)?;
-self.read_text(&text, progress)
+                self.read_text(&text, progress)
             }
             files => progress.read_parts(zipped::parse(files, self.books)?, Format::Camt),
         }

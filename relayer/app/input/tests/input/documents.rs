@@ -59,15 +59,35 @@ fn typographic_syntax_is_read_and_strings_keep_their_own() {
 fn errors_name_the_line_and_the_fault() {
     for (format, text, line, part) in [
         (Json, "{\n\"name\": \"A\",\n}", 3, "trailing comma"),
-        (Json, "{\n// ours\n\"name\": \"A\"}", 2, "JSON allows no comments"),
-        (Json, "{\"name\": \"A\",\n\"name\": \"B\"}", 2, "duplicate key"),
+        (
+            Json,
+            "{\n// ours\n\"name\": \"A\"}",
+            2,
+            "JSON allows no comments",
+        ),
+        (
+            Json,
+            "{\"name\": \"A\",\n\"name\": \"B\"}",
+            2,
+            "duplicate key",
+        ),
         (Json, "{\n\"name\": 1.000}", 2, "expected a string"),
-        (Json, "{\"name\": \"A\", \"seats\": [{},\n{\"wieght\": 1}]}", 2, "unknown field `wieght`"),
+        (
+            Json,
+            "{\"name\": \"A\", \"seats\": [{},\n{\"wieght\": 1}]}",
+            2,
+            "unknown field `wieght`",
+        ),
         (Toml, "\nname = Mill", 2, "must be quoted"),
         (Toml, "name = \"C:\\data\"", 1, "escape"),
         (Toml, "name = 'A'\nname = 'B'", 2, "duplicate key `name`"),
         (Toml, "name = 'A'\nseats = 'Ann'", 2, "expected a sequence"),
-        (Toml, "name = 'A'\n[[seats]]\n[[seats]]\nweight = 'five'", 4, "(at seats.1.weight)"),
+        (
+            Toml,
+            "name = 'A'\n[[seats]]\n[[seats]]\nweight = 'five'",
+            4,
+            "(at seats.1.weight)",
+        ),
     ] {
         let error = parse::<Group>(format, text).unwrap_err().to_string();
         assert!(

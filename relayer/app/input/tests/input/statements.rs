@@ -248,7 +248,10 @@ fn local_encodings_and_currencies_without_decimals_are_read() {
         "Příspěvek"
     );
     let english = b"Date,Description,Amount\n2026-03-17,Caf\xe9 \xa35 lunch,-\xa345.00";
-    assert_eq!(read_with(english, "GBP", &[]).transactions[0].description, "Café £5 lunch");
+    assert_eq!(
+        read_with(english, "GBP", &[]).transactions[0].description,
+        "Café £5 lunch"
+    );
     let german = b"Datum;Betrag;Verwendungszweck\n17.03.2026;-45,00;Geb\xfchr f\xfcr M\xe4rz";
     assert_eq!(read(german).transactions[0].description, "Gebühr für März");
     let yen = "日付,摘要,出金,入金\n2026/03/17,会費,,\"4,500\"\n2026/03/18,家賃,\"12,000\",";

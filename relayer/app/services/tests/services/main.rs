@@ -18,6 +18,7 @@ mod sealing;
 mod site;
 mod spare_keys;
 mod statement_rows;
+mod time_zones;
 mod transfers;
 mod units;
 mod unsigned;

@@ -28,7 +28,7 @@ pub struct Visit<'a> {
     chain: Arc<Model>,
     model: Arc<Model>,
     readable: Readable,
-    words: Words,
+    pub words: Words,
     mail_hints: MailHints,
     wallet: Option<String>,
 }

@@ -55,8 +55,7 @@ pub fn add_groups(
     groups: &[UncheckedGroup],
     granter: Option<&str>,
 ) -> Result<(), CliError> {
-    let before = folkmoot_input::read_file(path)
-        .map_err(CliError::file(path))?;
+    let before = folkmoot_input::read_file(path).map_err(CliError::file(path))?;
     // A setting must come before the first table.
     let setting = granter.map(|granter| format!("fee_granter = \"{granter}\"\n"));
     let setting = setting.unwrap_or_default();

@@ -23,8 +23,7 @@ pub(super) fn text(
     let path = home.home().config();
     let mut own = Map::new();
     if path.exists() {
-        let text = folkmoot_input::read_file(&path)
-            .map_err(SiteError::file(&path))?;
+        let text = folkmoot_input::read_file(&path).map_err(SiteError::file(&path))?;
         own = parse_toml(&text).map_err(SiteError::file(&path))?;
     }
     let [mut merged, fixed] = settings.relayer_layers(nodes);

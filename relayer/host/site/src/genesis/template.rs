@@ -27,8 +27,7 @@ pub(super) struct Template {
 impl Template {
     /// Reads a template, and refuses one that already has accounts, validators or contracts.
     pub fn read(path: &Path) -> Result<Self, GenesisError> {
-        let text = folkmoot_input::read_file(path)
-            .map_err(SiteError::file(path))?;
+        let text = folkmoot_input::read_file(path).map_err(SiteError::file(path))?;
         let document = document::parse(Format::Json, &text);
         let mut template = Self {
             document: document.map_err(|error| invalid(path, error.to_string()))?,

@@ -50,8 +50,7 @@ pub(super) struct Validator {
 
 /// Reads and checks the file for a chain with this address prefix.
 pub(super) fn read(path: &Path, prefix: &str) -> Result<Vec<Validator>, GenesisError> {
-    let text = folkmoot_input::read_file(path)
-        .map_err(SiteError::file(path))?;
+    let text = folkmoot_input::read_file(path).map_err(SiteError::file(path))?;
     parse(&folkmoot_input::clean(&text), prefix).map_err(|reason| GenesisError::Validators {
         path: path.to_owned(),
         reason,

@@ -294,7 +294,9 @@ pub(crate) fn fault(words: &Words, denom: &str, error: &ReadError) -> String {
     let currency = words.denomination(denom);
     match error {
         ReadError::Decode(DecodeError::NotText) => say!(words, "fault-statement-format"),
-        ReadError::Decode(DecodeError::Encoding { line }) => say!(words, "fault-encoding", line = line),
+        ReadError::Decode(DecodeError::Encoding { line }) => {
+            say!(words, "fault-encoding", line = line)
+        }
         ReadError::Workbook(WorkbookError::TooLarge { limit_mb }) => {
             say!(words, "fault-statement-unpacked", limit = limit_mb)
         }

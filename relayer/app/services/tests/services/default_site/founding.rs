@@ -17,6 +17,7 @@ use folkmoot_services::rules::{JointRule, Rulebook};
 use folkmoot_services::subscriptions::mail::subscribe_invitee;
 use folkmoot_services::ventures::Host;
 use folkmoot_wallets::InvitationKey;
+use folkmoot_words::TimeZone;
 use harness::club::{NewClub, email_of};
 use harness::keys::Passkey;
 
@@ -46,7 +47,8 @@ impl DefaultSite {
     }
 
     async fn create_club(&self, club: &NewClub) -> String {
-        let visit = self.visit(&club.people[0].name).await;
+        let mut visit = self.visit(&club.people[0].name).await;
+        visit.words.zone = TimeZone::get(club.zone).unwrap();
         let cx = visit.context();
         let sponsor = self.sponsor().await.unwrap();
         let rules = default_rules(club);

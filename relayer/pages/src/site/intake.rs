@@ -143,7 +143,7 @@ pub trait Intake: Send + Sync {
         Uptime::default()
     }
 
-    /// Returns the clock by which mail waits.
+    /// Returns the clock by which mail and pairings wait.
     fn clock(&self) -> Arc<dyn Clock> {
         Arc::new(SystemClock)
     }

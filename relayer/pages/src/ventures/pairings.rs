@@ -2,46 +2,47 @@
 
 use std::collections::HashMap;
 use std::convert::Infallible;
+use std::ops::Range;
 use std::time::Duration;
 
 use folkmoot_services::ventures::{
     advance_answers, call_site, prepare_pairing, unfinished_pairings,
 };
 use tokio::task::JoinSet;
-use tokio::time::{Instant, sleep};
 
 use crate::request::RequestContext;
 use crate::site::Pages;
 
-/// How often the task looks for pairings that another process has started.
-const SEARCH_INTERVAL: Duration = Duration::from_secs(30);
+/// How often the task looks for pairings that another process has started. Like all pauses here, it is in seconds.
+const SEARCH_INTERVAL: u64 = 30;
 /// The bounds of the pause between two steps of a pairing, which grows while nothing happens.
-const MIN_PAUSE: Duration = Duration::from_secs(1);
-const MAX_LOCAL_PAUSE: Duration = Duration::from_secs(10);
-const MAX_CALL_PAUSE: Duration = Duration::from_secs(60);
+const MIN_PAUSE: u64 = 1;
+const MAX_LOCAL_PAUSE: u64 = 10;
+const MAX_CALL_PAUSE: u64 = 60;
 /// How often the progress of a forwarded answer is reported.
-const ANSWER_PAUSE: Duration = Duration::from_secs(3);
+const ANSWER_PAUSE: u64 = 3;
 /// A pause is this fraction of the time since the last news.
-const PAUSE_DIVISOR: u32 = 20;
+const PAUSE_DIVISOR: u64 = 20;
 
 struct Schedule {
     /// The hash of the pairing's state at its last step.
     state: String,
-    changed_at: Instant,
-    next_call: Instant,
+    changed_at: u64,
+    /// The Unix times at which no call is due. A clock that is set back leaves this range too.
+    call_pause: Range<u64>,
 }
 
 impl Schedule {
-    fn new() -> Self {
+    fn new(state: String, now: u64) -> Self {
         Self {
-            state: String::new(),
-            changed_at: Instant::now(),
-            next_call: Instant::now(),
+            state,
+            changed_at: now,
+            call_pause: now..now,
         }
     }
 
-    fn pause(&self, longest: Duration) -> Duration {
-        (self.changed_at.elapsed() / PAUSE_DIVISOR).clamp(MIN_PAUSE, longest)
+    fn pause(&self, now: u64, longest: u64) -> u64 {
+        (now.saturating_sub(self.changed_at) / PAUSE_DIVISOR).clamp(MIN_PAUSE, longest)
     }
 }
 
@@ -51,6 +52,7 @@ impl Pages {
         // A pairing is `None` while its step runs. Steps run side by side, so a silent site delays no other.
         let mut schedules: HashMap<String, Option<Schedule>> = HashMap::new();
         let mut steps = JoinSet::new();
+        let clock = self.0.intake.clock();
         loop {
             let has_answers = is_leader() && Box::pin(self.advance_answers()).await;
             let links = if is_leader() {
@@ -61,11 +63,15 @@ impl Pages {
             schedules.retain(|link, schedule| schedule.is_none() || links.contains(link));
             for link in links {
                 let entry = schedules.entry(link.clone());
-                if let Some(schedule) = entry.or_insert_with(|| Some(Schedule::new())).take() {
+                if let Some(schedule) = entry
+                    .or_insert_with(|| Some(Schedule::new(String::new(), clock.now())))
+                    .take()
+                {
                     steps.spawn(self.clone().step(link, schedule));
                 }
             }
-            let start = Instant::now();
+            let start = clock.now();
+            let elapsed = || clock.now().saturating_sub(start);
             let mut pause = if has_answers {
                 ANSWER_PAUSE
             } else if steps.is_empty() {
@@ -76,12 +82,12 @@ impl Pages {
             loop {
                 tokio::select! {
                     Some(Ok((link, schedule))) = steps.join_next() => {
-                        let next = Schedule::pause(&schedule, MAX_LOCAL_PAUSE);
-                        pause = pause.min(start.elapsed() + next);
+                        let next = Schedule::pause(&schedule, clock.now(), MAX_LOCAL_PAUSE);
+                        pause = pause.min(elapsed() + next);
                         schedules.insert(link, Some(schedule));
                     }
                     () = self.0.pairing_news.notified() => break,
-                    () = sleep(pause.saturating_sub(start.elapsed())) => break,
+                    () = clock.sleep(Duration::from_secs(pause.saturating_sub(elapsed()))) => break,
                 }
             }
         }
@@ -118,22 +124,18 @@ impl Pages {
     async fn step(self, link: String, mut schedule: Schedule) -> (String, Schedule) {
         let req = self.own_context();
         match prepare_pairing(req.services(), &*self.0, &link).await {
-            Ok(state) if state != schedule.state => {
-                schedule = Schedule {
-                    state,
-                    ..Schedule::new()
-                };
-            }
+            Ok(state) if state != schedule.state => schedule = Schedule::new(state, req.clock()),
             Ok(_) => {}
             Err(refusal) => tracing::debug!(?refusal, "a pairing couldn't be prepared"),
         }
-        if schedule.next_call <= Instant::now() {
+        if !schedule.call_pause.contains(&req.clock()) {
             // The step may have created a venture, which only a newer model has.
             let req = self.own_context();
             if let Err(refusal) = call_site(req.services(), &*self.0, &link).await {
                 tracing::debug!(?refusal, "a pairing's other site couldn't be called");
             }
-            schedule.next_call = Instant::now() + schedule.pause(MAX_CALL_PAUSE);
+            let now = req.clock();
+            schedule.call_pause = now..now + schedule.pause(now, MAX_CALL_PAUSE);
         }
         (link, schedule)
     }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
 
 use folkmoot_chain::clock::Clock;
@@ -23,6 +24,14 @@ const MICROSOFT_QUOTA: &str =
     "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException";
 const WRONG_PASSWORD: &str = "535 5.7.8 Username and Password not accepted";
 
+pub(super) const LIMITS: [&str; 5] = [
+    RATE_LIMIT,
+    MINUTE_LIMIT,
+    LOGIN_LIMIT,
+    GMAIL_QUOTA,
+    MICROSOFT_QUOTA,
+];
+
 /// The times of recent events.
 #[derive(Default)]
 struct Window(VecDeque<u64>);
@@ -39,7 +48,7 @@ pub(super) fn list_of(count: usize) -> String {
     format!("Name\tEmail{}", rows.collect::<String>())
 }
 
-fn recipient(mail: &str) -> String {
+pub(super) fn recipient(mail: &str) -> String {
     between(mail, "To: ", "\n").to_owned()
 }
 
@@ -109,20 +118,22 @@ impl Club {
     }
 }
 
-#[tokio::test]
-async fn every_invitation_arrives_once_through_a_server_that_throttles() {
-    const COUNT: usize = 100;
-    let mut coop = Coop::create("names", &list_of(COUNT)).await;
-    let clock = Arc::clone(&coop.club.world.clock);
+/// Makes the mail server throttle as providers do, and returns its refusals.
+pub(super) fn throttle(
+    club: &Club,
+    logins_per_hour: usize,
+    per_day: usize,
+) -> Receiver<&'static str> {
+    let clock = Arc::clone(&club.world.clock);
     let [mut logins, mut minute, mut day]: [Window; 3] = Default::default();
     let mut attempts = 0;
     let mut is_gmail = true;
-    let (refusals, refused) = std::sync::mpsc::channel();
-    coop.club.mailbox.apply(move |line| {
+    let (refusals, refused) = channel();
+    club.mailbox.apply(move |line| {
         let now = clock.now();
-        let is_spent = day.count(DAY, now) >= 75;
+        let is_spent = day.count(DAY, now) >= per_day;
         let reply = match line.split(' ').next().unwrap() {
-            "AUTH" if logins.count(3_600, now) >= 2 => Some(LOGIN_LIMIT),
+            "AUTH" if logins.count(3_600, now) >= logins_per_hour => Some(LOGIN_LIMIT),
             "AUTH" => {
                 logins.0.push_back(now);
                 None
@@ -140,9 +151,17 @@ async fn every_invitation_arrives_once_through_a_server_that_throttles() {
             }
             _ => None,
         };
-        refusals.send(reply).ok();
+        refusals.send(reply?).ok();
         reply
     });
+    refused
+}
+
+#[tokio::test]
+async fn every_invitation_arrives_once_through_a_server_that_throttles() {
+    const COUNT: usize = 100;
+    let mut coop = Coop::create("names", &list_of(COUNT)).await;
+    let refused = throttle(&coop.club, 2, 75);
     coop.start_mailing(1).await;
     let mut mails = coop.club.mails(30).await;
     // The clock stands still, so the outbox is waiting. None of its links is offered for sending again.
@@ -153,7 +172,7 @@ async fn every_invitation_arrives_once_through_a_server_that_throttles() {
 
     let recipients: BTreeSet<_> = mails.iter().map(|mail| recipient(mail)).collect();
     assert_eq!((mails.len(), recipients.len()), (COUNT, COUNT));
-    let replies: BTreeSet<_> = refused.try_iter().flatten().collect();
+    let replies: BTreeSet<_> = refused.try_iter().collect();
     let expected = [RATE_LIMIT, MINUTE_LIMIT, GMAIL_QUOTA, MICROSOFT_QUOTA];
     assert!(replies.is_superset(&expected.into()), "{replies:?}");
     let batch = coop.api("invitations/1");

@@ -147,20 +147,33 @@ impl TwoSites {
         site.agree(member, &plan.page).await;
     }
 
-    /// Reloads a page until it has a text. Sites exchange the progress of a plan in real time.
+    /// Reloads a page until it has a text.
     pub(super) async fn until(&self, member: &mut Browser, path: &str, text: &str) {
+        self.until_page(member, path, |html| html.contains(text))
+            .await;
+    }
+
+    /// Reloads a page until it passes a check. The sites' clocks run meanwhile, so that they exchange their progress.
+    pub(super) async fn until_page(
+        &self,
+        member: &mut Browser,
+        path: &str,
+        is_ready: impl Fn(&str) -> bool,
+    ) {
         let clubs = [&self.town.club, &self.country.club];
         let mut settled_at = Vec::new();
-        for _ in 0..600 {
+        for _ in 0..3_000 {
             if heights(&clubs).await != settled_at {
                 settled_at = settle_clubs(&clubs).await;
             }
-            if member.open(path).await.html.contains(text) {
+            if is_ready(&member.open(path).await.html) {
                 return;
             }
-            tokio::time::sleep(Duration::from_millis(200)).await;
+            for club in clubs {
+                club.waits(Duration::from_secs(1)).await;
+            }
         }
-        panic!("{path} never showed {text:?}:\n{}", member.html);
+        panic!("{path} never showed the expected text:\n{}", member.html);
     }
 }
 

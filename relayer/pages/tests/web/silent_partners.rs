@@ -131,14 +131,9 @@ pub(super) async fn summarise_one_ballot(sites: &TwoSites, count: &str) {
 }
 
 pub(super) async fn until_silence_ends(sites: &TwoSites, member: &mut Browser) {
-    for _ in 0..600 {
-        sites.settles().await;
-        if !member.open("/").await.html.contains(SILENT) {
-            return;
-        }
-        tokio::time::sleep(std::time::Duration::from_millis(200)).await;
-    }
-    panic!("the silence never ended:\n{}", member.html);
+    sites
+        .until_page(member, "/", |html| !html.contains(SILENT))
+        .await;
 }
 
 #[tokio::test]

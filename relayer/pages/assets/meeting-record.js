@@ -1,4 +1,4 @@
-// Saves a meeting's notes and results while the secretary types. It sends only the items that have changed, so that two
+// Saves a meeting's notes and results while the secretary types. It sends only the fields that have changed, so that two
 // people can work on one meeting. The tab keeps each change until the site has it, in case the connection is lost.
 
 export {};
@@ -12,7 +12,9 @@ const form = /** @type {HTMLFormElement} */ (document.getElementById('form-minut
 const status = /** @type {HTMLElement} */ (document.getElementById('record-status'));
 const closingNotes = /** @type {HTMLElement} */ (form.querySelector('.field:has([name=minutes-notes])'));
 const items = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-item]'))];
-const unsaved = new Set(items.filter((item) => 'unsaved' in item.dataset));
+const parts = [...items, closingNotes];
+/** The names of the fields whose changes the site hasn't got. */
+const unsaved = new Set(items.flatMap((item) => item.dataset.unsaved?.match(/\S+/g) ?? []));
 /** A voting card is used on other people's devices, so its tab keeps nothing. */
 const tab = document.getElementById('card-session') ? undefined : sessionStorage;
 /**
@@ -37,11 +39,23 @@ const storageKey = (part) => `changes ${location.pathname} ${part.dataset.item ?
  */
 const isCheckbox = (field) => field.type === 'checkbox';
 
-/** @param {HTMLElement} part */
-function encode(part) {
-  const fields = fieldsOf(part).filter((field) => !isCheckbox(field) || field.checked);
-  return new URLSearchParams(fields.map((field) => [field.name, field.value])).toString();
+/** @param {Field} field */
+const valueOf = (field) => (isCheckbox(field) && !field.checked ? '' : field.value);
+
+/**
+ * @param {Field} field
+ * @param {string} value
+ */
+function fill(field, value) {
+  if (isCheckbox(field)) field.checked = value !== '';
+  else if (field.value !== value) field.value = value;
 }
+
+/** @param {HTMLElement} part */
+const unsavedIn = (part) => fieldsOf(part).filter((field) => unsaved.has(field.name));
+
+/** @param {HTMLElement} part */
+const encode = (part) => new URLSearchParams(fieldsOf(part).map((field) => [field.name, valueOf(field)])).toString();
 
 /** @param {'saved' | 'saving' | 'offline' | 'refused'} state */
 function report(state) {
@@ -65,8 +79,8 @@ function save() {
 
 async function sendChanges() {
   let isRefused = false;
-  for (const part of [...unsaved]) {
-    if (!(await send(part))) isRefused = true;
+  for (const part of parts) {
+    if (unsavedIn(part).length > 0 && !(await send(part))) isRefused = true;
   }
   if (isRefused) report('refused');
   else if (unsaved.size === 0) report('saved');
@@ -77,10 +91,11 @@ async function sendChanges() {
  * @param {HTMLElement} part
  */
 async function send(part) {
-  const sent = encode(part);
-  known.get(part)?.push(sent);
+  const sent = new Map(unsavedIn(part).map((field) => [field.name, valueOf(field)]));
+  const state = encode(part);
+  known.get(part)?.push(state);
   keep(part);
-  const body = new URLSearchParams(`${sent}&form=minutes&button=save-record`);
+  const body = new URLSearchParams([...sent, ['form', 'minutes'], ['button', 'save-record']]);
   body.set('csrf', String(new FormData(form).get('csrf')));
   const response = await fetch(location.pathname, { method: 'POST', body });
   if (response.status >= 500 || response.status === 429) throw new Error(`status ${response.status}`);
@@ -89,13 +104,21 @@ async function send(part) {
     const fresh = page.getElementById(old.id);
     if (fresh && !fresh.isEqualNode(old)) old.replaceChildren(...fresh.childNodes);
   }
-  const isSaved = response.redirected && page.getElementById(status.id) !== null;
-  if (isSaved) known.set(part, [sent]);
-  if (isSaved && encode(part) === sent) {
-    unsaved.delete(part);
-    tab?.removeItem(storageKey(part));
+  if (!response.redirected || page.getElementById(status.id) === null) return false;
+  const saved = new URLSearchParams(state);
+  for (const field of fieldsOf(part)) {
+    const fresh = /** @type {Field | undefined} */ (page.getElementsByName(field.name)[0]);
+    if (sent.get(field.name) === valueOf(field)) unsaved.delete(field.name);
+    else if (fresh && !unsaved.has(field.name) && field !== document.activeElement) {
+      // Another editor may have saved this field.
+      fill(field, valueOf(fresh));
+      saved.set(field.name, valueOf(fresh));
+    }
   }
-  return isSaved;
+  known.set(part, [saved.toString()]);
+  if (unsavedIn(part).length === 0) tab?.removeItem(storageKey(part));
+  else keep(part);
+  return true;
 }
 
 /** @param {HTMLElement} part */
@@ -103,9 +126,12 @@ function keep(part) {
   tab?.setItem(storageKey(part), JSON.stringify([encode(part), ...new Set(known.get(part))]));
 }
 
-/** @param {HTMLElement} part */
-function markChanged(part) {
-  unsaved.add(part);
+/**
+ * @param {HTMLElement} part
+ * @param {Field} field
+ */
+function markChanged(part, field) {
+  unsaved.add(field.name);
   report('saving');
   saveAfter(PAUSE_MS);
   keep(part);
@@ -124,17 +150,18 @@ function restore(part) {
   const saved = new URLSearchParams(shown);
   for (const field of fieldsOf(part)) {
     if (earlier.every((state) => state.get(field.name) !== saved.get(field.name))) continue;
-    if (isCheckbox(field)) field.checked = typed.has(field.name);
-    else field.value = typed.get(field.name) ?? field.value;
+    const value = typed.get(field.name) ?? valueOf(field);
+    if (value === valueOf(field)) continue;
+    fill(field, value);
+    markChanged(part, field);
   }
-  if (encode(part) !== shown) markChanged(part);
-  else if (!unsaved.has(part)) tab?.removeItem(storageKey(part));
+  if (unsavedIn(part).length === 0) tab?.removeItem(storageKey(part));
 }
 
 report(unsaved.size === 0 ? 'saved' : 'refused');
 closingNotes.dataset.item = 'closing';
-for (const part of [...items, closingNotes]) {
-  part.addEventListener('input', () => markChanged(part));
+for (const part of parts) {
+  part.addEventListener('input', ({ target }) => markChanged(part, /** @type {Field} */ (target)));
   part.addEventListener('focusout', () => saveAfter(0));
   restore(part);
   // After Back, the browser would itself put older values over those that the site has.
@@ -142,10 +169,11 @@ for (const part of [...items, closingNotes]) {
 }
 
 form.addEventListener('formdata', ({ formData }) => {
-  for (const item of items) {
-    formData.delete(`${item.dataset.item}-seen`);
-    if (unsaved.has(item)) continue;
-    for (const field of fieldsOf(item)) formData.delete(field.name);
+  formData.delete('seen-notes');
+  for (const item of items) formData.delete(`${item.dataset.item}-seen`);
+  for (const field of parts.flatMap(fieldsOf)) {
+    if (unsaved.has(field.name)) formData.set(field.name, valueOf(field));
+    else formData.delete(field.name);
   }
 });
 

@@ -75,11 +75,11 @@ struct Row {
     /// What it is in the books, or may be.
     entries: Vec<String>,
     can_change: bool,
-    /// The form for an unrecorded transfer between groups. The entries of such a row already have their labels.
+    /// The form for an unrecorded transfer. The entries of such a row already have their labels.
     transfer_path: Option<String>,
     /// The value and the label of the button that credits it to the member whom it names.
     suggestion: Option<(String, String)>,
-    /// False for a row that seems to be a joint group's, or a transfer between groups.
+    /// False for a row that seems to be a joint group's, or an expected transfer.
     is_own: bool,
     /// The key of the question about its entries.
     question: &'static str,

@@ -144,7 +144,7 @@ impl<'a> Section<'a> {
             Role::Payee => "transfer-arrived",
         };
         self.offer(req, name, side.owed > 0, |form| {
-            preset_from_row(form, side, denom);
+            preset_from_row(form, side.owed, denom);
             transfer(form, denom, 1)
         });
         if side.paid > 0 {
@@ -153,6 +153,7 @@ impl<'a> Section<'a> {
                 offer.about = say!(req.words, "transfer-already-counted", amount = counted);
             }
             self.offer(req, "transfer-back", side.owed < 0, |form| {
+                preset_from_row(form, side.owed.saturating_neg(), denom);
                 transfer(form, denom, -1)
             });
         }
@@ -198,10 +199,10 @@ pub(super) fn path_for_row(group: &Group, row: &StatementRow) -> Option<String> 
 }
 
 /// Fills in the amount and the date from [`path_for_row`]. The row may also include money that is already recorded.
-fn preset_from_row(form: &mut Form<'_>, side: &SideView, denom: &str) {
+fn preset_from_row(form: &mut Form<'_>, owed: i64, denom: &str) {
     let req = form.req;
     let in_row: i64 = req.query_param("amount").parse().unwrap_or(0);
-    let amount = in_row.min(side.owed);
+    let amount = in_row.min(owed);
     if amount > 0 {
         form.preset("amount", req.words.amount(amount.cast_unsigned(), denom));
         form.preset("date", req.query_param("date"));

@@ -190,7 +190,7 @@ async fn create(req: &RequestContext, founding: &Founding) -> Result<(), Refusal
 async fn found(req: &RequestContext, all: &[&Planned]) -> Result<(), Refusal> {
     for one in all {
         let mut transaction = req.site.db.begin_write().await?;
-        one.store_register(transaction.connection(), req.now())
+        one.store_register(req.services(), transaction.connection())
             .await?;
         transaction.commit().await?;
         req.site.registers.refresh(&req.site.db).await?;

@@ -1,5 +1,7 @@
 //! The fields in which the secretary records one item. Those of all items belong to the form for the minutes.
 
+use std::collections::BTreeSet;
+
 use folkmoot_journal::Group;
 use folkmoot_services::meetings::AgendaEntry;
 use folkmoot_services::meetings::listed_name;
@@ -16,11 +18,11 @@ use crate::request::{RequestContext, Values, value};
 pub(super) struct ItemFields<'a> {
     req: &'a RequestContext,
     key: String,
-    /// The stored values, or else the posted ones. Their names lack the item's key.
+    /// The stored values, with the editor's changes. Their names lack the item's key.
     values: Values,
-    /// A hash of the values that the page first showed. A page that was left open must not undo another editor's entries.
-    pub(super) seen: String,
-    is_changed: bool,
+    stored: Values,
+    /// The fields that the editor has changed, and that haven't been saved.
+    unsaved: BTreeSet<String>,
     /// The name and the label of each count.
     pub(super) counts: Vec<(String, String)>,
     /// The name and the label of each candidate's checkbox.
@@ -34,8 +36,8 @@ impl<'a> ItemFields<'a> {
             req,
             key: entry.key(),
             values: Values::new(),
-            seen: String::new(),
-            is_changed: false,
+            stored: Values::new(),
+            unsaved: BTreeSet::new(),
             counts: Vec::new(),
             winners: Vec::new(),
             errors: Vec::new(),
@@ -44,13 +46,8 @@ impl<'a> ItemFields<'a> {
         if let Some(item) = entry.room.as_ref().filter(|item| !item.is_adjourned) {
             fields.add_result(group, item);
         }
-        fields.seen = hash(&fields.values);
-        let posted = fields.posted();
-        fields.is_changed =
-            posted != fields.values && hash(&posted) != req.form_value(&fields.name("seen"));
-        if fields.is_changed {
-            fields.values = posted;
-        }
+        fields.stored = fields.values.clone();
+        fields.apply_changes();
         fields
     }
 
@@ -98,31 +95,39 @@ impl<'a> ItemFields<'a> {
         }
     }
 
-    /// A field that wasn't posted keeps its value.
-    fn posted(&self) -> Values {
+    /// Takes the posted values that differ from those that the page first showed. A page that was left open must not
+    /// undo another editor's entries.
+    fn apply_changes(&mut self) {
         let req = self.req;
-        let mut values = self.values.clone();
-        // Earlier releases had a form for each item's notes.
-        if req.form_value("form") == format!("item-notes{}", self.key) {
-            values.insert(
-                "notes".to_owned(),
-                req.form_value("item-notes").trim().to_owned(),
-            );
-        }
-        // Browsers don't post a checkbox that isn't ticked.
-        if req.posted.contains_key(&self.name("method")) {
-            values.extend(
-                self.winners
-                    .iter()
-                    .map(|(name, _)| (name.clone(), String::new())),
-            );
-        }
-        for (name, value) in &mut values {
-            if let Some(typed) = req.posted.get(&self.name(name)) {
-                *value = typed.trim().replace("\r\n", "\n");
+        let seen = req.form_value(&self.name("seen"));
+        for (field, stored) in &self.stored {
+            // A whole form lacks the checkboxes that aren't ticked. The script posts only its changes.
+            let is_checkbox = self.winners.iter().any(|(name, _)| name == field);
+            let typed = match req.posted.get(&self.name(field)) {
+                Some(typed) => typed.trim().replace("\r\n", "\n"),
+                None if is_checkbox && seen.contains(&format!("{field}:")) => String::new(),
+                None => continue,
+            };
+            let mark = fingerprint(field, &typed);
+            if typed != *stored && !seen.split(' ').any(|shown| shown == mark) {
+                self.values.insert(field.clone(), typed);
+                self.unsaved.insert(field.clone());
             }
         }
-        values
+    }
+
+    /// Returns the fingerprints of the stored values, which the form posts back.
+    pub(super) fn seen(&self) -> String {
+        let all = self
+            .stored
+            .iter()
+            .map(|(field, value)| fingerprint(field, value));
+        all.collect::<Vec<_>>().join(" ")
+    }
+
+    pub(super) fn unsaved_names(&self) -> String {
+        let names = self.unsaved.iter().map(|field| self.name(field));
+        names.collect::<Vec<_>>().join(" ")
     }
 
     pub(super) fn name(&self, field: &str) -> String {
@@ -137,39 +142,70 @@ impl<'a> ItemFields<'a> {
         self.values.contains_key(field)
     }
 
-    pub(super) const fn is_changed(&self) -> bool {
-        self.is_changed
+    pub(super) fn is_changed(&self) -> bool {
+        !self.unsaved.is_empty()
     }
 
     /// Saves the notes and the result separately, so that a mistake in one doesn't lose the other.
     pub(super) async fn save(&mut self, group: &Group, meeting: i64, entry: &AgendaEntry<'_>) {
-        let mut changes = vec![(Some(self.value("notes").to_owned()), None)];
-        if let Some(item) = entry.room.as_ref().filter(|_| self.has("method")) {
+        let (notes, others): (Vec<_>, Vec<_>) = self
+            .unsaved
+            .iter()
+            .cloned()
+            .partition(|field| field == "notes");
+        let unchanged = || ItemChange {
+            key: self.key.clone(),
+            notes: None,
+            result: None,
+            outgoing: None,
+        };
+        let mut changes = Vec::new();
+        if !notes.is_empty() {
+            let text = self.value("notes").to_owned();
+            changes.push((
+                notes,
+                ItemChange {
+                    notes: Some(text),
+                    ..unchanged()
+                },
+            ));
+        }
+        if let Some(item) = entry.room.as_ref().filter(|_| !others.is_empty()) {
             match self.result(item) {
-                Ok(result) => changes.push((None, Some(result))),
+                Ok(result) => changes.push((
+                    others,
+                    ItemChange {
+                        result: Some(result),
+                        ..unchanged()
+                    },
+                )),
                 Err(error) => self.errors.push(error),
             }
         }
-        for (notes, result) in changes {
-            let key = self.key.clone();
+        for (fields, item) in changes {
             let change = RecordChange {
-                items: vec![ItemChange {
-                    key,
-                    notes,
-                    result,
-                    outgoing: None,
-                }],
+                items: vec![item],
                 ..RecordChange::default()
             };
-            if let Err(error) = room::record(self.req.services(), group, meeting, change).await {
-                let words = &self.req.words;
-                let (reason, _) = words.reason_for_members(&error.detail);
-                self.errors.push(if error.detail.is_empty() {
-                    Refusal::from(error).sentence(words)
-                } else {
-                    words.capitalised(&reason)
-                });
+            match room::record(self.req.services(), group, meeting, change).await {
+                Ok(()) => self.mark_saved(fields),
+                Err(error) if error.detail.is_empty() => {
+                    self.errors
+                        .push(Refusal::from(error).sentence(&self.req.words));
+                }
+                Err(error) => {
+                    let (reason, _) = self.req.words.reason_for_members(&error.detail);
+                    self.errors.push(self.req.words.capitalised(&reason));
+                }
             }
+        }
+    }
+
+    fn mark_saved(&mut self, fields: Vec<String>) {
+        for field in fields {
+            self.unsaved.remove(&field);
+            let saved = self.value(&field).to_owned();
+            self.stored.insert(field, saved);
         }
     }
 
@@ -231,10 +267,10 @@ impl<'a> ItemFields<'a> {
     }
 }
 
-fn hash(values: &Values) -> String {
-    let filled: Vec<_> = values
-        .iter()
-        .filter(|(_, value)| !value.is_empty())
-        .collect();
-    hex::encode(&Sha256::digest(serde_json::json!(filled).to_string())[..8])
+/// Identifies the value that a page showed in a field, without repeating a long text.
+pub(super) fn fingerprint(field: &str, value: &str) -> String {
+    format!(
+        "{field}:{}",
+        hex::encode(&Sha256::digest(value.trim())[..8])
+    )
 }

@@ -84,11 +84,12 @@ impl<'a> Items<'a> {
             };
             let mut fields = ItemFields::new(req, group, &entry);
             // Somebody whose right to edit has just ended gets the reason, and keeps their text.
-            if fields.is_changed() {
+            let is_changed = fields.is_changed();
+            if is_changed {
                 fields.save(group, meeting.id, &entry).await;
                 has_saved = true;
             }
-            card.fields = (is_editor || fields.is_changed()).then_some(fields);
+            card.fields = (is_editor || is_changed).then_some(fields);
             if let Some(item) = &entry.room {
                 sitting.describe(req, &mut card, roll, item);
                 sitting.add_forms(page, &mut card, item).await;

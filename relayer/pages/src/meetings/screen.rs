@@ -11,6 +11,7 @@ use folkmoot_words::say;
 
 use super::agenda::{Agenda, AgendaForms};
 use super::attendance::Attendance;
+use super::item_fields::fingerprint;
 use super::items::Items;
 use super::signers::SignerFields;
 use super::{changes, minutes, questions, wording};
@@ -362,9 +363,7 @@ async fn edit_minutes<'a>(
         .hidden_field("revision", record.revision())
         .parse()
         .ok();
-    let has_notes =
-        req.posted.contains_key("minutes-notes") && form.error_of("minutes-notes").is_empty();
-    let notes = has_notes.then(|| notes.unwrap_or_default());
+    let notes = changed_notes(&mut form, record, notes.unwrap_or_default());
     if form.is_sent() && req.form_value("button") == SAVE {
         // The signers needn't have been chosen yet.
         for field in ["chair", "secretary"] {
@@ -394,6 +393,18 @@ async fn edit_minutes<'a>(
     }
     page.check(&form);
     Ok(Some(form))
+}
+
+/// Returns the closing notes if this editor has changed them. Otherwise another editor's newer ones stay.
+fn changed_notes(form: &mut Form<'_>, record: &MeetingRecord, typed: String) -> Option<String> {
+    let field = "minutes-notes";
+    let stored = record.closing_notes();
+    let seen = form.hidden_field("seen-notes", fingerprint(field, stored));
+    if seen == fingerprint(field, &typed) {
+        form.replace_value(field, stored.to_owned());
+        return None;
+    }
+    (form.req.posted.contains_key(field) && form.error_of(field).is_empty()).then_some(typed)
 }
 
 async fn sign<'a>(

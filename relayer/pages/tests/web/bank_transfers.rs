@@ -244,7 +244,7 @@ async fn a_share_that_only_the_bank_shows_is_not_said_to_be_in_the_books() {
     let (site, [mut hana, ..], _) = Box::pin(Venture::running()).await;
     import(&mut hana, &site.hikers, "200.00", "1400.00")
         .await
-        .shows(200, "Transfers between groups that")
+        .shows(200, "Transfers that aren")
         .lacks("In the books:")
         .lacks("form-record-missing");
     save_page(&hana, "unrecorded-transfer");
@@ -256,7 +256,7 @@ async fn a_share_that_only_the_bank_shows_is_not_said_to_be_in_the_books() {
     hana.open(&at(&site.hikers, "statement"))
         .await
         .shows(200, "1 row already matches")
-        .lacks("Transfers between groups that");
+        .lacks("Transfers that aren");
 }
 
 #[tokio::test]

@@ -46,7 +46,8 @@ pub fn schema() -> Schema {
                 "0030_account_lines.sql",
                 "0031_member_list.sql",
                 "0032_partner_balances.sql",
-                "0033_mail_rounds.sql"
+                "0033_mail_rounds.sql",
+                "0034_time_zones.sql"
             ]
         ),
         postgres: postgres_migrations(),
@@ -87,7 +88,8 @@ fn postgres_migrations() -> Migrator {
             "0023_account_lines.sql",
             "0024_member_list.sql",
             "0025_partner_balances.sql",
-            "0026_mail_rounds.sql"
+            "0026_mail_rounds.sql",
+            "0027_time_zones.sql"
         ]
     )
 }

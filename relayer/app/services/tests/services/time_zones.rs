@@ -63,3 +63,26 @@ async fn a_years_accounts_are_the_same_for_readers_in_every_time_zone() {
         assert_eq!(accounts(&site, &club, zone).await, expected, "{zone}");
     }
 }
+
+#[tokio::test]
+async fn an_upgrade_gives_a_group_the_zone_of_most_of_its_subscribers() {
+    let (site, club) = DefaultSite::with_club().await;
+    site.wait_until("2026-02-01T01:36Z").await;
+    site.fund(&club, &HIKERS).await;
+    let visit = treasurer_in(&site, MADRID).await;
+    let (cx, group) = visit.in_group(&club);
+    for (wallet, zone) in [("a", MADRID), ("b", NEW_YORK), ("c", NEW_YORK)] {
+        let insert = sqlx::query(
+            "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups) \
+             VALUES ($1, $1, 'member@example.org', 'en', $2, 0, $3)",
+        );
+        let insert = insert.bind(wallet).bind(zone).bind(&club);
+        insert.execute(cx.db.writer()).await.unwrap();
+    }
+    let migration = sqlx::raw_sql(include_str!("../../migrations/0034_time_zones.sql"));
+    migration.execute(cx.db.writer()).await.unwrap();
+    assert_eq!(
+        books::ledger(cx, group).await.unwrap()[0].date,
+        "2026-01-31"
+    );
+}

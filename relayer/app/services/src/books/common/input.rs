@@ -66,7 +66,7 @@ pub(crate) fn check_amount(amount: u64) -> Result<(), Error> {
     }
 }
 
-/// Returns the day of a Unix time in the caller's zone.
+/// Returns the day of a Unix time in the context's zone. Reports, downloads and statements use the group's.
 pub fn date_of(cx: Context<'_>, at: u64) -> Date {
     let instant = jiff::Timestamp::from_second(at.cast_signed()).unwrap_or_default();
     cx.words.zone.to_datetime(instant).date()

@@ -12,5 +12,6 @@ pub(super) mod names;
 pub(super) mod payer;
 pub(crate) mod second_member;
 pub(super) mod store;
+pub(crate) mod time_zone;
 pub(super) mod types;
 pub mod unreadable;

@@ -155,6 +155,9 @@ pub(crate) enum Setting {
     Dues,
     FirstMonth,
     BankBalances,
+    BankDates,
+    /// The IANA name of the zone in which the books' days begin.
+    TimeZone,
     Stakes,
     Layouts,
     /// The accounts that a group on another site keeps for this site's group.
@@ -181,6 +184,8 @@ impl Setting {
             Self::Dues => "dues",
             Self::FirstMonth => "first-month",
             Self::BankBalances => "bank-balances",
+            Self::BankDates => "bank-dates",
+            Self::TimeZone => "time-zone",
             Self::Stakes => "stakes",
             Self::Layouts => "layouts",
             Self::ReceivedDues => "received-dues",

@@ -291,7 +291,7 @@ pub struct CapitalAccount {
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct LedgerRow {
     pub at: u64,
-    /// The day of `at` in the site's time zone, such as `2027-01-04`.
+    /// The day of `at` in the group's time zone, such as `2027-01-04`.
     pub date: String,
     pub kind: LedgerKind,
     pub is_incoming: bool,
@@ -301,7 +301,7 @@ pub struct LedgerRow {
     #[serde(flatten)]
     pub money: Money,
     pub paid_at: Option<u64>,
-    /// The day of `paid_at` in the site's time zone.
+    /// The day of the last transfer on the bank's statement, or else the day of `paid_at` in the group's time zone.
     pub paid_on: Option<String>,
     pub bank_reference: String,
     pub proposal: Option<ProposalId>,

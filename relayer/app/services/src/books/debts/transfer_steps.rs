@@ -16,7 +16,7 @@ use crate::books::bank_transfers::types::{ObligationKind, Role, TransferStep, Tr
 use crate::books::common::access::{keeper, not_the_treasurer, require_books};
 use crate::books::common::custody::is_same;
 use crate::books::common::input::{check_amount, check_line, checked_date, date_of, invalid};
-use crate::books::common::second_member;
+use crate::books::common::{second_member, time_zone};
 use crate::books::ledger::cancellations;
 use crate::books::obligations::obligation::Obligation;
 
@@ -196,11 +196,13 @@ impl<'a> Target<'a> {
             }
             require_payable(self.obligation)?;
         }
-        let date = checked_date(cx, date)?;
-        let at = if date == date_of(cx, cx.now()) {
+        let day = checked_date(cx, date)?;
+        let words = &time_zone::words(cx, self.side.bank).await?;
+        let today = date_of(Context { words, ..cx }, cx.now());
+        let at = if date.is_none() || day == today {
             cx.now()
         } else {
-            cx.words.read_date(&date.to_string()).unwrap_or_default()
+            words.read_date(&day.to_string()).unwrap_or_default()
         };
         store(cx, &self.rows(TransferKind::Moved, amount, reference, at)?).await
     }

@@ -22,6 +22,7 @@ use crate::books::common::access::require_books;
 use crate::books::common::input::date_of;
 use crate::books::common::names::{named, quoted};
 use crate::books::common::second_member::Endorsements;
+use crate::books::common::time_zone;
 use crate::books::ledger::lines;
 use crate::books::ledger::records::Payment;
 use crate::books::obligations::debtor;
@@ -307,7 +308,12 @@ pub async fn obligation_view(
 ) -> Result<ObligationView, Error> {
     require_books(cx, group)?;
     let readable = &cx.readable.including_former();
-    let cx = Context { readable, ..cx };
+    let words = &time_zone::words(cx, group).await?;
+    let cx = Context {
+        readable,
+        words,
+        ..cx
+    };
     let list = obligations::with_dues(cx, group, id, 1).await?;
     let repeats = Repeats::among(cx, &list).await?;
     let directory = Directory::new(cx, group);
@@ -323,7 +329,12 @@ pub async fn obligations_page(
     require_books(cx, group)?;
     let page = PageRequest::<String>::new(query)?;
     let readable = &cx.readable.including_former();
-    let cx = Context { readable, ..cx };
+    let words = &time_zone::words(cx, group).await?;
+    let cx = Context {
+        readable,
+        words,
+        ..cx
+    };
     // The list needs the cursor's own account, a page of others, and one more to show that another page follows.
     let cursor = page.after.as_deref().unwrap_or_default();
     let list = obligations::with_dues(cx, group, cursor, page.limit + 2).await?;

@@ -24,6 +24,7 @@ use crate::books::common::category::{Category, LedgerPart};
 use crate::books::common::custody::is_same;
 use crate::books::common::input::date_of;
 use crate::books::common::names::{named, quoted};
+use crate::books::common::time_zone;
 use crate::books::common::types::{Money, NamedGroup};
 use crate::books::debts::list as obligations;
 use crate::books::history::amounts::total;
@@ -35,6 +36,7 @@ use crate::books::ledger::position::LinePosition;
 use crate::books::ledger::records::Party;
 use crate::books::obligations::obligation::Obligation;
 use crate::books::statements::expected::{self, Expected};
+use crate::books::statements::matched_dates;
 
 pub const LIST: Route<PageQuery, Paged<BankLedgerRow>> = Route::get(
     "/api/v1/groups/{group}/books/bank-ledger",
@@ -44,7 +46,7 @@ pub const LIST: Route<PageQuery, Paged<BankLedgerRow>> = Route::get(
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct BankLedgerRow {
-    /// The day that the treasurer recorded, such as `2027-01-04`.
+    /// The day on the bank's statement, or else the day that the treasurer recorded, such as `2027-01-04`.
     pub date: String,
     /// The group whose money it is.
     pub books: NamedGroup,
@@ -83,6 +85,9 @@ async fn with_cursors(
     bank: &Group,
 ) -> Result<Vec<(String, BankLedgerRow)>, Error> {
     let denom = require_statement(cx, bank)?;
+    let words = &time_zone::words(cx, bank).await?;
+    let cx = Context { words, ..cx };
+    let dates = matched_dates::load(cx, bank, &denom).await?;
     let mut all = Box::pin(internal_rows(cx, bank, &denom)).await?;
     let classified = classify(cx, bank).await?;
     for mut transaction in expected::in_account(cx, bank, &denom, ALL_TIMES)
@@ -91,6 +96,7 @@ async fn with_cursors(
     {
         if transaction.is_confirmed {
             transaction.anonymise(cx, bank);
+            transaction.date = transaction.date_at_bank(&dates);
             let id = transaction.id();
             let parts = parts_of(bank, &classified, &transaction);
             all.push(with_cursor(&id, row(cx, bank, &denom, transaction, parts)));

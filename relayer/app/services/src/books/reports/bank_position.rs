@@ -2,6 +2,7 @@
 
 use folkmoot_journal::Group;
 use folkmoot_words::say;
+use jiff::ToSpan;
 use jiff::civil::Date;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -17,8 +18,9 @@ use crate::books::history::amounts::total;
 use crate::books::history::movements;
 use crate::books::ledger::index::{self as ledger_index, around, signed};
 use crate::books::obligations::payment_selection::Selection;
+use crate::books::statements::bank_dates::BankDates;
 use crate::books::statements::doubts::price;
-use crate::books::statements::expected::TOLERANCE;
+use crate::books::statements::statement::KEEP_DAYS;
 use crate::books::statements::{bank_balances, expected};
 
 /// The closing balance, `unpaid`, `held` and `in_transit` add up to `expected_balance`.
@@ -52,6 +54,7 @@ pub(crate) async fn position(
     denom: &str,
     (first, last): (Date, Date),
     closing_balance: i64,
+    dates: &BankDates,
 ) -> Result<BankPosition, Error> {
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
@@ -59,12 +62,16 @@ pub(crate) async fn position(
         .await?
         .filter(|(day, _)| *day >= first);
     let from = stated.map_or(last, |(day, _)| day);
-    let expected = expected::in_account(cx, bank, denom, around(from, last)).await?;
+    // The bank may have made a transaction months before or after the day that the books give it.
+    let times = around(
+        from.saturating_sub(KEEP_DAYS.days()),
+        last.saturating_add(KEEP_DAYS.days()),
+    );
+    let expected = expected::in_account(cx, bank, denom, times).await?;
     let expected_on = |day: Date| {
-        let counted = expected
-            .transactions
-            .iter()
-            .filter(|transaction| transaction.is_confirmed && transaction.date <= day);
+        let counted = expected.transactions.iter().filter(|transaction| {
+            transaction.is_confirmed && transaction.date_at_bank(dates) <= day
+        });
         total(
             counted
                 .map(|transaction| transaction.amount)
@@ -77,24 +84,10 @@ pub(crate) async fn position(
         .iter()
         .find(|transaction| transaction.is_opening);
     let stated = stated.filter(|(day, _)| opening.is_none_or(|opening| opening.date <= *day));
-    let statement = stated.map(|(day, bank_balance)| {
-        // A treasurer often marks a transfer a few days after making it.
-        let days = day
-            .series(jiff::Span::new().days(1))
-            .take_while(|later| *later <= last && (*later - day).get_days() <= TOLERANCE);
-        let agreeing = days
-            .map(expected_on)
-            .find(|balance| *balance == bank_balance);
-        compare(
-            cx,
-            denom,
-            day,
-            bank_balance,
-            agreeing.unwrap_or_else(|| expected_on(day)),
-        )
-    });
+    let statement =
+        stated.map(|(day, bank_balance)| compare(cx, denom, day, bank_balance, expected_on(day)));
     let expected_balance = expected_on(last);
-    let unpaid = unpaid(cx, bank, denom, last).await?;
+    let unpaid = unpaid(cx, bank, denom, last, dates).await?;
     let held = held(cx, bank, denom, last);
     let explained = closing_balance.saturating_add(unpaid).saturating_add(held);
     Ok(BankPosition {
@@ -137,7 +130,13 @@ fn compare(
     }
 }
 
-async fn unpaid(cx: Context<'_>, bank: &Group, denom: &str, day: Date) -> Result<i64, Error> {
+async fn unpaid(
+    cx: Context<'_>,
+    bank: &Group,
+    denom: &str,
+    day: Date,
+    dates: &BankDates,
+) -> Result<i64, Error> {
     let mut selection = Selection::during(around(day, day));
     let mut unpaid = 0_i64;
     for obligation in obligations::list(cx, bank, &mut selection).await? {
@@ -149,7 +148,10 @@ async fn unpaid(cx: Context<'_>, bank: &Group, denom: &str, day: Date) -> Result
         };
         let is_approved = obligation.position.is_some() && date_of(cx, obligation.at) <= day;
         if is_approved && obligation.amount.denom == denom {
-            let later = side.rows.iter().filter(|row| date_of(cx, row.at) > day);
+            let later = side
+                .rows
+                .iter()
+                .filter(|row| dates.of_transfer(cx, &obligation, side, row) > day);
             let owed = side.owed().saturating_add(total(later.map(Transfer::paid)));
             unpaid = unpaid.saturating_add(owed.max(0));
         }

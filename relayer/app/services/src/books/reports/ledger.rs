@@ -13,15 +13,21 @@ use crate::books::bank_transfers::types::Role;
 use crate::books::common::access::require_books;
 use crate::books::common::category::LedgerPart;
 use crate::books::common::input::date_of;
+use crate::books::common::time_zone;
 use crate::books::common::types::{LedgerKind, LedgerRow};
 use crate::books::history::movements::{ENTRY, is_payment};
 use crate::books::ledger::lines::{Line, itemise, lines_from};
 use crate::books::ledger::position::LinePosition;
 use crate::books::ledger::records::{EntryKind, Party};
 use crate::books::obligations::obligation::Obligation;
+use crate::books::statements::bank_dates::BankDates;
+use crate::books::statements::matched_dates;
 
 pub async fn ledger(cx: Context<'_>, group: &Group) -> Result<Vec<LedgerRow>, Error> {
     let denom = require_books(cx, group)?;
+    let words = &time_zone::words(cx, group).await?;
+    let cx = Context { words, ..cx };
+    let dates = matched_dates::load(cx, group, &denom).await?;
     let transfers = transfers_of(cx, group).await?;
     let classifier = Classifier::load(cx, group).await?;
     let directory = Directory::new(cx, group);
@@ -30,7 +36,7 @@ pub async fn ledger(cx: Context<'_>, group: &Group) -> Result<Vec<LedgerRow>, Er
     Ok(booked
         .map(|line| {
             let parts = classifier.shown_parts(&line, &directory);
-            row(cx, group, &transfers, line, parts)
+            row(cx, group, &transfers, &dates, line, parts)
         })
         .collect())
 }
@@ -42,6 +48,9 @@ pub async fn ledger_page(
 ) -> Result<Paged<LedgerRow>, Error> {
     let denom = require_books(cx, group)?;
     let page = PageRequest::<LinePosition>::new(query)?;
+    let words = &time_zone::words(cx, group).await?;
+    let cx = Context { words, ..cx };
+    let dates = matched_dates::load(cx, group, &denom).await?;
     let transfers = transfers_of(cx, group).await?;
     let classifier = Classifier::load(cx, group).await?;
     let directory = Directory::new(cx, group);
@@ -52,7 +61,7 @@ pub async fn ledger_page(
     let lines = page.take(rest, LinePosition::of);
     Ok(lines.map(|line| {
         let parts = classifier.shown_parts(&line, &directory);
-        row(cx, group, &transfers, line, parts)
+        row(cx, group, &transfers, &dates, line, parts)
     }))
 }
 
@@ -60,6 +69,7 @@ fn row(
     cx: Context<'_>,
     group: &Group,
     transfers: &Transfers,
+    dates: &BankDates,
     line: Line<'_>,
     parts: Vec<LedgerPart>,
 ) -> LedgerRow {
@@ -67,6 +77,12 @@ fn row(
     let obligation =
         is_payment(movement).then(|| Obligation::of_payment(cx, group, line.position, transfers));
     let (paid_at, bank_reference) = obligation.as_ref().and_then(completion).unzip();
+    let last_transfer = obligation.as_ref().and_then(|obligation| {
+        let sent = obligation.side(Role::Payer)?;
+        let rows = sent.rows.iter().filter(|row| row.paid() > 0);
+        rows.map(|row| dates.of_transfer(cx, obligation, sent, row))
+            .max()
+    });
     let member = || {
         let seat = group.state.seats.last_of(&movement.other)?;
         Some(Party::Member(seat.seat).name(cx, group))
@@ -82,7 +98,7 @@ fn row(
         description: line.description.unwrap_or_default(),
         money: (&movement.coin).into(),
         paid_at,
-        paid_on: paid_at.map(|at| date_of(cx, at).to_string()),
+        paid_on: paid_at.map(|at| last_transfer.unwrap_or_else(|| date_of(cx, at)).to_string()),
         bank_reference: bank_reference.unwrap_or_default(),
         proposal: movement.proposal,
         parts,

@@ -24,6 +24,7 @@ use crate::books::history::amounts::{total, units};
 use crate::books::history::movements;
 use crate::books::ledger::index::{around, signed};
 use crate::books::obligations::payment_selection::Selection;
+use crate::books::statements::bank_dates::BankDates;
 
 /// Amounts are in the currency's smallest unit. The books know nothing of equipment, stock or loans.
 #[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
@@ -69,6 +70,7 @@ pub(super) async fn on(
     last: Date,
     closing_balance: i64,
     bank: Option<&BankPosition>,
+    dates: &BankDates,
 ) -> Result<Position, Error> {
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
@@ -78,7 +80,9 @@ pub(super) async fn on(
         day: day.to_string(),
         ..Position::default()
     };
-    let unbooked_sums = position.add_obligations(cx, group, denom, day).await?;
+    let unbooked_sums = position
+        .add_obligations(cx, group, denom, day, dates)
+        .await?;
     if let Some(bank) = bank {
         add(
             &mut position.has,
@@ -142,6 +146,7 @@ impl Position {
         group: &Group,
         denom: &str,
         day: Date,
+        dates: &BankDates,
     ) -> Result<Unbooked, Error> {
         let mut selection = Selection::during(around(day, day));
         let mut sums = Unbooked::default();
@@ -154,7 +159,7 @@ impl Position {
                 .iter()
                 .filter(|side| side.belongs_to(group))
             {
-                let dated = SideOnDay::new(cx, &obligation, side, day);
+                let dated = SideOnDay::new(cx, &obligation, side, day, dates);
                 if !is_same(side.group, group) {
                     sums.held = sums.held.saturating_add(dated.unbooked);
                     continue;

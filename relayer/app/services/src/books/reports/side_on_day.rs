@@ -11,6 +11,7 @@ use crate::books::history::amounts::total;
 use crate::books::history::movements;
 use crate::books::ledger::group_payment::GroupPayment;
 use crate::books::obligations::obligation::Obligation;
+use crate::books::statements::bank_dates::BankDates;
 
 pub(super) struct SideOnDay {
     /// The amount that had yet to be transferred.
@@ -25,10 +26,12 @@ impl SideOnDay {
         obligation: &Obligation<'_>,
         side: &Side<'_>,
         day: Date,
+        dates: &BankDates,
     ) -> Self {
         let is_unconfirmed = obligation.awaits_confirmation(side);
         let rows = side.rows.iter();
-        let later_rows = rows.filter(|row| is_unconfirmed || date_of(cx, row.at) > day);
+        let later_rows =
+            rows.filter(|row| is_unconfirmed || dates.of_transfer(cx, obligation, side, row) > day);
         let paid_later = total(later_rows.map(Transfer::paid));
         let owed = side.owed().saturating_add(paid_later);
         let received = obligation

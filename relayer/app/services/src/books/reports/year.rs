@@ -21,12 +21,14 @@ use crate::books::common::access::{
 use crate::books::common::category::{Category, ReportRow};
 use crate::books::common::input::{date_of, invalid};
 use crate::books::common::store::Setting;
+use crate::books::common::time_zone;
 use crate::books::common::unreadable;
 use crate::books::history::amounts::total;
 use crate::books::history::movements::ENTRY;
 use crate::books::ledger::index::{self as ledger_index, around, signed};
 use crate::books::ledger::lines::{Line, Source};
 use crate::books::ledger::records::EntryKind;
+use crate::books::statements::matched_dates;
 
 const MONTHS: usize = 12;
 /// The most rows for income and for spending, so that the report fits on a page.
@@ -178,6 +180,8 @@ pub async fn set_financial_year(
 /// Returns the first day of the financial year that includes today.
 pub async fn current_year_start(cx: Context<'_>, group: &Group) -> Result<Date, Error> {
     require_books(cx, group)?;
+    let words = &time_zone::words(cx, group).await?;
+    let cx = Context { words, ..cx };
     first_day(cx, group, &ReportQuery::default()).await
 }
 
@@ -262,6 +266,8 @@ pub async fn year_report(
     query: &ReportQuery,
 ) -> Result<YearReport, Error> {
     let denom = require_books(cx, group)?;
+    let words = &time_zone::words(cx, group).await?;
+    let cx = Context { words, ..cx };
     let first = first_day(cx, group, query).await?;
     let after = |months: usize| first.saturating_add(Span::new().months(months as i64));
     let last = after(MONTHS - 1).last_of_month();
@@ -281,8 +287,19 @@ pub async fn year_report(
             }
         }
     }
+    let dates = matched_dates::load(cx, group, &denom).await?;
     let bank = if has_own_account(group) {
-        Some(report_bank::position(cx, group, &denom, (first, last), totals.closing_balance).await?)
+        Some(
+            report_bank::position(
+                cx,
+                group,
+                &denom,
+                (first, last),
+                totals.closing_balance,
+                &dates,
+            )
+            .await?,
+        )
     } else {
         None
     };
@@ -293,6 +310,7 @@ pub async fn year_report(
         last,
         totals.closing_balance,
         bank.as_ref(),
+        &dates,
     ))
     .await?;
     let unreadable = unreadable::warning(cx, group.address()).await?;

@@ -10,6 +10,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use jiff::civil::Date;
 
+use super::bank_dates::{BankDates, transfer_source};
 use super::statement::day_number;
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -152,6 +153,11 @@ impl Expected {
 
     pub(crate) fn id(&self) -> String {
         short_id(&self.source)
+    }
+
+    /// Returns the bank's day, or else the recorded one.
+    pub(crate) fn date_at_bank(&self, dates: &BankDates) -> Date {
+        dates.get(&self.id()).unwrap_or(self.date)
     }
 
     pub(crate) fn payer(&self) -> Option<SeatId> {
@@ -412,19 +418,15 @@ impl Account<'_> {
                 ..self.of_transfer(obligation, side, row.number, row.moved(), row.at)
             });
         }
-        // Even an unrecorded arrival explains a row, which would otherwise be offered as income and be counted twice.
-        if side.owed() > 0 && (side.role == Role::Payee || obligation.handover.is_some()) {
-            all.push(Expected {
-                is_confirmed: false,
-                unrecorded: Some(obligation.id()),
-                ..self.of_transfer(
-                    obligation,
-                    side,
-                    side.next_number,
-                    side.owed(),
-                    self.cx.now(),
-                )
-            });
+        // Even an unrecorded transfer explains a row, which would otherwise be entered in the books a second time.
+        if side.owed() != 0 {
+            let (number, now) = (side.next_number, self.cx.now());
+            let mut next = self.of_transfer(obligation, side, number, side.owed(), now);
+            let arose = (date_of(self.cx, obligation.at) - next.date).get_days();
+            next.window = *next.window.start().min(&(arose - TOLERANCE))..=*next.window.end();
+            next.is_confirmed = false;
+            next.unrecorded = Some(obligation.id());
+            all.push(next);
         }
         all
     }
@@ -439,18 +441,7 @@ impl Account<'_> {
     ) -> Expected {
         let cx = self.cx;
         let payer = obligation.payer;
-        // Stored matches quote these sources, so a side's first transfer has no number.
-        let mut source = match (side.role, obligation.position, &obligation.between) {
-            _ if obligation.handover.is_some() => {
-                format!("handover {} {}", obligation.at, obligation.amount)
-            }
-            (Role::Payer, Some(position), _) => format!("{} {}", payer.address(), position.index),
-            (Role::Payee, _, Some(between)) => between.entry.reference.clone(),
-            _ => obligation.id(),
-        };
-        if number > 0 {
-            source = format!("{source} {number}");
-        }
+        let source = transfer_source(obligation, side, number);
         let mut expected = Expected::new(source, date_of(cx, at), side.signed(amount));
         let is_joint_money =
             obligation.handover.is_some() || (obligation.is_balance && !side.enters_transfers);

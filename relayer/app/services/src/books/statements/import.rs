@@ -15,6 +15,7 @@ use serde_json::json;
 
 use super::bank_balances;
 use super::doubts::{self, DATE_ORDERS, SIGNS};
+use super::matched_dates;
 use super::statement::{KEEP_DAYS, Row, Statement, Understood, assign_ids, day_number};
 use super::types::Correction;
 use crate::base::context::Context;
@@ -95,6 +96,7 @@ pub async fn import_statement(cx: Context<'_>, group: &Group, file: &[u8]) -> Re
         return save(cx, group, outcome, previous.rows, encoded).await;
     }
     bank_balances::keep(cx, group, &previous).await?;
+    matched_dates::keep(cx, group, &denom, &previous).await?;
     let mut earlier: Vec<_> = previous.known_rows().into_iter().cloned().collect();
     earlier.sort_by_cached_key(Row::day);
     earlier.iter_mut().for_each(|row| row.is_earlier = true);

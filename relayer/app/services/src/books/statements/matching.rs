@@ -32,6 +32,8 @@ enum Evidence {
 struct Fit {
     evidence: Evidence,
     shared_words: usize,
+    /// An unrecorded transfer has today's date, which says nothing about its row.
+    is_recorded: bool,
     distance: Reverse<i32>,
 }
 
@@ -116,6 +118,7 @@ fn fit(row: &Row, words: &[String], days: i32, expected: &Expected, clues: &Clue
             .iter()
             .filter(|word| clues.all.contains(*word))
             .count(),
+        is_recorded: expected.unrecorded.is_none(),
         distance: Reverse(days.abs()),
     })
 }

@@ -21,6 +21,7 @@ use crate::base::permissions::Operation;
 use crate::base::register::members::MemberList;
 use crate::books::common::access::keeper;
 use crate::books::common::payer::words_in_order;
+use crate::books::common::time_zone;
 use crate::books::common::types::Reconciliation;
 use crate::books::ledger::index::around;
 
@@ -74,6 +75,8 @@ pub(crate) struct Comparison<'a> {
     earlier: Option<i64>,
     /// For each transaction, whether a row of this statement accounts for it, or one of another statement.
     seen: Vec<Option<Seen>>,
+    /// For each transaction, the day of the row that accounts for it.
+    row_days: Vec<Option<String>>,
     last_day: String,
     start: i32,
     covered_from: i32,
@@ -138,6 +141,8 @@ async fn expected_near(
     statement: &Statement,
     first_day: &str,
 ) -> Result<Expectations, Error> {
+    let words = &time_zone::words(cx, bank).await?;
+    let cx = Context { words, ..cx };
     let days = statement.rows.iter().map(|row| row.date.as_str());
     let oldest: Date = days.fold(first_day, Ord::min).parse().unwrap_or_default();
     let from = oldest.saturating_sub((MATCHING_MARGIN + TOLERANCE).days());
@@ -197,12 +202,17 @@ impl<'a> Comparison<'a> {
                 _ => Seen::After,
             })
         });
+        let row_days = pairing
+            .of_expected
+            .iter()
+            .map(|row| row.map(|row| known[row].date.clone()));
         let mut comparison = Self {
             cx,
             bank,
             denom,
             rows: rows.collect(),
             seen: seen.collect(),
+            row_days: row_days.collect(),
             earlier: expectations.earlier,
             opening_day,
             expected,
@@ -263,6 +273,13 @@ impl<'a> Comparison<'a> {
             };
             self.rows.insert(0, opening);
         }
+    }
+
+    /// Returns the recorded transactions that a row accounts for, each with that row's day.
+    pub(super) fn bank_days(&self) -> impl Iterator<Item = (&Expected, &str)> {
+        let all = self.expected.iter().zip(&self.row_days);
+        all.filter(|(transaction, _)| !transaction.is_opening && transaction.unrecorded.is_none())
+            .filter_map(|(transaction, day)| Some((transaction, day.as_deref()?)))
     }
 
     /// Only for callers who may read the statement.

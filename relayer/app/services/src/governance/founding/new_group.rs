@@ -181,7 +181,7 @@ impl Sealed {
             links::use_for(db, &link.hash, cx.wallet()?, &address).await?;
         }
         record_founder(db, &address, cx.wallet()?).await?;
-        self.planned.store_register(db, cx.now()).await?;
+        self.planned.store_register(cx, db).await?;
         if let Some(list) = &self.list {
             list.store(db, &address, cx.now()).await?;
         }

@@ -11,6 +11,7 @@ use crate::base::error::Error;
 use crate::base::register::{PrivateText, Profile, TextKind, add_texts};
 use crate::base::secret::id_of;
 use crate::base::sessions::Expiring;
+use crate::books::common::time_zone;
 
 /// The site's account, which creates a group and pays for it.
 pub struct Sponsor {
@@ -72,7 +73,11 @@ impl Planned {
     }
 
     /// Call this before creating the group, so that the group is never shown as public.
-    pub async fn store_register(&self, db: &mut AnyConnection, now: u64) -> Result<(), Error> {
+    pub async fn store_register(
+        &self,
+        cx: Context<'_>,
+        db: &mut AnyConnection,
+    ) -> Result<(), Error> {
         let profile = Profile {
             group: self.address()?,
             privacy: self.privacy.clone().into(),
@@ -81,8 +86,9 @@ impl Planned {
             ..Profile::default()
         };
         profile.create(db).await?;
+        time_zone::store(db, &profile.group, &cx.words.zone).await?;
         let names = private_names(&self.names, self.secret.as_deref());
-        Ok(add_texts(db, &profile.group, &names, now).await?)
+        Ok(add_texts(db, &profile.group, &names, cx.now()).await?)
     }
 }
 

@@ -17,7 +17,6 @@ mod books;
 mod closed_chain;
 mod committees;
 mod commons;
-mod compat;
 mod confirm;
 mod demo;
 mod describe;
@@ -53,7 +52,6 @@ use folkmoot_services::paths;
 
 pub use api::{site_api_paths, site_api_routes};
 pub use app::restores::{record_restore, restore_sql};
-pub use compat::*;
 pub use demo::member::DemoMember;
 pub use discussion::files::Upload;
 pub use error::Refusal;

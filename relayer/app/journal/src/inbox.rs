@@ -2,7 +2,6 @@
 
 mod ballot_box;
 pub(crate) mod item;
-pub(crate) mod need;
 pub(crate) mod recovery;
 mod tellers;
 
@@ -12,7 +11,6 @@ use folkmoot_api::msg::{Origin, PendingChange, SeatView};
 use folkmoot_rules::{ReviewMode, Status};
 
 use self::item::{InboxItem, RecoveryNeed, SeatEffect, Topic};
-use self::need::{Matter, Need};
 use crate::model::state::Proposal;
 use crate::model::{Group, Model};
 
@@ -24,8 +22,7 @@ impl Model {
             .seats_of(wallet)
             .filter(|(_, seat)| seat.left_at.is_none())
         {
-            let topics = matters(group, own, now)
-                .map(|(matter, until)| (Topic::Matter(matter), until))
+            let topics = decisions(group, own, now)
                 .chain(ballot_box::tasks(group, own.seat, now))
                 .chain(seat_proposals(group, own, now))
                 .chain(key_changes(group, own, now));
@@ -56,21 +53,21 @@ impl Model {
     }
 }
 
-fn matters<'a>(
+fn decisions<'a>(
     group: &'a Group,
     own: &'a SeatView,
     now: u64,
-) -> impl Iterator<Item = (Matter<'a>, u64)> {
+) -> impl Iterator<Item = (Topic<'a>, u64)> {
     let seat = own.seat;
     let proposals = group
         .unfinished()
         .filter_map(move |one| match one.view.status {
-            _ if one.waits_for(seat) => Some((Matter::Vote(one), one.closes_at())),
+            _ if one.waits_for(seat) => Some((Topic::Vote(one), one.closes_at())),
             Status::Resolving { until } if one.view.origin == (Origin::Own { seat }) => {
-                Some((Matter::Amend(one), until))
+                Some((Topic::Amend(one), until))
             }
             Status::Resolving { until } if one.has_objection_of(seat) => {
-                Some((Matter::Objection(one), until))
+                Some((Topic::Objection(one), until))
             }
             _ => None,
         });
@@ -84,10 +81,10 @@ fn matters<'a>(
             .nominations
             .iter()
             .filter(move |one| one.until > now && one.objection.is_none() && one.by != seat);
-        open.map(|one| (Matter::Nomination(&role.role.name), one.until))
+        open.map(|one| (Topic::Nomination(&role.role.name), one.until))
     });
     let core_only = notices
-        .map(|one| (Matter::Notice(one), one.view.ends.at))
+        .map(|one| (Topic::Notice(one), one.view.ends.at))
         .chain(nominations);
     proposals.chain(core_only.filter(|_| own.standing.is_core()))
 }

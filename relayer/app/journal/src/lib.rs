@@ -36,7 +36,6 @@ pub use follower::diff::{CheckReport, Difference};
 pub use follower::{Follower, Snapshot};
 pub use group_cache::{GroupCache, MovementCache};
 pub use inbox::item::{InboxItem, RecoveryNeed, SeatEffect, Topic};
-pub use inbox::need::{Matter, Need};
 pub use inbox::recovery::Approvers;
 pub use model::books::RecordedEntry;
 pub use model::bylaws::BoxBallotSummary;

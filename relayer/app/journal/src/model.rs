@@ -28,6 +28,7 @@ pub(crate) mod seats;
 pub(crate) mod state;
 pub(crate) mod succession;
 mod terms;
+mod wire;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -80,39 +81,39 @@ impl Group {
 
     /// Returns the bylaws and the tellers, or `None` if the group has neither.
     pub fn bylaws(&self) -> Option<&BylawsView> {
-        let view = &self.state.seats.bylaws.as_ref()?.view;
+        let view = &self.state.bylaws.as_ref()?.view;
         (view.bylaws.is_some() || view.tellers.is_some()).then_some(view)
     }
 
     /// Returns the conditions under which voting closes with a meeting, if the group has any.
     pub fn meeting_rules(&self) -> Option<MeetingRules> {
-        self.state.seats.bylaws.as_ref()?.meetings?.rules
+        self.state.bylaws.as_ref()?.meetings?.rules
     }
 
     /// Returns the books of a joint group, if it keeps any.
     pub fn joint_books(&self) -> Option<&JointBooks> {
-        self.state.seats.joint_books.as_deref()
+        self.state.books.joint_books.as_ref()
     }
 
     /// Returns the partners' accounts, once the joint books have started. A contract before 0.4.2 has none.
     pub fn accounts(&self) -> Option<&Accounts> {
-        self.state.seats.accounts.as_deref()
+        self.state.books.accounts.as_ref()
     }
 
     /// Returns a committee's budget, which its parent's bank account holds.
     pub fn budget(&self) -> Option<&Budget> {
-        self.state.seats.funding.as_ref()?.budget.as_ref()
+        self.state.books.funding.as_ref()?.budget.as_ref()
     }
 
     /// Returns the stakes in the books that don't count yet, in seat order.
     pub fn pending_stakes(&self) -> &[PendingStake] {
-        let funding = self.state.seats.funding.as_deref();
+        let funding = self.state.books.funding.as_ref();
         funding.map_or(&[], |funding| &funding.pending_stakes)
     }
 
     /// Returns the key ceremony of the current tellers.
     pub fn ceremony(&self) -> Option<&CeremonyView> {
-        self.state.seats.bylaws.as_ref()?.ceremony.as_ref()
+        self.state.bylaws.as_ref()?.ceremony.as_ref()
     }
 
     /// Returns the amount that proposals may spend. It falls back on the history, because a contract doesn't list a

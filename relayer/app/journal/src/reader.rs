@@ -98,18 +98,17 @@ impl Reader<'_> {
             }),
             None => Arc::new(Box::pin(self.about(before, stale)).await?),
         };
-        let mut seats = match fresh(stale.seats || accounts_may_differ(before, stale)) {
+        let seats = match fresh(stale.seats) {
             Some(state) => Arc::clone(&state.seats),
             None => Arc::new(seats::read(self.contract, before, stale).await?),
         };
-        bylaws::refresh(self.contract, &mut seats, before, stale).await?;
-        Box::pin(governance::refresh(
-            self.contract,
-            &mut seats,
-            before,
-            stale,
-        ))
-        .await?;
+        // The partners' shares change together with their seats.
+        let books = match fresh(stale.seats || accounts_may_differ(before, stale)) {
+            Some(state) => Arc::clone(&state.books),
+            None => Arc::new(Box::pin(seats::books(self.contract, &seats, before, stale)).await?),
+        };
+        let bylaws = bylaws::current(self.contract, before, stale).await?;
+        let governance = Box::pin(governance::current(self.contract, before, stale)).await?;
         let treasury = self.current_treasury(before, stale, &seats).await?;
         let notices = match fresh(stale.notices) {
             Some(state) => Arc::clone(&state.notices),
@@ -127,6 +126,9 @@ impl Reader<'_> {
             about,
             seats,
             treasury,
+            bylaws,
+            governance,
+            books,
             notices,
             proposals,
             unreadable: before
@@ -321,7 +323,7 @@ impl Reader<'_> {
             stale,
         };
         let vote = Box::pin(vote.read(self.now)).await?;
-        let mut electorate = match known.filter(|known| has_same_voters(known, &view)) {
+        let electorate = match known.filter(|known| has_same_voters(known, &view)) {
             Some(before) => before.electorate.clone(),
             None => {
                 let formalities = vote.as_ref().map(|vote| &vote.formalities);
@@ -340,8 +342,7 @@ impl Reader<'_> {
                 reader.read(&first, &ballots, recused).await?
             }
         };
-        electorate.vote = vote;
-        electorate.rule = governance::applied_rule(self.contract, &view, known).await?;
+        let rule = governance::applied_rule(self.contract, &view, known).await?;
         let objections = match view.consent {
             Some(_) => self.contract.objections(id).await?,
             None => Vec::new(),
@@ -356,6 +357,8 @@ impl Reader<'_> {
             content,
             versions,
             electorate,
+            vote,
+            rule,
             ballots,
             objections,
             asks,
@@ -414,7 +417,7 @@ fn possible_stakers(before: Option<&State>, stale: &Stale, seats: &Seats) -> BTr
 
 /// A payment counts in the partners' accounts from the moment that it passes.
 fn accounts_may_differ(before: Option<&State>, stale: &Stale) -> bool {
-    before.is_some_and(|state| state.seats.accounts.is_some()) && !stale.proposals.is_empty()
+    before.is_some_and(|state| state.books.accounts.is_some()) && !stale.proposals.is_empty()
 }
 
 fn has_same_voters(known: &Proposal, view: &ProposalView) -> bool {

@@ -2,6 +2,7 @@
 
 pub(crate) mod location;
 pub(crate) mod rows;
+mod seats_row;
 pub(crate) mod sql;
 
 use std::collections::HashSet;

@@ -2,7 +2,7 @@
 
 use clap::Args;
 use folkmoot_chain::Client;
-use folkmoot_journal::{InboxItem, Matter, Model, Topic};
+use folkmoot_journal::{InboxItem, Model, Topic};
 use serde::Serialize;
 
 use crate::args::ChainArgs;
@@ -100,11 +100,11 @@ fn item(need: &InboxItem<'_>, now: u64) -> Item {
             format!("election show {group} {}", one.view.proposal)
         }
         (Some(one), _) => format!("group show {group} --proposal {}", one.view.proposal),
-        (_, Topic::Matter(Matter::Notice(one))) => format!(
+        (_, Topic::Notice(one)) => format!(
             "group show {} --proposal {}",
             one.view.group, one.view.proposal
         ),
-        (_, Topic::Matter(Matter::Nomination(_))) => format!("role list {group}"),
+        (_, Topic::Nomination(_)) => format!("role list {group}"),
         (_, Topic::WalletRemoval(_)) => format!("group show {group} --seats"),
         _ => format!("recovery show {group} {}", need.seat),
     };

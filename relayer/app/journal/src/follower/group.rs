@@ -66,7 +66,7 @@ impl FollowedGroup {
             // Calls without an event are not in the journal.
             notices: true,
             // An earlier release didn't store when a turn or the wait for founding members ends.
-            about: state.seats.governance.is_none() && (has_turn || awaits_members),
+            about: state.governance.is_none() && (has_turn || awaits_members),
             // This program may be newer than the one that could not read them.
             proposals: state.unreadable.iter().copied().collect(),
             ..Stale::default()

@@ -4,9 +4,8 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::{Approval, Recovery, SeatView};
 use folkmoot_rules::{SeatId, Status};
 
-use super::need::{Matter, Need};
 use crate::model::Group;
-use crate::model::state::Proposal;
+use crate::model::state::{Notice, Proposal};
 
 /// A task for a member, or a pending change that they should know about.
 #[derive(Debug, Clone, Copy)]
@@ -34,14 +33,15 @@ impl<'a> InboxItem<'a> {
         let seat = self.group.state.seats.get(self.seat);
         let name = seat.map_or("", |seat| seat.name.as_str());
         match self.topic {
-            Topic::Matter(matter) => self.need(matter).subject(),
+            Topic::Notice(one) => one.view.title.clone(),
+            Topic::Nomination(role) => role.to_owned(),
             Topic::KeyStep(step) => {
                 let appointment = self.group.bylaws().map(|view| view.appointed_by);
                 let id = appointment.unwrap_or_default();
                 let title = self.group.proposal(id).map_or("", |one| &one.view.title);
                 format!("#{id} {title} ({step}/3)")
             }
-            Topic::Candidacy(one) | Topic::Count(one) | Topic::SeatProposal(one, _) => {
+            Topic::Vote(one) | Topic::Amend(one) | Topic::Objection(one) | Topic::Candidacy(one) | Topic::Count(one) | Topic::SeatProposal(one, _) => {
                 format!("#{} {}", one.view.proposal, one.view.title)
             }
             Topic::Offer(key) | Topic::PayOut(key) => key.to_owned(),
@@ -57,20 +57,11 @@ impl<'a> InboxItem<'a> {
     /// Returns the proposal of this group that the item is about, if any.
     pub const fn proposal(&self) -> Option<&'a Proposal> {
         match self.topic {
-            Topic::Matter(Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one))
+            Topic::Vote(one) | Topic::Amend(one) | Topic::Objection(one)
             | Topic::Candidacy(one)
             | Topic::Count(one)
             | Topic::SeatProposal(one, _) => Some(one),
             _ => None,
-        }
-    }
-
-    pub(crate) const fn need(&self, matter: Matter<'a>) -> Need<'a> {
-        Need {
-            group: self.group,
-            seat: self.seat,
-            matter,
-            until: self.until,
         }
     }
 }
@@ -78,8 +69,16 @@ impl<'a> InboxItem<'a> {
 /// The kinds of inbox item.
 #[derive(Debug, Clone, Copy)]
 pub enum Topic<'a> {
-    /// An action to take in a decision. It is never [`Matter::Wallet`], which [`Topic::WalletRemoval`] replaces.
-    Matter(Matter<'a>),
+    /// Neither the seat nor its delegate has voted.
+    Vote(&'a Proposal),
+    /// The seat's own proposal is blocked.
+    Amend(&'a Proposal),
+    /// The seat's objection is being resolved.
+    Objection(&'a Proposal),
+    /// The seat's group may veto another group's decision.
+    Notice(&'a Notice),
+    /// A nominee gets this role unless the seat objects.
+    Nomination(&'a str),
     /// A proposal that is undecided, or passed and not yet executed, would affect the reader's seat.
     SeatProposal(&'a Proposal, SeatEffect),
     /// The wallet with this key will be removed from the seat, unless a wallet of the seat keeps it.
@@ -106,7 +105,11 @@ impl Topic<'_> {
     /// Returns the kind as it appears in JSON, and in catalog keys after `need-`.
     pub const fn as_str(&self) -> &'static str {
         match self {
-            Self::Matter(matter) => matter.as_str(),
+            Self::Vote(_) => "vote",
+            Self::Amend(_) => "amend",
+            Self::Objection(_) => "objection",
+            Self::Notice(_) => "notice",
+            Self::Nomination(_) => "nomination",
             Self::SeatProposal(one, effect) => effect.as_str(one.view.status),
             Self::WalletRemoval(_) => "wallet",
             Self::Offer(_) => "offer",

@@ -2,6 +2,7 @@
 //!
 //! The follower reads only proxies. The web app adds a copy to the model at each proxy's address.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use folkmoot_api::accounts::Accounts;
@@ -15,8 +16,7 @@ use super::history::{Group, History, Movement};
 use super::index_cache::Indexes;
 use super::joint_books::{HolderChange, Settlements};
 use super::remote::{Proxy, Remote};
-use super::seats::{SeatSet, Seats};
-use super::state::{Proposal, State};
+use super::state::{About, Books, Proposal, State};
 
 /// The history of a group's books, as its site shares it with partners.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -52,7 +52,7 @@ impl Group {
 
     /// Adds the partners' accounts to a copy of a joint group.
     pub fn set_accounts(&mut self, accounts: Option<Accounts>, settlements: Settlements) {
-        Arc::make_mut(&mut self.state.seats).accounts = accounts.map(Box::new);
+        Arc::make_mut(&mut self.state.books).accounts = accounts;
         self.history.settlements = Arc::new(settlements);
     }
 
@@ -63,12 +63,19 @@ impl Group {
     }
 }
 
-impl Seats {
-    /// Builds the seats of a copy.
-    pub fn of_copy(partners: Vec<SeatView>, joint_books: Option<JointBooks>) -> Self {
+impl State {
+    /// Builds the state of a copy, so far without proposals or money.
+    pub fn of_copy(about: About, partners: Vec<SeatView>, joint_books: Option<JointBooks>) -> Self {
         Self {
-            joint_books: joint_books.map(Box::new),
-            ..partners.into()
+            about: Arc::new(about),
+            seats: Arc::new(partners.into()),
+            treasury: Arc::default(),
+            bylaws: None,
+            governance: None,
+            books: Arc::new(Books { joint_books, ..Books::default() }),
+            notices: Arc::default(),
+            proposals: BTreeMap::new(),
+            unreadable: Arc::default(),
         }
     }
 }
@@ -82,7 +89,7 @@ impl Proposal {
         let ballots = asked.iter().filter_map(|seat| group.ballot(self, *seat));
         let mut ballots: Vec<_> = ballots.collect();
         ballots.sort_by_key(|ballot| ballot.seat);
-        let vote = self.electorate.vote.as_deref().map(totals);
+        let vote = self.vote.as_deref().map(totals);
         Self {
             view: ProposalView {
                 concerned: Vec::new(),
@@ -90,10 +97,9 @@ impl Proposal {
             },
             content: self.content.clone(),
             versions: self.versions.clone(),
-            electorate: SeatSet {
-                vote: vote.map(Box::new),
-                ..asked.into()
-            },
+            electorate: asked.into(),
+            vote: vote.map(Box::new),
+            rule: None,
             ballots,
             objections: Vec::new(),
             asks: self.asks.clone(),

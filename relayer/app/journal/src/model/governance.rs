@@ -7,7 +7,8 @@ use folkmoot_api::special_rules::{AppliedRule, OfficeView, SpecialRules};
 use folkmoot_rules::{ProposalId, SeatId};
 
 use super::history::Group;
-use super::seats::{Governance, Seats};
+use super::seats::Seats;
+use super::state::Governance;
 use super::state::Proposal;
 use super::terms;
 
@@ -15,7 +16,7 @@ static EMPTY: LazyLock<Governance> = LazyLock::new(Governance::default);
 
 impl Group {
     fn governance(&self) -> &Governance {
-        self.state.seats.governance.as_deref().unwrap_or(&EMPTY)
+        self.state.governance.as_deref().unwrap_or(&EMPTY)
     }
 
     /// Returns the special rules in force, which are empty if the group has none.
@@ -86,6 +87,6 @@ impl Seats {
 impl Proposal {
     /// Returns `None` if only the proposal's procedure applies. `is_outdated` is false once its status is final.
     pub fn applied_rule(&self) -> Option<&AppliedRule> {
-        self.electorate.rule.as_deref()
+        self.rule.as_deref()
     }
 }

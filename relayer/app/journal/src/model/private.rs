@@ -270,7 +270,7 @@ impl<'a> Resolver<'a> {
         let reasons = proposal.ballots.iter_mut().map(|one| &mut one.reason);
         let objections = proposal.objections.iter_mut().map(|one| &mut one.reason);
         (titles.chain(reasons).chain(objections)).for_each(|field| self.text(field));
-        let vote = proposal.electorate.vote.as_mut();
+        let vote = proposal.vote.as_mut();
         if let Some(vote) = vote.and_then(|vote| vote.in_box.as_mut()) {
             let candidates = vote.view.candidates.iter_mut();
             let statements = candidates.filter_map(|one| one.statement.as_mut());

@@ -153,7 +153,7 @@ fn copy_ballots(from: &Proposal, to: &mut Proposal) {
     to.view.tally = from.view.tally;
     to.view.rounds.tally = from.view.rounds.tally;
     to.view.rounds.fallback = from.view.rounds.fallback;
-    let vote = to.electorate.vote.as_mut();
+    let vote = to.vote.as_mut();
     let in_box = vote.and_then(|vote| vote.in_box.as_mut());
     if let Some((from, to)) = from.in_box().zip(in_box) {
         to.ballots.clone_from(&from.ballots);

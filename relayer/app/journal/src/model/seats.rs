@@ -1,131 +1,24 @@
 //! A group's seats, with their keys and pending departures.
 
 use cosmwasm_std::Coin;
-use folkmoot_api::accounts::Accounts;
 use folkmoot_api::action::Action;
-use folkmoot_api::founding::FoundingView;
 use folkmoot_api::invitation::Batch;
-use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{KeysView, SeatView};
 use folkmoot_api::silence::Silence;
-use folkmoot_api::special_rules::{AppliedRule, OfficeView, SpecialRules};
 use folkmoot_protocol::seats::SeatTable;
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 
-use super::bylaws::{FormalVote, GroupBylaws};
-use super::funding::Funding;
 use super::seat_keys::SeatKeys;
 
 /// All seats, including ended ones, indexed by number and by wallet. Cloning it is cheap.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "SeatsRow", into = "SeatsRow")]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Seats {
     pub(crate) table: SeatTable,
     pub(crate) keys: SeatKeys,
     pub(crate) departures: Vec<Departure>,
     pub(crate) batches: Vec<Batch>,
     pub(crate) silent: Vec<Silence>,
-    /// Kept here because `State` and `About` are released with public fields only, and so can't gain one.
-    pub(crate) bylaws: Option<Box<GroupBylaws>>,
-    /// The partners' shares, which change together with their seats.
-    pub(crate) joint_books: Option<Box<JointBooks>>,
-    pub(crate) accounts: Option<Box<Accounts>>,
-    pub(crate) funding: Option<Box<Funding>>,
-    pub(crate) governance: Option<Box<Governance>>,
-}
-
-/// The rules and offices that the contract stores beside the charter.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Governance {
-    pub special_rules: SpecialRules,
-    pub offices: Vec<OfficeView>,
-    pub founding: FoundingView,
-}
-
-/// The serialized form of a group's seats. It stays a plain list, as earlier releases wrote it, while there is nothing to add.
-#[derive(Serialize, Deserialize)]
-#[serde(untagged)]
-pub(crate) enum SeatsRow {
-    Plain(Vec<SeatView>),
-    Full {
-        all: Vec<SeatView>,
-        keys: Vec<KeysView>,
-        departures: Vec<Departure>,
-        #[serde(default, skip_serializing_if = "Vec::is_empty")]
-        batches: Vec<Batch>,
-        #[serde(default, skip_serializing_if = "Vec::is_empty")]
-        silent: Vec<Silence>,
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        bylaws: Option<Box<GroupBylaws>>,
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        joint_books: Option<Box<JointBooks>>,
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        accounts: Option<Box<Accounts>>,
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        funding: Option<Box<Funding>>,
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        governance: Option<Box<Governance>>,
-    },
-}
-
-impl From<SeatsRow> for Seats {
-    fn from(row: SeatsRow) -> Self {
-        match row {
-            SeatsRow::Plain(all) => all.into(),
-            SeatsRow::Full {
-                all,
-                keys,
-                departures,
-                batches,
-                silent,
-                bylaws,
-                joint_books,
-                accounts,
-                funding,
-                governance,
-            } => Self {
-                keys: keys.into_iter().collect(),
-                departures,
-                batches,
-                silent,
-                bylaws,
-                joint_books,
-                accounts,
-                funding,
-                governance,
-                ..all.into()
-            },
-        }
-    }
-}
-
-impl From<Seats> for SeatsRow {
-    fn from(seats: Seats) -> Self {
-        let all = seats.iter().cloned().collect();
-        let keys: Vec<_> = seats.keys.map().iter().cloned().collect();
-        let has_no_lists = keys.is_empty()
-            && seats.departures.is_empty()
-            && seats.batches.is_empty()
-            && seats.silent.is_empty();
-        let has_no_books = seats.joint_books.is_none() && seats.funding.is_none();
-        if has_no_lists && has_no_books && seats.bylaws.is_none() && seats.governance.is_none() {
-            Self::Plain(all)
-        } else {
-            Self::Full {
-                all,
-                keys,
-                departures: seats.departures,
-                batches: seats.batches,
-                silent: seats.silent,
-                bylaws: seats.bylaws,
-                joint_books: seats.joint_books,
-                accounts: seats.accounts,
-                funding: seats.funding,
-                governance: seats.governance,
-            }
-        }
-    }
 }
 
 impl From<Vec<SeatView>> for Seats {
@@ -136,11 +29,6 @@ impl From<Vec<SeatView>> for Seats {
             departures: Vec::new(),
             batches: Vec::new(),
             silent: Vec::new(),
-            bylaws: None,
-            joint_books: None,
-            accounts: None,
-            funding: None,
-            governance: None,
         }
     }
 }
@@ -239,11 +127,6 @@ impl Seats {
             departures: self.departures.clone(),
             batches: self.batches.clone(),
             silent: self.silent.clone(),
-            bylaws: self.bylaws.clone(),
-            joint_books: self.joint_books.clone(),
-            accounts: self.accounts.clone(),
-            funding: self.funding.clone(),
-            governance: self.governance.clone(),
         }
     }
 
@@ -292,51 +175,10 @@ pub(crate) const fn departing_seat(action: &Action) -> Option<SeatId> {
 
 /// A set of seats, stored as ranges of numbers. An electorate of thousands is usually a single range.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "SeatSetRow", into = "SeatSetRow")]
+#[serde(transparent)]
 pub struct SeatSet {
     /// The first and last seat of each range, in ascending order.
     pub(crate) ranges: Vec<(u32, u32)>,
-    /// How an electorate votes under bylaws. Kept here because `Proposal` is released with public fields only.
-    pub(crate) vote: Option<Box<FormalVote>>,
-    /// The special rules under which it votes.
-    pub(crate) rule: Option<Box<AppliedRule>>,
-}
-
-/// The stored form of a set. Without bylaws or special rules it is a plain list, as earlier releases wrote it.
-#[derive(Serialize, Deserialize)]
-#[serde(untagged)]
-enum SeatSetRow {
-    Plain(Vec<(u32, u32)>),
-    Full {
-        ranges: Vec<(u32, u32)>,
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        vote: Option<Box<FormalVote>>,
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        rule: Option<Box<AppliedRule>>,
-    },
-}
-
-impl From<SeatSetRow> for SeatSet {
-    fn from(row: SeatSetRow) -> Self {
-        match row {
-            SeatSetRow::Plain(ranges) => Self {
-                ranges,
-                vote: None,
-                rule: None,
-            },
-            SeatSetRow::Full { ranges, vote, rule } => Self { ranges, vote, rule },
-        }
-    }
-}
-
-impl From<SeatSet> for SeatSetRow {
-    fn from(SeatSet { ranges, vote, rule }: SeatSet) -> Self {
-        if vote.is_none() && rule.is_none() {
-            Self::Plain(ranges)
-        } else {
-            Self::Full { ranges, vote, rule }
-        }
-    }
 }
 
 impl SeatSet {
@@ -375,8 +217,6 @@ impl From<Vec<SeatId>> for SeatSet {
             ranges: runs
                 .filter_map(|run| Some((run.first()?.0, run.last()?.0)))
                 .collect(),
-            vote: None,
-            rule: None,
         }
     }
 }

@@ -4,6 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cosmwasm_std::{Coin, HexBinary};
+use folkmoot_api::accounts::Accounts;
+use folkmoot_api::founding::FoundingView;
+use folkmoot_api::joint_books::JointBooks;
+use folkmoot_api::special_rules::{AppliedRule, OfficeView, SpecialRules};
 use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::{ElectionResult, VoteView};
 use folkmoot_api::bylaws::{Formalities, Seating, Tellers};
@@ -18,7 +22,8 @@ use folkmoot_api::msg::{
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use serde::{Deserialize, Serialize};
 
-use super::bylaws::{BoxBallotSummary, BoxVote, Period};
+use super::bylaws::{BoxBallotSummary, BoxVote, FormalVote, GroupBylaws, Period};
+use super::funding::Funding;
 use super::remote::home_number;
 use super::seats::{SeatSet, Seats, departing_seat};
 
@@ -31,6 +36,9 @@ pub struct State {
     pub seats: Arc<Seats>,
     /// The group's funds.
     pub treasury: Arc<Treasury>,
+    pub(crate) bylaws: Option<Arc<GroupBylaws>>,
+    pub(crate) governance: Option<Arc<Governance>>,
+    pub(crate) books: Arc<Books>,
     /// Other groups' decisions that this group reviews as an oversight group.
     pub notices: Arc<Vec<Notice>>,
     /// The proposals and mirrors, except for unreadable ones.
@@ -78,6 +86,22 @@ impl State {
     }
 }
 
+/// The rules and offices that the contract stores beside the charter.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Governance {
+    pub special_rules: SpecialRules,
+    pub offices: Vec<OfficeView>,
+    pub founding: FoundingView,
+}
+
+/// The contract's records about money that is kept in a bank account.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Books {
+    pub joint_books: Option<JointBooks>,
+    pub accounts: Option<Accounts>,
+    pub funding: Option<Funding>,
+}
+
 /// A group's rules, links to other groups, and roles.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct About {
@@ -117,7 +141,7 @@ impl About {
 }
 
 /// A group's funds.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Treasury {
     /// The totals for each denomination.
     pub sums: Vec<TreasurySum>,
@@ -146,7 +170,7 @@ impl Notice {
 }
 
 /// Everything that a contract stores about a proposal.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Proposal {
     /// The status, rule, deadlines and tally.
     pub view: ProposalView,
@@ -156,6 +180,10 @@ pub struct Proposal {
     pub versions: Vec<VersionView>,
     /// The seats that can vote on it.
     pub electorate: SeatSet,
+    /// How it is voted on under bylaws.
+    pub(crate) vote: Option<Box<FormalVote>>,
+    /// The special rules that apply to it.
+    pub(crate) rule: Option<Box<AppliedRule>>,
     /// In order of their seats. Empty if they are archived: see [`Follower::resume`](crate::Follower::resume).
     pub ballots: Vec<BallotView>,
     /// The blocks raised against it, and how each ended.
@@ -240,7 +268,7 @@ impl Proposal {
 impl Proposal {
     /// Returns what the bylaws require of the proposal, if the group had any when it opened.
     pub fn formalities(&self) -> Option<&Formalities> {
-        Some(&self.electorate.vote.as_ref()?.formalities)
+        Some(&self.vote.as_ref()?.formalities)
     }
 
     /// Whether it is an election or a secret ballot. Its ballots are then in [`Self::box_ballots`].
@@ -297,7 +325,7 @@ impl Proposal {
 
     /// Returns the meeting and the amendments, if the proposal is a motion.
     pub fn motion(&self) -> Option<&Motion> {
-        self.electorate.vote.as_ref()?.motion.as_ref()
+        self.vote.as_ref()?.motion.as_ref()
     }
 
     /// Returns the motion that the proposal amends, and the suggested wording.
@@ -314,11 +342,11 @@ impl Proposal {
     }
 
     pub(crate) fn in_box(&self) -> Option<&BoxVote> {
-        self.electorate.vote.as_ref()?.in_box.as_ref()
+        self.vote.as_ref()?.in_box.as_ref()
     }
 
     fn period(&self) -> Period {
-        let vote = self.electorate.vote.as_ref();
+        let vote = self.vote.as_ref();
         vote.map_or(Period::Voting, |vote| vote.period)
     }
 }

@@ -14,33 +14,27 @@ use tracing::debug;
 
 use super::stale::Stale;
 use crate::model::bylaws::{BoxBallotSummary, BoxVote, FormalVote, GroupBylaws, Period};
-use crate::model::seats::Seats;
 use crate::model::state::State;
 
 type Read<T> = Result<T, ChainError>;
 
-/// Brings the bylaws in `seats` up to date. After the first read, only their own events cause queries.
-pub(super) async fn refresh(
+/// Returns the current bylaws. After the first read, only their own events cause queries.
+pub(super) async fn current(
     contract: GroupReader<'_>,
-    seats: &mut Arc<Seats>,
     before: Option<&State>,
     stale: &Stale,
-) -> Read<()> {
+) -> Read<Option<Arc<GroupBylaws>>> {
     let is_stale = |known: Option<&GroupBylaws>| {
         stale.bylaws
             || known.is_some_and(|known| stale.box_senders.contains_key(&known.view.appointed_by))
     };
-    let bylaws = match before.map(|state| &state.seats.bylaws) {
-        Some(known) if !is_stale(known.as_deref()) => known.clone(),
-        _ => group_bylaws(contract).await?,
-    };
-    if seats.bylaws != bylaws {
-        Arc::make_mut(seats).bylaws = bylaws;
+    match before.map(|state| &state.bylaws) {
+        Some(known) if !is_stale(known.as_deref()) => Ok(known.clone()),
+        _ => Ok(group_bylaws(contract).await?.map(Arc::new)),
     }
-    Ok(())
 }
 
-async fn group_bylaws(contract: GroupReader<'_>) -> Read<Option<Box<GroupBylaws>>> {
+async fn group_bylaws(contract: GroupReader<'_>) -> Read<Option<GroupBylaws>> {
     let view = match contract.bylaws().await {
         Err(error) if error.is_unknown_query() => BylawsView::default(),
         view => view?,
@@ -57,11 +51,11 @@ async fn group_bylaws(contract: GroupReader<'_>) -> Read<Option<Box<GroupBylaws>
         }
         _ => None,
     };
-    Ok(Some(Box::new(GroupBylaws {
+    Ok(Some(GroupBylaws {
         view,
         ceremony,
         meetings,
-    })))
+    }))
 }
 
 fn box_reader<'a>(contract: GroupReader<'a>, address: &'a str) -> BoxReader<'a> {
@@ -108,7 +102,7 @@ impl VoteReader<'_> {
     }
 
     fn has_motions(&self) -> bool {
-        let bylaws = self.state.seats.bylaws.as_ref();
+        let bylaws = self.state.bylaws.as_ref();
         let meetings = bylaws.and_then(|bylaws| bylaws.meetings);
         meetings.is_some_and(|meetings| meetings.has_motions)
     }
@@ -129,7 +123,7 @@ impl VoteReader<'_> {
         let can_change = before.is_some_and(|before| before.awaits_first_ballot());
         match before.and_then(|before| before.formalities()) {
             Some(known) if !can_change => Ok(Some(known.clone())),
-            None if self.state.seats.bylaws.is_none() => Ok(None),
+            None if self.state.bylaws.is_none() => Ok(None),
             _ => self.contract.formalities(id).await,
         }
     }

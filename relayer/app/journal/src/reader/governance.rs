@@ -9,27 +9,21 @@ use folkmoot_protocol::reader::GroupReader;
 
 use super::seats::or_empty;
 use super::stale::Stale;
-use crate::model::seats::{Governance, Seats};
-use crate::model::state::{Proposal, State};
+use crate::model::state::{Governance, Proposal, State};
 
-/// Brings the governance in `seats` up to date. It changes only together with the rules and roles, so a ballot causes no query.
-pub(super) async fn refresh(
+/// Returns the current governance. It changes only together with the rules and roles, so a ballot causes no query.
+pub(super) async fn current(
     contract: GroupReader<'_>,
-    seats: &mut Arc<Seats>,
     before: Option<&State>,
     stale: &Stale,
-) -> Result<(), ChainError> {
-    let governance = match before {
-        Some(state) if !stale.about => state.seats.governance.clone(),
-        _ => read(contract).await?,
-    };
-    if seats.governance != governance {
-        Arc::make_mut(seats).governance = governance;
+) -> Result<Option<Arc<Governance>>, ChainError> {
+    match before {
+        Some(state) if !stale.about => Ok(state.governance.clone()),
+        _ => Ok(read(contract).await?.map(Arc::new)),
     }
-    Ok(())
 }
 
-async fn read(contract: GroupReader<'_>) -> Result<Option<Box<Governance>>, ChainError> {
+async fn read(contract: GroupReader<'_>) -> Result<Option<Governance>, ChainError> {
     let special_rules = or_empty(contract.special_rules().await)?;
     let offices = if special_rules.rules.iter().any(|rule| rule.office.is_some()) {
         contract.offices().await?
@@ -42,7 +36,7 @@ async fn read(contract: GroupReader<'_>) -> Result<Option<Box<Governance>>, Chai
         offices,
         founding,
     };
-    Ok((governance != Governance::default()).then(|| Box::new(governance)))
+    Ok((governance != Governance::default()).then_some(governance))
 }
 
 /// Returns how special rules apply to a proposal. That doesn't change while members vote.
@@ -56,7 +50,7 @@ pub(super) async fn applied_rule(
         && !known.awaits_first_ballot()
         && !view.electorate_kind.is_office()
     {
-        return Ok(known.electorate.rule.clone());
+        return Ok(known.rule.clone());
     }
     let Some(mut applied) = or_empty(contract.applied_rule(view.proposal).await)? else {
         return Ok(None);

@@ -11,9 +11,9 @@ use folkmoot_rules::SeatId;
 use super::stale::Stale;
 use crate::model::funding::Funding;
 use crate::model::seats::{Departure, Seats};
-use crate::model::state::State;
+use crate::model::state::{Books, State};
 
-/// Returns the current seats without bylaws and departures. It reads only what may have changed since `before`.
+/// Returns the current seats without departures. It reads only what may have changed since `before`.
 pub(super) async fn read(
     contract: GroupReader<'_>,
     before: Option<&State>,
@@ -45,24 +45,36 @@ pub(super) async fn read(
     seats.batches = or_empty(contract.invitations().await)?;
     if seats.of_groups().next().is_some() {
         seats.silent = or_empty(contract.silent_groups().await)?;
-        seats.joint_books = or_empty(contract.joint_books().await)?.map(Box::new);
     }
-    if seats.joint_books.is_some() {
-        seats.accounts = or_empty(contract.accounts().await)?.map(Box::new);
-    }
-    seats.funding = match before.filter(|_| !stale.treasury) {
-        Some(before) => before.seats.funding.clone(),
-        None => funding(contract).await?,
-    };
     Ok(seats)
 }
 
-async fn funding(contract: GroupReader<'_>) -> Result<Option<Box<Funding>>, ChainError> {
+pub(super) async fn books(
+    contract: GroupReader<'_>,
+    seats: &Seats,
+    before: Option<&State>,
+    stale: &Stale,
+) -> Result<Books, ChainError> {
+    let mut books = Books::default();
+    if seats.of_groups().next().is_some() {
+        books.joint_books = or_empty(contract.joint_books().await)?;
+    }
+    if books.joint_books.is_some() {
+        books.accounts = or_empty(contract.accounts().await)?;
+    }
+    books.funding = match before.filter(|_| !stale.treasury) {
+        Some(before) => before.books.funding.clone(),
+        None => funding(contract).await?,
+    };
+    Ok(books)
+}
+
+async fn funding(contract: GroupReader<'_>) -> Result<Option<Funding>, ChainError> {
     let funding = Funding {
         pending_stakes: or_empty(contract.pending_stakes().await)?,
         budget: or_empty(contract.budget().await)?,
     };
-    Ok((funding != Funding::default()).then(|| Box::new(funding)))
+    Ok((funding != Funding::default()).then_some(funding))
 }
 
 /// Treats an answer as empty if the contract is of a release that doesn't have it.

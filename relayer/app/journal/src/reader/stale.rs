@@ -229,7 +229,7 @@ impl Stale {
         let are_offices_stale = self.about;
         let has_changed = |proposal: &Proposal| {
             let Proposal { view, asks, .. } = proposal;
-            let vote = proposal.electorate.vote.as_ref();
+            let vote = proposal.vote.as_ref();
             let is_forecast_stale =
                 are_rules_stale || (are_offices_stale && view.electorate_kind.is_office());
             // A recall outdates an office's decision, and the end of an appeal releases it.
@@ -253,7 +253,7 @@ impl Stale {
 
 /// Returns the Unix times at which an office's limits start again, a holder stops counting as chosen, or a wait ends.
 fn governance_deadlines(state: &State) -> Vec<u64> {
-    let Some(governance) = &state.seats.governance else {
+    let Some(governance) = &state.governance else {
         return Vec::new();
     };
     let mut deadlines: Vec<_> = governance.founding.changes_at.into_iter().collect();

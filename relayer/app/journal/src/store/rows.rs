@@ -12,6 +12,7 @@
 //! Earlier releases kept these lists inside the rows `seats`, `proposals/7` and `about`. Such rows can still be read.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::take;
 use std::sync::Arc;
 
 use folkmoot_api::msg::{KeysView, SeatView};
@@ -19,9 +20,10 @@ use folkmoot_protocol::seats::{OfSeat, SeatMap, chunk_number};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use super::seats_row::{FullRow, SeatsRow};
 use crate::error::JournalError;
 use crate::model::seats::{SeatSet, Seats};
-use crate::model::state::{About, Proposal, State};
+use crate::model::state::{About, Books, Proposal, State};
 use crate::store::{Row, Store};
 
 /// The row that records when the others were read.
@@ -55,6 +57,7 @@ pub(crate) fn rows(state: &State, before: Option<&State>, stamp: Stamp) -> Writt
     let mut writer = Writer::default();
     writer.part(STAMP, &stamp, None)?;
     writer.about(&state.about, before.map(|old| &old.about))?;
+    writer.part(SEATS, &SeatsRow::of(state), before.map(SeatsRow::of).as_ref())?;
     writer.seats(&state.seats, before.map(|old| &old.seats))?;
     writer.part("treasury", &state.treasury, before.map(|old| &old.treasury))?;
     writer.part("notices", &state.notices, before.map(|old| &old.notices))?;
@@ -105,8 +108,6 @@ impl Writer {
         if before.is_some_and(|old| Arc::ptr_eq(old, now)) {
             return Ok(());
         }
-        let details_before = before.map(|old| old.without_members());
-        self.part(SEATS, &now.without_members(), details_before.as_ref())?;
         self.map(SEATS, now.table.map(), before.map(|old| old.table.map()))?;
         self.map(KEYS, now.keys.map(), before.map(|old| old.keys.map()))
     }
@@ -189,7 +190,7 @@ fn without_delegations(about: &About) -> About {
 }
 
 fn without_lists(proposal: &Proposal) -> Proposal {
-    let mut vote = proposal.electorate.vote.clone();
+    let mut vote = proposal.vote.clone();
     if let Some(in_box) = vote.as_mut().and_then(|vote| vote.in_box.as_mut()) {
         in_box.ballots.clear();
     }
@@ -197,11 +198,9 @@ fn without_lists(proposal: &Proposal) -> Proposal {
         view: proposal.view.clone(),
         content: proposal.content.clone(),
         versions: proposal.versions.clone(),
-        electorate: SeatSet {
-            ranges: Vec::new(),
-            vote,
-            rule: proposal.electorate.rule.clone(),
-        },
+        electorate: SeatSet { ranges: Vec::new() },
+        vote,
+        rule: proposal.rule.clone(),
         ballots: Vec::new(),
         objections: proposal.objections.clone(),
         asks: proposal.asks.clone(),
@@ -235,9 +234,13 @@ pub(crate) fn state(rows: Vec<Row>, mut shrink: impl FnMut(&mut Arc<Proposal>)) 
         shrink(&mut proposal);
         proposals.insert(proposal.view.proposal, proposal);
     }
+    let mut row = parts.take::<SeatsRow>(SEATS)?.into_full();
     let state = State {
         about: Arc::new(parts.about()?),
-        seats: Arc::new(parts.seats()?),
+        seats: Arc::new(parts.seats(&mut row)?),
+        bylaws: row.bylaws,
+        governance: row.governance,
+        books: Arc::new(Books { joint_books: row.joint_books, accounts: row.accounts, funding: row.funding }),
         treasury: parts.take("treasury")?,
         notices: parts.take("notices")?,
         proposals,
@@ -297,8 +300,14 @@ impl Parts {
         Some(about)
     }
 
-    fn seats(&mut self) -> Option<Seats> {
-        let mut seats: Seats = self.take(SEATS)?;
+    fn seats(&mut self, row: &mut FullRow) -> Option<Seats> {
+        let mut seats = Seats {
+            keys: take(&mut row.keys).into_iter().collect(),
+            departures: take(&mut row.departures),
+            batches: take(&mut row.batches),
+            silent: take(&mut row.silent),
+            ..take(&mut row.all).into()
+        };
         for body in self.take_under(SEATS) {
             for seat in serde_json::from_str::<Vec<SeatView>>(&body).ok()? {
                 seats.table.put(seat);
@@ -320,7 +329,7 @@ impl Parts {
             &mut proposal.electorate.ranges,
         )?;
         self.take_chunks(&format!("{BALLOTS}/{id}"), &mut proposal.ballots)?;
-        let vote = proposal.electorate.vote.as_mut();
+        let vote = proposal.vote.as_mut();
         if let Some(in_box) = vote.and_then(|vote| vote.in_box.as_mut()) {
             self.take_chunks(&format!("{BOX_BALLOTS}/{id}"), &mut in_box.ballots)?;
         }

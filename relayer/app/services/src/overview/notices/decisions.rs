@@ -1,7 +1,7 @@
 //! The votes and other steps on the chain that wait for a member.
 
 use folkmoot_api::msg::{Origin, SeatView};
-use folkmoot_journal::{Group, InboxItem, Matter, PrivateTexts, Proposal, RecoveryNeed, Topic};
+use folkmoot_journal::{Group, InboxItem, PrivateTexts, Proposal, RecoveryNeed, Topic};
 use folkmoot_rules::Status;
 use folkmoot_words::{Words, say};
 
@@ -21,7 +21,7 @@ pub(super) fn tasks(reader: Reader<'_>) -> Vec<Notice> {
 
 /// False for a vote that can't count, and for an officer's vote on a payment to herself.
 pub fn is_asked(cx: Context<'_>, need: &InboxItem<'_>) -> bool {
-    let Topic::Matter(Matter::Vote(vote)) = need.topic else {
+    let Topic::Vote(vote) = need.topic else {
         return true;
     };
     !is_for_former_partner(need.group, vote)
@@ -52,7 +52,7 @@ fn task(reader: Reader<'_>, need: &InboxItem<'_>) -> Notice {
     notice.until = Some(need.until);
     let deadline = deadline.map(|at| words.moment(at, cx.now()));
     describe_for_mail(reader, need, &about, &mut notice);
-    if let Topic::Matter(Matter::Vote(proposal)) = need.topic {
+    if let Topic::Vote(proposal) = need.topic {
         // The news announces a notice period but not its end, so such a vote is mailed like a task.
         notice.set_kind(match proposal.formalities() {
             Some(found) if found.opens_at > proposal.view.opened_at => Kind::Task,
@@ -74,7 +74,7 @@ fn task(reader: Reader<'_>, need: &InboxItem<'_>) -> Notice {
         details.extend(deadline.map(|at| say!(words, "until", at = at)));
     }
     let action = match need.topic {
-        Topic::Matter(Matter::Vote(_)) => "cast-vote",
+        Topic::Vote(_) => "cast-vote",
         Topic::Count(_) => "inbox-count",
         Topic::Candidacy(_) => "inbox-answer",
         Topic::KeyStep(_) => "wizard-continue",
@@ -109,14 +109,14 @@ fn describe_for_mail(reader: Reader<'_>, need: &InboxItem<'_>, about: &str, noti
         mail.proposal = Some((need.group.address().to_owned(), proposal.view.proposal));
     }
     match need.topic {
-        Topic::Matter(Matter::Vote(proposal)) => {
+        Topic::Vote(proposal) => {
             let group = words.foreign(need.group.name());
             let title = reader.quoted_title(need.group, proposal);
             mail.subject = say!(words, "mail-subject-vote", group = group, title = title);
             mail.facts
                 .extend(wording::joint_origin(reader.cx, need.group, proposal));
         }
-        Topic::Matter(Matter::Notice(review)) => {
+        Topic::Notice(review) => {
             mail.subject = format!("{}: {about}", mail.subject);
             mail.facts.push(say!(words, "mail-review"));
             mail.proposal = Some((review.view.group.clone(), review.view.proposal));
@@ -133,8 +133,8 @@ pub fn subject(words: &Words, need: &InboxItem<'_>) -> (String, String) {
         (_, Topic::Count(one)) => format!("{}/count", paths::proposal(group, one.view.proposal)),
         (_, Topic::KeyStep(_)) => paths::below(group, "tellers"),
         (Some(one), _) => paths::proposal(group, one.view.proposal),
-        (_, Topic::Matter(Matter::Notice(_))) => paths::below(group, "house"),
-        (_, Topic::Matter(Matter::Nomination(_))) => paths::below(group, "roles"),
+        (_, Topic::Notice(_)) => paths::below(group, "house"),
+        (_, Topic::Nomination(_)) => paths::below(group, "roles"),
         (_, Topic::Recovery(RecoveryNeed::Complete(_))) => paths::RECOVER.to_owned(),
         _ => paths::seat(group, need.seat),
     };

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::{ContentView, LinkSide};
 use folkmoot_journal::{
-    About, BooksHistory, Group, History, Model, Proxy, Remote, Seats, State, Timeline, Treasury,
+    About, BooksHistory, Group, History, Model, Proxy, Remote, State, Timeline,
     hash_of,
 };
 use folkmoot_protocol::links::Stage;
@@ -114,22 +114,6 @@ fn remote(proxy: &Proxy, address: &str) -> Remote {
     }
 }
 
-fn state(about: About, seats: Seats) -> State {
-    State {
-        about: Arc::new(about),
-        seats: Arc::new(seats),
-        treasury: Arc::new(Treasury {
-            sums: Vec::new(),
-            stakes: BTreeMap::new(),
-            cycles: Vec::new(),
-            claims: Vec::new(),
-        }),
-        notices: Arc::default(),
-        proposals: BTreeMap::new(),
-        unreadable: Arc::new(BTreeSet::new()),
-    }
-}
-
 fn about_nobody(about: &About) -> About {
     About {
         group: about.group.clone(),
@@ -159,7 +143,7 @@ fn placeholder(local: &Group, proxy: &Proxy) -> Group {
     view.group_electorate = Electorate::default();
     view.core_seats = 0;
     view.proposals = 0;
-    let state = state(about, Seats::of_copy(Vec::new(), None));
+    let state = State::of_copy(about, Vec::new(), None);
     let remote = remote(proxy, &proxy.partner().group);
     Group::copy(state, History::default(), BooksHistory::default(), remote)
 }
@@ -246,7 +230,7 @@ impl Builder<'_> {
     }
 
     /// Only the joint group of the link itself may have this site's group as a partner or as its account holder.
-    fn seats(&self, head: &GroupSummary, is_partner: bool) -> Option<Seats> {
+    fn state(&self, about: About, head: &GroupSummary, is_partner: bool) -> Option<State> {
         let proxy = self.incoming.proxy;
         let translate = |word: &str| self.incoming.translate(word);
         let is_joint_group = is_partner && proxy.side == LinkSide::Below;
@@ -270,7 +254,7 @@ impl Builder<'_> {
             is_joint_group
                 || (books.account_holder != local && shares.all(|share| share.group != local))
         });
-        Some(Seats::of_copy(partners, books))
+        Some(State::of_copy(about, partners, books))
     }
 
     fn is_known(&self, address: &str) -> bool {

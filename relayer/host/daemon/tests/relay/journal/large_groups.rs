@@ -181,7 +181,7 @@ async fn the_rows_of_earlier_releases_open_whole_and_are_replaced() {
     let earlier = [
         ("stamp", stamp),
         ("about", json!(state.about)),
-        ("seats", json!(state.seats)),
+        ("seats", json!(state.seats.all())),
         ("treasury", json!(state.treasury)),
         ("notices", json!([])),
         ("unreadable", json!([])),

@@ -19,6 +19,25 @@ use super::http;
 use super::keys::{key_of, sign_text};
 pub use super::mailbox::Mailbox;
 
+/// The forms' required choices, each with the answer that it gets unless a test gives another.
+const USUAL_CHOICES: [(&str, &str, &str); 5] = [
+    ("meeting", "meeting-votes", "site"),
+    ("meeting", "meeting-of", "members"),
+    ("change-meeting", "meeting-votes", "site"),
+    ("invite", "list-kind", "invited"),
+    ("subscribe", "mail-details", "on"),
+];
+
+fn with_choices<'a>(form: &str, fields: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
+    let mut all = fields.to_vec();
+    for (id, field, answer) in USUAL_CHOICES {
+        if id == form && fields.iter().all(|(name, _)| *name != field) {
+            all.push((field, answer));
+        }
+    }
+    all
+}
+
 pub struct Browser {
     http: reqwest::Client,
     origin: String,
@@ -116,7 +135,7 @@ impl Browser {
     pub async fn send(&mut self, form: &str, fields: &[(&str, &str)]) -> &mut Self {
         let fields = [
             &[("form", form), ("csrf", &self.cookies["folkmoot-csrf"])],
-            fields,
+            &with_choices(form, fields),
         ]
         .concat();
         self.follow(self.request(Method::POST, &self.path).form(&fields))
@@ -127,6 +146,14 @@ impl Browser {
     pub async fn send_to(&mut self, path: &str, form: &str, fields: &[(&str, &str)]) -> &mut Self {
         path.clone_into(&mut self.path);
         self.send(form, fields).await
+    }
+
+    /// Submits a form on another page of the group whose page is open.
+    pub async fn send_at(&mut self, page: &str, form: &str, fields: &[(&str, &str)]) -> &mut Self {
+        let (_, rest) = self.path.split_once("/groups/").unwrap();
+        let group = rest.split(['/', '?']).next().unwrap();
+        let path = format!("/groups/{group}/{page}");
+        self.send_to(&path, form, fields).await
     }
 
     /// Starts any request to the site, for [`Self::follow`].
@@ -170,7 +197,9 @@ impl Browser {
         content: &str,
     ) -> &mut Self {
         let file = format!("\"file\"; filename=\"{name}\"\r\nContent-Type: text/html");
-        let fields = [&[("form", "attach")], fields].concat().into_iter();
+        let named = fields.iter().find(|(name, _)| *name == "form");
+        let fields = with_choices(named.map_or("attach", |(_, form)| form), fields);
+        let fields = [&[("form", "attach")], &*fields].concat().into_iter();
         let parts = fields.map(|(name, value)| (format!("\"{name}\""), value));
         let parts: Vec<_> = parts
             .chain([(file, content)])

@@ -94,15 +94,6 @@ impl NewClub {
         self
     }
 
-    /// Posts the form of release 0.1.1, which creates the plain preset.
-    #[must_use]
-    pub fn of_earlier_release(mut self) -> Self {
-        self.answers.remove("stage");
-        self.answers.remove("list-kind");
-        self.answers.remove("election-ballots");
-        self.without_officers()
-    }
-
     pub fn answer(&self, field: &str) -> &str {
         &self.answers[field]
     }

@@ -23,10 +23,14 @@ const PASSKEY_USERS: [&str; 12] = [
 
 /// Returns the public key of a person's passkey, or the address of their wallet.
 pub fn key_of(name: &str) -> String {
+    wallet_of(name).key().to_owned()
+}
+
+pub fn wallet_of(name: &str) -> Wallet {
     if PASSKEY_USERS.contains(&name) {
-        Passkey::of(name).key()
+        Passkey::of(name).wallet()
     } else {
-        ethereum(name).address()
+        Wallet::Ethereum(ethereum(name).address())
     }
 }
 

@@ -68,11 +68,9 @@ fn has_lost_cookies(req: &RequestContext) -> bool {
         && !req.segment("group").is_empty()
 }
 
-/// Whether `folkmoot invitation` is asking for a batch or a link, which its previous step may have just changed.
+/// Whether `folkmoot invitation` is asking for a link, which its previous step may have just changed.
 fn is_invitation_command(uri: &Uri) -> bool {
-    let path = uri.path();
-    uri.query() == Some("format=json")
-        && (path.starts_with("/join/") || path.contains("/invitations"))
+    uri.query() == Some("format=json") && uri.path().starts_with("/join/")
 }
 
 /// Parses a URL-encoded or multipart form into its values and its file. Returns `None` if the body is malformed.

@@ -61,9 +61,6 @@ pub(super) async fn record_rows(
 
 /// `name` is the key of the signing page's subject.
 pub(super) async fn sign_entry(req: &RequestContext, draft: DraftEntry, name: &str) -> Outcome {
-    if req.wants_json() {
-        return Ok(Some(Answer::json(draft.entry)));
-    }
     let mut summary = entry_summary(req, &draft.entry.amount, &draft.details);
     summary.extend(draft.warning.map(|warning| ("repeated-receipt", warning)));
     sign(req, Ok(draft.order), name, summary).await.map(Some)
@@ -145,7 +142,7 @@ async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outc
         let confirms = forms::confirm(req, entry).is_sent();
         let reason = forms::confirm(req, entry).text(forms::DISCARD_REASON);
         forms::check_discard_reason(req, &reason)?;
-        let discards = !reason.is_empty() || req.form_value("button") == forms::DISCARD_ENTRY;
+        let discards = req.form_value("button") == forms::DISCARD_ENTRY;
         let (order, name) = if confirms && !discards {
             (
                 books::confirm_entry(cx, group, &entry.id).await,

@@ -35,9 +35,6 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let saved = bank_details::own(req.services(), group).await?;
     let mut form = Form::new(req, "review");
-    if req.wants_json() {
-        return Ok(Answer::json(saved));
-    }
     form.preset("bank-details", saved.current.as_deref().unwrap_or_default());
     let details = form.bank_details("bank-details");
     if let Some(details) = form.submitted(details) {

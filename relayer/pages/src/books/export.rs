@@ -52,7 +52,7 @@ fn split(mut whole: BankLedgerRow) -> impl Iterator<Item = (BankLedgerRow, Categ
         })
 }
 
-/// The category comes last, so that every released column keeps its place.
+/// The category comes last, so that bookkeepers' import rules find the other columns in their places.
 fn with_category<const N: usize>(mut cells: [Text; N], category: Option<Category>) -> [Text; N] {
     if let Some(last) = cells.last_mut() {
         *last =

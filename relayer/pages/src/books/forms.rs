@@ -50,7 +50,7 @@ pub(super) fn income<'a>(
     (form, income)
 }
 
-/// Asks whether the entry is the opening balance. Earlier commands post this form without the answer.
+/// Asks whether the entry is the opening balance. Without a tick, its description decides.
 fn opening(form: &mut Form<'_>, group: &Group, lacks_opening: bool) -> Option<bool> {
     if group.joint_books().is_some() {
         return None;
@@ -131,9 +131,9 @@ fn entry_id(entry: &EntryToConfirm) -> String {
 }
 
 /// Refuses a reason that comes with the Confirm button, which the Enter key in its field also presses. The member could
-/// have meant either. A post that names no button still discards.
+/// have meant either.
 pub(super) fn check_discard_reason(req: &RequestContext, reason: &str) -> Result<(), Refusal> {
-    if !reason.is_empty() && req.form_value("button").starts_with("confirm-") {
+    if !reason.is_empty() && !req.form_value("button").starts_with("discard-") {
         return Err(Refusal::conflict("confirm-with-reason"));
     }
     Ok(())

@@ -237,11 +237,7 @@ async fn submit(
         return discussion::share_draft(req, group, spec).await;
     }
     if request.role.is_none() {
-        let mut order = books::request_payment(cx, group, request).await?;
-        if req.wants_json() {
-            seal(cx, cx.group(&order.group)?, &mut order.message).await?;
-            return Ok(Answer::json(order.message));
-        }
+        let order = books::request_payment(cx, group, request).await?;
         return sign(req, Ok(order), "page-propose", Vec::new()).await;
     }
     let payee = match &request.payee {

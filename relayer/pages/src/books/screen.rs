@@ -104,9 +104,6 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let mut page = Page::named(req, "books");
     let status = books::status(req.services(), group).await?;
-    if req.wants_json() && req.posted.is_empty() {
-        return Ok(Answer::json(books::released_status(&req.words, &status)));
-    }
     let mut file_error = None;
     match actions::handle(req, group, &status).await {
         Ok(Some(answer)) => return Ok(answer),

@@ -46,9 +46,6 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         kind => matches!(kind, SigningKind::SignIn { .. }),
     };
     request.check_reader(req)?;
-    if req.wants_json() {
-        return Ok(Answer::json(&request.message.text));
-    }
     let mut page = Page::named(req, if is_sign_in { "sign-in" } else { "sign" });
     if !req.form_value(deciders::FIELD).is_empty() || req.form_value("form") == own_vote::FORM {
         page.attempt(Box::pin(deciders::change(req, token)).await);

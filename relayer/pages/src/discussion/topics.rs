@@ -19,7 +19,7 @@ use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::signing::author::require_author;
 use crate::ui::{Chip, Form, Link, Page, Pager, ProposalCard, Text, Tone};
-use crate::{meetings, paths, signing};
+use crate::{paths, signing};
 
 #[derive(Template)]
 #[template(path = "screens/topics.html")]
@@ -55,13 +55,6 @@ fn path_of(group: &Group, topic: i64) -> String {
 
 /// Lists a group's threads, sharing rounds and drafts.
 pub(crate) async fn index(req: &RequestContext) -> Reply {
-    // Released programs post these forms, and export the meetings, at this address.
-    if Form::new(req, "meeting").is_in_use() || req.query_param("table") == "meetings" {
-        return meetings::list::show(req).await;
-    }
-    if Form::new(req, "round").is_in_use() {
-        return threads::start_round(req).await;
-    }
     let group = req.group()?;
     let mut page = Page::named(req, "talk");
     if require_author(&mut page, group).await?.is_none() {

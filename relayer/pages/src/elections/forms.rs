@@ -15,7 +15,7 @@ use super::setup::{self, MIN_TELLERS};
 use crate::describe::status;
 use crate::error::Refusal;
 use crate::request::RequestContext;
-use crate::rules::forms::elections::{name_ballot_box, read_bylaws};
+use crate::rules::forms::elections::name_ballot_box;
 use crate::ui::{Form, Text};
 
 type Reader = fn(&mut Form<'_>, &Group) -> Option<Action>;
@@ -24,7 +24,7 @@ type Reader = fn(&mut Form<'_>, &Group) -> Option<Action>;
 pub(crate) const ALL: [(&str, Reader); 4] = [
     ("election", election),
     ("tellers", tellers),
-    ("bylaws", bylaws),
+    ("bylaws", |_, _| None),
     ("open-elections", open_elections),
 ];
 
@@ -38,8 +38,6 @@ pub(crate) fn title(req: &RequestContext, group: &Group, kind: &str) -> Option<S
         ),
         "tellers" => req.t("propose-tellers"),
         "open-elections" => req.t("open-elections-title"),
-        "bylaws" if setup::has_bylaws(group) => req.t("bylaws-change"),
-        "bylaws" => req.t("bylaws-adopt"),
         _ => return None,
     })
 }
@@ -193,33 +191,14 @@ fn tellers(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     Some(Action::AppointTellers(Tellers { seats, threshold }))
 }
 
-/// A group's first bylaws have no ballot box until [`add_ballot_box`].
-fn bylaws(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let old = group.bylaws().and_then(|state| state.bylaws.clone());
-    let old = old.unwrap_or_else(|| {
-        folkmoot_presets::default_bylaws(&group.state.about.charter.charter, "")
-    });
-    let next = read_bylaws(form, old)?;
-    Some(change_to(group, next))
-}
-
 /// Keeps the current bylaws, except that elections are no longer secret by rule.
 fn open_elections(_: &mut Form<'_>, group: &Group) -> Option<Action> {
     let next = Bylaws {
         secret_elections: false,
         ..group.bylaws()?.bylaws.clone()?
     };
-    Some(change_to(group, next))
-}
-
-fn change_to(group: &Group, next: Bylaws) -> Action {
-    let current = group.bylaws().and_then(|state| state.bylaws.as_ref());
-    bylaws_action(&group.state.about.group, current, next)
-}
-
-/// Whether sending this kind of form may deploy the ballot box, at the host's expense.
-pub(crate) fn may_deploy(group: &Group, kind: &str) -> bool {
-    kind == "bylaws" && !setup::has_bylaws(group)
+    let current = group.bylaws()?.bylaws.as_ref();
+    Some(bylaws_action(&group.state.about.group, current, next))
 }
 
 /// Names the standard ballot box in new bylaws. This may deploy it, so it waits until a valid form is sent.

@@ -9,9 +9,6 @@ use folkmoot_services::subscriptions::devices;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 
-/// Confirms a plan and makes the site the default heir. No page has this button, but programs may send it.
-pub(crate) const FOUND_FOR_SITE: &str = "found-for-site";
-
 pub(crate) struct Created {
     pub(crate) address: String,
     /// Whether the founder was mailed a link to confirm their address. `None` if no such mail was needed.
@@ -27,11 +24,7 @@ pub(crate) async fn permission(
 
 pub(crate) async fn sponsor(req: &RequestContext) -> Result<Sponsor, Refusal> {
     let (account, code) = req.site.intake.founder().await?;
-    Ok(Sponsor {
-        account,
-        code,
-        inherits: req.form_value("button") == FOUND_FOR_SITE && req.site.host.get().is_none(),
-    })
+    Ok(Sponsor { account, code })
 }
 
 /// Whether a code is this release's group contract.

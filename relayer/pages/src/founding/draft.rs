@@ -51,9 +51,7 @@ impl Draft {
     pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<Self> {
         let req = form.req;
         let (mut group, mut members) = group_fields::read(form, mode)?;
-        if !mode.is_released {
-            choices(form).add_offices(&mut group.group.charter);
-        }
+        choices(form).add_offices(&mut group.group.charter);
         if !mode.is_complete() {
             return Some(Self {
                 group,
@@ -117,14 +115,8 @@ impl Draft {
 impl Complete {
     /// `rules` replaces the draft's, which the chain's contract may be too old for.
     pub(super) fn setup(&self, rules: &Rulebook) -> Setup {
-        // A released program doesn't say. Only an existing organisation brings dates and amounts.
-        let mut people = self.members.all.iter().map(|member| &member.details);
-        let is_existing = people
-            .any(|person| person.joined_on.is_some() || person.share != 0 || person.owed != 0);
         Setup {
-            members_already: self
-                .list_kind
-                .map_or(is_existing, |kind| kind == ListKind::Members),
+            members_already: self.list_kind == Some(ListKind::Members),
             federation_voters: self.federation_voters,
             people: self
                 .members

@@ -24,13 +24,11 @@ pub(crate) async fn group(req: &RequestContext) -> Reply {
     let Some(permission) = founder_link::admit(&mut page).await? else {
         return page.finish();
     };
-    let mut mode = Mode {
+    let mode = Mode {
         is_partner: matches!(permission, Permission::Standing)
             && req.query_param("back").starts_with("/found/"),
-        is_released: false,
     };
     let mut form = Form::new(req, mode.form_id()).prefilled();
-    mode.is_released = form.is_sent() && req.form_value("stage").is_empty();
     let draft = Draft::read(&mut form, mode);
     let voters = draft.as_ref().map_or(0, Draft::voter_count);
     let (group, complete) = draft.map_or((None, None), |draft| (Some(draft.group), draft.complete));
@@ -139,7 +137,7 @@ async fn conclude(
         }
         None => group.seal(cx, sponsor, &req.csrf)?,
     };
-    if mode.is_partner && Stage::sent(req).is_none_or(|sent| sent == Stage::Money) {
+    if mode.is_partner && Stage::sent(req) == Stage::Money {
         page.attempt(partner::add(req, &sealed.planned).await);
     }
     if !mode.is_partner && super::is_confirmed(req) {

@@ -17,7 +17,7 @@ use iso_currency::Currency;
 
 use super::own_row;
 use super::people::FoundingMembers;
-use super::stage::{Mode, Stage};
+use super::stage::Mode;
 use crate::register::{Privacy, Profile};
 use crate::rules::charter::JOINT_PRESETS;
 use crate::ui::{Control, Form, People};
@@ -86,10 +86,7 @@ pub(super) fn types(mode: Mode) -> Vec<folkmoot_presets::Preset> {
 }
 
 /// Reads the group and its members, and returns each person's row too. All the members of a partner in a joint venture need
-/// a wallet. If the summary is skipped, notices about that list count as errors until they are confirmed.
-///
-/// A request without a privacy or a currency creates a public group without books, as programs expect. Likewise,
-/// a request without a rule for joint decisions or elections keeps the preset's.
+/// a wallet.
 pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<(NewGroup, FoundingMembers)> {
     let req = form.req;
     let name = form.line("name", MAX_NAME);
@@ -111,10 +108,12 @@ pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<(NewGroup, Foundin
         preset,
         denom.as_ref().unwrap_or(&form.req.site.settings.denom),
     );
-    let people = form.optional(|form| match (mode.is_partner, Stage::sent(req).is_none()) {
-        (false, _) => form.people(),
-        (true, true) => form.confirmed_members().map(People::from),
-        (true, false) => form.members().map(People::from),
+    let people = form.optional(|form| {
+        if mode.is_partner {
+            form.members().map(People::from)
+        } else {
+            form.people()
+        }
     });
     let mut people = people.unwrap_or_default();
     let founder_email = form.optional(founder_email);

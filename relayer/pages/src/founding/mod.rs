@@ -29,7 +29,6 @@ use crate::paths;
 use crate::register::Profile;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::ui::{Buttons, Facts, Form, Icon, Page, Rules};
-use creation::FOUND_FOR_SITE;
 
 pub(crate) use group::group;
 pub(crate) use joint::joint;
@@ -159,7 +158,7 @@ impl<'a> Plan<'a> {
 }
 
 fn is_confirmed(req: &RequestContext) -> bool {
-    ["found", FOUND_FOR_SITE].contains(&req.form_value("button"))
+    req.form_value("button") == "found"
 }
 
 fn named_heir(founding: &Founding) -> Option<&str> {

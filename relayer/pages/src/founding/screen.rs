@@ -139,15 +139,12 @@ impl Screen<'_> {
     }
 
     fn list_hint(&self) -> &'static str {
-        match self.mode {
-            Mode {
-                is_partner: true, ..
-            } => "wizard-hint-members",
-            Mode {
-                is_released: true, ..
-            } => "hint-invitees",
-            _ if draft::is_federation(&self.form) => "federation-wizard-people",
-            _ => "wizard-hint-list",
+        if self.mode.is_partner {
+            "wizard-hint-members"
+        } else if draft::is_federation(&self.form) {
+            "federation-wizard-people"
+        } else {
+            "wizard-hint-list"
         }
     }
 

@@ -17,14 +17,12 @@ pub(super) enum Stage {
 pub(super) struct Mode {
     /// Whether the group is created later, together with a joint venture or a partnership.
     pub(super) is_partner: bool,
-    /// Whether a program has posted the fields of an earlier release, which had no `stage`. It gets the plain preset.
-    pub(super) is_released: bool,
 }
 
 impl Mode {
     /// Whether the group starts with officers and drafts of its books.
     pub(super) const fn is_complete(self) -> bool {
-        !self.is_partner && !self.is_released
+        !self.is_partner
     }
 
     pub(super) const fn form_id(self) -> &'static str {
@@ -66,17 +64,11 @@ impl Stage {
         }
     }
 
-    /// Returns the step whose form was posted. A request without one answers every step at once.
-    pub(super) fn sent(req: &RequestContext) -> Option<Self> {
-        let named = Self::ALL
-            .into_iter()
-            .find(|stage| stage.as_str() == req.form_value("stage"));
-        named.or(match req.form_value("step").parse::<usize>() {
-            Ok(0 | 1) => Some(Self::Group),
-            Ok(2) => Some(Self::People),
-            Ok(_) => Some(Self::Money),
-            Err(_) => None,
-        })
+    /// Returns the step whose form was posted.
+    pub(super) fn sent(req: &RequestContext) -> Self {
+        let mut all = Self::ALL.into_iter();
+        let named = all.find(|stage| stage.as_str() == req.form_value("stage"));
+        named.unwrap_or(Self::Group)
     }
 
     /// Returns the step to show, and whether it is shown because it has errors.
@@ -84,18 +76,15 @@ impl Stage {
         let req = form.req;
         let sent = Self::sent(req);
         let wanted = match (req.form_value("button"), sent) {
-            ("back", Some(Self::Money)) => return (Self::People, false),
+            ("back", Self::Money) => return (Self::People, false),
             ("back", _) => return (Self::Group, false),
-            // The first step of earlier releases had only the name.
-            _ if !form.is_sent() || req.form_value("step") == "0" => return (Self::Group, false),
-            ("more-officers" | "rules-done", Some(same)) => same,
-            (_, Some(Self::Group)) => Self::People,
-            (_, Some(Self::People)) if needs_review => Self::People,
+            _ if !form.is_sent() => return (Self::Group, false),
+            ("more-officers" | "rules-done", same) => same,
+            (_, Self::Group) => Self::People,
+            (_, Self::People) if needs_review => Self::People,
             _ => Self::Money,
         };
-        let mut answered = Self::ALL
-            .into_iter()
-            .filter(|stage| sent.is_none_or(|sent| *stage <= sent));
+        let mut answered = Self::ALL.into_iter().filter(|stage| *stage <= sent);
         let faulty = answered.find(|stage| {
             stage
                 .fields()

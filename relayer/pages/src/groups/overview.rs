@@ -18,9 +18,6 @@ use crate::ui::{EmptyState, Icon, Link, Page, Pager, ProposalCard, Text};
 use crate::ventures::linked_groups::MapNode;
 use crate::{committees, meetings, paths, proposals, ventures};
 
-/// The tables of the About tab that released programs export from this address.
-const ABOUT_TABLES: [&str; 3] = ["links", "documents", "answers"];
-
 #[derive(Template)]
 #[template(path = "screens/group.html")]
 struct Screen<'a> {
@@ -50,9 +47,6 @@ struct Tile {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    if ABOUT_TABLES.contains(&req.query_param("table")) {
-        return super::about::show(req).await;
-    }
     let group = req.group()?;
     let mut page = Page::named(req, "activity");
     let plans = ventures::overview::open_plans(req, group).await?;

@@ -9,7 +9,7 @@ use folkmoot_services::mail::Pause;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
-use super::{former_json, issue};
+use super::issue;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
@@ -115,11 +115,6 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let view = of_path(req).await?;
     let BatchView { group, batch, .. } = view;
     let is_issuing = req.form_value("form") == "issue";
-    match (req.wants_json(), is_issuing) {
-        (true, true) => return former_json::draft(req, &view).await,
-        (true, false) => return former_json::unclaimed(req, &view).await,
-        (false, _) => {}
-    }
     let mut page = Page::named(req, "invitations");
     crate::ui::warn_if_local(&mut page);
     if is_issuing {

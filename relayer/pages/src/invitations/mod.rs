@@ -2,7 +2,6 @@
 
 mod amounts;
 pub(crate) mod batch;
-mod former_json;
 pub(crate) mod founded;
 pub(crate) mod issue;
 pub(crate) mod join;

@@ -4,7 +4,6 @@ use askama::Template;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
-use folkmoot_protocol::site::StoredList;
 use folkmoot_rules::SeatId;
 use folkmoot_services::books::accounts;
 use folkmoot_services::deciding::offices;
@@ -80,9 +79,6 @@ impl<'a> Invite<'a> {
         }
         restore_long_list(&mut form, group).await;
         page.check(&form);
-        if req.wants_json() && req.posted.is_empty() {
-            page.attempt(super::former_json::queue(req, group).await);
-        }
         let mut waiting = requests::waiting(cx, group).await?;
         let more = waiting.len().saturating_sub(MAX_SHOWN);
         waiting.truncate(MAX_SHOWN);
@@ -154,25 +150,14 @@ async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Step>, Refusa
     }
     form.optional(|form| form.file(MAX_TITLE));
     form.describe_as("invitee-file");
-    let Some(mut people) = people.filter(|_| form.is_sent()) else {
+    let Some(people) = people.filter(|_| form.is_sent()) else {
         return Ok(None);
     };
     if !people.seats.is_empty() {
         form.add_error("members", req.t("fault-invitee-wallet"));
         return Ok(None);
     }
-    if !req.wants_json() {
-        return next_step(form, group, people).await.map(Some);
-    }
-    // A released command line can't show a review.
-    invitations::leave_out_invited(req.services(), group, &mut people.invitees).await?;
-    if people.invitees.is_empty() {
-        form.add_error("members", req.t("fault-all-invited"));
-    }
-    Ok(Some(Step::Proceed(Choices {
-        invitees: people.invitees,
-        ..Choices::default()
-    })))
+    next_step(form, group, people).await.map(Some)
 }
 
 fn kind_field(form: &mut Form<'_>) -> ListKind {
@@ -181,12 +166,8 @@ fn kind_field(form: &mut Form<'_>) -> ListKind {
         _ => ListKind::Members,
     };
     form.preset("list-kind", preset.as_str());
-    let kind = form.term("list-kind", &ListKind::ALL, ListKind::as_str);
-    // A released program doesn't send it.
-    if form.raw("list-kind").is_empty() {
-        form.replace_value("list-kind", ListKind::default().as_str().to_owned());
-    }
-    kind.unwrap_or_default()
+    form.term("list-kind", &ListKind::ALL, ListKind::as_str)
+        .unwrap_or_default()
 }
 
 async fn proceed(req: &RequestContext, group: &Group, choices: Choices, kind: ListKind) -> Reply {
@@ -224,10 +205,6 @@ pub(crate) async fn invite_members(
 
 async fn ask_to_sign(req: &RequestContext, group: &Group, list: ProposedList) -> Reply {
     let ProposedList { spec, message } = list;
-    if req.wants_json() {
-        let hides_names = req.profile(group).privacy.hides_names();
-        return Ok(Answer::json(StoredList { spec, hides_names }));
-    }
     let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
     let (name, summary) = match message {
         ExecuteMsg::Invite(_) => {

@@ -113,21 +113,6 @@ pub(super) fn check_notice(form: &mut Form<'_>, group: &Group, start: Option<u64
     }
 }
 
-/// Adds a choice that forms of earlier releases lacked. If it isn't posted, its first option applies.
-fn choice_or_first<T>(
-    form: &mut Form<'_>,
-    name: &'static str,
-    options: Vec<(T, String, String)>,
-) -> Option<T> {
-    let first = options.first()?.1.clone();
-    form.preset(name, &first);
-    let chosen = form.choice(name, options);
-    if form.raw(name).is_empty() {
-        form.replace_value(name, first);
-    }
-    chosen
-}
-
 /// Asks whether a new meeting votes in the room, unless it is one of several groups. The room is preselected if some
 /// voters couldn't vote on the site.
 pub(super) fn new_in_room(form: &mut Form<'_>, group: &Group) -> bool {
@@ -138,11 +123,8 @@ pub(super) fn new_in_room(form: &mut Form<'_>, group: &Group) -> bool {
     in_room(form, counts.signed_in_voters < counts.voters).unwrap_or_default()
 }
 
-/// Returns `None` if the answer isn't posted.
 pub(super) fn in_room(form: &mut Form<'_>, is_preset: bool) -> Option<bool> {
-    if is_preset {
-        form.preset("meeting-votes", "room");
-    }
+    form.preset("meeting-votes", if is_preset { "room" } else { "site" });
     let words = &form.req.words;
     let options = [(false, "site"), (true, "room")].map(|(in_room, value)| {
         (
@@ -151,7 +133,7 @@ pub(super) fn in_room(form: &mut Form<'_>, is_preset: bool) -> Option<bool> {
             words.term("meeting-votes", value),
         )
     });
-    choice_or_first(form, "meeting-votes", options.into())
+    form.choice("meeting-votes", options)
 }
 
 /// Lets a member of a board call a meeting of that board only.
@@ -169,5 +151,6 @@ pub(super) fn office(form: &mut Form<'_>, group: &Group) -> Option<String> {
             req.words.preset_label(role),
         ));
     }
-    choice_or_first(form, "meeting-of", options)?
+    form.preset("meeting-of", "members");
+    form.choice("meeting-of", options)?
 }

@@ -16,7 +16,6 @@ use super::wording;
 use crate::describe::effects::Effects;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
-use crate::rules::forms::meetings::closing_conditions;
 use crate::ui::{Control, Form, FormScreen, Link, Page};
 use crate::{paths, signing};
 
@@ -43,17 +42,6 @@ pub(crate) async fn add_meeting_field(form: &mut Form<'_>, group: &Group) {
     if form.optional(|form| form.choice(paths::MEETING, options)) == Some(true) {
         form.relabel(req.t("room-add-motion"));
     }
-}
-
-/// The form that lets voting close with meetings, or ends that.
-pub(crate) fn rules_form(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let current = group.meeting_rules();
-    let rules = closing_conditions(form, current);
-    let option = current.map(|_| ((), "off".to_owned(), form.req.t("meeting-rules-off"), false));
-    if !form.checkboxes("meeting-rules", option).is_empty() {
-        return Some(Action::SetMeetingRules(None));
-    }
-    Some(Action::SetMeetingRules(Some(rules?)))
 }
 
 /// The part of a proposal's screen that only motions and amendments have.

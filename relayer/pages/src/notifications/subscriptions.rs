@@ -201,11 +201,8 @@ async fn by_mail<'a>(page: &mut Page<'a>) -> Result<MailForms<'a>, Refusal> {
     })
 }
 
-/// Returns whether mail may name amounts and payees. A form of an earlier release lacks the field, and keeps the choice.
+/// Returns whether mail may name amounts and payees.
 fn details_field(form: &mut Form<'_>, current: bool) -> bool {
-    if form.is_sent() && form.raw("mail-details").is_empty() {
-        return current;
-    }
     let word = |is_on: bool| if is_on { "on" } else { "off" };
     form.preset("mail-details", word(current));
     form.term("mail-details", &[true, false], word)

@@ -37,19 +37,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         |word| word,
     );
     let typed = form.line("search", usize::MAX).unwrap_or_default();
-    let (sought, phrase) = (Query::new(&typed), folded(&typed));
+    let sought = Query::new(&typed);
     page.check(&form);
     let mut found = Vec::new();
     if !form.has_errors() {
         found = find(&page, group, wanted, &sought);
-        // The page's links export the rows that it shows. Without `match=words`, programs rely on a search of titles only.
-        let by_title = !req.query_param("table").is_empty() && req.query_param("match") != "words";
-        let rows = found.iter().copied();
-        let rows = rows.filter(|one| !by_title || folded(&one.view.title).contains(&phrase));
-        if !typed.is_empty() {
-            page.export_parameters.push(("match", "words"));
-        }
-        export(&mut page, "proposals", group, rows);
+        export(&mut page, "proposals", group, found.iter().copied());
     }
     let (shown, pager) = page.paginate_lazily("proposals", found);
     let unpaid = Unpaid::in_group(req, group, &shown).await?;

@@ -133,7 +133,6 @@ fn origin(req: &RequestContext, group: &Group, proposal: &Proposal) -> [(&'stati
     [by, ("opened", req.words.full_moment(view.opened_at).into())]
 }
 
-/// The signature is added only on request, because released readers of a record refuse unknown fields.
 pub(crate) async fn download(req: &RequestContext) -> Reply {
     let (group, proposal) = req.proposal()?;
     // A record must hash to its receipt, so it has a private group's references in place of its texts.
@@ -141,8 +140,7 @@ pub(crate) async fn download(req: &RequestContext) -> Reply {
     let record = on_chain.and_then(|one| Record::of(&req.chain, group.on_chain(), one));
     let record = record.ok_or_else(|| Refusal::missing("undecided"))?;
     let mut file = serde_json::json!(record);
-    let signer = req.site.intake.group_signer(group.address());
-    if let Some(signer) = signer.filter(|_| req.query_param("signed") == "true") {
+    if let Some(signer) = req.site.intake.group_signer(group.address()) {
         let chain_id = &req.site.settings.chain_id;
         if let Err(error) = Download::Record
             .sign(&mut file, chain_id, group, &*signer)

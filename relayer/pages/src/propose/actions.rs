@@ -16,7 +16,7 @@ use crate::meetings::motions;
 use crate::oversight;
 use crate::oversight::house::{concern_key, notice_key};
 use crate::recovery::settlement;
-use crate::rules::{charter, document, keys, rule};
+use crate::rules::{charter, document, keys};
 use crate::ui::{Control, Form};
 
 /// A form's name in the URL, and the function that builds and parses it.
@@ -46,9 +46,9 @@ pub(super) const KINDS: &[Kind] = &[
     ("cancel-invitations", cancel_invitations),
     ("settle-recovery", settlement::read),
 
-    ("rule", rule::change),
+    ("rule", |_, _| None),
     ("role", |_, _| None),
-    ("meeting-rules", motions::rules_form),
+    ("meeting-rules", |_, _| None),
     ("charter", charter::replace_charter),
     (keys::KIND, keys::change),
     ("cycle", |form, group| form.denom(group).zip(form.date("until")).map(|(denom, ends_at)| Action::OpenCycle { denom, ends_at })),

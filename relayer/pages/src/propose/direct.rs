@@ -37,7 +37,6 @@ pub(super) const ORDERS: &[Kind] = &[
     ("take-stake", |form, group| Some(Act::TakeStake { amount: form.coin(group)? })),
     ("pay-out", pay_out),
     ("keep-pay-out", |_, _| Some(Act::KeepPayOut {})),
-    ("add-wallet", |form, _| Some(Act::AddWallet { wallet: form.wallet()? })),
     ("confirm-wallet", |form, group| Some(Act::ConfirmWallet { seat: form.seat(group, |seat| !seat.offered.is_empty())? })),
     ("drop-wallet", |form, group| Some(Act::DropWallet { wallet: form.own_key(group)? })),
     ("keep-wallet", |form, _| Some(Act::KeepWallet { wallet: form.linked_key()? })),

@@ -19,7 +19,7 @@ use crate::members::voting_rights;
 use crate::money::{pay_in, payments};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::rules::updates::Update;
-use crate::rules::{document, editor, keys, role, rule, updates};
+use crate::rules::{document, editor, keys, updates};
 use crate::signing::MAX_TEXT;
 use crate::ui::{Form, FormScreen, Page, Text};
 use crate::ventures::silent_partners;
@@ -62,7 +62,8 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
         signing::keep_form_and_ask_for_wallet(&mut page).await;
         return page.finish();
     }
-    if may_deploy(group, kind) && signing::require_sign_in(&mut page).await.is_none() {
+    // An update may upload a contract, at the host's expense.
+    if Update::of_kind(kind).is_some() && signing::require_sign_in(&mut page).await.is_none() {
         return page.finish();
     }
     intro.extend(req.proposing_note(group));
@@ -83,7 +84,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
         }
         None => {}
     }
-    if kind == "rule" && !rule::is_posted(req) {
+    if kind == "rule" {
         editor::show(&mut page, group, form, intro);
         return page.finish();
     }
@@ -94,11 +95,6 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
 }
 
 fn proposal_heading(req: &RequestContext, group: &Group, kind: &str) -> String {
-    if kind == "role"
-        && let Some(title) = role::title(req, group)
-    {
-        return title;
-    }
     if kind == "document" && document::confirms_purpose(req) {
         return req.t("purpose-propose");
     }
@@ -116,11 +112,6 @@ fn introduction(req: &RequestContext, group: &Group, kind: &str) -> Vec<String> 
         .chain(committees::forms::source_note(req, group, kind))
         .chain(caution)
         .collect()
-}
-
-/// Whether sending this kind of form may upload a contract, at the host's expense.
-fn may_deploy(group: &Group, kind: &str) -> bool {
-    Update::of_kind(kind).is_some() || elections::forms::may_deploy(group, kind)
 }
 
 /// Stores a valid form's uploaded document, and its link to a thread. If that fails, shows why and returns `None`.
@@ -279,9 +270,8 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         old,
     ) {
         (Some(("statement", _)), _) => Some(Vec::new()),
-        (Some(("rule", _)), _) if !rule::is_posted(form.req) => editor::actions(form, group),
+        (Some(("rule", _)), _) => editor::actions(form, group),
         (Some(("spend-several", _)), _) => payments::several(form, group),
-        (Some(("role", _)), _) => role::read(form, group),
         (Some(("suspend", _)), _) => voting_rights::read(form, group, Standing::Observer),
         (Some(("restore-vote", _)), _) => voting_rights::read(form, group, Standing::Core),
         (Some(("appoint-house", _)), _) => oversight::forms::appoint(form, group),
@@ -325,8 +315,7 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     if let Some(form) = form_in_books(req, group, kind) {
         return Ok(form);
     }
-    // Programs written for earlier releases still post a key here.
-    if kind == "add-wallet" && req.form_value("form") != "review" {
+    if kind == "add-wallet" {
         return Box::pin(crate::devices::screen::show(req)).await;
     }
     if matches!(kind, "contribute" | "stake") {

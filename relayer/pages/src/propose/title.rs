@@ -5,8 +5,8 @@ use folkmoot_journal::Group;
 
 use crate::discussion::threads;
 use crate::elections;
+use crate::rules::editor;
 use crate::rules::updates::Update;
-use crate::rules::{role, rule};
 use crate::ui::Form;
 
 /// The kinds whose other fields don't say what the proposal is for.
@@ -21,8 +21,7 @@ pub(super) fn read(form: &mut Form<'_>, group: &Group, kind: &str) -> Option<Str
         return form.line("title", MAX_TITLE);
     }
     let standard = match kind {
-        "role" => role::title(req, group),
-        "rule" => Some(rule::title(req, group)),
+        "rule" => Some(editor::title(req, group)),
         _ if Update::of_kind(kind).is_some() => Some(req.words.term("title", kind)),
         _ => elections::forms::title(req, group, kind),
     };

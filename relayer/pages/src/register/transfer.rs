@@ -44,10 +44,6 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return Ok(Answer::Archive(Box::new(file)));
     }
     let status = archive::status(req.services(), group, &host).await?;
-    // A released `folkmoot register import` checks this before it uploads a large file.
-    if req.wants_json() {
-        return Ok(Answer::json(status.host_allows_import));
-    }
     let mut page = Page::named(req, "move");
     let form = import_form(&mut page, group).await;
     if status.has_data && req.posted.is_empty() && !req.query_param("imported").is_empty() {

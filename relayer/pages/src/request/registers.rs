@@ -6,11 +6,6 @@ use folkmoot_services::register::{Privacy, Profile, Resolver};
 use crate::request::RequestContext;
 
 impl RequestContext {
-    /// Whether the command line is asking for a page's data, or for a message that it will sign itself.
-    pub(crate) fn wants_json(&self) -> bool {
-        self.query_param("format") == "json" && self.query_param("table").is_empty()
-    }
-
     pub(crate) fn profile(&self, group: &Group) -> Profile {
         self.site.registers.profile(group.address())
     }

@@ -15,7 +15,7 @@ const PARAMETER: &str = "entered";
 const SCRIPT_ATTRIBUTE: &str = r#" data-outcome=""#;
 
 /// The buttons that save something without a signature.
-const SAVING_BUTTONS: [&str; 4] = ["found", "found-for-site", "add-partner", "draft"];
+const SAVING_BUTTONS: [&str; 3] = ["found", "add-partner", "draft"];
 
 impl RequestContext {
     /// Whether posting this form again could at most prepare something to sign.

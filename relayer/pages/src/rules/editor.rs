@@ -74,9 +74,9 @@ pub(crate) fn is_open(req: &RequestContext) -> bool {
     !req.form_value(OPEN).is_empty()
 }
 
-/// Whether the editor answers at the address of one part's form. Programs still post that form without the editor's field.
+/// Whether the editor answers at the address of one part's form.
 pub(crate) fn replaces_form(req: &RequestContext) -> bool {
-    Part::at_address(req).is_some() && (req.posted.is_empty() || req.posted.contains_key(FIELD))
+    Part::at_address(req).is_some()
 }
 
 /// Returns a new group's rules with the founder's edits, unchecked.
@@ -108,7 +108,7 @@ pub(crate) fn actions(form: &mut Form<'_>, group: &Group) -> Option<Vec<Action>>
 }
 
 /// Returns the proposal's title, which names the matter if only one rule changes.
-pub(super) fn title(req: &RequestContext, group: &Group) -> String {
+pub(crate) fn title(req: &RequestContext, group: &Group) -> String {
     // The contract refuses the characters that isolate right-to-left text.
     let words = Words {
         isolates: false,

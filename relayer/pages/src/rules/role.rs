@@ -1,79 +1,32 @@
-//! The form that creates a role, or changes the role that the query names.
+//! The rules editor's form that creates or changes a role.
 
-use folkmoot_api::action::Action;
 use folkmoot_api::charter::{Allowance, Filling, Role};
 use folkmoot_api::limits::{
     MAX_COMMITMENT, MAX_DUTIES, MAX_PERIOD_SECONDS, MAX_PLACES, MAX_TERM_SECONDS,
 };
 use folkmoot_api::special_rules::is_unlimited_role;
-use folkmoot_journal::Group;
-use folkmoot_protocol::changes::charter_action;
 use folkmoot_rules::Seconds;
-use folkmoot_services::rules::{self, Edit};
-use folkmoot_words::{Words, say};
+use folkmoot_services::rules::Edit;
+use folkmoot_words::say;
 
 use super::built_in_roles;
 use super::forms::draft::Draft;
 use super::forms::fields::amount;
-use crate::request::RequestContext;
 use crate::ui::{Control, Form};
 
 /// How long a nomination waits for objections, unless the role already has such a period.
 const ACCLAMATION: Seconds = Seconds::days(7);
+/// The founding wizard has a field `name` of its own.
+const NAME: &str = "rule-role-name";
 const AFTER_TERM: &str = "after-term";
 
-fn role_to_change<'g>(req: &RequestContext, group: &'g Group) -> Option<&'g Role> {
-    let mut roles = group.state.about.charter.charter.roles.iter();
-    roles.find(|role| role.name == req.query_param("role"))
-}
-
-/// Returns the title of the form and its proposal, or `None` for a new role.
-pub(crate) fn title(req: &RequestContext, group: &Group) -> Option<String> {
-    // The contract refuses the characters that isolate right-to-left text.
-    let words = Words {
-        isolates: false,
-        ..req.words.clone()
-    };
-    let name = words.preset_text(&role_to_change(req, group)?.name);
-    Some(say!(words, "titled-role", role = name))
-}
-
-pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Vec<Action>> {
-    let req = form.req;
-    let old = role_to_change(req, group);
-    let draft = Draft::of(req, group);
-    let (role, holdover) = fields(form, &draft, old, "name")?;
-    let (next, _) = draft.rules.edited(&[Edit::Role { role, holdover }]);
-    if next == draft.rules && !form.has_errors() {
-        form.add_error("places", req.t("fault-same-role"));
-    }
-    if next.special == draft.rules.special {
-        let about = &group.state.about;
-        return Some(vec![charter_action(
-            &about.group,
-            &about.charter,
-            next.charter,
-        )]);
-    }
-    match rules::actions(req.services(), group, &next) {
-        Ok(actions) => Some(actions),
-        Err(error) => {
-            let problem = req.words.term("problem", error.code);
-            form.add_error(AFTER_TERM, format!("{problem} {}", error.detail));
-            None
-        }
-    }
-}
-
-/// Reads the same form inside the rules editor. The founding wizard has a field `name` of its own.
 pub(super) fn edit(
     form: &mut Form<'_>,
     draft: &Draft<'_>,
     old: Option<&Role>,
 ) -> Option<Vec<Edit>> {
-    const NAME: &str = "rule-role-name";
     let words = &form.req.words;
-    let (role, holdover) = fields(form, draft, old, NAME)?;
+    let (role, holdover) = fields(form, draft, old)?;
     if old.is_none() && draft.rules.charter.role(&role.name).is_some() {
         let name = words.quoted_name(&role.name);
         form.add_error(NAME, say!(words, "fault-rule-name-taken", name = name));
@@ -82,17 +35,12 @@ pub(super) fn edit(
 }
 
 /// Returns the role, and whether its holders stay until they have successors.
-fn fields(
-    form: &mut Form<'_>,
-    draft: &Draft<'_>,
-    old: Option<&Role>,
-    name_field: &'static str,
-) -> Option<(Role, bool)> {
+fn fields(form: &mut Form<'_>, draft: &Draft<'_>, old: Option<&Role>) -> Option<(Role, bool)> {
     let req = form.req;
     // Holders and built-in powers depend on the name, so a change keeps it.
     let name = match old {
         Some(old) => Some(old.name.clone()),
-        None => built_in_roles::read_name(form, &draft.rules.charter, name_field),
+        None => built_in_roles::read_name(form, &draft.rules.charter, NAME),
     };
     form.preset("places", old.map_or(1, |old| old.places));
     let places = form.number("places", 1..=MAX_PLACES.into());
@@ -145,15 +93,12 @@ fn term(form: &mut Form<'_>, old: Option<&Role>, filling: Option<Filling>) -> Op
     term
 }
 
-/// Reads whether holders stay until they have successors. A post without the field keeps the current setting.
+/// Reads whether holders stay until they have successors.
 fn holdover(form: &mut Form<'_>, current: bool) -> bool {
     let word = |stays: bool| if stays { "stays" } else { "ends" };
     form.preset(AFTER_TERM, word(current));
-    let chosen = form.term(AFTER_TERM, &[true, false], word);
-    if form.raw(AFTER_TERM).is_empty() {
-        form.replace_value(AFTER_TERM, word(current).to_owned());
-    }
-    chosen.unwrap_or(current)
+    form.term(AFTER_TERM, &[true, false], word)
+        .unwrap_or(current)
 }
 
 fn filling(form: &mut Form<'_>, old: Option<Filling>) -> Option<Filling> {

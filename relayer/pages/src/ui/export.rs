@@ -1,4 +1,4 @@
-//! Exports tables as CSV or JSON. Their addresses and columns are released, so screens keep them whatever they show.
+//! Exports tables as CSV or JSON. Spreadsheets and scripts read their columns, which don't follow the screens' layout.
 
 use folkmoot_words::csv_with_columns;
 use serde_json::Value;
@@ -34,8 +34,7 @@ impl Page<'_> {
 
     pub(crate) fn offer_export(&mut self, id: &str) {
         let url = |format| {
-            let mut query = vec![("table", id), ("format", format)];
-            query.extend_from_slice(&self.export_parameters);
+            let query = [("table", id), ("format", format)];
             self.url_with(&query)
         };
         let export = Export {

@@ -19,18 +19,15 @@ const MAX_SAMPLE: usize = 40;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Purpose {
     Founding,
-    /// The form of an earlier release, whose group starts without officers or books.
-    ReleasedForm,
     LaterList,
 }
 
 impl Purpose {
-    /// Returns `None` for a program, which can't be asked. It wants JSON, or posts all of the wizard's steps at once.
+    /// Returns `None` for a form that asks no questions about its list.
     pub(super) fn of(req: &RequestContext) -> Option<Self> {
         match req.form_value("form") {
-            "invite" if !req.wants_json() => Some(Self::LaterList),
-            "plan" if !req.form_value("stage").is_empty() => Some(Self::Founding),
-            "plan" if !req.form_value("step").is_empty() => Some(Self::ReleasedForm),
+            "invite" => Some(Self::LaterList),
+            "plan" => Some(Self::Founding),
             _ => None,
         }
     }
@@ -42,7 +39,6 @@ impl Purpose {
     fn currency(self, req: &RequestContext) -> Option<String> {
         let currency = match self {
             Self::Founding => req.form_value("currency").to_owned(),
-            Self::ReleasedForm => return None,
             Self::LaterList => req.profile(req.group().ok()?).currency.clone(),
         };
         (!currency.is_empty()).then_some(currency)
@@ -52,7 +48,6 @@ impl Purpose {
         match meaning {
             _ if self == Self::Founding => true,
             Meaning::Office | Meaning::Board | Meaning::TermEnd => false,
-            Meaning::Joined => self == Self::LaterList,
             _ => has_books || !meaning.is_money(),
         }
     }

@@ -199,19 +199,13 @@ impl<'t> AnsweredList<'t> {
             }
             return;
         }
-        // The form of release 0.1.2 had one answer for all former members.
-        let about_all_former = StatusAnswer::named(req.form_value(&format!("{LIST_ANSWER}lapsed")));
         for status in statuses {
             let field = answer_field(&format!(
                 "{:?} {}",
                 status.column,
                 status.value.to_lowercase()
             ));
-            let guess = match status.suggested {
-                Some(StatusAnswer::Left) => about_all_former.or(status.suggested),
-                other => other,
-            };
-            let question = status_choice(req, field, guess);
+            let question = status_choice(req, field, status.suggested);
             let question = question.worded(
                 req.words.list_question(&status),
                 self.names_on(req, &status.lines),

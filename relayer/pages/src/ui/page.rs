@@ -62,8 +62,6 @@ pub(crate) struct Page<'v> {
     /// The HTML of the page's screen.
     pub(super) screen: Option<String>,
     pub(super) exports: Vec<Export>,
-    /// Added to the query of each export link.
-    pub(crate) export_parameters: Vec<(&'static str, &'static str)>,
     pub(super) is_live: bool,
     /// Whether the page would ask the visitor to sign in, if it knew that they haven't.
     pub(super) needs_session: bool,
@@ -92,7 +90,6 @@ impl<'v> Page<'v> {
             field_errors: Vec::new(),
             screen: None,
             exports: Vec::new(),
-            export_parameters: Vec::new(),
             is_live: false,
             needs_session: false,
             runs_booth: false,

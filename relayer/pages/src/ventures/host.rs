@@ -44,11 +44,7 @@ impl Host for Site {
 
     async fn sponsor(&self) -> Result<Sponsor, Refusal> {
         let (account, code) = self.intake.founder().await?;
-        Ok(Sponsor {
-            account,
-            code,
-            inherits: false,
-        })
+        Ok(Sponsor { account, code })
     }
 
     async fn found_venture(

@@ -71,7 +71,7 @@ async fn a_form_that_is_posted_after_the_session_has_expired_is_restored_but_not
         device(&club, "Eve", "").await,
         device(&club, "Fay", "").await,
     );
-    eve.open(&club.at("talk")).await;
+    eve.open(&club.at("threads/round")).await;
     club.waits(Duration::from_secs(30 * DAY)).await;
     eve.send("round", &asked).await.shows(403, "We have kept");
     let back = between(&eve.html, "id=\"form-sign-in\" action=\"", "\"").to_owned();

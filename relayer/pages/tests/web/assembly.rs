@@ -6,6 +6,7 @@ use folkmoot_group::charter::Delegating;
 use folkmoot_rules::SeatId;
 use serde::de::DeserializeOwned;
 
+use super::rules_editor::save_bylaws;
 use super::setup::Setup;
 use super::{Browser, Choice, Club, DAY, Filling, ProposalId, Role, charter, member, signer};
 
@@ -13,8 +14,7 @@ use super::{Browser, Choice, Club, DAY, Filling, ProposalId, Role, charter, memb
 pub(super) const NAMES: [&str; 8] = ["Eve", "Fay", "Gus", "Hal", "Ida", "Jon", "Kim", "Lou"];
 
 /// The required fields of the bylaws form.
-pub(super) const BYLAWS: [(&str, &str); 6] = [
-    ("title", "Bylaws"),
+pub(super) const BYLAWS: [(&str, &str); 5] = [
     ("notice-days", "1"),
     ("counting-days", "1"),
     ("demand-percent", "20"),
@@ -61,8 +61,8 @@ impl Club {
             .collect();
         let mut eve = club.member("Eve").await;
         eve.open(&club.at("propose/bylaws")).await;
-        club.while_polling(eve.send("review", &fields)).await;
-        club.while_polling(eve.sign()).await;
+        save_bylaws(&mut eve, &fields).await;
+        club.propose_edits(&mut eve).await;
         club.approves(1).await;
         club
     }

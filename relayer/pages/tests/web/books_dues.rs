@@ -176,7 +176,6 @@ async fn assert_hidden(books: &mut Books) {
     let cy = &mut books.members[2];
     for page in [
         "books",
-        "books?format=json",
         "books?table=books&format=csv",
         "books?table=bank&format=csv",
         "treasury",

@@ -2,19 +2,23 @@
 
 use std::time::Duration;
 
+use harness::keys::wallet_of;
+use serde_json::json;
+
+use super::books_api::submit;
 use super::coop::Coop;
 use super::{Browser, DAY, between, key_of};
 
 const PAGE: &str = "/account/devices";
 
 /// Returns the path of a new link.
-async fn new_link(member: &mut Browser) -> String {
+pub(super) async fn new_link(member: &mut Browser) -> String {
     member.send_to(PAGE, "add-device", &[]).await;
     format!("/device/{}", between(&member.html, "/device/", "<"))
 }
 
 /// Proves a wallet at a link, as the page's script does. Returns its code.
-async fn prove(browser: &mut Browser, link: &str, name: &str) -> String {
+pub(super) async fn prove(browser: &mut Browser, link: &str, name: &str) -> String {
     browser.open(link).await;
     browser
         .send("challenge", &[("wallet", &key_of(name))])
@@ -93,12 +97,13 @@ async fn a_device_needs_both_the_link_and_its_code_in_the_same_session() {
 
 #[tokio::test]
 async fn an_interrupted_run_is_finished_days_later_and_takes_no_other_members_offer() {
-    let (coop, [mut ada, mut bo, _]) = Coop::with_members("members").await;
-    coop.act(
-        &mut bo,
-        "do/add-wallet",
-        "review",
-        &[("wallet", &key_of("Tablet"))],
+    let (coop, [mut ada, bo, _]) = Coop::with_members("members").await;
+    let offer = json!({ "add_wallet": { "wallet": wallet_of("Tablet") } });
+    submit(
+        &coop.club,
+        &bo,
+        bo.name(),
+        &json!({ "group": coop.group, "act": offer }),
     )
     .await;
     let mut tablet = Browser::of(&coop.club.relay, "Tablet").await;

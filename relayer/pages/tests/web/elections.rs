@@ -5,6 +5,7 @@ use folkmoot_rules::Ratio;
 
 use super::assembly::{BYLAWS, NAMES};
 use super::coop::{Coop, corner_shop};
+use super::rules_editor::{review, save_bylaws, save_part};
 use super::{Action, Browser, Club, DAY, between, charter};
 
 const ELECTION: &str = "proposals/2";
@@ -299,17 +300,17 @@ async fn the_bylaws_form_keeps_an_exact_share_that_was_not_edited() {
         .await;
     club.settles().await;
     club.approves(2).await;
-    club.visit("Eve", "propose/bylaws")
-        .await
-        .shows(200, "value=\"34\"");
-    club.signs(
-        "Eve",
-        "propose/bylaws",
-        "review",
-        &[&BYLAWS[..], &[("support-percent", "34")]].concat(),
-    )
-    .await;
-    assert_eq!(club.actions_of(3).await, actions);
+    let mut eve = club.visit("Eve", "propose/bylaws").await;
+    eve.shows(200, "value=\"34\"");
+    save_part(&mut eve, &[("max-proxies", "2")]).await;
+    club.propose_edits(&mut eve).await;
+    club.approves(3).await;
+    let view = club.world.contract(&club.group).bylaws().await.unwrap();
+    let bylaws = view.bylaws.unwrap();
+    assert_eq!(
+        (bylaws.max_proxies, bylaws.min_support),
+        (2, Ratio::new(1, 3).unwrap())
+    );
 }
 
 async fn with_secret_elections() -> (Coop, [Browser; 3]) {
@@ -356,9 +357,9 @@ async fn a_small_group_is_told_why_its_joint_votes_cannot_be_secret() {
     let form = coop.at("propose/bylaws");
     let fields = [&BYLAWS[..], &[("bylaw-upstream", "on")]].concat();
     coop.eve.open(&form).await;
-    coop.club
-        .while_polling(coop.eve.send("review", &fields))
-        .await
+    save_bylaws(&mut coop.eve, &fields).await;
+    coop.club.while_polling(review(&mut coop.eve)).await;
+    coop.eve
         .shows(
             409,
             "unable to vote, because a secret ballot needs at least 5 voters",
@@ -370,16 +371,17 @@ async fn a_small_group_is_told_why_its_joint_votes_cannot_be_secret() {
 async fn first_bylaws_need_a_session_because_they_may_deploy_the_ballot_box() {
     let club = Club::open().await;
     let mut eve = club.visit("Eve", "propose/bylaws").await;
-    club.while_polling(eve.send("review", &BYLAWS))
-        .await
-        .shows(403, "not signed in");
+    save_bylaws(&mut eve, &BYLAWS).await;
+    club.while_polling(review(&mut eve)).await;
+    eve.shows(403, "Sign in");
+    assert_eq!(club.world.transactions("carrier").await, 0);
 }
 
 /// Has Ada prepare her candidacy in an open election. Returns her browser on the sign page.
 async fn candidacy(privacy: &str) -> (Coop, Browser) {
     let (coop, mut members) = Coop::with_members(privacy).await;
-    coop.act(&mut members[0], "propose/bylaws", "review", &BYLAWS)
-        .await;
+    save_bylaws(members[0].open(&coop.at("propose/bylaws")).await, &BYLAWS).await;
+    coop.club.propose_edits(&mut members[0]).await;
     coop.wait(8 * DAY).await;
     coop.passes(&mut members, "").await;
     coop.wait(2 * DAY).await;

@@ -17,10 +17,10 @@ async fn discussion_input_cannot_forge_page_content() {
     ];
     // Each case has a page, a form, a field, whether the field is multi-line, and the form's other fields.
     for (page, form, field, has_lines, others) in [
-        ("talk", "round", "question", false, &[][..]),
+        ("threads/round", "round", "question", false, &[][..]),
         ("talk/1", "post", "words", true, &[]),
         ("proposals/1/talk", "post", "words", true, &[]),
-        ("talk", "meeting", "title", false, &meeting),
+        ("meetings", "meeting", "title", false, &meeting),
         (
             "propose/statement",
             "review",

@@ -21,6 +21,7 @@ async fn link(club: &Club, secret: &str, lifetime: u64) -> String {
 
 fn answers<'a>(name: &'a str, more: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
     let usual = [
+        ("stage", "money"),
         ("name", name),
         ("preset", "association"),
         ("privacy", "members"),

@@ -18,6 +18,7 @@ async fn an_authorised_user_founds_a_group_once_and_it_survives_a_lost_disk() {
         format!("Eve\t{wallet}\r\nJo\t0x7225d4d2712858B8730850318afb2b78a1c97a99\nEva; {wallet}");
     let answers = |members| {
         [
+            ("stage", "money"),
             ("name", "Elm House"),
             ("preset", "housing-cooperative"),
             ("quorum", "60"),
@@ -37,7 +38,7 @@ async fn an_authorised_user_founds_a_group_once_and_it_survives_a_lost_disk() {
         .shows(200, "at least 60% of all eligible votes")
         .shows(200, "pays the fees");
     assert_eq!(club.world.transactions("carrier").await, 0);
-    let confirmed = [&answers[..], &[("button", "found-for-site")]].concat();
+    let confirmed = [&answers[..], &[("button", "found")]].concat();
     for _ in 0..2 {
         club.while_polling(eve.open("/found/group").await.send("plan", &confirmed))
             .await
@@ -70,6 +71,7 @@ async fn a_venture_and_its_new_groups_share_a_plan_with_no_heir_by_default() {
             .send(
                 "add-partner",
                 &[
+                    ("stage", "money"),
                     ("name", name),
                     ("preset", "association"),
                     ("members", &members),
@@ -90,7 +92,7 @@ async fn a_venture_and_its_new_groups_share_a_plan_with_no_heir_by_default() {
     };
     eve.open(&format!("{back}expired"))
         .await
-        .send("plan", &answers("found-for-site"))
+        .send("plan", &answers("found"))
         .await
         .shows(200, "no longer available");
     eve.open(&back)
@@ -98,8 +100,7 @@ async fn a_venture_and_its_new_groups_share_a_plan_with_no_heir_by_default() {
         .send("plan", &answers("plan"))
         .await
         .shows(200, "so nobody would")
-        .shows(200, "once 2 of its 2 groups have joined, or after 30 days")
-        .lacks("found-for-site");
+        .shows(200, "once 2 of its 2 groups have joined, or after 30 days");
     assert_eq!(eve.html.matches("will be created at").count(), 3);
     assert_eq!(club.world.transactions("carrier").await, 0);
     club.while_polling(eve.send("plan", &answers("found")))
@@ -144,6 +145,7 @@ async fn a_stranger_added_to_a_group_must_opt_in_to_its_mail_and_calendar() {
             club.world.address("Ann")
         );
         let answers = [
+            ("stage", "money"),
             ("name", "Spam"),
             ("preset", "association"),
             ("members", &members),
@@ -188,7 +190,12 @@ async fn two_houses_have_one_plan_and_nothing_is_founded_before_it_is_confirmed(
             "/found/group?{}",
             between(&eve.html, "/found/group?", "\"").replace("&#38;", "&")
         );
-        let answers = [("name", name), ("preset", preset), ("members", &members)];
+        let answers = [
+            ("stage", "money"),
+            ("name", name),
+            ("preset", preset),
+            ("members", &members),
+        ];
         eve.open(&link)
             .await
             .send("add-partner", &answers)
@@ -196,7 +203,7 @@ async fn two_houses_have_one_plan_and_nothing_is_founded_before_it_is_confirmed(
             .shows(200, "created with the others");
     }
     assert_eq!(eve.html.matches("will be created at").count(), 2);
-    let confirmed = [("button", "found-for-site")];
+    let confirmed = [("button", "found")];
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.sign_in(&eve.path)
         .await
@@ -224,10 +231,11 @@ async fn an_operator_drops_a_group_that_was_founded_on_the_pages_and_can_take_it
     );
     let answers = |name| {
         [
+            ("stage", "money"),
             ("name", name),
             ("preset", "association"),
             ("members", &members),
-            ("button", "found-for-site"),
+            ("button", "found"),
         ]
     };
     let mut eve = Browser::of(&club.relay, "Eve").await;

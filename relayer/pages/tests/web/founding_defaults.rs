@@ -56,26 +56,6 @@ async fn the_shared_club_has_confirmed_officers_and_the_rules_that_the_wizard_pr
 }
 
 #[tokio::test]
-async fn an_older_group_gets_none_of_the_wizards_defaults() {
-    let site = site().await;
-    let mut hana = site.signed_in("Hana").await;
-    for (preset, filling) in [
-        ("association", Some(Filling::Rotation)),
-        ("worker-cooperative", None),
-    ] {
-        let club = NewClub::new(preset, &HIKERS)
-            .of_earlier_release()
-            .with(&[("preset", preset)]);
-        let group = site.club.create(&club, &mut hana).await;
-        let rules = rules(&hana, &group).await;
-        assert_eq!(fillings(&rules), [filling; 3], "{preset}");
-        assert!(rules.special.holdover.is_empty());
-        assert_eq!(rules.meetings, None);
-        assert!(rules.bylaws.unwrap().secret_elections);
-    }
-}
-
-#[tokio::test]
 async fn the_rest_routes_add_no_office_or_rule_to_a_charter() {
     let site = site().await;
     let eve = site.signed_in("Eve").await;

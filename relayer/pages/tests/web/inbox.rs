@@ -104,7 +104,7 @@ async fn schedule_meeting(club: &Club) {
     let meeting = [("title", "Assembly"), ("when", "2026-01-09T19:30")];
     club.member("Eve")
         .await
-        .send("meeting", &meeting)
+        .send_at("meetings", "meeting", &meeting)
         .await
         .shows(200, "/meetings/1");
 }

@@ -12,6 +12,7 @@ async fn a_pasted_list_keeps_email_addresses_out_of_the_plan() {
     let [first, second] = ["Eve", "Jo"].map(|name| ethereum(name).address());
     let form = |members| {
         [
+            ("stage", "money"),
             ("name", "Elm"),
             ("preset", "association"),
             ("members", members),

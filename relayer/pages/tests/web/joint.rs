@@ -101,7 +101,11 @@ async fn what_members_wrote_before_their_group_had_a_partner_stays_with_them() {
     let earlier = gus
         .sign_in(&talk)
         .await
-        .send("round", &[("question", "Do we trust them?")])
+        .send_at(
+            "threads/round",
+            "round",
+            &[("question", "Do we trust them?")],
+        )
         .await
         .path
         .clone();
@@ -109,7 +113,11 @@ async fn what_members_wrote_before_their_group_had_a_partner_stays_with_them() {
     gus.open(&talk)
         .await
         .shows(200, "Do we trust")
-        .send("round", &[("question", "Who brings what?")])
+        .send_at(
+            "threads/round",
+            "round",
+            &[("question", "Who brings what?")],
+        )
         .await;
     let mut eve = club.member("Eve").await;
     eve.open(&talk)

@@ -171,7 +171,7 @@ async fn polls_and_rounds_count_each_member_of_each_partner() {
 
     hana.open(&at(&site.venture, "talk"))
         .await
-        .send("round", &[("question", "How was it?")])
+        .send_at("threads/round", "round", &[("question", "How was it?")])
         .await;
     sam.open(&hana.path).await;
     for member in [&mut hana, sam] {
@@ -195,7 +195,8 @@ async fn members_of_two_partners_sign_a_joint_meetings_minutes() {
     let talk = at(&site.venture, "talk");
     hana.open(&talk)
         .await
-        .send(
+        .send_at(
+            "meetings",
             "meeting",
             &[("title", "Planning"), ("when", "2026-01-03T19:30")],
         )
@@ -207,7 +208,7 @@ async fn members_of_two_partners_sign_a_joint_meetings_minutes() {
     sam.open("/").await.shows(200, "Planning");
     sam.open(&talk)
         .await
-        .send("round", &[("question", "Who comes?")])
+        .send_at("threads/round", "round", &[("question", "Who comes?")])
         .await;
     site.wait(4 * DAY).await;
 
@@ -280,7 +281,7 @@ async fn a_large_partners_members_are_named_as_signers_by_typing() {
     let meeting = [("title", "Planning"), ("when", "2026-01-03T19:30")];
     hana.open(&at(&site.venture, "talk"))
         .await
-        .send("meeting", &meeting)
+        .send_at("meetings", "meeting", &meeting)
         .await;
     site.wait(4 * DAY).await;
     hana.open(&at(&site.venture, "meetings/1"))

@@ -83,7 +83,7 @@ async fn meetings_rounds_polls_and_mentions_list_no_more_members_than_needed() {
     let meeting = [("title", "Assembly"), ("when", "2026-01-07T19:30")];
     eve.open(&club.at("talk"))
         .await
-        .send("meeting", &meeting)
+        .send_at("meetings", "meeting", &meeting)
         .await
         .shows(200, "Assembly");
     club.skip(4).await;
@@ -96,7 +96,7 @@ async fn meetings_rounds_polls_and_mentions_list_no_more_members_than_needed() {
         .shows(200, "Secretary of the meeting: Ada Quill (1200)");
     eve.open(&club.at("talk"))
         .await
-        .send("round", &[("question", "Who comes?")])
+        .send_at("threads/round", "round", &[("question", "Who comes?")])
         .await
         .shows(200, "?circle=50");
     assert!(eve.html.len() < MAX_PAGE_BYTES);

@@ -39,7 +39,7 @@ async fn call(coop: &mut Coop) -> String {
     coop.eve
         .open(&talk)
         .await
-        .send("meeting", &fields)
+        .send_at("meetings", "meeting", &fields)
         .await
         .shows(200, "Assembly");
     coop.at("meetings/1")

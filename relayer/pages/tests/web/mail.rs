@@ -224,7 +224,7 @@ async fn a_meetings_notice_names_the_members_whom_it_did_not_reach() {
     });
     let mut eve = club.member("Eve").await;
     let meeting = [("title", "Assembly"), ("when", "2026-01-09T19:30")];
-    eve.send("meeting", &meeting).await;
+    eve.send_at("meetings", "meeting", &meeting).await;
     assert_eq!(club.mail().await, [""; 0]);
     let notice = club.at("meetings/1/notice");
     eve.open(&notice).await.shows(200, "printed copy (3)");

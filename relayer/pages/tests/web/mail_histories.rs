@@ -285,7 +285,13 @@ async fn submission(site: &Venture, group: &str, step: Step, number: usize) -> S
         ),
         Step::RecordCharge => books("record-charge", &entry),
         Step::ConfirmEntry => books("confirm-entry", &[]),
-        Step::DiscardEntry => books("confirm-entry", &[("discard-reason", text.as_str())]),
+        Step::DiscardEntry => books(
+            "confirm-entry",
+            &[
+                ("discard-reason", text.as_str()),
+                ("button", "discard-entry"),
+            ],
+        ),
         Step::Join | Step::Restart | Step::Wait => unreachable!("no form takes this step"),
     }
 }

@@ -510,18 +510,26 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
         thief
             .open(&talk)
             .await
-            .send("round", &[("question", "Who?")])
+            .send_at("threads/round", "round", &[("question", "Who?")])
             .await
             .shows(403, "not signed in");
     }
     eve.open(&talk)
         .await
-        .send("round", &[("question", "Who?"), ("csrf", "guessed")])
+        .send_at(
+            "threads/round",
+            "round",
+            &[("question", "Who?"), ("csrf", "guessed")],
+        )
         .await
         .shows(403, "didn&#39;t come from this site");
-    eve.send("round", &[("question", &"x".repeat(100_000))])
-        .await
-        .shows(413, "shorten it");
+    eve.send_at(
+        "threads/round",
+        "round",
+        &[("question", &"x".repeat(100_000))],
+    )
+    .await
+    .shows(413, "shorten it");
     eve.open("/preferences?back=//example.org")
         .await
         .send("preferences", &[("language", "es"), ("zone", "UTC")])
@@ -541,7 +549,7 @@ async fn each_member_speaks_once_and_only_authors_can_erase_their_comments() {
     );
     eve.sign_in(&club.at("talk"))
         .await
-        .send("round", &[("question", "How are you?")])
+        .send_at("threads/round", "round", &[("question", "How are you?")])
         .await;
     eve.send("post", &[("words", WORDS)])
         .await
@@ -702,7 +710,7 @@ async fn feeds_calendars_and_streams_show_updates_and_a_calendar_can_be_revoked(
     ];
     eve.sign_in(&club.at("talk"))
         .await
-        .send("meeting", &meeting)
+        .send_at("meetings", "meeting", &meeting)
         .await
         .shows(200, "1 February, 7:30 pm");
     eve.open(&club.at("calendar.ics"))

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::assembly::NAMES;
 use super::books::{DUES, confirm};
 use super::coop::Coop;
+use super::rules_editor::{edit, press, save_part};
 use super::{Browser, Choice, Club, DAY, ProposalId, QueryMsg, between};
 
 const HOUR: u64 = 3_600;
@@ -142,13 +143,13 @@ async fn propose_motions(club: &Club, eve: &mut Browser, meeting: &str) {
 async fn a_moved_meeting_passes_two_rule_changes_and_an_amended_motion_and_elects_a_board() {
     let club = Club::assembly(&["bylaw-elections"]).await;
     club.appoints_tellers().await;
-    let rules = [
-        ("title", "Meetings"),
-        ("meeting-notice", "14"),
-        ("meeting-voting", "60"),
-    ];
-    club.signs("Eve", "propose/meeting-rules", "review", &rules)
-        .await;
+    let mut editor = club.visit("Eve", "propose/meeting-rules").await;
+    save_part(
+        &mut editor,
+        &[("meeting-notice", "14"), ("meeting-voting", "60")],
+    )
+    .await;
+    club.propose_edits(&mut editor).await;
     club.approves(3).await;
     let mut eve = club.member("Eve").await;
     let first = club.world.now().await + 35 * DAY;
@@ -292,17 +293,16 @@ async fn a_private_group_lowers_a_payment_at_its_meeting_and_mails_each_notice()
         ],
     );
 
-    let rule = [
-        ("title", "Too late"),
-        ("procedure", "ordinary"),
-        ("quorum", "40"),
-        ("meeting", &*id),
-    ];
-    ada.open(&coop.at("propose/rule"))
-        .await
-        .send("review", &rule)
-        .await
-        .shows(409, "The meeting is too soon");
+    ada.open(&coop.at("propose/rule")).await;
+    edit(&mut ada, "procedure:ordinary", &[("rule-quorum", "40")]).await;
+    press(
+        &mut ada,
+        "review",
+        &[("meeting", &id)],
+        ("button", "review"),
+    )
+    .await;
+    ada.shows(409, "The meeting is too soon");
     let payment = [
         ("title", "A zebra tent"),
         ("amount", "90"),

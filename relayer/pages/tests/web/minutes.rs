@@ -17,7 +17,8 @@ async fn minutes_come_from_the_record_and_are_final_once_chair_and_secretary_hav
         club.member("Fay").await,
         club.at("meetings/1"),
     );
-    eve.send(
+    eve.send_at(
+        "meetings",
         "meeting",
         &[("title", "Assembly"), ("when", "2026-01-03T19:30")],
     )

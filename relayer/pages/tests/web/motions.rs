@@ -330,7 +330,9 @@ async fn the_suggested_time_for_debate_allows_an_amendment_from_the_floor() {
         ("when", "2026-01-20T19:00"),
         ("voting-after", &*minutes),
     ];
-    eve.send("meeting", &meeting).await.shows(200, "Assembly");
+    eve.send_at("meetings", "meeting", &meeting)
+        .await
+        .shows(200, "Assembly");
     let motion = [("title", "Sundays"), ("meeting", "1")];
     club.has_signed(&mut eve, "propose/statement", "review", &motion)
         .await;

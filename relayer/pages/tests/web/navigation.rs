@@ -110,10 +110,10 @@ async fn assert_only_about_lists(member: &mut Browser, club: &str, unused: &[&st
 }
 
 #[tokio::test]
-async fn in_an_older_group_a_feature_moves_from_about_to_its_own_place_once_it_is_used() {
+async fn in_a_plain_group_a_feature_moves_from_about_to_its_own_place_once_it_is_used() {
     let site = super::first_officers::site().await;
     let (address, mut hikers) = site
-        .found_older_group(&[("name", "Hikers")], harness::club::HIKERS)
+        .found_plain_group("Hikers", "association", harness::club::HIKERS)
         .await;
     let club = address.as_str();
     assert_only_about_lists(&mut hikers[0], club, &["/elections", "/meeting-rules"]).await;
@@ -194,9 +194,9 @@ async fn activity_lists_everything_and_the_released_addresses_still_take_forms()
             "thread",
             &[("title", "New boots"), ("text", "Any advice?")],
         ),
-        ("talk", "round", &[("question", "How was it?")]),
+        ("threads/round", "round", &[("question", "How was it?")]),
         (
-            "talk",
+            "meetings",
             "meeting",
             &[("title", "Assembly"), ("when", "2026-03-01T19:30")],
         ),
@@ -209,11 +209,11 @@ async fn activity_lists_everything_and_the_released_addresses_still_take_forms()
             .shows(200, fields[0].1);
     }
     save_page(&hana, "meetings");
-    hana.open(&at(club, "talk?table=meetings&format=csv"))
+    hana.open(&at(club, "meetings?table=meetings&format=csv"))
         .await
         .shows(200, "Assembly")
         .lacks("<main");
-    hana.open(&format!("{activity}?table=links&format=csv"))
+    hana.open(&at(club, "about?table=links&format=csv"))
         .await
         .shows(200, "")
         .lacks("<main");

@@ -9,6 +9,7 @@ use folkmoot_group::msg::{CharterView, ContentView, QueryMsg};
 use folkmoot_rules::{ProposalId, Rule, Seconds};
 
 use super::first_officers::{role, site};
+use super::rules_editor::{edit, review};
 use super::{Browser, Club, between, ethereum};
 
 /// Returns the fields that a browser would send for a form, after `typed` has been entered.
@@ -246,11 +247,11 @@ async fn every_type_of_group_has_three_facts_and_can_elect_three_officers() {
 }
 
 #[tokio::test]
-async fn the_fields_of_an_earlier_release_create_the_plain_preset() {
+async fn a_founders_purpose_fills_in_the_proposal_to_adopt_it() {
     let club = Club::open().await;
     let mut eve = club.member("Eve").await;
     let fields = [
-        ("step", "3"),
+        ("stage", "money"),
         ("name", "Corner Shop"),
         ("purpose", "Fresh food for all"),
         ("preset", "association"),
@@ -260,12 +261,6 @@ async fn the_fields_of_an_earlier_release_create_the_plain_preset() {
     club.while_polling(eve.open("/found/group").await.send("plan", &fields))
         .await;
     let group = between(&eve.path, "/groups/", "/").to_owned();
-    let query = QueryMsg::Charter { version: None };
-    let view: CharterView = club.world.client.smart(&group, &query).await.unwrap();
-    assert_eq!(
-        view.charter.role("chair").unwrap().filling,
-        Filling::Rotation
-    );
 
     let form = between(&eve.html, "propose/document?", "\"").replace("&#38;", "&");
     eve.open(&format!("/groups/{group}/propose/document?{form}"))
@@ -301,6 +296,7 @@ async fn members_need_real_names_and_the_founder_need_not_be_one() {
         ),
     ] {
         let fields = [
+            ("stage", "money"),
             ("name", "Elm"),
             ("preset", "association"),
             ("own-name", own_name),
@@ -325,6 +321,7 @@ async fn a_group_chooses_when_it_votes_yes_in_a_joint_decision() {
         ("association", "", Rule::three_quarters()),
     ] {
         let fields = [
+            ("stage", "money"),
             ("name", "Elm"),
             ("preset", preset),
             ("joint-rule", choice),
@@ -345,15 +342,11 @@ async fn a_group_chooses_when_it_votes_yes_in_a_joint_decision() {
 
     club.world.advance(1).await;
     club.settles().await;
-    eve.open(&format!("/groups/{group}/propose/rule?procedure=upstream"))
+    eve.open(&format!("/groups/{group}/propose/rule"))
         .await
         .shows(200, "Members: Voting on joint decisions");
-    let fields = [
-        ("title", "Use our ordinary rule"),
-        ("procedure", "upstream"),
-        ("rule", "ordinary"),
-    ];
-    eve.send("review", &fields).await;
+    edit(&mut eve, "joint", &[("rule-vote-share", "50%")]).await;
+    review(&mut eve).await;
     club.while_polling(eve.sign()).await;
     let query = QueryMsg::Content {
         proposal: ProposalId(1),

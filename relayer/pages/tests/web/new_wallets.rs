@@ -3,7 +3,10 @@
 use harness::browser::Browser;
 use harness::builders::ethereum;
 
+use serde_json::json;
+
 use super::Club;
+use super::books_api::submit;
 
 #[tokio::test]
 async fn a_key_without_a_backup_is_pointed_out_until_its_seat_has_another() {
@@ -23,10 +26,14 @@ async fn a_key_without_a_backup_is_pointed_out_until_its_seat_has_another() {
 async fn notices_about_an_added_key_fold_the_key_away() {
     let club = Club::open().await;
     let (mut eve, key) = (club.member("Eve").await, ethereum("Eve's tablet").address());
-    eve.open(&club.at("do/add-wallet")).await;
-    club.while_polling(eve.send("review", &[("wallet", &key)]).await.sign())
-        .await;
-    club.settles().await;
+    let offer = json!({ "add_wallet": { "wallet": { "ethereum": key } } });
+    submit(
+        &club,
+        &eve,
+        "Eve",
+        &json!({ "group": club.group, "act": offer }),
+    )
+    .await;
     eve.open(&club.at("seats/2"))
         .await
         .shows(200, &format!("Verify</summary><p class=\"code\">{key}"))

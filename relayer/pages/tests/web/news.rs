@@ -21,7 +21,11 @@ async fn members_hear_of_a_draft_a_sharing_round_and_a_failed_decision() {
     hikers[1]
         .open(&at(&site.hikers, "talk"))
         .await
-        .send("round", &[("question", "How was your month?")])
+        .send_at(
+            "threads/round",
+            "round",
+            &[("question", "How was your month?")],
+        )
         .await;
     is_told(&site, &mut hikers[2], &["New draft", "New sharing round"]).await;
 

@@ -68,7 +68,11 @@ async fn discard(officer: &mut Browser, group: &str, reason: &str) {
         .open(&at(group, "dues"))
         .await
         .shows(200, "entered by Tom Becker");
-    let fields = [("correction", id.as_str()), ("discard-reason", reason)];
+    let fields = [
+        ("correction", id.as_str()),
+        ("discard-reason", reason),
+        ("button", "discard-correction"),
+    ];
     officer
         .send(&format!("confirm-correction{id}"), &fields)
         .await

@@ -550,14 +550,17 @@ async fn either_group_calls_a_joint_meeting_and_both_sign_its_minutes() {
     let talk = at(&site.hikers, "talk");
     hana.open(&talk)
         .await
-        .send("meeting", &meeting("Staff only"))
+        .send_at("meetings", "meeting", &meeting("Staff only"))
         .await;
     let private = at(
         &site.hikers,
         &format!("meetings/{}", between(&hana.html, "/meetings/", "\"")),
     );
     let invited = [&meeting("Open day")[..], &[("also-invite-oversight", "on")]].concat();
-    hana.open(&talk).await.send("meeting", &invited).await;
+    hana.open(&talk)
+        .await
+        .send_at("meetings", "meeting", &invited)
+        .await;
     sam.open(&at(&site.swimmers, "house"))
         .await
         .shows(200, "Open day")

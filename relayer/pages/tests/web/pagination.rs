@@ -30,13 +30,8 @@ async fn the_export_link_of_a_search_has_the_rows_that_the_page_shows() {
     let club = Club::open().await;
     let mut eve = club.member("Eve").await;
     let search = club.at("proposals?search=t%C3%A9nt");
-    eve.open(&search)
-        .await
-        .shows(200, "Tent")
-        .shows(200, "match=words");
-    let by_title = format!("{search}&table=proposals&format=csv");
-    eve.open(&format!("{by_title}&match=words"))
+    eve.open(&search).await.shows(200, "Tent");
+    eve.open(&format!("{search}&table=proposals&format=csv"))
         .await
         .shows(200, "Tent");
-    eve.open(&by_title).await.lacks("Tent");
 }

@@ -4,6 +4,7 @@ use folkmoot_group::action::Action;
 use folkmoot_group::charter::Stage;
 use folkmoot_rules::{Choice, ProposalId, SeatId, Seconds};
 
+use super::rules_editor::{review, save_part};
 use super::{Browser, Club, charter, spend};
 
 impl Club {
@@ -133,8 +134,7 @@ async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent
 
     let role = |days| {
         [
-            ("title", "A cook"),
-            ("name", "cook"),
+            ("rule-role-name", "cook"),
             ("places", "1"),
             ("filling", "decision"),
             ("term", "90"),
@@ -143,12 +143,9 @@ async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent
             ("allowance-days", days),
         ]
     };
-    eve.open(&club.at("propose/role"))
-        .await
-        .send("review", &role(""))
-        .await
-        .shows(422, "This field is required");
-    eve.send("review", &role("7"))
-        .await
-        .shows(200, "can spend up to €50 every 7 days");
+    save_part(eve.open(&club.at("propose/role")).await, &role("")).await;
+    eve.shows(422, "This field is required");
+    save_part(&mut eve, &role("7")).await;
+    review(&mut eve).await;
+    eve.shows(200, "can spend up to €50 every 7 days");
 }

@@ -398,7 +398,7 @@ impl Site {
             ),
             Operation::AskOrAnswerPoll => Probe(self.form("polls", "poll", &[]), 422, ""),
             Operation::ChangeLogo => Probe(self.form("logo", "attach", &[]), 422, ""),
-            Operation::CallMeeting => Probe(self.form("talk", "meeting", &[]), 422, ""),
+            Operation::CallMeeting => Probe(self.form("meetings", "meeting", &[]), 422, ""),
             Operation::SignMinutes => {
                 Probe(self.form(&meeting, "sign-minutes", &[]), 403, SIGNERS_ONLY)
             }

@@ -120,7 +120,7 @@ async fn take_part(coop: &Coop, ada: &mut Browser, hal: &mut Browser) -> String 
         .await;
     hal.open(&coop.at("talk"))
         .await
-        .send("round", &[("question", "A wombat?")])
+        .send_at("threads/round", "round", &[("question", "A wombat?")])
         .await;
     hal.send("post", &[("words", "A numbat")]).await;
     let draft = [("title", "A dingo"), ("button", "draft")];

@@ -211,7 +211,9 @@ async fn the_leader_mails_a_meeting_that_was_called_through_the_other_process() 
     let mut eve = club.member("Eve").await;
     club.mail().await;
     let meeting = [("title", "Assembly"), ("when", "2026-01-09T19:30")];
-    eve.via(&second).send("meeting", &meeting).await;
+    eve.via(&second)
+        .send_at("meetings", "meeting", &meeting)
+        .await;
     // The standby is killed before its next round.
     drop(second);
     let mail = club.mail().await.concat();

@@ -62,12 +62,8 @@ async fn a_direct_order_is_checked_whatever_the_number_of_signers() {
             .send("review", &[("proposal", "1")])
             .await
             .shows(409, REFUSED);
-        member.open(&club.at("do/add-wallet")).await;
-        let spare = ethereum("Spare").address();
-        member
-            .send("review", &[("wallet", &spare)])
-            .await
-            .shows(200, TO_SIGN);
+        member.open(&club.at("do/leave")).await;
+        member.send("review", &[]).await.shows(200, TO_SIGN);
     }
 }
 

@@ -13,7 +13,7 @@ async fn a_new_partner_hides_its_members_names_by_default() {
         "/found/group?back=/found/partnership%3Fhouse={}%26cell=",
         club.group
     );
-    let first = [("name", "Mill"), ("preset", "cell"), ("step", "1")];
+    let first = [("name", "Mill"), ("preset", "cell"), ("stage", "group")];
     eve.open(&wizard)
         .await
         .send("add-partner", &first)
@@ -23,6 +23,7 @@ async fn a_new_partner_hides_its_members_names_by_default() {
     let all = [
         first[0],
         first[1],
+        ("stage", "money"),
         ("privacy", "names"),
         ("members", &members),
     ];

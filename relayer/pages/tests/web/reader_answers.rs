@@ -136,10 +136,12 @@ async fn nobody_is_invited_until_the_sheet_and_the_statuses_are_explained() {
 async fn a_founder_is_asked_too_and_the_answers_reach_the_summary() {
     let (mut coop, _) = Coop::with_members("members").await;
     let eve = coop.eve.open("/found/group").await;
-    let mut fields = vec![("name", "Choir"), ("preset", "association"), ("step", "2")];
-    eve.send("plan", &[("name", "Choir"), ("step", "0")])
-        .await
-        .shows(200, "value=\"VES\"")
+    let mut fields = vec![
+        ("name", "Choir"),
+        ("preset", "association"),
+        ("stage", "people"),
+    ];
+    eve.shows(200, "value=\"VES\"")
         .lacks("value=\"HRK\"")
         .lacks("value=\"USN\"");
     fields.extend([
@@ -152,11 +154,7 @@ async fn a_founder_is_asked_too_and_the_answers_reach_the_summary() {
         .shows(422, "their rows are hidden");
     save_page(eve, "wizard-questions");
     let [cadet, refused] = ["Cadet", "Refused"].map(|value| field_about(&eve.html, value));
-    fields.extend([
-        (cadet.as_str(), "voter"),
-        (refused.as_str(), "leave-out"),
-        ("members-answer-lapsed", "leave-out"),
-    ]);
+    fields.extend([(cadet.as_str(), "voter"), (refused.as_str(), "leave-out")]);
     eve.send("plan", &fields)
         .await
         .shows(200, "Ida Ross, Al Bell")

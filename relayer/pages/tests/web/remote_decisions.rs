@@ -345,7 +345,7 @@ async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
         .await;
     hana.open(&at(&town.venture, "talk"))
         .await
-        .send("round", &[("question", "Which lake?")])
+        .send_at("threads/round", "round", &[("question", "Which lake?")])
         .await;
     sites.settles().await;
     sue.open(&here)

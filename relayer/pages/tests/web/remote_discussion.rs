@@ -224,7 +224,7 @@ async fn meet(sites: &TwoSites, ([hana, hugo, _], [sam, sue, _]): &mut Members) 
     ];
     sam.open(&at(&country.venture, "talk"))
         .await
-        .send("meeting", &fields)
+        .send_at("meetings", "meeting", &fields)
         .await;
     save_page(sam, "talk");
     follow(sam, &country.venture, "meetings", "Summer planning")
@@ -256,7 +256,7 @@ async fn meet(sites: &TwoSites, ([hana, hugo, _], [sam, sue, _]): &mut Members) 
     let fields = [("title", "Site visit"), ("when", "2026-06-02T19:00")];
     hugo.open(&at(&town.venture, "talk"))
         .await
-        .send("meeting", &fields)
+        .send_at("meetings", "meeting", &fields)
         .await;
     sites.settles().await;
     let mail = country.club.mail_for("Sam").await;

@@ -164,7 +164,7 @@ async fn a_team_and_its_overseers_share_only_their_joint_meetings_and_the_files_
     let meeting = |title| [("title", title), ("when", "2026-06-09T19:00")];
     hana.open(&at(&town.hikers, "talk"))
         .await
-        .send("meeting", &meeting("Team only"))
+        .send_at("meetings", "meeting", &meeting("Team only"))
         .await
         .shows(200, "Team only");
     for (member, group, title) in [

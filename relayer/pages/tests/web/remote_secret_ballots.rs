@@ -6,6 +6,7 @@ use super::assembly::{BYLAWS, NAMES};
 use super::paired::Members;
 use super::partners::BARBECUE;
 use super::remote_steps::SENT;
+use super::rules_editor::save_bylaws;
 use super::silent_partners::{SILENT, summarise_one_ballot, until_silence_ends};
 use super::two_sites::TwoSites;
 use super::venture::Venture;
@@ -43,11 +44,16 @@ async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
         ("propose/bylaws", &bylaws[..]),
     ] {
         members[0].open(&country.club.at(page)).await;
-        country
-            .club
-            .while_polling(members[0].send("review", fields))
-            .await;
-        country.club.while_polling(members[0].sign()).await;
+        if page == "propose/bylaws" {
+            save_bylaws(&mut members[0], fields).await;
+            country.club.propose_edits(&mut members[0]).await;
+        } else {
+            country
+                .club
+                .while_polling(members[0].send("review", fields))
+                .await;
+            country.club.while_polling(members[0].sign()).await;
+        }
         sites.wait(1).await;
         let proposal = country.newest(&country.swimmers).await;
         if !members[0]

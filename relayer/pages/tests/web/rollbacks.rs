@@ -193,7 +193,8 @@ async fn posts_answers_and_candidacies_do_not_move_to_a_member_who_gets_the_same
     let snapshot = club.world.snapshot().await;
     let receipts = club.admits("Gus", &[]).await;
     let mut eve = club.signed_in("Eve", "talk").await;
-    eve.send("round", &[("question", "How are you?")]).await;
+    eve.send_at("threads/round", "round", &[("question", "How are you?")])
+        .await;
     let round = eve.path.clone();
     let election = [
         ("role", "treasurer"),
@@ -261,10 +262,12 @@ async fn a_group_that_gets_the_address_of_a_lost_one_starts_without_its_discussi
         ("when", "2026-02-01T19:30"),
         ("link", "https://meet.example.org/x"),
     ];
-    eve.send("meeting", &meeting).await.shows(200, "Assembly");
+    eve.send_at("meetings", "meeting", &meeting)
+        .await
+        .shows(200, "Assembly");
     eve.open(&club.at("threads/round"))
         .await
-        .send("round", &[("question", "Who is leaving?")])
+        .send_at("threads/round", "round", &[("question", "Who is leaving?")])
         .await
         .shows(200, "Who is leaving?");
     let round = eve.path.clone();

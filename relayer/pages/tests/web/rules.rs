@@ -1,4 +1,4 @@
-//! The rules screen, the released form for one rule, and the menu of proposals.
+//! The rules screen, proposals that change rules, and the menu of proposals.
 
 use folkmoot_api::changes::{ProcedureSetting, RuleChange, merge_rules};
 use folkmoot_group::action::Action;
@@ -9,10 +9,13 @@ use folkmoot_words::{Language, Words};
 
 use super::coop::{Coop, LIST};
 use super::remote_steps::save_page;
+use super::rules_editor::{edit, review};
 use super::{Browser, CharterSpec, Club, between, charter, spend};
 
+const ORDINARY: &str = "procedure:ordinary";
+
 #[tokio::test]
-async fn a_post_of_the_released_form_changes_only_what_was_edited() {
+async fn an_edit_of_a_rule_changes_only_what_was_edited() {
     let mut saved = charter(3);
     let round = deciding(&mut saved.procedures[0]).unwrap();
     let Rule::Threshold(rule) = &mut round.rule else {
@@ -23,23 +26,9 @@ async fn a_post_of_the_released_form_changes_only_what_was_edited() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("propose/rule")).await;
 
-    let edited = |version| {
-        [
-            ("title", "More time"),
-            ("procedure", saved.procedures[0].name.as_str()),
-            ("rule", "majority"),
-            ("quorum", "33"),
-            ("period", "5"),
-            ("rules-version", version),
-        ]
-    };
-    let version = between(&eve.html, "name=\"rules-version\" value=\"", "\"").to_owned();
-    eve.send("review", &edited("999"))
-        .await
-        .shows(422, "The rules changed")
-        .shows(422, "value=\"5\"");
-    eve.send("review", &edited(&version)).await;
-    club.while_polling(eve.sign()).await;
+    let part = format!("procedure:{}", saved.procedures[0].name);
+    edit(&mut eve, &part, &[("rule-days", "5")]).await;
+    club.propose_edits(&mut eve).await;
     let changes = vec![RuleChange::Procedure {
         name: saved.procedures[0].name.clone(),
         set: ProcedureSetting::Period(Seconds::days(5)),
@@ -58,14 +47,9 @@ async fn a_changed_rule_is_headed_by_what_it_decides() {
     let club = Club::open().await;
     let mut eve = club.member("Eve").await;
     eve.open(&club.at("propose/rule")).await;
-    let fields = [
-        ("title", "Turnout"),
-        ("procedure", "ordinary"),
-        ("quorum", "25"),
-    ];
-    eve.send("review", &fields)
-        .await
-        .shows(200, "class=\"lead\">Everything")
+    edit(&mut eve, ORDINARY, &[("rule-quorum", "25")]).await;
+    review(&mut eve).await;
+    eve.shows(200, "class=\"lead\">Everything")
         .lacks("ordinary: everything");
     save_page(&eve, "rule-change");
 }
@@ -74,35 +58,21 @@ async fn a_changed_rule_is_headed_by_what_it_decides() {
 async fn independent_rule_changes_both_apply_and_a_conflict_is_shown_before_signing() {
     let club = Club::open().await;
     let mut eve = club.member("Eve").await;
-    let quorum = |percent| {
-        vec![
-            ("title", "Turnout"),
-            ("procedure", "ordinary"),
-            ("quorum", percent),
-        ]
-    };
-    let role = vec![
-        ("title", "A board"),
-        ("name", "board"),
-        ("places", "3"),
-        ("term", "365"),
-        ("filling", "decision"),
-    ];
-    for (form, fields) in [("propose/rule", quorum("25")), ("propose/role", role)] {
-        eve.open(&club.at(form))
-            .await
-            .send("review", &fields)
-            .await
-            .shows(200, "Change these rules")
-            .lacks("conflicts with");
+    let role = [("rule-role-name", "stewards"), ("places", "3")];
+    for (part, answers) in [
+        (ORDINARY, &[("rule-quorum", "25")][..]),
+        ("new-role", &role),
+    ] {
+        edit(eve.open(&club.at("propose/rule")).await, part, answers).await;
+        review(&mut eve).await;
+        eve.shows(200, "Change these rules").lacks("conflicts with");
         club.while_polling(eve.sign()).await;
         club.settles().await;
     }
-    eve.open(&club.at("propose/rule"))
-        .await
-        .send("review", &quorum("75"))
-        .await
-        .shows(200, "conflicts with proposal")
+    eve.open(&club.at("propose/rule")).await;
+    edit(&mut eve, ORDINARY, &[("rule-quorum", "75")]).await;
+    review(&mut eve).await;
+    eve.shows(200, "conflicts with proposal")
         .shows(200, "/proposals/2")
         .lacks("/proposals/3");
     club.while_polling(eve.sign()).await;
@@ -128,7 +98,7 @@ async fn independent_rule_changes_both_apply_and_a_conflict_is_shown_before_sign
     club.skip(3).await;
     eve.open(&club.at("charter"))
         .await
-        .shows(200, "board")
+        .shows(200, "tewards")
         .shows(200, "25%");
 }
 

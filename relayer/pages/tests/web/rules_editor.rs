@@ -64,6 +64,33 @@ pub(super) async fn edit(member: &mut Browser, part: &str, answers: Answers<'_>)
     member.shows(200, "Who decides what");
 }
 
+/// Saves the form of the part that the editor shows.
+pub(super) async fn save_part(member: &mut Browser, answers: Answers<'_>) {
+    press(member, "save-rule", answers, ("button", "save-rule")).await;
+}
+
+/// Saves the election rules, with only the checkboxes for bylaws that the answers tick.
+pub(super) async fn save_bylaws(member: &mut Browser, answers: Answers<'_>) {
+    let html = member.html.clone();
+    let names = html.split(" name=\"").map(|rest| between(rest, "", "\""));
+    let kinds = ["bylaw-", "notice-for-", "secret-for-"];
+    let boxes = names.filter(|name| kinds.iter().any(|kind| name.starts_with(kind)));
+    let all: Vec<_> = boxes
+        .map(|name| (name, ""))
+        .chain(answers.iter().copied())
+        .collect();
+    save_part(member, &all).await;
+    member.shows(200, "Who decides what");
+}
+
+impl Club {
+    /// Proposes the changes that the member's editor holds.
+    pub(super) async fn propose_edits(&self, member: &mut Browser) {
+        self.while_polling(review(member)).await;
+        self.while_polling(member.sign()).await;
+    }
+}
+
 async fn remove(member: &mut Browser, part: &str) {
     open_part(member, part).await;
     press(member, "save-rule", &[], ("button", "remove-rule")).await;
@@ -201,10 +228,11 @@ async fn a_form_that_is_sent_unchanged_changes_nothing_in_any_preset() {
 }
 
 #[tokio::test]
-async fn an_older_group_adopts_a_board_and_elections_at_once() {
+async fn a_plain_group_adopts_a_board_and_elections_at_once() {
     let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
-    let answers = [("name", "Circle"), ("preset", "consensus-community")];
-    let (group, mut members) = site.found_older_group(&answers, ["Tia", "Tom", "Ty"]).await;
+    let (group, mut members) = site
+        .found_plain_group("Circle", "consensus-community", ["Tia", "Tom", "Ty"])
+        .await;
     let tia = members[0].open(&at(&group, "propose/rule")).await;
     assert!(rules_of(tia, &group).await["rules"]["bylaws"].is_null());
     edit(tia, "new-role", &[("built-in-role", "treasurer")]).await;

@@ -12,6 +12,7 @@ use harness::keys::Passkey;
 use serde::Deserialize;
 
 use super::Club;
+use super::devices::{new_link, prove};
 
 #[derive(Deserialize)]
 struct Challenge {
@@ -162,12 +163,13 @@ async fn a_signing_request_signs_a_passkey_in_only_at_this_origin() {
 
 #[tokio::test]
 async fn a_key_that_somebody_else_prepared_for_adding_is_shown_in_full() {
-    let (club, key) = (Club::open().await, Passkey::of("Mallory").key());
-    let mut author = Browser::of(&club.relay, "Eve").await;
-    author.open(&club.at("do/add-wallet")).await;
+    let (club, key) = (Club::open().await, key_of("Mallory"));
+    let mut author = club.member("Eve").await;
+    let mut other = Browser::of(&club.relay, "Mallory").await;
+    let code = prove(&mut other, &new_link(&mut author).await, "Mallory").await;
     let in_full = format!("<dd>{key}</dd>");
     author
-        .send("review", &[("wallet", &key)])
+        .send("approve-device", &[("short-code", &code)])
         .await
         .shows(200, "Sign")
         .lacks(&in_full);

@@ -187,7 +187,10 @@ async fn a_distant_meeting_is_mailed_once_with_a_calendar_file() {
     club.subscribe("Fay", "fay@example.org").await;
     club.mail().await;
     let meeting = [("title", "Assembly"), ("when", "2026-04-09T19:30")];
-    club.member("Eve").await.send("meeting", &meeting).await;
+    club.member("Eve")
+        .await
+        .send_at("meetings", "meeting", &meeting)
+        .await;
     let [mail] = club.mail().await.try_into().unwrap();
     for text in [
         "text/calendar",

@@ -56,7 +56,11 @@ async fn a_task_waits_under_to_do_and_on_the_next_meetings_page_until_it_is_done
     cy.open("/").await.shows(200, TO_DO);
     let talk = coop.at("talk");
     let fields = [("title", "Assembly"), ("when", "2026-03-20T19:30")];
-    coop.eve.open(&talk).await.send("meeting", &fields).await;
+    coop.eve
+        .open(&talk)
+        .await
+        .send_at("meetings", "meeting", &fields)
+        .await;
     let meeting = coop.at("meetings/2");
     coop.eve.open(&meeting).await.shows(200, "Open tasks");
     let listed = between(&coop.eve.html, "id=\"open-tasks\"", "</section>");

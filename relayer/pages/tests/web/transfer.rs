@@ -126,7 +126,7 @@ pub(super) async fn new_host(coop: &Coop, founder: &str) -> (Relay, Browser) {
     let mut eve = Browser::of(&relay, "Eve").await;
     eve.sign_in(&club.at("talk"))
         .await
-        .send("round", &[("question", "Who?")])
+        .send_at("threads/round", "round", &[("question", "Who?")])
         .await;
     eve.open(&coop.at("move"))
         .await
@@ -373,7 +373,7 @@ async fn a_member_who_arrives_early_does_not_block_the_import() {
             bo.shows(200, "here after any import")
                 .open(&coop.at("talk"))
                 .await
-                .send("round", &[("question", "Anybody here?")])
+                .send_at("threads/round", "round", &[("question", "Anybody here?")])
                 .await
                 .shows(200, "Anybody here?");
         }

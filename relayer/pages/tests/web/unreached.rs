@@ -78,7 +78,7 @@ async fn the_author_of_an_announcement_sees_whom_it_did_not_reach() {
 async fn a_cancellation_updates_the_calendar_file_and_lists_whom_it_did_not_reach() {
     let club = club_that_cannot_mail_fay().await;
     let mut eve = club.member("Eve").await;
-    eve.send("meeting", &MEETING).await;
+    eve.send_at("meetings", "meeting", &MEETING).await;
     club.mail().await;
     let page = club.at("meetings/1");
     let file = format!("{page}/meeting.ics");
@@ -106,7 +106,7 @@ async fn a_partners_secretary_sees_its_own_members_whom_a_joint_notice_did_not_r
         .refuse("RCPT TO:<sol@", "550 5.1.1 no such user");
     let meeting = [("title", "Assembly"), ("when", "2026-03-09T19:30")];
     hana.open(&at(&site.venture, "talk")).await;
-    hana.send("meeting", &meeting).await;
+    hana.send_at("meetings", "meeting", &meeting).await;
     site.club.mail().await;
     let page = at(&site.venture, "meetings/1");
     sam.open(&page).await.shows(200, "This covers only");

@@ -60,13 +60,12 @@ async fn nobody_else_reads_what_was_never_signed_and_it_expires() {
         .shows(200, ABANDONED[1]);
 
     let mut stranger = Browser::of(&coop.club.relay, "Bo").await;
-    for path in [bo.path.clone(), format!("{}?format=json", bo.path)] {
-        ada.open(&path)
-            .await
-            .shows(403, "Only the member who prepared this");
-        stranger.open(&path).await.shows(403, "Sign in");
-        assert_eq!(bo.open(&path).await.status, 200);
-    }
+    let path = bo.path.clone();
+    ada.open(&path)
+        .await
+        .shows(403, "Only the member who prepared this");
+    stranger.open(&path).await.shows(403, "Sign in");
+    assert_eq!(bo.open(&path).await.status, 200);
 
     let (status, listed) = ada
         .api_get(&format!("/api/v1{}", coop.at("private-texts")))

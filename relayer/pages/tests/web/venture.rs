@@ -1,10 +1,15 @@
 //! Two private clubs with books in dollars and no member in common, and their joint venture.
 
 use folkmoot_daemon::config::{Config, Secret, Site};
-use folkmoot_group::msg::{GroupView, QueryMsg};
+use folkmoot_group::msg::{GroupView, Holder, QueryMsg, SeatSpec, Standing};
 use folkmoot_pages::{ANYBODY, Mail};
+use folkmoot_presets::{Preset, Setting};
+use folkmoot_services::rules::JointRule;
+use folkmoot_services::secret::random_token;
 use harness::club::{HIKERS, NewClub, SWIMMERS};
+use harness::keys::wallet_of;
 use harness::port::ReservedPort;
+use serde_json::json;
 
 use super::books::form;
 use super::setup::{Part, Parts, Setup, array};
@@ -229,14 +234,37 @@ impl Venture {
         (group, members)
     }
 
-    /// Like [`Self::found`], as release 0.1.1 did: the group has only its preset's roles and rules, and no officers.
-    pub(super) async fn found_older_group(
+    /// Creates a group through the REST API, with only its preset's roles and rules, and no officers.
+    pub(super) async fn found_plain_group(
         &self,
-        changes: &[(&str, &str)],
+        name: &str,
+        preset: &str,
         people: [&'static str; 3],
     ) -> (String, [Browser; 3]) {
-        let club = NewClub::new("", &people).of_earlier_release().with(changes);
-        self.create_with_keys("/found/group", club, people).await
+        let mut members = Vec::new();
+        for name in people {
+            members.push(self.signed_in(name).await);
+        }
+        let preset: Preset = preset.parse().unwrap();
+        let mut charter = preset.charter(&Setting::default());
+        JointRule::default().apply(&mut charter);
+        let seats = people.map(|name| SeatSpec {
+            name: name.to_owned(),
+            holder: Holder::person(vec![wallet_of(name)]),
+            standing: Standing::Core,
+            weight: None,
+        });
+        let request = json!({
+            "name": name, "charter": charter, "seats": seats, "currency": "USD",
+            "bylaws": preset.has_bylaws(), "seed": random_token(),
+        });
+        let creating = members[0].api_post("/api/v1/groups", &request);
+        let (status, created) = self.club.while_polling(creating).await;
+        assert!(status < 300, "{created}");
+        (
+            created["address"].as_str().unwrap().to_owned(),
+            array(members),
+        )
     }
 
     async fn create_with_keys(

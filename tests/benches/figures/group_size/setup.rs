@@ -8,7 +8,6 @@ use folkmoot_group::action::Action;
 use folkmoot_group::invitation::BatchSpec;
 use folkmoot_group::limits::MAX_INVITATIONS;
 use folkmoot_group::msg::{ExecuteMsg, ProposalId};
-use folkmoot_protocol::site::{DraftInvitations, StoredList};
 use harness::browser::{Browser, between};
 use harness::club::{HIKERS, NewClub};
 use serde::{Deserialize, Serialize};
@@ -103,7 +102,7 @@ async fn populate(site: &Site, members: usize) -> Result<Group, Failure> {
     };
     site.catch_up().await?;
     let mut inviter = member::signed_in(site, INVITER).await;
-    group.links = invite(site, &mut bulk, &mut inviter, &group).await?;
+    group.links = invite(site, &mut bulk, &inviter, &group).await?;
     for (nth, link) in group.links.drain(..JOINED).enumerate() {
         member::join(&mut member::visitor(site, FIRST_INVITEE + nth).await, &link).await?;
     }
@@ -129,37 +128,31 @@ pub async fn template(site: &Site) -> String {
 async fn invite(
     site: &Site,
     bulk: &mut Bulk,
-    inviter: &mut Browser,
+    inviter: &Browser,
     group: &Group,
 ) -> Result<Vec<String>, Failure> {
     let count = (group.members / 2).min(MAX_INVITATIONS as usize);
-    let rows = (0..count).map(|nth| {
-        format!(
-            "{},person{nth}@example.org\n",
-            data::name(FIRST_INVITEE + nth)
-        )
-    });
-    let csrf = inviter.cookies["folkmoot-csrf"].clone();
-    let fields = [("csrf", csrf.as_str()), ("form", "invite"), ("members", "")];
-    inviter.path = group.at("invitations?format=json");
-    inviter
-        .upload(&fields, "people.csv", &rows.collect::<String>())
+    let people: Vec<_> = (0..count)
+        .map(|nth| {
+            let email = format!("person{nth}@example.org");
+            json!({ "name": data::name(FIRST_INVITEE + nth), "email": email, "standing": "core" })
+        })
+        .collect();
+    let route = |path: &str| format!("/api/v1{}", group.at(path));
+    let request = json!({ "people": people });
+    let (_, mut list) = inviter.api_post(&route("invitation-lists"), &request).await;
+    approve(site, bulk, serde_json::from_value(list["spec"].take())?).await?;
+    let request = json!({ "action": "print" });
+    let (_, mut draft) = inviter
+        .api_post(&route("invitations/1/links"), &request)
         .await;
-    let list: StoredList = serde_json::from_str(&inviter.shows(200, "").html)?;
-    approve(site, bulk, list.spec).await?;
-    inviter.path = group.at("invitations/1?format=json");
-    inviter.send("issue", &[("button", "print")]).await;
-    let draft: DraftInvitations = serde_json::from_str(&inviter.shows(200, "").html)?;
-    let issue = ExecuteMsg::IssueInvitations {
-        batch: 1,
-        revision: draft.revision,
-        root: draft.root,
-    };
+    let issue: ExecuteMsg = serde_json::from_value(draft["prepared"]["act"].take())?;
     bulk.send(&[issue]).await?;
     site.catch_up().await?;
-    let paths = draft.links.iter().filter_map(|invitation| {
-        let start = invitation.link.find("/join/")?;
-        Some(invitation.link[start..].to_owned())
+    let links = draft["links"].as_array().into_iter().flatten();
+    let paths = links.filter_map(|invitation| {
+        let link = invitation["link"].as_str()?;
+        Some(link[link.find("/join/")?..].to_owned())
     });
     Ok(paths.collect())
 }
@@ -218,7 +211,7 @@ async fn discuss(site: &Site, organiser: &mut Browser, group: &Group) -> Result<
     organiser
         .open(&group.at("talk"))
         .await
-        .send("meeting", &fields)
+        .send_at("meetings", "meeting", &fields)
         .await;
     let id = between(
         &organiser.shows(200, "General assembly").html,

@@ -41,7 +41,12 @@ impl<'a> InboxItem<'a> {
                 let title = self.group.proposal(id).map_or("", |one| &one.view.title);
                 format!("#{id} {title} ({step}/3)")
             }
-            Topic::Vote(one) | Topic::Amend(one) | Topic::Objection(one) | Topic::Candidacy(one) | Topic::Count(one) | Topic::SeatProposal(one, _) => {
+            Topic::Vote(one)
+            | Topic::Amend(one)
+            | Topic::Objection(one)
+            | Topic::Candidacy(one)
+            | Topic::Count(one)
+            | Topic::SeatProposal(one, _) => {
                 format!("#{} {}", one.view.proposal, one.view.title)
             }
             Topic::Offer(key) | Topic::PayOut(key) => key.to_owned(),
@@ -57,7 +62,9 @@ impl<'a> InboxItem<'a> {
     /// Returns the proposal of this group that the item is about, if any.
     pub const fn proposal(&self) -> Option<&'a Proposal> {
         match self.topic {
-            Topic::Vote(one) | Topic::Amend(one) | Topic::Objection(one)
+            Topic::Vote(one)
+            | Topic::Amend(one)
+            | Topic::Objection(one)
             | Topic::Candidacy(one)
             | Topic::Count(one)
             | Topic::SeatProposal(one, _) => Some(one),

@@ -72,7 +72,10 @@ impl State {
             treasury: Arc::default(),
             bylaws: None,
             governance: None,
-            books: Arc::new(Books { joint_books, ..Books::default() }),
+            books: Arc::new(Books {
+                joint_books,
+                ..Books::default()
+            }),
             notices: Arc::default(),
             proposals: BTreeMap::new(),
             unreadable: Arc::default(),

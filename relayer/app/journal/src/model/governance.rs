@@ -1,15 +1,14 @@
 //! What the model stores about special rules, offices and founding officers. A contract before 0.4.2 has none of them.
 
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use folkmoot_api::founding::FoundingView;
 use folkmoot_api::special_rules::{AppliedRule, OfficeView, SpecialRules};
 use folkmoot_rules::{ProposalId, SeatId};
 
 use super::history::Group;
-use super::seats::Seats;
-use super::state::Governance;
 use super::state::Proposal;
+use super::state::{Governance, State};
 use super::terms;
 
 static EMPTY: LazyLock<Governance> = LazyLock::new(Governance::default);
@@ -77,10 +76,10 @@ impl Group {
     }
 }
 
-impl Seats {
+impl State {
     /// Adds the special rules to a copy of a group on another site.
     pub fn set_special_rules(&mut self, rules: SpecialRules) {
-        self.governance.get_or_insert_default().special_rules = rules;
+        Arc::make_mut(self.governance.get_or_insert_default()).special_rules = rules;
     }
 }
 

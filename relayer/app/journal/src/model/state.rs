@@ -5,13 +5,12 @@ use std::sync::Arc;
 
 use cosmwasm_std::{Coin, HexBinary};
 use folkmoot_api::accounts::Accounts;
-use folkmoot_api::founding::FoundingView;
-use folkmoot_api::joint_books::JointBooks;
-use folkmoot_api::special_rules::{AppliedRule, OfficeView, SpecialRules};
 use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::{ElectionResult, VoteView};
 use folkmoot_api::bylaws::{Formalities, Seating, Tellers};
 use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::founding::FoundingView;
+use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::meetings::Motion;
 use folkmoot_api::msg::{
     AskView, BallotView, CharterView, ClaimView, ConcernView, ContentView, CycleView,
@@ -19,6 +18,7 @@ use folkmoot_api::msg::{
     Origin, ProposalSpec, ProposalView, Receipt, RoleView, StakeView, SubgroupView, TreasurySum,
     UplinkView, VersionView,
 };
+use folkmoot_api::special_rules::{AppliedRule, OfficeView, SpecialRules};
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use serde::{Deserialize, Serialize};
 

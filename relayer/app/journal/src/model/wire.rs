@@ -41,7 +41,11 @@ impl Serialize for Proposal {
         let proposal = self.clone();
         let electorate = match (proposal.vote, proposal.rule) {
             (None, None) => ElectorateRow::Plain(proposal.electorate),
-            (vote, rule) => ElectorateRow::Full { ranges: proposal.electorate, vote, rule },
+            (vote, rule) => ElectorateRow::Full {
+                ranges: proposal.electorate,
+                vote,
+                rule,
+            },
         };
         let row = ProposalRow {
             view: proposal.view,

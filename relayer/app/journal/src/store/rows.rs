@@ -57,7 +57,11 @@ pub(crate) fn rows(state: &State, before: Option<&State>, stamp: Stamp) -> Writt
     let mut writer = Writer::default();
     writer.part(STAMP, &stamp, None)?;
     writer.about(&state.about, before.map(|old| &old.about))?;
-    writer.part(SEATS, &SeatsRow::of(state), before.map(SeatsRow::of).as_ref())?;
+    writer.part(
+        SEATS,
+        &SeatsRow::of(state),
+        before.map(SeatsRow::of).as_ref(),
+    )?;
     writer.seats(&state.seats, before.map(|old| &old.seats))?;
     writer.part("treasury", &state.treasury, before.map(|old| &old.treasury))?;
     writer.part("notices", &state.notices, before.map(|old| &old.notices))?;
@@ -240,7 +244,11 @@ pub(crate) fn state(rows: Vec<Row>, mut shrink: impl FnMut(&mut Arc<Proposal>)) 
         seats: Arc::new(parts.seats(&mut row)?),
         bylaws: row.bylaws,
         governance: row.governance,
-        books: Arc::new(Books { joint_books: row.joint_books, accounts: row.accounts, funding: row.funding }),
+        books: Arc::new(Books {
+            joint_books: row.joint_books,
+            accounts: row.accounts,
+            funding: row.funding,
+        }),
         treasury: parts.take("treasury")?,
         notices: parts.take("notices")?,
         proposals,

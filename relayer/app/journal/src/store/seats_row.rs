@@ -67,7 +67,10 @@ impl SeatsRow {
 
     pub(super) fn into_full(self) -> FullRow {
         match self {
-            Self::Plain(all) => FullRow { all, ..FullRow::default() },
+            Self::Plain(all) => FullRow {
+                all,
+                ..FullRow::default()
+            },
             Self::Full(row) => *row,
         }
     }

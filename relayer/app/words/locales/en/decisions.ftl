@@ -383,13 +383,11 @@ rules-details = Details
 rules-more-stages = A waiting period or a review can follow.
 rules-add-review = Add the oversight group's review to the rules, and change nothing else
 rules-read-changes = Read each change
-rule-unchanged = The current rule
 sentence-rule = A proposal passes with: { $value }
 sentence-joint-rule = We vote Yes in a joint decision with: { $value }
 rule-ordinary = Our ordinary rule
 sentence-quorum = At least { $value }% must take part.
 sentence-period = Voting stays open for { $value } days.
-fault-rules-changed = The rules changed after you opened this form. Check them, and send the form again. The rule is now:
 
 ## More about a proposal
 

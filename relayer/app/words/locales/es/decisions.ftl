@@ -383,13 +383,11 @@ rules-details = Detalles
 rules-more-stages = Después puede haber un plazo de espera o una revisión.
 rules-add-review = Añadir a las reglas la revisión del grupo de supervisión, sin cambiar nada más
 rules-read-changes = Leer cada cambio
-rule-unchanged = La regla actual
 sentence-rule = Una propuesta se aprueba con: { $value }
 sentence-joint-rule = Votamos Sí en una decisión conjunta con: { $value }
 rule-ordinary = Nuestra regla habitual
 sentence-quorum = Debe participar al menos el { $value } %.
 sentence-period = La votación queda abierta { $value } días.
-fault-rules-changed = Las reglas cambiaron después de que abrieras este formulario. Revísalas y envíalo de nuevo. La regla actual es:
 
 ## More about a proposal
 

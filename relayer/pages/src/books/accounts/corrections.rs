@@ -157,7 +157,6 @@ pub(super) async fn waiting<'a>(
     } else if let Ok(id) = req.form_value("correction").parse::<u32>() {
         let reason = Form::about(req, "confirm-correction", id).text(DISCARD_REASON);
         let confirm = req.form_value("form").starts_with("confirm-correction")
-            && reason.is_empty()
             && req.form_value("button") != "discard-correction";
         let result = Box::pin(accounts::answer_correction(
             cx,

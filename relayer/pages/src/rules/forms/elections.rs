@@ -87,7 +87,7 @@ pub(crate) async fn name_ballot_box(
     Ok(())
 }
 
-pub(crate) fn read_bylaws(form: &mut Form<'_>, old: Bylaws) -> Option<Bylaws> {
+fn read_bylaws(form: &mut Form<'_>, old: Bylaws) -> Option<Bylaws> {
     let notice = days(form, "notice-days", old.notice);
     let counting = days(form, "counting-days", old.counting);
     let secret_on_demand = percent(form, "demand-percent", old.secret_on_demand, 0);

@@ -65,10 +65,7 @@ pub(crate) fn read(form: &mut Form<'_>, draft: &Draft<'_>) -> Option<Vec<Edit>> 
 }
 
 /// Reads the notice and the time that a motion needs, for its vote to close with the meeting.
-pub(crate) fn closing_conditions(
-    form: &mut Form<'_>,
-    old: Option<MeetingRules>,
-) -> Option<MeetingRules> {
+fn closing_conditions(form: &mut Form<'_>, old: Option<MeetingRules>) -> Option<MeetingRules> {
     let old = old.unwrap_or(MeetingRules::new(Seconds::days(14), Seconds(60 * 60)));
     let shortest = MIN_NOTICE_OF_MOVE / Seconds::days(1).0;
     let notice = days(

@@ -54,11 +54,10 @@ async fn members_are_reminded_until_they_elect_to_the_place_whose_term_has_ended
 }
 
 #[tokio::test]
-async fn an_older_group_adds_a_treasurer_who_keeps_the_books_after_her_term() {
+async fn a_plain_group_adds_a_treasurer_who_keeps_the_books_after_her_term() {
     let site = site().await;
-    let answers = [("name", "Bakery"), ("preset", "worker-cooperative")];
     let (group, members) = site
-        .found_older_group(&answers, ["Maya", "Luis", "Tom"])
+        .found_plain_group("Bakery", "worker-cooperative", ["Maya", "Luis", "Tom"])
         .await;
     let mut shop = Shop {
         site,

@@ -57,10 +57,10 @@ async fn in_a_single_group() {
 }
 
 #[tokio::test]
-async fn an_older_group_adopts_the_rules_that_a_new_one_starts_with() {
+async fn a_plain_group_adopts_the_rules_that_a_new_one_starts_with() {
     let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
     let (club, _) = site
-        .found_older_group(&[("name", "Hikers")], harness::club::HIKERS)
+        .found_plain_group("Hikers", "association", harness::club::HIKERS)
         .await;
     let scene = Scene::new(site, &club, "Hana", &[(&club, HIKERS)]).await;
     Box::pin(scene.check_only(&["propose/meeting-rules", "propose/tellers", "elections"])).await;

@@ -105,16 +105,13 @@ async fn a_users_cooperative_without_a_quorum() {
     coop.has_rules(&["Moderator", "No quorum"]).await;
     coop.propose(STATEMENT, &[]).await;
     assert_eq!(coop.result("y", 6).await, "executed");
-    coop.propose(
-        "propose/bylaws",
-        &[
-            ("notice-days", "2"),
-            ("counting-days", "3"),
-            ("demand-percent", "10"),
-            ("support-percent", "10"),
-            ("max-proxies", "2"),
-        ],
-    )
+    coop.propose_bylaws(&[
+        ("notice-days", "2"),
+        ("counting-days", "3"),
+        ("demand-percent", "10"),
+        ("support-percent", "10"),
+        ("max-proxies", "2"),
+    ])
     .await;
     coop.wait(7).await;
     assert_eq!(coop.result("yyn", 10).await, "rejected");

@@ -1,6 +1,6 @@
 //! Founds an organisation with the wizard and its rules editor, and holds its votes.
 
-use crate::rules_editor::{Answers, edit, press};
+use crate::rules_editor::{Answers, edit, press, save_bylaws};
 use crate::venture::{Venture, at};
 use crate::{Browser, DAY, between};
 
@@ -84,6 +84,15 @@ impl Organisation {
         self.site
             .act(&mut self.members[0], &path, "review", &fields)
             .await;
+        self.site.wait(1).await;
+    }
+
+    pub(super) async fn propose_bylaws(&mut self, answers: Answers<'_>) {
+        let member = self.members[0]
+            .open(&at(&self.group, "propose/bylaws"))
+            .await;
+        save_bylaws(member, answers).await;
+        self.site.club.propose_edits(member).await;
         self.site.wait(1).await;
     }
 

@@ -351,7 +351,7 @@ impl LedgerRow {
     }
 }
 
-/// The released columns of the bookkeeper's export, on the web and on the command line.
+/// The columns of the bookkeeper's export, on the web and on the command line.
 pub const LEDGER_COLUMNS: [&str; 10] = [
     "date",
     "type",

@@ -17,8 +17,6 @@ use crate::books::common::time_zone;
 pub struct Sponsor {
     pub account: String,
     pub code: CodeInfo,
-    /// Whether the account inherits from a group that names no heir. Otherwise nobody does.
-    pub inherits: bool,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -124,7 +122,7 @@ pub(crate) fn sponsored(cx: Context<'_>, sponsor: Sponsor, mut group: Instantiat
         group.charter.trusted_code.push(checksum);
     }
     // The contract's default heir is the account that creates the group.
-    if group.charter.heir.is_none() && !sponsor.inherits {
+    if group.charter.heir.is_none() {
         group.charter.heir = folkmoot_words::nobody(cx.prefix);
     }
     Founding {

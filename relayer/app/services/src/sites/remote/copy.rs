@@ -9,8 +9,7 @@ use std::sync::Arc;
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::{ContentView, LinkSide};
 use folkmoot_journal::{
-    About, BooksHistory, Group, History, Model, Proxy, Remote, State, Timeline,
-    hash_of,
+    About, BooksHistory, Group, History, Model, Proxy, Remote, State, Timeline, hash_of,
 };
 use folkmoot_protocol::links::Stage;
 use folkmoot_rules::Electorate;
@@ -162,11 +161,10 @@ impl Builder<'_> {
         about.representatives.clear();
         about.roles.clear();
         about.delegations.clear();
-        let mut seats = self.seats(head, is_partner)?;
+        let mut state = self.state(about, head, is_partner)?;
         if let Some(rules) = &head.special_rules {
-            seats.set_special_rules(replace_in(rules, &translate)?);
+            state.set_special_rules(replace_in(rules, &translate)?);
         }
-        let mut state = state(about, seats);
         Arc::make_mut(&mut state.treasury)
             .sums
             .clone_from(&head.sums);

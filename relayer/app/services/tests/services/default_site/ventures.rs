@@ -41,7 +41,6 @@ impl Host for DefaultSite {
         Ok(Sponsor {
             account: self.world.address("carrier"),
             code: self.world.client.code_info(1).await.unwrap().unwrap(),
-            inherits: false,
         })
     }
 

@@ -25,7 +25,7 @@ pub struct CountArgs {
     /// How to count. With approval, each candidate on a ballot gets one vote
     #[arg(long, value_enum, ignore_case = true, default_value_t = Method::ScottishStv)]
     method: Method,
-    /// Break ties by this lot: every candidate's number, luckiest first [default: the order in the file]
+    /// Break ties by this lot: every candidate's number, luckiest first. Without it, a tied place stays open
     #[arg(long, value_name = "NUMBERS", value_delimiter = ',')]
     lot: Vec<usize>,
     /// The fewest votes that a winner needs, for approval only [default: 1]
@@ -39,7 +39,7 @@ enum Method {
     Approval,
 }
 
-/// Counts the file to the end, and prints one report.
+/// Counts the file to the end, and prints one report. A tie that needs a lot is an error.
 pub fn run(args: &CountArgs, output: &mut Output) -> Result<(), CliError> {
     let invalid = |reason: String| CliError::Content {
         path: args.file.clone(),
@@ -51,17 +51,30 @@ pub fn run(args: &CountArgs, output: &mut Output) -> Result<(), CliError> {
         blt::parse(&input::read_exact(&args.file)?).map_err(|error| invalid(error.to_string()))?;
     check_size(&election).map_err(uncountable)?;
     let lot = Lot::new(&election, &args.lot)?;
-    match (args.method, args.min_votes) {
+    let tied = match (args.method, args.min_votes) {
         (Method::Approval, min_votes) => {
-            output.print(&approval::count(&election, &lot, min_votes.unwrap_or(1)))
+            let report = approval::count(&election, &lot, min_votes.unwrap_or(1));
+            output.print(&report)?;
+            report.summary.tied
         }
         (Method::ScottishStv, None) => {
-            output.print(&stv::count(&election, &lot).map_err(uncountable)?)
+            let report = stv::count(&election, &lot).map_err(uncountable)?;
+            output.print(&report)?;
+            report.summary.tied
         }
-        (Method::ScottishStv, Some(_)) => Err(CliError::refused(
-            "--min-votes needs --method approval: Scottish STV has no minimum",
-        )),
+        (Method::ScottishStv, Some(_)) => {
+            return Err(CliError::refused(
+                "--min-votes needs --method approval: Scottish STV has no minimum",
+            ));
+        }
+    };
+    if tied.is_empty() {
+        return Ok(());
     }
+    Err(CliError::refused(format!(
+        "a tie ({}) needs a lot: draw every candidate's number, and count again with --lot",
+        report::list(&tied)
+    )))
 }
 
 /// Applies the same limits to both methods, so that no later sum can overflow.

@@ -48,11 +48,21 @@ fn approval_counts_every_mark_and_applies_the_minimum() {
 }
 
 #[test]
-fn a_tie_is_broken_and_reported() {
+fn a_tie_elects_nobody_until_a_lot_is_drawn() {
     for method in ["--method scottish-stv", "--method approval"] {
-        let text = count(TIE, method).text();
-        assert_has(&text, &["4 valid ballots, 5 blank", "Ada has withdrawn"]);
-        assert_has(&text, &["their order in the file", "--lot", "Elected: Ben"]);
+        let tied = count(TIE, method);
+        assert_eq!(tied.code, 1, "{tied:?}");
+        assert_has(
+            &tied.stdout,
+            &["4 valid ballots, 5 blank", "Ada has withdrawn"],
+        );
+        assert_has(&tied.stdout, &["Tied: Ben, Cleo", "Elected: nobody"]);
+        assert_has(&tied.stderr, &["a tie (Ben, Cleo)", "--lot"]);
+        let clear_winner = count("3 2\n5 1 0\n2 2 0\n2 3 0\n0\nAda\nBen\nCleo\nBoard", method);
+        assert_has(
+            &clear_winner.stdout,
+            &["Tied: Ben, Cleo", "Not filled: 1 place", "Elected: Ada\n"],
+        );
         for lot in ["3,2", "3,1,2"] {
             let text = count(TIE, &format!("{method} --lot {lot}")).text();
             assert_has(&text, &["(Ben, Cleo) was broken by lot", "Elected: Cleo"]);
@@ -63,7 +73,7 @@ fn a_tie_is_broken_and_reported() {
 
 #[test]
 fn namesakes_are_told_apart() {
-    let result = count(&TIE.replace("Cleo", "Ben"), "--json").json();
+    let result = count(&TIE.replace("Cleo", "Ben"), "--lot 2,3 --json").json();
     assert_eq!(result["elected"], json!(["Ben (candidate 2)"]));
 }
 

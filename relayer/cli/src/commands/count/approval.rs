@@ -1,6 +1,6 @@
 //! Counts and reports an approval election.
 
-use folkmoot_counting::{Winners, approval};
+use folkmoot_counting::approval;
 use folkmoot_input::blt::Election;
 use serde::Serialize;
 
@@ -15,31 +15,36 @@ pub struct ApprovalReport<'a> {
     votes: Vec<u64>,
     tie: Option<Tie>,
     #[serde(flatten)]
-    summary: Summary<'a>,
+    pub summary: Summary<'a>,
 }
 
-pub fn count<'a>(election: &'a Election, lot: &'a Lot, min_votes: u64) -> ApprovalReport<'a> {
+pub fn count<'a>(election: &'a Election, lot: &Lot, min_votes: u64) -> ApprovalReport<'a> {
     let mut votes = vec![0; election.candidates.len()];
     for ballot in &election.ballots {
         for &candidate in &ballot.ranking {
             votes[candidate] += ballot.count;
         }
     }
-    let Winners { mut elected, tied } = approval::count(&votes, election.places, min_votes);
-    elected.extend(
-        lot.order
+    let mut winners = approval::count(&votes, election.places, min_votes);
+    let lot_may_matter = !winners.tied.is_empty();
+    let mut tie = None;
+    if lot_may_matter && lot.is_drawn() {
+        let tied = std::mem::take(&mut winners.tied);
+        let drawn = lot
+            .order
             .iter()
-            .filter(|candidate| tied.contains(candidate)),
-    );
-    elected.truncate(election.places);
-    let tie = (!tied.is_empty()).then(|| Tie {
-        candidates: names(election, &tied),
-        broken_by: lot.source,
-    });
+            .filter(|candidate| tied.contains(candidate));
+        winners.elected.extend(drawn);
+        winners.elected.truncate(election.places);
+        tie = Some(Tie {
+            candidates: names(election, &tied),
+            broken_by: lot.source,
+        });
+    }
     ApprovalReport {
         method: "approval",
         min_votes: min_votes.max(1),
-        summary: Summary::new(election, &elected, lot, tie.is_some()),
+        summary: Summary::new(election, &winners, lot_may_matter),
         votes,
         tie,
     }

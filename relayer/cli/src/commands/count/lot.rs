@@ -8,7 +8,7 @@ use crate::CliError;
 pub struct Lot {
     /// The index of every standing candidate, luckiest first.
     pub order: Vec<usize>,
-    /// Whether the user drew the order, or the file's order stands in for a lot.
+    /// Whether the user drew the order, or it is the file's order, which may break only ties that decide no place.
     pub source: BrokenBy,
 }
 
@@ -22,6 +22,10 @@ pub enum BrokenBy {
 }
 
 impl Lot {
+    pub fn is_drawn(&self) -> bool {
+        self.source == BrokenBy::Lot
+    }
+
     /// Checks the numbers given with `--lot`, which may include withdrawn candidates.
     pub fn new(election: &Election, numbers: &[usize]) -> Result<Self, CliError> {
         let standing = &election.candidates;

@@ -1,9 +1,10 @@
 //! The parts of a count's report that both methods share.
 
+use folkmoot_counting::Winners;
 use folkmoot_input::blt::{Candidate, Election};
 use serde::Serialize;
 
-use super::lot::{BrokenBy, Lot};
+use super::lot::BrokenBy;
 use crate::{display, output};
 
 #[derive(Serialize)]
@@ -16,18 +17,13 @@ pub struct Summary<'a> {
     withdrawn: &'a [Candidate],
     /// False only if every lot elects the same candidates.
     lot_may_matter: bool,
-    #[serde(skip)]
-    lot: &'a Lot,
     elected: Vec<String>,
+    /// The candidates between whom a lot has yet to decide.
+    pub tied: Vec<String>,
 }
 
 impl<'a> Summary<'a> {
-    pub fn new(
-        election: &'a Election,
-        elected: &[usize],
-        lot: &'a Lot,
-        lot_may_matter: bool,
-    ) -> Self {
+    pub fn new(election: &'a Election, winners: &Winners, lot_may_matter: bool) -> Self {
         let total = |blank: bool| {
             let ballots = election
                 .ballots
@@ -43,8 +39,8 @@ impl<'a> Summary<'a> {
             candidates: &election.candidates,
             withdrawn: &election.withdrawn,
             lot_may_matter,
-            lot,
-            elected: names(election, elected),
+            elected: names(election, &winners.elected),
+            tied: names(election, &winners.tied),
         }
     }
 
@@ -62,8 +58,8 @@ impl<'a> Summary<'a> {
             .map(|candidate| display::line(&candidate.name));
         lines.extend(withdrawn.map(|name| format!("{name} has withdrawn.")));
         lines.push(format!("\n{}\n", sections.join("\n\n")));
-        if self.lot_may_matter && self.lot.source == BrokenBy::FileOrder {
-            lines.push(output::warn("The order in the file may have decided a place. Draw lots, and count again with --lot."));
+        if !self.tied.is_empty() {
+            lines.push(output::warn(&format!("Tied: {}", list(&self.tied))));
         }
         let open = self.places.saturating_sub(self.elected.len());
         if open > 0 {

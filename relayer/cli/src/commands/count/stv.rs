@@ -18,7 +18,7 @@ pub struct StvReport<'a> {
     quota: u64,
     rounds: Vec<Round>,
     #[serde(flatten)]
-    summary: Summary<'a>,
+    pub summary: Summary<'a>,
 }
 
 #[derive(Serialize)]
@@ -36,21 +36,25 @@ struct Round {
     elects_below_quota: bool,
 }
 
-pub fn count<'a>(election: &'a Election, lot: &'a Lot) -> Result<StvReport<'a>, CountError> {
+pub fn count<'a>(election: &'a Election, lot: &Lot) -> Result<StvReport<'a>, CountError> {
     let ballot = |ballot: &blt::Ballot| Ballot {
         count: ballot.count,
         ranking: ballot.ranking.clone(),
     };
     let ballots: Vec<Ballot> = election.ballots.iter().map(ballot).collect();
     let count_with = |ties| stv::count(election.candidates.len(), election.places, &ballots, ties);
-    let count = count_with(Ties::Lot(lot.order.clone()))?;
-    let lot_may_matter = !count_with(Ties::RunOff)?.winners.tied.is_empty();
+    let without_lot = count_with(Ties::RunOff)?;
+    let lot_may_matter = !without_lot.winners.tied.is_empty();
+    let count = if lot_may_matter && !lot.is_drawn() {
+        without_lot
+    } else {
+        count_with(Ties::Lot(lot.order.clone()))?
+    };
     let round = |(number, round): (usize, &stv::Round)| {
         let (surplus_of, excluded) = match &round.step {
             Step::FirstPreferences => (None, None),
             Step::Surplus(candidate) => (names(election, &[*candidate]).pop(), None),
-            // A count with a lot excludes one candidate at a time.
-            Step::Exclusion(candidates) => (None, names(election, candidates).pop()),
+            Step::Exclusion(candidates) => (None, Some(names(election, candidates).join("; "))),
         };
         Round {
             number,
@@ -70,7 +74,7 @@ pub fn count<'a>(election: &'a Election, lot: &'a Lot) -> Result<StvReport<'a>, 
         method: "scottish-stv",
         quota: count.quota,
         rounds: (1..).zip(&count.rounds).map(round).collect(),
-        summary: Summary::new(election, &count.winners.elected, lot, lot_may_matter),
+        summary: Summary::new(election, &count.winners, lot_may_matter),
     })
 }
 

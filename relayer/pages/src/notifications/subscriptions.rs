@@ -33,6 +33,8 @@ struct Settings<'a> {
     mail: Option<MailForms<'a>>,
     /// The member's private calendar and feed, once they have created the links.
     private_links: Facts,
+    /// Whether the member has links that can't be shown again.
+    has_earlier_links: bool,
     new_links: Form<'a>,
 }
 
@@ -69,7 +71,7 @@ pub(crate) async fn settings(req: &RequestContext) -> Reply {
     if require_sign_in(&mut page).await.is_some() {
         crate::ui::warn_if_local(&mut page);
         let later_groups = later_groups(&mut page).await?;
-        let (private_links, new_links) = private_links(&mut page).await?;
+        let (private_links, has_earlier_links, new_links) = private_links(&mut page).await?;
         let mail = if req.site.outbox.is_enabled() {
             Some(by_mail(&mut page).await?)
         } else {
@@ -79,6 +81,7 @@ pub(crate) async fn settings(req: &RequestContext) -> Reply {
             later_groups,
             mail,
             private_links,
+            has_earlier_links,
             new_links,
         });
     }
@@ -111,23 +114,19 @@ async fn later_groups<'a>(page: &mut Page<'a>) -> Result<Vec<(Text, Form<'a>)>, 
     Ok(rows.collect())
 }
 
-async fn private_links<'a>(page: &mut Page<'a>) -> Result<(Facts, Form<'a>), Refusal> {
+async fn private_links<'a>(page: &mut Page<'a>) -> Result<(Facts, bool, Form<'a>), Refusal> {
     let req = page.req;
     let form = Form::new(req, "calendar");
+    let mut urls = Vec::new();
     if form.is_sent() {
-        links::renew(req.services()).await?;
-        page.attempt(Ok(Answer::redirect(req.local_url())));
+        let tokens = links::renew(req.services()).await?;
+        let url = |token, file| Text::uri(&req.feed_url(&format!("/members/{token}/{file}")));
+        urls.push(("calendar", url(tokens.calendar, "calendar.ics")));
+        urls.push(("private-feed", url(tokens.feed, "feed.atom")));
+        page.success(req.t("calendar-copy-now"));
     }
-    let tokens = links::current(req.services()).await?;
-    let url = |token, file| Text::uri(&req.feed_url(&format!("/members/{token}/{file}")));
-    let urls = tokens.into_iter().flat_map(|tokens| {
-        let feed = tokens.feed.map(|token| url(token, "feed.atom"));
-        [
-            ("calendar", url(tokens.calendar, "calendar.ics")),
-            ("private-feed", feed.unwrap_or_default()),
-        ]
-    });
-    Ok((req.facts(urls), form))
+    let has_links = urls.is_empty() && links::exist(req.services()).await?;
+    Ok((req.facts(urls), has_links, form))
 }
 
 async fn by_mail<'a>(page: &mut Page<'a>) -> Result<MailForms<'a>, Refusal> {

@@ -22,7 +22,7 @@ const RESULT_LIFETIME: u64 = 600;
 const SUBMISSION_LIFETIME: u64 = 30 * 86_400;
 
 /// These forms save something, and answer with a page. That page has a secret, which is shown only once.
-const SHOWING_A_SECRET: [&str; 2] = ["create-token", "create-founder-link"];
+const SHOWING_A_SECRET: [&str; 3] = ["calendar", "create-token", "create-founder-link"];
 
 /// The browser's count when it first sent a form, and when it last repeated it.
 struct Counts {

@@ -45,6 +45,8 @@ impl Database {
         if let Err(error) = Box::pin(folkmoot_services::books::accounts::unpack_lines(&db)).await {
             tracing::warn!(%error, "members' accounts will be converted at the next start");
         }
+        let hashed = Box::pin(folkmoot_services::subscriptions::links::hash_stored(&db)).await;
+        hashed.map_err(DatabaseError::at(db.source()))?;
         Ok(Self(db))
     }
 }

@@ -2,6 +2,10 @@
 
 use harness::browser::{Browser, between};
 
+use folkmoot_services::secret::id_of;
+
+use super::idle_mail::execute;
+use super::remote_steps::save_page;
 use super::{Club, DAY};
 
 #[tokio::test]
@@ -24,6 +28,50 @@ async fn a_calendar_without_dates_has_a_name_and_a_component() {
             .shows(200, "\r\nEND:VTIMEZONE\r\n");
         assert!(!eve.html.contains("VEVENT"), "{}", eve.html);
     }
+}
+
+#[tokio::test]
+async fn private_links_are_stored_only_as_hashes_and_earlier_links_keep_working() {
+    const FILES: [&str; 2] = ["calendar.ics", "feed.atom"];
+    let mut club = Club::open().await;
+    let mut eve = club.member("Eve").await;
+    eve.open("/notifications").await.send("calendar", &[]).await;
+    save_page(&eve, "new-calendar-links");
+    let tokens = FILES.map(|file| {
+        let (before, _) = eve.html.split_once(&format!("/{file}")).unwrap();
+        before.rsplit('/').next().unwrap().to_owned()
+    });
+    eve.open("/notifications")
+        .await
+        .shows(200, "Your links work")
+        .lacks(&tokens[0]);
+
+    // A database of an earlier release has the tokens themselves.
+    let [calendar, feed] = &tokens;
+    let hashes = format!(
+        "token = '{}' AND feed_token = '{}'",
+        id_of(calendar),
+        id_of(feed)
+    );
+    let plain = format!("token = '{calendar}', feed_token = '{feed}'");
+    execute(
+        &club,
+        format!("UPDATE calendars SET {plain} WHERE {hashes}").leak(),
+    )
+    .await;
+    eve.open(&format!("/members/{calendar}/calendar.ics"))
+        .await
+        .shows(404, "");
+    club = club.restarted().await;
+    eve.via(&club.relay);
+    for (token, file) in tokens.iter().zip(FILES) {
+        eve.open(&format!("/members/{token}/{file}"))
+            .await
+            .shows(200, "Tent");
+    }
+    eve.open(&format!("/members/{}/calendar.ics", id_of(calendar)))
+        .await
+        .shows(404, "");
 }
 
 #[tokio::test]

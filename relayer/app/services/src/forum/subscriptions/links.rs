@@ -1,15 +1,15 @@
 //! The secret links to a member's calendar and feed. They have different tokens, because members share their calendars.
+//! Only their hashes are stored, so a copy of the database opens no link.
 
 use super::coverage::{Coverage, subscriber};
 use crate::base::context::Context;
 use crate::base::database::Database;
 use crate::base::error::Error;
-use crate::base::secret::random_token;
+use crate::base::secret::{id_of, random_token};
 
 pub struct Tokens {
     pub calendar: String,
-    /// `None` for links that were created before there were private feeds.
-    pub feed: Option<String>,
+    pub feed: String,
 }
 
 /// The member on whose behalf a link is read.
@@ -18,30 +18,51 @@ pub struct Owner {
     pub groups: Coverage,
 }
 
-/// Returns the caller's tokens, if they have created any.
-pub async fn current(cx: Context<'_>) -> Result<Option<Tokens>, Error> {
-    let row: Option<(String, Option<String>)> =
-        sqlx::query_as("SELECT token, feed_token FROM calendars WHERE wallet = $1")
-            .bind(subscriber(cx)?)
-            .fetch_optional(cx.db.writer())
-            .await?;
-    Ok(row.map(|(calendar, feed)| Tokens { calendar, feed }))
+/// Whether the caller has created any links.
+pub async fn exist(cx: Context<'_>) -> Result<bool, Error> {
+    let select = sqlx::query("SELECT wallet FROM calendars WHERE wallet = $1");
+    let row = select.bind(subscriber(cx)?).fetch_optional(cx.db.writer());
+    Ok(row.await?.is_some())
 }
 
-/// Creates links for all of the caller's groups, and revokes the earlier ones.
-pub async fn renew(cx: Context<'_>) -> Result<(), Error> {
+/// Creates links for all of the caller's groups, and revokes the earlier ones. The tokens can't be read again.
+pub async fn renew(cx: Context<'_>) -> Result<Tokens, Error> {
     let wallet = subscriber(cx)?;
+    let tokens = Tokens {
+        calendar: random_token(),
+        feed: random_token(),
+    };
     sqlx::query(
         "INSERT INTO calendars (token, wallet, groups, feed_token) VALUES ($1, $2, $3, $4) \
          ON CONFLICT (wallet) DO UPDATE SET token = $1, groups = $3, feed_token = $4",
     )
-    .bind(random_token())
+    .bind(id_of(&tokens.calendar))
     .bind(wallet)
     .bind(Coverage::of_wallet(cx.model, wallet).0)
-    .bind(random_token())
+    .bind(id_of(&tokens.feed))
     .execute(cx.db.writer())
     .await?;
-    Ok(())
+    Ok(tokens)
+}
+
+/// Replaces the tokens that an earlier release stored with their hashes, which SQLite can't compute in a migration.
+pub async fn hash_stored(db: &Database) -> sqlx::Result<()> {
+    let select =
+        sqlx::query_as("SELECT token, feed_token FROM calendars WHERE length(token) != 64");
+    let rows: Vec<(String, Option<String>)> = select.fetch_all(db.writer()).await?;
+    if rows.is_empty() {
+        return Ok(());
+    }
+    let mut transaction = db.begin_write().await?;
+    for (calendar, feed) in rows {
+        sqlx::query("UPDATE calendars SET token = $1, feed_token = $2 WHERE token = $3")
+            .bind(id_of(&calendar))
+            .bind(feed.as_deref().map(id_of))
+            .bind(&calendar)
+            .execute(transaction.connection())
+            .await?;
+    }
+    transaction.commit().await
 }
 
 pub async fn calendar_owner(db: &Database, token: &str) -> Result<Option<Owner>, Error> {
@@ -64,7 +85,7 @@ pub async fn feed_owner(db: &Database, token: &str) -> Result<Option<Owner>, Err
 
 async fn owner(db: &Database, select: &'static str, token: &str) -> Result<Option<Owner>, Error> {
     let row: Option<(String, String)> = sqlx::query_as(select)
-        .bind(token)
+        .bind(id_of(token))
         .fetch_optional(db.readers())
         .await?;
     Ok(row.map(|(wallet, groups)| Owner {

@@ -133,8 +133,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
                 page.attempt(claimed.map(|()| welcome(req, &opened)));
             }
             let mail_note = mail_note(req, &opened).await?;
-            let has_account =
-                remembers_member(req, &opened) || opened.is_for_known_address().await?;
+            // Only the browser may suggest an account. An inviter could otherwise find out who has one.
+            let has_account = remembers_member(req, &opened);
             let mut offer = offer(req, &opened, invitation, has_account);
             offer.notes.extend(mail_note);
             Step::Open(Box::new(offer))

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use harness::club::{NewClub, link_in, mail_invitations};
 use serde_json::{Value, json};
 
 use super::coop::{Coop, LIST};
@@ -232,4 +233,27 @@ async fn programs_manage_invitations_and_only_the_inviter_sees_addresses() {
     ada.api_post(&decline, &json!({ "ids": [ids[0]] })).await;
     let (_, approved) = ada.api_post(&approve, &json!({ "ids": ids })).await;
     assert_eq!(approved["spec"]["count"], 1, "{approved}");
+}
+
+#[tokio::test]
+async fn an_invitation_does_not_reveal_that_its_address_has_an_account() {
+    let (mut coop, _) = Coop::with_members("members").await;
+    let choir = NewClub::new("Choir", &["Evelyn Oakes", "Ada Quill"]);
+    let choir = coop.club.while_polling(choir.create(&mut coop.eve)).await;
+    coop.club.mailbox.new_mail();
+    coop.club
+        .while_polling(mail_invitations(&mut coop.eve, &choir, 1))
+        .await;
+    let mails = coop.club.mails(1).await;
+    assert!(mails[0].contains("To: ada@example.org"), "{}", mails[0]);
+    let link = link_in(&mails[0]);
+
+    let mut inviter = Browser::of(&coop.club.relay, "Visitor").await;
+    inviter.cookies.remove("folkmoot-wallet");
+    inviter
+        .open(link.split('#').next().unwrap())
+        .await
+        .shows(200, "Join with a passkey")
+        .shows(200, "I already have a passkey here")
+        .lacks("have an account");
 }

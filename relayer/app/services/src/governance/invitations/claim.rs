@@ -133,21 +133,6 @@ impl Opened<'_> {
             if self.invitee.outcome_of(&invitation.key) == Some(Outcome::Sent))
     }
 
-    /// Whether the link was mailed to an address at which a member of this site already gets mail.
-    pub async fn is_for_known_address(&self) -> Result<bool, Error> {
-        if !self.was_mailed() {
-            return Ok(false);
-        }
-        let wallets: Vec<String> =
-            sqlx::query_scalar("SELECT wallet FROM subscriptions WHERE lower(address) = lower($1)")
-                .bind(&self.invitee.email)
-                .fetch_all(self.cx.db.readers())
-                .await?;
-        // A member of this group who has the address is somebody else, such as the invitee's partner.
-        let is_elsewhere = |wallet: &String| self.group.state.seats.of(wallet).is_none();
-        Ok(wallets.iter().any(is_elsewhere))
-    }
-
     /// Checks the link's signature, in hexadecimal, and returns the claim to submit for the caller's wallet.
     pub fn claim(
         &self,

@@ -259,6 +259,8 @@ step('the secretary records the second sitting on a phone, and loses nothing whe
   await secretary.selects('Represented by', bea.name);
   await secretary.follows('Save proxies');
   await secretary.sees('22 of 32', 'Quorum met');
+  const otherTab = await context.newPage();
+  await otherTab.goto(page.url());
 
   await context.setOffline(true);
   const counts = {
@@ -276,12 +278,19 @@ step('the secretary records the second sitting on a phone, and loses nothing whe
   await item(secretary, 'New dues').getByText('Amend the motion').click();
   await item(secretary, 'New dues').getByLabel('Amount').fill('60');
   await secretary.sees('Lost. For: 4, Against: 16', 'Amended to $60', 'Everything is saved');
+
+  // A note from a page that was opened before the counts leaves them alone, and that page then shows them.
+  const freezer = otherTab.locator('.meeting-item', { hasText: FREEZER });
+  await freezer.getByLabel('Notes').fill('Nobody has room for it.');
+  await freezer.getByText('Lost. For: 4, Against: 16').waitFor();
+  assert.equal(await freezer.getByRole('textbox', { name: 'Against' }).inputValue(), '16');
+  await otherTab.close();
   await inspect(secretary, 'room-record');
 });
 
 step('the minutes are signed, and all 32 get the results', async () => {
   await meetings.signMinutes(secretary, wanda, secretary, 'Tea was served.');
-  await secretary.sees('Notes: The accounts were read.', 'Present (21)', 'Tea was served.');
+  await secretary.sees('Notes: The accounts were read.', 'Notes: Nobody has room for it.', 'Present (21)', 'Tea was served.');
   await inspect(secretary, 'room-minutes');
   for (const { email } of mailed) await mail.mailTo(email, /Results of/);
   await mail.mailTo(nora.email, /Results of/, 'Lost. For: 4, Against: 16');

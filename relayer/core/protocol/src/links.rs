@@ -22,7 +22,7 @@ pub use folkmoot_proxy::terms::{LinkKind, Party, Terms, fingerprint};
 pub use self::attachments::{Attachment, AttachmentPage, Attachments, MAX_ATTACHMENT_BYTES};
 pub use self::error::LinkError;
 pub use self::service::{FederationPolicy, Links, Progress};
-pub use self::status::{Backlog, LinkFault, LinkStatus, SKEW_WARNING};
+pub use self::status::{Backlog, LinkFault, LinkStatus, MINIMUM_RELEASE, SKEW_WARNING};
 pub use self::wire::{
     Checkpoint, Envelope, MAX_ENVELOPE_BYTES, MAX_STATEMENT_BYTES, MAX_STATEMENTS,
     MAX_TIME_DIFFERENCE, RELEASE, Revocation, SyncMessage, VERSION, sync_path, wallet_signature,

@@ -16,6 +16,7 @@ use folkmoot_chain::{ChainError, Client};
 use serde::de::DeserializeOwned;
 
 pub use ballot_box::BoxReader;
+pub(crate) use version::numbers;
 pub use version::{Listed, Mismatch, is_contract_before, is_earlier_contract};
 
 /// An error that a [`GroupReader`] can return.

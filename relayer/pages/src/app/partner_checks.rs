@@ -3,7 +3,6 @@
 use std::sync::{Arc, Weak};
 
 use async_trait::async_trait;
-use folkmoot_api::msg::LinkSide;
 use folkmoot_journal::Model;
 use folkmoot_protocol::links::{AttachmentPage, Attachments, Backlog, LinkStatus};
 use folkmoot_services::trust::{Env, exchange, findings};
@@ -36,18 +35,6 @@ impl Site {
             chain,
             is_chain_closed: self.is_chain_closed(),
         })
-    }
-
-    /// A joint group passes on to its partners what it hears from a federation.
-    fn wake_partners(&self, from: &LinkStatus) {
-        let Some(links) = self.intake.links().filter(|_| from.side == LinkSide::Below) else {
-            return;
-        };
-        for link in links.statuses() {
-            if link.side == LinkSide::Above {
-                links.wake(&link.own().proxy);
-            }
-        }
     }
 
     /// Updates the host's check of partners' votes. A site without links has none.
@@ -139,7 +126,6 @@ impl Attachments for WithChecks {
             let accepted = exchange::accept(env, link, &page.items, checks).await;
             accepted.map_err(|error| error.to_string())?;
             site.review_partner_votes().await;
-            site.wake_partners(link);
         }
         let Some(cursor) = content.filter(|_| content != content_before) else {
             return Ok(());

@@ -34,14 +34,7 @@ pub(crate) fn whereabouts(req: &RequestContext, group: &Group) -> Option<String>
             say!(words, "remote-last-heard", site = site, when = when)
         }
     };
-    let lacks_transfers = remote::runs_old_release(cx, group)
-        && !remote::is_relayed(group)
-        && req.books_denom(group).is_some();
-    Some(if lacks_transfers {
-        say!(words, "remote-old-release", whereabouts = whereabouts)
-    } else {
-        whereabouts
-    })
+    Some(whereabouts)
 }
 
 /// Says what has become of a group's vote on a joint decision. Returns `None` until it has been cast.

@@ -78,6 +78,7 @@ mod meeting_demands;
 mod meetings;
 mod member_accounts;
 mod member_list;
+mod minimum_release;
 mod minutes;
 mod motions;
 mod names;

@@ -136,11 +136,6 @@ async fn assert_third_sites_release_counts(
         .await;
     let (_, refusal) = rower.api_post(&edits_route, &handover).await;
     assert_eq!(refusal["type"], "/problems/rules-need-newer-partner");
-    let (status, answer) = rower.api_post(&route, &act).await;
-    assert!(status < 300, "{answer}");
-
-    lake.accept_json(&json.replace("reads_special_rules", "unknown_field"))
-        .await;
     let (_, refusal) = rower.api_post(&route, &act).await;
     assert_eq!(refusal["type"], "/problems/rules-need-newer-partner");
 }

@@ -434,17 +434,15 @@ async fn a_joint_group_gets_special_rules_only_once_its_partners_site_can_read_t
 }
 
 #[tokio::test]
-async fn a_joint_group_gets_the_topic_handover_only_once_its_partners_site_can_read_it() {
+async fn a_joint_group_gets_the_topic_handover_only_once_its_partners_site_has_the_minimum_release()
+{
     let (mut sites, mut members) = Box::pin(TwoSites::with_venture()).await;
     let route = format!("/api/v1{}", at(&sites.town.venture, "rules/proposal"));
-    let in_room = json!({ "edits": [{ "elect_in_room": true }] });
     let with_handover = json!({ "edits": [{ "elect_in_room": true }, { "handover": true }] });
     sites.country.set_connected(false).await;
     let as_0_1_3 = "UPDATE links SET partner_release = '0.1.3'";
     sites.town = Box::pin(change_links(sites.town, as_0_1_3)).await;
     let hana = &mut members.0[0];
-    let (status, answer) = hana.api_post(&route, &in_room).await;
-    assert!(status < 300, "{answer}");
     let (_, refusal) = hana.api_post(&route, &with_handover).await;
     assert_eq!(refusal["type"], "/problems/rules-need-newer-partner");
 

@@ -77,8 +77,8 @@ pub struct Remote {
     pub silent: Vec<Silence>,
     /// When a partner's latest proposal to pay in opened, if its members turned that down.
     pub refused_share_at: Option<u64>,
-    /// False if the group's site, or one on the way, runs release 0.1.1.
-    pub reads_special_rules: bool,
+    /// Whether the group's site, and every site on the way, runs the minimum release for partners or a later one.
+    pub has_minimum_release: bool,
     /// A joint group's roles that have a holder. The holders' names stay on its site.
     pub filled_roles: Vec<String>,
     /// This site's address for each group address on the group's own chain.
@@ -87,12 +87,8 @@ pub struct Remote {
     pub signed: BTreeMap<String, Arc<ContentView>>,
     /// The claims between a joint group's partners, as its site has worked them out.
     pub claims: Vec<super::joint_books::LateClaim>,
-    /// The partners' balances, which replace `claims` unless the joint group's site runs release 0.1.2 or earlier.
+    /// The partners' balances, which replace `claims` unless release 0.1.2 or earlier sent the copy.
     pub balances: Option<serde_json::Value>,
-    /// False if the group's site, or one on the way, runs release 0.1.2 or earlier.
-    pub reads_balances: bool,
-    /// False if the group's site, or one on the way, runs release 0.1.3 or earlier.
-    pub reads_handover: bool,
 }
 
 /// Returns a proposal's number in its own group. A proxy adds an offset for each of its partner's restores.

@@ -1,6 +1,8 @@
 //! The health check of each link with another site.
 
-use folkmoot_protocol::links::{LinkFault, LinkStatus, SKEW_WARNING, Stage, fingerprint};
+use folkmoot_protocol::links::{
+    LinkFault, LinkStatus, MINIMUM_RELEASE, SKEW_WARNING, Stage, fingerprint,
+};
 use folkmoot_rules::Seconds;
 use folkmoot_words::{Words, say};
 
@@ -88,8 +90,13 @@ fn describe_content(words: &Words, status: &LinkStatus) -> Vec<String> {
     if let Some(release) = &status.partner_release {
         let release = words.foreign(release);
         sentences.push(say!(words, "link-health-release", release = release));
-    } else if status.has_old_partner() {
-        sentences.push(say!(words, "link-health-old-release"));
+    }
+    if status.has_outdated_partner() {
+        sentences.push(say!(
+            words,
+            "link-health-outdated",
+            minimum = MINIMUM_RELEASE
+        ));
     }
     if let Some(at) = status.unknown_statement_at {
         let at = words.instant(at);
@@ -114,9 +121,9 @@ fn describe_content(words: &Words, status: &LinkStatus) -> Vec<String> {
 
 fn gap_remedy(words: &Words, gap: Gap) -> String {
     match gap {
+        Gap::Outdated | Gap::UnreadableThere => say!(words, "link-health-unreadable-there-remedy"),
         Gap::Unreadable => say!(words, "link-health-unreadable-remedy"),
         Gap::UnknownStatement => say!(words, "link-health-unknown-statement-remedy"),
-        Gap::UnreadableThere => say!(words, "link-health-unreadable-there-remedy"),
         Gap::NoRoom | Gap::NoRoomThere => say!(words, "link-health-over-quota-remedy"),
     }
 }

@@ -4,12 +4,10 @@ mod deliveries;
 
 use cosmwasm_std::{HexBinary, coins};
 use folkmoot_api::action::Action;
-use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{
     Cast, ContentView, ExecuteMsg, Height, MirrorSpec, SignalSpec, TextView, Verdict,
 };
 use folkmoot_journal::hash_of;
-use folkmoot_protocol::links::proxy::msg::Evidence;
 use folkmoot_protocol::links::proxy::statement::{Answer, Body, Statement, hash};
 use folkmoot_protocol::links::proxy::vectors::{self, TestKey};
 use folkmoot_protocol::links::{
@@ -22,9 +20,7 @@ use folkmoot_rules::{
 use serde_json::{Value, json};
 
 use super::trust::record::{Ballots, VoteRecord};
-use crate::links::trust::items::{
-    Decision, DecisionVoter, Item, RecordPart, Roster, RosterSeat, Transfer,
-};
+use crate::links::trust::items::{Item, RecordPart};
 use crate::links::trust::signed::PartnerVote;
 
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>>;
@@ -54,23 +50,13 @@ pub fn generate() -> Result<Value> {
         parts: 1,
         text: vote.record.clone().unwrap_or_default(),
     });
-    let refund = Transfer {
-        to: terms.upper.proxy.clone(),
-        amount: 20_000_u128.into(),
-    };
-    let attachments = [
-        record.clone(),
-        Item::JointRoster(Box::new(roster(&terms))),
-        Item::JointDecision(Box::new(decision(&vote, content))),
-        Item::JointRefund(refund),
-    ];
     Ok(json!({
         "secret_keys": { "farm": hash("farm"), "market": hash("market"), "farm_next": hash(deliveries::NEXT_KEY) },
         "link_id": terms.link_id()?,
         "pairing": pairing(&terms)?,
         "sync": sync(&vote, &record)?,
         "partner_vote": vote,
-        "attachments": attachments,
+        "attachments": [record],
         "deliveries": deliveries::sequence(&terms)?,
         "bodies": deliveries::bodies()?,
     }))
@@ -150,63 +136,6 @@ fn record(content_hash: HexBinary) -> Result<VoteRecord> {
         tally,
         ballots: Ballots::Open(ballots),
     })
-}
-
-/// The bakery is on the market's site, and the receiver is the dairy.
-fn roster(terms: &Terms) -> Roster {
-    let seat = |seat, group: &str| RosterSeat {
-        seat: SeatId(seat),
-        group: Some(group.to_owned()),
-        votes: true,
-        paid_in: 20_000_u128.into(),
-        terms: (group == terms.upper.proxy).then(|| terms.clone()),
-        changes: Vec::new(),
-        weight: None,
-        size: None,
-    };
-    Roster {
-        charter: CharterSpec::simple(Rule::majority_of_all(), Seconds::days(7)),
-        account_holder: "wasm1dairy".to_owned(),
-        seats: vec![
-            seat(1, "wasm1bakery"),
-            seat(2, &terms.upper.proxy),
-            seat(3, "wasm1dairy"),
-        ],
-        overseers: Vec::new(),
-        receiver: None,
-    }
-}
-
-fn decision(vote: &PartnerVote, content: ContentView) -> Decision {
-    let yes = Cast::Upstream {
-        ballot: YES,
-        mirror: MIRROR,
-        by_group_account: true,
-    };
-    let signed = Evidence {
-        index: 10,
-        question: Some(vote.question.clone()),
-        signed: vote.vote.clone(),
-    };
-    let voter = |seat, cast, signed| DecisionVoter {
-        seat: SeatId(seat),
-        weight: 1,
-        cast,
-        signed,
-    };
-    Decision {
-        proposal: PROPOSAL,
-        version: 1,
-        title: TITLE.to_owned(),
-        content,
-        is_fallback: false,
-        voters: vec![
-            voter(1, Some(yes.clone()), None),
-            voter(2, Some(yes), Some(signed)),
-            voter(3, None, None),
-        ],
-        reviews: Vec::new(),
-    }
 }
 
 fn sync(vote: &PartnerVote, record: &Item) -> Result<Value> {

@@ -6,9 +6,9 @@ remote-gap-no-room = This site has no room for some of what { $group } has sent,
 remote-gap-unknown-statement = The site of { $group } sent a vote or a request that this site couldn't read in full. Ask this site's host to upgrade, and ask that group what it sent.
 remote-gap-unreadable-there = The site of { $group } needs an upgrade to read some of what was sent from here. Until then, its members may miss proposals or see old amounts.
 remote-gap-no-room-there = The site of { $group } has no room for some of what was sent from here, so its members miss receipts, comments or proposals.
-remote-old-release = { $whereabouts } · its site needs an upgrade to share bank transfers and bank accounts
+remote-gap-outdated = The site of { $group } needs an upgrade to Folkmoot { $minimum } or later. Votes and comments still reach it, but joint payments and special rules must wait. Ask that group to tell its host.
 payee-erased = A member
-problem-receipts-of-old-site = A partner's site has no room for more receipts until its host upgrades it. Send the request without one.
+problem-payments-need-newer-partner = Joint payments must wait until every partner's site is up to date. Ask this group's host to upgrade, and then try again:
 problem-receipt-not-arrived = This receipt isn't on this site. If it comes from another site, it may still be on its way, so try again later.
 
 ## The books of a venture that the group has left
@@ -25,7 +25,7 @@ col-former-out = Money out
 ## What the host reads
 
 link-health-release = The other site runs release { $release }.
-link-health-old-release = The other site runs release 0.1.1, which skips newer kinds of content until it is upgraded.
+link-health-outdated = Partners need release { $minimum } or later, and that site is older. Votes still cross, but joint payments, the books and special rules wait until it is upgraded.
 link-health-unreadable = Items that this release can't read: { $count }.
 link-health-unreadable-remedy = Upgrade this site. It then reads those items.
 link-health-over-quota = Items that exceed this connection's storage limits: { $count }.

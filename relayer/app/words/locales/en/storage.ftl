@@ -23,7 +23,6 @@ problem-files-of-group = The group has no room for this file. Ask the site's hos
 problem-receipts-of-group = The group has no room for this receipt. Ask the site's host for more storage, or send the request without it. The size with this receipt, and the limit:
 problem-files-of-seat = The rest of the group's storage is kept for other members. Ask the site's host for more, or delete some of your files. Your files with this one, and the limit:
 problem-files-of-month = You have added too many files in the last 30 days. Delete some, try again later, or ask the site's host for more storage. Your recent files with this one, and the limit:
-problem-files-of-old-site = A partner's site has no room for more files until its host upgrades it.
 problem-file-in-use = Nothing was deleted, because a file is in use or is already gone. Open the list again. The file's number:
 problem-archive-over-quota = The archive's files don't fit, so nothing was imported. Ask this site's host to raise the group's quota to the size of the archive. The size read so far, and the quota:
 problem-archive-too-large = The archive has too much text besides its files. Ask your host about moving the whole site. Its bytes, and the limit:

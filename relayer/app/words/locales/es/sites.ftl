@@ -6,9 +6,9 @@ remote-gap-no-room = Este sitio no tiene espacio para parte de lo que ha enviado
 remote-gap-unknown-statement = El sitio de { $group } envió un voto o una solicitud que este sitio no pudo leer por completo. Pide a quien administra este sitio que lo actualice, y pregunta a ese grupo qué envió.
 remote-gap-unreadable-there = El sitio de { $group } necesita una actualización para leer parte de lo que se envió desde aquí. Hasta entonces, a sus miembros pueden faltarles propuestas, o pueden ver importes antiguos.
 remote-gap-no-room-there = El sitio de { $group } no tiene espacio para parte de lo que se envió desde aquí, así que a sus miembros les faltan recibos, comentarios o propuestas.
-remote-old-release = { $whereabouts } · su sitio necesita una actualización para compartir transferencias y cuentas bancarias
+remote-gap-outdated = El sitio de { $group } necesita una actualización a Folkmoot { $minimum } o posterior. Los votos y los comentarios le siguen llegando, pero los pagos conjuntos y las reglas especiales deben esperar. Pide a ese grupo que avise a quien lo administra.
 payee-erased = Un miembro
-problem-receipts-of-old-site = El sitio de un grupo socio no tiene espacio para más recibos hasta que quien lo administra lo actualice. Envía la solicitud sin él.
+problem-payments-need-newer-partner = Los pagos conjuntos deben esperar a que los sitios de todos los grupos socios estén al día. Pide que actualicen el sitio de este grupo y vuelve a intentarlo:
 problem-receipt-not-arrived = Este recibo no está en este sitio. Si viene de otro sitio, puede que aún esté en camino, así que vuelve a intentarlo más tarde.
 
 ## The books of a venture that the group has left
@@ -25,7 +25,7 @@ col-former-out = Salidas
 ## What the host reads
 
 link-health-release = El otro sitio usa la versión { $release }.
-link-health-old-release = El otro sitio usa la versión 0.1.1, que omite los tipos de contenido más recientes hasta que se actualice.
+link-health-outdated = Los sitios socios necesitan la versión { $minimum } o posterior, y ese sitio es más antiguo. Los votos siguen llegando, pero los pagos conjuntos, las cuentas y las reglas especiales esperan a que se actualice.
 link-health-unreadable = Elementos que esta versión no puede leer: { $count }.
 link-health-unreadable-remedy = Actualiza este sitio. Entonces leerá esos elementos.
 link-health-over-quota = Elementos que superan los límites de almacenamiento de esta conexión: { $count }.

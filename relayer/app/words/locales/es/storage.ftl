@@ -23,7 +23,6 @@ problem-files-of-group = El grupo no tiene espacio para este archivo. Pide más 
 problem-receipts-of-group = El grupo no tiene espacio para este recibo. Pide más a quien administra el sitio, o envía la solicitud sin él. El tamaño con este recibo, y el límite:
 problem-files-of-seat = El resto del espacio del grupo está reservado para otros miembros. Pide más a quien administra el sitio, o elimina algún archivo tuyo. Tus archivos con este, y el límite:
 problem-files-of-month = Has añadido demasiados archivos en los últimos 30 días. Elimina alguno, inténtalo más adelante o pide más espacio a quien administra el sitio. Tus archivos recientes con este, y el límite:
-problem-files-of-old-site = El sitio de un grupo socio no tiene espacio para más archivos hasta que quien lo administra lo actualice.
 problem-file-in-use = No se ha eliminado nada, porque un archivo está en uso o ya no existe. Vuelve a abrir la lista. El número del archivo:
 problem-archive-over-quota = Los ficheros del archivo no caben, así que no se ha importado nada. Pide a quien administra este sitio que aumente el límite del grupo hasta el tamaño del archivo. El tamaño leído hasta ahora, y el límite:
 problem-archive-too-large = El archivo tiene demasiado texto además de sus ficheros. Pregunta a quien gestiona el sitio cómo trasladarlo entero. Sus bytes, y el límite:

@@ -1,34 +1,27 @@
-//! A cost that is recorded after a partner has left, while one of the two sites runs release 0.1.2.
+//! A cost that is recorded after a partner has left, while one of the two sites runs the last release.
 
 use super::releases::released;
 use super::{form, found};
 use crate::cli::barbecue::clubs::{Club, text};
 use crate::cli::barbecue::terminal_for;
-use crate::cli::harness::{assert_has, binary};
+use crate::cli::harness::binary;
 use crate::cli::serve::site::Site;
 
 #[test]
 #[ignore = "needs a released binary: .ci/full old-partner"]
-fn a_venture_on_the_earlier_release_keeps_its_claims() {
+fn a_venture_on_the_last_release_lowers_a_leavers_refund() {
     with_venture(0, "--partner Swimmers=300", charge_after_leaving);
 }
 
 #[test]
 #[ignore = "needs a released binary: .ci/full old-partner"]
-fn a_leaver_on_the_earlier_release_gets_its_refund_and_one_claim() {
-    with_venture(1, "--partner Swimmers=300", |clubs, ventures| {
-        charge_after_leaving(clubs, ventures);
-        let status = clubs[0].json(&format!("books status {}", ventures[0]));
-        assert_has(
-            &status["settlements"].to_string(),
-            &["runs an earlier version", "$300", "$210"],
-        );
-    });
+fn a_leaver_on_the_last_release_sees_its_lower_refund() {
+    with_venture(1, "--partner Swimmers=300", charge_after_leaving);
 }
 
 #[test]
 #[ignore = "needs a released binary: .ci/full old-partner"]
-fn a_holder_on_the_earlier_release_shares_a_cost_after_closing() {
+fn a_holder_on_the_last_release_shares_a_cost_after_closing() {
     with_venture(
         1,
         "--share 150 --partner Swimmers=300 --account-holder Swimmers",
@@ -42,9 +35,7 @@ fn a_holder_on_the_earlier_release_shares_a_cost_after_closing() {
             swimmers.item("CLUB", "transfers", "30000");
             swimmers.json(&format!("books charge {copy} 90 USD Hall"));
             hikers.confirm(venture, "9000");
-            assert_both_see_claim(clubs, ["Hikers", "Swimmers"], 3_000);
-            let own_cost = swimmers.item("CLUB", "differences", "9000");
-            assert_eq!(own_cost["sides"][0]["to_enter"], -9_000);
+            assert_both_see_refund(swimmers, hikers, "12000");
         },
     );
 }
@@ -99,18 +90,11 @@ fn charge_after_leaving(clubs: &[Club<'_>; 2], [venture, copy]: &[String; 2]) {
                 .then_some(status)
         });
     }
-    assert_both_see_claim(clubs, ["Swimmers", "Hikers"], 9_000);
-    swimmers.item("CLUB", "transfers", "30000");
+    assert_both_see_refund(hikers, swimmers, "21000");
 }
 
-/// `parties` names the debtor first.
-fn assert_both_see_claim(clubs: &[Club<'_>; 2], parties: [&str; 2], cents: i64) {
-    for club in clubs {
-        let claim = club.item("CLUB", "differences", &cents.to_string());
-        assert_eq!(claim["kind"], "claim");
-        for (side, party) in parties.into_iter().enumerate() {
-            assert_eq!(claim["sides"][side]["account_holder"]["name"], party);
-            assert_eq!(claim["sides"][side]["owed"], cents);
-        }
+fn assert_both_see_refund(holder: &Club<'_>, partner: &Club<'_>, cents: &str) {
+    for (club, list) in [(holder, "to_pay"), (partner, "transfers")] {
+        assert_eq!(club.item("CLUB", list, cents)["amount"], cents);
     }
 }

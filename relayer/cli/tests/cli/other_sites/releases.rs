@@ -1,4 +1,4 @@
-//! A venture between this build and an earlier release, which is upgraded while a vote is open.
+//! A venture between this build and the last release, which is upgraded while a vote is open.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -24,17 +24,17 @@ pub(super) fn released() -> PathBuf {
 
 #[test]
 #[ignore = "needs a released binary: .ci/full old-partner"]
-fn an_earlier_release_hosts_the_venture() {
+fn the_last_release_hosts_the_venture() {
     work_together([released(), binary()], 0);
 }
 
 #[test]
 #[ignore = "needs a released binary: .ci/full old-partner"]
-fn an_earlier_release_holds_the_account() {
+fn the_last_release_holds_the_account() {
     work_together([binary(), released()], 1);
 }
 
-/// Returns the released binary's version, such as `0.1.2`.
+/// Returns the released binary's version, such as `0.1.4`.
 fn released_version() -> String {
     let output = Command::new(released()).arg("--version").output().unwrap();
     let printed = CommandOutput::of(&output).text();
@@ -76,10 +76,8 @@ fn work_together(binaries: [PathBuf; 2], old: usize) {
     swimmers.json(&format!("books record-transfer {copy} {share}"));
     hikers.confirm(&venture, "60000");
     let version = released_version();
-    let is_0_1_1 = version == "0.1.1";
     let report = wait_for_finding(&sites[1 - old], &format!("runs release {version}"));
-    let skips_content = report.contains("skips newer kinds of content");
-    assert_eq!(skips_content, is_0_1_1, "{report}");
+    assert!(!report.contains("Partners need release"), "{report}");
 
     std::fs::write(in_town.folder.path().join("till.txt"), "Charcoal, 20.00").unwrap();
     hikers.json(&format!(
@@ -89,20 +87,15 @@ fn work_together(binaries: [PathBuf; 2], old: usize) {
     swimmers.agree();
     pay(&swimmers, "2000", "hana");
     wait_for_text(&hikers, &format!("books export {venture}"), "TX-2000");
-    // The command line of 0.1.1 can't send a request to a venture on another site.
-    let (requester, books) = if is_0_1_1 && old == 1 {
-        (&hikers, &venture)
-    } else {
-        (&swimmers, &copy)
-    };
-    requester.json(&format!(
-        "books request {books} 300 USD Band --supplier 'The Reeds'"
+    swimmers.json(&format!(
+        "books request {copy} 300 USD Band --supplier 'The Reeds'"
     ));
     hikers.agree();
     hikers.json(&format!("comment add {venture} 2 Waltzes"));
     wait_for_text(&swimmers, &format!("comment list {copy} 2"), "Waltzes");
     swimmers.json(&format!("comment add {copy} 2 Polkas"));
     wait_for_text(&hikers, &format!("comment list {venture} 2"), "Polkas");
+    assert_everything_is_read(&sites);
     let addresses = [hikers.address, swimmers.address];
 
     sites[old].stop();
@@ -129,11 +122,12 @@ fn work_together(binaries: [PathBuf; 2], old: usize) {
             [1, 1]
         );
     }
-    for site in &sites {
+    assert_everything_is_read(&sites);
+}
+
+fn assert_everything_is_read(sites: &[Site; 2]) {
+    for site in sites {
         let report = wait_for_finding(site, "The other site runs release");
-        assert!(
-            !report.contains("skips") && !report.contains("Items"),
-            "{report}"
-        );
+        assert!(!report.contains("Items"), "{report}");
     }
 }

@@ -6,6 +6,10 @@ use folkmoot_proxy::msg::{Position, Stage};
 use folkmoot_proxy::terms::{Party, Terms, opposite};
 use serde::{Deserialize, Serialize};
 
+use crate::reader::numbers;
+
+/// The oldest release with which a site shares money and special rules. Votes cross with any release.
+pub const MINIMUM_RELEASE: &str = "0.1.4";
 /// The difference between two sites' clocks, in seconds, from which the host is warned.
 pub const SKEW_WARNING: u64 = 300;
 
@@ -40,9 +44,15 @@ pub struct LinkStatus {
 }
 
 impl LinkStatus {
-    /// Whether the partner runs 0.1.1, the only release that has links and doesn't announce itself.
-    pub const fn has_old_partner(&self) -> bool {
-        self.last_heard.is_some() && self.partner_release.is_none()
+    /// Whether the partner has announced a release before [`MINIMUM_RELEASE`], or none. False until it has been heard
+    /// from, and for a release that isn't a version number.
+    pub fn has_outdated_partner(&self) -> bool {
+        match &self.partner_release {
+            Some(release) => {
+                numbers(release).is_some_and(|own| Some(own) < numbers(MINIMUM_RELEASE))
+            }
+            None => self.last_heard.is_some(),
+        }
     }
 
     /// Returns the local group as it was at pairing. Its `proxy` names this link on this site.

@@ -5,7 +5,6 @@ use serde_json::{Value, json};
 use super::member::Member;
 use super::start;
 use crate::release::Release;
-use crate::site::recorded_answers::recorded_answer;
 
 /// The debtor, the creditor, the cents claimed and the cents paid, in the order of the amounts.
 ///
@@ -87,21 +86,4 @@ fn open_claims_become_one_balance_and_every_transfer_counts() {
         &json!({ "id": payment["id"], "reference": "HK-3" }),
     );
     assert_eq!(sam.get("swimmers", &route)["partners"][0]["owed"], 0);
-}
-
-#[test]
-fn the_id_of_a_leavers_open_claim_names_its_balance() {
-    let (site, _mailbox) = start(Release::named("80006bb4"));
-    let sam = Member::signed_in(&site, "Sam");
-    let recorded = recorded_answer(&site, "swimmers", "books/obligations");
-    for amount in ["100", "600", "800"] {
-        let mut claims = recorded["items"].as_array().unwrap().iter();
-        let id = claims.find(|claim| claim["amount"] == amount).unwrap()["id"]
-            .as_str()
-            .unwrap();
-        assert_eq!(
-            sam.get("swimmers", &format!("books/obligations/{id}"))["amount"],
-            "4800"
-        );
-    }
 }

@@ -1,4 +1,4 @@
-//! The claims that no contract records: those from a site of release 0.1.2, and a refund from a site that is silent.
+//! The claims that no contract records: those that a site of release 0.1.2 has sent, and a refund from a site that is silent.
 
 use cosmwasm_std::{Coin, Uint128};
 use folkmoot_api::accounts::Exit;

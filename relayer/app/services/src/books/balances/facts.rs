@@ -8,11 +8,10 @@ use folkmoot_journal::{Group, Model, Movement, RecordedEntry};
 use super::origins::{Origin, OriginKind, Origins, first_decided_at};
 use super::types::{DatedItem, FairPeriod, Outcome};
 use crate::base::register::{Reference, Register};
-use crate::books::bank_transfers::claim::Claim;
 use crate::books::bank_transfers::side::written_off;
 use crate::books::bank_transfers::transfers::{Transfer, TransferKind, Transfers};
 use crate::books::history::amounts::units;
-use crate::books::history::key::{CLAIM, DISCARD, Key};
+use crate::books::history::key::{DISCARD, Key};
 use crate::books::history::movements::{self, was_confirmed};
 use crate::books::history::periods;
 use crate::books::history::timeline::{Timeline, partners_of};
@@ -21,8 +20,6 @@ use crate::books::ledger::records::Payment;
 pub(super) struct Fact {
     pub(super) item: Item,
     pub(super) recorded_at: u64,
-    /// The position of its confirmed entry, if it has one.
-    pub(super) entry: Option<usize>,
     /// Whether release 0.1.2 left it in the period of its recording.
     pub(super) is_newly_dated: bool,
 }
@@ -35,7 +32,8 @@ pub(super) struct Facts<'a> {
     pub(super) shown: Vec<DatedItem>,
     /// The joint costs that each holder's members have already approved in their own books.
     pub(super) in_own_books: BTreeMap<String, i64>,
-    pub(super) old_costs: Vec<Claim>,
+    /// The heights of the holder's entries for costs of closed books.
+    pub(super) late_cost_heights: Vec<u64>,
 }
 
 impl<'a> Facts<'a> {
@@ -53,7 +51,7 @@ impl<'a> Facts<'a> {
             all: Vec::new(),
             shown: Vec::new(),
             in_own_books: BTreeMap::new(),
-            old_costs: Vec::new(),
+            late_cost_heights: Vec::new(),
         };
         let mut origins = Origins::new(chain, joint, register, timeline);
         // A group that carries on without partners has ordinary books from then on.
@@ -61,7 +59,7 @@ impl<'a> Facts<'a> {
         let end = last
             .filter(|_| joint.accounts().is_none())
             .map_or(u64::MAX, |settled| settled.height);
-        for (index, recorded) in joint.history.entries().iter().enumerate() {
+        for recorded in joint.history.entries() {
             if recorded.ended.is_none() || recorded.height >= end {
                 continue;
             }
@@ -69,13 +67,9 @@ impl<'a> Facts<'a> {
                 Key::of_entry(&recorded.entry.reference, "", recorded.entry.amount.amount)
                     .is_some();
             if was_confirmed(joint, recorded) {
-                let first = facts.all.len();
                 facts.add_confirmed(recorded, origins.of(recorded));
-                for fact in &mut facts.all[first..] {
-                    fact.entry = Some(index);
-                }
             } else if !is_payment {
-                facts.add_unconfirmed(index, recorded, origins.of(recorded));
+                facts.add_unconfirmed(recorded, origins.of(recorded));
             }
         }
         for movement in movements::since_height(joint, 0) {
@@ -149,7 +143,6 @@ impl<'a> Facts<'a> {
                 .timeline
                 .holder_of(found.map_or(usize::MAX, |(index, _)| index));
             self.all.push(Fact {
-                entry: None,
                 item: Item::Correction {
                     amount: origin.amount,
                     counted_in,
@@ -165,7 +158,6 @@ impl<'a> Facts<'a> {
         let belongs_to = period_of(&self.timeline.periods, origin.at, recorded_at, counted_in);
         if belongs_to < counted_in {
             self.all.push(Fact {
-                entry: None,
                 item: Item::Late {
                     amount: origin.amount,
                     belongs_to,
@@ -179,12 +171,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The chain reports a confirmed cost of closed books as discarded, but only a real discard leaves a row.
-    fn add_unconfirmed(
-        &mut self,
-        index: usize,
-        recorded: &RecordedEntry,
-        mut origins: Vec<Origin>,
-    ) {
+    fn add_unconfirmed(&mut self, recorded: &RecordedEntry, mut origins: Vec<Origin>) {
         let joint = self.joint;
         origins.retain(|origin| origin.kind != OriginKind::Correction);
         let lapsed_in = periods::settled(joint)
@@ -209,16 +196,8 @@ impl<'a> Facts<'a> {
         let is_holders_cost =
             recorded.entry.reversal && recorder == self.timeline.holder() && reason.is_none();
         let outcome = match closed_period {
-            Some(period) if is_holders_cost => {
-                self.old_costs.push(Claim {
-                    debtor: recorder.clone(),
-                    creditor: recorder.clone(),
-                    height: recorded.height,
-                    fixed_amount: units(&recorded.entry.amount),
-                    suffix: format!("{CLAIM}.{}.{index}.{period}", recorded.seat.0),
-                    at: recorded.at,
-                    ..Claim::default()
-                });
+            Some(_) if is_holders_cost => {
+                self.late_cost_heights.push(recorded.height);
                 Outcome::PaidAfterClosing { holder: recorder }
             }
             _ if lapsed_in.is_some() => Outcome::Lapsed,
@@ -230,7 +209,6 @@ impl<'a> Facts<'a> {
             let belongs_to = self.timeline.period_of(origin.at, recorded);
             if let Outcome::PaidAfterClosing { holder } = &outcome {
                 self.all.push(Fact {
-                    entry: None,
                     item: Item::Uncounted {
                         amount: origin.amount,
                         belongs_to,
@@ -297,7 +275,6 @@ impl<'a> Facts<'a> {
         let booked = self.in_own_books.entry(holder.clone()).or_default();
         *booked = booked.saturating_sub(amount);
         self.all.push(Fact {
-            entry: None,
             item: Item::Uncounted {
                 amount,
                 belongs_to,

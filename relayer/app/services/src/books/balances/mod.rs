@@ -14,7 +14,6 @@ pub(super) mod notes;
 pub(super) mod obligations;
 mod origins;
 pub(super) mod parts;
-mod released_claims;
 pub(super) mod settlement_notes;
 pub(super) mod sides;
 pub(crate) mod types;

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use folkmoot_balance::{Fair, Transfer};
-use folkmoot_journal::{Group, Movement};
+use folkmoot_journal::Movement;
 
 use super::facts::Facts;
 use super::sides::{self, cleared, is_given_up, most_cleared};
@@ -36,12 +36,6 @@ pub(super) struct Netting<'a> {
     pub(super) claims: Vec<Claim>,
     booked: Vec<Booked<'a>>,
     netted: BTreeSet<String>,
-}
-
-/// Whether a group's site knows only debts with a fixed amount.
-pub(super) fn is_on_old_site(cx: Context<'_>, group: &str) -> bool {
-    let remote = cx.chain.group(group).and_then(Group::remote);
-    remote.is_some_and(|remote| !remote.reads_balances)
 }
 
 fn transfer(from: &str, to: &str, amount: i64) -> Transfer {
@@ -131,10 +125,6 @@ impl<'a> Netting<'a> {
         sides::of_claim(self.cx, self.facts.joint, claim, self.facts.transfers)
     }
 
-    fn has_old_site(&self, groups: &[&str]) -> bool {
-        groups.iter().any(|group| is_on_old_site(self.cx, group))
-    }
-
     /// Whether a claim's amount can still follow its partner's balance.
     fn can_change(&self, claim: &Claim) -> bool {
         claim.fixed_amount == 0
@@ -149,8 +139,7 @@ impl<'a> Netting<'a> {
             // One side's typing error mustn't turn the debt around.
             return obligation.sides.iter().map(cleared).min().unwrap_or(0);
         }
-        let is_final = obligation.sides.iter().any(is_given_up)
-            || self.has_old_site(&[&claim.debtor, &claim.creditor]);
+        let is_final = obligation.sides.iter().any(is_given_up);
         match claim.fixed_amount {
             amount @ 1.. if is_final => amount,
             _ => most_cleared(&obligation),
@@ -223,10 +212,9 @@ impl<'a> Netting<'a> {
             .iter()
             .filter_map(|key| Key::parse(key));
         let was_paid_early = keys.any(|key| key.payee == group && key.suffix == Some(CLAIM));
-        let differs = was_paid_early
+        was_paid_early
             || self.fair.balance(group, &self.transfers()) != 0
-            || self.claims.iter().any(|claim| claim.involves(group));
-        differs && !self.has_old_site(&[group, self.holder()])
+            || self.claims.iter().any(|claim| claim.involves(group))
     }
 
     /// Leaves a former partner's balance with the account holder that owed it at its handover. The handover is that much
@@ -255,7 +243,7 @@ impl<'a> Netting<'a> {
                 let Some(settled_at) = settled_at.filter(|_| has_left && *group != former) else {
                     continue;
                 };
-                if former == self.holder() || self.has_old_site(&[group, &former, self.holder()]) {
+                if former == self.holder() {
                     continue;
                 }
                 let transfers = self.transfers();
@@ -292,13 +280,12 @@ impl<'a> Netting<'a> {
 
     fn add_current_claim(&mut self, group: &str) {
         let holder = self.holder();
-        let is_fixed = self.has_old_site(&[group, holder]);
         let mut balance = self.fair.balance(group, &self.transfers());
         let mut handovers = self
             .booked
             .iter_mut()
             .filter(|booked| booked.is_waiting_handover() && booked.due() > 0);
-        if let Some(handover) = handovers.rfind(|booked| booked.change.from == group && !is_fixed) {
+        if let Some(handover) = handovers.rfind(|booked| booked.change.from == group) {
             let kept = balance.min(handover.due());
             handover.change.amount = kept.saturating_neg();
             balance -= kept;
@@ -314,14 +301,13 @@ impl<'a> Netting<'a> {
         let open = self
             .claims
             .iter()
-            .position(|claim| !is_fixed && is_alike(claim) && self.can_change(claim));
+            .position(|claim| is_alike(claim) && self.can_change(claim));
         let number = self.claims.iter().filter(|claim| is_alike(claim)).count();
         let mut claim = match open {
             Some(index) => self.claims.remove(index),
             None => Claim::new(self.facts.joint, debtor, creditor, purpose, number),
         };
         claim.due = claim.due.saturating_add(balance.saturating_abs());
-        claim.fixed_amount = if is_fixed { claim.due } else { 0 };
         claim.is_current = true;
         claim.at = last_settled_at(self.facts.joint, group).unwrap_or(claim.at);
         self.claims.push(claim);
@@ -402,9 +388,7 @@ impl<'a> Netting<'a> {
             .iter_mut()
             .filter(|booked| booked.obligation.handover.is_none())
         {
-            if self.netted.contains(&refund.change.to)
-                && !is_on_old_site(self.cx, &refund.change.from)
-            {
+            if self.netted.contains(&refund.change.to) {
                 refund.change.amount = refund.outstanding().amount.saturating_neg();
             }
         }
@@ -438,7 +422,6 @@ impl<'a> Netting<'a> {
                 .surplus()
                 .saturating_add(self.fair.kept_back(&transfers)),
             unpaid_dues: Vec::new(),
-            old_costs: self.facts.old_costs.clone(),
             claims: self.claims,
         }
     }

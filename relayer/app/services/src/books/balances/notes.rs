@@ -1,14 +1,11 @@
 //! Sentences and notices about balances, for pages that are about something else.
 
-use folkmoot_api::accounts::Exit;
 use folkmoot_journal::{Group, RecordedEntry};
 use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
 use super::load::{balances_of, preview};
-use super::netting::is_on_old_site;
 use super::origins::{OriginKind, Origins};
-use super::parts;
 use super::sides::coin;
 use super::types::{Balances, DatedItem, Outcome, Standing};
 use crate::base::context::Context;
@@ -163,38 +160,6 @@ pub(crate) fn before_change(cx: Context<'_>, joint: &Group) -> Vec<String> {
             .iter()
             .filter_map(|standing| on_old_claims(cx, joint, standing)),
     );
-    all
-}
-
-/// Warns on the venture's own site of each partner whose earlier release shows another figure.
-pub(crate) fn on_old_partners(cx: Context<'_>, joint: &Group, balances: &Balances) -> Vec<String> {
-    let mut all = Vec::new();
-    for standing in &balances.partners {
-        let group = &standing.group;
-        if joint.remote().is_some() || !is_on_old_site(cx, group) {
-            continue;
-        }
-        let (theirs, fair) = if standing.has_left {
-            (
-                standing.booked_refunds,
-                standing.booked_refunds.saturating_add(standing.adjustment),
-            )
-        } else {
-            (
-                signed(parts::refund(joint, group, Exit::Left)),
-                signed(parts::fair_refund(joint, balances, group, Exit::Left)),
-            )
-        };
-        if theirs != fair {
-            all.push(say!(
-                cx.words,
-                "balance-old-partner",
-                group = name(cx, joint, group),
-                theirs = money(cx, joint, theirs),
-                fair = money(cx, joint, fair)
-            ));
-        }
-    }
     all
 }
 

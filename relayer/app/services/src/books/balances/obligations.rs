@@ -85,13 +85,7 @@ pub(crate) fn apply<'a>(
             .iter()
             .filter(|claim| claim.holder().is_some() && claim.involves(&standing.group));
         if let Some(claim) = own.max_by_key(|claim| claim.is_current) {
-            let mut ids = remove_unpaid_refunds(&standing.group, list);
-            ids.extend(
-                standing
-                    .replaced
-                    .iter()
-                    .map(|old| sides::of_claim(cx, joint, old, transfers).id()),
-            );
+            let ids = remove_unpaid_refunds(&standing.group, list);
             let key = claim.key();
             if let Some(balance) = list.iter_mut().find(|obligation| obligation.key == key) {
                 balance.earlier_ids.extend(ids);

@@ -37,7 +37,6 @@ pub(crate) async fn of(cx: Context<'_>, group: &Group) -> Result<Vec<String>, Er
     let mut all: Vec<_> = rule(cx, group).into_iter().collect();
     all.extend(unsettled(cx, group, &balances, None));
     all.extend(periods::awaits_holder(group).then(|| say!(cx.words, "parts-awaits-holder")));
-    all.extend(notes::on_old_partners(cx, group, &balances));
     for joint in former::ventures(cx, group) {
         let balances = balances_of(cx, joint).await?;
         all.extend(unsettled(cx, joint, &balances, Some(group.address())));

@@ -2,9 +2,7 @@
 //!
 //! Amounts are in the currency's smallest unit, times in Unix seconds, and groups are named by address.
 
-use cosmwasm_std::Coin;
 use folkmoot_api::accounts::{Accounts, Period};
-use folkmoot_journal::LateClaim;
 use serde::{Deserialize, Serialize};
 
 use crate::books::bank_transfers::claim::Claim;
@@ -27,9 +25,6 @@ pub struct Balances {
     /// Only in the figures that another site receives. The venture's own site reads the creditors' accounts.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) unpaid_dues: Vec<UnpaidDues>,
-    /// The claims on itself by which a holder on release 0.1.2 enters the costs of closed books.
-    #[serde(skip)]
-    pub(crate) old_costs: Vec<Claim>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -113,8 +108,6 @@ pub(crate) struct Standing {
     pub(crate) confirmation: Option<Claim>,
     /// Set if the upgrade changed how its money is counted.
     pub(crate) upgraded_at: Option<u64>,
-    /// The open claims of release 0.1.2 that its balance has replaced.
-    pub(crate) replaced: Vec<Claim>,
 }
 
 /// How much more is due for one of the contract's refunds or handovers.
@@ -177,24 +170,5 @@ impl Balances {
         self.correction = 0;
         self.reserved = 0;
         self.unbooked = 0;
-    }
-
-    /// Returns the claims that a site of release 0.1.2 can read.
-    pub(crate) fn released_claims(&self, denom: &str) -> Vec<LateClaim> {
-        let all = self.claims.iter().chain(&self.old_costs);
-        let fixed = all.filter(|claim| claim.fixed_amount > 0).map(|claim| {
-            let amount = Coin::new(claim.fixed_amount.unsigned_abs(), denom);
-            LateClaim {
-                debtor: claim.debtor.clone(),
-                creditor: claim.creditor.clone(),
-                whole: amount.clone(),
-                amount,
-                is_disputed: false,
-                at: claim.at,
-                height: claim.height,
-                suffix: claim.suffix.clone(),
-            }
-        });
-        fixed.collect()
     }
 }

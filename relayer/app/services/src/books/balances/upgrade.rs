@@ -5,8 +5,8 @@ use serde_json::json;
 
 use super::facts::Facts;
 use super::netting::{Netting, transfer_for};
+use super::sides;
 use super::types::Balances;
-use super::{released_claims, sides};
 use crate::base::context::Context;
 use crate::books::bank_transfers::claim::{Claim, Purpose};
 use crate::books::bank_transfers::side::Side;
@@ -59,10 +59,7 @@ fn is_for_uncounted_entry(facts: &Facts<'_>, claim: &Claim) -> bool {
         .nth(2)
         .and_then(|word| word.parse::<usize>().ok());
     let recorded = index.and_then(|index| facts.joint.history.entries().get(index));
-    let is_late_cost = facts
-        .old_costs
-        .iter()
-        .any(|cost| cost.height == claim.height);
+    let is_late_cost = facts.late_cost_heights.contains(&claim.height);
     !is_late_cost && recorded.is_some_and(|recorded| !was_confirmed(facts.joint, recorded))
 }
 
@@ -149,16 +146,10 @@ pub(super) fn finish(
         }
     }
     let mut balances = netting.finish();
-    let mut replaced = released_claims::all(facts, since);
-    replaced.retain(|claim| facts.transfers.rows(&claim.key()).is_empty());
     for index in 0..balances.partners.len() {
         let is_affected = is_affected(&balances, &balances.partners[index].group, since);
         let standing = &mut balances.partners[index];
         standing.upgraded_at = is_affected.then_some(since);
-        let own = replaced
-            .iter()
-            .filter(|claim| standing.has_left && claim.involves(&standing.group));
-        standing.replaced = own.cloned().collect();
         if let Some((group, amount)) = debts.iter().find(|(group, _)| *group == standing.group) {
             standing.unconfirmed = *amount;
             standing.confirmation =

@@ -42,7 +42,7 @@ pub(crate) struct Claim {
     pub(crate) debtor: String,
     pub(crate) creditor: String,
     pub(crate) height: u64,
-    /// The amount in the key. It is 0 unless release 0.1.2 made the claim or must read it.
+    /// The amount in the key. It is 0 unless release 0.1.2 made the claim, or it was made for a site of that release.
     pub(crate) fixed_amount: i64,
     /// `claim.DEBTOR.PURPOSE.NUMBER`. It names the debtor by its seat, which is the same on every site.
     pub(crate) suffix: String,

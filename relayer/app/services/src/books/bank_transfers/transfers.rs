@@ -83,7 +83,7 @@ from_row!(Transfer {
 });
 
 impl Transfer {
-    /// Builds the first row of a payer's side, as release 0.1.1 describes it.
+    /// Builds the first row of a payer's side, for a payment that was cancelled or made in full.
     pub(crate) fn mark(payer: &str, key: &str, is_cancelled: bool, at: u64) -> Self {
         Self {
             payer: payer.to_owned(),
@@ -353,22 +353,4 @@ pub(crate) fn by_side(rows: &[Transfer]) -> impl Iterator<Item = &[Transfer]> {
     rows.chunk_by(|row, next| {
         row.payer == next.payer && row.key == next.key && row.receiver == next.receiver
     })
-}
-
-/// Returns the last row of each of a group's payments that is cancelled or fully paid. Release 0.1.1 knows no others.
-pub(crate) fn marks(payer: &str, rows: &[Transfer]) -> Vec<Transfer> {
-    let own = by_side(rows).filter(|side| side[0].payer == payer && side[0].receiver.is_empty());
-    let complete = own.filter_map(|side| {
-        let key = Key::parse(&side[0].key).filter(|key| key.suffix != Some(HANDOVER))?;
-        let rows = standing(side);
-        let is_paid = total(rows.iter().map(Transfer::paid)) >= key.units();
-        let mut last = rows
-            .into_iter()
-            .rfind(|row| row.kind == TransferKind::Cancelled || (is_paid && row.paid() > 0))?;
-        if last.kind == TransferKind::Carried {
-            last.reference.clear();
-        }
-        Some(last)
-    });
-    complete.collect()
 }

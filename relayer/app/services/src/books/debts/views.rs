@@ -27,7 +27,6 @@ use crate::books::ledger::lines;
 use crate::books::ledger::records::Payment;
 use crate::books::obligations::debtor;
 use crate::books::obligations::obligation::Obligation;
-use crate::links::releases::runs_old_release;
 
 /// Returns the path of an obligation's page in a group's books.
 pub fn obligation_path(group: &Group, id: &str) -> String {
@@ -116,18 +115,6 @@ fn notes(cx: Context<'_>, obligation: &Obligation<'_>) -> Vec<String> {
     };
     let mut all: Vec<_> = note.map(|key| say!(words, key)).into_iter().collect();
     all.extend(obligation.explanation.clone());
-    let follows_accounts = obligation.payer.accounts().is_some()
-        && matches!(
-            obligation.kind,
-            ObligationKind::Refund | ObligationKind::Handover | ObligationKind::Claim
-        );
-    let outdated = obligation
-        .sides
-        .iter()
-        .filter(|side| follows_accounts && side.owed() > 0 && runs_old_release(cx, side.bank));
-    all.extend(
-        outdated.map(|side| say!(words, "parts-old-partner", group = quoted(cx, side.bank))),
-    );
     all
 }
 

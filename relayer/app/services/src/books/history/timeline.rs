@@ -12,7 +12,7 @@ pub(crate) struct Timeline<'a> {
     pub(crate) periods: Vec<HeldPeriod>,
 }
 
-/// False for a venture whose site runs an earlier release, and so keeps that release's rule.
+/// False for a venture's copy that release 0.1.2 or earlier has sent, which keeps that release's rule.
 pub fn has_balances(joint: &Group) -> bool {
     match joint.remote() {
         Some(remote) => remote.balances.is_some(),

@@ -63,7 +63,7 @@ pub(crate) struct Obligation<'a> {
     pub(crate) is_balance: bool,
     /// Set for a refund or a handover whose amount a balance has changed.
     pub(crate) change: Option<i64>,
-    /// The IDs of the refunds and claims that a balance has replaced.
+    /// The IDs of the refunds that a balance has replaced.
     pub(crate) earlier_ids: Vec<String>,
     /// Whether the next entry is for part of a share, or takes back a share that has bounced.
     pub(crate) is_partial: bool,

@@ -3,12 +3,10 @@
 use cosmwasm_std::Uint256;
 
 use crate::base::context::Context;
-use crate::base::membership::group_in_seat;
 use crate::books::bank_transfers::side::Side;
 use crate::books::common::custody::{bank_of, is_same};
 use crate::books::history::periods::spendable;
 use crate::books::ledger::group_payment::GroupPayment;
-use crate::links::releases::may_run_old_release;
 
 /// Returns the part of a share that has arrived and isn't in the books, or a negative amount if it has bounced.
 pub(super) fn part_to_enter(
@@ -35,11 +33,5 @@ pub(super) fn part_to_enter(
                         >= Uint256::from(part.unsigned_abs()))
         }
     };
-    // Release 0.1.1 knows a share only by an entry for the whole amount.
-    let mut partners = joint
-        .state
-        .seats
-        .held_by_groups()
-        .filter_map(|seat| group_in_seat(cx.chain, seat));
-    (is_possible && !partners.any(|partner| may_run_old_release(cx, partner))).then_some(part)
+    is_possible.then_some(part)
 }

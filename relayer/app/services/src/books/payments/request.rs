@@ -26,7 +26,7 @@ use crate::books::funding::running_round;
 use crate::books::joint_steps::corrections::require_free;
 use crate::books::ledger::payee_seat::{WITHHELD, payee_name_of};
 use crate::books::ledger::records::{Party, PayeeSeat, Payment};
-use crate::links::releases::require_room;
+use crate::links::minimum_release::require_for_payment;
 use crate::signing::preflight::require_proposer;
 
 /// Whether a payment to another group would appear in that group's books as a debt, or as its budget.
@@ -134,6 +134,7 @@ async fn store_request(
     request: &PaymentRequest,
 ) -> Result<String, Error> {
     check_amount(request.amount)?;
+    require_for_payment(cx, group)?;
     let amount = Coin::new(request.amount, denom(cx, group).unwrap_or_default());
     require_free(cx, group, &amount).await?;
     check_line("description", &request.description, MAX_TITLE)?;
@@ -181,7 +182,7 @@ async fn store_request(
         texts.push(copy);
     }
     if let Some(receipt) = &request.receipt {
-        check_receipt(cx, group, receipt).await?;
+        check_receipt(receipt)?;
         let content = Binary::new(photos::without_location(&receipt.content)?);
         let file = PrivateText::new(TextKind::File, content.to_base64());
         payment.receipt_digest = Some(repeats::digest(&content));
@@ -230,7 +231,7 @@ fn member(
     })
 }
 
-async fn check_receipt(cx: Context<'_>, group: &Group, receipt: &NewReceipt) -> Result<(), Error> {
+fn check_receipt(receipt: &NewReceipt) -> Result<(), Error> {
     check_line("receipt's name", &receipt.name, MAX_TITLE)?;
     let bytes = receipt.content.len();
     if !(1..=MAX_RECEIPT).contains(&bytes) {
@@ -238,7 +239,7 @@ async fn check_receipt(cx: Context<'_>, group: &Group, receipt: &NewReceipt) -> 
             "the receipt has {bytes} bytes, and must have from 1 to {MAX_RECEIPT}"
         )));
     }
-    require_room(cx, group, bytes as u64, "receipts-of-old-site").await
+    Ok(())
 }
 
 /// Deletes the copies of a member's name and bank details that joint groups have received since a Unix time.

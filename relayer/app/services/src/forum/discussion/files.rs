@@ -18,7 +18,6 @@ use crate::base::error::Error;
 pub use crate::base::file_store::quota::MEGABYTE;
 use crate::base::photos::without_location;
 use crate::base::posts::post::{Kind, Post};
-use crate::links::releases::require_room;
 
 /// The thread that holds a group's shared documents. It takes any number of files.
 pub(super) const DOCUMENTS: &str = "documents";
@@ -102,7 +101,7 @@ pub async fn start_thread_with(
         content: &content,
     };
     let post = threads::opening_post(cx, group, &new, Some(file.sha256())).await?;
-    let attachment = file_post(cx, group, THREADS, file).await?;
+    let attachment = file_post(cx, group, THREADS, file)?;
     Posts(cx.db)
         .add_with_file(&post, attachment, &content)
         .await
@@ -144,7 +143,7 @@ pub(super) async fn store(
     thread: &str,
     file: NewFile<'_>,
 ) -> Result<(), Error> {
-    let post = file_post(cx, group, thread, file).await?;
+    let post = file_post(cx, group, thread, file)?;
     let most_in_thread = match thread {
         DOCUMENTS => u64::MAX,
         _ => MAX_IN_THREAD,
@@ -155,7 +154,7 @@ pub(super) async fn store(
 }
 
 /// Checks a file and builds its post, without storing it.
-async fn file_post(
+fn file_post(
     cx: Context<'_>,
     group: &Group,
     thread: &str,
@@ -171,7 +170,6 @@ async fn file_post(
             "a file must have 1 to {MAX_FILE} bytes, and this one has {bytes}"
         )));
     }
-    require_room(cx, group, bytes, "files-of-old-site").await?;
     Ok(post)
 }
 

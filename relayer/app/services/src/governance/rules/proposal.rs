@@ -16,7 +16,7 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::forum::discussion::text::malformed;
 use crate::governance::groups::readable;
-use crate::links::special_rules::require_readable;
+use crate::links::minimum_release::require_for_actions;
 
 pub fn show(cx: Context<'_>, address: &str) -> Result<GroupRules, Error> {
     let group = readable(cx, address)?;
@@ -89,7 +89,7 @@ pub fn actions(cx: Context<'_>, group: &Group, next: &Rulebook) -> Result<Vec<Ac
     if next.meetings != current.meetings {
         actions.push(Action::SetMeetingRules(next.meetings));
     }
-    require_readable(cx, group, &actions)?;
+    require_for_actions(cx, group, &actions)?;
     Ok(actions)
 }
 

@@ -7,7 +7,6 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::{Membership, all_memberships};
 use crate::base::permissions::Operation;
-use crate::links::releases::may_run_old_release;
 use crate::links::ventures::plan::{INVITER, Plan};
 use crate::links::ventures::store;
 
@@ -73,14 +72,14 @@ pub fn own_groups(cx: Context<'_>) -> Vec<&Group> {
 /// Returns the joint groups on other sites for which the caller can answer a link.
 pub fn groups_elsewhere(cx: Context<'_>) -> Vec<&Group> {
     let mut groups = groups_for(cx, Operation::AgreeToPlan);
-    groups.retain(|group| takes_forwarded_answers(cx, group));
+    groups.retain(|group| takes_forwarded_answers(group));
     groups
 }
 
-/// An answer crosses only one link, and release 0.1.1 doesn't read it.
-pub(super) fn takes_forwarded_answers(cx: Context<'_>, group: &Group) -> bool {
+/// An answer crosses only one link.
+pub(super) fn takes_forwarded_answers(group: &Group) -> bool {
     let remote = group.remote();
-    remote.is_some_and(|remote| remote.proxy == group.address()) && !may_run_old_release(cx, group)
+    remote.is_some_and(|remote| remote.proxy == group.address())
 }
 
 /// Returns the numbers of the partners for which the caller can act.

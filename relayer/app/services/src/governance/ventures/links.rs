@@ -172,7 +172,7 @@ pub fn check_partner(cx: Context<'_>, plan: &Plan, group: &Group) -> Result<(), 
     }
     cx.require_active(plan.inviter())?;
     // The group's own site checks that it is ready.
-    if plan.oversight.is_some() || !access::takes_forwarded_answers(cx, group) {
+    if plan.oversight.is_some() || !access::takes_forwarded_answers(group) {
         check_ready(group)?;
     }
     oversight::check_answer(cx.chain, plan, group)?;

@@ -8,7 +8,7 @@ use folkmoot_rules::ProposalId;
 use serde::{Deserialize, Serialize};
 
 use super::env::Env;
-use super::signed::{Vote, VoteKind, members_in, vote_of};
+use super::signed::{Vote, VoteKind, vote_of};
 use super::store::{Changes, Kind, Store};
 use crate::base::error::Error;
 
@@ -89,7 +89,7 @@ fn add_vote(
     changes.put(Kind::Finding, &vote.question.to_hex(), &checked)
 }
 
-/// Copies the partner's vetoes, ends of reviews and sizes. The proxy doesn't list them, but each has a result among this
+/// Copies the partner's vetoes. The proxy doesn't list them, but each has a result among this
 /// site's statements.
 pub(crate) async fn search_results(env: Env<'_>, proxy: &str, epoch: u64) -> Result<(), Error> {
     let store = Store { db: env.db, proxy };
@@ -125,7 +125,7 @@ async fn search(env: Env<'_>, store: Store<'_>, sent: &Sent) -> Result<(), Error
             let query = ProxyQuery::Received { hash };
             let received: Option<Received> = env.ask(store.proxy, query).await?;
             match received.and_then(|received| received.signed) {
-                Some(signed) => keep(store, signed, sent.number, env.chain.now.at).await,
+                Some(signed) => keep_veto(store, signed, sent.number, env.chain.now.at).await,
                 None => Ok(()),
             }
         }
@@ -134,21 +134,12 @@ async fn search(env: Env<'_>, store: Store<'_>, sent: &Sent) -> Result<(), Error
 }
 
 /// `index` is the number of the statement's result, as in the proxy's own evidence.
-async fn keep(
+async fn keep_veto(
     store: Store<'_>,
     signed: SignedStatement,
     index: u64,
     now: u64,
 ) -> Result<(), Error> {
-    let mut changes = Changes::default();
-    if let Some(members) = members_in(&signed) {
-        let known: Option<SignedStatement> = store.last(Kind::Size, "").await?;
-        if known.as_ref().and_then(members_in) == Some(members) {
-            return Ok(());
-        }
-        changes.put(Kind::Size, "", &signed)?;
-        return store.save(changes, now).await;
-    }
     let parsed = Statement::parse(&signed.statement).ok();
     let Some(notice) = parsed.and_then(|statement| statement.reply_to) else {
         return Ok(());
@@ -158,12 +149,10 @@ async fn keep(
         question: store.last(Kind::Notice, &notice.to_hex()).await?,
         signed,
     };
-    match vote_of(&evidence) {
-        Some(vote) if vote.kind == VoteKind::Veto => add_vote(&mut changes, &vote, &evidence, now)?,
-        Some(vote) if vote.kind == VoteKind::NoVeto => {
-            changes.put(Kind::NoVeto, &vote.proposal.to_string(), &evidence)?;
-        }
-        _ => return Ok(()),
-    }
+    let Some(veto) = vote_of(&evidence).filter(|vote| vote.kind == VoteKind::Veto) else {
+        return Ok(());
+    };
+    let mut changes = Changes::default();
+    add_vote(&mut changes, &veto, &evidence, now)?;
     store.save(changes, now).await
 }

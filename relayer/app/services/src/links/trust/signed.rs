@@ -96,14 +96,6 @@ fn read_answer(body: Option<Body>) -> Option<(VoteKind, UpstreamBallot)> {
     Some((kind, UpstreamBallot::Signal(signal)))
 }
 
-/// Returns the number of members in a profile.
-pub fn members_in(signed: &SignedStatement) -> Option<u64> {
-    match Statement::parse(&signed.statement).ok()?.body? {
-        Body::Profile(profile) => Some(profile.members),
-        _ => None,
-    }
-}
-
 fn message(body: Option<Body>) -> Option<ExecuteMsg> {
     match body? {
         Body::Message(message) => Some(*message),

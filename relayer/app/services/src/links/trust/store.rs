@@ -19,12 +19,6 @@ pub(crate) enum Kind {
     Searched,
     /// This site's notice to an oversight group, by its hash.
     Notice,
-    /// An oversight group's statement that it has no veto, by proposal.
-    NoVeto,
-    /// The partner's profile with its latest number of members.
-    Size,
-    /// A federation's item for this site's joint group, which its partners need too.
-    Relayed,
     /// A partner's counted vote or veto, by proposal and the evidence's index.
     Vote,
     /// A partner's key change or farewell, by the evidence's index.
@@ -35,8 +29,6 @@ pub(crate) enum Kind {
     RecordPart,
     /// The record of this site's own vote, by mirror.
     OwnRecord,
-    /// The number and size of the [`Kind::Relayed`] items.
-    RelayedTotals,
     /// A payment that release 0.1.1 approved, by its ID.
     Approval,
     /// An attachment that this release can't read, in order of arrival.
@@ -52,15 +44,11 @@ impl Kind {
             Self::Indexed => "indexed",
             Self::Searched => "searched",
             Self::Notice => "notice",
-            Self::NoVeto => "no-veto",
-            Self::Size => "size",
-            Self::Relayed => "relayed",
             Self::Vote => "vote",
             Self::Change => "change",
             Self::Finding => "finding",
             Self::RecordPart => "record-part",
             Self::OwnRecord => "own-record",
-            Self::RelayedTotals => "joints",
             Self::Approval => "approved",
             Self::Unread => "unread",
             Self::UnreadTotals => "unread-totals",
@@ -132,22 +120,6 @@ impl Store<'_> {
             "SELECT body FROM link_evidence WHERE proxy = $1 AND kind = $2 AND name = $3 ORDER BY place",
         );
         let query = query.bind(self.proxy).bind(kind.as_str()).bind(name);
-        let bodies: Vec<String> = query.fetch_all(self.db.readers()).await?;
-        parse(&bodies)
-    }
-
-    /// Like [`Self::all`], for the positions above this one.
-    pub async fn after<T: DeserializeOwned>(
-        self,
-        kind: Kind,
-        name: &str,
-        position: u64,
-    ) -> Result<Vec<T>, Error> {
-        let query = sqlx::query_scalar(
-            "SELECT body FROM link_evidence WHERE proxy = $1 AND kind = $2 AND name = $3 AND place > $4 ORDER BY place",
-        );
-        let query = query.bind(self.proxy).bind(kind.as_str()).bind(name);
-        let query = query.bind(position.cast_signed());
         let bodies: Vec<String> = query.fetch_all(self.db.readers()).await?;
         parse(&bodies)
     }

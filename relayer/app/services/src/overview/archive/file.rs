@@ -18,7 +18,7 @@ use crate::base::file_store::{Owner, staging};
 use crate::base::register::members::{ChangeRow, WishRow};
 use crate::base::register::{Profile, TextKind};
 use crate::base::secret::random_token;
-use crate::books::bank_transfers::transfers::{self, Transfer, TransferKind};
+use crate::books::bank_transfers::transfers::{self, Transfer};
 use crate::books::{Payment, accounts, bank_account};
 
 pub(super) const FORMAT: &str = "folkmoot-group/1";
@@ -46,7 +46,7 @@ pub struct Archive {
     member_changes: Vec<ChangeRow>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     member_wishes: Vec<WishRow>,
-    /// The payments that are cancelled or fully paid. An archive of release 0.1.1 has only these.
+    /// The payments that are cancelled or fully paid. Only an archive of release 0.1.1 has nothing for them in `transfers`.
     payments_made: Vec<PaymentRow>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     transfers: Vec<Transfer>,
@@ -116,18 +116,6 @@ struct PaymentRow {
     cancelled: bool,
 }
 
-impl From<Transfer> for PaymentRow {
-    fn from(row: Transfer) -> Self {
-        Self {
-            payment: row.key,
-            reference: row.reference,
-            seat: row.seat,
-            at: row.at.cast_signed(),
-            cancelled: row.kind == TransferKind::Cancelled,
-        }
-    }
-}
-
 #[derive(Serialize, Deserialize)]
 struct SettingRow {
     name: String,
@@ -176,7 +164,6 @@ impl Archive {
     ) -> Result<Self, Error> {
         let profile = cx.profile(group);
         let mut transfers = transfers::concerning(cx.db, group.address()).await?;
-        let marks = transfers::marks(group.address(), &transfers);
         transfers.retain(|row| row.speaks_for(group.address()));
         transfers.extend(accounts::export_rows(cx.db, group.address()).await?);
         Ok(Self {
@@ -191,7 +178,7 @@ impl Archive {
             texts: without_members_details(rows(cx.db, group, SELECT_TEXTS).await?),
             member_changes: rows(cx.db, group, "SELECT * FROM member_changes WHERE grp = $1 AND sequence > 0").await?,
             member_wishes: rows(cx.db, group, "SELECT * FROM member_wishes WHERE grp = $1").await?,
-            payments_made: marks.into_iter().map(PaymentRow::from).collect(),
+            payments_made: Vec::new(),
             transfers,
             books_settings: rows(cx.db, group, "SELECT * FROM books_settings WHERE grp = $1 AND name NOT IN ('account', 'link-key')").await?,
             bank_account: bank_account::export(cx, group).await?,

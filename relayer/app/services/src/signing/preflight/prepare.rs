@@ -58,7 +58,7 @@ pub async fn check(
     if matches!(act.base(), Some(ExecuteMsg::Delegate { .. })) {
         cx.mail_hints.only_caller();
     }
-    crate::links::special_rules::require_readable_act(cx, group, &act)?;
+    crate::links::minimum_release::require_for_act(cx, group, &act)?;
     let texts = conceal(cx, group, &mut act);
     let checked = check_sealed(cx, relayer, group, wallet, act).await?;
     if mode == Mode::Store {

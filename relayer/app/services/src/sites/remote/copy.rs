@@ -199,9 +199,7 @@ impl Builder<'_> {
         remote.silent.clone_from(&head.silent);
         remote.refused_share_at = head.refused_share_at;
         remote.filled_roles.clone_from(&head.filled_roles);
-        remote.reads_special_rules = head.reads_special_rules;
-        remote.reads_balances = head.reads_balances;
-        remote.reads_handover = head.reads_handover;
+        remote.has_minimum_release = head.reads_handover;
         remote.privacy.clone_from(&head.privacy);
         remote.currency.clone_from(&head.currency);
         let pair = |(home, there): (&str, &str)| (home.to_owned(), local_address(proxy, there));

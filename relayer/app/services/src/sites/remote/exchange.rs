@@ -233,8 +233,7 @@ impl Attachments for Exchange {
         let Some(outbox) = self.outbox(proxy).await.map_err(reason)? else {
             return Ok(None);
         };
-        let page = outbox.page(&self.db, proxy, link.position.sent.epoch, after);
-        page.await.map_err(reason)
+        outbox.page(&self.db, link, after).await.map_err(reason)
     }
 
     async fn cursor(&self, link: &LinkStatus) -> Result<Option<String>, String> {

@@ -52,7 +52,7 @@ pub(super) fn books(scope: &Scope<'_>, joint: &Group) -> BooksHistory {
     let shown = movements_for(joint, scope.reader, until);
     for index in &shown {
         let movement = &history.movements[*index];
-        // An account holder on release 0.1.1 would pay any refund, even one that another partner owes.
+        // The debts travel in another item. Until it arrives, the holder must not see a refund that another partner owes.
         let cause = match movement.cause.as_str() {
             Movement::DEBT_ASSIGNED if movement.other == partner && !has_held(scope, joint) => {
                 Movement::PARTNER_SETTLED

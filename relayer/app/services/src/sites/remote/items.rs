@@ -27,6 +27,15 @@ pub(super) const MAX_ITEM_BYTES: usize = 4_000_000;
 pub(super) const POST_KEY: &str = "post/";
 pub(super) const TEXT_KEY: &str = "text/";
 
+/// Whether an item has figures or bank details, which a site below the minimum release would misread.
+pub(super) fn is_about_money(key: &str) -> bool {
+    let kind = key.split('/').next();
+    matches!(
+        kind,
+        Some("books" | "parts" | "transfers" | "account" | "dues")
+    )
+}
+
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Item {
@@ -67,13 +76,13 @@ pub(super) struct GroupSummary {
     /// Only for a joint group.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) special_rules: Option<SpecialRules>,
-    /// Release 0.1.1 neither sets this nor passes it on.
+    /// For release 0.1.4, which checks it before special rules are proposed.
     #[serde(default)]
     pub(super) reads_special_rules: bool,
-    /// Release 0.1.2 neither sets this nor passes it on.
+    /// For release 0.1.4, which gives a partner without it debts with fixed amounts.
     #[serde(default)]
     pub(super) reads_balances: bool,
-    /// Release 0.1.3 neither sets this nor passes it on.
+    /// Whether the group's site, and every site on the way, has the minimum release. No earlier one passes it on.
     #[serde(default)]
     pub(super) reads_handover: bool,
     /// A joint group's roles that have a holder.
@@ -162,7 +171,7 @@ pub(super) struct SharedAuthor {
     pub(super) name: String,
 }
 
-/// The account holder's mark that it has made one of a joint group's payments.
+/// The account holder's mark that it has made one of a joint group's payments. This site only receives marks.
 #[derive(Serialize, Deserialize)]
 pub(super) struct PaidMark {
     pub(super) group: Place,
@@ -212,8 +221,8 @@ pub(super) struct SharedParts {
     pub(super) group: String,
     pub(super) accounts: Accounts,
     pub(super) settlements: Settlements,
+    /// Empty, except in an item from release 0.1.2, which has these in place of `balances`.
     pub(super) claims: Vec<LateClaim>,
-    /// Release 0.1.2 neither sends nor reads this. It knows only `claims`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) balances: Option<Balances>,
 }
@@ -246,6 +255,11 @@ pub(super) enum Piece {
     },
     /// The receiver now has every item apart from receipts, so those of other generations no longer exist.
     Complete {},
+    /// Ends each page for a site below the minimum release. Such a site doesn't know the kind, so it asks its host to
+    /// upgrade.
+    NeedsRelease {
+        release: String,
+    },
 }
 
 impl Piece {

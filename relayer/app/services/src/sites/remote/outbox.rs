@@ -8,14 +8,14 @@ use std::collections::HashMap;
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use folkmoot_protocol::links::{AttachmentPage, MAX_ATTACHMENT_BYTES};
+use folkmoot_protocol::links::{AttachmentPage, LinkStatus, MAX_ATTACHMENT_BYTES, MINIMUM_RELEASE};
 
 use super::authors::Authors;
 use super::former::{LAST_VERSION, LastSummaries};
-use super::items::{MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY};
+use super::items::{MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, is_about_money};
 use super::scope::Scope;
 use super::texts::TextToSend;
-use super::{accounts, details, marks, parts, posts, summary, texts, transfers};
+use super::{accounts, details, parts, posts, summary, texts, transfers};
 use crate::base::context::Context;
 use crate::base::database::Database;
 use crate::base::secret::id_of;
@@ -74,9 +74,6 @@ impl Outbox {
             for (key, json) in parts::to_send(cx, &departure).await? {
                 outbox.add_json(key, json);
             }
-        }
-        for (key, json) in marks::to_send(db, scope).await? {
-            outbox.add(key, "mark".to_owned(), Source::Json(json));
         }
         for (key, json) in transfers::to_send(db, scope).await? {
             outbox.add_json(key, json);
@@ -172,19 +169,17 @@ impl Outbox {
     }
 
     /// Returns the changes after the partner's cursor, or `None` if there are none. Receipts wait for everything else.
+    ///
+    /// A partner below the minimum release gets no items about money, and keeps those that it has.
     pub(super) async fn page(
         &self,
         db: &Database,
-        proxy: &str,
-        generation: u64,
+        link: &LinkStatus,
         after: Option<&str>,
     ) -> sqlx::Result<Option<AttachmentPage>> {
-        let known = after.and_then(Cursor::parse);
-        let known = known.filter(|cursor| cursor.generation == generation);
-        let mut cursor = known.unwrap_or(Cursor {
-            generation,
-            ..Cursor::default()
-        });
+        let proxy = &link.own().proxy;
+        let generation = link.position.sent.epoch;
+        let mut cursor = Cursor::resume(after, generation, link.has_outdated_partner());
         let mut queue = Queue::Main;
         let mut rows = queue.after(db, proxy, &cursor).await?;
         if rows.is_empty() {
@@ -197,6 +192,10 @@ impl Outbox {
         let mut pieces = vec![Piece::Generation { generation }];
         let mut bytes = 0;
         for (key, hash, number) in rows.into_iter().take(MAX_PIECES as usize) {
+            if cursor.skips_money && is_about_money(&key) {
+                cursor.finish(queue, number);
+                continue;
+            }
             let json = match hash.split_once(' ') {
                 Some((_, kept)) => Some(kept.to_owned()),
                 None => self.json(db, &key).await?,
@@ -220,6 +219,10 @@ impl Outbox {
         }
         if cursor.done == last {
             pieces.push(Piece::Complete {});
+        }
+        if cursor.skips_money {
+            let release = MINIMUM_RELEASE.to_owned();
+            pieces.push(Piece::NeedsRelease { release });
         }
         Ok(Some(AttachmentPage {
             after: after.map(str::to_owned),
@@ -273,11 +276,26 @@ struct Cursor {
     partial: i64,
     /// How much of that item the partner has, in characters of base64.
     offset: usize,
-    /// Like `done`, for the receipts. A cursor from release 0.1.1 lacks it.
+    /// Like `done`, for the receipts.
     receipts_done: i64,
+    skips_money: bool,
 }
 
 impl Cursor {
+    /// The main queue starts again once the partner has reached the minimum release, or is first seen below it.
+    fn resume(after: Option<&str>, generation: u64, skips_money: bool) -> Self {
+        let known = after.and_then(Self::parse);
+        match known.filter(|cursor| cursor.generation == generation) {
+            Some(cursor) if cursor.skips_money == skips_money => cursor,
+            other => Self {
+                generation,
+                receipts_done: other.map_or(0, |cursor| cursor.receipts_done),
+                skips_money,
+                ..Self::default()
+            },
+        }
+    }
+
     fn parse(text: &str) -> Option<Self> {
         let mut fields = text.split(':');
         Some(Self {
@@ -285,13 +303,15 @@ impl Cursor {
             done: fields.next()?.parse().ok()?,
             partial: fields.next()?.parse().ok()?,
             offset: fields.next()?.parse().ok()?,
-            receipts_done: fields.next().unwrap_or("0").parse().ok()?,
+            receipts_done: fields.next()?.parse().ok()?,
+            skips_money: fields.next().is_some(),
         })
     }
 
     fn encode(&self) -> String {
+        let suffix = if self.skips_money { ":no-money" } else { "" };
         format!(
-            "{}:{}:{}:{}:{}",
+            "{}:{}:{}:{}:{}{suffix}",
             self.generation, self.done, self.partial, self.offset, self.receipts_done
         )
     }

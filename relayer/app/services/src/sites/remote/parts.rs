@@ -34,14 +34,13 @@ pub(super) async fn to_send(
         };
         let mut balances = Balances::clone(&*balances_of(cx, joint).await?);
         balances.unpaid_dues.extend(dues::unpaid(cx, joint).await?);
-        let denom = joint.joint_books().map_or("", |books| &books.denom);
         let mut parts = SharedParts {
             group: joint.address().to_owned(),
             accounts: accounts.clone(),
             settlements: joint.history.settlements().clone(),
             claims: match joint.remote() {
                 Some(remote) => remote.claims.clone(),
-                None => balances.released_claims(denom),
+                None => Vec::new(),
             },
             balances: has_balances(joint).then_some(balances),
         };
@@ -133,7 +132,7 @@ impl SharedParts {
         Some(parts)
     }
 
-    /// Restores the cause of each refund that a debtor pays. The books travel with causes that release 0.1.1 knows.
+    /// Restores the cause of each refund that a debtor pays. The books travel with another cause in its place.
     pub(super) fn mark_refunds(&mut self, books: &mut BooksHistory) {
         for debt in &mut self.settlements.debts {
             match debt.refund.and_then(|index| books.movements.get_mut(index)) {

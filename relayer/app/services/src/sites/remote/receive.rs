@@ -191,6 +191,7 @@ impl<'a> Receiver<'a> {
                 self.has_erased |= unread::forget(self.db, proxy, &key).await?;
                 self.remove(&key, Some(self.generation)).await?;
             }
+            Piece::NeedsRelease { .. } => {}
             Piece::Complete {} => {
                 self.has_erased |= unread::forget_lost(self.db, proxy, self.generation).await?;
                 let query = sqlx::query_scalar(

@@ -196,9 +196,9 @@ fn name_only(scope: &Scope<'_>, group: &Group) -> GroupSummary {
         silent: Vec::new(),
         refused_share_at: None,
         special_rules: None,
-        reads_special_rules: reads_special_rules(group),
-        reads_balances: reads_balances(group),
-        reads_handover: reads_handover(group),
+        reads_special_rules: has_minimum_release(group),
+        reads_balances: true,
+        reads_handover: has_minimum_release(group),
         filled_roles: Vec::new(),
     }
 }
@@ -294,9 +294,9 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
         },
         special_rules: (is_joint && *special_rules != SpecialRules::default())
             .then(|| special_rules.clone()),
-        reads_special_rules: reads_special_rules(group),
-        reads_balances: reads_balances(group),
-        reads_handover: reads_handover(group),
+        reads_special_rules: has_minimum_release(group),
+        reads_balances: true,
+        reads_handover: has_minimum_release(group),
         filled_roles: if is_joint {
             filled_roles(group, scope.chain.now.at)
         } else {
@@ -450,15 +450,7 @@ fn joint_payments(scope: &Scope<'_>, group: &Group) -> BooksHistory {
     }
 }
 
-fn reads_special_rules(group: &Group) -> bool {
+fn has_minimum_release(group: &Group) -> bool {
     let remote = group.remote();
-    remote.is_none_or(|remote| remote.reads_special_rules)
-}
-
-fn reads_balances(group: &Group) -> bool {
-    group.remote().is_none_or(|remote| remote.reads_balances)
-}
-
-fn reads_handover(group: &Group) -> bool {
-    group.remote().is_none_or(|remote| remote.reads_handover)
+    remote.is_none_or(|remote| remote.has_minimum_release)
 }

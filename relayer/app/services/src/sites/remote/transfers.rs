@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_api::msg::LinkSide;
 use folkmoot_journal::Group;
 use sqlx::AnyConnection;
 
 use super::items::{Item, Place, SharedRow, SharedTransfers};
-use super::marks::{MAX_KEY, groups, has_held};
+use super::marks::{MAX_KEY, has_held};
 use super::scope::Scope;
 use crate::base::database::Database;
 use crate::base::secret::id_of;
@@ -21,6 +22,15 @@ use crate::links::addresses::local_address;
 use crate::links::json::to_json;
 
 pub(super) const TRANSFERS_KEY: &str = "transfers/";
+
+/// Returns the groups whose payments concern a link.
+fn groups<'m>(scope: &Scope<'m>) -> Vec<&'m Group> {
+    match scope.proxy.side {
+        LinkSide::Above => scope.shared.clone(),
+        LinkSide::Below => scope.written_in(),
+        LinkSide::House | LinkSide::Reviewed => Vec::new(),
+    }
+}
 
 /// Returns the key and the JSON of each side.
 pub(super) async fn to_send(

@@ -2,25 +2,27 @@
 
 use folkmoot_api::msg::LinkSide;
 use folkmoot_protocol::links::proxy::limits::MAX_PAGE;
-use folkmoot_protocol::links::{Attachment, Backlog, LinkStatus};
+use folkmoot_protocol::links::{Attachment, Backlog, LinkStatus, MINIMUM_RELEASE};
 use serde::{Deserialize, Serialize};
 
 use super::unread::Unread;
-use super::{decisions_out, federations_out, records_in, records_out, relayed};
+use super::{records_in, records_out};
 use crate::base::error::Error;
 use crate::links::trust::env::Env;
 use crate::links::trust::index;
 use crate::links::trust::items::Item;
 use crate::links::trust::store::{Changes, Kind, Store, damaged};
 
-#[derive(Clone, Default, Serialize, Deserialize)]
+/// Starts the kinds of evidence about joint payments that earlier releases send, and that no check uses.
+const JOINT_KINDS: &str = "joint_";
+
+#[derive(Default, Serialize, Deserialize)]
 struct Cursor {
     /// The sender's epoch. After a restore, it sends everything again.
     epoch: u64,
     records: records_out::Position,
-    decisions: decisions_out::Position,
-    #[serde(default)]
-    federations: federations_out::Position,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    has_asked_for_upgrade: bool,
 }
 
 fn store<'a>(env: Env<'a>, link: &'a LinkStatus) -> Store<'a> {
@@ -49,21 +51,16 @@ pub async fn note_votes(env: Env<'_>, link: &LinkStatus) -> Result<bool, Error> 
     }
 }
 
-async fn joint_items(
-    env: Env<'_>,
-    link: &LinkStatus,
-    cursor: &mut Cursor,
-) -> Result<Vec<Item>, Error> {
-    let own = link.own();
-    let Some(joint) = env.chain.group(&own.group) else {
-        return Ok(Vec::new());
-    };
-    let parties = (joint, own.proxy.as_str());
-    let mut items = decisions_out::next(env, parties, &mut cursor.decisions, usize::MAX).await?;
-    if items.is_empty() {
-        items.extend(federations_out::next(env, parties, &mut cursor.federations).await?);
+/// Release 0.1.1 announces no release and has no backlog. It does show its host why it can't parse evidence, and that
+/// reason quotes the body.
+fn request_to_upgrade() -> Attachment {
+    let text = format!(
+        "Your partner's site needs Folkmoot {MINIMUM_RELEASE} or later here. Votes still cross, but joint payments wait. Upgrade this site."
+    );
+    Attachment {
+        kind: format!("{JOINT_KINDS}roster"),
+        body: text.into(),
     }
-    Ok(items)
 }
 
 /// Returns the next attachments for the partner and its next cursor, or `None` if it has everything.
@@ -79,24 +76,24 @@ pub async fn outgoing(
         epoch,
         ..Cursor::default()
     });
-    let before = cursor.clone();
-    let items = match link.side {
-        LinkSide::Below | LinkSide::House => records_out::next(env, link, &mut cursor.records)
-            .await?
-            .into_iter()
-            .collect::<Vec<_>>(),
-        LinkSide::Above => joint_items(env, link, &mut cursor).await?,
-        LinkSide::Reviewed => Vec::new(),
-    };
-    // An empty page now and then keeps the next search for votes short.
-    let searched = cursor.records.statement - before.records.statement;
-    let has_moved =
-        cursor.decisions != before.decisions || cursor.federations != before.federations;
-    if items.is_empty() && searched < u64::from(MAX_PAGE) && !has_moved {
-        return Ok(None);
+    let before = cursor.records.statement;
+    let mut attachments = Vec::new();
+    if !counts_votes(link)
+        && let Some(item) = records_out::next(env, link, &mut cursor.records).await?
+    {
+        attachments.push(item.attachment().map_err(damaged)?);
     }
-    let attachments = items.iter().map(Item::attachment);
-    let attachments = attachments.collect::<Result<_, _>>().map_err(damaged)?;
+    // An empty page now and then keeps the next search for votes short.
+    let searched = cursor.records.statement - before;
+    if attachments.is_empty() && searched < u64::from(MAX_PAGE) {
+        let has_no_release = link.has_outdated_partner() && link.partner_release.is_none();
+        if !has_no_release || cursor.has_asked_for_upgrade {
+            return Ok(None);
+        }
+        // The partner never stores this page, so it comes after every record.
+        attachments.push(request_to_upgrade());
+        cursor.has_asked_for_upgrade = true;
+    }
     let cursor = serde_json::to_string(&cursor).map_err(damaged)?;
     Ok(Some((attachments, cursor)))
 }
@@ -153,24 +150,22 @@ async fn read(
     mut changes: Changes,
 ) -> Result<(), Error> {
     let (store, now) = (store(env, link), env.chain.now.at);
+    let unread_before = unread.count;
     let mut items = Vec::new();
     for attachment in attachments {
         match Item::read(attachment) {
             Ok(Some(item)) => items.push(item),
+            Ok(None) if attachment.kind.starts_with(JOINT_KINDS) => {}
             Ok(None) | Err(_) => unread.keep(&mut changes, attachment, now)?,
         }
     }
-    if items.len() < attachments.len() {
+    if unread.count > unread_before {
         changes.put(Kind::UnreadTotals, "", &unread)?;
     }
-    if link.side == LinkSide::Below {
-        relayed::keep(env, link, items, &mut changes).await?;
-    } else if counts_votes(link) {
+    if counts_votes(link) {
         note_votes(env, link).await?;
-        for item in items {
-            if let Item::VoteRecord(piece) = item {
-                records_in::accept(env, store, link, piece).await?;
-            }
+        for Item::VoteRecord(piece) in items {
+            records_in::accept(env, store, link, piece).await?;
         }
     }
     store.save(changes, now).await

@@ -14,7 +14,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use super::{decision, partner_vote, vector};
+use super::{partner_vote, vector};
 
 /// An error is shown to a host, so it mustn't quote a whole message.
 const MAX_ERROR_BYTES: usize = 1_000;
@@ -54,7 +54,7 @@ proptest! {
         prop_assert!(Statement::parse(&text).is_err());
         prop_assert!(serde_json::from_slice::<Terms>(&bytes).is_err());
         prop_assert!(open(signed_note("farm", text.to_string()).unwrap()).is_err());
-        let attachment = Attachment { kind: "joint_decision".to_owned(), body: json!(text) };
+        let attachment = Attachment { kind: "vote_record".to_owned(), body: json!(text) };
         prop_assert!(Item::read(&attachment).is_err());
     }
 
@@ -125,25 +125,13 @@ proptest! {
     }
 
     #[test]
-    fn a_changed_federation_item_is_read_or_refused_briefly(change in change()) {
-        let mirror = json!({ "proposal": 7, "is_fallback": false, "voters": decision().voters });
-        let levels = json!([{ "group": "wasm1league", "mirror": mirror }]);
-        let body = json!({ "levels": levels, "item": vector::<Value>("/attachments/2") });
-        let read = |body| Item::read(&Attachment { kind: "joint_above".to_owned(), body });
-        prop_assert!(read(body.clone()).is_ok());
-        if let Err(reason) = read(mutate(body, change)) {
-            prop_assert!(reason.len() < MAX_ERROR_BYTES);
-        }
-    }
-
-    #[test]
-    fn a_changed_attachment_is_passed_on_whole_or_refused_briefly(place in 0..4_usize, change in change()) {
-        let changed = mutate(vector(&format!("/attachments/{place}")), change);
+    fn a_changed_attachment_is_read_whole_or_refused_briefly(change in change()) {
+        let changed = mutate(vector("/attachments/0"), change);
         let attachment = serde_json::from_value::<Attachment>(changed).ok();
         match attachment.as_ref().map(Item::read) {
             Some(Ok(Some(item))) => {
-                let passed_on = Item::read(&item.attachment().unwrap());
-                prop_assert_eq!(passed_on, Ok(Some(item)));
+                let written = Item::read(&item.attachment().unwrap());
+                prop_assert_eq!(written, Ok(Some(item)));
             }
             Some(Err(reason)) => prop_assert!(reason.len() < MAX_ERROR_BYTES),
             _ => {}

@@ -3,8 +3,8 @@
 //! An operation takes a [`Context`], which names the caller, and typed input. It checks the caller's permission, and
 //! returns data or an [`Error`] with a code. An operation that changes the chain returns the message for the caller to sign.
 //!
-//! Each layer imports only those before it: `base`, `links`, `signing`, `books`, `forum`, `governance`, `sites` and
-//! `overview`. Other crates name a feature without its layer, through the re-exports below.
+//! Each layer imports only those before it: `base`, `links`, `signing`, `books`, `forum`, `governance`, `sites`,
+//! `migrations` and `overview`. Other crates name a feature without its layer, through the re-exports below.
 
 #![expect(
     missing_docs,
@@ -17,6 +17,7 @@ mod forum;
 mod governance;
 pub mod internal;
 mod links;
+pub mod migrations;
 mod overview;
 mod signing;
 mod sites;

@@ -8,9 +8,9 @@ use folkmoot_journal::Model;
 use folkmoot_mail::{Mail, Mailer, Outbox, health};
 use folkmoot_services::backups::Backups;
 use folkmoot_services::caches::Caches;
-use folkmoot_services::discussion::anchors::anchor_older_posts;
 use folkmoot_services::health::Checks;
 use folkmoot_services::invitations::forget_unclaimed;
+use folkmoot_services::migrations::GroupMigrations;
 use folkmoot_services::register::{AllowanceReasons, Registers, unsigned};
 use folkmoot_services::remote::{Copies, Exchange};
 use folkmoot_services::sessions::MemberCredentials;
@@ -77,7 +77,6 @@ impl Pages {
                 registers.check(&chain)
             }
         });
-        tokio::spawn(anchor_older_posts((*db).clone(), model.clone()));
         let outbox = Outbox::new(settings.mail.clone(), &settings.origin, intake.clock());
         let outbox = Arc::new(outbox);
         let watched = Arc::clone(&outbox);
@@ -114,6 +113,15 @@ impl Pages {
             demo_tour: DemoTour::default(),
             endpoints: watch::Sender::new(None),
         }))))
+    }
+
+    /// Returns the conversions of stored data that must run before the web app gets its first model.
+    ///
+    /// # Errors
+    /// The database can't be read.
+    pub async fn migrations(&self) -> Result<GroupMigrations, DatabaseError> {
+        let loaded = GroupMigrations::load(&self.0.db, &self.0.registers).await;
+        loaded.map_err(DatabaseError::at(self.0.db.source()))
     }
 
     /// Gives the host's page access to the site's backups. Only the first call has an effect.

@@ -41,12 +41,8 @@ impl Database {
         let failed = DatabaseError::at(&source);
         let opened = folkmoot_database::Database::open(source, &schema()).await;
         let db = opened.map_err(failed)?;
-        Box::pin(folkmoot_services::file_store::migrate(&db)).await;
-        if let Err(error) = Box::pin(folkmoot_services::books::accounts::unpack_lines(&db)).await {
-            tracing::warn!(%error, "members' accounts will be converted at the next start");
-        }
-        let hashed = Box::pin(folkmoot_services::subscriptions::links::hash_stored(&db)).await;
-        hashed.map_err(DatabaseError::at(db.source()))?;
+        let converted = Box::pin(folkmoot_services::migrations::convert_database(&db)).await;
+        converted.map_err(DatabaseError::at(db.source()))?;
         Ok(Self(db))
     }
 }

@@ -9,7 +9,7 @@ use std::time::Duration;
 use faults::Disk;
 use folkmoot_database::{Database, Source};
 use folkmoot_services::database::schema;
-use folkmoot_services::file_store;
+use folkmoot_services::migrations::convert_database;
 use sha2::{Digest, Sha256};
 
 /// Names a database, and makes [`CHILD_TEST`] only migrate it.
@@ -142,7 +142,7 @@ async fn a_killed_migration_continues() {
         let db = Database::open(Old(location).source(), &schema())
             .await
             .unwrap();
-        return file_store::migrate(&db).await;
+        return convert_database(&db).await.unwrap();
     }
     let folder = tempfile::tempdir().unwrap();
     let postgres = faults::new_postgres_database().await;

@@ -115,7 +115,7 @@ async fn a_payment_that_passed_without_the_holder_needs_two_different_members() 
 }
 
 #[tokio::test]
-async fn a_refund_that_the_last_release_approved_needs_no_confirmation() {
+async fn a_refund_that_release_0_1_1_approved_needs_no_confirmation() {
     let (sites, (mut hikers, [mut sam, ..])) = Box::pin(funded()).await;
     let TwoSites { town, country } = &sites;
     Box::pin(town.leave(&town.hikers, &mut hikers, "$400")).await;
@@ -138,6 +138,7 @@ async fn a_refund_that_the_last_release_approved_needs_no_confirmation() {
         let db = sqlx::SqlitePool::connect(file.to_str().unwrap()).await;
         insert.execute(&db.unwrap()).await.unwrap();
     }
+    let _country = Box::pin(sites.country.restarted(async |_, _| {})).await;
     pay(&mut sam, "Pay $400 to “Hikers”").await;
 }
 

@@ -19,6 +19,7 @@ const LAYERS: &[&str] = &[
     "forum",
     "governance",
     "sites",
+    "migrations",
     "overview",
     "internal",
 ];

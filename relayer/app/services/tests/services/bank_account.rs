@@ -250,13 +250,14 @@ async fn one_member_suffices_alone_and_after_fourteen_days_in_a_pair() {
 }
 
 #[tokio::test]
-async fn the_account_that_the_last_release_kept_with_the_dues_stays_unconfirmed() {
+async fn the_account_that_release_0_1_1_kept_with_the_dues_stays_unconfirmed() {
     let club = Club::without_treasurer().await;
     let stored = json!({ "rates": [dues("")["rate"]], "bank_details": "Old", "counts_from": "2026-01-01", "set_by": 1, "set_at": 1 });
     let visit = club.site.visit("Hana").await;
     let insert = sqlx::query("INSERT INTO books_settings VALUES ($1, 'dues', $2)");
     let insert = insert.bind(&club.address).bind(stored.to_string());
     insert.execute(visit.context().db.writer()).await.unwrap();
+    crate::site::migrate(visit.context()).await;
 
     let id = club.accounts().await.current.unwrap().id;
     assert_eq!(

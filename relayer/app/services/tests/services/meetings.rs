@@ -4,10 +4,11 @@ use std::sync::Arc;
 
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_rules::{Choice, ProposalId, SeatId, Status};
-use folkmoot_services::meetings::{self, MeetingRecord};
+use folkmoot_services::meetings::{self, MeetingRecord, Subject};
 use serde_json::json;
 
 use crate::default_site::{DefaultSite, HIKERS, input, unix_time};
+use crate::site::migrate;
 
 const START: &str = "2026-02-01T19:00Z";
 
@@ -73,4 +74,43 @@ async fn a_motion_takes_votes_only_once_its_meeting_has_begun() {
     let (_, group) = hedy.in_group(&club);
     let motion = group.proposal(ProposalId(1)).unwrap();
     assert_eq!(motion.view.status, Status::Executed);
+}
+
+#[tokio::test]
+async fn a_meeting_and_an_agenda_in_their_first_forms_are_converted() {
+    let (site, club) = with_motion().await;
+    let id = {
+        let hana = site.visit("Hana").await;
+        let (cx, group) = hana.in_group(&club);
+        let meeting = input(json!({ "title": "Picnic", "at": unix_time("2026-03-01T12:00Z") }));
+        meetings::call(cx, group, meeting).await.unwrap()
+    };
+    let hana = site.visit("Hana").await;
+    let (cx, group) = hana.in_group(&club);
+    let at = unix_time("2026-03-08T12:00Z");
+    let update = sqlx::query("UPDATE posts SET details = $2 WHERE id = $1").bind(id);
+    let update = update.bind(json!([at, "https://meet.example"]).to_string());
+    update.execute(cx.db.writer()).await.unwrap();
+    let opened_at = group.proposal(ProposalId(1)).unwrap().view.opened_at;
+    let insert = sqlx::query(
+        "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind) \
+         SELECT grp, $2, seat, wallet, at, text, $3, kind FROM posts WHERE id = $1",
+    );
+    let insert = insert.bind(id).bind(id.to_string());
+    let insert = insert.bind(json!({ "agenda": [[1, opened_at]] }).to_string());
+    insert.execute(cx.db.writer()).await.unwrap();
+
+    migrate(cx).await;
+    let (meeting, record) = MeetingRecord::read(cx, group, id).await.unwrap();
+    assert_eq!(
+        (meeting.at, meeting.link.as_str()),
+        (at, "https://meet.example")
+    );
+    let agenda = record.agenda(group, &meeting);
+    let [item] = &agenda[..] else {
+        panic!("{} items", agenda.len());
+    };
+    assert!(
+        matches!(item.subject, Subject::Proposal(motion) if motion.view.proposal == ProposalId(1))
+    );
 }

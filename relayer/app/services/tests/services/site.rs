@@ -7,6 +7,7 @@ use folkmoot_database::Source;
 use folkmoot_journal::{Follower, Group, Model, SqlStore};
 use folkmoot_services::caches::Caches;
 use folkmoot_services::database::{Database, schema};
+use folkmoot_services::migrations::{GroupMigrations, convert_database};
 use folkmoot_services::notices::MailHints;
 use folkmoot_services::register::{Privacy, Profile, Readable, Registers, inherit_privacy};
 use folkmoot_services::site_names::SiteNames;
@@ -135,4 +136,16 @@ impl Visit<'_> {
             clock: self.chain.now.at,
         }
     }
+}
+
+/// Converts stored data as a start does. Returns whether the site had to wait for that.
+pub async fn migrate(cx: Context<'_>) -> bool {
+    convert_database(cx.db).await.unwrap();
+    let registers = Arc::<Registers>::default();
+    registers.refresh(cx.db).await.unwrap();
+    let migrations = GroupMigrations::load(cx.db, &registers).await.unwrap();
+    let had_to_wait = migrations.holds_back(cx.chain).await;
+    migrations.run(cx.chain).await.unwrap();
+    assert!(!migrations.holds_back(cx.chain).await);
+    had_to_wait
 }

@@ -10,6 +10,7 @@ use folkmoot_daemon::relay::effective_storage;
 use folkmoot_journal::Model;
 use folkmoot_services::database::{Database, schema};
 use folkmoot_services::hosting::Admin;
+use folkmoot_services::migrations::convert_database;
 use folkmoot_services::register::Registers;
 use folkmoot_site::{Running, Settings, SiteHome};
 
@@ -95,10 +96,13 @@ impl LocalSite {
                 source.name().display()
             )));
         }
-        let db = Database::open(source, &schema()).await;
+        let db = Database::open(source, &schema())
+            .await
+            .map_err(database_failed)?;
+        convert_database(&db).await.map_err(database_failed)?;
         let running = home.and_then(|home| home.running());
         Ok(Self {
-            db: db.map_err(database_failed)?,
+            db,
             origin: match &running {
                 Some(site) => site.url.clone(),
                 None => relayer_origin(&config),

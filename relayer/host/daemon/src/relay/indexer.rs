@@ -13,6 +13,7 @@ use folkmoot_chain::{Lane, Status};
 use folkmoot_engine::Context;
 use folkmoot_engine::status::{LAG_TOLERANCE, Rollback};
 use folkmoot_journal::{Follower, JournalError, Location, Model, Snapshot};
+use folkmoot_services::migrations::GroupMigrations;
 use tokio::sync::{Mutex, watch};
 use tokio::task::spawn_blocking;
 use tokio_util::sync::CancellationToken;
@@ -46,6 +47,8 @@ pub(super) struct Indexer {
     /// Lets the members of dropped groups export and erase their data.
     model_with_dropped: watch::Sender<Arc<Model>>,
     pub(super) progress: Arc<JournalProgress>,
+    /// Set once the web app's database is open.
+    pub(super) migrations: Option<Arc<GroupMigrations>>,
 }
 
 /// Decides when a node that is below the journal has been rolled back, and does not merely lag.
@@ -94,6 +97,7 @@ impl Indexer {
             model: watch::Sender::default(),
             model_with_dropped: watch::Sender::default(),
             progress: Arc::default(),
+            migrations: None,
         }
     }
 
@@ -106,8 +110,17 @@ impl Indexer {
         self.model_with_dropped.subscribe()
     }
 
-    fn publish(&self, model: Model) {
+    /// Returns false, and publishes nothing, while the groups have data from an earlier release to convert.
+    async fn publish(&self, model: Model, has_caught_up: bool) -> bool {
         let mut model = Arc::new(model);
+        if let Some(migrations) = &self.migrations {
+            if has_caught_up && let Err(error) = Box::pin(migrations.run(&model)).await {
+                warn!(%error, "can't convert the data of an earlier release yet");
+            }
+            if migrations.holds_back(&model).await {
+                return false;
+            }
+        }
         self.model_with_dropped.send_replace(Arc::clone(&model));
         for group in &self.dropped {
             let served = Arc::make_mut(&mut model);
@@ -115,6 +128,7 @@ impl Indexer {
             served.unread.remove(group);
         }
         self.model.send_replace(model);
+        true
     }
 
     /// Returns the groups to index: the relayer's own, and every group in the network, whose decisions and payments the
@@ -158,8 +172,9 @@ impl Indexer {
                 let (client, snapshot) = (self.context.client.clone(), self.read_snapshot().await);
                 let follower = Follower::resume(store, client, self.at_once, snapshot).await?;
                 let mut follower = follower.counting(Arc::clone(&self.progress.groups_read));
-                self.publish(follower.model());
-                self.progress.record(&follower, &self.context.pulse);
+                if self.publish(follower.model(), false).await {
+                    self.progress.record(&follower, &self.context.pulse);
+                }
                 opened_follower.insert((follower, Rollbacks::default()))
             }
         };
@@ -178,8 +193,9 @@ impl Indexer {
             .metrics
             .journal_height
             .set(model.now.height.0.cast_signed());
-        self.publish(model);
-        self.progress.record(follower, &self.context.pulse);
+        if self.publish(model, caught_up.is_ok()).await {
+            self.progress.record(follower, &self.context.pulse);
+        }
         if follower.events_since_snapshot() >= SNAPSHOT_EVERY {
             let snapshot = follower.snapshot();
             drop(opened_follower);

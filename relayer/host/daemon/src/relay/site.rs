@@ -27,7 +27,7 @@ pub(super) async fn open(
         return Ok(None);
     };
     let context = &state.context;
-    let indexer = Indexer::new(config, config.journal()?, context.clone());
+    let mut indexer = Indexer::new(config, config.journal()?, context.clone());
     let settings = Settings {
         origin: config.origin(address),
         chain_id: context.client.chain_id().to_owned(),
@@ -61,6 +61,7 @@ pub(super) async fn open(
         open,
     )
     .await?;
+    indexer.migrations = Some(Arc::new(pages.migrations().await?));
     pages.set_dropped(config.dropped(), indexer.model_with_dropped());
     state.intake.enforce_suspensions(pages.suspension_check());
     state.intake.check_orders_with(pages.order_check());

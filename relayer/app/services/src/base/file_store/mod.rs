@@ -3,11 +3,9 @@
 //! Nothing here checks a permission. A file's owner decides who reads it, and triggers delete the file with its owner.
 
 mod contents;
-mod migration;
 pub mod quota;
 pub(crate) mod receipts;
 pub(crate) mod staging;
 
 pub(crate) use contents::{FileEntry, Owner, of_post, uploader};
-pub use migration::migrate;
 pub use staging::discard_abandoned;

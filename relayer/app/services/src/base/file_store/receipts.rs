@@ -1,7 +1,7 @@
 //! Converts between a receipt's bytes and its text.
 //!
 //! Members sign the hash of a receipt's base64, and archives and other sites carry that text. Its row in the register has
-//! an empty body, unless the migration hasn't reached the row or another site sent something that isn't base64.
+//! an empty body, unless another site sent something that isn't base64.
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -17,7 +17,7 @@ pub(crate) fn decode(text: &str) -> Option<Vec<u8>> {
     BASE64_STANDARD.decode(text).ok()
 }
 
-/// A row's body, wherever it is stored.
+/// A receipt's bytes, or the body of any other row.
 pub(crate) enum Body {
     Bytes(Vec<u8>),
     Text(String),
@@ -46,7 +46,7 @@ impl Body {
     pub(crate) fn into_bytes(self) -> Option<Vec<u8>> {
         match self {
             Self::Bytes(content) => Some(content),
-            Self::Text(text) => decode(&text),
+            Self::Text(_) => None,
         }
     }
 }

@@ -3,13 +3,8 @@
 //! A seat is identified by the time of its admission. A group that is founded again at the same address has new seats, so
 //! it inherits no posts either. Anchors come from contract state, so they survive a rebuilt journal and a pruned node.
 
-use std::sync::Arc;
-
-use folkmoot_journal::{Group, Model};
+use folkmoot_journal::Group;
 use folkmoot_rules::{ProposalId, SeatId};
-use tokio::sync::watch;
-
-use crate::base::database::Database;
 
 /// `seat_since` of a row from before the column existed. It matches any seat.
 pub const UNANCHORED: i64 = 0;
@@ -53,73 +48,4 @@ pub fn opening(group: &Group, thread: &str) -> String {
         None => (proposal.view.opened_at, &proposal.view.content_hash),
     };
     format!("{at}/{}", hash.to_hex())
-}
-
-/// Anchors the rows that an earlier release wrote, as soon as the journal shows their group. Ends when none is left, or
-/// when the journal stops.
-pub async fn anchor_older_posts(db: Database, mut models: watch::Receiver<Arc<Model>>) {
-    let anchoring = async {
-        let waiting = sqlx::query_scalar(
-            "SELECT DISTINCT grp FROM posts WHERE seat_since = 0 OR (opening = '' AND thread LIKE 'proposal-%')",
-        );
-        let mut waiting: Vec<String> = waiting.fetch_all(db.readers()).await?;
-        loop {
-            let model = Arc::clone(&models.borrow_and_update());
-            for group in waiting.iter().filter_map(|address| model.group(address)) {
-                anchor_group(&db, group).await?;
-            }
-            waiting.retain(|address| model.group(address).is_none());
-            if waiting.is_empty() || models.changed().await.is_err() {
-                return Ok::<_, sqlx::Error>(());
-            }
-        }
-    };
-    if let Err(error) = anchoring.await {
-        tracing::warn!(%error, "older comments can't be tied to their proposals until the next start");
-    }
-}
-
-async fn anchor_group(db: &Database, group: &Group) -> Result<(), sqlx::Error> {
-    let mut db = db.begin_write().await?;
-    let seats = sqlx::query_scalar(
-        "SELECT seat FROM posts WHERE grp = $1 UNION SELECT answers.seat FROM answers JOIN posts ON id = poll WHERE grp = $1",
-    );
-    let seats: Vec<i64> = seats
-        .bind(group.address())
-        .fetch_all(db.connection())
-        .await?;
-    for seat in seats {
-        for update in [
-            "UPDATE posts SET seat_since = $3 WHERE grp = $1 AND seat = $2 AND seat_since = 0 AND NOT (kind = 'share' AND \
-             thread IN (SELECT thread FROM posts WHERE grp = $1 AND seat = $2 AND seat_since = $3 AND kind = 'share'))",
-            "UPDATE answers SET seat_since = $3 WHERE seat = $2 AND seat_since = 0 AND poll IN (SELECT id FROM posts WHERE grp = $1)",
-        ] {
-            let update = sqlx::query(update).bind(group.address()).bind(seat);
-            update
-                .bind(seat_since(
-                    group,
-                    SeatId(seat.try_into().unwrap_or_default()),
-                ))
-                .execute(db.connection())
-                .await?;
-        }
-    }
-    let threads = sqlx::query_scalar(
-        "SELECT DISTINCT thread FROM posts WHERE grp = $1 AND opening = '' AND thread LIKE 'proposal-%'",
-    );
-    let threads: Vec<String> = threads
-        .bind(group.address())
-        .fetch_all(db.connection())
-        .await?;
-    for thread in threads {
-        sqlx::query(
-            "UPDATE posts SET opening = $1 WHERE grp = $2 AND thread = $3 AND opening = ''",
-        )
-        .bind(opening(group, &thread))
-        .bind(group.address())
-        .bind(&thread)
-        .execute(db.connection())
-        .await?;
-    }
-    db.commit().await
 }

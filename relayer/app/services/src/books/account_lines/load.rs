@@ -13,7 +13,6 @@ use super::effects::Effects;
 use super::ledger::Ledger;
 use super::line::{Event, Line};
 use super::listed_amounts::due_drafts;
-use super::opening::{self, ReleasedPlan};
 use super::{newcomers, reading, store};
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -22,7 +21,6 @@ use crate::base::register::members::{ListIndex, MemberList};
 use crate::base::register::{Reference, Register};
 use crate::books::common::access::denom;
 use crate::books::common::second_member::Endorsements;
-use crate::books::common::store::Setting;
 use crate::books::history::movements::{self, positioned};
 
 /// How often the lines are computed again because another process has written first.
@@ -206,12 +204,6 @@ impl Cached {
     }
 
     async fn due_lines(&mut self, cx: Context<'_>, group: &Group) -> Result<Vec<Line>, Error> {
-        if !self.ledger.has_dues() && self.ledger.last_unreadable.is_none() {
-            let plan: Option<ReleasedPlan> = Setting::Dues.load(cx.db, group.address()).await?;
-            if let Some(plan) = plan {
-                return Ok(opening::migrate(cx, group, &self.ledger, &plan));
-            }
-        }
         if cx.chain.position < self.position {
             return Ok(Vec::new());
         }
@@ -251,11 +243,7 @@ async fn update(cx: Context<'_>, group: &Group, purpose: Purpose) -> Result<Arc<
     while conflicts < MAX_CONFLICTS {
         let known = cached.ledger.revision;
         let revision = store::latest_revision(cx.db, address, known).await?;
-        if revision == 0
-            && purpose == Purpose::Balances
-            && !has_listed_figures
-            && !store::has_released_plan(cx.db, address).await?
-        {
+        if revision == 0 && purpose == Purpose::Balances && !has_listed_figures {
             return Ok(Arc::default());
         }
         cached.refresh(cx, group, revision).await?;

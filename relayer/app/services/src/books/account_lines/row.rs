@@ -12,16 +12,16 @@ use super::types::{DuesRate, Frequency, Fund};
 use crate::books::bank_transfers::transfers::{Transfer, TransferKind};
 
 /// The kind of a row that has been withdrawn.
-pub(super) const VOID: &str = "void";
+pub(crate) const VOID: &str = "void";
 /// The kind of a row that has its accounts and its event as JSON.
-pub(super) const PACKED: &str = "packed";
+pub(crate) const PACKED: &str = "packed";
 
 /// The table's migration describes the columns.
 #[derive(Default, Serialize)]
-pub(super) struct Row {
-    pub(super) id: i64,
+pub(crate) struct Row {
+    pub(crate) id: i64,
     pub(super) number: u32,
-    pub(super) kind: String,
+    pub(crate) kind: String,
     pub(super) fund: String,
     pub(super) accounts: String,
     pub(super) amount: i64,
@@ -89,7 +89,7 @@ fn parse_range(text: &str) -> Option<(u32, u32)> {
 }
 
 impl Row {
-    pub(super) fn of(line: &Line) -> Self {
+    pub(crate) fn of(line: &Line) -> Self {
         let ranges = line
             .ranges()
             .iter()
@@ -148,7 +148,7 @@ impl Row {
     }
 
     /// Returns `None` for a void or malformed row.
-    pub(super) fn line(&self) -> Option<Line> {
+    pub(crate) fn line(&self) -> Option<Line> {
         let mut line = Line::new(self.event()?, self.at);
         let (fund, ranges) = if self.kind == PACKED {
             serde_json::from_str(self.packed_accounts.as_ref()?).ok()?

@@ -2,7 +2,6 @@
 
 use std::collections::HashSet;
 
-use serde_json::Value;
 use sqlx::any::AnyRow;
 use sqlx::{AnyConnection, AnyExecutor, FromRow, Row as _};
 
@@ -13,14 +12,7 @@ use super::types::DuesRate;
 use crate::base::database::Database;
 use crate::base::error::Error;
 use crate::books::bank_transfers::transfers::{Transfer, TransferKind};
-use crate::books::common::store::Setting;
 use crate::books::common::unreadable;
-
-/// Whether release 0.1.1 has stored dues.
-pub(crate) async fn has_released_plan(db: &Database, group: &str) -> Result<bool, Error> {
-    let plan: Option<Value> = Setting::Dues.load(db, group).await?;
-    Ok(plan.is_some())
-}
 
 /// Returns a number that rises with each change to a group's rows. It is 0 if there are none.
 pub(crate) async fn revision(db: impl AnyExecutor<'_>, group: &str) -> sqlx::Result<i64> {
@@ -48,7 +40,7 @@ fn decode(stored: &AnyRow) -> Row {
 }
 
 /// Returns the rows that were written or changed after one revision and up to another, by number.
-pub(super) async fn changed(
+pub(crate) async fn changed(
     db: impl AnyExecutor<'_>,
     group: &str,
     after: i64,
@@ -73,7 +65,7 @@ pub(crate) async fn lines(db: impl AnyExecutor<'_>, group: &str) -> sqlx::Result
 }
 
 /// Reports the malformed rows. Returns the lines, and the number of the last malformed row.
-pub(super) async fn parse(db: &Database, group: &str, rows: &[Row]) -> (Vec<Line>, Option<u32>) {
+pub(crate) async fn parse(db: &Database, group: &str, rows: &[Row]) -> (Vec<Line>, Option<u32>) {
     let mut lines = Vec::new();
     let mut last_unreadable = None;
     for row in rows {
@@ -87,7 +79,7 @@ pub(super) async fn parse(db: &Database, group: &str, rows: &[Row]) -> (Vec<Line
     (lines, last_unreadable)
 }
 
-async fn insert(db: &mut AnyConnection, group: &str, row: Row) -> sqlx::Result<()> {
+pub(crate) async fn insert(db: &mut AnyConnection, group: &str, row: Row) -> sqlx::Result<()> {
     let query = sqlx::query(
         "INSERT INTO account_lines (grp, id, revision, number, kind, fund, accounts, amount, at, reason, seat, \
          first_day, end_day, item, rate_amount, rate_every, voters_only, groups_too, founders_too, utc_offset, \
@@ -166,33 +158,6 @@ pub(crate) async fn clear_reason(
         .execute(db)
         .await
         .map(drop)
-}
-
-/// Gives the lines of release 0.1.2 their columns, and reports those that can't be parsed. A packed line reads the same,
-/// so a failure loses nothing.
-pub async fn unpack_lines(db: &Database) -> sqlx::Result<()> {
-    let query = sqlx::query_scalar("SELECT DISTINCT grp FROM account_lines WHERE kind = $1");
-    let groups: Vec<String> = query.bind(PACKED).fetch_all(db.readers()).await?;
-    for group in groups {
-        let mut transaction = db.begin_write().await?;
-        let rows = changed(transaction.connection(), &group, 0, i64::MAX).await?;
-        for row in &rows {
-            if row.kind == PACKED
-                && let Some(line) = row.line()
-            {
-                insert(transaction.connection(), &group, Row::of(&line)).await?;
-                let delete = sqlx::query("DELETE FROM account_lines WHERE grp = $1 AND id = $2");
-                delete
-                    .bind(&group)
-                    .bind(row.id)
-                    .execute(transaction.connection())
-                    .await?;
-            }
-        }
-        transaction.commit().await?;
-        parse(db, &group, &rows).await;
-    }
-    Ok(())
 }
 
 /// Returns the usual rate that was set last, without building the ledger.

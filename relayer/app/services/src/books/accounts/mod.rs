@@ -13,7 +13,6 @@ mod views;
 pub use super::account_lines::directory::{Directory, own_accounts};
 pub use super::account_lines::effects::MAX_PARTS;
 pub(crate) use super::account_lines::received::SharedDues;
-pub use super::account_lines::store::unpack_lines;
 pub(crate) use super::account_lines::store::{export_rows, import_rows, stored_rate};
 pub use super::account_lines::types::*;
 pub(super) use super::account_lines::wording::usual_rate;

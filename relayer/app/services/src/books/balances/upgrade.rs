@@ -1,7 +1,6 @@
 //! Keeps a debt that only the upgrade from release 0.1.2 creates as a note, until both treasurers confirm it.
 
 use folkmoot_balance::{HeldPeriod, Item};
-use serde_json::json;
 
 use super::facts::Facts;
 use super::netting::{Netting, transfer_for};
@@ -20,14 +19,7 @@ const SITE: &str = "";
 
 /// Returns the Unix time from which this site has kept balances, unless it always has.
 pub(crate) async fn time(cx: Context<'_>) -> sqlx::Result<Option<u64>> {
-    let stored = Setting::BalancesSince.load(cx.db, SITE).await?;
-    // A migration can't read the chain's time, so it writes 0.
-    if stored != Some(0) {
-        return Ok(stored);
-    }
-    let now = cx.chain.now.at;
-    Setting::BalancesSince.save(cx.db, SITE, json!(now)).await?;
-    Ok(Some(now))
+    Setting::BalancesSince.load(cx.db, SITE).await
 }
 
 pub(crate) fn has_confirmed(side: &Side<'_>) -> bool {

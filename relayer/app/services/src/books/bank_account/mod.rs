@@ -14,7 +14,7 @@ mod vote;
 pub(crate) use notices::notices;
 pub use published::{PayTo, pay_to};
 pub(crate) use published::{Published, published, receive};
-pub(crate) use state::{SETTING, export, import};
+pub(crate) use state::{Account, SETTING, export, import, normalise, store_first};
 pub(super) use steps::set_with_dues;
 pub use steps::{apply_decision, object, put_to_vote, request, sign, to_sign, withdraw};
 pub(super) use view::for_dues;

@@ -7,33 +7,31 @@ use serde_json::json;
 use sqlx::AnyConnection;
 
 use crate::base::context::Context;
-use crate::base::database::Database;
+use crate::base::database::{Database, insert_rows};
 use crate::base::error::Error;
 use crate::base::restores;
 use crate::base::secret::random_token;
 use crate::books::common::second_member::Endorsements;
-use crate::books::common::store::{read_setting, setting};
+use crate::books::common::store::setting;
 use crate::books::common::unreadable;
 
 /// The name of its row in `books_settings`.
 pub(crate) const SETTING: &str = "account";
-/// The setting in which release 0.1.1 kept the account.
-const DUES: &str = "dues";
 const MIN_NOTICE: Seconds = Seconds::days(7);
 
 #[derive(Clone, Serialize, Deserialize)]
-pub(super) struct Account {
+pub(crate) struct Account {
     /// Signatures and votes name it, so they never carry over to other details.
-    pub(super) id: String,
-    pub(super) details: String,
+    pub(crate) id: String,
+    pub(crate) details: String,
     /// `None` if it came from an archive.
-    pub(super) entered_by: Option<SeatId>,
+    pub(crate) entered_by: Option<SeatId>,
     /// Whether that member counts as the first of the two, without a signature.
-    pub(super) is_vouched_for: bool,
+    pub(crate) is_vouched_for: bool,
     /// In Unix seconds, or 0 if it needs no announcement.
-    pub(super) entered_at: u64,
+    pub(crate) entered_at: u64,
     /// When it took effect as a change, in Unix seconds.
-    pub(super) changed_at: Option<u64>,
+    pub(crate) changed_at: Option<u64>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -60,7 +58,7 @@ pub(super) struct State {
 }
 
 impl Account {
-    pub(super) fn new(details: String, entered_by: Option<SeatId>, entered_at: u64) -> Self {
+    pub(crate) fn new(details: String, entered_by: Option<SeatId>, entered_at: u64) -> Self {
         Self {
             id: random_token(),
             details,
@@ -130,15 +128,12 @@ impl Change {
 
 impl State {
     pub(super) async fn load(cx: Context<'_>, group: &Group) -> sqlx::Result<Self> {
-        let mut state = Self::read(cx.db, group, cx.now()).await?;
+        let state = Self::read(cx.db, group, cx.now()).await?;
         cx.note_deadline(state.changes_at);
-        if state.stored.is_none() {
-            state.current = from_dues(setting(cx.db, group.address(), DUES).await?);
-        }
         Ok(state)
     }
 
-    /// Like [`Self::load`], but without an account of release 0.1.1 that nobody has signed yet.
+    /// Like [`Self::load`], without a caller.
     pub(super) async fn read(db: &Database, group: &Group, now: u64) -> sqlx::Result<Self> {
         let Some(stored) = setting(db, group.address(), SETTING).await? else {
             return Ok(Self::default());
@@ -186,25 +181,8 @@ impl State {
     }
 }
 
-/// Where release 0.1.1 told members to pay. It counts only until the group's bank account is first saved.
-#[derive(Deserialize)]
-struct ReleasedDues {
-    bank_details: String,
-    set_by: SeatId,
-}
-
-fn from_dues(stored: Option<String>) -> Option<Account> {
-    let plan: ReleasedDues = serde_json::from_str(&stored?).ok()?;
-    let details = Some(normalise(&plan.bank_details)).filter(|details| !details.is_empty())?;
-    Some(Account {
-        id: DUES.to_owned(),
-        is_vouched_for: true,
-        ..Account::new(details, Some(plan.set_by), 0)
-    })
-}
-
 /// Keeps a form that is saved again from looking like a change.
-pub(super) fn normalise(details: &str) -> String {
+pub(crate) fn normalise(details: &str) -> String {
     details.trim().replace("\r\n", "\n")
 }
 
@@ -241,16 +219,14 @@ pub(crate) async fn export(cx: Context<'_>, group: &Group) -> sqlx::Result<Optio
     ))
 }
 
-/// Stores an archive's account as unconfirmed, because the member who carries the file could have changed it. Call this
-/// after storing the archive's dues.
+/// Stores an archive's account as unconfirmed, because the member who carries the file could have changed it.
 pub(crate) async fn import(
     db: &mut AnyConnection,
     group: &str,
     details: Option<String>,
     now: u64,
 ) -> sqlx::Result<()> {
-    let with_dues = from_dues(read_setting(&mut *db, group, DUES).await?);
-    let Some(details) = details.or(with_dues.map(|account| account.details)) else {
+    let Some(details) = details else {
         return Ok(());
     };
     let state = State {
@@ -259,4 +235,22 @@ pub(crate) async fn import(
     };
     let value = json!(state).to_string();
     write_setting(db, group, SETTING, value).await
+}
+
+/// Does nothing if the group has ever had an account.
+pub(crate) async fn store_first(
+    db: &mut AnyConnection,
+    group: &str,
+    account: Account,
+) -> sqlx::Result<()> {
+    let state = State {
+        current: Some(account),
+        ..State::default()
+    };
+    let insert = sqlx::query(insert_rows("books_settings", &["grp", "name", "value"], 1));
+    let insert = insert
+        .bind(group)
+        .bind(SETTING)
+        .bind(json!(state).to_string());
+    insert.execute(db).await.map(drop)
 }

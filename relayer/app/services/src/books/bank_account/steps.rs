@@ -33,8 +33,6 @@ pub async fn request(cx: Context<'_>, group: &Group, details: &str) -> Result<St
 }
 
 /// Like [`request`], for the details that come with the dues. Empty details leave the account alone.
-///
-/// It also saves an account that release 0.1.1 stored with the dues.
 pub(in crate::books) async fn set_with_dues(
     cx: Context<'_>,
     group: &Group,
@@ -42,14 +40,11 @@ pub(in crate::books) async fn set_with_dues(
 ) -> Result<(), Error> {
     let details = normalise(details);
     let mut state = State::load(cx, group).await?;
-    if !details.is_empty() && !is_current(&state, &details) {
-        enter(cx, group, &mut state, details).await?;
+    if details.is_empty() || is_current(&state, &details) {
+        return Ok(());
     }
-    if state.is_new() {
-        Ok(())
-    } else {
-        state.save(cx.db, group).await
-    }
+    enter(cx, group, &mut state, details).await?;
+    state.save(cx.db, group).await
 }
 
 fn is_current(state: &State, details: &str) -> bool {

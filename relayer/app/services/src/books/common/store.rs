@@ -11,7 +11,7 @@ use crate::base::file_store::receipts::Body;
 use crate::base::register::Reference;
 
 /// Every member's notices need these small settings, so one statement reads them all.
-const FOR_NOTICES: [&str; 3] = ["account", "dues", "founding"];
+const FOR_NOTICES: [&str; 2] = ["account", "founding"];
 
 /// Returns a receipt. Until it is signed, only the `wallet` that uploaded it gets it.
 pub(crate) async fn receipt(
@@ -136,10 +136,10 @@ pub(crate) async fn setting(
 ) -> sqlx::Result<Option<String>> {
     if FOR_NOTICES.contains(&name) {
         let query = sqlx::query_as::<_, (String, String)>(
-            "SELECT name, value FROM books_settings WHERE grp = $1 AND name IN ($2, $3, $4)",
+            "SELECT name, value FROM books_settings WHERE grp = $1 AND name IN ($2, $3)",
         );
-        let [first, second, third] = FOR_NOTICES;
-        let query = query.bind(group).bind(first).bind(second).bind(third);
+        let [first, second] = FOR_NOTICES;
+        let query = query.bind(group).bind(first).bind(second);
         let read = Box::pin(query.fetch_all(db.readers()));
         let rows = db.cached(format!("settings/{group}"), read).await?;
         let found = rows.into_iter().find(|(stored, _)| stored == name);
@@ -151,8 +151,6 @@ pub(crate) async fn setting(
 
 #[derive(Clone, Copy)]
 pub(crate) enum Setting {
-    /// Only release 0.1.1 wrote it.
-    Dues,
     FirstMonth,
     BankBalances,
     BankDates,
@@ -181,7 +179,6 @@ pub(crate) enum Setting {
 impl Setting {
     const fn name(self) -> &'static str {
         match self {
-            Self::Dues => "dues",
             Self::FirstMonth => "first-month",
             Self::BankBalances => "bank-balances",
             Self::BankDates => "bank-dates",

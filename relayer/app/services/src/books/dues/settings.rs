@@ -40,7 +40,7 @@ const MAX_PERIODS: usize = 120;
 /// Whether the group has dues or share capital, so that its records show who is behind.
 pub async fn has_dues(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
     let revision = store::revision(cx.db.readers(), group.address()).await?;
-    Ok(revision > 0 || store::has_released_plan(cx.db, group.address()).await?)
+    Ok(revision > 0)
 }
 
 /// Returns which of dues and share capital the group has yet to start.

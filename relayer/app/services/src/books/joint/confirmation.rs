@@ -13,7 +13,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::handovers::Handover;
-use super::holder_evidence::{self, Consent};
+use super::holder_evidence;
 use super::holder_transfers::{ended_unpaid, paid, returned};
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -29,7 +29,7 @@ use crate::books::history::movements::{self, all_payments};
 use crate::books::ledger::group_payment::GroupPayment;
 use crate::books::ledger::lines;
 use crate::books::ledger::records::Payment;
-use crate::links::trust::approvals::Cause;
+use crate::links::trust::consents::{Cause, Consent};
 use crate::links::ventures::agreed;
 
 pub(crate) const SUBJECT: &str = "payment/";

@@ -1,12 +1,12 @@
 //! Reads an account holder's own votes and entries for a joint group on another site. That site can't change them.
 
-use cosmwasm_std::{Coin, Uint256};
+use cosmwasm_std::Uint256;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::EntryStep;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, Movement, Proxy, home_number};
-use folkmoot_rules::{ProposalId, Signal};
+use folkmoot_rules::Signal;
 
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -14,40 +14,22 @@ use crate::books::common::custody::{bank_for, is_same};
 use crate::books::history::amounts::{total, units};
 use crate::books::history::movements;
 use crate::books::ledger::records::{EntryKind, Income, Payment};
-use crate::links::trust::approvals::{self, Cause};
+use crate::links::trust::consents::{self, Cause, Consent};
 use crate::links::ventures::agreed;
 
-/// The account holder's consent to one transfer.
-pub(crate) struct Consent {
-    pub(crate) cause: Cause,
-    /// This site's address for the payee.
-    pub(crate) payee: String,
-    pub(crate) amount: Coin,
-    /// The holder's own vote. `None` for an approval that 0.1.1 stored.
-    pub(crate) mirror: Option<ProposalId>,
-}
-
-/// Returns a consent for each payment of `payer` on which `holder` voted Yes, and for each stored approval.
+/// Returns a consent for each payment of `payer` on which `holder` voted Yes, and for each stored one.
 pub(crate) async fn consents(
     cx: Context<'_>,
     holder: &Group,
     payer: &Group,
 ) -> Result<Vec<Consent>, Error> {
-    let stored = approvals::stored(cx.db, payer).await?;
+    let stored = consents::stored(cx.db, payer).await?;
     let mut all = votes(cx, holder, payer);
     let voted: Vec<_> = all.iter().map(|consent| consent.cause).collect();
-    for approved in stored {
-        let approval = approved.approval;
-        if !voted.contains(&approval.cause) {
-            all.push(Consent {
-                cause: approval.cause,
-                payee: local_payee(cx, payer, &approval.payee),
-                amount: Coin::new(
-                    approval.amount.saturating_add(approved.held),
-                    approval.denom,
-                ),
-                mirror: None,
-            });
+    for consent in stored {
+        if !voted.contains(&consent.cause) {
+            let payee = local_payee(cx, payer, &consent.payee);
+            all.push(Consent { payee, ..consent });
         }
     }
     Ok(all)

@@ -72,21 +72,6 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    fn parse(details: &str) -> Option<Self> {
-        // Earlier releases stored only the time and the link.
-        let Ok((at, link)) = serde_json::from_str::<(u64, String)>(details) else {
-            return serde_json::from_str(details).ok();
-        };
-        Some(Self {
-            at,
-            first_at: at,
-            link,
-            minutes: USUAL_MINUTES,
-            key: at,
-            ..Self::default()
-        })
-    }
-
     pub(super) fn voting_delay(&self) -> u64 {
         u64::from(self.voting_after_minutes) * 60
     }
@@ -125,7 +110,8 @@ impl Meeting {
     /// Returns `None` if the post isn't an announcement, or was deleted.
     pub(super) fn of(group: &Group, post: Post) -> Option<Self> {
         let is_shared = post.thread == SHARED_MEETINGS;
-        let plan = Plan::parse(&post.details).filter(|_| is_shared || post.thread == MEETINGS)?;
+        let plan: Option<Plan> = serde_json::from_str(&post.details).ok();
+        let plan = plan.filter(|_| is_shared || post.thread == MEETINGS)?;
         let mut meeting = Self {
             is_shared,
             is_elsewhere: post.remote_author().is_some(),

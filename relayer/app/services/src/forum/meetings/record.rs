@@ -23,8 +23,6 @@ use crate::forum::discussion::Posts;
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Entry {
-    /// An agenda of an earlier release: each proposal with the time it opened.
-    Agenda(Vec<(ProposalId, u64)>),
     Items(Vec<Item>),
     /// The post's author is present. The number keeps a later arrival from being taken for a repeated form.
     Arrival(usize),
@@ -131,14 +129,6 @@ impl MeetingRecord {
 
     fn apply(&mut self, post: Post, entry: Entry) {
         match entry {
-            Entry::Agenda(agenda) => {
-                let item = |(id, opened_at)| Item {
-                    subject: StoredSubject::Proposal(id, opened_at),
-                    notes: String::new(),
-                };
-                self.agenda = agenda.into_iter().map(item).collect();
-                self.agenda_posts.push(post.id);
-            }
             Entry::Items(items) => {
                 self.agenda = items;
                 self.agenda_posts.push(post.id);

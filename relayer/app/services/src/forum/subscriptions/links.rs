@@ -45,26 +45,6 @@ pub async fn renew(cx: Context<'_>) -> Result<Tokens, Error> {
     Ok(tokens)
 }
 
-/// Replaces the tokens that an earlier release stored with their hashes, which SQLite can't compute in a migration.
-pub async fn hash_stored(db: &Database) -> sqlx::Result<()> {
-    let select =
-        sqlx::query_as("SELECT token, feed_token FROM calendars WHERE length(token) != 64");
-    let rows: Vec<(String, Option<String>)> = select.fetch_all(db.writer()).await?;
-    if rows.is_empty() {
-        return Ok(());
-    }
-    let mut transaction = db.begin_write().await?;
-    for (calendar, feed) in rows {
-        sqlx::query("UPDATE calendars SET token = $1, feed_token = $2 WHERE token = $3")
-            .bind(id_of(&calendar))
-            .bind(feed.as_deref().map(id_of))
-            .bind(&calendar)
-            .execute(transaction.connection())
-            .await?;
-    }
-    transaction.commit().await
-}
-
 pub async fn calendar_owner(db: &Database, token: &str) -> Result<Option<Owner>, Error> {
     owner(
         db,

@@ -1,6 +1,6 @@
 //! The stored results of checking partners' votes.
 
-pub(crate) mod approvals;
+pub(crate) mod consents;
 pub(crate) mod env;
 pub mod findings;
 pub(crate) mod index;

@@ -29,8 +29,8 @@ pub(crate) enum Kind {
     RecordPart,
     /// The record of this site's own vote, by mirror.
     OwnRecord,
-    /// A payment that release 0.1.1 approved, by its ID.
-    Approval,
+    /// The account holder's consent to a transfer, by the address of the paying group's copy.
+    Consent,
     /// An attachment that this release can't read, in order of arrival.
     Unread,
     /// The number and size of the [`Kind::Unread`] attachments.
@@ -49,7 +49,7 @@ impl Kind {
             Self::Finding => "finding",
             Self::RecordPart => "record-part",
             Self::OwnRecord => "own-record",
-            Self::Approval => "approved",
+            Self::Consent => "consent",
             Self::Unread => "unread",
             Self::UnreadTotals => "unread-totals",
         }
@@ -130,16 +130,6 @@ impl Store<'_> {
         name: &str,
     ) -> Result<Option<T>, Error> {
         Ok(self.all(kind, name).await?.pop())
-    }
-
-    /// Returns the values of every name, oldest first.
-    pub async fn of_kind<T: DeserializeOwned>(self, kind: Kind) -> Result<Vec<T>, Error> {
-        let query = sqlx::query_scalar(
-            "SELECT body FROM link_evidence WHERE proxy = $1 AND kind = $2 ORDER BY at, name",
-        );
-        let query = query.bind(self.proxy).bind(kind.as_str());
-        let bodies: Vec<String> = query.fetch_all(self.db.readers()).await?;
-        parse(&bodies)
     }
 
     /// `now` is the chain's time, in Unix seconds.

@@ -20,6 +20,7 @@ use crate::base::register::{Profile, TextKind};
 use crate::base::secret::random_token;
 use crate::books::bank_transfers::transfers::{self, Transfer};
 use crate::books::{Payment, accounts, bank_account};
+use crate::migrations;
 
 pub(super) const FORMAT: &str = "folkmoot-group/1";
 
@@ -221,6 +222,7 @@ impl Archive {
             row.store(db, &self.group).await?;
         }
         self.discussion.store(db, files).await?;
+        migrations::convert_imported_rows(db, &self.group, cx.now()).await?;
         transaction.commit().await?;
         Ok(cx.registers.refresh(cx.db).await?)
     }

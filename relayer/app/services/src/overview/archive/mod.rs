@@ -23,8 +23,10 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::memberships;
 use crate::base::permissions::Operation;
+use crate::books::account_lines::load::AccountsCache;
 use crate::books::has_dues;
 use crate::forum::discussion::{is_current, is_readable};
+use crate::migrations;
 
 /// The settings of the site that exports or imports.
 pub struct Host<'a> {
@@ -149,6 +151,10 @@ pub async fn import(
     if missing > 0 && !allow_missing {
         return Ok(Import::Incomplete { missing, all });
     }
+    // No request may read the members' accounts between the import and the conversion of its dues.
+    let accounts = cx.caches.get::<AccountsCache>().of(group);
+    let _locked = accounts.lock().await;
     archive.store(cx, files, awaits_import(cx, group)).await?;
+    migrations::convert_imported_group(cx, group).await?;
     Ok(Import::Stored)
 }

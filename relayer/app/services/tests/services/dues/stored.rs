@@ -1,9 +1,10 @@
 //! The table of the accounts' lines, and stored values that can't be parsed.
 
 use folkmoot_database::Source;
-use folkmoot_services::books::{accounts, bank_account, unreadable};
+use folkmoot_services::books::{bank_account, unreadable};
 use folkmoot_services::database::{Database, schema};
 use folkmoot_services::health::Level;
+use folkmoot_services::migrations::convert_database;
 use serde_json::json;
 
 use super::{Club, rate};
@@ -30,7 +31,7 @@ async fn the_upgrade_gives_lines_their_columns_and_keeps_a_malformed_one() {
 
     let db = Database::open(source, &schema()).await.unwrap();
     for _ in 0..2 {
-        accounts::unpack_lines(&db).await.unwrap();
+        convert_database(&db).await.unwrap();
         let lines = "SELECT grp || ' ' || kind || ' ' || amount || ' ' || coalesce(accounts || ' ' || first_day, packed_event) \
                      FROM account_lines WHERE kind != 'void' ORDER BY number";
         assert_eq!(

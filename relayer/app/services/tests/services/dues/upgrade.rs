@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use super::{Club, rate};
 use crate::default_site::input;
+use crate::site::migrate;
 
 fn imported(date: &str, amount: u64, payer: u32, description: &str) -> Value {
     json!({ "date": date, "amount": amount, "payer": payer, "description": description, "is_imported": true })
@@ -39,6 +40,9 @@ async fn released_club() -> Club {
         rate(13_000, "year", "2026-04-01"),
     ];
     let plan = json!({ "rates": rates, "bank_details": "", "counts_from": "2026-01-01", "set_by": 1, "set_at": 1 });
+    drop(visit);
+    let visit = club.site.visit("Hana").await;
+    let cx = visit.context();
     let insert = sqlx::query("INSERT INTO books_settings VALUES ($1, 'dues', $2)");
     insert
         .bind(&club.address)
@@ -46,6 +50,8 @@ async fn released_club() -> Club {
         .execute(cx.db.writer())
         .await
         .unwrap();
+    assert!(migrate(cx).await);
+    assert!(!migrate(cx).await, "the plan is converted once");
     drop(visit);
     club
 }
@@ -70,4 +76,18 @@ async fn debts_stay_until_the_treasurer_accepts_the_prepared_corrections() {
     }
     assert_eq!(club.owed().await, [16_000, 4_000, 0]);
     assert_eq!(club.site.tasks("Hana", &club.address).await, ["pay-dues"]);
+}
+
+#[tokio::test]
+async fn a_plan_that_a_later_release_had_converted_charges_nobody_twice() {
+    let club = released_club().await;
+    let visit = club.site.visit("Hana").await;
+    let cx = visit.context();
+    let rates = [rate(12_000, "year", "2026-01-01")];
+    let plan = json!({ "rates": rates, "bank_details": "", "counts_from": "2026-01-01", "set_by": 1, "set_at": 1 });
+    let insert = sqlx::query("INSERT INTO books_settings VALUES ($1, 'dues', $2)");
+    let insert = insert.bind(&club.address).bind(plan.to_string());
+    insert.execute(cx.db.writer()).await.unwrap();
+    migrate(cx).await;
+    assert_eq!(club.owed().await, [25_000, 11_000, 0]);
 }

@@ -1,11 +1,10 @@
 //! Moves the receipts that releases up to 0.1.1 kept as base64 into the file store.
 //!
-//! Each receipt moves in one transaction, and is readable before and after. The remaining work is derived from the data,
-//! so the next start continues after any interruption.
+//! Each receipt moves in one transaction, so a nearly full disk is enough.
 
-use super::contents::{FileEntry, Owner};
-use super::receipts::decode;
 use crate::base::database::Database;
+use crate::base::file_store::receipts::decode;
+use crate::base::file_store::{FileEntry, Owner};
 
 /// Returns a row if at least a tenth of the file, and at least 1 MB, is free.
 const SQLITE_HAS_SPARE_ROOM: &str = "SELECT 1 FROM pragma_freelist_count, pragma_page_count, pragma_page_size \
@@ -14,18 +13,17 @@ const SQLITE_HAS_SPARE_ROOM: &str = "SELECT 1 FROM pragma_freelist_count, pragma
 const POSTGRES_HAS_SPARE_ROOM: &str = "SELECT 1 FROM private_texts \
     HAVING pg_table_size('private_texts') > 1000000 + 2 * coalesce(sum(octet_length(body) + 500), 0)";
 
-/// Moves any remaining receipts, and returns unused room to the file system. A failure, such as a full disk, is only
-/// logged, because the site works without either step.
-pub async fn migrate(db: &Database) {
-    if let Err(error) = move_receipts(db).await {
-        tracing::warn!(%error, "some receipts are still stored as text: free some disk space, and the next start converts them");
-    } else if let Err(error) = compact(db).await {
+/// Moves any remaining receipts, and returns unused room to the file system. The site works without that room.
+pub(super) async fn convert(db: &Database) -> sqlx::Result<()> {
+    move_receipts(db).await?;
+    if let Err(error) = compact(db).await {
         tracing::warn!(%error, "the web app's database wasn't compacted: free some disk space, and the next start tries again");
     }
     db.scrub().await;
+    Ok(())
 }
 
-async fn move_receipts(db: &Database) -> sqlx::Result<()> {
+pub(super) async fn move_receipts(db: &Database) -> sqlx::Result<()> {
     let query = sqlx::query_as(
         "SELECT grp, hash FROM private_texts WHERE kind = 'file' AND octet_length(body) > 0",
     );

@@ -14,7 +14,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Default)]
 pub struct EditedGroups(Mutex<Edits>);
 
-#[derive(Default)]
+/// A process that doesn't send mail passes these on through the database.
+#[derive(Default, Serialize, Deserialize)]
 pub struct Edits {
     /// The groups in which anybody's notices may have changed.
     pub groups: BTreeSet<String>,
@@ -22,28 +23,15 @@ pub struct Edits {
     pub wallets: BTreeSet<String>,
 }
 
-/// Edits that a process which doesn't send mail passes on through the database.
-#[derive(Serialize, Deserialize)]
-#[serde(untagged)]
-enum Shared {
-    /// A plain list, which processes of release 0.1.2 also read and write.
-    Groups(BTreeSet<String>),
-    Wallets {
-        wallets: BTreeSet<String>,
-    },
-}
-
-impl Expiring for Shared {
+impl Expiring for Edits {
     const KIND: &'static str = "edited-groups";
     const LIFETIME: Seconds = Seconds::days(1);
 }
 
 impl Edits {
-    fn add(&mut self, shared: Shared) {
-        match shared {
-            Shared::Groups(groups) => self.groups.extend(groups),
-            Shared::Wallets { wallets } => self.wallets.extend(wallets),
-        }
+    fn add(&mut self, other: Self) {
+        self.groups.extend(other.groups);
+        self.wallets.extend(other.wallets);
     }
 }
 
@@ -86,7 +74,7 @@ impl EditedGroups {
     /// Returns and forgets the edits of all processes.
     pub async fn take(&self, db: &Database, clock: u64) -> Result<Edits, Error> {
         let tokens = TokenStore::new(db.clone());
-        for (id, shared) in tokens.all::<Shared>(clock).await? {
+        for (id, shared) in tokens.all::<Edits>(clock).await? {
             self.edits().add(shared);
             tokens.remove(&id).await?;
         }
@@ -95,20 +83,14 @@ impl EditedGroups {
 
     /// Passes the edits to the process that sends mail. If that fails, they are kept for the next call.
     pub async fn share(&self, db: &Database, clock: u64) {
-        let Edits { groups, wallets } = std::mem::take(&mut *self.edits());
-        let mut rows = Vec::new();
-        if !groups.is_empty() {
-            rows.push(Shared::Groups(groups));
-        }
-        if !wallets.is_empty() {
-            rows.push(Shared::Wallets { wallets });
+        let edits = std::mem::take(&mut *self.edits());
+        if edits.groups.is_empty() && edits.wallets.is_empty() {
+            return;
         }
         let tokens = TokenStore::new(db.clone());
-        for shared in rows {
-            let stored = tokens.put(&random_token(), &shared, None, clock).await;
-            if stored.is_err() {
-                self.edits().add(shared);
-            }
+        let stored = tokens.put(&random_token(), &edits, None, clock).await;
+        if stored.is_err() {
+            self.edits().add(edits);
         }
     }
 }

@@ -20,8 +20,6 @@ pub struct GroupsWait {
 
 impl GroupsWait {
     pub const USUAL: Seconds = Seconds::days(30);
-    /// The first version of the group contract that can wait.
-    pub const INTRODUCED: [u64; 3] = [0, 4, 4];
 
     /// Returns `None` unless there are several voters, and all of them are groups.
     pub fn of(seats: &[SeatSpec], longest: Seconds) -> Option<Self> {
@@ -49,7 +47,7 @@ impl GroupsWait {
         )
     }
 
-    /// The plan's warning for a contract from before [`Self::INTRODUCED`].
+    /// The plan's warning for a contract that can't wait.
     pub fn warning(words: &Words) -> String {
         say!(words, "plan-cannot-wait")
     }

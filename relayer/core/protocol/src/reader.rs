@@ -4,6 +4,7 @@
 //! [`ChainError`], or with any other type that implements [`QueryError`]. [`BoxReader`] queries a ballot box.
 
 mod ballot_box;
+mod features;
 mod other_releases;
 mod queries;
 pub(crate) mod version;
@@ -16,8 +17,8 @@ use folkmoot_chain::{ChainError, Client};
 use serde::de::DeserializeOwned;
 
 pub use ballot_box::BoxReader;
-pub(crate) use version::numbers;
-pub use version::{Listed, Mismatch, is_contract_before, is_earlier_contract};
+pub use features::Feature;
+pub use version::{Listed, Mismatch, is_earlier_contract};
 
 /// An error that a [`GroupReader`] can return.
 #[async_trait]

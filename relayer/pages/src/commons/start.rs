@@ -9,6 +9,7 @@ use folkmoot_commons::{
 };
 use folkmoot_hub::Hub;
 use folkmoot_journal::Group;
+use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::{ProposalId, Rule, SeatId, Seconds};
 use folkmoot_services::membership::Membership;
 use folkmoot_services::notices::{self, Notice, Picture};
@@ -308,7 +309,7 @@ fn add_if_one_decision(group: &Group, proposal: &mut ProposalSpec, more: Vec<Act
         .charter
         .combined_procedure(&actions)
     {
-        Some(combined) => combined.is_ok() && group.knows_reserved_documents(),
+        Some(combined) => combined.is_ok() && group.has(Feature::ReservedDocuments),
         None => true,
     };
     if fits {

@@ -6,6 +6,7 @@ use folkmoot_api::msg::DocumentView;
 use folkmoot_api::reserved::{
     FEDERATION_LINK, is_federation, is_name, is_payment_limit, payment_limit,
 };
+use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::SeatId;
 
 use super::history::Group;
@@ -36,17 +37,14 @@ impl Group {
         &self.history.seat_offers
     }
 
-    /// Whether the group runs contract 0.4.2 or later.
-    pub fn knows_reserved_documents(&self) -> bool {
-        let numbers = self.state.about.group.contract.split([' ', '.']);
-        numbers
-            .filter_map(|number| number.parse::<u32>().ok())
-            .ge([0, 4, 2])
+    /// Whether the version of the group's contract has a feature.
+    pub fn has(&self, feature: Feature) -> bool {
+        feature.is_in(&self.state.about.group.contract)
     }
 
     /// Whether the contract would honour a limit for paying shared costs.
     pub fn can_have_payment_limit(&self) -> bool {
-        self.knows_reserved_documents()
+        self.has(Feature::ReservedDocuments)
             && !self.state.about.charter.charter.has_houses()
             && self.joint_books().is_none()
             && self.budget().is_none()

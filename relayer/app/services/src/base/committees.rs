@@ -2,7 +2,7 @@
 
 use folkmoot_api::books::is_booked;
 use folkmoot_journal::{Group, Model};
-use folkmoot_protocol::reader::is_contract_before;
+use folkmoot_protocol::reader::Feature;
 
 /// The most subgroups under one group that a site serves by itself, so that it can't use up the capacity for all others.
 pub const MAX_SERVED: usize = 20;
@@ -34,7 +34,7 @@ pub fn can_be_topped_up(committee: &Group, now: u64) -> bool {
 
 /// Whether a group's contract can fund a new committee from a round, and ends such a budget with its round.
 pub fn returns_budgets(group: &Group) -> bool {
-    !is_contract_before(&group.state.about.group.contract, [0, 4, 2])
+    group.has(Feature::RoundBudgets)
 }
 
 /// Returns the end of the running round, in Unix seconds, if some of a committee's budget came from it.

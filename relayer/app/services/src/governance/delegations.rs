@@ -3,7 +3,7 @@
 use folkmoot_api::charter::{OWN_PROCEDURES, UPSTREAM};
 use folkmoot_api::msg::{Cast, SeatView};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_protocol::reader::is_contract_before;
+use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 
@@ -16,10 +16,10 @@ use crate::base::paths;
 pub fn all_votes(group: &Group) -> Vec<String> {
     let about = &group.state.about;
     let procedures = about.charter.charter.procedures.iter();
-    let mut names = if is_contract_before(&about.group.contract, [0, 4, 2]) {
-        procedures.map(|procedure| procedure.name.clone()).collect()
-    } else {
+    let mut names = if group.has(Feature::DelegatingAllVotes) {
         vec![OWN_PROCEDURES.to_owned()]
+    } else {
+        procedures.map(|procedure| procedure.name.clone()).collect()
     };
     names.push(UPSTREAM.to_owned());
     names

@@ -8,7 +8,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::{RoleHolder, RoleView};
 use folkmoot_api::special_rules::Topic;
 use folkmoot_journal::Group;
-use folkmoot_protocol::reader::is_contract_before;
+use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::{SeatId, Seconds};
 
 use super::terms::is_co_opted;
@@ -56,8 +56,7 @@ pub(crate) fn holders<'g>(group: &Group, role: &'g RoleView, now: u64) -> Vec<&'
 pub(crate) fn needs_upgrade(group: &Group) -> bool {
     let rules = group.special_rules();
     let has_own_rule = |topic: &Topic| rules.members_rule(topic).is_some();
-    is_contract_before(&group.state.about.group.contract, [0, 4, 4])
-        && (has_own_rule(&Topic::Elect) || has_own_rule(&Topic::Recall))
+    !group.has(Feature::Handovers) && (has_own_rule(&Topic::Elect) || has_own_rule(&Topic::Recall))
 }
 
 /// Returns the Unix time at which the last fifth of a holder's term begins, unless the term has no end.

@@ -3,7 +3,7 @@
 use folkmoot_api::founding::{SetUp, VOTERS_WAIT};
 use folkmoot_chain::CodeInfo;
 use folkmoot_founding::{Founding, GroupsWait};
-use folkmoot_protocol::reader::is_contract_before;
+use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::Seconds;
 
 use super::file::OptionValue;
@@ -51,7 +51,7 @@ fn describe_for_code(wait: GroupsWait, code: &CodeInfo) -> String {
         return wait.in_words(words);
     }
     match earlier_version(code) {
-        Some(contract) if is_contract_before(&contract, GroupsWait::INTRODUCED) => {
+        Some(contract) if !Feature::WaitingForGroups.is_in(&contract) => {
             format!("Warning: {}", GroupsWait::warning(words))
         }
         Some(_) => wait.in_words(words),
@@ -65,7 +65,7 @@ fn describe_for_code(wait: GroupsWait, code: &CodeInfo) -> String {
 /// Returns the message that starts the wait of an unfinished group, unless its contract is too old.
 pub async fn set_up(wait: GroupsWait, reader: &Reader<'_>) -> Result<Option<SetUp>, CliError> {
     let group = reader.group().await?;
-    if is_contract_before(&group.contract, GroupsWait::INTRODUCED) {
+    if !Feature::WaitingForGroups.is_in(&group.contract) {
         let warning = GroupsWait::warning(display::locale());
         print_stderr(&format!(
             "warning: {}: {warning}",

@@ -11,17 +11,10 @@ use folkmoot_api::charter::{CharterSpec, Procedure, Round, UPSTREAM};
 use folkmoot_api::limits::MAX_CHANGES;
 use folkmoot_api::msg::{CharterView, GroupView};
 
-use crate::reader::version::numbers;
-
-/// The first version of the contract that has `change_rules` and `change_bylaws`.
-const NAMED_CHANGES: [u64; 3] = [0, 4, 1];
+use crate::reader::Feature;
 
 fn accepts(group: &GroupView, changes: usize) -> bool {
-    let version = group
-        .contract
-        .split_once(' ')
-        .and_then(|(_, version)| numbers(version));
-    version >= Some(NAMED_CHANGES) && (1..=MAX_CHANGES).contains(&changes)
+    Feature::NamedChanges.is_in(&group.contract) && (1..=MAX_CHANGES).contains(&changes)
 }
 
 /// Returns the action that turns the current charter into `next`. It is a whole replacement if the group's contract is

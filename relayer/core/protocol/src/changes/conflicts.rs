@@ -7,7 +7,7 @@ use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::CharterView;
 use folkmoot_api::special_rules::SpecialRules;
 
-use crate::reader::is_contract_before;
+use crate::reader::Feature;
 
 /// A group's charter and bylaws today.
 #[derive(Debug, Clone, Copy)]
@@ -46,7 +46,7 @@ impl<'a> RulesInForce<'a> {
     /// Predicts for the contract that the `group` query names, instead of the current one.
     #[must_use]
     pub fn on_contract(mut self, contract: &str) -> Self {
-        self.merges_special_rules = !is_contract_before(contract, [0, 4, 3]);
+        self.merges_special_rules = Feature::MergingSpecialRules.is_in(contract);
         self
     }
 

@@ -6,7 +6,7 @@ use folkmoot_proxy::msg::{Position, Stage};
 use folkmoot_proxy::terms::{Party, Terms, opposite};
 use serde::{Deserialize, Serialize};
 
-use crate::reader::numbers;
+use crate::reader::version::numbers;
 
 /// The oldest release with which a site shares money and special rules. Votes cross with any release.
 pub const MINIMUM_RELEASE: &str = "0.1.4";

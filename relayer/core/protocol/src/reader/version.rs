@@ -91,15 +91,11 @@ impl fmt::Display for Mismatch {
 
 /// Whether `contract`, from the answer to the `group` query, is older than this release's.
 pub fn is_earlier_contract(contract: &str) -> bool {
-    numbers(CONTRACT_VERSION).is_some_and(|current| is_contract_before(contract, current))
+    contract_numbers(contract).is_some_and(|version| Some(version) < numbers(CONTRACT_VERSION))
 }
 
-/// Whether `contract` is older than the version that introduced a feature.
-pub fn is_contract_before(contract: &str, introduced: [u64; 3]) -> bool {
-    let version = contract
-        .strip_prefix(CONTRACT_NAME)
-        .and_then(|version| numbers(version.trim()));
-    version.is_some_and(|version| version < introduced)
+pub(super) fn contract_numbers(contract: &str) -> Option<[u64; 3]> {
+    numbers(contract.strip_prefix(CONTRACT_NAME)?.trim())
 }
 
 /// Major, minor and patch; a pre-release or build suffix is ignored.

@@ -7,7 +7,7 @@ use folkmoot_api::limits::{MAX_TEXT, MAX_TITLE};
 use folkmoot_api::meetings::Motion;
 use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec, Text, TextView};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_protocol::reader::is_contract_before;
+use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::Status;
 use folkmoot_words::say;
 use sha2::{Digest, Sha256};
@@ -102,10 +102,10 @@ pub fn amendments_to<'g>(group: &'g Group, motion: &Proposal) -> Vec<&'g Proposa
     .collect()
 }
 
-/// Whether the proposal is a waiting motion that the members can cancel. Contracts before 0.4.2 refuse that.
+/// Whether the proposal is a waiting motion that the members can cancel.
 pub fn can_rescind(group: &Group, proposal: &Proposal) -> bool {
     proposal.motion().is_some()
-        && !is_contract_before(&group.state.about.group.contract, [0, 4, 2])
+        && group.has(Feature::RescindingMotions)
         && proposal.is_in_notice()
         && !is_recall_or_election(&proposal.content.actions)
 }

@@ -7,6 +7,7 @@ use folkmoot_api::reserved;
 use folkmoot_journal::Group;
 use folkmoot_presets::officers::{CHAIR, SECRETARY, TREASURER, office};
 use folkmoot_protocol::changes::charter_action;
+use folkmoot_protocol::reader::Feature;
 use folkmoot_words::{Denomination, say};
 use sha2::{Digest, Sha256};
 
@@ -21,7 +22,7 @@ pub fn check_can_become(group: &Group) -> Result<(), Error> {
         Err(Error::conflict("already-federation"))
     } else if group.joint_books().is_some() || group.budget().is_some() {
         Err(Error::conflict("federation-needs-account"))
-    } else if group.knows_reserved_documents() {
+    } else if group.has(Feature::ReservedDocuments) {
         Ok(())
     } else {
         Err(Error::conflict("plan-needs-upgrade"))

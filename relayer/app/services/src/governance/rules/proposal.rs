@@ -5,7 +5,7 @@ use folkmoot_api::changes::RuleChange;
 use folkmoot_api::msg::{ProposalSpec, Text};
 use folkmoot_journal::Group;
 use folkmoot_protocol::changes::{bylaws_action, charter_action};
-use folkmoot_protocol::reader::is_contract_before;
+use folkmoot_protocol::reader::Feature;
 use folkmoot_words::say;
 
 use super::advice::{VoterCount, warnings};
@@ -47,7 +47,7 @@ pub fn propose(cx: Context<'_>, group: &Group, input: RuleEdits) -> Result<Rules
 
 /// Whether a group's contract would refuse rules that [need contract 0.4.4](Rulebook::needs_current_contract).
 pub fn has_earlier_contract(group: &Group) -> bool {
-    is_contract_before(&group.state.about.group.contract, [0, 4, 4])
+    !group.has(Feature::Handovers)
 }
 
 /// Returns the actions that give the group these rules, all of which one vote decides. Empty if nothing differs.

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use folkmoot_api::joint_books::VentureStage;
 use folkmoot_journal::Group;
+use folkmoot_protocol::reader::Feature;
 use folkmoot_protocol::site_api::ventures::{PartnerLink, PartnerLinkChange, PlanStage};
 
 use super::access::{self, own_numbers, require_inviter};
@@ -26,8 +27,6 @@ use crate::links::ventures::store;
 
 /// The most links for one partner. Each may be mailed, and may allow creating a group.
 const MAX_LINKS: u32 = 5;
-/// The first contract version that can join, pay a share and name a representative in one decision.
-const OLDEST_CONTRACT: [u64; 3] = [0, 4, 1];
 
 /// A plan, as the holder of one link sees it.
 pub struct Invitation {
@@ -144,12 +143,7 @@ pub fn check_ready(group: &Group) -> Result<(), Error> {
     if group.remote().is_some() {
         return Err(Error::forbidden("plan-other-host"));
     }
-    let contract = &group.state.about.group.contract;
-    let version = contract.rsplit(' ').next().unwrap_or_default();
-    let numbers = version
-        .split('.')
-        .map_while(|part| part.parse::<u64>().ok());
-    if numbers.lt(OLDEST_CONTRACT) {
+    if !group.has(Feature::JoiningWithShare) {
         return Err(Error::conflict("plan-needs-upgrade"));
     }
     match group.joint_books().map(|books| books.stage) {

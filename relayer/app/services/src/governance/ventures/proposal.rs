@@ -9,7 +9,7 @@ use folkmoot_api::wallet::Holder;
 use folkmoot_journal::{Group, Model};
 use folkmoot_presets::deciding;
 use folkmoot_protocol::changes::charter_action;
-use folkmoot_protocol::reader::is_contract_before;
+use folkmoot_protocol::reader::Feature;
 use folkmoot_protocol::site_api::ventures::PartnerState;
 use folkmoot_rules::{SeatId, Seconds};
 use folkmoot_words::{Words, say};
@@ -249,8 +249,8 @@ fn action(plan: &Plan, chain: &Model, number: usize, step: Step) -> Option<Actio
         Step::RequestShare => {
             // Before contract 0.4.3, a request replaces all earlier ones, so repeat those that are still open.
             // Another site may run such a contract.
-            let repeats = venture?.remote().is_some()
-                || is_contract_before(&venture?.state.about.group.contract, [0, 4, 3]);
+            let repeats =
+                venture?.remote().is_some() || !venture?.has(Feature::AddingShareRequests);
             let partners = venture?.joint_books()?.partners.iter();
             let asked = partners.filter(|partner| repeats && !partner.requested.is_zero());
             let mut shares: Vec<_> = asked

@@ -5,7 +5,7 @@ use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposeUnder};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::Problem;
-use folkmoot_protocol::reader::is_contract_before;
+use folkmoot_protocol::reader::Feature;
 
 use super::choices::{rule_of, under};
 use super::payees;
@@ -49,7 +49,7 @@ pub async fn try_with(
         GroupMsg::ProposeUnder(message) if message.group.is_none() => message,
         _ => return Ok(None),
     };
-    if is_contract_before(&group.state.about.group.contract, [0, 4, 4]) {
+    if !group.has(Feature::ProposersVote) {
         return Ok(None);
     }
     let payees = payees::of_new(cx, group, &message.proposal.actions).await?;

@@ -7,7 +7,7 @@ use folkmoot_api::limits::MAX_PERIOD_SECONDS;
 use folkmoot_api::msg::{ExecuteMsg, GroupMsg, KeysView, Order, OrderPlace, SeatView, Subject};
 use folkmoot_api::wallet::Holder;
 use folkmoot_protocol::intake::{Code, Problem};
-use folkmoot_protocol::reader::is_contract_before;
+use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::{ProposalId, SeatId};
 
 use crate::contract::Roster;
@@ -110,7 +110,7 @@ impl<'a> OrderValidator<'a> {
         let cache_key = format!("proposer's vote {}", self.group);
         let answer = async {
             let view = contract.group().await;
-            view.map(|view| !is_contract_before(&view.contract, [0, 4, 4]))
+            view.map(|view| Feature::ProposersVote.is_in(&view.contract))
         };
         self.intake.cached(cache_key, answer).await
     }

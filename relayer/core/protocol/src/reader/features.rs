@@ -1,0 +1,51 @@
+//! The features that older group contracts lack. Only a group's members can upgrade its contract on a real chain.
+
+use super::version::contract_numbers;
+
+/// Something that the group contract hasn't always done.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Feature {
+    /// The actions `change_rules` and `change_bylaws`.
+    NamedChanges,
+    /// One decision joins a venture, pays a share and names a representative.
+    JoiningWithShare,
+    /// A committee is funded from a round, and its budget ends with that round.
+    RoundBudgets,
+    /// The members cancel a motion that waits for its meeting.
+    RescindingMotions,
+    /// One name stands for all of the group's own procedures in a delegation.
+    DelegatingAllVotes,
+    /// Documents of reserved kinds, such as a limit for paying shared costs, have an effect.
+    ReservedDocuments,
+    /// A request for shares keeps the earlier requests that are still open.
+    AddingShareRequests,
+    /// Two changes to different special rules don't conflict.
+    MergingSpecialRules,
+    /// A proposal carries its proposer's vote.
+    ProposersVote,
+    /// Special rules can have the topic `handover`, and can give an office a quorum below half.
+    Handovers,
+    /// A new group whose voters are all groups waits for them to join.
+    WaitingForGroups,
+}
+
+impl Feature {
+    /// Returns the first version of the contract that has it.
+    const fn introduced(self) -> [u64; 3] {
+        match self {
+            Self::NamedChanges | Self::JoiningWithShare => [0, 4, 1],
+            Self::RoundBudgets
+            | Self::RescindingMotions
+            | Self::DelegatingAllVotes
+            | Self::ReservedDocuments => [0, 4, 2],
+            Self::AddingShareRequests | Self::MergingSpecialRules => [0, 4, 3],
+            Self::ProposersVote | Self::Handovers | Self::WaitingForGroups => [0, 4, 4],
+        }
+    }
+
+    /// `contract` is from the answer to the `group` query, such as `folkmoot-group 0.4.2`. One that can't be parsed
+    /// counts as current.
+    pub fn is_in(self, contract: &str) -> bool {
+        contract_numbers(contract).is_none_or(|version| version >= self.introduced())
+    }
+}

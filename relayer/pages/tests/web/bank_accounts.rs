@@ -117,6 +117,26 @@ async fn an_archive_brings_the_account_but_cannot_confirm_it() {
 }
 
 #[tokio::test]
+async fn an_archive_of_release_0_1_1_brings_its_dues_and_an_unconfirmed_account() {
+    let (mut coop, _) = Coop::with_members("members").await;
+    let download = coop.at("move?download=archive");
+    let mut archive: Value = serde_json::from_str(&coop.eve.open(&download).await.html).unwrap();
+    let rate = json!({ "amount": 4_321, "every": "year", "first_day": "2026-01-01" });
+    let plan = json!({ "rates": [rate], "bank_details": "Old Bank", "counts_from": "2026-01-01", "set_by": 1, "set_at": 1 });
+    archive["books_settings"] = json!([{ "name": "dues", "value": plan.to_string() }]);
+
+    let (_host, mut eve) = Box::pin(new_host(&coop, &ethereum("Eve").address())).await;
+    upload(&mut eve, &IMPORT, &archive.to_string()).await;
+    eve.open(&coop.at("dues")).await.shows(200, "43.21");
+    eve.open(&coop.at("bank-account"))
+        .await
+        .shows(200, "Old Bank")
+        .shows(200, "Unconfirmed");
+    let again: Value = serde_json::from_str(&eve.open(&download).await.html).unwrap();
+    assert!(!again["books_settings"].to_string().contains("Old Bank"));
+}
+
+#[tokio::test]
 async fn a_partner_on_another_site_sees_the_holders_account_and_its_change() {
     let (sites, ([mut hana, _, mut hedy], [mut sam, ..])) =
         Box::pin(TwoSites::with_venture()).await;

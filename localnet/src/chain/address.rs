@@ -76,7 +76,7 @@ pub fn module(name: &str) -> Vec<u8> {
 }
 
 /// The address of the contract with this instance number, as wasmd computes it.
-pub fn classic_contract(code_id: u64, instance: u64) -> Vec<u8> {
+pub(crate) fn classic_contract(code_id: u64, instance: u64) -> Vec<u8> {
     let mut key = b"wasm\0".to_vec();
     key.extend_from_slice(&code_id.to_be_bytes());
     key.extend_from_slice(&instance.to_be_bytes());
@@ -87,7 +87,12 @@ pub fn classic_contract(code_id: u64, instance: u64) -> Vec<u8> {
 }
 
 /// The `Instantiate2` address of a contract. `message` is empty unless the creator set `fix_msg`.
-pub fn salted_contract(checksum: &[u8], creator: &[u8], salt: &[u8], message: &[u8]) -> Vec<u8> {
+pub(crate) fn salted_contract(
+    checksum: &[u8],
+    creator: &[u8],
+    salt: &[u8],
+    message: &[u8],
+) -> Vec<u8> {
     let mut key = b"wasm\0".to_vec();
     for part in [checksum, creator, salt, message] {
         let length = u64::try_from(part.len()).unwrap_or(u64::MAX);

@@ -8,7 +8,7 @@ use prost::Message;
 use super::store::next_prefix;
 
 /// The type URL of every account on this chain.
-pub const ACCOUNT_TYPE: &str = "/cosmos.auth.v1beta1.BaseAccount";
+pub(crate) const ACCOUNT_TYPE: &str = "/cosmos.auth.v1beta1.BaseAccount";
 
 const ACCOUNTS: &[u8] = b"auth/account/";
 const NEXT_NUMBER: &[u8] = b"auth/next";
@@ -63,14 +63,14 @@ pub fn to_any(account: &BaseAccount) -> Any {
 }
 
 /// Reads a counter. A missing counter is 0.
-pub fn read_number(storage: &dyn Storage, key: &[u8]) -> u64 {
+pub(crate) fn read_number(storage: &dyn Storage, key: &[u8]) -> u64 {
     storage
         .get(key)
         .and_then(|bytes| bytes.try_into().ok())
         .map_or(0, u64::from_be_bytes)
 }
 
-pub fn write_number(storage: &mut dyn Storage, key: &[u8], number: u64) {
+pub(crate) fn write_number(storage: &mut dyn Storage, key: &[u8], number: u64) {
     storage.set(key, &number.to_be_bytes());
 }
 

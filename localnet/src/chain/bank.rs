@@ -164,7 +164,7 @@ fn burn(storage: &mut dyn Storage, from: &str, amount: &[Coin]) -> Result<Vec<Ev
 }
 
 /// The bank as a cw-multi-test module.
-pub struct BankModule {
+pub(crate) struct BankModule {
     meter: Rc<Meter>,
     prefix: String,
     /// Module accounts, which can't receive coins.

@@ -45,10 +45,10 @@ pub struct Block {
 }
 
 /// CometBFT's block protocol version.
-pub const BLOCK_PROTOCOL: u64 = 11;
+pub(crate) const BLOCK_PROTOCOL: u64 = 11;
 
 /// The public key of the only validator. It signs nothing, because the chain has no consensus.
-pub fn validator_key() -> Hash {
+pub(crate) fn validator_key() -> Hash {
     Sha256::digest(b"folkmoot-localnet validator").into()
 }
 
@@ -60,12 +60,12 @@ pub fn validator_address() -> Vec<u8> {
 }
 
 /// A placeholder hash for header fields that never change here, such as the validator set.
-pub fn constant_hash(what: &str) -> Hash {
+pub(crate) fn constant_hash(what: &str) -> Hash {
     Sha256::digest(what.as_bytes()).into()
 }
 
 /// The part set hash, which a block id contains along with the block's hash.
-pub fn part_set_hash(hash: &Hash) -> Hash {
+pub(crate) fn part_set_hash(hash: &Hash) -> Hash {
     Sha256::digest(hash).into()
 }
 
@@ -149,7 +149,7 @@ impl Block {
     }
 
     /// The Merkle root of the transaction results, which goes into the next header.
-    pub fn results_hash(&self) -> Hash {
+    pub(crate) fn results_hash(&self) -> Hash {
         let leaf = |tx: &Arc<TxRecord>| {
             let result = &tx.result;
             let numbers = (result.code, result.gas_wanted, result.gas_used);
@@ -165,7 +165,7 @@ impl Block {
     }
 
     /// Stands in for the hash of the previous block's commit signatures.
-    pub fn last_commit_hash(&self) -> Hash {
+    pub(crate) fn last_commit_hash(&self) -> Hash {
         match &self.last_hash {
             Some(hash) => Sha256::digest(part_set_hash(hash)).into(),
             None => merkle(Vec::new()),
@@ -173,7 +173,7 @@ impl Block {
     }
 
     /// CometBFT's hash of the header: a Merkle tree over its fields.
-    pub fn header_hash(&self) -> Hash {
+    pub(crate) fn header_hash(&self) -> Hash {
         let version = Consensus {
             block: BLOCK_PROTOCOL,
             app: 0,
@@ -203,7 +203,7 @@ impl Block {
 }
 
 /// The root of an RFC 6962 Merkle tree, as used by CometBFT.
-pub fn merkle(leaves: Vec<Vec<u8>>) -> Hash {
+pub(crate) fn merkle(leaves: Vec<Vec<u8>>) -> Hash {
     let hashes: Vec<Hash> = leaves
         .into_iter()
         .map(|leaf| {

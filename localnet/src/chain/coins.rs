@@ -83,11 +83,11 @@ pub fn normalise(coins: &[Coin]) -> Result<Vec<Coin>, AbciError> {
         .collect())
 }
 
-pub fn to_proto(coins: &[Coin]) -> Vec<ProtoCoin> {
+pub(crate) fn to_proto(coins: &[Coin]) -> Vec<ProtoCoin> {
     coins.iter().map(one_to_proto).collect()
 }
 
-pub fn one_to_proto(coin: &Coin) -> ProtoCoin {
+pub(crate) fn one_to_proto(coin: &Coin) -> ProtoCoin {
     ProtoCoin {
         denom: coin.denom.clone(),
         amount: coin.amount.to_string(),

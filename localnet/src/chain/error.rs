@@ -195,7 +195,7 @@ impl AbciError {
     }
 
     /// Wraps an error that a contract returned. A calling contract sees its text as well as its code.
-    pub fn from_contract(kind: Kind, text: impl fmt::Display) -> Self {
+    pub(crate) fn from_contract(kind: Kind, text: impl fmt::Display) -> Self {
         Self {
             deterministic: true,
             ..Self::new(kind, text)
@@ -270,7 +270,7 @@ pub fn from_std(error: &cosmwasm_std::StdError) -> AbciError {
 ///
 /// The wrapper around native contracts converts their own errors to kind `Other`. Errors from `cosmwasm-std` keep their
 /// kind, and a wasm contract would have printed it.
-pub fn contract_text(error: &cosmwasm_std::StdError) -> String {
+pub(crate) fn contract_text(error: &cosmwasm_std::StdError) -> String {
     match error.kind() {
         cosmwasm_std::StdErrorKind::Other => error.as_ref().to_string(),
         _ => error.to_string(),

@@ -13,33 +13,33 @@ use std::panic::resume_unwind;
 
 /// The most gas that a transaction may request or a simulation may use. It bounds how long a looping contract can block
 /// the chain.
-pub const MAX_TX: u64 = 1_000_000_000;
+pub(crate) const MAX_TX: u64 = 1_000_000_000;
 /// Ante handler with one signature: parameters, account, signature check.
-pub const TX_BASE: u64 = 24_600;
+pub(crate) const TX_BASE: u64 = 24_600;
 /// Each byte of the transaction.
-pub const TX_BYTE: u64 = 10;
+pub(crate) const TX_BYTE: u64 = 10;
 /// Each signature after the first.
-pub const EXTRA_SIGNATURE: u64 = 1_000;
+pub(crate) const EXTRA_SIGNATURE: u64 = 1_000;
 /// Moving the fee from the payer to the collector.
 pub const FEE: u64 = 18_167;
 /// Reading and writing a fee grant of about 250 bytes: two reads, two writes and an event.
-pub const FEE_GRANT: u64 = 15_000;
+pub(crate) const FEE_GRANT: u64 = 15_000;
 /// One transfer of coins.
 pub const TRANSFER: u64 = 25_300;
 /// Any contract message, excluding the cost of loading the contract.
-pub const CONTRACT_MESSAGE: u64 = 9_500;
+pub(crate) const CONTRACT_MESSAGE: u64 = 9_500;
 /// Registering a contract, excluding its `instantiate` entry point.
-pub const INSTANTIATE: u64 = 36_900;
+pub(crate) const INSTANTIATE: u64 = 36_900;
 /// Loading a contract's code for the first time in a transaction.
-pub const ENTER: u64 = 60_000;
+pub(crate) const ENTER: u64 = 60_000;
 /// Loading the same code again.
-pub const ENTER_AGAIN: u64 = 2_000;
+pub(crate) const ENTER_AGAIN: u64 = 2_000;
 /// Changing the admin of a contract.
-pub const ADMIN: u64 = 8_000;
+pub(crate) const ADMIN: u64 = 8_000;
 /// Storing code, excluding the cost per byte.
-pub const STORE_CODE: u64 = 30_000;
+pub(crate) const STORE_CODE: u64 = 30_000;
 /// Compiling one byte of uncompressed code.
-pub const CODE_BYTE: u64 = 3;
+pub(crate) const CODE_BYTE: u64 = 3;
 
 const READ: u64 = 1_000;
 const READ_BYTE: u64 = 3;
@@ -98,12 +98,12 @@ impl Meter {
     }
 
     /// Replaces the limit, and returns the old one.
-    pub fn set_limit(&self, limit: u64) -> u64 {
+    pub(crate) fn set_limit(&self, limit: u64) -> u64 {
         self.limit.replace(limit)
     }
 
     /// Overwrites the gas used, after a submessage has hit its own limit.
-    pub fn set_used(&self, used: u64) {
+    pub(crate) fn set_used(&self, used: u64) {
         self.used.set(used);
     }
 

@@ -16,7 +16,7 @@ use crate::accounts::DevAccount;
 use crate::config::{BlockMode, Config, Hosted};
 
 /// The module that receives fees.
-pub const FEE_COLLECTOR: &str = "fee_collector";
+pub(crate) const FEE_COLLECTOR: &str = "fee_collector";
 /// Anyone can request a simulation, so a hosted chain limits its gas. This is enough to create the largest group.
 const MAX_HOSTED_SIMULATION: u64 = 200_000_000;
 

@@ -8,7 +8,7 @@ use cosmwasm_std::{
     Addr, Api, CanonicalAddr, HashFunction, RecoverPubkeyError, StdResult, VerificationError,
 };
 
-pub struct CachingApi {
+pub(crate) struct CachingApi {
     inner: MockApi,
 }
 

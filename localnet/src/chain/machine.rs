@@ -20,7 +20,7 @@ use super::tx::{Ante, ChainParams, DecodedTx, Mode, SignatureCheck};
 use super::wasm::{Keeper, Native, WasmModule};
 
 /// The cw-multi-test application with this chain's modules.
-pub type ChainApp = App<
+pub(crate) type ChainApp = App<
     BankModule,
     CachingApi,
     Store,
@@ -228,7 +228,7 @@ impl Machine {
     }
 
     /// Runs a query under the query gas limit.
-    pub fn run_query<T>(
+    pub(crate) fn run_query<T>(
         &self,
         query: impl FnOnce(&Self) -> Result<T, AbciError>,
     ) -> Result<T, AbciError> {
@@ -239,7 +239,7 @@ impl Machine {
     }
 
     /// Looks up the account number and public key of `address`, if it has an account.
-    pub fn signer_account(&self, address: &str) -> Option<super::tx::SignerAccount> {
+    pub(crate) fn signer_account(&self, address: &str) -> Option<super::tx::SignerAccount> {
         auth::load(self.storage(), address).map(|account| super::tx::signer_account(&account))
     }
 

@@ -29,7 +29,7 @@ mod tx;
 mod wasm;
 
 pub use actor::client::ChainClient;
-pub use actor::public_client::PublicClient;
+pub(crate) use actor::public_client::PublicClient;
 pub use actor::start::{StartError, start};
 pub use persistence::chain_file::ChainFile;
 pub use persistence::checkpoint::Checkpoint;

@@ -7,7 +7,7 @@ use super::error::{AbciError, Kind};
 use super::gas::{Meter, OutOfGas};
 
 /// Runs `action`, and reports a panic or running out of gas as the SDK does.
-pub fn catch_panic<T>(
+pub(crate) fn catch_panic<T>(
     meter: &Meter,
     action: impl FnOnce() -> Result<T, AbciError>,
 ) -> Result<T, AbciError> {

@@ -52,12 +52,12 @@ impl Request {
 }
 
 /// The error for a body that can't be parsed.
-pub fn parse_error(error: &serde_json::Error) -> RpcError {
+pub(crate) fn parse_error(error: &serde_json::Error) -> RpcError {
     RpcError::parse(format!("error unmarshaling request: {error}"))
 }
 
 /// Moves a value into an object. `json!` would make a deep copy of it.
-pub fn with_field(mut object: Value, name: &str, value: Value) -> Value {
+pub(crate) fn with_field(mut object: Value, name: &str, value: Value) -> Value {
     object[name] = value;
     object
 }

@@ -27,22 +27,22 @@ impl RpcError {
     }
 
     /// The body is JSON, but the request is not acceptable.
-    pub fn invalid_request(data: impl Into<String>) -> Self {
+    pub(crate) fn invalid_request(data: impl Into<String>) -> Self {
         Self::new(-32600, "Invalid Request", data)
     }
 
     /// There is no such method.
-    pub fn method_not_found() -> Self {
+    pub(crate) fn method_not_found() -> Self {
         Self::new(-32601, "Method not found", "")
     }
 
     /// The parameters are invalid for the method.
-    pub fn invalid_params(data: impl Into<String>) -> Self {
+    pub(crate) fn invalid_params(data: impl Into<String>) -> Self {
         Self::new(-32602, "Invalid params", data)
     }
 
     /// Whether this is an "Invalid params" error.
-    pub fn is_about_params(&self) -> bool {
+    pub(crate) fn is_about_params(&self) -> bool {
         self.code == Self::invalid_params("").code
     }
 

@@ -159,7 +159,7 @@ pub enum ParamEncoding {
 
 impl ParamEncoding {
     /// Builds an "Invalid params" error with CometBFT's wording.
-    pub fn invalid_params(self, reason: impl Display) -> RpcError {
+    pub(crate) fn invalid_params(self, reason: impl Display) -> RpcError {
         let encoding = match self {
             Self::Json => "json",
             Self::Http => "http",
@@ -172,7 +172,7 @@ impl ParamEncoding {
 
 impl Method {
     /// Whether this is one of the development methods, which bypass every rule.
-    pub fn is_dev_method(&self) -> bool {
+    pub(crate) fn is_dev_method(&self) -> bool {
         matches!(
             self,
             Self::FolkmootAdvanceTime { .. }

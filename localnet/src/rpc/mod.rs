@@ -21,7 +21,7 @@ mod websocket;
 
 pub use backend::{Backend, Notification};
 pub(crate) use envelope::Request;
-pub use envelope::with_field;
+pub(crate) use envelope::with_field;
 pub use error::RpcError;
 pub(crate) use http::answer;
 pub use method::Method;

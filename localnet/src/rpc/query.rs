@@ -98,7 +98,7 @@ impl Query {
     }
 
     /// The value in a condition `key = value`, if the query has one.
-    pub fn required_value(&self, key: &str) -> Option<&str> {
+    pub(crate) fn required_value(&self, key: &str) -> Option<&str> {
         self.conditions
             .iter()
             .find_map(|condition| match &condition.test {

@@ -71,7 +71,7 @@ impl ChainClient {
 
     /// Returns a client whose simulations and queries are limited to `gas_cap`, or to the chain's own limit if that is
     /// lower.
-    pub fn with_gas_cap(&self, gas_cap: u64) -> Self {
+    pub(crate) fn with_gas_cap(&self, gas_cap: u64) -> Self {
         Self {
             gas_cap,
             ..self.clone()
@@ -142,7 +142,7 @@ impl ChainClient {
     }
 
     /// Stops the actor without waiting for it.
-    pub fn stop_soon(&self) {
+    pub(crate) fn stop_soon(&self) {
         let (reply, _) = oneshot::channel();
         // Sending fails only if the actor has already stopped.
         drop(self.commands.send(Command::Stop { reply }));

@@ -98,7 +98,7 @@ impl Actor {
     }
 
     /// Moves disk syncs to another thread, if the chain has a file.
-    pub fn sync_in_background(&mut self) -> Result<(), FileError> {
+    pub(crate) fn sync_in_background(&mut self) -> Result<(), FileError> {
         let log = self.parts.database.defer_syncs()?;
         self.syncer = log.map(Syncer::spawn).transpose()?;
         Ok(())

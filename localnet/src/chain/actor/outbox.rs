@@ -62,7 +62,7 @@ impl Outbox {
         }
     }
 
-    pub fn hold_head(&mut self, head: Head) {
+    pub(crate) fn hold_head(&mut self, head: Head) {
         self.held_head = head;
     }
 

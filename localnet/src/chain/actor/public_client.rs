@@ -14,7 +14,7 @@ const MAX_GAS: u64 = 20_000_000;
 const MAX_SEARCH_BYTES: usize = 512;
 
 /// Passes one call at a time to the chain, so that the site's own calls wait for at most one public call.
-pub struct PublicClient {
+pub(crate) struct PublicClient {
     client: ChainClient,
     permit: Arc<Semaphore>,
 }

@@ -12,7 +12,7 @@ use super::outbox::Outbox;
 use crate::chain::persistence::database::FileError;
 
 /// Sends each outbox once everything that was committed before it is on disk.
-pub struct Syncer {
+pub(crate) struct Syncer {
     queue: Sender<Batch>,
     progress: Arc<Progress>,
     thread: JoinHandle<()>,

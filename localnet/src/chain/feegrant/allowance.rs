@@ -35,7 +35,7 @@ fn pack<M: Name>(message: &M) -> Any {
 
 impl Allowance {
     /// Decodes an allowance according to its type URL.
-    pub fn of_any(any: Option<&Any>) -> Result<Self, AbciError> {
+    pub(crate) fn of_any(any: Option<&Any>) -> Result<Self, AbciError> {
         let none = || AbciError::new(Kind::NoAllowance, "failed to get allowance");
         let any = any.ok_or_else(none)?;
         let is = |expected: String| any.type_url == expected;

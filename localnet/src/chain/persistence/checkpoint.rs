@@ -35,7 +35,7 @@ impl Checkpoint {
     }
 }
 
-pub fn state_hash(store: &Store) -> HexBinary {
+pub(crate) fn state_hash(store: &Store) -> HexBinary {
     let mut hash = Sha256::new();
     for part in store.records().flat_map(<[_; 2]>::from) {
         hash.update((part.len() as u64).to_be_bytes());
@@ -92,7 +92,7 @@ pub fn check_order(before: &Versions, after: &Versions) -> Result<(), String> {
 
 /// Calls `migrate` on each instance of these contracts. An instance that refuses keeps its records, so that one damaged
 /// group can't stop a whole site.
-pub fn migrate_contracts(machine: &mut Machine, versions: &Versions) {
+pub(crate) fn migrate_contracts(machine: &mut Machine, versions: &Versions) {
     let keeper = Rc::clone(&machine.keeper);
     let block = machine.app.block_info();
     machine.meter.start(u64::MAX);

@@ -54,7 +54,7 @@ pub enum FileError {
 
 /// What a path holds, judged by its first bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum FileKind {
+pub(crate) enum FileKind {
     /// No file, or an empty one.
     Missing,
     Sqlite,
@@ -85,7 +85,7 @@ impl FileKind {
 }
 
 /// Returns `path` with `suffix` appended to its file name.
-pub fn sibling(path: &Path, suffix: &str) -> PathBuf {
+pub(crate) fn sibling(path: &Path, suffix: &str) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(suffix);
     name.into()
@@ -192,7 +192,7 @@ impl Database {
         });
     }
 
-    pub fn has_uncommitted_writes(&self) -> bool {
+    pub(crate) fn has_uncommitted_writes(&self) -> bool {
         !self.connection.is_autocommit()
     }
 
@@ -216,7 +216,7 @@ impl Database {
 
     /// Stops commits from syncing, and returns the write-ahead log, which the caller must sync in
     /// their place. A database without a file is left as it is.
-    pub fn defer_syncs(&self) -> Result<Option<File>, FileError> {
+    pub(crate) fn defer_syncs(&self) -> Result<Option<File>, FileError> {
         // This sync covers a process that was killed after a commit but before syncing it.
         let log = synced_log(&self.connection)?;
         if log.is_some() {
@@ -240,7 +240,7 @@ impl Database {
         Ok(text.map(|text| serde_json::from_str(&text)).transpose()?)
     }
 
-    pub fn set_meta(&self, key: &str, value: &impl Serialize) -> Result<(), FileError> {
+    pub(crate) fn set_meta(&self, key: &str, value: &impl Serialize) -> Result<(), FileError> {
         let text = serde_json::to_string(value)?;
         let insert = "INSERT OR REPLACE INTO meta VALUES (?, ?)";
         self.write(|connection| connection.execute(insert, [key, &text]).map(drop));

@@ -152,7 +152,7 @@ impl Ledger {
         found.into_iter().max().map(Position)
     }
 
-    pub fn tx_at(&self, position: Position) -> Option<Arc<TxRecord>> {
+    pub(crate) fn tx_at(&self, position: Position) -> Option<Arc<TxRecord>> {
         let found = self.database.read(|db| txs(db, [position.0; 2]));
         found.into_iter().next()
     }
@@ -166,7 +166,7 @@ impl Ledger {
     }
 
     /// The transactions in these blocks with an event of this type about an address. See [`is_indexed`].
-    pub fn positions_about(
+    pub(crate) fn positions_about(
         &self,
         event: &str,
         address: &str,
@@ -196,7 +196,7 @@ impl Ledger {
     }
 
     /// Appends an empty block, which takes only a few bytes.
-    pub fn append_idle(&mut self, nanos: u64) -> Arc<Block> {
+    pub(crate) fn append_idle(&mut self, nanos: u64) -> Arc<Block> {
         let last = self.last().filter(|_| self.tip.len() <= MAX_IDLE);
         let Some(last) = last.filter(|last| last.nanos <= nanos) else {
             return self.append(nanos, Vec::new());

@@ -50,7 +50,7 @@ pub fn paginate<T>(
 }
 
 /// Paginates as wasmd does: by key only, and without a total count.
-pub fn paginate_by_key<T>(
+pub(crate) fn paginate_by_key<T>(
     all: Vec<T>,
     req: Option<&PageRequest>,
 ) -> Result<(Vec<T>, Option<PageResponse>), AbciError> {
@@ -71,7 +71,7 @@ fn by_key(req: Option<&PageRequest>) -> Result<PageRequest, AbciError> {
 
 /// Like [`paginate_by_key`], for a contract's storage, which may be too large to read whole. Its page
 /// keys are storage keys, as on wasmd. `range` reads from a start key up to an end key.
-pub fn paginate_storage<I: Iterator<Item = Record>>(
+pub(crate) fn paginate_storage<I: Iterator<Item = Record>>(
     range: impl FnOnce(Option<&[u8]>, Option<&[u8]>, Order) -> I,
     req: Option<&PageRequest>,
 ) -> Result<(Vec<Record>, Option<PageResponse>), AbciError> {

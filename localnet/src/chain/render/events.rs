@@ -31,7 +31,7 @@ pub fn attributes(tx: &TxRecord) -> Attributes {
 }
 
 /// The `Tx` event.
-pub fn tx_event(tx: Arc<TxRecord>) -> Notification {
+pub(crate) fn tx_event(tx: Arc<TxRecord>) -> Notification {
     let mut all = of_event("Tx");
     all.extend(attributes(&tx));
     Notification {
@@ -61,7 +61,7 @@ fn omit_zero_values(value: &mut Value) {
 }
 
 /// The `NewBlock` event.
-pub fn new_block(block: Arc<Block>) -> Notification {
+pub(crate) fn new_block(block: Arc<Block>) -> Notification {
     Notification {
         kind: "tendermint/event/NewBlock",
         render: Box::new(move || block_data(&block)),
@@ -84,7 +84,7 @@ fn block_data(block: &Block) -> Value {
 }
 
 /// The `NewBlockHeader` event.
-pub fn new_header(block: Arc<Block>) -> Notification {
+pub(crate) fn new_header(block: Arc<Block>) -> Notification {
     Notification {
         kind: "tendermint/event/NewBlockHeader",
         render: Box::new(move || json!({"header": blocks::header(&block)})),

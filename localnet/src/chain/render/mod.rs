@@ -10,9 +10,10 @@ use base64::engine::general_purpose::STANDARD;
 use cosmrs::tendermint::Time;
 
 pub use blocks::{block, block_id, commit, header, meta};
-pub use events::{new_block, new_header, tx_event};
+pub(crate) use events::{new_block, new_header, tx_event};
 pub use node::{consensus_params, genesis, net_info, status, validators};
-pub use results::{block_results, broadcast, check_tx, no_result, query, refused, tx, tx_result};
+pub(crate) use results::no_result;
+pub use results::{block_results, broadcast, check_tx, query, refused, tx, tx_result};
 
 pub fn base64(bytes: &[u8]) -> String {
     STANDARD.encode(bytes)

@@ -73,7 +73,7 @@ pub fn net_info() -> Value {
 }
 
 /// The consensus parameters as they appear in block results, which omit zero values.
-pub fn updated_params() -> Value {
+pub(crate) fn updated_params() -> Value {
     let mut params = params();
     params["version"] = json!({});
     params["abci"] = json!({});

@@ -43,7 +43,7 @@ pub fn tx_result(result: &TxResult) -> Value {
 }
 
 /// The empty result of a transaction that was not executed.
-pub fn no_result() -> Value {
+pub(crate) fn no_result() -> Value {
     tx_result(&TxResult {
         code: 0,
         codespace: String::new(),

@@ -84,7 +84,7 @@ impl Store {
     }
 
     /// The size of the open block's writes, in bytes.
-    pub fn changed_bytes(&self) -> usize {
+    pub(crate) fn changed_bytes(&self) -> usize {
         let changes = self.changes.borrow();
         let sizes = changes.iter();
         let sizes = sizes.map(|(key, value)| key.len() + value.as_ref().map_or(0, Vec::len));

@@ -135,7 +135,7 @@ impl Iterator for Merged<'_> {
 }
 
 /// The smallest key above all keys that start with `prefix`.
-pub fn next_prefix(prefix: &[u8]) -> Option<Vec<u8>> {
+pub(crate) fn next_prefix(prefix: &[u8]) -> Option<Vec<u8>> {
     let last = prefix.iter().rposition(|byte| *byte != u8::MAX)?;
     let mut next = prefix.get(..=last)?.to_vec();
     if let Some(byte) = next.last_mut() {

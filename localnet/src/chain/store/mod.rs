@@ -5,4 +5,5 @@ mod layer;
 mod table;
 
 pub use journal::{Journal, Store};
-pub use layer::{Changes, Layer, apply, next_prefix};
+pub(crate) use layer::next_prefix;
+pub use layer::{Changes, Layer, apply};

@@ -84,7 +84,7 @@ impl Table {
         self.clear_cache();
     }
 
-    pub fn clear_cache(&self) {
+    pub(crate) fn clear_cache(&self) {
         self.cache.take();
     }
 

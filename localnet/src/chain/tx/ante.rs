@@ -55,7 +55,7 @@ pub struct ChainParams {
 }
 
 /// One run of the ante handler.
-pub struct Ante<'a> {
+pub(crate) struct Ante<'a> {
     pub params: &'a ChainParams,
     pub meter: &'a Meter,
     /// The height of the block that would include the transaction.
@@ -262,7 +262,7 @@ impl Ante<'_> {
 }
 
 /// Extracts the fields that signature verification needs.
-pub fn signer_account(account: &BaseAccount) -> SignerAccount {
+pub(crate) fn signer_account(account: &BaseAccount) -> SignerAccount {
     SignerAccount {
         account_number: account.account_number,
         pub_key: account.pub_key.as_ref().and_then(|key| key_bytes(key).ok()),

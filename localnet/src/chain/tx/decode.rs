@@ -11,7 +11,7 @@ use crate::chain::gas::MAX_TX;
 use crate::chain::{address, coins};
 
 /// CometBFT's limit for one transaction.
-pub const MAX_TX_BYTES: usize = 1024 * 1024;
+pub(crate) const MAX_TX_BYTES: usize = 1024 * 1024;
 const MAX_MEMO: usize = 256;
 /// The SDK's limit on signatures, which also bounds the work of checking them.
 const MAX_SIGNATURES: usize = 7;

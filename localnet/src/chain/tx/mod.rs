@@ -8,7 +8,10 @@ mod message;
 mod verify;
 
 pub use admission::Admission;
-pub use ante::{Ante, ChainParams, Mode, signer_account};
-pub use decode::{DecodedTx, MAX_TX_BYTES, decode};
+pub(crate) use ante::{Ante, signer_account};
+pub use ante::{ChainParams, Mode};
+pub(crate) use decode::MAX_TX_BYTES;
+pub use decode::{DecodedTx, decode};
 pub use message::Msg;
-pub use verify::{SignatureCheck, SignerAccount, is_amino, verify};
+pub(crate) use verify::is_amino;
+pub use verify::{SignatureCheck, SignerAccount, verify};

@@ -14,7 +14,7 @@ use super::decode::DecodedTx;
 use crate::chain::error::{AbciError, Kind};
 
 /// The only supported key type.
-pub const PUBKEY_TYPE: &str = "/cosmos.crypto.secp256k1.PubKey";
+pub(crate) const PUBKEY_TYPE: &str = "/cosmos.crypto.secp256k1.PubKey";
 
 /// The parts of a signer's account that verification needs.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -71,7 +71,7 @@ pub fn verify(
 }
 
 /// Whether a transaction was signed as browser wallets and Ledgers sign.
-pub fn is_amino(tx: &DecodedTx) -> bool {
+pub(crate) fn is_amino(tx: &DecodedTx) -> bool {
     let mut modes = tx.signer_infos.iter().map(mode);
     modes.any(|mode| mode == Some(SignMode::LegacyAminoJson))
 }

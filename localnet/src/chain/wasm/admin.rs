@@ -20,7 +20,7 @@ const MIGRATE: EntryPoint = EntryPoint {
 impl Keeper {
     /// Lets a contract update its records after a later native contract took over its code id. There is no transaction, so
     /// the response is dropped.
-    pub fn migrate_in_place(
+    pub(crate) fn migrate_in_place(
         &self,
         ctx: &Ctx<'_>,
         storage: &mut dyn Storage,

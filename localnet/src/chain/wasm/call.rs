@@ -21,10 +21,10 @@ use crate::chain::store::{Changes, Layer, apply};
 /// wasmd's limit on nested queries, which also bounds the stack.
 const MAX_QUERY_DEPTH: u32 = 10;
 /// wasmd's limit on nested contract calls.
-pub const MAX_CALL_DEPTH: u32 = 500;
+pub(crate) const MAX_CALL_DEPTH: u32 = 500;
 
 /// Counts one level of nesting until it is dropped, even by a panic.
-pub struct DepthGuard<'a>(&'a Cell<u32>);
+pub(crate) struct DepthGuard<'a>(&'a Cell<u32>);
 
 impl<'a> DepthGuard<'a> {
     /// Increments `depth`, or fails if it has reached `limit`.
@@ -44,7 +44,7 @@ impl Drop for DepthGuard<'_> {
 }
 
 /// How an entry point appears in error messages.
-pub struct EntryPoint {
+pub(crate) struct EntryPoint {
     /// The location in an out-of-gas error.
     pub location: &'static str,
     /// The kind of error to report when the contract returns one.
@@ -72,7 +72,7 @@ fn catch_contract_panic<T>(
 }
 
 /// The message of a panic, if it has one.
-pub fn panic_text(payload: &(dyn std::any::Any + Send)) -> &str {
+pub(crate) fn panic_text(payload: &(dyn std::any::Any + Send)) -> &str {
     let string = payload.downcast_ref::<String>().map(String::as_str);
     string
         .or_else(|| payload.downcast_ref::<&str>().copied())

@@ -20,7 +20,7 @@ const INSTANTIATE: EntryPoint = EntryPoint {
     error_kind: Kind::InstantiateFailed,
 };
 /// The parameters of `Instantiate` or `Instantiate2`.
-pub struct Instantiation {
+pub(crate) struct Instantiation {
     pub code_id: u64,
     pub admin: Option<String>,
     pub msg: Binary,

@@ -15,7 +15,7 @@ use crate::chain::{address, bank, coins};
 
 /// The application context in which a message runs.
 #[derive(Clone, Copy)]
-pub struct Ctx<'a> {
+pub(crate) struct Ctx<'a> {
     /// Address validation and cryptography.
     pub api: &'a dyn Api,
     /// Routes messages and queries to other modules.
@@ -24,7 +24,7 @@ pub struct Ctx<'a> {
 }
 
 /// Runs contracts and keeps their records.
-pub struct Keeper {
+pub(crate) struct Keeper {
     pub(super) prefix: String,
     natives: Vec<Native>,
     pub(super) journal: Rc<Journal>,

@@ -22,18 +22,21 @@ use cosmwasm_std::{Addr, Api, Binary, BlockInfo, Empty, Querier, Record, StdErro
 use cosmwasm_std::{Order, Storage, WasmMsg, WasmQuery};
 use cw_multi_test::{AppResponse, Contract, ContractData, CosmosRouter, Wasm, WasmSudo};
 
-pub use call::panic_text;
-pub use instantiate::Instantiation;
-pub use keeper::{Ctx, Keeper};
-pub use native::{Native, version_numbers};
-pub use querier::ContractQuerier;
-pub use records::{code, code_bytes, contracts, everybody, genesis_codes, native_of};
-pub use records::{codes, contract, contracts_of_code, contracts_of_creator, history, raw_prefix};
-pub use storage::ContractStorage;
+pub(crate) use call::panic_text;
+pub(crate) use instantiate::Instantiation;
+pub(crate) use keeper::{Ctx, Keeper};
+pub use native::Native;
+pub(crate) use native::version_numbers;
+pub(crate) use querier::ContractQuerier;
+pub use records::{code, code_bytes, contracts, everybody};
+pub use records::{codes, contract, history};
+pub(crate) use records::{contracts_of_code, contracts_of_creator, raw_prefix};
+pub(crate) use records::{genesis_codes, native_of};
+pub(crate) use storage::ContractStorage;
 pub use validate::json;
 
 /// Adapts the keeper to cw-multi-test. The chain holds a second reference to the keeper.
-pub struct WasmModule(pub Rc<Keeper>);
+pub(crate) struct WasmModule(pub Rc<Keeper>);
 
 impl Wasm<Empty, Empty> for WasmModule {
     fn execute(

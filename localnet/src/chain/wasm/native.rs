@@ -12,9 +12,9 @@ use serde::Deserialize;
 use crate::chain::error::{AbciError, Kind};
 
 /// The name of the custom section that identifies a contract.
-pub const SECTION: &str = "folkmoot.contract";
+pub(crate) const SECTION: &str = "folkmoot.contract";
 /// wasmd's size limit for code, compressed or not.
-pub const MAX_WASM: usize = 800 * 1024;
+pub(crate) const MAX_WASM: usize = 800 * 1024;
 
 /// A native contract that runs in place of wasm code.
 pub struct Native {
@@ -39,7 +39,7 @@ impl Native {
 }
 
 /// Parses a version for comparison. As text, 1.10.0 would sort before 1.9.0.
-pub fn version_numbers(version: &str) -> Option<Vec<u64>> {
+pub(crate) fn version_numbers(version: &str) -> Option<Vec<u64>> {
     version.split('.').map(|part| part.parse().ok()).collect()
 }
 

@@ -14,7 +14,7 @@ use crate::chain::error::{AbciError, Kind, from_std};
 use crate::chain::store::{Changes, Layer};
 
 /// The querier that a running contract uses.
-pub struct ContractQuerier<'a> {
+pub(crate) struct ContractQuerier<'a> {
     pub router: &'a dyn CosmosRouter<ExecC = Empty, QueryC = Empty>,
     pub api: &'a dyn Api,
     /// The state as the contract sees it.

@@ -36,7 +36,7 @@ fn position_bytes(position: &AbsoluteTxPosition) -> [u8; 16] {
 }
 
 /// The key prefix of a contract's own storage, in the format that cw-multi-test expects.
-pub fn raw_prefix(address: &str) -> Vec<u8> {
+pub(crate) fn raw_prefix(address: &str) -> Vec<u8> {
     let namespace = [b"contract_data/", address.as_bytes()].concat();
     let mut prefix = Vec::with_capacity(namespace.len() + 8);
     for part in [b"wasm".as_slice(), &namespace] {
@@ -54,7 +54,7 @@ pub fn contract(storage: &dyn Storage, address: &str) -> Result<ContractInfo, Ab
         .ok_or_else(|| AbciError::new(Kind::NoSuchContract, format!("address {address}")))
 }
 
-pub fn save_contract(storage: &mut dyn Storage, address: &str, info: &ContractInfo) {
+pub(crate) fn save_contract(storage: &mut dyn Storage, address: &str, info: &ContractInfo) {
     storage.set(&of_contract(CONTRACT, address), &info.encode_to_vec());
 }
 
@@ -66,7 +66,11 @@ pub fn history(storage: &dyn Storage, address: &str) -> Vec<ContractCodeHistoryE
 }
 
 /// Appends to a contract's history, and moves the contract to its new code in the index.
-pub fn append_history(storage: &mut dyn Storage, address: &str, entry: &ContractCodeHistoryEntry) {
+pub(crate) fn append_history(
+    storage: &mut dyn Storage,
+    address: &str,
+    entry: &ContractCodeHistoryEntry,
+) {
     let past = history(storage, address);
     if let Some(last) = past.last() {
         storage.remove(&by_code_key(last, address));
@@ -84,7 +88,7 @@ fn by_code_key(entry: &ContractCodeHistoryEntry, address: &str) -> Vec<u8> {
 }
 
 /// Adds a contract to the index by creator.
-pub fn list_by_creator(storage: &mut dyn Storage, info: &ContractInfo, address: &str) {
+pub(crate) fn list_by_creator(storage: &mut dyn Storage, info: &ContractInfo, address: &str) {
     let position = info.created.as_ref().map_or([0; 16], position_bytes);
     let space = of_contract(BY_CREATOR, &info.creator);
     storage.set(&[&space[..], &position, address.as_bytes()].concat(), &[]);
@@ -100,12 +104,12 @@ pub fn contracts(storage: &dyn Storage) -> Vec<String> {
 }
 
 /// The contracts that run this code, in the order in which they started to.
-pub fn contracts_of_code(storage: &dyn Storage, id: u64) -> Vec<String> {
+pub(crate) fn contracts_of_code(storage: &dyn Storage, id: u64) -> Vec<String> {
     addresses(storage, &of_code(BY_CODE, id))
 }
 
 /// The contracts that this account created, oldest first.
-pub fn contracts_of_creator(storage: &dyn Storage, creator: &str) -> Vec<String> {
+pub(crate) fn contracts_of_creator(storage: &dyn Storage, creator: &str) -> Vec<String> {
     addresses(storage, &of_contract(BY_CREATOR, creator))
 }
 
@@ -139,7 +143,7 @@ pub fn codes(storage: &dyn Storage) -> Vec<(u64, CodeInfo)> {
 }
 
 /// The codes that were stored at genesis, with their ids.
-pub fn genesis_codes(storage: &dyn Storage) -> Vec<(u64, CodeInfo)> {
+pub(crate) fn genesis_codes(storage: &dyn Storage) -> Vec<(u64, CodeInfo)> {
     let codes = codes(storage).into_iter();
     codes
         .take_while(|(id, _)| code_bytes(storage, *id).is_empty())
@@ -147,7 +151,7 @@ pub fn genesis_codes(storage: &dyn Storage) -> Vec<(u64, CodeInfo)> {
 }
 
 /// The name and version of the native contract that runs this code.
-pub fn native_of(storage: &dyn Storage, id: u64) -> Result<(String, String), AbciError> {
+pub(crate) fn native_of(storage: &dyn Storage, id: u64) -> Result<(String, String), AbciError> {
     storage
         .get(&of_code(NATIVE, id))
         .and_then(|bytes| serde_json::from_slice(&bytes).ok())
@@ -172,7 +176,7 @@ pub struct NewCode<'a> {
 }
 
 /// Stores a code under the next id.
-pub fn add_code(storage: &mut dyn Storage, new: &NewCode<'_>) -> Result<u64, AbciError> {
+pub(crate) fn add_code(storage: &mut dyn Storage, new: &NewCode<'_>) -> Result<u64, AbciError> {
     let id = read_number(storage, CODE_COUNT).saturating_add(1);
     write_number(storage, CODE_COUNT, id);
     let info = CodeInfo {
@@ -199,7 +203,7 @@ pub fn everybody() -> AccessConfig {
 }
 
 /// Allocates an instance number. Like wasmd, it counts from 1, and `Instantiate2` does not use it.
-pub fn next_instance(storage: &mut dyn Storage) -> u64 {
+pub(crate) fn next_instance(storage: &mut dyn Storage) -> u64 {
     let number = read_number(storage, INSTANCE_COUNT).saturating_add(1);
     write_number(storage, INSTANCE_COUNT, number);
     number

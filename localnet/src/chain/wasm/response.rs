@@ -15,7 +15,7 @@ use crate::chain::error::{AbciError, Kind, from_std};
 use crate::chain::gas::{ENTER_AGAIN, OutOfGas};
 
 /// The attribute that identifies the contract that emitted an event.
-pub const CONTRACT_ATTRIBUTE: &str = "_contract_address";
+pub(crate) const CONTRACT_ATTRIBUTE: &str = "_contract_address";
 
 const REPLY: EntryPoint = EntryPoint {
     location: "Loading CosmWasm module: reply",

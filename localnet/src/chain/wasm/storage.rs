@@ -6,7 +6,7 @@ use super::records::raw_prefix;
 use crate::chain::gas::Meter;
 use crate::chain::store::{Layer, next_prefix};
 
-pub struct ContractStorage<'a> {
+pub(crate) struct ContractStorage<'a> {
     layer: Layer<'a>,
     prefix: Vec<u8>,
     meter: &'a Meter,

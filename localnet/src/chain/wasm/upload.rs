@@ -37,7 +37,7 @@ impl Keeper {
     }
 
     /// Stores a native contract at genesis, under the checksum of its wasm file.
-    pub fn store_native(
+    pub(crate) fn store_native(
         &self,
         storage: &mut dyn Storage,
         creator: &str,

@@ -213,7 +213,7 @@ async fn permanent_code(client: &Client, address: &str) -> Result<Option<u64>, C
 }
 
 /// Whether a contract calls itself a ballot box, of any release. Use [`StandardBox::runs_at`] to decide whether to trust it.
-pub async fn is_ballot_box(client: &Client, address: &str) -> Result<bool, ChainError> {
+pub(crate) async fn is_ballot_box(client: &Client, address: &str) -> Result<bool, ChainError> {
     Ok(contract_name(client, address).await?.as_deref() == Some(NAME))
 }
 

@@ -9,7 +9,7 @@ use zip::ZipArchive;
 use crate::xml;
 
 /// Returns the indexes of a sheet's hidden rows. The caller has checked the archive's unpacked size.
-pub fn xlsx_rows(file: &[u8], sheet: &str) -> Option<BTreeSet<usize>> {
+pub(crate) fn xlsx_rows(file: &[u8], sheet: &str) -> Option<BTreeSet<usize>> {
     let mut archive = ZipArchive::new(Cursor::new(file)).ok()?;
     let mut read = |path: &str| io::read_to_string(archive.by_name(path).ok()?).ok();
     let id = look_up(&read("xl/workbook.xml")?, ("name", sheet), "id")?;
@@ -52,7 +52,7 @@ fn look_up(text: &str, (key, value): (&str, &str), wanted: &str) -> Option<Strin
 }
 
 /// Returns the names of the styles that hide a sheet of an `.ods` file.
-pub fn ods_styles<'a>(root: Node<'a, '_>) -> BTreeSet<&'a str> {
+pub(crate) fn ods_styles<'a>(root: Node<'a, '_>) -> BTreeSet<&'a str> {
     let styles = xml::children(root, "automatic-styles").flat_map(|all| all.children());
     let hiding = styles.filter(|style| {
         xml::children(*style, "table-properties")

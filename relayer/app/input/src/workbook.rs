@@ -79,12 +79,12 @@ impl Budget {
     }
 }
 
-pub fn is_zip(file: &[u8]) -> bool {
+pub(crate) fn is_zip(file: &[u8]) -> bool {
     file.starts_with(b"PK\x03\x04")
 }
 
 /// Whether a file is a ZIP archive of other files. Office documents are ZIP archives too, and list their own parts.
-pub fn is_plain_zip(file: &[u8]) -> bool {
+pub(crate) fn is_plain_zip(file: &[u8]) -> bool {
     let parts = ["content.xml", "_rels/.rels", "xl/workbook.xml"];
     is_zip(file)
         && ZipArchive::new(Cursor::new(file)).is_ok_and(|archive| {

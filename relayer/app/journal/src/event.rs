@@ -12,30 +12,30 @@ use sha2::{Digest, Sha256};
 /// Network (ICN).
 pub mod names {
     /// A proposal or a mirror was opened.
-    pub const PROPOSAL_CREATED: &str = "proposal_created";
+    pub(crate) const PROPOSAL_CREATED: &str = "proposal_created";
     /// A person's ballot or a group's vote was counted.
-    pub const VOTE_CAST: &str = "vote_cast";
+    pub(crate) const VOTE_CAST: &str = "vote_cast";
     /// A proposal's receipt says that it passed.
     pub const CONSENSUS_REACHED: &str = "consensus_reached";
     /// A proposal's receipt says that it did not pass. `outcome` has the details.
     pub const PROPOSAL_REJECTED: &str = "proposal_rejected";
     /// The bank transferred `coins` `to` or `from` another address.
-    pub const COINS_MOVED: &str = "coins_moved";
+    pub(crate) const COINS_MOVED: &str = "coins_moved";
     /// The bank's `balance` doesn't match the recorded movements. The difference, `coins`, moved `in` or `out` (`way`)
     /// at some earlier time, either in a block that was not read or without an event.
-    pub const COINS_UNEXPLAINED: &str = "coins_unexplained";
+    pub(crate) const COINS_UNEXPLAINED: &str = "coins_unexplained";
     /// Saves the `content` of a `version` that may be amended, because a contract keeps only the latest.
-    pub const CONTENT_SEEN: &str = "content_seen";
+    pub(crate) const CONTENT_SEEN: &str = "content_seen";
     /// The journal has read all the history of a group that it could find, and follows the group from here on.
-    pub const GROUP_FOLLOWED: &str = "group_followed";
+    pub(crate) const GROUP_FOLLOWED: &str = "group_followed";
     /// Blocks up to the height `to` were unavailable.
-    pub const BLOCKS_MISSING: &str = "blocks_missing";
+    pub(crate) const BLOCKS_MISSING: &str = "blocks_missing";
     /// The chain was rolled back to the height `to`. Earlier events from higher blocks no longer count.
-    pub const CHAIN_SET_BACK: &str = "chain_set_back";
+    pub(crate) const CHAIN_SET_BACK: &str = "chain_set_back";
     /// A check found a row that differs from the contract's state.
-    pub const DIFFERENCE_FOUND: &str = "difference_found";
+    pub(crate) const DIFFERENCE_FOUND: &str = "difference_found";
     /// The read models must be rebuilt.
-    pub const REBUILD_REQUESTED: &str = "rebuild_requested";
+    pub(crate) const REBUILD_REQUESTED: &str = "rebuild_requested";
 }
 
 /// Something that happened on chain, or that the journal observed.

@@ -87,7 +87,7 @@ impl Letter {
     }
 
     /// Adds the headers for unsubscribing in one click (RFC 8058).
-    pub fn with_unsubscribe_url(mut self, url: String) -> Self {
+    pub(crate) fn with_unsubscribe_url(mut self, url: String) -> Self {
         self.unsubscribe_url = Some(url);
         self
     }

@@ -279,7 +279,7 @@ fn log(error: &SendError) {
 }
 
 impl Backlog<'_> {
-    pub fn remove_one(&mut self) {
+    pub(crate) fn remove_one(&mut self) {
         self.count -= 1;
         self.outbox.backlog.fetch_sub(1, Ordering::Relaxed);
     }

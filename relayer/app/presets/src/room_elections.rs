@@ -6,7 +6,7 @@ use folkmoot_api::special_rules::{SpecialRules, Topic};
 use folkmoot_rules::{Consent, Fallback, Resolving, Rule, Seconds, Silence};
 
 /// How long members can object to an appointment.
-pub const OBJECTION_PERIOD: Seconds = Seconds::days(7);
+pub(crate) const OBJECTION_PERIOD: Seconds = Seconds::days(7);
 
 const CONFIRMATION: Rule = Rule::Consent(Consent {
     max_objections: 0,

@@ -32,7 +32,7 @@ impl Refusal {
     }
 
     /// Returns the sequence that the chain expects, if this is a sequence mismatch.
-    pub fn expected_sequence(&self) -> Option<u64> {
+    pub(crate) fn expected_sequence(&self) -> Option<u64> {
         let (_, rest) = self
             .log
             .split_once("account sequence mismatch, expected ")?;

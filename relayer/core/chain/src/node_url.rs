@@ -18,7 +18,7 @@ pub(crate) fn redacted(url: &str) -> String {
 }
 
 /// Returns advice for a user whose connection to this URL failed.
-pub fn no_connection(url: &str) -> String {
+pub(crate) fn no_connection(url: &str) -> String {
     let check = "no connection can be made; check that it runs at this host and port";
     match url.strip_prefix("https://").map(host_and_port) {
         Some(host) => format!("{check}, and if it has no certificate write http://{host}"),

@@ -38,7 +38,7 @@ impl Status {
     /// Whether the node's height says nothing about the chain's yet, so that a low height is no sign of a rollback.
     ///
     /// A network that waits for its validators reports height 0, whichever height it will start at.
-    pub fn is_starting(&self) -> bool {
+    pub(crate) fn is_starting(&self) -> bool {
         self.catching_up || self.height == 0
     }
 

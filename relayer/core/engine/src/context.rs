@@ -59,13 +59,13 @@ impl Context {
     }
 
     /// Returns the writer of a group's own account.
-    pub fn own_writer(&self, group: &str) -> Result<Writer, JobError> {
+    pub(crate) fn own_writer(&self, group: &str) -> Result<Writer, JobError> {
         let writer = self.accounts.own(group);
         writer.ok_or_else(|| no_account(group))
     }
 
     /// Returns a writer for messages that anyone may send: the group's own account, or else the carrier.
-    pub fn any_writer(&self, group: &str) -> Result<Writer, JobError> {
+    pub(crate) fn any_writer(&self, group: &str) -> Result<Writer, JobError> {
         let writer = self.accounts.own(group).or_else(|| self.accounts.carrier());
         writer.ok_or_else(|| no_account(group))
     }

@@ -125,7 +125,7 @@ impl Handle {
     }
 
     /// Reports that ballots were stored for a proposal. `weights` saves the engine from querying the voters' weights again.
-    pub async fn ballots_stored(
+    pub(crate) async fn ballots_stored(
         &self,
         group: &str,
         proposal: ProposalId,
@@ -141,7 +141,7 @@ impl Handle {
     }
 
     /// Reports that orders were stored, so that they are submitted without waiting for the next poll.
-    pub fn orders_stored(&self) {
+    pub(crate) fn orders_stored(&self) {
         self.orders.wake();
     }
 

@@ -259,13 +259,13 @@ impl Metrics {
     }
 
     /// Counts a completed job.
-    pub fn job_done(&self, kind: &str) {
+    pub(crate) fn job_done(&self, kind: &str) {
         let kind = kind.to_owned();
         self.jobs_done.get_or_create(&JobLabels { kind }).inc();
     }
 
     /// Counts a failed attempt at a job.
-    pub fn job_failed(&self, kind: &str) {
+    pub(crate) fn job_failed(&self, kind: &str) {
         let kind = kind.to_owned();
         self.jobs_failed.get_or_create(&JobLabels { kind }).inc();
     }

@@ -117,7 +117,7 @@ impl SharedStatus {
     }
 
     /// Returns the seconds since the last block if the chain or the node has stalled. `clock` is the local Unix time.
-    pub fn stands_still(&self, clock: u64) -> Option<u64> {
+    pub(crate) fn stands_still(&self, clock: u64) -> Option<u64> {
         let now = self.now.read().unwrap_or_else(PoisonError::into_inner);
         now.trail.stalled_for(clock).map(|(idle, _)| idle)
     }

@@ -17,14 +17,14 @@ pub struct SignInChallenge {
 
 /// The personal data that a site holds about the owner of a key.
 #[derive(Serialize, Deserialize)]
-pub struct PersonalData {
+pub(crate) struct PersonalData {
     pub key: String,
     pub groups: Vec<MemberData>,
 }
 
 /// The personal data of one membership. Times are in RFC 3339 format.
 #[derive(Serialize, Deserialize)]
-pub struct MemberData {
+pub(crate) struct MemberData {
     /// The group's name.
     pub group: String,
     /// The group's address.
@@ -88,13 +88,13 @@ pub struct StoredList {
 
 /// The people in a batch who haven't joined.
 #[derive(Serialize, Deserialize)]
-pub struct Unclaimed {
+pub(crate) struct Unclaimed {
     pub can_mail: bool,
     pub invitees: Vec<UnclaimedInvitee>,
 }
 
 #[derive(Serialize, Deserialize)]
-pub struct UnclaimedInvitee {
+pub(crate) struct UnclaimedInvitee {
     pub place: u32,
     pub name: String,
     pub email: String,

@@ -13,8 +13,9 @@ mod verify;
 pub use account::{Account, AccountError, passkey, wallet_of};
 pub use assertion::Assertion;
 pub use invitation::InvitationKey;
+pub(crate) use normalize::passkeys_of;
 pub use normalize::{
-    NormalizeError, normalize_signature, normalize_text_signature, passkeys_of, unchecked_proof,
+    NormalizeError, normalize_signature, normalize_text_signature, unchecked_proof,
 };
 pub use sign::{sign_adr036, sign_eip191, sign_eip712};
 pub use sign_in::{SignIn, SignInService};

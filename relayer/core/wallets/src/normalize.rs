@@ -323,7 +323,7 @@ fn bytes_of(part: &'static str, text: &str) -> Result<Vec<u8>, NormalizeError> {
 
 /// Recovers the passkeys that could have signed a response with `authenticatorData`, `clientDataJSON` and a DER
 /// `signature`. The response doesn't name its key, and two keys match each signature.
-pub fn passkeys_of(answer: &Value) -> Vec<Wallet> {
+pub(crate) fn passkeys_of(answer: &Value) -> Vec<Wallet> {
     let part = |name| bytes_of(name, answer.get(name)?.as_str()?).ok();
     let key = |parity| {
         let hash = Sha256::new()

@@ -119,7 +119,7 @@ pub fn databases() -> impl Iterator<Item = (&'static str, Schema, &'static [&'st
 
 impl Component {
     /// Returns the name of the table that lists the migrations applied to PostgreSQL.
-    pub fn migrations_table(&self) -> String {
+    pub(crate) fn migrations_table(&self) -> String {
         (self.schema)().postgres.table_name.into_owned()
     }
 }

@@ -83,7 +83,7 @@ pub(crate) fn sync_folder(folder: &Path) -> Result<(), BackupError> {
 /// # Errors
 /// Either path can't be read, or the file system refuses the change.
 #[cfg_attr(not(unix), expect(unused_variables, reason = "only Unix has owners"))]
-pub fn match_owner(path: &Path, model: &Path) -> Result<(), BackupError> {
+pub(crate) fn match_owner(path: &Path, model: &Path) -> Result<(), BackupError> {
     #[cfg(unix)]
     {
         use std::os::unix::fs::MetadataExt;

@@ -30,7 +30,7 @@ pub const BALLOT_BOX_WASM: &[u8] = include_bytes!("../wasm/folkmoot_ballot_box.w
 pub const PROXY_WASM: &[u8] = include_bytes!("../wasm/folkmoot_proxy.wasm");
 
 /// The ballot box's name in its wasm file.
-pub const BALLOT_BOX_NAME: &str = ballot_box::CONTRACT_NAME;
+pub(crate) const BALLOT_BOX_NAME: &str = ballot_box::CONTRACT_NAME;
 
 /// The group contract, to be stored at genesis. It also runs the codes that earlier releases stored.
 ///

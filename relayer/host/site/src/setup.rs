@@ -84,7 +84,7 @@ impl SiteHost {
         self.settings.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub fn report_addresses_to(self: Arc<Self>, checks: &Checks) {
+    pub(crate) fn report_addresses_to(self: Arc<Self>, checks: &Checks) {
         checks.watch_all(address::CHECK, move || self.settings().address_checks());
     }
 

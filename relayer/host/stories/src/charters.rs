@@ -57,7 +57,7 @@ pub fn preset(name: &str, setting: &Setting) -> StoryResult<CharterSpec> {
 }
 
 /// Removes the minimum block count from review windows. A story has too few transactions to produce that many blocks.
-pub fn by_time_alone(mut charter: CharterSpec) -> CharterSpec {
+pub(crate) fn by_time_alone(mut charter: CharterSpec) -> CharterSpec {
     let stages = charter.procedures.iter_mut().flat_map(|it| &mut it.stages);
     for stage in stages {
         if let Stage::Refer(refer) = stage {
@@ -81,7 +81,7 @@ pub fn joint(rule: Rule, period: Seconds) -> CharterSpec {
 }
 
 /// Sets the rule for all of the group's own proposals.
-pub fn deciding_by(mut charter: CharterSpec, rule: Rule) -> CharterSpec {
+pub(crate) fn deciding_by(mut charter: CharterSpec, rule: Rule) -> CharterSpec {
     for procedure in &mut charter.procedures {
         for stage in &mut procedure.stages {
             if let Stage::Decide(round) = stage {

@@ -159,7 +159,7 @@ impl Person {
 }
 
 /// Sends coins for fees to everyone who has an account, in one transaction.
-pub async fn fund_accounts<'p>(
+pub(crate) async fn fund_accounts<'p>(
     host: &dyn Host,
     people: impl IntoIterator<Item = &'p Person>,
 ) -> StoryResult<()> {
@@ -167,7 +167,7 @@ pub async fn fund_accounts<'p>(
 }
 
 /// Like [`fund_accounts`], with `more` extra coins for each person.
-pub async fn fund_accounts_with<'p>(
+pub(crate) async fn fund_accounts_with<'p>(
     host: &dyn Host,
     people: impl IntoIterator<Item = &'p Person>,
     more: u128,

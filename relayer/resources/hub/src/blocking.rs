@@ -96,7 +96,7 @@ impl DedicatedThreads {
         })
     }
 
-    pub fn run_if<T: Send>(&self, is_slow: bool, work: impl FnOnce() -> T + Send) -> T {
+    pub(crate) fn run_if<T: Send>(&self, is_slow: bool, work: impl FnOnce() -> T + Send) -> T {
         if is_slow { self.run(work) } else { work() }
     }
 

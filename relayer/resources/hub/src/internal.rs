@@ -3,4 +3,4 @@
 pub use crate::blocking::DedicatedThreads;
 pub use crate::event_store::id_filter::IdFilter;
 pub use crate::opaque::Opaque;
-pub use crate::relayer::to_refusal;
+pub(crate) use crate::relayer::to_refusal;

@@ -19,7 +19,7 @@ pub trait Relayer: Send + Sync {
 }
 
 /// Converts a relayer's error. Unless its type names a rule of the commons, its status decides the rule.
-pub fn to_refusal(problem: Problem) -> Refusal {
+pub(crate) fn to_refusal(problem: Problem) -> Refusal {
     Refusal::from(wire::Problem {
         kind: problem.code.into(),
         title: problem.title,

@@ -16,7 +16,7 @@ enum State {
 
 /// Replaces typographic quotes and spaces with plain ones, and removes invisible characters and code fences. Only the syntax
 /// changes: the content of strings and comments stays, and so does the number of lines.
-pub fn straighten(format: Format, text: &str) -> String {
+pub(crate) fn straighten(format: Format, text: &str) -> String {
     let (mut plain, mut state) = (String::with_capacity(text.len()), State::Outside);
     let lines = text
         .split('\n')

@@ -8,7 +8,7 @@ use serde::de::{
 };
 
 /// Fails at the value with this path of keys and indices, which reveals the value's line.
-pub struct FailAt<'a>(pub &'a [String]);
+pub(crate) struct FailAt<'a>(pub &'a [String]);
 
 impl<'de> DeserializeSeed<'de> for FailAt<'_> {
     type Value = ();
@@ -54,7 +54,7 @@ impl<'de> Visitor<'de> for FailAt<'_> {
 }
 
 /// Fails at a key that appears twice in an object. `serde_json` would keep only the last value.
-pub struct UniqueKeys;
+pub(crate) struct UniqueKeys;
 
 impl<'de> Deserialize<'de> for UniqueKeys {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {

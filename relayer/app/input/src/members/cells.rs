@@ -3,7 +3,7 @@
 use super::problem::Fault;
 
 /// The characters that can separate cells. When a line has several, the earliest here wins.
-pub const DELIMITERS: [char; 4] = ['\t', ';', ',', '|'];
+pub(crate) const DELIMITERS: [char; 4] = ['\t', ';', ',', '|'];
 
 /// The unread part of a list.
 #[derive(Debug, Clone, Copy)]
@@ -21,11 +21,11 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    pub fn peek_line(&self) -> Option<&'a str> {
+    pub(crate) fn peek_line(&self) -> Option<&'a str> {
         self.rest.lines().next()
     }
 
-    pub fn skip_line(&mut self) {
+    pub(crate) fn skip_line(&mut self) {
         self.rest = self.rest.split_once('\n').map_or("", |(_, rest)| rest);
         self.line += 1;
     }
@@ -60,7 +60,7 @@ pub fn is_blank(line: &str) -> bool {
 }
 
 /// Whether a line is Excel's declaration of the delimiter, such as `sep=;`.
-pub fn is_declaration(line: &str) -> bool {
+pub(crate) fn is_declaration(line: &str) -> bool {
     let line = line.trim_start_matches('"').split_at_checked(4);
     line.is_some_and(|(key, rest)| key.eq_ignore_ascii_case("sep=") && is_blank(rest))
 }
@@ -123,7 +123,7 @@ impl Row {
     }
 
     /// Returns the cells that name a contributor or an observer, with their columns.
-    pub fn non_voting(&self) -> impl Iterator<Item = (usize, &str)> {
+    pub(crate) fn non_voting(&self) -> impl Iterator<Item = (usize, &str)> {
         let cells = self.cells.iter().map(String::as_str).enumerate();
         cells.filter(|(_, cell)| super::values::is_non_voting(cell))
     }

@@ -25,7 +25,7 @@ fn heading_mentions(headings: &Headings<'_>, column: usize, list: &str) -> bool 
 }
 
 /// Returns the column with the most different addresses. One that is headed `email` comes first.
-pub fn email_column(headings: &Headings<'_>, rows: &[Row]) -> Option<usize> {
+pub(crate) fn email_column(headings: &Headings<'_>, rows: &[Row]) -> Option<usize> {
     let addresses = |column: usize| {
         let cells = rows.iter().filter_map(|row| row.cell(column));
         let first = |cell| {
@@ -50,7 +50,11 @@ pub fn email_column(headings: &Headings<'_>, rows: &[Row]) -> Option<usize> {
 }
 
 /// Returns the only column of whole names, or the only two adjacent columns of single names. Empty if that isn't clear.
-pub fn name_columns(headings: &Headings<'_>, rows: &[Row], email: Option<usize>) -> Vec<usize> {
+pub(crate) fn name_columns(
+    headings: &Headings<'_>,
+    rows: &[Row],
+    email: Option<usize>,
+) -> Vec<usize> {
     let cells = |column: usize| rows.iter().filter_map(move |row| row.cell(column));
     let holds_names = |column: &usize| {
         let different = cells(*column).collect::<HashSet<_>>().len();

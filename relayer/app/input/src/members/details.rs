@@ -181,7 +181,7 @@ pub fn guess(
 }
 
 /// Whether a row adds up the others. It would otherwise be a member who owns every share again.
-pub fn is_total(meanings: &Meanings, row: &Row) -> bool {
+pub(crate) fn is_total(meanings: &Meanings, row: &Row) -> bool {
     let is_amount =
         |(column, meaning): &(usize, Meaning)| meaning.is_money() && row.cell(*column).is_some();
     let others = (0..row.cells.len()).filter(|column| !meanings.of(*column).is_money());

@@ -8,7 +8,7 @@ use crate::file::{DecodeError, decode};
 use crate::workbook::{self, Sheet, WorkbookError, is_zip};
 
 /// Ends the line of a row that the spreadsheet hides.
-pub const HIDDEN_MARK: &str = "\t[hidden]";
+pub(crate) const HIDDEN_MARK: &str = "\t[hidden]";
 /// Starts the line above each of several sheets, such as `[sheet] 2027`.
 const SHEET_MARK: &str = "[sheet] ";
 
@@ -70,7 +70,7 @@ pub fn sheets_in(text: &str) -> Vec<(&str, &str)> {
 }
 
 /// Also returns the numbers of the lines that had the mark.
-pub fn without_hidden_marks(text: &str) -> (String, Vec<usize>) {
+pub(crate) fn without_hidden_marks(text: &str) -> (String, Vec<usize>) {
     let mut lines = Vec::new();
     let mut hidden = Vec::new();
     for (number, line) in (1..).zip(text.split('\n')) {

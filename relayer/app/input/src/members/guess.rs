@@ -13,11 +13,11 @@ use super::values::{self, is_wallet};
 use super::{content, details, lapse};
 
 /// The most columns whose meaning can be chosen.
-pub const MAX_COLUMNS: usize = 200;
+pub(crate) const MAX_COLUMNS: usize = 200;
 const MAX_SAMPLES: usize = 3;
 
 /// Returns the columns that have content.
-pub fn filled_columns(rows: &[Row]) -> BTreeSet<usize> {
+pub(crate) fn filled_columns(rows: &[Row]) -> BTreeSet<usize> {
     rows.iter()
         .flat_map(|row| (0..row.cells.len()).filter(move |column| row.cell(*column).is_some()))
         .collect()

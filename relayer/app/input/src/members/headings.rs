@@ -29,13 +29,13 @@ pub const NAME: &[&str] = &[
     "navn",
 ];
 /// The headings in [`NAME`] that mean the first name beside a last name, and the last name beside a first name.
-pub const SHORT_NAME: &[&str] = &["name", "names", "nom", "naam", "namn", "navn"];
+pub(crate) const SHORT_NAME: &[&str] = &["name", "names", "nom", "naam", "namn", "navn"];
 /// Used only if there is no other name column, because such a column may hold member numbers.
 pub const PERSON: &[&str] = &[
     "member", "members", "person", "miembro", "socio", "socia", "mitglied", "membre", "adherent",
     "username", "contact",
 ];
-pub const FIRST_NAME: &[&str] = &[
+pub(crate) const FIRST_NAME: &[&str] = &[
     "firstname",
     "givenname",
     "forename",
@@ -57,8 +57,8 @@ pub const FIRST_NAME: &[&str] = &[
     "jmeno",
 ];
 /// The `van der` of a Dutch surname.
-pub const SURNAME_PREFIX: &[&str] = &["tussenvoegsel", "tussenvoegsels"];
-pub const LAST_NAME: &[&str] = &[
+pub(crate) const SURNAME_PREFIX: &[&str] = &["tussenvoegsel", "tussenvoegsels"];
+pub(crate) const LAST_NAME: &[&str] = &[
     "lastname",
     "surname",
     "familyname",
@@ -84,7 +84,7 @@ pub const LAST_NAME: &[&str] = &[
     "nazwisko",
     "prijmeni",
 ];
-pub const SECOND_LAST_NAME: &[&str] = &["segundoapellido", "apellido2", "apellidomaterno"];
+pub(crate) const SECOND_LAST_NAME: &[&str] = &["segundoapellido", "apellido2", "apellidomaterno"];
 pub const WALLET: &[&str] = &[
     "wallet",
     "wallets",
@@ -95,7 +95,7 @@ pub const WALLET: &[&str] = &[
     "billetera",
 ];
 /// Read as the wallet only if the column holds wallets.
-pub const MAYBE_WALLET: &[&str] = &["address", "account", "key", "direccion", "cuenta"];
+pub(crate) const MAYBE_WALLET: &[&str] = &["address", "account", "key", "direccion", "cuenta"];
 pub const EMAIL: &[&str] = &[
     "email",
     "emailaddress",
@@ -109,9 +109,9 @@ pub const EMAIL: &[&str] = &[
     "emailadres",
     "epost",
 ];
-pub const STANDING: &[&str] = &["standing"];
+pub(crate) const STANDING: &[&str] = &["standing"];
 /// Read as the standing only if the column names a contributor or an observer.
-pub const MAYBE_STANDING: &[&str] = &[
+pub(crate) const MAYBE_STANDING: &[&str] = &[
     "status",
     "role",
     "type",
@@ -122,7 +122,7 @@ pub const MAYBE_STANDING: &[&str] = &[
 ];
 pub const WEIGHT: &[&str] = &["fixedweight"];
 /// Read as the weight only if the column holds a weight.
-pub const MAYBE_WEIGHT: &[&str] = &["weight", "votes", "votingweight", "peso", "votos"];
+pub(crate) const MAYBE_WEIGHT: &[&str] = &["weight", "votes", "votingweight", "peso", "votos"];
 
 #[derive(Debug)]
 pub struct Headings<'a> {
@@ -144,7 +144,7 @@ impl<'a> Headings<'a> {
     }
 
     /// Finds the first row that names a name column, in a list that has no addresses.
-    pub fn of_names(text: &'a str) -> Option<Self> {
+    pub(crate) fn of_names(text: &'a str) -> Option<Self> {
         // A title such as `Members, 2027` has a known word too.
         let is_sure = |headings: &Self| {
             headings.has(&[NAME, FIRST_NAME, LAST_NAME]) && headings.spans_table()
@@ -172,12 +172,12 @@ impl<'a> Headings<'a> {
     }
 
     /// False if only its position suggests that the row holds the headings.
-    pub fn are_recognised(&self) -> bool {
+    pub(crate) fn are_recognised(&self) -> bool {
         self.has(&[NAME, PERSON, FIRST_NAME, LAST_NAME, EMAIL])
     }
 
     /// Returns empty headings for a table whose first person is in this row.
-    pub fn as_person(&self, text: &'a str) -> Self {
+    pub(crate) fn as_person(&self, text: &'a str) -> Self {
         let mut body = Cursor::new(text);
         while body.line < self.line {
             body.skip_line();
@@ -233,7 +233,7 @@ impl<'a> Headings<'a> {
     }
 
     /// Finds the headings of a table of email addresses, in any language: the row above the first address.
-    pub fn above_addresses(text: &'a str) -> Option<Self> {
+    pub(crate) fn above_addresses(text: &'a str) -> Option<Self> {
         let (first, delimiter, width) = first_address(text)?;
         let mut cursor = Cursor::new(text);
         let mut found: Option<Self> = None;

@@ -22,7 +22,7 @@ const STATUS: &str = "status membership estado situacion statut";
 /// Like `STATUS`, but most values in such a column say nothing about membership.
 const NOTES: &str = "state note notes comment remark bemerkung observaciones";
 /// `No` in such a column means that the person has lapsed.
-pub const ACTIVE: &str = "active isactive current currentmember activemember member ismember renewed activo activa aktiv actif";
+pub(crate) const ACTIVE: &str = "active isactive current currentmember activemember member ismember renewed activo activa aktiv actif";
 /// Such a column holds the last day of the membership.
 const LAST_DAY: &str = "expir enddate membershipend validuntil paiduntil paidthrough memberuntil renewaldue dateleft \
     lefton leavingdate resigned baja caducidad vencimiento austritt";
@@ -110,7 +110,7 @@ impl<'a> Column<'a> {
     }
 
     /// Whether the whole cell, or the whole heading, says that the membership has ended.
-    pub fn says_lapsed(&self, cell: &str) -> bool {
+    pub(crate) fn says_lapsed(&self, cell: &str) -> bool {
         let key = key(cell);
         match self.kind {
             Kind::Other if !self.is_type && !self.heading.is_empty() => false,
@@ -122,7 +122,7 @@ impl<'a> Column<'a> {
     }
 
     /// Whether somebody has to say what a cell means, as with the note `Former treasurer`, or `Left` under `Side`.
-    pub fn hints_at_lapse(&self, cell: &str) -> bool {
+    pub(crate) fn hints_at_lapse(&self, cell: &str) -> bool {
         let is_prose = matches!(self.kind, Kind::Status | Kind::Notes);
         let first_word = words(cell).into_iter().next().filter(|_| is_prose);
         let has_word = first_word.is_some_and(|word| is_listed(LAPSED, &word));
@@ -162,7 +162,7 @@ impl<'a> Column<'a> {
     }
 }
 
-pub struct Lapses<'a>(Vec<Column<'a>>);
+pub(crate) struct Lapses<'a>(Vec<Column<'a>>);
 
 impl<'a> Lapses<'a> {
     /// Looks at the columns that aren't read as anything else.

@@ -14,7 +14,7 @@ pub fn is_download(headings: &Headings<'_>) -> bool {
 }
 
 /// Empties the cells of a download that only this site needs, and keeps the earlier of its two joining dates.
-pub fn simplify_download(headings: &Headings<'_>, rows: &mut [Row]) {
+pub(crate) fn simplify_download(headings: &Headings<'_>, rows: &mut [Row]) {
     let earlier_date = headings.columns(&["joinedorganisation"]).next();
     for row in rows {
         if let Some(day) = earlier_date.and_then(|column| row.cell(column)) {
@@ -38,7 +38,7 @@ pub fn letters(headings: &Headings<'_>, column: usize) -> String {
 }
 
 /// The columns of a second person in each row, each with the column that holds the same detail of the first.
-pub struct SecondPeople(Vec<(usize, usize)>);
+pub(crate) struct SecondPeople(Vec<(usize, usize)>);
 
 impl SecondPeople {
     /// Returns `None` unless an unread column repeats the heading of a name, and has content.
@@ -62,7 +62,7 @@ impl SecondPeople {
         Some(Self(pairs))
     }
 
-    pub fn first_column(&self) -> usize {
+    pub(crate) fn first_column(&self) -> usize {
         self.0.first().map_or(0, |(second, _)| *second)
     }
 

@@ -14,7 +14,7 @@ const CELL_BREAK: &str = "\u{c}";
 const MIN_PHONE_DIGITS: usize = 9;
 
 /// Whether the first line that isn't a comment has the form `NAME=WALLET`.
-pub fn is_pairs(text: &str) -> bool {
+pub(crate) fn is_pairs(text: &str) -> bool {
     let mut lines = text.lines().map(str::trim);
     let first = lines.find(|line| !is_blank(line) && !line.starts_with('#'));
     first.and_then(pair).is_some()

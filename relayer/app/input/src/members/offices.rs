@@ -82,7 +82,7 @@ fn split_brackets(part: &str) -> Vec<&str> {
     }
 }
 
-pub fn offices_in(cell: &str) -> Vec<ListedOffice> {
+pub(crate) fn offices_in(cell: &str) -> Vec<ListedOffice> {
     let mut all = Vec::new();
     if is_listed(NO_OFFICE, &key(cell)) {
         return all;
@@ -102,7 +102,7 @@ pub fn offices_in(cell: &str) -> Vec<ListedOffice> {
 }
 
 /// Whether a cell has nothing that could be a kind of membership, such as `Junior`.
-pub fn has_only_usual(cell: &str) -> bool {
+pub(crate) fn has_only_usual(cell: &str) -> bool {
     let offices = offices_in(cell);
     offices
         .iter()

@@ -18,7 +18,7 @@ use crate::statement::dates::is_date;
 const MAX_VALUES: usize = 60;
 
 /// Returns a question for each value in the chosen columns of statuses.
-pub fn of_chosen(
+pub(crate) fn of_chosen(
     headings: &Headings<'_>,
     meanings: &Meanings,
     rows: &[Row],
@@ -38,7 +38,11 @@ pub fn of_chosen(
 }
 
 /// Returns the values of an unread column that a command's `--status` can name.
-pub fn of_unread(headings: &Headings<'_>, index: usize, rows: &[Row]) -> Vec<StatusQuestion> {
+pub(crate) fn of_unread(
+    headings: &Headings<'_>,
+    index: usize,
+    rows: &[Row],
+) -> Vec<StatusQuestion> {
     let kind = Column::new(headings, index).kind;
     let mut all = questions(headings, index, rows);
     all.retain(|question| !is_date(&question.value));

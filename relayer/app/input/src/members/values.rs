@@ -19,7 +19,7 @@ pub fn split_wallets(text: &str) -> Option<(u8, Vec<&str>)> {
 }
 
 /// Whether a word is meant as a wallet or another holder. The caller validates it.
-pub fn is_wallet(word: &str) -> bool {
+pub(crate) fn is_wallet(word: &str) -> bool {
     let is_address = |part: &str| {
         let is_long = part.len() >= MIN_ADDRESS && part.bytes().any(|byte| byte.is_ascii_digit());
         is_long || part.starts_with("0x") || part.starts_with("0X")
@@ -29,13 +29,13 @@ pub fn is_wallet(word: &str) -> bool {
 }
 
 /// Whether any word of a line is meant as a wallet.
-pub fn has_wallet(line: &str) -> bool {
+pub(crate) fn has_wallet(line: &str) -> bool {
     line.split(|character: char| !character.is_ascii_alphanumeric())
         .any(is_wallet)
 }
 
 /// Whether any cell of a list is a wallet. The long ids in the exports of other programs aren't.
-pub fn has_wallet_cell(text: &str) -> bool {
+pub(crate) fn has_wallet_cell(text: &str) -> bool {
     let is_id = |word: &str| word.bytes().all(|byte| byte.is_ascii_hexdigit());
     let mut words = text.split(|one: char| one.is_whitespace() || ",;|=\"'".contains(one));
     words.any(|word| is_wallet(word) && !is_id(word))
@@ -88,14 +88,14 @@ pub fn has_email(name: &str) -> bool {
 
 /// Whether a cell of an email column is meant as an address, even a mistyped one such as `ann.example.org`. A note such as
 /// `by post` isn't.
-pub fn is_meant_as_email(cell: &str) -> bool {
+pub(crate) fn is_meant_as_email(cell: &str) -> bool {
     let starts_with_letters =
         |rest: &str| rest.chars().take_while(char::is_ascii_alphabetic).count() >= 2;
     cell.contains(['@', '＠']) || is_error(cell) || cell.split('.').skip(1).any(starts_with_letters)
 }
 
 /// Whether a cell is a spreadsheet's error value, such as `#REF!`, `#¿NOMBRE?` or `#N/A`.
-pub fn is_error(cell: &str) -> bool {
+pub(crate) fn is_error(cell: &str) -> bool {
     let is_code = |code: &str| code.ends_with(['!', '?']) || ["N/A", "N/D", "NV"].contains(&code);
     cell.strip_prefix('#').is_some_and(is_code) && !cell.contains(char::is_lowercase)
 }
@@ -110,14 +110,14 @@ pub fn standing(cell: &str) -> Option<Standing> {
 }
 
 /// Like [`standing`], but also reads plurals such as `Observers`. Outside a table, a plural could be part of a name.
-pub fn standing_in_table(cell: &str) -> Option<Standing> {
+pub(crate) fn standing_in_table(cell: &str) -> Option<Standing> {
     let cell = cell.to_lowercase();
     let mut endings = ["", "s", "es"].into_iter();
     endings.find_map(|ending| standing(cell.strip_suffix(ending)?))
 }
 
 /// Whether a cell of a table names a contributor or an observer.
-pub fn is_non_voting(cell: &str) -> bool {
+pub(crate) fn is_non_voting(cell: &str) -> bool {
     standing_in_table(cell).is_some_and(|standing| !standing.is_core())
 }
 

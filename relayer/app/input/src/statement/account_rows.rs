@@ -18,7 +18,7 @@ fn has_account_number(text: &str) -> bool {
 }
 
 /// Finds an unused column that may give each row one of several accounts.
-pub fn likely_column(table: &Table, layout: &Layout) -> Option<usize> {
+pub(crate) fn likely_column(table: &Table, layout: &Layout) -> Option<usize> {
     let rows: Vec<_> = table.rows.iter().filter(|row| row.is_data()).collect();
     let mut candidates = Vec::new();
     for (index, heading) in table.headings.iter().enumerate() {
@@ -48,17 +48,17 @@ pub fn likely_column(table: &Table, layout: &Layout) -> Option<usize> {
 }
 
 /// The account of each of a table's rows. A row that names none belongs to the account above it.
-pub struct AccountRows(Vec<String>);
+pub(crate) struct AccountRows(Vec<String>);
 
 impl AccountRows {
-    pub fn by_column(table: &Table, column: usize) -> Self {
+    pub(crate) fn by_column(table: &Table, column: usize) -> Self {
         Self::new(table, "", |row| {
             Some(row.cell(column).to_owned()).filter(|cell| !cell.is_empty() && row.is_data())
         })
     }
 
     /// Returns `None` unless a title such as `Account 12345678` returns with another number.
-    pub fn by_titles(table: &Table) -> Option<Self> {
+    pub(crate) fn by_titles(table: &Table) -> Option<Self> {
         let label = |row: &Row| {
             let text = row.text();
             let label = text.split(char::is_numeric).next().unwrap_or_default();

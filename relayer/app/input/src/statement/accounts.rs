@@ -34,7 +34,7 @@ impl Part {
             && self.transactions == other.transactions
     }
 
-    pub fn note_currency(&mut self, code: &str, books: Books<'_>) {
+    pub(crate) fn note_currency(&mut self, code: &str, books: Books<'_>) {
         if !code.is_empty() && !code.eq_ignore_ascii_case(books.currency) {
             self.foreign_currency
                 .get_or_insert_with(|| code.chars().take(8).collect());

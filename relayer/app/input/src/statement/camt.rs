@@ -9,7 +9,7 @@ use super::money::exact;
 use super::outcome::{LeftOut, ReadError, Reason, Transaction};
 use crate::xml::{self, attribute, children, find, text};
 
-pub fn is_camt(text: &str) -> bool {
+pub(crate) fn is_camt(text: &str) -> bool {
     text.trim_start().starts_with('<') && text.contains("BkToCstmr")
 }
 

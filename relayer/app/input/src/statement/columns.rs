@@ -24,7 +24,7 @@ struct Guess<'a> {
 }
 
 /// Returns a role for each column, and whether the roles are certain enough to go on without asking.
-pub fn infer(table: &Table, books: Books<'_>) -> (Vec<Role>, bool) {
+pub(crate) fn infer(table: &Table, books: Books<'_>) -> (Vec<Role>, bool) {
     let sample = || table.rows.iter().take(SAMPLE);
     let mut rows: Vec<_> = sample().filter(|row| row.is_data()).collect();
     if rows.is_empty() {

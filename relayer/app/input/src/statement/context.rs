@@ -49,7 +49,7 @@ pub fn sum(amounts: impl IntoIterator<Item = i64>) -> i64 {
 }
 
 /// Returns a layout's id: the FNV-1a hash of what identifies the layout. Ids are stored, so this must not change.
-pub fn layout_id(text: &str) -> String {
+pub(crate) fn layout_id(text: &str) -> String {
     let hash = text.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
     });

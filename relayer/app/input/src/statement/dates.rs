@@ -141,7 +141,7 @@ pub fn is_date(cell: &str) -> bool {
     Written::parse(cell).is_some()
 }
 
-pub fn month_called(word: &str) -> Option<i16> {
+pub(crate) fn month_called(word: &str) -> Option<i16> {
     let is_named = |names: &str| names.split(' ').any(|name| name.starts_with(word));
     let mut months = (1..).zip(MONTHS).filter(|(_, names)| is_named(names));
     let (month, _) = months.next()?;

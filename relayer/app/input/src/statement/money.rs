@@ -123,7 +123,7 @@ impl<'a> Money<'a> {
     }
 
     /// Whether its only separator could mark either thousands or decimals, as in `1,500`.
-    pub fn is_ambiguous(self) -> bool {
+    pub(crate) fn is_ambiguous(self) -> bool {
         let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
         (self.number.split_once(['.', ','])).is_some_and(|(whole, rest)| {
             let is_group = (1..=3).contains(&whole.len()) && !whole.starts_with('0');
@@ -143,7 +143,7 @@ impl<'a> Money<'a> {
     }
 
     /// Whether it has a separator, a sign or a currency, unlike an account or cheque number.
-    pub fn looks_like_money(self) -> bool {
+    pub(crate) fn looks_like_money(self) -> bool {
         self.number.contains(['.', ',']) || self.mark != Mark::None || self.unit.is_some()
     }
 
@@ -177,7 +177,7 @@ pub fn exact(text: &str, books: Books<'_>) -> Option<i64> {
 }
 
 /// Whether a text is a currency's code, in either case, or its symbol.
-pub fn is_unit(text: &str) -> bool {
+pub(crate) fn is_unit(text: &str) -> bool {
     let is_symbol = || {
         let symbol = text.to_lowercase();
         SYMBOLS
@@ -189,7 +189,7 @@ pub fn is_unit(text: &str) -> bool {
 }
 
 /// Whether a code or symbol can stand for a currency.
-pub fn stands_for(unit: &str, currency: &str) -> bool {
+pub(crate) fn stands_for(unit: &str, currency: &str) -> bool {
     let symbol = unit.to_lowercase();
     unit.eq_ignore_ascii_case(currency)
         || currencies_of_symbol(unit).contains(&currency)
@@ -198,7 +198,7 @@ pub fn stands_for(unit: &str, currency: &str) -> bool {
 }
 
 /// Returns the currency in a heading such as `Amount (GBP)`, `Betrag in €` or `amount_usd`.
-pub fn unit_in(heading: &str) -> Option<&str> {
+pub(crate) fn unit_in(heading: &str) -> Option<&str> {
     /// These codes are also ordinary words.
     const WORDS: &str = "all bob cup gel mad mop pen sos top try";
     let mut words = heading.split(|one: char| one.is_whitespace() || "()[]_/,:-".contains(one));

@@ -20,7 +20,7 @@ struct Field<'a> {
     lines: Vec<&'a str>,
 }
 
-pub fn is_mt940(text: &str) -> bool {
+pub(crate) fn is_mt940(text: &str) -> bool {
     let has = |tags: &[&str]| (text.lines().filter_map(tagged)).any(|(tag, _)| tags.contains(&tag));
     has(&["20", "25"]) && has(&["60F", "60M", "61"])
 }

@@ -20,7 +20,7 @@ struct Tag {
     value: String,
 }
 
-pub fn is_ofx(text: &str) -> bool {
+pub(crate) fn is_ofx(text: &str) -> bool {
     let start: String = text.chars().take(2_000).collect();
     let start = start.to_ascii_uppercase();
     start.contains("<OFX>")
@@ -237,7 +237,7 @@ pub fn doubt(parsed: &[Parsed]) -> Option<Doubt> {
     })
 }
 
-pub fn settle_signs(parsed: Vec<Parsed>, layout: &Layout) -> Result<Vec<Part>, Stop> {
+pub(crate) fn settle_signs(parsed: Vec<Parsed>, layout: &Layout) -> Result<Vec<Part>, Stop> {
     if let (Some(doubt), Some(Signs::Mixed) | None) = (doubt(&parsed), layout.signs) {
         return Err(doubt.into());
     }

@@ -9,7 +9,7 @@ use super::vocabulary as known;
 use crate::fold::{is_listed, key, mentions, words};
 
 /// Returns what most banks mean by a status.
-pub fn usual_meaning(status: &str) -> Option<Meaning> {
+pub(crate) fn usual_meaning(status: &str) -> Option<Meaning> {
     match key(status) {
         word if is_listed(known::BOOKED, &word) => Some(Meaning::Booked),
         word if is_listed(known::NOT_BOOKED, &word) => Some(Meaning::NotBooked),
@@ -18,7 +18,7 @@ pub fn usual_meaning(status: &str) -> Option<Meaning> {
 }
 
 /// Finds an unused column that may hold the booking date, which a pending row lacks.
-pub fn booking_column(table: &Table, layout: &Layout) -> Option<usize> {
+pub(crate) fn booking_column(table: &Table, layout: &Layout) -> Option<usize> {
     let is_booking = |column: usize| mentions(&words(&table.headings[column]), known::BOOKING_DATE);
     let dates = |column: usize| {
         table
@@ -46,7 +46,11 @@ pub fn booking_column(table: &Table, layout: &Layout) -> Option<usize> {
 
 /// Returns the table without the status of each pending row that changes the balance, or `None` if it has no such row.
 /// A status that the treasurer has explained is kept.
-pub fn trusting_balance(table: &Table, layout: &Layout, is_newest_first: bool) -> Option<Table> {
+pub(crate) fn trusting_balance(
+    table: &Table,
+    layout: &Layout,
+    is_newest_first: bool,
+) -> Option<Table> {
     let status = layout.column(Role::Status)?;
     let balance = layout.column(Role::Balance)?;
     let balance_at = |index: usize| table.rows[index].cell(balance);

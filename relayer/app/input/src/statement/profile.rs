@@ -60,7 +60,7 @@ impl<'a> Profile<'a> {
     }
 
     /// Whether the whole heading is listed, apart from a remark in brackets.
-    pub fn is_called(&self, list: &str) -> bool {
+    pub(crate) fn is_called(&self, list: &str) -> bool {
         is_listed(
             list,
             &key(self.heading.split('(').next().unwrap_or_default()),
@@ -75,14 +75,14 @@ impl<'a> Profile<'a> {
         self.filled().filter_map(Money::parse)
     }
 
-    pub fn may_hold_money(&self) -> bool {
+    pub(crate) fn may_hold_money(&self) -> bool {
         let is_numeric = matches!(self.kind, Kind::Numbers | Kind::Empty);
         (is_numeric || self.is_called(known::PLAIN_AMOUNT))
             && !self.mentions(known::FOREIGN)
             && !self.mentions(known::NOT_MONEY)
     }
 
-    pub fn names_currency(&self, books: Books<'_>) -> bool {
+    pub(crate) fn names_currency(&self, books: Books<'_>) -> bool {
         unit_in(self.heading).is_some_and(|unit| stands_for(unit, books.currency))
     }
 
@@ -93,11 +93,11 @@ impl<'a> Profile<'a> {
         self.cells.iter().map(value).collect()
     }
 
-    pub fn different_cells(&self) -> BTreeSet<String> {
+    pub(crate) fn different_cells(&self) -> BTreeSet<String> {
         self.filled().map(str::to_lowercase).collect()
     }
 
-    pub fn holds_directions(&self) -> bool {
+    pub(crate) fn holds_directions(&self) -> bool {
         let cells = self.different_cells();
         let is_pair = |pair: &[&str; 2]| {
             cells.len() == 2 && pair.iter().all(|letter| cells.contains(*letter))
@@ -107,11 +107,11 @@ impl<'a> Profile<'a> {
             || known::LETTER_PAIRS.iter().any(is_pair)
     }
 
-    pub fn is_identifier(&self) -> bool {
+    pub(crate) fn is_identifier(&self) -> bool {
         self.mentions(known::NOT_TEXT) || self.mentions(known::ACCOUNT)
     }
 
-    pub fn is_prose(&self) -> bool {
+    pub(crate) fn is_prose(&self) -> bool {
         [known::DESCRIPTION, known::PARTY, known::NAME]
             .iter()
             .any(|list| self.mentions(list))
@@ -119,7 +119,7 @@ impl<'a> Profile<'a> {
     }
 
     /// Whether it has a few short codes, two different values, or the heading `Type`.
-    pub fn may_hold_directions(&self) -> bool {
+    pub(crate) fn may_hold_directions(&self) -> bool {
         let cells = self.different_cells();
         let has_direction = cells.iter().any(|cell| is_direction(cell));
         if self.is_prose() && !self.mentions(known::TYPE) {
@@ -135,7 +135,7 @@ impl<'a> Profile<'a> {
     }
 
     /// Whether it has a few different values, and one is a known status.
-    pub fn may_hold_statuses(&self) -> bool {
+    pub(crate) fn may_hold_statuses(&self) -> bool {
         let cells = self.different_cells();
         let is_status = |cell: &String| {
             [known::BOOKED, known::NOT_BOOKED]
@@ -150,7 +150,7 @@ impl<'a> Profile<'a> {
     }
 
     /// Returns the role that the heading gives to a column of numbers.
-    pub fn money_role(&self) -> Option<Role> {
+    pub(crate) fn money_role(&self) -> Option<Role> {
         // `in` is no direction in `Amount in EUR`.
         let mut words = self.words.clone();
         if let Some(at) = words.iter().position(|word| word == "in")
@@ -182,7 +182,7 @@ impl<'a> Profile<'a> {
 }
 
 /// Whether every row has an amount in exactly one of two columns.
-pub fn are_exclusive(first: &Profile<'_>, second: &Profile<'_>) -> bool {
+pub(crate) fn are_exclusive(first: &Profile<'_>, second: &Profile<'_>) -> bool {
     let is_filled = |value: Option<i64>| value.is_some_and(|value| value != 0);
     let mut rows = first.values().into_iter().zip(second.values());
     rows.all(|(one, other)| is_filled(one) != is_filled(other))

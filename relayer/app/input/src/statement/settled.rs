@@ -11,7 +11,7 @@ use super::{pending, signs};
 /// The most words that are listed.
 const MAX_WORDS: usize = 40;
 
-pub fn in_table(table: &Table, layout: &Layout) -> Vec<Settled> {
+pub(crate) fn in_table(table: &Table, layout: &Layout) -> Vec<Settled> {
     let mut doubts = Vec::new();
     if layout.fees.is_some() {
         doubts.extend(

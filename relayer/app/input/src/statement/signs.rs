@@ -53,7 +53,7 @@ pub fn meaning(word: &str, layout: &Layout) -> Option<Meaning> {
     }
 }
 
-pub fn ask_word(column: usize, word: &str) -> Doubt {
+pub(crate) fn ask_word(column: usize, word: &str) -> Doubt {
     Doubt::Word {
         column,
         word: word.to_owned(),
@@ -62,7 +62,7 @@ pub fn ask_word(column: usize, word: &str) -> Doubt {
 }
 
 /// A word in the direction column may also mark rows that moved no money.
-pub fn ask_direction(column: usize, word: &str) -> Doubt {
+pub(crate) fn ask_direction(column: usize, word: &str) -> Doubt {
     let mut choices = vec![Meaning::In, Meaning::Out];
     choices.extend((!word.is_empty()).then_some(Meaning::NotBooked));
     Doubt::Word {
@@ -210,7 +210,7 @@ impl Signer<'_> {
     }
 
     /// Asks about all rows at once.
-    pub fn ask_income(&self) -> Doubt {
+    pub(crate) fn ask_income(&self) -> Doubt {
         let first = &self.entries[0];
         Doubt::Income {
             line: first.row.line,
@@ -222,7 +222,7 @@ impl Signer<'_> {
     }
 
     /// Asks what the amount column means. One row can settle that only if the file has signs.
-    pub fn ask_amounts(&self, amounts: &[i64], layout: &Layout) -> Doubt {
+    pub(crate) fn ask_amounts(&self, amounts: &[i64], layout: &Layout) -> Doubt {
         if self.is_unsigned(layout) {
             self.ask_income()
         } else {

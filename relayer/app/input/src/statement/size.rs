@@ -12,7 +12,7 @@ const ACCOUNTS: usize = 5;
 const MAX_LINES: usize = 1 << 20;
 
 /// Checks the files of one upload together.
-pub fn check_files<'a>(
+pub(crate) fn check_files<'a>(
     files: impl IntoIterator<Item = &'a [u8]>,
     books: Books<'_>,
 ) -> Result<(), ReadError> {
@@ -30,7 +30,7 @@ pub fn check_files<'a>(
     Ok(())
 }
 
-pub fn check_workbook(file: &[u8], books: Books<'_>) -> Result<(), ReadError> {
+pub(crate) fn check_workbook(file: &[u8], books: Books<'_>) -> Result<(), ReadError> {
     // Reading the workbook explains any failure to unpack it.
     let parts = workbook::unpack(file).unwrap_or_default();
     let sheets = parts
@@ -40,7 +40,7 @@ pub fn check_workbook(file: &[u8], books: Books<'_>) -> Result<(), ReadError> {
 }
 
 /// Checks one account's rows, with room for totals and pending payments.
-pub fn check_account(table: &Table, books: Books<'_>) -> Result<(), ReadError> {
+pub(crate) fn check_account(table: &Table, books: Books<'_>) -> Result<(), ReadError> {
     let Some(limit) = books.max_rows else {
         return Ok(());
     };

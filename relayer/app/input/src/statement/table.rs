@@ -10,7 +10,7 @@ use crate::fold::{key, mentions, words};
 use crate::members::cells::{Cursor, DELIMITERS};
 
 /// How many rows are examined to find the delimiter, the headings and the kind of each column.
-pub const SAMPLE: usize = 300;
+pub(crate) const SAMPLE: usize = 300;
 const MAX_COLUMNS: usize = 256;
 
 #[derive(Debug, Clone)]
@@ -43,7 +43,7 @@ impl Row {
     }
 
     /// Whether it has a date and a number.
-    pub fn is_data(&self) -> bool {
+    pub(crate) fn is_data(&self) -> bool {
         let date = self.cells.iter().position(|cell| is_date(cell));
         let mut cells = self.cells.iter().enumerate();
         date.is_some() && cells.any(|(at, cell)| Some(at) != date && Money::parse(cell).is_some())
@@ -80,7 +80,7 @@ impl Table {
         Self::of_rows(split(&text, delimiter, usize::MAX), delimiter == ',')
     }
 
-    pub fn of_sheet(rows: Vec<Vec<String>>) -> Option<Self> {
+    pub(crate) fn of_sheet(rows: Vec<Vec<String>>) -> Option<Self> {
         let rows = (1..).zip(rows).map(|(line, cells)| Row {
             line,
             cells,

@@ -97,7 +97,7 @@ impl Group {
     }
 
     /// Whether `reader` is one of a seat's [approvers](Self::approvers).
-    pub fn asks_to_approve(&self, seat: SeatId, reader: &SeatView, now: u64) -> bool {
+    pub(crate) fn asks_to_approve(&self, seat: SeatId, reader: &SeatView, now: u64) -> bool {
         self.approvers(seat, now)
             .is_some_and(|all| all.seats.contains(&reader.seat))
     }

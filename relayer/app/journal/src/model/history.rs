@@ -212,7 +212,7 @@ pub struct Movement {
 
 impl Movement {
     /// The cause of a movement that was inferred from the bank's balance. Its time is when it was noticed.
-    pub const UNEXPLAINED: &str = "unexplained";
+    pub(crate) const UNEXPLAINED: &str = "unexplained";
     /// The cause of a joint group's payment to a former partner.
     pub const PARTNER_SETTLED: &str = "partner_settled";
     /// The cause of a refund that is paid from a debt, and of the unpaid share that then counts as received. Neither

@@ -88,7 +88,7 @@ pub fn needs_identity(chain: &Model, own: &str, other: &Group) -> bool {
     !is_linked || has_namesake(chain, other)
 }
 
-pub fn has_namesake(chain: &Model, group: &Group) -> bool {
+pub(crate) fn has_namesake(chain: &Model, group: &Group) -> bool {
     // Another site chooses its groups' names, so those never make a group of this site look doubtful.
     let mut all = (chain.groups.values())
         .filter(|other| other.remote().is_none() || group.remote().is_some());

@@ -168,7 +168,7 @@ impl Index {
 }
 
 /// Whether another current member has this seat's name, apart from case.
-pub fn has_namesake(group: &Group, seat: &SeatView) -> bool {
+pub(crate) fn has_namesake(group: &Group, seat: &SeatView) -> bool {
     let hash = hash_of(&seat.name);
     let index = Index::of(group);
     let count: usize = index.parts.iter().map(|part| part.count(hash)).sum();

@@ -119,7 +119,7 @@ fn walk_up<'m>(model: &'m Model, wallet: &str) -> Vec<Membership<'m>> {
 }
 
 /// Returns the joint groups in which a group is a partner now.
-pub fn joint_groups_of<'m>(
+pub(crate) fn joint_groups_of<'m>(
     model: &'m Model,
     partner: &'m Group,
 ) -> impl Iterator<Item = &'m Group> {
@@ -187,7 +187,7 @@ fn is_suspended(group: &Group, seat: &SeatView) -> bool {
 }
 
 /// Whether a partner was among the last in a joint group that has closed. Its members go on reading that group.
-pub fn stayed_to_the_end(joint: &Group, seat: &SeatView) -> bool {
+pub(crate) fn stayed_to_the_end(joint: &Group, seat: &SeatView) -> bool {
     let mut seats = joint.state.seats.iter();
     has_joined(seat) && seats.all(|other| other.left_at.is_some() && other.left_at <= seat.left_at)
 }
@@ -199,7 +199,11 @@ pub fn has_closed(joint: &Group) -> bool {
 }
 
 /// Returns how a wallet belongs to one of the last partners of a joint group that has closed.
-pub fn last_membership<'m>(model: &'m Model, wallet: &str, joint: &str) -> Option<Membership<'m>> {
+pub(crate) fn last_membership<'m>(
+    model: &'m Model,
+    wallet: &str,
+    joint: &str,
+) -> Option<Membership<'m>> {
     walk_up(model, wallet)
         .into_iter()
         .find_map(|mut membership| {
@@ -253,12 +257,12 @@ pub fn group_in_seat<'m>(model: &'m Model, seat: &SeatView) -> Option<&'m Group>
 }
 
 /// Whether a seat had been admitted, and hadn't ended, by a Unix time.
-pub fn was_held_at(seat: &SeatView, at: u64) -> bool {
+pub(crate) fn was_held_at(seat: &SeatView, at: u64) -> bool {
     seat.since <= at && seat.left_at.is_none_or(|left_at| left_at >= at)
 }
 
 /// Returns a group, followed by its partners at every depth at a Unix time.
-pub fn with_partners_at<'m>(chain: &'m Model, group: &'m Group, at: u64) -> Vec<&'m Group> {
+pub(crate) fn with_partners_at<'m>(chain: &'m Model, group: &'m Group, at: u64) -> Vec<&'m Group> {
     let mut seen = BTreeSet::from([group.address()]);
     let mut waiting = vec![group];
     let mut found = Vec::new();
@@ -273,7 +277,7 @@ pub fn with_partners_at<'m>(chain: &'m Model, group: &'m Group, at: u64) -> Vec<
 }
 
 /// Returns the joint groups that have offered a group a seat, each with that seat.
-pub fn offers_to<'m>(chain: &'m Model, invited: &str) -> Vec<(&'m Group, &'m SeatView)> {
+pub(crate) fn offers_to<'m>(chain: &'m Model, invited: &str) -> Vec<(&'m Group, &'m SeatView)> {
     let seats = chain.seats_of(invited);
     seats
         .filter(|(_, seat)| seat.left_at.is_none() && seat.link == Some(LinkState::Offered))

@@ -27,7 +27,7 @@ pub fn of_spec(spec: &ProposalSpec) -> Option<HexBinary> {
 }
 
 /// Like [`of_spec`], for a proposal as its reader sees it. In a private group, the chain has another hash.
-pub fn as_shown(proposal: &Proposal) -> Option<HexBinary> {
+pub(crate) fn as_shown(proposal: &Proposal) -> Option<HexBinary> {
     hash_of(1, &proposal.view.title, &proposal.content).map(HexBinary::from)
 }
 

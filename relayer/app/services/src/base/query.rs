@@ -64,7 +64,7 @@ pub fn words_of(text: &str) -> HashSet<String> {
 
 /// Returns a text's distinct terms for a full-text index: its words, and each emoji or character of a script without
 /// spaces. The terms are stored, so a change here needs a migration that clears them.
-pub fn terms_of(text: &str) -> Vec<String> {
+pub(crate) fn terms_of(text: &str) -> Vec<String> {
     let text = simplified(text);
     let words = text
         .split(|one: char| one >= FIRST_UNSPACED || !one.is_alphanumeric())

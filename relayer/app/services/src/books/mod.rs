@@ -57,7 +57,8 @@ pub use joint::shares::partners;
 pub use joint_steps::decisions::{decision, partners_denom};
 pub use joint_steps::handover_steps::accept_handover;
 pub use joint_steps::to_check;
-pub use ledger::lines::{Line, itemise, latest_lines};
+pub(crate) use ledger::lines::itemise;
+pub use ledger::lines::{Line, latest_lines};
 pub use ledger::opening_entry;
 pub(crate) use ledger::payee_seat::{is_payee_seat, payee_name_of};
 pub(crate) use ledger::records::names_payer;
@@ -69,9 +70,9 @@ pub use payments::cancelling::{
 };
 pub use payments::debts::{preview_debt, record_debt, unconfirmed_payments};
 pub use payments::paying::{is_unpaid, mark_paid, receipt, require_payer};
+pub(crate) use payments::request::erase_payee_names;
 pub use payments::request::{
-    allowances, can_pay_group, erase_payee_names, payment_proposal, receipt_warning,
-    request_payment,
+    allowances, can_pay_group, payment_proposal, receipt_warning, request_payment,
 };
 pub use recording::differences::{enter_difference, propose_paying_claim, propose_write_off};
 pub use recording::discards::discard_with_reason;
@@ -95,7 +96,8 @@ pub use views::announcements::announcements;
 pub(crate) use views::duplicates::{check_new_entry, check_new_payments};
 pub(crate) use views::plain_income;
 pub use views::previews::{consequences, unpaid_dues};
-pub use views::status::{Status, held_balances, released_status, status};
+pub(crate) use views::status::released_status;
+pub use views::status::{Status, held_balances, status};
 pub use views::tasks::tasks;
 pub(crate) use views::updates::new_debts;
 pub use views::updates::updates;

@@ -60,7 +60,7 @@ impl Gap {
 }
 
 /// Tells a group's members that this site has begun to miss something from one of the group's links.
-pub fn gap_notices(cx: Context<'_>, group: &Group) -> Vec<Notice> {
+pub(crate) fn gap_notices(cx: Context<'_>, group: &Group) -> Vec<Notice> {
     let mut all = Vec::new();
     for proxy in group.proxies() {
         let Some(link) = cx.links.and_then(|links| links.status(proxy.address())) else {

@@ -35,7 +35,7 @@ impl GasPrice {
     }
 
     /// Returns the price at which `gas` costs `fee`, rounded up to nine decimal places. Returns 0 if `gas` is 0.
-    pub fn of_fee(fee: u128, gas: u64, denom: &str) -> Self {
+    pub(crate) fn of_fee(fee: u128, gas: u64, denom: &str) -> Self {
         const SCALE: u32 = 9;
         let units = fee.saturating_mul(10_u128.pow(SCALE));
         Self {

@@ -9,7 +9,7 @@ use secrecy::SecretString;
 use crate::{SignerError, derive, key_of_hex};
 
 /// The standard derivation path of an Ethereum wallet's first account.
-pub const ETHEREUM_PATH: &str = "m/44'/60'/0'/0/0";
+pub(crate) const ETHEREUM_PATH: &str = "m/44'/60'/0'/0/0";
 
 /// An Ethereum private key held in memory. Its `Debug` output shows only the address.
 #[derive(Clone)]

@@ -21,7 +21,8 @@ use secrecy::SecretString;
 
 use crate::{LocalSigner, folded};
 pub use error::KeystoreError;
-pub use ethereum::{ETHEREUM_PATH, EthereumSigner};
+pub(crate) use ethereum::ETHEREUM_PATH;
+pub use ethereum::EthereumSigner;
 pub use name::KeyName;
 pub use passphrase::{PASSPHRASE_VARIABLE, passphrase_of_environment, passphrase_of_file};
 use secret::{MAX_WORK_FACTOR, Secret};

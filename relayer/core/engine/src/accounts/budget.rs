@@ -11,7 +11,7 @@ use tracing::warn;
 use crate::context::Context;
 
 /// The kind under which orders appear in budgets and metrics, alongside the kinds of job.
-pub const CARRY_ORDERS: &str = "carry_orders";
+pub(crate) const CARRY_ORDERS: &str = "carry_orders";
 /// The kind for statements from a partner that sends unusually many. Like orders, they leave a reserve for ballots.
 pub(crate) const LINK_EXCESS: &str = "link_excess";
 
@@ -66,7 +66,13 @@ impl Context {
 
     /// Returns why `fee` exceeds the budget after `spent` today, if it does. One seat can send many orders, so orders
     /// leave a reserve for ballots. Everything else leaves a reserve for roll-ups.
-    pub fn over_budget(&self, group: &str, kind: &str, spent: u128, fee: u128) -> Option<String> {
+    pub(crate) fn over_budget(
+        &self,
+        group: &str,
+        kind: &str,
+        spent: u128,
+        fee: u128,
+    ) -> Option<String> {
         let budget = self.accounts.budget();
         let kept = match kind {
             CARRY_ORDERS | LINK_EXCESS => 40,

@@ -13,7 +13,7 @@ use folkmoot_chain::clock::Clock;
 use folkmoot_chain::{BlockFeed, Client, Prices, Signer, SignerError, Writer, WriterConfig};
 
 use crate::settings::{Fees, SigningKeys};
-pub use budget::CARRY_ORDERS;
+pub(crate) use budget::CARRY_ORDERS;
 pub(crate) use budget::{BudgetCharge, LINK_EXCESS, budget_kind};
 pub use fee_payers::FeePayers;
 
@@ -157,7 +157,7 @@ impl Accounts {
     }
 
     /// Returns the address that pays an account's fees through a grant, if any. The granter pays its own fees.
-    pub fn granter_of(&self, address: &str) -> Option<&str> {
+    pub(crate) fn granter_of(&self, address: &str) -> Option<&str> {
         let granter = self.config.fee_granter.as_deref();
         granter.filter(|granter| *granter != address)
     }

@@ -33,7 +33,7 @@ pub fn node_error(error: ChainError) -> Problem {
 }
 
 /// Logs a database failure. The client isn't told the cause, because it can name a file.
-pub fn store_error(error: StoreError) -> Problem {
+pub(crate) fn store_error(error: StoreError) -> Problem {
     tracing::warn!(%error, "a request could not be answered");
     database_unavailable()
 }

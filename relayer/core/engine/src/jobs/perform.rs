@@ -15,7 +15,7 @@ pub struct Done {
 
 /// A job that the scheduler can run.
 #[async_trait]
-pub trait Perform: Send + Sync {
+pub(crate) trait Perform: Send + Sync {
     /// Does the work, unless the contract shows that it is already done.
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError>;
 }

@@ -10,7 +10,7 @@ use super::{
 };
 
 /// Returns the implementation of a planned job. Each is named after its [`folkmoot_plan::Kind`].
-pub fn performer(job: Job) -> Box<dyn Perform> {
+pub(crate) fn performer(job: Job) -> Box<dyn Perform> {
     performer_with(job, None)
 }
 

@@ -18,7 +18,7 @@ use crate::groups::convert::seat_of;
 /// The result of a ballot or an order, as stored with its receipt.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum ReceiptResult {
+pub(crate) enum ReceiptResult {
     /// The group counted it.
     Cast {
         /// The seat that it counted for.

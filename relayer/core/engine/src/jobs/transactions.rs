@@ -78,7 +78,7 @@ impl Context {
     }
 
     /// Checks whether the job's latest attempts paid a fee and failed.
-    pub async fn has_paid_for(&self, key: &Key) -> Result<bool, JobError> {
+    pub(crate) async fn has_paid_for(&self, key: &Key) -> Result<bool, JobError> {
         let mut store = self.store.read().await?;
         let job = store.jobs().lookup(&key.to_string()).await?;
         store.cancel().await?;
@@ -113,7 +113,7 @@ impl Context {
     }
 
     /// Like [`Context::write`], but sends nothing if `check` objects to the simulated events.
-    pub async fn write_unless(
+    pub(crate) async fn write_unless(
         &self,
         writer: &Writer,
         key: &Key,

@@ -24,7 +24,8 @@ use crate::leadership::Leadership;
 use crate::peers::HeightAndTime;
 use crate::scheduler::retry;
 use crate::settings::ProposalIdFn;
-pub use outcome::{OrderOutcome, order_events};
+pub(crate) use outcome::OrderOutcome;
+pub use outcome::order_events;
 
 /// The polling interval without pending orders, and with them or while other processes may store some.
 const INTERVAL: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs(1));

@@ -15,7 +15,7 @@ const CONTRACT: &str = "_contract_address";
 
 /// An order's result as it is stored. Without `opened`, its JSON is that of [`ReceiptResult`].
 #[derive(Debug, Serialize, Deserialize)]
-pub struct OrderOutcome {
+pub(crate) struct OrderOutcome {
     /// Whether the order was applied, and in which block.
     #[serde(flatten)]
     pub said: ReceiptResult,

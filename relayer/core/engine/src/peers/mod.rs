@@ -164,12 +164,12 @@ impl Peers {
 }
 
 /// Returns the API path at which a relayer accepts ballots.
-pub fn ballots_path(group: &str, proposal: u64) -> String {
+pub(crate) fn ballots_path(group: &str, proposal: u64) -> String {
     format!("/api/v1/groups/{group}/proposals/{proposal}/ballots")
 }
 
 /// Returns the API path at which a relayer accepts orders.
-pub fn orders_path(group: &str) -> String {
+pub(crate) fn orders_path(group: &str) -> String {
     format!("/api/v1/groups/{group}/orders")
 }
 

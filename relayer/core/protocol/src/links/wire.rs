@@ -17,7 +17,7 @@ pub const RELEASE: &str = env!("CARGO_PKG_VERSION");
 /// The longest body of a request or response, in bytes.
 pub const MAX_ENVELOPE_BYTES: usize = 1_000_000;
 /// The most statements in one message, and the most probes.
-pub const MAX_STATEMENTS: usize = 30;
+pub(crate) const MAX_STATEMENTS: usize = 30;
 /// The total size of the statements' texts in one message, in bytes. Escaping them twice can quadruple it.
 pub const MAX_STATEMENT_BYTES: usize = 96_000;
 /// How far a message's time may be from the receiver's clock, in seconds.

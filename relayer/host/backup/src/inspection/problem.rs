@@ -52,7 +52,7 @@ impl Item {
     }
 
     /// Whether only a backup can bring its data back.
-    pub const fn is_irreplaceable(self) -> bool {
+    pub(crate) const fn is_irreplaceable(self) -> bool {
         matches!(self, Self::Chain | Self::Pages | Self::Commons)
     }
 }

@@ -87,7 +87,7 @@ impl Instance {
     }
 
     #[cfg(test)]
-    pub fn memory_bytes(&self) -> usize {
+    pub(crate) fn memory_bytes(&self) -> usize {
         self.memory.data_size(&self.store)
     }
 

@@ -49,7 +49,7 @@ impl Template {
     }
 
     /// Replaces fields by their path below `app_state`.
-    pub fn set_all<const N: usize>(
+    pub(crate) fn set_all<const N: usize>(
         &mut self,
         fields: [(&str, Value); N],
     ) -> Result<(), GenesisError> {

@@ -67,7 +67,7 @@ impl<'h> Group<'h> {
     }
 
     /// Tries to create a group. Its address is computed in advance so that it can be its own admin.
-    pub async fn try_create(
+    pub(crate) async fn try_create(
         host: &'h dyn Host,
         name: &str,
         charter: CharterSpec,
@@ -126,7 +126,7 @@ impl<'h> Group<'h> {
     }
 
     /// Returns an action that replaces the current charter. Durations are in story time.
-    pub async fn amend_action(&self, charter: CharterSpec) -> StoryResult<Action> {
+    pub(crate) async fn amend_action(&self, charter: CharterSpec) -> StoryResult<Action> {
         Ok(Action::AmendCharter {
             version: self.view().await?.charter_version,
             charter: Box::new(self.charter(charter)),
@@ -167,7 +167,7 @@ impl<'h> Group<'h> {
     }
 
     /// Returns the ID of a holder's seat, or fails if it has none.
-    pub async fn seat_id_of(&self, holder: &str) -> StoryResult<SeatId> {
+    pub(crate) async fn seat_id_of(&self, holder: &str) -> StoryResult<SeatId> {
         let seat = self
             .seat_of(holder)
             .await?
@@ -211,7 +211,7 @@ impl<'h> Group<'h> {
     }
 
     /// Returns an action that accepts a seat in a parent group. The lead time is in story time.
-    pub fn join_action(&self, above: &Group<'_>, lead_time: Seconds) -> Action {
+    pub(crate) fn join_action(&self, above: &Group<'_>, lead_time: Seconds) -> Action {
         Action::Join {
             group: above.address.clone(),
             lead_time: self.host.setting().time.on_chain(lead_time),

@@ -11,7 +11,7 @@ use crate::people::Person;
 
 impl<'h> Group<'h> {
     /// Returns an action that asks `house` to oversee this group. The response time is in story time.
-    pub fn appoint_house_action(&self, house: &Group<'_>, response_time: Seconds) -> Action {
+    pub(crate) fn appoint_house_action(&self, house: &Group<'_>, response_time: Seconds) -> Action {
         Action::AppointHouse {
             group: house.address.clone(),
             response_time: self.host.setting().time.on_chain(response_time),
@@ -19,7 +19,11 @@ impl<'h> Group<'h> {
     }
 
     /// Returns an action that agrees to oversee `reviewed`. The response time is in story time.
-    pub fn become_house_action(&self, reviewed: &Group<'_>, response_time: Seconds) -> Action {
+    pub(crate) fn become_house_action(
+        &self,
+        reviewed: &Group<'_>,
+        response_time: Seconds,
+    ) -> Action {
         Action::BecomeHouse {
             group: reviewed.address.clone(),
             response_time: self.host.setting().time.on_chain(response_time),
@@ -51,7 +55,10 @@ impl<'h> Group<'h> {
     }
 
     /// Returns the concerns that this house's members raised about a decision.
-    pub async fn concerns_about(&self, reviewed: &Proposal<'_>) -> StoryResult<Vec<ConcernView>> {
+    pub(crate) async fn concerns_about(
+        &self,
+        reviewed: &Proposal<'_>,
+    ) -> StoryResult<Vec<ConcernView>> {
         self.query(&QueryMsg::Concerns {
             group: reviewed.group.address.clone(),
             proposal: reviewed.id,
@@ -79,7 +86,7 @@ impl<'h> Group<'h> {
     }
 
     /// Has a member of this house propose a veto, which immediately puts the decision on hold.
-    pub async fn propose_veto(
+    pub(crate) async fn propose_veto(
         &self,
         by: &Person,
         reviewed: &Proposal<'_>,
@@ -105,7 +112,7 @@ impl Proposal<'_> {
     }
 
     /// Returns the house's verdict, if it has given one.
-    pub async fn house_verdict(&self) -> StoryResult<Option<HouseWord>> {
+    pub(crate) async fn house_verdict(&self) -> StoryResult<Option<HouseWord>> {
         let stages = self.view().await?.stages;
         let mut reviews = stages.into_iter().filter_map(|stage| stage.review);
         Ok(reviews.find_map(|review| review.word))

@@ -47,7 +47,7 @@ impl<'h> Proposal<'h> {
     }
 
     /// Returns the Unix time of the latest ballot.
-    pub async fn last_ballot_at(&self) -> StoryResult<u64> {
+    pub(crate) async fn last_ballot_at(&self) -> StoryResult<u64> {
         let query = QueryMsg::Ballots {
             proposal: self.id,
             start_after: None,
@@ -67,7 +67,7 @@ impl<'h> Proposal<'h> {
     }
 
     /// Checks that the proposal passed, but that execution failed with a recorded reason.
-    pub async fn expect_execution_failed(&self, title: &str) -> StoryResult<()> {
+    pub(crate) async fn expect_execution_failed(&self, title: &str) -> StoryResult<()> {
         let view = self.view().await?;
         let what = format!("the result of \"{title}\" in {}", self.group.name);
         let found = (view.status, view.failure.is_some());
@@ -79,25 +79,25 @@ impl<'h> Proposal<'h> {
     }
 
     /// Fails unless the proposal has this status.
-    pub async fn expect_status(&self, status: Status) -> StoryResult<()> {
+    pub(crate) async fn expect_status(&self, status: Status) -> StoryResult<()> {
         let found = self.view().await?.status;
         expect(self.describe("status"), &found, &status)
     }
 
     /// Fails unless the proposal currently has this outcome.
-    pub async fn expect_outcome(&self, outcome: Decided) -> StoryResult<()> {
+    pub(crate) async fn expect_outcome(&self, outcome: Decided) -> StoryResult<()> {
         let found = self.view().await?.outcome;
         expect(self.describe("outcome"), &found, &outcome)
     }
 
     /// Fails unless [`Self::weights`] returns these values.
-    pub async fn expect_weights(&self, weights: [u128; 4]) -> StoryResult<()> {
+    pub(crate) async fn expect_weights(&self, weights: [u128; 4]) -> StoryResult<()> {
         let found = self.weights().await?;
         expect(self.describe("votes"), &found, &weights)
     }
 
     /// Fails unless [`Self::vote_of`] returns this vote for the group.
-    pub async fn expect_vote_of(
+    pub(crate) async fn expect_vote_of(
         &self,
         group: &Group<'h>,
         vote: Option<(UpstreamBallot, bool)>,
@@ -161,7 +161,7 @@ impl<'h> Proposal<'h> {
     }
 
     /// Returns the result of rolling up this mirror.
-    pub async fn roll_up_result(&self) -> StoryResult<RollUpView> {
+    pub(crate) async fn roll_up_result(&self) -> StoryResult<RollUpView> {
         self.view()
             .await?
             .roll_up
@@ -246,7 +246,7 @@ impl<'h> Proposal<'h> {
     }
 
     /// Returns the signed ballots of the people who have no account.
-    pub async fn sign_ballots(
+    pub(crate) async fn sign_ballots(
         &self,
         ballots: &[(&Person, Choice)],
     ) -> StoryResult<Vec<SignedBallot>> {

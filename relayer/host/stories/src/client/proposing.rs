@@ -20,12 +20,12 @@ impl<'h> Group<'h> {
     }
 
     /// Returns the most recently opened proposal.
-    pub async fn latest_proposal(&self) -> StoryResult<Proposal<'h>> {
+    pub(crate) async fn latest_proposal(&self) -> StoryResult<Proposal<'h>> {
         Ok(self.proposal(ProposalId(self.view().await?.proposals)))
     }
 
     /// Tries to open a proposal.
-    pub async fn try_propose(
+    pub(crate) async fn try_propose(
         &self,
         by: &Account,
         spec: ProposalSpec,
@@ -81,7 +81,7 @@ impl<'h> Group<'h> {
     }
 
     /// Like [`Self::approve`], and checks that the proposal was executed.
-    pub async fn pass_and_execute(
+    pub(crate) async fn pass_and_execute(
         &self,
         people: &[&Person],
         title: &str,
@@ -96,7 +96,7 @@ impl<'h> Group<'h> {
     }
 
     /// Like [`Self::approve`], and checks that execution failed with a recorded reason.
-    pub async fn pass_and_expect_failure(
+    pub(crate) async fn pass_and_expect_failure(
         &self,
         people: &[&Person],
         title: &str,

@@ -9,7 +9,7 @@ use crate::error::{Context, StoryError, StoryResult};
 use crate::host::{Account, Host, Message};
 
 /// A subgroup that doesn't exist yet, and the account that a relayer will operate for it.
-pub struct PlannedSubgroup {
+pub(crate) struct PlannedSubgroup {
     name: String,
     account: Account,
 }

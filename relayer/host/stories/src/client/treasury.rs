@@ -32,7 +32,7 @@ impl Funds {
 }
 
 /// Converts an amount to the type that steps report, saturating at the maximum.
-pub fn to_u64(amount: impl Into<Uint256>) -> u64 {
+pub(crate) fn to_u64(amount: impl Into<Uint256>) -> u64 {
     let amount = Uint128::try_from(amount.into()).map_or(u128::MAX, |amount| amount.u128());
     u64::try_from(amount).unwrap_or(u64::MAX)
 }
@@ -44,7 +44,7 @@ impl Group<'_> {
     }
 
     /// Returns an action that pays an address.
-    pub fn spend_action(&self, to: &str, amount: u128, cycle: Option<u32>) -> Action {
+    pub(crate) fn spend_action(&self, to: &str, amount: u128, cycle: Option<u32>) -> Action {
         Action::Spend {
             to: to.to_owned(),
             amount: vec![self.coin(amount)],
@@ -53,7 +53,12 @@ impl Group<'_> {
     }
 
     /// Returns an action that contributes to another group.
-    pub fn contribute_action(&self, to: &Group<'_>, amount: u128, cycle: Option<u32>) -> Action {
+    pub(crate) fn contribute_action(
+        &self,
+        to: &Group<'_>,
+        amount: u128,
+        cycle: Option<u32>,
+    ) -> Action {
         Action::Contribute {
             group: to.address.clone(),
             amount: vec![self.coin(amount)],
@@ -88,13 +93,13 @@ impl Group<'_> {
     }
 
     /// Fails unless the treasury has these funds.
-    pub async fn expect_funds(&self, expected: Funds) -> StoryResult<()> {
+    pub(crate) async fn expect_funds(&self, expected: Funds) -> StoryResult<()> {
         let what = format!("the treasury of {}", self.name);
         expect(what, &self.funds().await?, &expected)
     }
 
     /// Has a person deposit a stake, and pledge part of it to the next cycle.
-    pub async fn stake_and_pledge(
+    pub(crate) async fn stake_and_pledge(
         &self,
         of: &Person,
         stake: u128,
@@ -157,7 +162,7 @@ impl Group<'_> {
     }
 
     /// Has `by` turn a seat's share of an ended cycle into a claim.
-    pub async fn settle_seat(&self, by: &Account, seat: SeatId) -> StoryResult<()> {
+    pub(crate) async fn settle_seat(&self, by: &Account, seat: SeatId) -> StoryResult<()> {
         let denom = self.host.setting().denom.clone();
         let settled = self.call(by, ExecuteMsg::Settle { seat, denom }).await;
         settled.context(format!(

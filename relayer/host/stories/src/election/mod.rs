@@ -6,7 +6,7 @@ mod joint;
 mod visitors;
 
 use self::coop::Coop;
-pub use self::visitors::OpenElection;
+pub(crate) use self::visitors::OpenElection;
 use crate::error::StoryResult;
 use crate::host::Host;
 use crate::narration::narrator::Narrator;

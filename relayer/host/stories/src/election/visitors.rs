@@ -40,7 +40,7 @@ impl Reporter for Silent {
 }
 
 /// Gives each visitor of the demo a secret ballot to cast.
-pub struct OpenElection<'h> {
+pub(crate) struct OpenElection<'h> {
     coop: Coop<'h>,
     election: ProposalId,
     visits: DemoVisits,

@@ -15,7 +15,7 @@ use crate::people::Person;
 
 impl<'h> Fellowship<'h> {
     /// Has one member of each group send a message to that group.
-    pub async fn each_calls<'s>(
+    pub(crate) async fn each_calls<'s>(
         &'s self,
         who: impl Fn(&'s LocalGroup<'h>) -> &'s Person,
         msg: impl Fn(&'s LocalGroup<'h>) -> ExecuteMsg,
@@ -32,7 +32,7 @@ impl<'h> Fellowship<'h> {
     }
 
     /// Has each group pass and execute a proposal of its own.
-    pub async fn each_decides(
+    pub(crate) async fn each_decides(
         &self,
         title: &str,
         actions: impl Fn(&LocalGroup<'h>) -> Vec<Action>,
@@ -111,7 +111,7 @@ impl<'h> Fellowship<'h> {
     }
 
     /// Returns a step for a decision that every group approved.
-    pub async fn tally_step(
+    pub(crate) async fn tally_step(
         &self,
         narrator: &Narrator<'_>,
         joint: &Proposal<'_>,

@@ -17,19 +17,19 @@ use crate::people::{Person, fund_accounts};
 /// How long a local group has to vote on a proposal of the circle.
 pub const LEAD: Seconds = Seconds::days(3);
 /// How long the circle has to vote on a parent group's proposal: [`LEAD`] plus the relay buffer.
-pub const CIRCLE_LEAD: Seconds = Seconds::days(7);
+pub(crate) const CIRCLE_LEAD: Seconds = Seconds::days(7);
 /// The greeter's term.
 pub const TURN: Seconds = Seconds::days(7);
 /// The circle's starting balance.
 pub const CIRCLE_TREASURY: u128 = 600;
 /// The most that representatives may spend. Larger payments go to the groups.
-pub const SPENDING_LIMIT: u128 = 100;
+pub(crate) const SPENDING_LIMIT: u128 = 100;
 /// The most groups that the circle admits.
 pub const MAX_GROUPS: u32 = 12;
 /// The role that is filled by acclamation.
-pub const FACILITATOR: &str = "facilitator";
+pub(crate) const FACILITATOR: &str = "facilitator";
 /// The role that is filled by rotation.
-pub const GREETER: &str = "greeter";
+pub(crate) const GREETER: &str = "greeter";
 
 const GROUPS: [&str; MAX_GROUPS as usize] = [
     "Bridge", "Chapel", "Dawn", "Elm", "Forge", "Garden", "Harbour", "Island", "Lantern", "Mill",
@@ -37,7 +37,7 @@ const GROUPS: [&str; MAX_GROUPS as usize] = [
 ];
 
 /// One of the twelve groups, and its members.
-pub struct LocalGroup<'h> {
+pub(crate) struct LocalGroup<'h> {
     pub group: Group<'h>,
     /// Ann, who represents the group in the circle.
     pub first: Person,
@@ -48,7 +48,7 @@ pub struct LocalGroup<'h> {
 }
 
 /// The people and groups of the story.
-pub struct Fellowship<'h> {
+pub(crate) struct Fellowship<'h> {
     pub host: &'h dyn Host,
     /// The twelve local groups.
     pub locals: Vec<LocalGroup<'h>>,
@@ -127,7 +127,7 @@ impl<'h> Fellowship<'h> {
     }
 
     /// Returns the first group, which the narration follows.
-    pub fn bridge(&self) -> StoryResult<&LocalGroup<'h>> {
+    pub(crate) fn bridge(&self) -> StoryResult<&LocalGroup<'h>> {
         self.locals.first().ok_or_else(|| StoryError::Missing {
             what: "first group".to_owned(),
         })
@@ -182,7 +182,7 @@ fn circle_charter(denom: &str) -> StoryResult<CharterSpec> {
 }
 
 /// Returns the charter of the circle's parent group.
-pub fn parent_charter() -> StoryResult<CharterSpec> {
+pub(crate) fn parent_charter() -> StoryResult<CharterSpec> {
     let setting = Setting {
         max_lead_time: Some(CIRCLE_LEAD),
         ..Setting::default()

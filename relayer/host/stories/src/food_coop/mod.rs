@@ -38,7 +38,7 @@ const BETWEEN_COMMENTS: Seconds = Seconds::minutes(37);
 const TAKINGS: &str = "Shop takings";
 
 /// The co-op, its neighbours and its visitors so far.
-pub struct FoodCoop<'h> {
+pub(crate) struct FoodCoop<'h> {
     host: &'h dyn Host,
     site: Site,
     visits: DemoVisits,

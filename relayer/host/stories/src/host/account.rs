@@ -48,7 +48,7 @@ impl Account {
 }
 
 /// Derives a key from a name. This is only safe for stories: anyone who knows the name and edition has the key.
-pub fn derive_key(name: &str, edition: &str) -> Result<SigningKey, HostError> {
+pub(crate) fn derive_key(name: &str, edition: &str) -> Result<SigningKey, HostError> {
     let seed = Sha256::digest(format!("folkmoot story {edition}, key of {name}"));
     SigningKey::from_slice(&seed)
         .map_err(|error| HostError::Broken(format!("could not create a key for {name}: {error}")))

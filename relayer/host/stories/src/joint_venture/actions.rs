@@ -33,7 +33,7 @@ impl<'h> Venture<'h> {
     }
 
     /// Returns Joe's chain account.
-    pub fn joes_account(&self) -> StoryResult<&Account> {
+    pub(crate) fn joes_account(&self) -> StoryResult<&Account> {
         self.joe().account().ok_or_else(|| StoryError::Missing {
             what: "account of Joe".to_owned(),
         })
@@ -45,7 +45,7 @@ impl<'h> Venture<'h> {
     }
 
     /// Joe tries to open a proposal in the committee on behalf of Swim Buddies.
-    pub async fn try_propose(
+    pub(crate) async fn try_propose(
         &self,
         title: &str,
         actions: Vec<Action>,
@@ -65,13 +65,16 @@ impl<'h> Venture<'h> {
     }
 
     /// Joe proposes to pay for the barbecue.
-    pub async fn propose_bbq(&self) -> StoryResult<Proposal<'h>> {
+    pub(crate) async fn propose_bbq(&self) -> StoryResult<Proposal<'h>> {
         self.propose(BBQ, vec![self.spend(&self.caterer, PRICE)])
             .await
     }
 
     /// Waits for the relayer to fan out the proposal. Returns both clubs' mirrors, OEM's first.
-    pub async fn await_fan_out(&self, joint: &Proposal<'h>) -> StoryResult<[Proposal<'h>; 2]> {
+    pub(crate) async fn await_fan_out(
+        &self,
+        joint: &Proposal<'h>,
+    ) -> StoryResult<[Proposal<'h>; 2]> {
         self.host
             .settle()
             .await
@@ -99,7 +102,7 @@ impl<'h> Venture<'h> {
     }
 
     /// Returns the ballots that [`Venture::oem_votes`] casts.
-    pub fn oem_ballots(&self, yes: usize, no: usize) -> Vec<(&Person, Choice)> {
+    pub(crate) fn oem_ballots(&self, yes: usize, no: usize) -> Vec<(&Person, Choice)> {
         let mut left = (yes, no);
         let choose = |(index, person)| {
             // Alternate until one side has all its votes.
@@ -156,7 +159,7 @@ impl<'h> Venture<'h> {
     }
 
     /// Fails unless the balances are as expected.
-    pub async fn expect_treasuries(&self, expected: Treasuries) -> StoryResult<()> {
+    pub(crate) async fn expect_treasuries(&self, expected: Treasuries) -> StoryResult<()> {
         expect("the treasuries", &self.treasuries().await?, &expected)
     }
 }

@@ -15,9 +15,9 @@ pub const OEM_TREASURY: u128 = 3_000;
 /// The starting balance of Swim Buddies.
 pub const BUDDIES_TREASURY: u128 = 400;
 /// OEM's contribution to the committee.
-pub const OEM_CONTRIBUTION: u128 = 400;
+pub(crate) const OEM_CONTRIBUTION: u128 = 400;
 /// Swim Buddies' contribution to the committee.
-pub const BUDDIES_CONTRIBUTION: u128 = 100;
+pub(crate) const BUDDIES_CONTRIBUTION: u128 = 100;
 /// The price of the barbecue.
 pub const PRICE: u128 = 500;
 /// The joint group's name.
@@ -93,7 +93,7 @@ impl<'h> Venture<'h> {
 
     /// OEM joins the committee and appoints its first member as representative. Its contribution needs a separate
     /// proposal, because its charter has different procedures for membership and budgets.
-    pub async fn oem_joins(&self) -> StoryResult<(Proposal<'h>, Turnout)> {
+    pub(crate) async fn oem_joins(&self) -> StoryResult<(Proposal<'h>, Turnout)> {
         let electors = self.oem_majority();
         let first = electors.first().ok_or_else(|| StoryError::Missing {
             what: "member of OEM".to_owned(),
@@ -109,7 +109,7 @@ impl<'h> Venture<'h> {
     }
 
     /// OEM votes to contribute to the committee.
-    pub async fn oem_contributes(&self) -> StoryResult<(Proposal<'h>, Turnout)> {
+    pub(crate) async fn oem_contributes(&self) -> StoryResult<(Proposal<'h>, Turnout)> {
         let gift = vec![self.gift(OEM_CONTRIBUTION)];
         let electors = self.oem_majority();
         self.oem
@@ -118,7 +118,7 @@ impl<'h> Venture<'h> {
     }
 
     /// Swim Buddies joins, contributes and appoints Joe as representative, in one proposal.
-    pub async fn buddies_join(&self) -> StoryResult<(Proposal<'h>, Turnout)> {
+    pub(crate) async fn buddies_join(&self) -> StoryResult<(Proposal<'h>, Turnout)> {
         let seat = self.buddies.seat_id_of(self.joe().wallet().key()).await?;
         let together = vec![
             self.buddies.join_action(&self.committee, INTERNAL),

@@ -82,7 +82,7 @@ impl<'t> Narrator<'t> {
     }
 
     /// Returns an empty step in this group at a given chain time.
-    pub fn step_at(&self, group: &Group<'_>, at: u64) -> StoryResult<Step> {
+    pub(crate) fn step_at(&self, group: &Group<'_>, at: u64) -> StoryResult<Step> {
         Ok(Step {
             day: self.in_story(at).saturating_sub(self.began) / DAY,
             at: self.format_time(at)?,
@@ -92,7 +92,7 @@ impl<'t> Narrator<'t> {
     }
 
     /// Reports a step in this group at the current time, overwriting its `day`, `at` and `group`.
-    pub async fn tell_in(&self, group: &Group<'_>, step: Step) -> StoryResult<()> {
+    pub(crate) async fn tell_in(&self, group: &Group<'_>, step: Step) -> StoryResult<()> {
         let Step { day, at, group, .. } = self.step(group).await?;
         self.tell(Step {
             day,
@@ -117,7 +117,7 @@ impl<'t> Narrator<'t> {
     }
 
     /// Returns a step with a proposal's tally at the current time.
-    pub async fn tally_step(
+    pub(crate) async fn tally_step(
         &self,
         proposal: &Proposal<'_>,
         view: &ProposalView,
@@ -127,7 +127,7 @@ impl<'t> Narrator<'t> {
     }
 
     /// Returns a step with a proposal's tally, dated `at`.
-    pub fn tally_step_at(
+    pub(crate) fn tally_step_at(
         &self,
         proposal: &Proposal<'_>,
         view: &ProposalView,

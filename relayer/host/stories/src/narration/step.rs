@@ -74,7 +74,7 @@ pub enum Signed {
 }
 
 /// Returns the `signed_by` of a step that one member performed.
-pub fn signed_by_member(name: &str) -> Option<Signed> {
+pub(crate) fn signed_by_member(name: &str) -> Option<Signed> {
     Some(Signed::Member(name.to_owned()))
 }
 

@@ -30,7 +30,7 @@ const WORKERS: [&str; 7] = ["Ada", "Ben", "Cora", "Dan", "Eva", "Finn", "Gia"];
 const WITH_ACCOUNTS: usize = 5;
 
 /// The people and groups of the story.
-pub struct Partnership<'h> {
+pub(crate) struct Partnership<'h> {
     pub host: &'h dyn Host,
     /// The five stakeholders.
     pub stakeholders: Vec<Person>,
@@ -108,7 +108,7 @@ impl<'h> Partnership<'h> {
 
     /// Returns the Top Level Cell's charter under oversight: the cell preset, plus the stakeholders' approval of
     /// documents.
-    pub fn supervised_charter(&self) -> StoryResult<CharterSpec> {
+    pub(crate) fn supervised_charter(&self) -> StoryResult<CharterSpec> {
         let setting = Setting {
             house: Some(House {
                 address: self.shg.address.clone(),
@@ -136,12 +136,12 @@ impl<'h> Partnership<'h> {
     }
 
     /// Returns the core members of the Workshop Cell.
-    pub fn workshop_team(&self) -> Vec<&Person> {
+    pub(crate) fn workshop_team(&self) -> Vec<&Person> {
         self.workers.iter().skip(2).take(2).collect()
     }
 
     /// Returns the core members of the Garden Cell.
-    pub fn garden_team(&self) -> Vec<&Person> {
+    pub(crate) fn garden_team(&self) -> Vec<&Person> {
         self.workers.iter().take(2).collect()
     }
 }
@@ -161,7 +161,7 @@ fn stakeholder_charter() -> StoryResult<CharterSpec> {
 }
 
 /// Returns the preset options for a group that has cells as members.
-pub fn parent_setting() -> Setting {
+pub(crate) fn parent_setting() -> Setting {
     Setting {
         max_lead_time: Some(LEAD),
         ..Setting::default()

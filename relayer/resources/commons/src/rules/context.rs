@@ -14,7 +14,7 @@ use crate::{
 };
 
 /// How long cooperatives have to adopt a motion before it lapses.
-pub const DECISION_PERIOD: TimeDelta = TimeDelta::days(90);
+pub(crate) const DECISION_PERIOD: TimeDelta = TimeDelta::days(90);
 
 /// Which rules apply. A rule that is added after a release must not refuse that release's events.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,7 +37,7 @@ pub(crate) struct Context<'a> {
 }
 
 impl Context<'_> {
-    pub fn acting_cooperative(&self) -> Uuid {
+    pub(crate) fn acting_cooperative(&self) -> Uuid {
         self.command.actor.cooperative
     }
 
@@ -66,14 +66,14 @@ impl Context<'_> {
             .currency)
     }
 
-    pub fn set_title(&mut self, what: &str, title: &str) -> Result<(), Refusal> {
+    pub(crate) fn set_title(&mut self, what: &str, title: &str) -> Result<(), Refusal> {
         check_name(what, title)?;
         title.clone_into(&mut self.head.title);
         Ok(())
     }
 
     /// Sets the home cooperative and the other participants. All must be registered, and the actor must belong to one.
-    pub fn set_participants(
+    pub(crate) fn set_participants(
         &mut self,
         home: Uuid,
         others: impl IntoIterator<Item = Uuid>,
@@ -87,7 +87,7 @@ impl Context<'_> {
         self.require_actor_in(&self.head.participants)
     }
 
-    pub fn require_actor_in(&self, allowed: &[Uuid]) -> Result<(), Refusal> {
+    pub(crate) fn require_actor_in(&self, allowed: &[Uuid]) -> Result<(), Refusal> {
         let names = || {
             allowed
                 .iter()
@@ -105,14 +105,14 @@ impl Context<'_> {
         Ok(())
     }
 
-    pub fn require_status(&self, statuses: &[Status]) -> Result<(), Refusal> {
+    pub(crate) fn require_status(&self, statuses: &[Status]) -> Result<(), Refusal> {
         if !statuses.contains(&self.head.status) {
             return Err(self.out_of_turn());
         }
         Ok(())
     }
 
-    pub fn out_of_turn(&self) -> Refusal {
+    pub(crate) fn out_of_turn(&self) -> Refusal {
         let Head { title, status, .. } = &self.head;
         Rule::OutOfTurn.because(format!(
             "{title:?} is {status}, so this step is not possible now"
@@ -120,7 +120,7 @@ impl Context<'_> {
     }
 
     /// Sets the status, and clears any outstanding confirmations, motion and deadline.
-    pub fn transition_to(&mut self, status: Status) {
+    pub(crate) fn transition_to(&mut self, status: Status) {
         self.head.status = status;
         self.head.awaiting.clear();
         self.head.motion = None;
@@ -196,7 +196,7 @@ impl Context<'_> {
     }
 
     /// Replaces the motion with the command's proofs that every decider adopted it.
-    pub fn adopt_motion(&mut self) -> Result<(), Refusal> {
+    pub(crate) fn adopt_motion(&mut self) -> Result<(), Refusal> {
         let motion = self.head.motion.take().ok_or_else(|| self.out_of_turn())?;
         self.head
             .proofs
@@ -224,7 +224,7 @@ impl Context<'_> {
 
     /// Checks each participant's `liability` against its mandate, and records the decisions that set the mandates as
     /// proofs.
-    pub fn apply_mandates(
+    pub(crate) fn apply_mandates(
         &mut self,
         liability: impl Fn(Uuid) -> Option<Money>,
     ) -> Result<(), Refusal> {

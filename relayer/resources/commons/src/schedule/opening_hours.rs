@@ -54,7 +54,7 @@ impl OpeningHours {
     }
 
     /// Replaces the rules' filters with the pool's copies.
-    pub fn share_filters(&mut self, pool: &mut FilterPool) {
+    pub(crate) fn share_filters(&mut self, pool: &mut FilterPool) {
         for rule in &mut self.rules {
             pool.share(&mut rule.pattern);
         }
@@ -75,7 +75,7 @@ impl<R> OpeningHours<R> {
 
 impl<R: AsRef<[Opening]>> OpeningHours<R> {
     /// Lets the pool drop the filters that no other schedule shares.
-    pub fn release_filters(&self, pool: &mut FilterPool) {
+    pub(crate) fn release_filters(&self, pool: &mut FilterPool) {
         for rule in self.rules.as_ref() {
             pool.release(&rule.pattern);
         }
@@ -98,7 +98,7 @@ impl<R: AsRef<[Opening]>> OpeningHours<R> {
     }
 
     /// Returns the opening that is under way or comes next, if there is one within two months.
-    pub fn next_opening(&self, at: DateTime<Utc>) -> Option<Period> {
+    pub(crate) fn next_opening(&self, at: DateTime<Utc>) -> Option<Period> {
         let openings = self.within(Period {
             start: at - TimeDelta::days(1),
             end: at + TimeDelta::days(62),
@@ -144,7 +144,7 @@ impl Window {
         ((self.bounds.1 - self.bounds.0) / DAY) as usize + 2
     }
 
-    pub fn is_covered_by(&mut self, hours: &OpeningHours<impl AsRef<[Opening]>>) -> bool {
+    pub(crate) fn is_covered_by(&mut self, hours: &OpeningHours<impl AsRef<[Opening]>>) -> bool {
         let (from, until) = self.bounds;
         let spans_closing = hours.closes_daily && until - from >= DAY;
         !spans_closing && self.openings(hours) == [(from, until)]

@@ -99,7 +99,7 @@ impl Parser<'_> {
     }
 
     /// Earlier releases accepted whatever the `rrule` crate can parse, and such rules are stored.
-    pub fn read_stored(&self) -> Option<Parsed> {
+    pub(crate) fn read_stored(&self) -> Option<Parsed> {
         self.read().ok().or_else(|| {
             let text = Some(&self.recurrence.rrule).filter(|text| text.is_ascii())?;
             let rule: RRule<Unvalidated> = text.parse().ok()?;

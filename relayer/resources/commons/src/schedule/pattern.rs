@@ -190,7 +190,7 @@ impl Pattern {
     }
 
     /// The most days outside a range that [`Pattern::between`] examines.
-    pub fn lookaround(&self) -> usize {
+    pub(crate) fn lookaround(&self) -> usize {
         match (self.set_depth, self.frequency) {
             (0, _) => 0,
             (_, Frequency::Yearly) => 366,

@@ -44,7 +44,7 @@ pub(crate) struct ReservedPeriod {
 }
 
 impl ReservedPeriod {
-    pub fn excludes(&self, cooperative: Option<Uuid>) -> bool {
+    pub(crate) fn excludes(&self, cooperative: Option<Uuid>) -> bool {
         self.held_for.is_none() || self.held_for != cooperative
     }
 }
@@ -85,11 +85,11 @@ pub(super) struct Chunk {
 }
 
 impl Chunk {
-    pub fn listings(&self) -> &[Listing] {
+    pub(crate) fn listings(&self) -> &[Listing] {
         &self.listings
     }
 
-    pub fn listing_mut(&mut self, index: usize) -> &mut Listing {
+    pub(crate) fn listing_mut(&mut self, index: usize) -> &mut Listing {
         &mut self.listings[index]
     }
 
@@ -108,7 +108,7 @@ impl Chunk {
     }
 
     /// Stores the words of a listing that is about to be inserted.
-    pub fn store_words(&mut self, words: &str) -> Span {
+    pub(crate) fn store_words(&mut self, words: &str) -> Span {
         let len = self.words.len();
         let additional = growth(len, self.words.capacity(), words.len());
         self.words.reserve_exact(additional);
@@ -117,7 +117,7 @@ impl Chunk {
     }
 
     /// Stores the schedule of a listing that is about to be inserted.
-    pub fn store_hours(&mut self, hours: OpeningHours) -> OpeningHours<Span> {
+    pub(crate) fn store_hours(&mut self, hours: OpeningHours) -> OpeningHours<Span> {
         let stored = hours.with_rules(Span::new(self.rules.len(), hours.rules.len()));
         let additional = growth(self.rules.len(), self.rules.capacity(), hours.rules.len());
         self.rules.reserve_exact(additional);
@@ -153,7 +153,7 @@ impl Chunk {
     }
 
     #[cfg(test)]
-    pub fn allocated_bytes(&self) -> usize {
+    pub(crate) fn allocated_bytes(&self) -> usize {
         self.listings.capacity() * size_of::<Listing>()
             + self.words.capacity()
             + self.rules.capacity() * size_of::<Opening>()

@@ -46,7 +46,11 @@ impl GroupAccounts {
     }
 
     /// Returns the origin of the server that must decide a command, or `None` if it is this one.
-    pub fn home_server(&self, state: &State, command: &Command) -> Result<Option<String>, Refusal> {
+    pub(crate) fn home_server(
+        &self,
+        state: &State,
+        command: &Command,
+    ) -> Result<Option<String>, Refusal> {
         let home = command.home(state);
         if state.get(home).is_none() || self.serves(state, home) {
             return Ok(None);
@@ -80,7 +84,7 @@ impl GroupAccounts {
     }
 
     /// Signs a text for each of the groups that this server can still sign for.
-    pub async fn seal_all(&self, groups: &BTreeSet<String>, text: &str) -> Vec<Seal> {
+    pub(crate) async fn seal_all(&self, groups: &BTreeSet<String>, text: &str) -> Vec<Seal> {
         futures::future::join_all(groups.iter().map(|group| self.seal(group, text)))
             .await
             .into_iter()

@@ -111,7 +111,7 @@ impl ChainReader {
         found
     }
 
-    pub fn are_partners(&self, group: &str, other: &str) -> bool {
+    pub(crate) fn are_partners(&self, group: &str, other: &str) -> bool {
         let model = self.model();
         self.partners_of(&model, group, Tenure::Current)
             .contains(other)

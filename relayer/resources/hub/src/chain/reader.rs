@@ -60,7 +60,7 @@ impl ChainReader {
     }
 
     /// Returns the latest model, or fails if it doesn't include the network's group yet.
-    pub fn model_with_network(&self) -> Result<Arc<Model>, Refusal> {
+    pub(crate) fn model_with_network(&self) -> Result<Arc<Model>, Refusal> {
         self.now()?;
         let (model, network) = (self.model(), &self.network);
         match model.group(network) {
@@ -84,7 +84,7 @@ impl ChainReader {
     }
 
     /// Queries the node for its latest block, which may be ahead of the journal.
-    pub async fn node_status(&self) -> Result<Status, Refusal> {
+    pub(crate) async fn node_status(&self) -> Result<Status, Refusal> {
         self.client.status().await.map_err(node_unreachable)
     }
 
@@ -132,13 +132,13 @@ impl ChainReader {
     }
 
     /// Queries the chain for a group's seat in the network.
-    pub async fn network_seat(&self, group: &str) -> Result<Option<SeatView>, Refusal> {
+    pub(crate) async fn network_seat(&self, group: &str) -> Result<Option<SeatView>, Refusal> {
         let network = self.contract(&self.network);
         Ok(Self::optional(network.seat_of(group)).await?.flatten())
     }
 
     /// Returns true if a group is the network's own, or has ever had a seat in it.
-    pub fn is_in_network(&self, group: &str) -> bool {
+    pub(crate) fn is_in_network(&self, group: &str) -> bool {
         let network = &self.network;
         group == network
             || self
@@ -165,7 +165,7 @@ impl ChainReader {
     }
 
     /// Checks that a text was signed by an account named in the group's charter: the current one, or else `version`.
-    pub async fn check_seal(
+    pub(crate) async fn check_seal(
         &self,
         seal: &Seal,
         text: &str,
@@ -193,7 +193,11 @@ impl ChainReader {
 
     /// Returns the network's groups that have sealed a text. Fails if any of their seals is invalid, or if there is
     /// none.
-    pub async fn verify_seals(&self, seals: &[Seal], text: &str) -> Result<Vec<String>, Refusal> {
+    pub(crate) async fn verify_seals(
+        &self,
+        seals: &[Seal],
+        text: &str,
+    ) -> Result<Vec<String>, Refusal> {
         let mut groups = Vec::new();
         for seal in seals {
             if !groups.contains(&seal.group) && self.has_joined(&seal.group).await? {

@@ -53,7 +53,7 @@ impl<const N: usize> BulkInsert<N> {
     }
 
     /// Returns the statements that insert these rows.
-    pub fn into_statements(self, is_postgres: bool) -> Vec<Statement> {
+    pub(crate) fn into_statements(self, is_postgres: bool) -> Vec<Statement> {
         if !is_postgres {
             return self.statements();
         }
@@ -66,7 +66,7 @@ impl<const N: usize> BulkInsert<N> {
     }
 
     /// Returns the parameters of [`Self::postgres_insert`].
-    pub fn into_columns(self) -> [String; N] {
+    pub(crate) fn into_columns(self) -> [String; N] {
         self.lines
     }
 
@@ -76,7 +76,7 @@ impl<const N: usize> BulkInsert<N> {
 
     /// Returns a PostgreSQL insert that writes only if `condition` holds. Its column parameters follow `others` earlier
     /// ones.
-    pub fn postgres_insert(&self, others: usize, condition: &str) -> String {
+    pub(crate) fn postgres_insert(&self, others: usize, condition: &str) -> String {
         let arrays: Vec<_> = (others + 1..)
             .zip(self.columns)
             .map(|(nth, (_, kind))| {
@@ -91,7 +91,7 @@ impl<const N: usize> BulkInsert<N> {
     }
 
     /// Returns an SQLite insert for `rows` rows, with a parameter for each cell.
-    pub fn sqlite_insert(&self, rows: usize) -> String {
+    pub(crate) fn sqlite_insert(&self, rows: usize) -> String {
         sqlite_values(self.table, &self.names(), N, rows, &self.conflict)
     }
 

@@ -135,7 +135,7 @@ impl Database {
     }
 
     /// Like [`Self::pool`], for a query that only reads. In SQLite, it then doesn't queue with the writers.
-    pub fn read_pool(&self, service: Service) -> &AnyPool {
+    pub(crate) fn read_pool(&self, service: Service) -> &AnyPool {
         self.pool(if self.is_postgres {
             service
         } else {
@@ -148,7 +148,7 @@ impl Database {
     }
 
     /// Returns the SQL to put after a column to test that its value is in a JSON array parameter.
-    pub fn in_array(&self, parameter: usize, kind: ColumnType) -> String {
+    pub(crate) fn in_array(&self, parameter: usize, kind: ColumnType) -> String {
         if self.is_postgres {
             let (values, kind) = (Dialect::Postgres.json_strings(parameter), kind.name());
             format!("= ANY (ARRAY(SELECT {values}::{kind}))")

@@ -83,7 +83,7 @@ impl Transaction {
     }
 
     /// Commits by running a statement that ends with `COMMIT`.
-    pub async fn commit_with(
+    pub(crate) async fn commit_with(
         mut self,
         last: Query<'static, Any, AnyArguments>,
     ) -> Result<(), DatabaseError> {

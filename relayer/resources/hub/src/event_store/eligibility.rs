@@ -68,7 +68,7 @@ impl Eligibility {
     }
 
     /// Checks that a cooperative has not left the network.
-    pub fn check_present(&self, state: &State, cooperative: Uuid) -> Result<(), Refusal> {
+    pub(crate) fn check_present(&self, state: &State, cooperative: Uuid) -> Result<(), Refusal> {
         ensure!(
             !self.departed.contains(&cooperative),
             Closed,

@@ -48,7 +48,7 @@ impl Index {
     }
 
     /// Makes [`Self::may_exist`] true for an aggregate. A member needs this, because its id is not that of an event.
-    pub fn add_aggregate(&self, id: Uuid) {
+    pub(crate) fn add_aggregate(&self, id: Uuid) {
         self.write().all.insert(id);
     }
 

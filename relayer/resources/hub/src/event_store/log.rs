@@ -158,7 +158,7 @@ impl Log {
     }
 
     /// Returns the places and heads of the aggregates that have proofs, and last changed between two positions.
-    pub async fn heads_with_proofs(
+    pub(crate) async fn heads_with_proofs(
         &self,
         after: u64,
         until: u64,
@@ -179,7 +179,7 @@ impl Log {
     }
 
     /// Returns the tip at a position, or at the end of the log if that comes first.
-    pub async fn tip_at(&self, position: u64) -> Result<Tip, DatabaseError> {
+    pub(crate) async fn tip_at(&self, position: u64) -> Result<Tip, DatabaseError> {
         let query = sqlx::query_as(AssertSqlSafe(format!(
             "{SELECT} FROM log WHERE position <= $1 ORDER BY position DESC LIMIT 1"
         )));

@@ -61,7 +61,7 @@ impl EventStore {
     }
 
     /// Like [`Self::read`], for a caller that must not mistake an unreadable aggregate for a missing one.
-    pub fn try_read<T>(
+    pub(crate) fn try_read<T>(
         &self,
         look: impl FnOnce(&State) -> Result<T, Refusal>,
     ) -> Result<T, Refusal> {
@@ -78,7 +78,10 @@ impl EventStore {
     }
 
     /// Like [`Self::try_read`], for code that takes the lock by itself.
-    pub fn unless_archive_fails<T>(&self, work: impl FnOnce() -> T) -> Result<T, DatabaseError> {
+    pub(crate) fn unless_archive_fails<T>(
+        &self,
+        work: impl FnOnce() -> T,
+    ) -> Result<T, DatabaseError> {
         let failures = self.read(State::archive_failures);
         let done = work();
         if self.read(State::archive_failures) != failures {
@@ -176,7 +179,7 @@ impl EventStore {
     }
 
     /// Moves older event ids from memory to the database.
-    pub async fn flush_index(&self) -> Result<(), Refusal> {
+    pub(crate) async fn flush_index(&self) -> Result<(), Refusal> {
         // Ids are small, and larger batches rewrite fewer pages for each.
         let keep = self.writer.memory().cache_size.saturating_mul(8);
         Ok(self.log.index().flush(self.database(), keep).await?)
@@ -227,7 +230,7 @@ impl EventStore {
     }
 
     /// Returns the registered cooperatives of the groups.
-    pub fn cooperatives_of(&self, groups: &[String]) -> Vec<Uuid> {
+    pub(crate) fn cooperatives_of(&self, groups: &[String]) -> Vec<Uuid> {
         self.read(|state| {
             state
                 .cooperatives()
@@ -265,7 +268,7 @@ impl EventStore {
     }
 
     /// Appends an event that another server has written. The caller must have verified its seal and proofs.
-    pub async fn append_replica(&self, event: Event) -> Result<(), Refusal> {
+    pub(crate) async fn append_replica(&self, event: Event) -> Result<(), Refusal> {
         self.writer
             .write(vec![Item::Replica(event)])
             .await
@@ -273,7 +276,7 @@ impl EventStore {
     }
 
     /// Captures the chain state that eligibility checks need.
-    pub fn eligibility(&self) -> Eligibility {
+    pub(crate) fn eligibility(&self) -> Eligibility {
         Eligibility {
             departed: self.read(|state| self.chain.departed(state)),
             lost: self.lost_decisions.borrow().clone(),
@@ -282,7 +285,7 @@ impl EventStore {
     }
 
     /// Replaces the set of decisions that new agreements may not rely on.
-    pub fn set_lost_decisions(&self, lost: BTreeSet<Proof>) {
+    pub(crate) fn set_lost_decisions(&self, lost: BTreeSet<Proof>) {
         self.lost_decisions.send_replace(lost);
     }
 

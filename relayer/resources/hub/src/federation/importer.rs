@@ -118,7 +118,7 @@ impl Importer {
     }
 
     /// Raises a dispute against a peer's cooperatives that isn't about any one agreement.
-    pub async fn dispute_peer(
+    pub(crate) async fn dispute_peer(
         &self,
         groups: &[String],
         reason: &str,

@@ -101,7 +101,10 @@ impl FederationServer {
     }
 
     /// Decides commands that a peer has forwarded for its members.
-    pub async fn accept_forwarded(&self, commands: Vec<Command>) -> Result<Vec<Event>, Refusal> {
+    pub(crate) async fn accept_forwarded(
+        &self,
+        commands: Vec<Command>,
+    ) -> Result<Vec<Event>, Refusal> {
         check_batch_size(commands.len())?;
         for command in &commands {
             let (id, groups) = (

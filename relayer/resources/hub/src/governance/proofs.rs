@@ -74,7 +74,7 @@ impl Proofs {
 
     /// Returns the short hashes that each of the network's groups has adopted, according to the journal. This hint saves node
     /// queries.
-    pub fn adopted_hashes(&self) -> HashMap<String, Arc<HashSet<String>>> {
+    pub(crate) fn adopted_hashes(&self) -> HashMap<String, Arc<HashSet<String>>> {
         let hashes = |group: &Group| {
             let documents = group.state.about.documents.iter();
             let mut all: Vec<_> = documents.map(|one| one.sha256.to_hex()).collect();

@@ -54,7 +54,7 @@ impl ProposalIndex {
     }
 
     /// Returns the proposals that adopt or link to a motion's terms. They don't necessarily fulfil it.
-    pub fn citing(&self, motion: &Motion) -> &[ProposalId] {
+    pub(crate) fn citing(&self, motion: &Motion) -> &[ProposalId] {
         self.by_hash
             .get(short_hash(&motion.sha256))
             .map_or(&[], Vec::as_slice)

@@ -70,7 +70,11 @@ impl Proposals {
     }
 
     /// Like [`Self::results`], but waits for the journal if only the chain has the proposal yet.
-    pub async fn current_results(&self, caller: &Caller, id: Uuid) -> Result<Results, Refusal> {
+    pub(crate) async fn current_results(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+    ) -> Result<Results, Refusal> {
         let unknown = match self.results(caller, id) {
             Err(refusal) if refusal.rule == Rule::Unknown => refusal,
             other => return other,
@@ -158,7 +162,7 @@ impl Proposals {
         }
     }
 
-    pub fn results_of(&self, group: &Group, proposal: &Proposal) -> Results {
+    pub(crate) fn results_of(&self, group: &Group, proposal: &Proposal) -> Results {
         let (view, cooperative, model) = (
             &proposal.view,
             self.store.cooperative_of(group.address()),

@@ -70,7 +70,7 @@ impl Authenticator {
     }
 
     /// Lets other processes verify this one's challenges, and notices the sessions that they have revoked.
-    pub async fn sync_sessions(&self) -> Result<(), Refusal> {
+    pub(crate) async fn sync_sessions(&self) -> Result<(), Refusal> {
         self.sessions.sync(self.clock.now()).await
     }
 
@@ -85,7 +85,7 @@ impl Authenticator {
         self.caller_of(wallet, cooperative, Tenure::Current)
     }
 
-    pub fn caller_of(
+    pub(crate) fn caller_of(
         &self,
         wallet: &str,
         cooperative: Option<Uuid>,

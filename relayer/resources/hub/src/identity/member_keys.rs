@@ -169,7 +169,7 @@ impl MemberKeys {
     }
 
     /// Wraps every key with its group's current account. Keys that can't be unwrapped are left alone.
-    pub async fn rewrap(&self) -> Result<(), Refusal> {
+    pub(crate) async fn rewrap(&self) -> Result<(), Refusal> {
         let all: Vec<(String, String, String)> =
             sqlx::query_as("SELECT id, readers, secret FROM member_keys")
                 .fetch_all(self.store.database().pool(Service::Identity))

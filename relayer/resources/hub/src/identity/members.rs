@@ -360,7 +360,7 @@ impl Members {
     }
 
     /// Resets every seat that a decision has transferred to another holder.
-    pub async fn reset_transferred_seats(&self) -> Result<(), Refusal> {
+    pub(crate) async fn reset_transferred_seats(&self) -> Result<(), Refusal> {
         let (model, _guard) = (self.chain.model(), self.key_lock.lock().await);
         for group in model.groups.values() {
             let Some(home) = self.store.cooperative_of(group.address()) else {
@@ -388,7 +388,7 @@ impl Members {
 
     /// Erases the profiles of members who left more than [`PROFILE_RETENTION`] ago. Former members without a profile
     /// then leave memory.
-    pub async fn erase_departed(&self) -> Result<(), Refusal> {
+    pub(crate) async fn erase_departed(&self) -> Result<(), Refusal> {
         let (model, _guard) = (self.chain.model(), self.key_lock.lock().await);
         let has_profile = |one: &Aggregate| one.member().is_some_and(|it| it.profile.is_some());
         let is_expired = |at: u64| PROFILE_RETENTION.after(at) <= model.now.at;
@@ -414,12 +414,12 @@ impl Members {
     }
 
     /// Wraps every member's key with their group's current account.
-    pub async fn rewrap_keys(&self) -> Result<(), Refusal> {
+    pub(crate) async fn rewrap_keys(&self) -> Result<(), Refusal> {
         self.keys.rewrap().await
     }
 
     /// Decrypts a member's profile. Returns an empty one if the key is gone.
-    pub async fn decrypt_profile(&self, member: &Aggregate) -> Result<Personal, Refusal> {
+    pub(crate) async fn decrypt_profile(&self, member: &Aggregate) -> Result<Personal, Refusal> {
         let key = self.keys.get(member.head.id, member.head.home).await?;
         let both = key.zip(member.member().and_then(|one| one.profile.as_ref()));
         Ok(both

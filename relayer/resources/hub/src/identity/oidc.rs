@@ -123,7 +123,7 @@ impl OidcClient {
     }
 
     /// Checks a bearer token: an access token for this server, or an ID token for the configured client.
-    pub async fn verify_bearer(&self, token: &str) -> Result<Claims, Refusal> {
+    pub(crate) async fn verify_bearer(&self, token: &str) -> Result<Claims, Refusal> {
         let provider = self.provider()?;
         let mut audiences = vec![provider.audience.as_str()];
         audiences.extend(provider.client_id.as_deref());

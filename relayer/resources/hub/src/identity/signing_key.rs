@@ -84,7 +84,7 @@ impl SigningKey {
     }
 
     /// Returns the time at which a nonce was created, if a process of this server created it.
-    pub async fn verify_nonce(&self, nonce: &str, now: u64) -> Result<Option<u64>, Refusal> {
+    pub(crate) async fn verify_nonce(&self, nonce: &str, now: u64) -> Result<Option<u64>, Refusal> {
         let bytes = hex::decode(nonce).unwrap_or_default();
         let Some((payload, signature)) = bytes.split_at_checked(24) else {
             return Ok(None);
@@ -112,7 +112,7 @@ impl SigningKey {
     }
 
     /// Returns a token's claims, if a process of this server signed it. The caller must check their expiry.
-    pub async fn verify_token<T: DeserializeOwned>(
+    pub(crate) async fn verify_token<T: DeserializeOwned>(
         &self,
         token: &str,
         now: u64,

@@ -10,7 +10,7 @@ use super::citations::is_confirmed;
 
 impl Reconciler {
     /// Checks the recorded proofs against the chain. Each lost one raises a dispute and blocks new agreements that rely on it.
-    pub async fn check_proofs(&self) -> Result<(), Refusal> {
+    pub(crate) async fn check_proofs(&self) -> Result<(), Refusal> {
         let mut lost = BTreeSet::new();
         for (proof, about) in self.unconfirmed_proofs().await? {
             if self.proofs.verify(&proof, None).await? {

@@ -27,7 +27,7 @@ fn paid_for(Proposal { view, content, .. }: &Proposal) -> Vec<Uuid> {
 impl Reconciler {
     /// Raises a dispute for each payment that wasn't owed: a duplicate, a wrong amount, or one for an agreement that
     /// was annulled during the vote. The contract can't detect these, and the audit trail must account for the money.
-    pub async fn dispute_unmatched_payments(&self) -> Result<(), Refusal> {
+    pub(crate) async fn dispute_unmatched_payments(&self) -> Result<(), Refusal> {
         let mut recorded = self.recorded_payments.lock().await;
         let model = self.chain.model();
         for group in model.groups.values() {

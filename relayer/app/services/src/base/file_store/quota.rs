@@ -11,7 +11,7 @@ use crate::base::error::Error;
 
 pub const MEGABYTE: u64 = 1_000_000;
 /// Enough for ten receipts of 600 kB a month, for over ten years.
-pub const DEFAULT_QUOTA: u64 = 1_000 * MEGABYTE;
+pub(crate) const DEFAULT_QUOTA: u64 = 1_000 * MEGABYTE;
 pub const MAX_QUOTA_MEGABYTES: u64 = 1_000_000;
 const WARNING_PERCENT: u64 = 80;
 /// The most that one member's files take. It is above the warning, so the host hears before a treasurer is refused.

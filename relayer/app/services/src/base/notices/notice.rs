@@ -7,7 +7,7 @@ use folkmoot_words::say;
 use crate::base::context::Context;
 
 /// How long news that needs no answer is listed.
-pub const RECENT: Seconds = Seconds::days(14);
+pub(crate) const RECENT: Seconds = Seconds::days(14);
 
 /// Its texts are plain text in the reader's language.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -206,7 +206,7 @@ impl Notice {
     }
 
     /// Like [`Self::need`], but the deadline identifies the task, and only the headline has `about`.
-    pub fn need_by(
+    pub(crate) fn need_by(
         cx: Context<'_>,
         group: &Group,
         what: &str,

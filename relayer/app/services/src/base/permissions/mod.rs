@@ -10,7 +10,8 @@ mod table;
 use folkmoot_api::msg::LinkState;
 use folkmoot_journal::Group;
 pub(crate) use role::acts_as_member;
-pub use role::{Office, Role, register_passes_to_inviter};
+pub(crate) use role::register_passes_to_inviter;
+pub use role::{Office, Role};
 pub use table::{Operation, Permission};
 
 use super::context::Context;

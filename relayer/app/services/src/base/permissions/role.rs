@@ -191,7 +191,7 @@ fn appointed_keepers(group: &Group, now: u64) -> Vec<SeatId> {
 }
 
 /// Whether the inviter of the next batch will keep the register, because no role does.
-pub fn register_passes_to_inviter(group: &Group, now: u64) -> bool {
+pub(crate) fn register_passes_to_inviter(group: &Group, now: u64) -> bool {
     appointed_keepers(group, now).is_empty()
 }
 

@@ -7,7 +7,7 @@ use crate::base::membership::{Membership, memberships};
 
 impl Operation {
     /// Members can read, export and erase. Every other operation stops.
-    pub const fn outlasts_suspension(self) -> bool {
+    pub(crate) const fn outlasts_suspension(self) -> bool {
         matches!(
             self,
             Self::ReadPrivateTexts

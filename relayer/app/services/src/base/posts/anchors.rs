@@ -7,10 +7,10 @@ use folkmoot_journal::Group;
 use folkmoot_rules::{ProposalId, SeatId};
 
 /// `seat_since` of a row from before the column existed. It matches any seat.
-pub const UNANCHORED: i64 = 0;
+pub(crate) const UNANCHORED: i64 = 0;
 /// `seat_since` and `opening` where the chain has no such seat or proposal. They match nothing.
 const NO_SEAT: i64 = -1;
-pub const NO_PROPOSAL: &str = "none";
+pub(crate) const NO_PROPOSAL: &str = "none";
 const PROPOSAL_THREAD: &str = "proposal-";
 
 pub fn thread_of(proposal: ProposalId) -> String {
@@ -27,7 +27,7 @@ pub fn seat_since(group: &Group, seat: SeatId) -> i64 {
 }
 
 /// Whether a stored number and admission time refer to a seat that the group has now, or has had.
-pub fn is_same_seat(group: &Group, seat: SeatId, since: i64) -> bool {
+pub(crate) fn is_same_seat(group: &Group, seat: SeatId, since: i64) -> bool {
     // A group on another site vouches for its own authors.
     since == UNANCHORED
         || group.remote().is_some()

@@ -42,7 +42,7 @@ impl Author {
     }
 
     /// Returns the group that has the seat of an author in the discussion of `group`.
-    pub fn home_group<'m>(&self, model: &'m Model, group: &'m Group) -> Option<&'m Group> {
+    pub(crate) fn home_group<'m>(&self, model: &'m Model, group: &'m Group) -> Option<&'m Group> {
         if self.is_direct() {
             Some(group)
         } else {

@@ -51,7 +51,7 @@ impl Readable {
     }
 
     /// Returns as much of a group's register as the visitor may read, even as a former partner.
-    pub fn current_or_former(&self, group: &str) -> Option<&Arc<Register>> {
+    pub(crate) fn current_or_former(&self, group: &str) -> Option<&Arc<Register>> {
         self.current.get(group).or_else(|| self.former.get(group))
     }
 

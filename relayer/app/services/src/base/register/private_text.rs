@@ -86,7 +86,7 @@ impl PrivateText {
     }
 
     /// Derives the salt from a secret, so that a form that is sent twice gives the same reference.
-    pub fn salted_by(self, secret: &str) -> Self {
+    pub(crate) fn salted_by(self, secret: &str) -> Self {
         let hash = Sha256::new().chain_update(secret).chain_update(&self.body);
         let salt = hex::encode(&hash.finalize()[..16]);
         Self { salt, ..self }

@@ -195,7 +195,7 @@ impl DuesKey {
 
 /// The newest report comes first.
 #[derive(Default)]
-pub struct DuesCache(Mutex<VecDeque<(DuesKey, Arc<DuesReport>)>>);
+pub(crate) struct DuesCache(Mutex<VecDeque<(DuesKey, Arc<DuesReport>)>>);
 
 impl DuesCache {
     pub(crate) fn get(

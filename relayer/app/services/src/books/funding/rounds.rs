@@ -13,7 +13,7 @@ use crate::base::error::Error;
 use crate::books::common::access::{denom, has_own_account};
 
 /// Returns the denomination in which members can pay in. A joint group and a committee have no bank account to pay into.
-pub fn stakes_denom(cx: Context<'_>, group: &Group) -> Option<String> {
+pub(crate) fn stakes_denom(cx: Context<'_>, group: &Group) -> Option<String> {
     denom(cx, group).filter(|_| has_own_account(group))
 }
 
@@ -78,7 +78,7 @@ pub(super) fn proposing(group: &Group, is_it: impl Fn(&Action) -> bool) -> Optio
 }
 
 /// Whether money is committed to a next round that is neither running nor proposed.
-pub fn can_start_round(cx: Context<'_>, group: &Group) -> bool {
+pub(crate) fn can_start_round(cx: Context<'_>, group: &Group) -> bool {
     let Some(denom) = stakes_denom(cx, group) else {
         return false;
     };

@@ -72,7 +72,7 @@ impl<'a> Line<'a> {
 }
 
 /// Returns the ledger, oldest first.
-pub fn itemise<'a>(cx: Context<'_>, group: &'a Group) -> Vec<Line<'a>> {
+pub(crate) fn itemise<'a>(cx: Context<'_>, group: &'a Group) -> Vec<Line<'a>> {
     lines_of(cx, group, 0..movements::count(group))
 }
 

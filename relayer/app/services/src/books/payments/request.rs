@@ -243,7 +243,7 @@ fn check_receipt(receipt: &NewReceipt) -> Result<(), Error> {
 }
 
 /// Deletes the copies of a member's name and bank details that joint groups have received since a Unix time.
-pub async fn erase_payee_names(
+pub(crate) async fn erase_payee_names(
     db: &mut AnyConnection,
     group: &str,
     member: SeatId,

@@ -155,7 +155,7 @@ async fn held(
 }
 
 /// Converts a status to the sentences that the commands of earlier releases expect.
-pub fn released_status(words: &Words, status: &Status) -> BooksStatus {
+pub(crate) fn released_status(words: &Words, status: &Status) -> BooksStatus {
     let to_confirm = status.to_confirm.iter().cloned().map(|entry| BooksItem {
         id: entry.id,
         heading: entry.heading,

@@ -114,7 +114,7 @@ pub(super) async fn read_topics_and_polls(
     Ok((topics, polls))
 }
 
-pub async fn read_post(cx: Context<'_>, group: &Group, id: i64) -> Result<Post, Error> {
+pub(crate) async fn read_post(cx: Context<'_>, group: &Group, id: i64) -> Result<Post, Error> {
     attendee(cx, group, Operation::ReadDiscussion)?;
     let post = Posts(cx.db).get(id).await?;
     if !is_readable(cx, group, &post) || !may_read_thread(cx, group, &post.thread) {
@@ -143,7 +143,7 @@ pub fn is_own(cx: Context<'_>, post: &Post) -> bool {
     wallet == post.wallet || is_same_person
 }
 
-pub fn require_own(cx: Context<'_>, post: &Post) -> Result<(), Error> {
+pub(crate) fn require_own(cx: Context<'_>, post: &Post) -> Result<(), Error> {
     if !is_own(cx, post) {
         return Err(Error::forbidden("not-yours"));
     }
@@ -173,7 +173,7 @@ pub(crate) async fn add_post(
 }
 
 /// Builds a post by the caller, without storing it.
-pub fn new_post(
+pub(crate) fn new_post(
     cx: Context<'_>,
     group: &Group,
     thread: &str,

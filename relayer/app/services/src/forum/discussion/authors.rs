@@ -141,7 +141,7 @@ impl PartnerAuthors {
     }
 
     /// Returns a name as it was written, and the label of the author's group if that is a partner.
-    pub fn as_fields(
+    pub(crate) fn as_fields(
         &self,
         words: &Words,
         group: &Group,

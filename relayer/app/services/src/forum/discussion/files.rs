@@ -63,7 +63,7 @@ impl FileDetails {
 }
 
 /// Whether a file has the hash that its post shows.
-pub fn is_content_of(file: &Post, content: &[u8]) -> bool {
+pub(crate) fn is_content_of(file: &Post, content: &[u8]) -> bool {
     FileDetails::of(file)
         .is_some_and(|details| details.sha256 == hex::encode(Sha256::digest(content)))
 }

@@ -24,10 +24,10 @@ pub use crate::base::posts::anchors;
 pub use crate::base::posts::post::{Author, Kind, Post};
 pub(crate) use access::{LOGO_THREAD, add_post};
 pub use access::{
-    attendee, author_in, is_current, is_own, is_readable, new_post, participant, participant_in,
-    read_post, read_thread, require_own,
+    attendee, author_in, is_current, is_own, is_readable, participant, participant_in, read_thread,
 };
+pub(crate) use access::{new_post, read_post, require_own};
 pub use authors::{PartnerAuthor, PartnerAuthors};
 pub(crate) use sharing::as_overseer;
 pub use sharing::{SHARED_MEETINGS, sharing_groups};
-pub use store::{PollAnswer, Posts, REPEAT_SECONDS, import_post};
+pub(crate) use store::{PollAnswer, Posts, REPEAT_SECONDS, import_post};

@@ -52,7 +52,7 @@ pub struct Found<'g> {
 
 /// Returns the latest comment of each discussion that replies to the caller, mentions them or is on their proposal or thread,
 /// unless they have commented since. `mentions` receives a comment's text and the caller's name.
-pub async fn addressed_to_caller<'g>(
+pub(crate) async fn addressed_to_caller<'g>(
     cx: Context<'_>,
     group: &'g Group,
     mentions: fn(&str, &str) -> bool,

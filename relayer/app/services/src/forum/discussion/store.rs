@@ -15,14 +15,14 @@ use crate::base::posts::post::{Author, Post};
 /// The most posts that one seat can make in 24 hours.
 const MAX_POSTS_PER_DAY: i64 = 100;
 /// An identical post within this time counts as the same form, sent again.
-pub const REPEAT_SECONDS: i64 = 600;
+pub(crate) const REPEAT_SECONDS: i64 = 600;
 
 /// Omits the details of drafts, which are large.
 const SELECT_POSTS: &str = "SELECT id, grp, thread, seat, wallet, at, text, CASE kind WHEN 'draft' THEN '' ELSE details END AS details, \
     kind, seat_since, opening, home, joint_since FROM posts";
 
 #[derive(Default)]
-pub struct PollAnswer {
+pub(crate) struct PollAnswer {
     pub author: Author,
     /// The index among the poll's choices. In a poll for a date, bit `n` is set if the member can make choice `n`.
     pub choice: u32,
@@ -33,7 +33,7 @@ pub struct PollAnswer {
 
 /// Reads and writes posts without checking who is asking.
 #[derive(Clone, Copy)]
-pub struct Posts<'a>(pub &'a Database);
+pub(crate) struct Posts<'a>(pub &'a Database);
 
 impl Posts<'_> {
     /// Stores a post, and returns its ID. A form that is sent twice gets the ID of the first post.
@@ -281,7 +281,7 @@ impl Posts<'_> {
     }
 
     /// Returns a wallet's answers as posts, newest first.
-    pub async fn answers_of(self, wallet: &str) -> Result<Vec<Post>, Error> {
+    pub(crate) async fn answers_of(self, wallet: &str) -> Result<Vec<Post>, Error> {
         let sql = format!(
             "{} WHERE own.wallet = $1 ORDER BY id DESC",
             Self::select_answers()
@@ -359,7 +359,11 @@ impl Posts<'_> {
         Ok(posts.fetch_all(self.0.readers()).await?)
     }
 
-    pub async fn comment_ids(self, group: &Group, author: &Author) -> Result<Vec<i64>, Error> {
+    pub(crate) async fn comment_ids(
+        self,
+        group: &Group,
+        author: &Author,
+    ) -> Result<Vec<i64>, Error> {
         let ids =
             sqlx::query_scalar("SELECT id FROM posts WHERE grp = $1 AND seat = $2 AND home = $3");
         let ids = ids
@@ -380,7 +384,7 @@ impl Posts<'_> {
     }
 
     /// Does nothing if the post has been erased.
-    pub async fn set_details(self, id: i64, details: &str) -> Result<(), Error> {
+    pub(crate) async fn set_details(self, id: i64, details: &str) -> Result<(), Error> {
         let update = sqlx::query("UPDATE posts SET details = $2 WHERE id = $1 AND text != ''");
         update
             .bind(id)
@@ -391,7 +395,12 @@ impl Posts<'_> {
     }
 
     /// Like [`Self::set_details`], but returns false if somebody else has changed the details from `old`.
-    pub async fn replace_details(self, id: i64, old: &str, new: &str) -> Result<bool, Error> {
+    pub(crate) async fn replace_details(
+        self,
+        id: i64,
+        old: &str,
+        new: &str,
+    ) -> Result<bool, Error> {
         let update = sqlx::query("UPDATE posts SET details = $3 WHERE id = $1 AND details = $2");
         let update = update.bind(id).bind(old).bind(new);
         Ok(update.execute(self.0.writer()).await?.rows_affected() == 1)
@@ -409,7 +418,7 @@ impl Posts<'_> {
 }
 
 /// Stores a post from an archive, without the daily limit. Returns its new ID.
-pub async fn import_post(db: &mut AnyConnection, post: &Post) -> Result<i64, sqlx::Error> {
+pub(crate) async fn import_post(db: &mut AnyConnection, post: &Post) -> Result<i64, sqlx::Error> {
     let insert = sqlx::query_scalar(
         "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind, seat_since, opening, home, joint_since) \
          VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) RETURNING id",

@@ -54,7 +54,7 @@ pub async fn list(cx: Context<'_>, group: &Group, kind: Kind) -> Result<Vec<Post
 }
 
 /// Returns the drafts and sharing rounds that others have started since a Unix time, oldest first.
-pub async fn started_by_others(
+pub(crate) async fn started_by_others(
     cx: Context<'_>,
     group: &Group,
     since: u64,

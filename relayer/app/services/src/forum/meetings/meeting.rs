@@ -218,7 +218,7 @@ impl Meeting {
     }
 
     /// Returns the start of the keys under which this meeting's notices are recorded as mailed.
-    pub fn notice_prefix(&self) -> String {
+    pub(crate) fn notice_prefix(&self) -> String {
         format!("meeting/{}/", self.id)
     }
 
@@ -268,7 +268,7 @@ impl Meeting {
     }
 
     /// Whether a motion or its run-off has yet to be voted on or counted.
-    pub fn has_open_motions(&self, group: &Group) -> bool {
+    pub(crate) fn has_open_motions(&self, group: &Group) -> bool {
         let mut votes = self.motions_and_runoffs(group).into_iter();
         votes.any(|vote| vote.is_undecided() || awaits_runoff(vote))
     }

@@ -48,7 +48,8 @@ pub use motions::{
     open_to_motions, parts_of, require_amendable,
 };
 pub use notice::{unreached_by_results, unreached_members};
-pub use record::{MeetingRecord, imported_details};
+pub use record::MeetingRecord;
+pub(crate) use record::imported_details;
 pub use roll::{Roll, listed_name};
 pub use room::{Results, results};
 pub use scheduling::{

@@ -254,7 +254,7 @@ impl MeetingRecord {
     }
 
     /// Whether a room's minutes lack something that was entered after they were prepared.
-    pub fn has_outdated_minutes(&self, group: &Group, meeting: &Meeting) -> bool {
+    pub(crate) fn has_outdated_minutes(&self, group: &Group, meeting: &Meeting) -> bool {
         self.minutes.as_ref().is_some_and(|minutes| {
             minutes.room.as_ref().is_some_and(|room| {
                 minutes.notes != self.closing_notes() || room.digest != self.digest(group, meeting)
@@ -366,7 +366,7 @@ impl MeetingRecord {
 }
 
 /// Returns the details to store for a post from an archive. A signature is marked as imported.
-pub fn imported_details(post: &Post) -> String {
+pub(crate) fn imported_details(post: &Post) -> String {
     match serde_json::from_str(&post.details) {
         Ok(Entry::Signature(mut signature)) => {
             signature.imported = true;

@@ -55,7 +55,7 @@ impl Coverage {
 }
 
 /// Returns the seats that a wallet currently holds.
-pub fn held_seats<'a>(
+pub(crate) fn held_seats<'a>(
     model: &'a Model,
     wallet: &str,
 ) -> impl Iterator<Item = (&'a Group, &'a SeatView)> {

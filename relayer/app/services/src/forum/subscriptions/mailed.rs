@@ -141,7 +141,7 @@ impl Mailed {
 }
 
 /// Records a key as mailed. Returns false if it had been already.
-pub async fn record_once(
+pub(crate) async fn record_once(
     db: &Database,
     recipient: &str,
     key: &str,

@@ -13,4 +13,5 @@ pub mod mailed;
 pub mod offers;
 pub mod reach;
 
-pub use coverage::{Coverage, cover, held_seats, subscriber, uncovered};
+pub(crate) use coverage::held_seats;
+pub use coverage::{Coverage, cover, subscriber, uncovered};

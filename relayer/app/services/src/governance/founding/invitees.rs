@@ -93,7 +93,7 @@ fn shuffle(people: Vec<Person>, secret: &str) -> (Vec<Person>, Vec<u32>) {
 
 /// A list's details besides names and addresses. Each slice is empty, or has an item for each person.
 #[derive(Clone, Copy, Default)]
-pub struct ListTerms<'a> {
+pub(crate) struct ListTerms<'a> {
     pub kind: ListKind,
     /// The entry that the person has already.
     pub continued: &'a [Option<SeatId>],
@@ -101,7 +101,7 @@ pub struct ListTerms<'a> {
 }
 
 /// A list that hasn't been stored yet.
-pub struct NewList {
+pub(crate) struct NewList {
     /// In the order of their places. Each has the name that its seat will have on the chain.
     people: Vec<Person>,
     /// The place of each person, in the order in which they were given.
@@ -180,7 +180,7 @@ impl NewList {
     }
 
     /// Stores a list that the caller has yet to sign for. Its names stay hidden until then.
-    pub async fn store_unsigned(
+    pub(crate) async fn store_unsigned(
         &self,
         cx: Context<'_>,
         db: &mut AnyConnection,

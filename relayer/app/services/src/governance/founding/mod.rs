@@ -22,10 +22,11 @@ pub mod routes;
 mod setup;
 mod types;
 
-pub use crate::base::register::members::FOUNDER_LIST;
+pub(crate) use crate::base::register::members::FOUNDER_LIST;
 pub use checklist::checklist;
 pub use defaults::{DEFAULT_PRIVACY, FounderChoices};
-pub use invitees::{ListTerms, NewList, Person, check_people};
+pub(crate) use invitees::{ListTerms, NewList};
+pub use invitees::{Person, check_people};
 pub(crate) use invitees::{SHUFFLED_SALT_PREFIX, check_length, check_name};
 pub use joining_dates::{read_joining_date, set_joining_dates};
 pub use new_group::{NewGroup, Sealed};

@@ -83,7 +83,7 @@ pub fn cancel(cx: Context<'_>, group: &Group, number: u32) -> Result<ExecuteMsg,
 
 /// Counts the people in an open batch whose invitation was neither mailed nor printed. Unlike a [`BatchView`], it reads
 /// no names.
-pub async fn count_undelivered(
+pub(crate) async fn count_undelivered(
     cx: Context<'_>,
     group: &Group,
     batch: &Batch,

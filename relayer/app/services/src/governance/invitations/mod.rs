@@ -23,7 +23,8 @@ pub mod routes;
 
 pub use crate::base::people::invitee::{Invitee, Outcome, record_delivery};
 pub(crate) use absent::{count_expired, yet_to_join};
-pub use batch::{BatchView, batches, cancel, count_undelivered};
+pub(crate) use batch::count_undelivered;
+pub use batch::{BatchView, batches, cancel};
 pub use cache::InvitationCache;
 pub use claim::{Opened, Usability, is_usable, open};
 pub use continuing::Invitable;

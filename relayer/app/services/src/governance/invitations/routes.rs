@@ -193,7 +193,7 @@ impl Finding {
         matches!(self, Self::Repeated | Self::Lapsed)
     }
 
-    pub const fn may_be_invited(self) -> bool {
+    pub(crate) const fn may_be_invited(self) -> bool {
         self.is_invited_by_default() || self.needs_answer()
     }
 }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 /// In bytes, so that a part fits a page although its quotes are escaped.
-pub const PART_BYTES: usize = 100_000;
+pub(crate) const PART_BYTES: usize = 100_000;
 /// A longer record is withheld.
 pub const MAX_PARTS: u64 = 200;
 

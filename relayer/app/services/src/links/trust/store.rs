@@ -87,7 +87,7 @@ impl Changes {
         self.put_at(kind, name, 0, value)
     }
 
-    pub fn put_at(
+    pub(crate) fn put_at(
         &mut self,
         kind: Kind,
         name: &str,

@@ -23,7 +23,7 @@ pub(crate) async fn is_holder(db: &Database, group: &str, proxy: &str) -> Result
 }
 
 /// A group can grow by a quarter. Only its own host counts its members, so more would let that host take over.
-pub fn member_cap(members: u64) -> u64 {
+pub(crate) fn member_cap(members: u64) -> u64 {
     members.saturating_add(members.div_ceil(4)).max(1)
 }
 

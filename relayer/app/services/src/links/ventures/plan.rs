@@ -117,7 +117,7 @@ pub struct Oversight {
 }
 
 impl Oversight {
-    pub const fn is_asked_by_team(self) -> bool {
+    pub(crate) const fn is_asked_by_team(self) -> bool {
         self.team == INVITER
     }
 
@@ -261,7 +261,7 @@ impl Plan {
     }
 
     /// Whether the plan is for one of these groups to oversee the other.
-    pub fn is_oversight_between(&self, group: &str, other: &str) -> bool {
+    pub(crate) fn is_oversight_between(&self, group: &str, other: &str) -> bool {
         self.oversight.is_some()
             && self.number_of(group).is_some()
             && self.number_of(other).is_some()
@@ -299,12 +299,12 @@ impl Plan {
     }
 
     /// Whether a group of this site will itself link with a proxy. A new venture does that for its partners here.
-    pub fn links_with_proxy(&self) -> bool {
+    pub(crate) fn links_with_proxy(&self) -> bool {
         self.crosses_sites() && (self.original.is_some() || self.kind() != PlanKind::Venture)
     }
 
     /// Whether every proxy that the plan needs on this site is ready.
-    pub fn has_proxies(&self) -> bool {
+    pub(crate) fn has_proxies(&self) -> bool {
         let is_ready = |number| self.link_with(number).map(|link| link.is_ready);
         match self.original {
             Some(_) => is_ready(INVITER) == Some(true),

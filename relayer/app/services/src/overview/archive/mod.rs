@@ -16,7 +16,8 @@ pub use file::Archive;
 use folkmoot_journal::Group;
 use routes::ArchiveStatus;
 pub use staged::StagedFiles;
-pub use upload::{ArchiveUpload, MAX_WITHOUT_FILES};
+pub use upload::ArchiveUpload;
+pub(crate) use upload::MAX_WITHOUT_FILES;
 pub use verify::{INVALID_ARCHIVE, parse, parse_value};
 
 use crate::base::context::Context;
@@ -37,7 +38,7 @@ pub struct Host<'a> {
 
 impl Host<'_> {
     /// An archive can be large, so it isn't enough that anybody may create groups.
-    pub fn lets_import(&self, wallet: &str) -> bool {
+    pub(crate) fn lets_import(&self, wallet: &str) -> bool {
         self.founders.iter().any(|founder| founder == wallet)
     }
 }

@@ -14,7 +14,7 @@ use crate::base::file_store::receipts::decode;
 use crate::base::file_store::staging::Staging;
 
 /// The most bytes that an uploaded archive has besides its files. Those bytes are held in memory.
-pub const MAX_WITHOUT_FILES: usize = 300_000_000;
+pub(crate) const MAX_WITHOUT_FILES: usize = 300_000_000;
 
 pub struct ArchiveUpload {
     scanner: Scanner,

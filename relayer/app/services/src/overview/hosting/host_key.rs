@@ -23,7 +23,7 @@ impl Context<'_> {
         }
     }
 
-    pub async fn require_host(self) -> Result<(), Error> {
+    pub(crate) async fn require_host(self) -> Result<(), Error> {
         if !self.is_host().await? {
             return Err(Error::forbidden("host-only"));
         }

@@ -28,9 +28,8 @@ pub(crate) mod summary_day;
 mod terms;
 
 pub use crate::base::notices::mail_hints::MailHints;
-pub use crate::base::notices::notice::{
-    Badge, Delivery, FullText, InMail, Kind, Notice, Picture, RECENT,
-};
+pub(crate) use crate::base::notices::notice::RECENT;
+pub use crate::base::notices::notice::{Badge, Delivery, FullText, InMail, Kind, Notice, Picture};
 pub use crate::base::notices::reader::{Reader, Texts};
 pub use admissions::purpose_form;
 pub use decisions::{is_asked, subject};

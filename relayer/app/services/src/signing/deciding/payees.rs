@@ -65,7 +65,12 @@ fn can_spare_one(rule: &Rule, voters: u128) -> bool {
 }
 
 /// Whether an office decides on a payment to this member, who therefore isn't asked to vote.
-pub fn is_own_bill(cx: Context<'_>, group: &Group, proposal: &Proposal, seat: SeatId) -> bool {
+pub(crate) fn is_own_bill(
+    cx: Context<'_>,
+    group: &Group,
+    proposal: &Proposal,
+    seat: SeatId,
+) -> bool {
     let read = |reference| cx.record(group.address(), reference);
     office_of(proposal).is_some()
         && members_paid(cx, group, &proposal.content.actions, read).contains(&seat)

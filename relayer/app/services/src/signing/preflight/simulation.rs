@@ -178,7 +178,10 @@ async fn waited_for_electorate(client: &Client, error: &ChainError) -> Result<bo
 }
 
 /// Returns the proposal that a message opens or amends, with the group that decides on it.
-pub fn proposal_in<'a>(own: &'a str, act: &'a GroupMsg) -> Option<(&'a str, &'a ProposalSpec)> {
+pub(crate) fn proposal_in<'a>(
+    own: &'a str,
+    act: &'a GroupMsg,
+) -> Option<(&'a str, &'a ProposalSpec)> {
     match act.base() {
         Some(act) => base_proposal_in(own, act),
         None => act

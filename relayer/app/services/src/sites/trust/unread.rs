@@ -25,7 +25,7 @@ impl Unread {
         Ok(stored.unwrap_or_default())
     }
 
-    pub fn is_from_other_release(&self) -> bool {
+    pub(crate) fn is_from_other_release(&self) -> bool {
         self.count > 0 && self.read_by != RELEASE
     }
 

@@ -118,7 +118,7 @@ impl Entry<'_> {
     }
 
     /// Whether she can be marked as present at a meeting that starts at this Unix time. A seat is enough for that.
-    pub fn may_attend(&self, at: u64) -> bool {
+    pub(crate) fn may_attend(&self, at: u64) -> bool {
         let had_seat = self.seat.is_some_and(|seat| was_held_at(seat, at));
         self.is_member() || self.was_member_at(at) || had_seat
     }

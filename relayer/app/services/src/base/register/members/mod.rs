@@ -31,7 +31,7 @@ pub use list::MemberList;
 pub(crate) use list::{account, name};
 pub(crate) use record::ListRecord;
 pub use record::{ListKind, ListedFigures};
-pub use stored::FOUNDER_LIST;
+pub(crate) use stored::FOUNDER_LIST;
 pub(crate) use stored::note_change;
 pub(crate) use wishes::WishRow;
 pub use wishes::{ask_to_sign_in, set_mail_stopped};

@@ -12,7 +12,7 @@ use crate::base::database::Database;
 
 /// Takes the place of a list's hash in the row with the founder's email address. That row's place is the founder's seat, and
 /// it has no name. It is exported, archived and erased like an invited member's row.
-pub const FOUNDER_LIST: &str = "founder";
+pub(crate) const FOUNDER_LIST: &str = "founder";
 
 /// The values of the column `wish`.
 pub(super) const NO_MAIL: &str = "no-mail";

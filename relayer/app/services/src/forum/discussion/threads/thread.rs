@@ -61,7 +61,7 @@ impl Thread {
     }
 
     /// Whether it is an announcement that an officer made, which is also mailed to the members who haven't signed in.
-    pub fn is_for_list(&self) -> bool {
+    pub(crate) fn is_for_list(&self) -> bool {
         Announcement::of(&self.post).is_for_list
     }
 

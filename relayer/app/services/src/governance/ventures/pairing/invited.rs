@@ -41,7 +41,7 @@ pub async fn start(
 }
 
 /// Like [`start`], without a caller. The pairing counts towards this group's quota.
-pub async fn start_for(
+pub(crate) async fn start_for(
     cx: Context<'_>,
     group: &str,
     site: String,
@@ -64,7 +64,7 @@ pub async fn start_for(
 }
 
 /// Returns the plan of a link that has been opened here, with the invited group's number.
-pub async fn plan_of(cx: Context<'_>, pairing: &Pairing) -> Result<(Plan, usize), Error> {
+pub(crate) async fn plan_of(cx: Context<'_>, pairing: &Pairing) -> Result<(Plan, usize), Error> {
     if let Some(closure) = pairing.closure {
         return Err(closure.into());
     }

@@ -14,7 +14,7 @@ use crate::base::error::Error;
 const MAX_STARTS: usize = 5;
 const QUOTA_PERIOD: Seconds = Seconds::days(1);
 /// How long after a deadline the sites still exchange notes, so that both learn the outcome.
-pub const AFTERMATH: Seconds = Seconds::days(14);
+pub(crate) const AFTERMATH: Seconds = Seconds::days(14);
 
 const BY_LINK: &str = "SELECT body FROM venture_pairings WHERE link = $1";
 
@@ -129,7 +129,7 @@ impl Pairing {
         Ok(transaction.commit().await?)
     }
 
-    pub async fn save_in(
+    pub(crate) async fn save_in(
         &self,
         db: &mut AnyConnection,
         before: Option<&Self>,

@@ -56,7 +56,7 @@ pub fn can_pair(cx: Context<'_>) -> bool {
     cx.links.is_some_and(|links| links.policy().enabled)
 }
 
-pub fn links_of(cx: Context<'_>) -> Result<&dyn Links, Error> {
+pub(crate) fn links_of(cx: Context<'_>) -> Result<&dyn Links, Error> {
     cx.links.ok_or_else(|| explain(LinkError::SwitchedOff))
 }
 

@@ -30,9 +30,9 @@ pub const EXCHANGE: Route<SignedNote, SignedNote> = Route::post(
 const VERSION: u32 = 1;
 const MAX_NOTE_BYTES: usize = 32_000;
 /// The most partners of a joint group that an invitation lists.
-pub const MAX_EARLIER: usize = 100;
+pub(crate) const MAX_EARLIER: usize = 100;
 /// The longest period that a group's rules can have.
-pub const MAX_PERIOD: Seconds = Seconds::days(366);
+pub(crate) const MAX_PERIOD: Seconds = Seconds::days(366);
 
 #[derive(Serialize, Deserialize, JsonSchema)]
 pub struct SignedNote {

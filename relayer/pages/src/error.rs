@@ -115,6 +115,13 @@ impl From<folkmoot_services::Error> for Refusal {
     }
 }
 
+impl From<Refusal> for Problem {
+    fn from(refusal: Refusal) -> Self {
+        let kind = format!("/problems/{}", refusal.slug);
+        Self::from_parts(kind, refusal.status.as_u16(), refusal.detail)
+    }
+}
+
 impl From<folkmoot_commons::Refusal> for Refusal {
     fn from(folkmoot_commons::Refusal { rule, detail }: folkmoot_commons::Refusal) -> Self {
         let status = StatusCode::from_u16(rule.status()).unwrap_or(StatusCode::SERVICE_UNAVAILABLE);

@@ -212,11 +212,6 @@ async fn permanent_code(client: &Client, address: &str) -> Result<Option<u64>, C
     Ok((history.entries.len() == 1).then_some(info.code_id))
 }
 
-/// Whether a contract calls itself a ballot box, of any release. Use [`StandardBox::runs_at`] to decide whether to trust it.
-pub(crate) async fn is_ballot_box(client: &Client, address: &str) -> Result<bool, ChainError> {
-    Ok(contract_name(client, address).await?.as_deref() == Some(NAME))
-}
-
 /// Whether a contract calls itself a proxy for a group on another site.
 pub async fn is_proxy(client: &Client, address: &str) -> Result<bool, ChainError> {
     Ok(contract_name(client, address).await?.as_deref() == Some(PROXY_NAME))

@@ -24,7 +24,6 @@ use sha2::{Digest, Sha256};
 
 pub use folkmoot_chain::CodeInfo;
 
-pub(crate) use self::ballot_box::is_ballot_box;
 pub use self::ballot_box::{StandardBox, all_groups};
 pub use self::ballot_box::{is_group, is_proxy};
 pub use self::error::FoundingError;

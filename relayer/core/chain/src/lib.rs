@@ -30,7 +30,6 @@ pub use error::{ChainError, Refusal};
 pub use gas::{FeeMarket, GasPrice, GasPriceError, is_denom};
 pub use node::Node;
 pub use node_url::connection_failure;
-pub(crate) use node_url::no_connection;
 pub use node_url::no_scheme;
 pub use rpc::{Access, Lane, UploadRules, set_token_source, token_for};
 pub use rpc::{Client, Page, from_value_lenient, http};

@@ -23,7 +23,6 @@ pub use self::attachments::{Attachment, AttachmentPage, Attachments, MAX_ATTACHM
 pub use self::error::LinkError;
 pub use self::service::{FederationPolicy, Links, Progress};
 pub use self::status::{Backlog, LinkFault, LinkStatus, MINIMUM_RELEASE, SKEW_WARNING};
-pub(crate) use self::wire::MAX_STATEMENTS;
 pub use self::wire::{
     Checkpoint, Envelope, MAX_ENVELOPE_BYTES, MAX_STATEMENT_BYTES, MAX_TIME_DIFFERENCE, RELEASE,
     Revocation, SyncMessage, VERSION, sync_path, wallet_signature,

@@ -15,30 +15,6 @@ pub struct SignInChallenge {
     pub text: String,
 }
 
-/// The personal data that a site holds about the owner of a key.
-#[derive(Serialize, Deserialize)]
-pub(crate) struct PersonalData {
-    pub key: String,
-    pub groups: Vec<MemberData>,
-}
-
-/// The personal data of one membership. Times are in RFC 3339 format.
-#[derive(Serialize, Deserialize)]
-pub(crate) struct MemberData {
-    /// The group's name.
-    pub group: String,
-    /// The group's address.
-    pub address: String,
-    pub member_number: u32,
-    pub name_on_chain: String,
-    pub joined: String,
-    pub left: Option<String>,
-    pub names: Vec<String>,
-    pub email: Option<String>,
-    pub reasons: Vec<String>,
-    pub bank_details: Vec<String>,
-}
-
 /// Where a member is repaid.
 #[derive(Default, Serialize, Deserialize)]
 pub struct BankDetails {
@@ -49,56 +25,11 @@ pub struct BankDetails {
     pub announced: String,
 }
 
-/// The outstanding work in a group's books.
-#[derive(Serialize, Deserialize)]
-pub struct BooksStatus {
-    pub to_confirm: Vec<BooksItem>,
-    pub to_pay: Vec<BooksItem>,
-    pub debts: Vec<String>,
-    pub bank: Option<BankComparison>,
-}
-
-/// An entry to confirm or a payment to make.
-#[derive(Serialize, Deserialize)]
-pub struct BooksItem {
-    pub id: String,
-    pub heading: String,
-    pub details: Vec<String>,
-}
-
-/// The differences between the books and the bank's statement.
-#[derive(Serialize, Deserialize)]
-pub struct BankComparison {
-    pub agrees: bool,
-    pub summary: String,
-    /// Income that only the bank shows. Empty unless the member keeps the books.
-    pub missing: Vec<String>,
-    /// Payments that only the bank shows. Empty unless the member keeps the books.
-    pub unexplained: Vec<String>,
-    /// Entries that only the books show.
-    pub absent: Vec<String>,
-}
-
 /// A list of people that the site has stored, and that the group has yet to approve.
 #[derive(Serialize, Deserialize)]
 pub struct StoredList {
     pub spec: BatchSpec,
     pub hides_names: bool,
-}
-
-/// The people in a batch who haven't joined.
-#[derive(Serialize, Deserialize)]
-pub(crate) struct Unclaimed {
-    pub can_mail: bool,
-    pub invitees: Vec<UnclaimedInvitee>,
-}
-
-#[derive(Serialize, Deserialize)]
-pub(crate) struct UnclaimedInvitee {
-    pub place: u32,
-    pub name: String,
-    pub email: String,
-    pub needs_link: bool,
 }
 
 /// Invitations that will work once the inviter has signed their root.

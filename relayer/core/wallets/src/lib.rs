@@ -13,7 +13,6 @@ mod verify;
 pub use account::{Account, AccountError, passkey, wallet_of};
 pub use assertion::Assertion;
 pub use invitation::InvitationKey;
-pub(crate) use normalize::passkeys_of;
 pub use normalize::{
     NormalizeError, normalize_signature, normalize_text_signature, unchecked_proof,
 };

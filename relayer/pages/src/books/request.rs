@@ -8,7 +8,6 @@ use folkmoot_services::books::{
 };
 use folkmoot_services::membership::Membership;
 use folkmoot_services::permissions::Operation;
-use folkmoot_services::seal::seal;
 use folkmoot_words::say;
 
 use super::fund::{paying_round, round_note};

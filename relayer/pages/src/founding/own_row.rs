@@ -94,7 +94,7 @@ impl Founder<'_> {
         let likely = by_name.or(by_address).map(option_value);
         let field = format!("{PREFIX}own-{}", likely.unwrap_or_default());
         // A household may share an address, so that guess counts only where the founder gets to see it.
-        let is_reviewed = Stage::sent(req) != Some(Stage::Money);
+        let is_reviewed = Stage::sent(req) != Stage::Money;
         let guess = by_name.or_else(|| by_address.filter(|_| is_reviewed));
         let guess = guess.map_or_else(|| NOBODY.to_owned(), option_value);
         let mut options = vec![(NOBODY.to_owned(), req.t("own-row-nobody"))];

@@ -1,7 +1,6 @@
 //! What a motion adds to the screens for proposals: its meeting, its amendments, and the forms for both.
 
 use askama::Template;
-use folkmoot_api::action::Action;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{Origin, TextView};
 use folkmoot_journal::{Group, Proposal};

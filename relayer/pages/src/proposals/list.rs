@@ -3,7 +3,6 @@
 use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::TextView;
-use folkmoot_chain::folded;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_services::groups::wording;

@@ -12,7 +12,6 @@ use folkmoot_services::meetings::can_rescind;
 use folkmoot_words::say;
 
 use crate::books::fund::pool;
-use crate::meetings::motions;
 use crate::oversight;
 use crate::oversight::house::{concern_key, notice_key};
 use crate::recovery::settlement;

@@ -41,7 +41,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     } else {
         kind
     };
-    let mut page = Page::new(req, proposal_heading(req, group, kind));
+    let mut page = Page::new(req, proposal_heading(req, kind));
     let mut form = Form::new(req, "review").prefilled();
     let wallet = req.wallet.as_ref();
     if wallet.is_some_and(|wallet| signing::demo_key::key_of(req, wallet).is_some()) {
@@ -94,7 +94,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-fn proposal_heading(req: &RequestContext, group: &Group, kind: &str) -> String {
+fn proposal_heading(req: &RequestContext, kind: &str) -> String {
     if kind == "document" && document::confirms_purpose(req) {
         return req.t("purpose-propose");
     }

@@ -40,7 +40,6 @@ pub use model::report::Report;
 pub use model::resource::{Access, Cancellation, CostModel, Degrees, Location, Resource, Unit};
 pub use model::role::{Permission, Role};
 pub use rules::authorize::{Caller, authorize};
-pub(crate) use rules::context::DECISION_PERIOD;
 pub use rules::decide::{Decided, decide, replay};
 pub use rules::due::{adoption_command, due};
 pub use schedule::{Period, Recurrence};

@@ -3,4 +3,3 @@
 pub use crate::blocking::DedicatedThreads;
 pub use crate::event_store::id_filter::IdFilter;
 pub use crate::opaque::Opaque;
-pub(crate) use crate::relayer::to_refusal;

@@ -264,7 +264,7 @@ async fn restart(path: &Path) -> Result<()> {
 
 /// Produces idle blocks as fast as possible, five seconds apart by the chain's clock.
 async fn idle(path: &Path, days: u64) -> Result<()> {
-    let step = Options::USUAL_BLOCK_TIME;
+    let step = Config::USUAL_BLOCK_TIME;
     let clock = Clock::Manual {
         start: 1_800_000_000,
         step_millis: step.as_secs() * 1_000,

@@ -51,15 +51,9 @@ pub fn check<'a>(
             }
         }
     }
-    let titled = table
-        .titles
-        .iter()
-        .filter_map(|title| Some((title, title_unit(title)?)));
-    let titled: Vec<_> = titled.collect();
+    let titled: Vec<_> = table.titles.iter().filter_map(title_unit).collect();
     match titled.first() {
-        Some((title, unit)) if titled.iter().all(|(_, unit)| is_foreign(unit)) => {
-            Err(refuse(title.line, &title.text(), unit))
-        }
+        Some(unit) if titled.iter().all(is_foreign) => Err(refuse(unit)),
         _ => Ok(()),
     }
 }

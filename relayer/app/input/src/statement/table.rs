@@ -27,7 +27,6 @@ pub struct Table {
     pub titles: Vec<Row>,
     /// One for each column. All are empty if the file has no headings.
     pub headings: Vec<String>,
-    pub headings_line: usize,
     pub rows: Vec<Row>,
     /// Whether an unquoted comma would have split a cell.
     pub is_split_by_commas: bool,
@@ -93,7 +92,6 @@ impl Table {
     fn of_rows(mut rows: Vec<Row>, is_split_by_commas: bool) -> Option<Self> {
         let (start, has_headings) = find_start(&rows[..rows.len().min(SAMPLE)])?;
         let mut body = rows.split_off(start);
-        let headings_line = body.first()?.line;
         let headings = if has_headings {
             body.remove(0).cells
         } else {
@@ -106,7 +104,6 @@ impl Table {
         (headings.len() <= MAX_COLUMNS).then_some(Self {
             titles: rows,
             headings,
-            headings_line,
             rows: body,
             is_split_by_commas,
         })

@@ -74,12 +74,3 @@ pub(crate) fn local_address(proxy: &Proxy, address: &str) -> String {
     let hash = Reference::of(proxy.address(), address);
     hash.address(prefix).unwrap_or_else(|| hash.hex())
 }
-
-/// Returns the partner's address for the link's local group, or for a copy that came through the link.
-pub(crate) fn partner_address(chain: &Model, proxy: &Proxy, address: &str) -> Option<String> {
-    if address == proxy.own().group {
-        return Some(proxy.partner().proxy.clone());
-    }
-    let remote = chain.group(address)?.remote()?;
-    (remote.proxy == proxy.address()).then(|| remote.partner_address.clone())
-}

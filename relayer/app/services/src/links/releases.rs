@@ -59,6 +59,18 @@ impl Gap {
     }
 }
 
+/// Explains what waits, for each of a group's partners whose site runs less than the minimum release.
+pub(crate) fn outdated_partners(cx: Context<'_>, group: &Group) -> Vec<String> {
+    let mut all = Vec::new();
+    for proxy in group.proxies() {
+        let link = cx.links.and_then(|links| links.status(proxy.address()));
+        if link.is_some_and(|link| Gap::of(&link).contains(&Gap::Outdated)) {
+            all.push(Gap::Outdated.explain(cx.words, &cx.words.quoted(&proxy.name)));
+        }
+    }
+    all
+}
+
 /// Tells a group's members that this site has begun to miss something from one of the group's links.
 pub(crate) fn gap_notices(cx: Context<'_>, group: &Group) -> Vec<Notice> {
     let mut all = Vec::new();

@@ -10,12 +10,9 @@ use super::{
 };
 
 /// Returns the implementation of a planned job. Each is named after its [`folkmoot_plan::Kind`].
-pub(crate) fn performer(job: Job) -> Box<dyn Perform> {
-    performer_with(job, None)
-}
-
+///
 /// Only the job that submits ballots uses a `handover`.
-pub(crate) fn performer_with(job: Job, handover: Option<Handover>) -> Box<dyn Perform> {
+pub(crate) fn performer(job: Job, handover: Option<Handover>) -> Box<dyn Perform> {
     match job {
         Job::FanOut { group, proposal } => boxed(fan_out::FanOut { group, proposal }),
         Job::RollUp { group, mirror, .. } => boxed(roll_up::RollUp { group, mirror }),

@@ -8,7 +8,7 @@ use super::queue::{AttemptResult, ClaimedJob, claim_all, close};
 use super::retry;
 use crate::context::Context;
 use crate::faults::FaultPoint;
-use crate::jobs::{Cost, Done, JobError, performer_with, recover};
+use crate::jobs::{Cost, Done, JobError, performer, recover};
 use crate::traces;
 
 pub(super) struct Finished {
@@ -27,7 +27,7 @@ pub(super) async fn perform(context: Context, claimed: ClaimedJob, tries: u32) -
     let span = span(&key, record.claim().map_or(1, |claim| claim.attempts));
     async {
         let claims_itself = handover.is_some();
-        let result = performer_with(planned, handover).run(&context, &key).await;
+        let result = performer(planned, handover).run(&context, &key).await;
         context.faults.reach(FaultPoint::Performed).await;
         // The job may have ended before it recorded a transaction.
         if claims_itself

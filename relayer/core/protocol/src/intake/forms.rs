@@ -64,15 +64,6 @@ impl GroupOrderRequest {
             number: None,
         }
     }
-
-    pub(super) fn to_base(&self) -> Option<OrderRequest> {
-        Some(OrderRequest {
-            wallet: self.wallet.clone(),
-            act: Box::new(self.act.base()?.clone()),
-            expires: self.expires,
-            number: self.number,
-        })
-    }
 }
 
 impl From<OrderRequest> for GroupOrderRequest {

@@ -11,7 +11,7 @@ pub(super) mod input;
 pub(super) mod names;
 pub(super) mod payer;
 pub(crate) mod second_member;
-pub(super) mod store;
+pub(crate) mod store;
 pub(crate) mod time_zone;
 pub(super) mod types;
 pub mod unreadable;

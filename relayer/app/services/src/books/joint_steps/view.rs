@@ -37,7 +37,7 @@ pub struct VentureBalances {
     pub late_entries: Vec<LateEntry>,
     /// A sentence for each entry that was discarded or lapsed. It changes no balance.
     pub uncounted: Vec<String>,
-    /// A sentence for each partner whose site shows another figure.
+    /// A sentence for each partner whose site must be upgraded before money can cross.
     pub warnings: Vec<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub correction: Option<BooksCorrection>,
@@ -259,7 +259,7 @@ pub async fn view(cx: Context<'_>, group: &Group, venture: &str) -> Result<Ventu
             .iter()
             .filter_map(|item| notes::on_uncounted(cx, joint, item))
             .collect(),
-        warnings: notes::on_old_partners(cx, joint, &balances),
+        warnings: crate::links::releases::outdated_partners(cx, joint),
         correction: correction(cx, joint, &balances).filter(|_| reads_all),
     })
 }

@@ -3,8 +3,6 @@
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::currency;
 use folkmoot_journal::Group;
-use folkmoot_protocol::site::{BankComparison, BooksItem, BooksStatus};
-use folkmoot_words::{Words, say};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -152,50 +150,4 @@ async fn held(
         }
     }
     Ok(all)
-}
-
-/// Converts a status to the sentences that the commands of earlier releases expect.
-pub(crate) fn released_status(words: &Words, status: &Status) -> BooksStatus {
-    let to_confirm = status.to_confirm.iter().cloned().map(|entry| BooksItem {
-        id: entry.id,
-        heading: entry.heading,
-        details: entry.details,
-    });
-    let to_pay = status.to_pay.iter().cloned().map(|payment| {
-        let description = Some(words.foreign(&payment.description));
-        let receipt = payment
-            .receipt
-            .map(|file| say!(words, "receipt-file", name = words.foreign(&file.name)));
-        let details = [description, receipt, payment.bank_details, payment.warning];
-        BooksItem {
-            id: payment.id,
-            heading: payment.heading,
-            details: details.into_iter().flatten().collect(),
-        }
-    });
-    BooksStatus {
-        to_confirm: to_confirm.collect(),
-        to_pay: to_pay.collect(),
-        debts: status
-            .debts
-            .iter()
-            .map(|debt| match &debt.warning {
-                Some(warning) => format!("{} {warning}", debt.heading),
-                None => debt.heading.clone(),
-            })
-            .chain(
-                status
-                    .differences
-                    .iter()
-                    .map(|view| format!("{}. {}", view.heading, view.progress.join(" "))),
-            )
-            .collect(),
-        bank: status.bank.clone().map(|bank| BankComparison {
-            agrees: bank.agrees,
-            summary: bank.summary,
-            missing: bank.missing,
-            unexplained: bank.unexplained,
-            absent: bank.absent,
-        }),
-    }
 }

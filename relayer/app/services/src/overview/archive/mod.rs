@@ -17,7 +17,6 @@ use folkmoot_journal::Group;
 use routes::ArchiveStatus;
 pub use staged::StagedFiles;
 pub use upload::ArchiveUpload;
-pub(crate) use upload::MAX_WITHOUT_FILES;
 pub use verify::{INVALID_ARCHIVE, parse, parse_value};
 
 use crate::base::context::Context;

@@ -28,7 +28,6 @@ pub(crate) mod summary_day;
 mod terms;
 
 pub use crate::base::notices::mail_hints::MailHints;
-pub(crate) use crate::base::notices::notice::RECENT;
 pub use crate::base::notices::notice::{Badge, Delivery, FullText, InMail, Kind, Notice, Picture};
 pub use crate::base::notices::reader::{Reader, Texts};
 pub use admissions::purpose_form;

@@ -31,7 +31,6 @@ mod unread;
 
 pub use crate::links::acts::proposal_of_handle;
 pub use crate::links::releases::Gap;
-pub(crate) use crate::links::releases::gap_notices;
 pub use crate::links::status::{
     Delivery, LinkNews, Sending, SendingKind, awaits_content, delivery, has_page, held_by,
     is_overseen_copy, is_relayed, is_unreachable, last_heard, news, require_content, sendings,

@@ -146,9 +146,7 @@ async fn has_missed(relay: &Relay, key: &str) -> anyhow::Result<bool> {
     let mut store = relay.store().read().await?;
     let job = store.jobs().lookup(key).await?;
     store.cancel().await?;
-    let failed = job.filter(|job| job.state.name() == "failed");
-    let reason = failed.and_then(|job| job.last_error);
-    Ok(reason.is_some_and(|reason| reason.contains("deadline")))
+    Ok(job.is_some_and(|job| job.state.name() == "missed"))
 }
 
 fn change(order: &Order, clock: &Told, death: &Death) {

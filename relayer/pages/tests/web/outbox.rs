@@ -419,6 +419,20 @@ async fn a_password_is_sent_without_tls_only_on_loopback_or_by_an_explicit_setti
 }
 
 #[tokio::test]
+async fn mail_without_a_password_also_needs_tls_to_leave_the_machine() {
+    let mut club = Club::with_mail_due().await;
+    let elsewhere = club.mailbox.url.replace("club:secret@127.0.0.1", "127.1");
+    club = club.restarted_with_mail(&elsewhere).await;
+    assert_eq!(club.mail().await, [""; 0]);
+    assert_eq!(club.mailbox.new_commands("MAIL"), [""; 0]);
+    let (_, found) = club.mail_health().await;
+    assert!(
+        found.contains("no encryption") && found.contains("tls=none"),
+        "{found}"
+    );
+}
+
+#[tokio::test]
 async fn invitations_keep_to_the_configured_pace_and_leave_room_for_other_mail() {
     let mut coop = Coop::create("names", &list_of(12)).await;
     let url = format!("{}?per_day=10", coop.club.mailbox.url);

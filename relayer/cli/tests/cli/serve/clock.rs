@@ -94,6 +94,42 @@ fn a_start_after_more_than_180_days_waits_for_the_host() {
 }
 
 #[test]
+fn a_start_with_the_clock_days_ahead_closes_no_vote() {
+    let mut site = Site::start_on(&Computer::on_day(0));
+    let voters = [1, 2].map(Voter::new);
+    let group = club(&site, "Club", &["ann", "--ethereum"], &voters);
+    site.json(&["propose", &group, "--title", "A van", "--key", "ann"]);
+    for day in [2, 150] {
+        site.restart_on(&Computer::on_day(day));
+        assert_eq!(day_of_chain(&site), 0);
+        assert_has(&site.admin("/readyz").1, &["folkmoot site confirm-clock"]);
+    }
+    site.restart_on(&Computer::on_day(0));
+    site.wait_until_ready();
+    site.counted(&site.vote(&group, 1, &voters[0]).unwrap());
+}
+
+#[test]
+#[cfg(unix)]
+fn a_synchronised_clock_needs_no_confirmation() {
+    let mut at_start = Site::start_on(&Computer::on_day(-200));
+    at_start.kill();
+    at_start.synchronise_clock();
+    assert!(!at_start.run(&["doctor"]).stdout.contains("confirm-clock"));
+    at_start.restart();
+    assert_eq!(day_of_chain(&at_start), 0);
+
+    // A server often starts the site before it has reached a time server.
+    let mut later = Site::start_on(&Computer::on_day(-200));
+    later.kill();
+    later.restart();
+    assert_eq!(day_of_chain(&later), -200);
+    later.synchronise_clock();
+    later.wait_until_ready();
+    assert_eq!(day_of_chain(&later), 0);
+}
+
+#[test]
 fn only_the_host_confirms_the_clock_in_the_web_app() {
     let mut site = Site::start_on(&Computer::on_day(-200));
     site.kill();

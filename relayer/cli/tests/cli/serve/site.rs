@@ -97,7 +97,23 @@ impl Site {
     fn command(&self, arguments: &[&str]) -> Command {
         let mut command = program::command(&self.binary, self.folder.path());
         command.args(arguments).arg("--home").arg(self.home());
+        // The site must not find the `timedatectl` of the computer that runs the tests.
+        command.env("PATH", self.folder.path().join("bin"));
         command
+    }
+
+    /// Gives the site's computer a `timedatectl` that reports a synchronised clock.
+    #[cfg(unix)]
+    pub fn synchronise_clock(&self) {
+        use std::os::unix::fs::PermissionsExt;
+
+        let script =
+            "#!/bin/sh\n[ \"$*\" = 'show --property=NTPSynchronized --value' ] && echo yes\n";
+        let folder = self.folder.path().join("bin");
+        std::fs::create_dir(&folder).unwrap();
+        let file = folder.join("timedatectl");
+        std::fs::write(&file, script).unwrap();
+        std::fs::set_permissions(file, std::fs::Permissions::from_mode(0o700)).unwrap();
     }
 
     pub fn restart(&mut self) {

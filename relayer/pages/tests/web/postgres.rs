@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use folkmoot_backup::{Layout, move_to_postgres};
 use folkmoot_daemon::config::{Config, Home, Secret};
-use folkmoot_daemon::relay::Relay;
+use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_rules::{Choice, ProposalId};
 use harness::browser::Browser;
 use harness::world::World;
@@ -240,4 +240,20 @@ async fn a_member_sees_her_vote_on_a_process_that_lags() {
     };
     let (eve, ()) = tokio::join!(eve.via(&second).open(&page), catch_up);
     eve.shows(200, "You voted");
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: scripts/commons-tests"]
+async fn a_relayer_that_loses_its_postgres_setting_refuses_to_start() {
+    let club = Club::open().await.restarted().await;
+    club.relay.stop().await.unwrap();
+    let forgetful = Config {
+        postgres: None,
+        ..club.config.clone()
+    };
+    let environment = Environment::new(club.world.clock.clone());
+    let started = start(&forgetful, Signers::default(), environment).await;
+    let error = started.unwrap_err().to_string();
+    assert!(error.contains("postgres is missing"), "{error}");
+    assert_eq!(sqlite_files(&club.world), [""; 0]);
 }

@@ -12,6 +12,10 @@ tests:
   - {series: 'folkmoot_duties_undone_oldest_seconds{instance="a:8080", kind="execute"}', values: '7200x60'}
   - {series: 'folkmoot_groups_unread{instance="a:8080"}', values: '0x60'}
   - {series: 'folkmoot_account_balance{instance="a:8080", address="wasm1a", denom="ustake"}', values: '9000000x60'}
+  - {series: 'folkmoot_gas_price{instance="a:8080"}', values: '0.025x60'}
+  # A site has no coins, and pays no fees.
+  - {series: 'folkmoot_account_balance{instance="b:8080", address="wasm1b", denom="ustake"}', values: '0x60'}
+  - {series: 'folkmoot_gas_price{instance="b:8080"}', values: '0x60'}
   alert_rule_test:
   - {eval_time: 50m, alertname: FolkmootDown, exp_alerts: []}
   - {eval_time: 50m, alertname: FolkmootBlind, exp_alerts: []}
@@ -30,6 +34,7 @@ tests:
   - {series: 'folkmoot_duties_undone_oldest_seconds{instance="a:8080", kind="roll_up"}', values: '0+60x60'}
   - {series: 'folkmoot_groups_unread{instance="a:8080"}', values: '2x60'}
   - {series: 'folkmoot_account_balance{instance="a:8080", address="wasm1a", denom="ustake"}', values: '600000-5250x60'}
+  - {series: 'folkmoot_gas_price{instance="a:8080"}', values: '0.025x60'}
   alert_rule_test:
   - eval_time: 17m
     alertname: FolkmootDown

@@ -5,6 +5,7 @@ use std::path::Path;
 use tempfile::TempDir;
 
 use super::harness::{CommandOutput, Net, assert_has, program};
+use super::serve::site::Site;
 
 fn run(arguments: &[&str]) -> std::process::Output {
     let folder = TempDir::new().unwrap();
@@ -50,4 +51,21 @@ fn the_version_names_the_build() {
     let version = CommandOutput::of(&run(&["--version"])).text();
     let start = concat!("folkmoot ", env!("CARGO_PKG_VERSION"), " (");
     assert!(version.starts_with(start), "{version}");
+}
+
+#[test]
+fn the_printed_alerts_reach_alertmanager_and_ask_for_no_coins_on_a_site() {
+    let printed = |name| CommandOutput::of(&run(&["example", name])).text();
+    assert_has(
+        &printed("prometheus.yml"),
+        &["alertmanagers:", "127.0.0.1:9093"],
+    );
+    // promtool tests the rule itself, in scripts/operators-guide.
+    assert_has(&printed("alerts.yml"), &["folkmoot_gas_price"]);
+    let site = Site::start();
+    harness::wait::until("the site reports its gas price", || {
+        site.admin("/metrics")
+            .1
+            .contains("\nfolkmoot_gas_price 0.0\n")
+    });
 }

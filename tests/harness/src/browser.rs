@@ -4,6 +4,7 @@
 //! and check the status and text with `shows`. `vote` and `prepare` act as the vote form's script does.
 
 mod blocking;
+mod repeats;
 mod voting;
 mod wallets;
 
@@ -15,6 +16,7 @@ use reqwest::redirect::Policy;
 use serde_json::Value;
 
 pub use self::blocking::Visitor;
+pub use self::repeats::repeating;
 use super::http;
 use super::keys::{key_of, sign_text};
 pub use super::mailbox::Mailbox;
@@ -138,6 +140,9 @@ impl Browser {
             &with_choices(form, fields),
         ]
         .concat();
+        if repeats::is_wanted(&self.path, form) {
+            Box::pin(self.send_repeats(form, &fields)).await;
+        }
         self.follow(self.request(Method::POST, &self.path).form(&fields))
             .await
     }
@@ -238,22 +243,27 @@ impl Browser {
         seen.len()
     }
 
-    /// Sends a request with the cookies, and follows its redirects.
-    pub async fn follow(&mut self, mut request: reqwest::RequestBuilder) -> &mut Self {
-        self.prepared_vote = None;
+    fn with_cookies(&self, request: reqwest::RequestBuilder) -> reqwest::RequestBuilder {
         let prefix = if self.origin.starts_with("https") {
             "__Host-"
         } else {
             ""
         };
+        let cookies: String = self
+            .cookies
+            .iter()
+            .map(|(name, value)| format!("{prefix}{name}={value}; "))
+            .collect();
+        request
+            .header("user-agent", self.user_agent)
+            .header("cookie", cookies)
+    }
+
+    /// Sends a request with the cookies, and follows its redirects.
+    pub async fn follow(&mut self, mut request: reqwest::RequestBuilder) -> &mut Self {
+        self.prepared_vote = None;
         loop {
-            let cookies: String = self
-                .cookies
-                .iter()
-                .map(|(name, value)| format!("{prefix}{name}={value}; "))
-                .collect();
-            request = request.header("user-agent", self.user_agent);
-            let answer = request.header("cookie", cookies).send().await.unwrap();
+            let answer = self.with_cookies(request).send().await.unwrap();
             for cookie in answer.headers().get_all("set-cookie") {
                 let (name, value) = between(cookie.to_str().unwrap(), "", ";")
                     .split_once('=')

@@ -38,7 +38,7 @@ pub(super) async fn set_account(
 }
 
 #[tokio::test]
-async fn members_hear_of_a_change_and_one_objection_leads_to_a_vote() {
+pub(crate) async fn members_hear_of_a_change_and_one_objection_leads_to_a_vote() {
     let (mut coop, mut members) = Coop::with_members("members").await;
     let [_, bo, cy] = &mut members;
     set_account(&mut coop.eve, bo, &coop.group, "First Bank 111").await;

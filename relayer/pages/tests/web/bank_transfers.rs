@@ -95,7 +95,7 @@ async fn both_sites_see_a_short_share_until_the_rest_has_arrived() {
 }
 
 #[tokio::test]
-async fn a_payment_outlives_the_partners_restore() {
+pub(crate) async fn a_payment_outlives_the_partners_restore() {
     let (mut sites, mut members) = Box::pin(funded()).await;
     let mut backup = Backup::default();
     sites.town = Box::pin(sites.town.backed_up(&mut backup)).await;
@@ -215,7 +215,7 @@ async fn a_group_that_leaves_a_silent_venture_keeps_a_claim() {
 }
 
 #[tokio::test]
-async fn a_row_of_the_statement_chooses_its_books_or_its_obligation() {
+pub(crate) async fn a_row_of_the_statement_chooses_its_books_or_its_obligation() {
     let (site, [mut hana, ..], [mut sam, ..]) = Box::pin(Venture::funded()).await;
     let open_row = async |hana: &mut Browser, amount: &str, balance: &str| {
         import(hana, &site.hikers, amount, balance).await;
@@ -319,7 +319,7 @@ async fn signing_an_entry_in_a_ventures_books_names_the_venture() {
 }
 
 #[tokio::test]
-async fn closing_a_debt_shows_what_arrived_and_what_was_written_off() {
+pub(crate) async fn closing_a_debt_shows_what_arrived_and_what_was_written_off() {
     let (site, mut hikers, mut swimmers) = Box::pin(Venture::running()).await;
     let request = [
         ("title", "Pool hire"),
@@ -353,7 +353,7 @@ async fn closing_a_debt_shows_what_arrived_and_what_was_written_off() {
 }
 
 #[tokio::test]
-async fn a_share_that_bounced_returns_to_a_leavers_books() {
+pub(crate) async fn a_share_that_bounced_returns_to_a_leavers_books() {
     let (sites, ([mut hana, ..], mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
     let TwoSites { town, country } = &sites;
     country
@@ -379,7 +379,7 @@ async fn a_share_that_bounced_returns_to_a_leavers_books() {
 }
 
 #[tokio::test]
-async fn both_clubs_are_warned_of_a_share_that_arrives_twice_or_bounces() {
+pub(crate) async fn both_clubs_are_warned_of_a_share_that_arrives_twice_or_bounces() {
     let (site, [mut hana, ..], mut swimmers) = Box::pin(Venture::funded()).await;
     let sam = &mut swimmers[0];
     let route = format!("/api/v1{}", at(&site.swimmers, "books/obligations"));

@@ -42,7 +42,7 @@ pub(super) const DUES: [(&str, &str); 4] = [
 ];
 
 #[tokio::test]
-async fn a_repayment_is_voted_on_paid_and_found_in_the_banks_statement() {
+pub(crate) async fn a_repayment_is_voted_on_paid_and_found_in_the_banks_statement() {
     let (mut coop, mut members) = Coop::with_members("members").await;
     let (books, money) = (coop.at("books"), coop.at("treasury"));
     coop.eve
@@ -210,7 +210,7 @@ async fn without_officers_a_member_reverses_a_mistake_which_then_counts_for_no_d
 }
 
 #[tokio::test]
-async fn a_change_of_bank_details_is_announced_and_can_be_cancelled() {
+pub(crate) async fn a_change_of_bank_details_is_announced_and_can_be_cancelled() {
     let (coop, [mut ada, ..]) = Coop::with_members("members").await;
     let (page, set) = (coop.at("bank-details"), |details| {
         [("bank-details", details)]
@@ -350,7 +350,7 @@ async fn erasing_bank_details_does_not_skip_the_notice_for_new_ones() {
 }
 
 #[tokio::test]
-async fn identical_payments_in_one_proposal_are_marked_paid_one_by_one() {
+pub(crate) async fn identical_payments_in_one_proposal_are_marked_paid_one_by_one() {
     let (mut coop, mut members) = Coop::with_members("members").await;
     coop.record_income(&DUES).await;
     confirm(&coop, &mut members[1]).await;

@@ -83,7 +83,7 @@ async fn a_photo_that_is_shared_as_a_document_loses_its_location() {
 }
 
 #[tokio::test]
-async fn a_repeated_receipt_is_pointed_out_and_its_payee_cancels_the_payment() {
+pub(crate) async fn a_repeated_receipt_is_pointed_out_and_its_payee_cancels_the_payment() {
     let mut books = Books::new().await;
     books.income(30_000, "2026-01-01", None).await;
     let first = books
@@ -197,7 +197,7 @@ async fn a_repeated_receipt_is_pointed_out_and_its_payee_cancels_the_payment() {
 }
 
 #[tokio::test]
-async fn a_vote_on_cancelling_holds_a_payment_once_and_voters_learn_if_it_was_paid() {
+pub(crate) async fn a_vote_on_cancelling_holds_a_payment_once_and_voters_learn_if_it_was_paid() {
     let mut books = Books::new().await;
     books.income(30_000, "2026-01-01", None).await;
     for name in ["Millstone", "Dairy"] {

@@ -238,7 +238,7 @@ async fn rows_are_matched_ticked_and_given_a_payer_one_by_one() {
 }
 
 #[tokio::test]
-async fn the_transfer_with_the_reference_wins_and_a_fee_is_recorded_as_a_charge() {
+pub(crate) async fn the_transfer_with_the_reference_wins_and_a_fee_is_recorded_as_a_charge() {
     let mut books = Books::new().await;
     books.income(30_000, "2025-11-01", None).await;
     let request = json!({ "payee": { "member": 3 }, "amount": 4_280, "description": "Flour" });

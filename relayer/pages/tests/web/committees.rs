@@ -25,7 +25,7 @@ impl Venture {
 }
 
 #[tokio::test]
-async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
+pub(crate) async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
     let (site, mut hikers, [mut sam, ..]) = Venture::clubs().await;
     let club = format!("/groups/{}", site.hikers);
     let people = at(&site.hikers, "seats");

@@ -59,7 +59,7 @@ async fn reconcile<'c>(coop: &'c mut Coop, amounts: &[i64]) -> &'c mut Browser {
 }
 
 #[tokio::test]
-async fn a_round_pays_a_supplier_and_a_funder_leaves_with_what_is_hers() {
+pub(crate) async fn a_round_pays_a_supplier_and_a_funder_leaves_with_what_is_hers() {
     let (mut coop, mut members) = Coop::with_members("members").await;
     let money = coop.at("treasury");
     let [ada, bo, _] = &mut members;
@@ -166,7 +166,7 @@ async fn a_round_pays_a_supplier_and_a_funder_leaves_with_what_is_hers() {
 }
 
 #[tokio::test]
-async fn every_member_is_told_of_a_share_and_a_contested_one_needs_a_vote() {
+pub(crate) async fn every_member_is_told_of_a_share_and_a_contested_one_needs_a_vote() {
     let (mut coop, mut members) = Coop::with_members("members").await;
     let money = coop.at("treasury");
     let [ada, bo, cy] = &mut members;

@@ -143,7 +143,7 @@ async fn a_link_ends_when_it_is_resent_revoked_or_too_old() {
 }
 
 #[tokio::test]
-async fn a_later_list_and_requests_to_join_each_take_one_decision() {
+pub(crate) async fn a_later_list_and_requests_to_join_each_take_one_decision() {
     let (mut coop, mut members) = Coop::with_members("members").await;
     let page = coop.at("invitations");
     let bad = "Di Park,di@example.org\nEd Roy,ed@printer.local\ndi park,DI@example.org";

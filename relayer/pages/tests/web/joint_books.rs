@@ -127,7 +127,7 @@ async fn the_account_holder_pays_the_caterer_and_refunds_a_partner_that_leaves()
 }
 
 #[tokio::test]
-async fn an_account_holder_that_leaves_pays_what_was_approved_and_hands_over_the_rest() {
+pub(crate) async fn an_account_holder_that_leaves_pays_what_was_approved_and_hands_over_the_rest() {
     const HAND_OVER: &str = "Transfer a venture&#39;s money to its new account holder";
     const ACCEPT: &str = "Confirm that a venture&#39;s money has arrived";
     let (site, mut hikers, mut swimmers) = Venture::funded().await;
@@ -198,7 +198,7 @@ async fn a_representative_submits_a_members_draft_and_that_member_is_repaid() {
 }
 
 #[tokio::test]
-async fn each_partner_decides_whether_to_pay_in_more() {
+pub(crate) async fn each_partner_decides_whether_to_pay_in_more() {
     const ASKED: &str = "Your group is asked to pay in more";
     let (site, mut hikers, mut swimmers) = Venture::funded().await;
     site.act(
@@ -235,7 +235,7 @@ async fn each_partner_decides_whether_to_pay_in_more() {
 }
 
 #[tokio::test]
-async fn closing_shares_out_income_to_the_cent() {
+pub(crate) async fn closing_shares_out_income_to_the_cent() {
     let (site, mut hikers, mut swimmers) = Venture::funded().await;
     site.record_tickets(&mut hikers[0], &site.venture, "100")
         .await;

@@ -127,7 +127,7 @@ async fn a_ventures_account_holder_also_holds_its_federations_money() {
 }
 
 #[tokio::test]
-async fn an_existing_joint_group_starts_books_by_a_decision() {
+pub(crate) async fn an_existing_joint_group_starts_books_by_a_decision() {
     let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
     let (mill, mut millers) = site
         .found(

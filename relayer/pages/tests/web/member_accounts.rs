@@ -98,7 +98,7 @@ async fn a_member_sees_her_debt_how_to_pay_and_the_reason_for_a_correction() {
 }
 
 #[tokio::test]
-async fn a_suggestion_takes_one_click_before_or_after_recording() {
+pub(crate) async fn a_suggestion_takes_one_click_before_or_after_recording() {
     let mut books = with_dues().await;
     let [statement, review] = ["statement", "dues/review"].map(|page| books.coop.at(page));
     books
@@ -142,7 +142,7 @@ async fn a_suggestion_takes_one_click_before_or_after_recording() {
 }
 
 #[tokio::test]
-async fn earlier_shares_need_a_second_member_and_stakes_must_be_switched_on() {
+pub(crate) async fn earlier_shares_need_a_second_member_and_stakes_must_be_switched_on() {
     let mut books = with_dues().await;
     let [capital, dues, money] =
         ["dues/capital", "dues", "treasury"].map(|page| books.coop.at(page));

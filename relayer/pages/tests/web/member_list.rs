@@ -260,7 +260,7 @@ async fn an_inviter_without_an_office_cannot_change_a_members_address() {
 }
 
 #[tokio::test]
-async fn an_ended_member_is_mailed_once_and_undoes_the_ending_with_one_click() {
+pub(crate) async fn an_ended_member_is_mailed_once_and_undoes_the_ending_with_one_click() {
     let (mut coop, [mut ada, mut bo]) = Box::pin(with_absent_members("members")).await;
     coop.club.mail().await;
     let page = coop.at("seats/2");
@@ -353,7 +353,7 @@ async fn revoking_a_members_link_says_that_her_membership_continues() {
 }
 
 #[tokio::test]
-async fn a_member_is_invited_from_her_page_after_her_first_invitation_has_ended() {
+pub(crate) async fn a_member_is_invited_from_her_page_after_her_first_invitation_has_ended() {
     let (mut coop, mut members) = Box::pin(with_absent_members("members")).await;
     let cy = page_of(&coop, "Cy").await;
     let leave = coop.at("do/leave");

@@ -6,7 +6,7 @@ use folkmoot_rules::ProposalId;
 use super::{Browser, Club, charter, member};
 
 #[tokio::test]
-async fn a_member_group_can_be_admitted_and_renamed_as_bikes_at_work() {
+pub(crate) async fn a_member_group_can_be_admitted_and_renamed_as_bikes_at_work() {
     let club = Club::with_charter(charter(7)).await;
     let cell = club
         .world

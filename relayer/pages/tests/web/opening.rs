@@ -80,7 +80,8 @@ async fn discard(officer: &mut Browser, group: &str, reason: &str) {
 }
 
 #[tokio::test]
-async fn the_treasurer_reads_why_the_shares_were_discarded_until_a_listed_member_is_erased() {
+pub(crate) async fn the_treasurer_reads_why_the_shares_were_discarded_until_a_listed_member_is_erased()
+ {
     let site = site().await;
     let (group, mut members) = site.found_complete(&[], LIST).await;
     site.enter_drafts(&group, &mut members[1], &[]).await;

@@ -93,7 +93,7 @@ async fn a_payment_warns_of_approved_but_unpaid_spending() {
 }
 
 #[tokio::test]
-async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent() {
+pub(crate) async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent() {
     let club = Club::with_a_treasurer().await;
     let appoint = Action::Appoint {
         seat: SeatId(2),

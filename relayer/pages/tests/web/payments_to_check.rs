@@ -75,7 +75,7 @@ async fn a_discarded_or_disputed_charge_blocks_no_refund() {
 }
 
 #[tokio::test]
-async fn a_payment_that_passed_without_the_holder_needs_two_different_members() {
+pub(crate) async fn a_payment_that_passed_without_the_holder_needs_two_different_members() {
     let (sites, (mut hikers, mut swimmers)) = Box::pin(funded_with_votes_by_members()).await;
     let TwoSites { town, country } = &sites;
     country.set_connected(false).await;

@@ -44,7 +44,7 @@ async fn ann_sends(club: &Club, message: &ExecuteMsg) {
     club.settles().await;
 }
 
-async fn ann_stakes(club: &Club) {
+pub(super) async fn ann_stakes(club: &Club) {
     let (world, ann) = (&club.world, club.world.address("Ann"));
     let config = WriterConfig::new("wasm", "0ustake".parse().unwrap());
     let signer = Arc::new(account("Ann"));

@@ -58,7 +58,7 @@ async fn a_leaver_confirms_a_waiting_fee_and_bears_its_fraction() {
 }
 
 #[tokio::test]
-async fn a_leaver_confirms_an_entry_and_reads_its_balance_on_its_own_site() {
+pub(crate) async fn a_leaver_confirms_an_entry_and_reads_its_balance_on_its_own_site() {
     let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
     let TwoSites { town, country } = &sites;
     town.record_tickets(&mut hikers[0], &town.venture, "30")
@@ -287,7 +287,8 @@ async fn a_holder_on_another_site_shares_a_bill_that_comes_after_closing() {
 }
 
 #[tokio::test]
-async fn a_former_partner_learns_of_new_bank_accounts_only_until_it_has_paid_its_claim() {
+pub(crate) async fn a_former_partner_learns_of_new_bank_accounts_only_until_it_has_paid_its_claim()
+{
     let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_funded_venture()).await;
     let TwoSites { town, country } = &sites;
 

@@ -88,7 +88,7 @@ async fn two_votes_form_a_venture_share_a_van_and_pay_for_it() {
 }
 
 #[tokio::test]
-async fn a_limit_covers_paying_only_while_a_decision_says_so_and_enough_is_left() {
+pub(crate) async fn a_limit_covers_paying_only_while_a_decision_says_so_and_enough_is_left() {
     let (site, mut hikers, mut swimmers, van) = Box::pin(sharing(&[("limit", "200")])).await;
     let first = Box::pin(site.borrow(&van, 2, &mut swimmers[1], &mut hikers[0])).await;
     swimmers[1].open("/").await.shows(200, PUT_TO_VOTE);

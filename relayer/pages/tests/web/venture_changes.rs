@@ -73,7 +73,7 @@ async fn a_federation_adds_time_to_relay_at_each_level() {
 }
 
 #[tokio::test]
-async fn a_partner_on_another_site_becomes_the_account_holder_by_a_decision() {
+pub(crate) async fn a_partner_on_another_site_becomes_the_account_holder_by_a_decision() {
     let (sites, mut members) = Box::pin(TwoSites::with_funded_venture()).await;
     let TwoSites { town, country } = &sites;
     let form = at(&country.venture, "books/holder");

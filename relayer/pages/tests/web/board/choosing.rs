@@ -73,7 +73,7 @@ async fn the_board_pays_within_its_limits_and_members_see_what_is_left() {
 }
 
 #[tokio::test]
-async fn the_board_repays_a_share() {
+pub(crate) async fn the_board_repays_a_share() {
     let mut shop = Shop::open().await;
     shop.enter_shares().await;
     let account = shop.page(TOM, "dues/accounts/6").await;

@@ -8,7 +8,7 @@ use crate::DAY;
 const APPEAL: &str = "propose/appeal?proposal=";
 
 #[tokio::test]
-async fn a_suspended_member_hears_of_her_expulsion_and_wins_her_appeal() {
+pub(crate) async fn a_suspended_member_hears_of_her_expulsion_and_wins_her_appeal() {
     let mut shop = Shop::open().await;
     let suspend = "propose/suspend?voters-6=on";
     shop.page(MAYA, "seats/6").await.shows(200, suspend);
@@ -130,7 +130,7 @@ async fn the_board_invites_up_to_its_yearly_number() {
 }
 
 #[tokio::test]
-async fn the_list_of_arrears_leads_to_suspending_votes_and_giving_them_back() {
+pub(crate) async fn the_list_of_arrears_leads_to_suspending_votes_and_giving_them_back() {
     let mut shop = Shop::open().await;
     let dues = [("dues-amount", "10"), ("dues-from", "2026-01-01")];
     send_filled_in(shop.page(TOM, "dues").await, "set-dues", &dues)

@@ -2,9 +2,9 @@
 
 mod any_two;
 mod bank_account;
-mod choosing;
+pub(crate) mod choosing;
 mod journal;
-mod membership;
+pub(crate) mod membership;
 mod officers;
 mod outdated;
 mod replacing;

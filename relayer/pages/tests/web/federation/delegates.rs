@@ -137,7 +137,7 @@ async fn a_coop_keeps_its_account_after_a_resignation_and_an_unused_invitation()
 }
 
 #[tokio::test]
-async fn a_later_coop_owes_dues_and_a_later_officer_has_neither_dues_nor_a_vote() {
+pub(crate) async fn a_later_coop_owes_dues_and_a_later_officer_has_neither_dues_nor_a_vote() {
     let (site, mut valley, ..) = Valley::founded().await;
     let [page, admit] = ["federation", "federation/admit"].map(|page| valley.at(page));
     let officer = [("name", "Sela"), ("newcomer-email", "sela@example.org")];

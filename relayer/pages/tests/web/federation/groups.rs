@@ -54,7 +54,7 @@ async fn assert_names_voter_and_readers(valley: &mut Valley, member: &mut Browse
 }
 
 #[tokio::test]
-async fn a_delegate_votes_until_her_coop_has_decided_to_take_over() {
+pub(crate) async fn a_delegate_votes_until_her_coop_has_decided_to_take_over() {
     let (site, mut valley, mut hikers, _) = Valley::founded().await;
     let reference = valley.reference(HIKERS).await;
     let debts = valley.debts().await;
@@ -134,7 +134,7 @@ async fn a_delegate_votes_until_her_coop_has_decided_to_take_over() {
 }
 
 #[tokio::test]
-async fn a_coop_on_another_site_takes_over_its_vote_and_its_debt_and_then_leaves() {
+pub(crate) async fn a_coop_on_another_site_takes_over_its_vote_and_its_debt_and_then_leaves() {
     let (sites, (_, mut swimmers)) = Box::pin(TwoSites::with_clubs()).await;
     let TwoSites { town, country } = &sites;
     let mut valley = Box::pin(Valley::found(town)).await;

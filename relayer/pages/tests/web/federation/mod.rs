@@ -2,8 +2,8 @@
 
 mod arrears;
 mod becoming;
-mod delegates;
-mod groups;
+pub(crate) mod delegates;
+pub(crate) mod groups;
 mod handover;
 mod inviting;
 mod meetings;

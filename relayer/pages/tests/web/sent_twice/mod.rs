@@ -1,9 +1,12 @@
 //! Sends every form and POST route twice at once, and then a third time. Each must have its effect only once.
 //!
-//! `forms` finds the forms by following links, and `routes` finds the routes in the OpenAPI document.
+//! `forms` finds the forms by following links, and `routes` finds the routes in the OpenAPI document. `stories`
+//! and `rare_forms` take each form that moves money or changes a membership to its success.
 
 mod forms;
+mod rare_forms;
 mod routes;
+mod stories;
 
 use std::collections::{BTreeMap, BTreeSet};
 

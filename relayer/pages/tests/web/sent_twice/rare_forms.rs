@@ -1,0 +1,185 @@
+//! Repeats the forms about money and members that no other test takes to their success.
+
+use harness::browser::repeating;
+use serde_json::json;
+
+use crate::books::form;
+use crate::books_steps::{Books, column};
+use crate::first_officers::site;
+use crate::joint_steps::today;
+use crate::partner_checks::{funded_with_votes_by_members, request_payment};
+use crate::recovery::ann_stakes;
+use crate::two_sites::TwoSites;
+use crate::venture::at;
+use crate::{Browser, Club, DAY, ethereum};
+
+/// Plays a story while its members repeat these forms.
+fn play(forms: &[&'static str], story: impl Future<Output = ()>) {
+    let mut builder = tokio::runtime::Builder::new_current_thread();
+    let runtime = builder.enable_all().build().unwrap();
+    repeating(forms, || runtime.block_on(Box::pin(story)));
+}
+
+/// Returns a co-op that has approved a bill of €120, and the page of the bill's transfers.
+async fn with_bill() -> (Books, String) {
+    let mut books = Books::new().await;
+    books.income(100_000, "2025-12-01", None).await;
+    books.approve("Mill", 12_000).await;
+    let id = books.get("Eve", "books").await["to_pay"][0]["id"].take();
+    let page = format!("payments/transfers?id={}", id.as_str().unwrap());
+    let page = books.coop.at(&page);
+    (books, page)
+}
+
+#[test]
+fn an_overpayment_is_approved_once() {
+    play(&["transfer-paid", "transfer-approve-excess"], async {
+        let (mut books, page) = with_bill().await;
+        let day = today(&mut books.coop.eve, &books.coop.group).await;
+        let eve = books.coop.eve.open(&page).await;
+        let paid = [("amount", "130"), ("date", &*day)];
+        eve.send(&form(eve, "transfer-paid"), &paid).await;
+        eve.send(&form(eve, "transfer-approve-excess"), &[]).await;
+        books.coop.club.while_polling(eve.sign()).await;
+        books.pass().await;
+        assert_eq!(books.coop.view().await.proposals, 2);
+        assert_eq!(books.balance().await, "87000");
+    });
+}
+
+#[test]
+fn a_bill_is_settled_once() {
+    play(&["transfer-settle", "transfer-agree"], async {
+        let (mut books, page) = with_bill().await;
+        let eve = books.coop.eve.open(&page).await;
+        let reason = [("transfer-reason", "Paid with flour")];
+        eve.send(&form(eve, "transfer-settle"), &reason).await;
+        let bo = books.members[1].open(&page).await;
+        bo.send(&form(bo, "transfer-agree"), &[]).await;
+        assert_eq!(books.get("Eve", "books").await["to_pay"], json!([]));
+        let all = books.get("Eve", "books/obligations").await;
+        assert_eq!(
+            all.to_string().matches("Paid with flour").count(),
+            1,
+            "{all}"
+        );
+    });
+}
+
+#[test]
+fn dues_are_repaid_once() {
+    play(&["repay-dues"], async {
+        let mut books = Books::new().await;
+        let rate = json!({ "amount": 1_000, "every": "year", "first_day": "2026-01-01" });
+        books
+            .post("Eve", "books/dues", json!({ "rate": rate }))
+            .await;
+        books.income(5_000, "2026-01-01", Some(2)).await;
+        let mut eve = books.coop.eve.copy_for(&books.coop.club.relay);
+        let amount = [("amount", "15")];
+        books
+            .coop
+            .act(&mut eve, "dues/accounts/2", "repay-dues", &amount)
+            .await;
+        books.pass().await;
+        assert_eq!(books.coop.view().await.proposals, 1);
+        assert_eq!(books.balance().await, "3500");
+    });
+}
+
+#[test]
+fn a_stake_is_discarded_once() {
+    play(&["discard-stake"], async {
+        let Books {
+            mut coop,
+            mut members,
+        } = Books::new().await;
+        let amount = [("amount", "100")];
+        coop.act(&mut members[0], "funding/pay-in", "review", &amount)
+            .await;
+        let money = coop.at("treasury");
+        let waiting = coop.at("funding/waiting");
+        let id = form(coop.eve.open(&money).await, "confirm-stake");
+        let discard = id.replace("confirm-stake", "discard-stake");
+        coop.eve.send_to(&waiting, &discard, &[]).await;
+        coop.club.while_polling(coop.eve.sign()).await;
+        coop.eve.open(&money).await.lacks("form-confirm-stake");
+    });
+}
+
+#[test]
+fn the_opening_figures_are_discarded_once() {
+    play(&["discard-opening"], async {
+        let list = "Name;Email;Office\nEve;eve@example.org;treasurer\nAda;ada@example.org;\nBo;bo@example.org;";
+        let site = site().await;
+        let (group, mut members) = site.found_complete(&[("balance", "90")], list).await;
+        let page = at(&group, "opening");
+        let treasurer = members[0].open(&page).await;
+        treasurer.shows(200, "form-enter-opening");
+        treasurer.send("discard-opening", &[]).await.shows(200, "");
+        treasurer.open(&page).await.lacks("form-enter-opening");
+    });
+}
+
+#[test]
+fn an_objection_to_a_payment_counts_once() {
+    play(&["object-to-payment"], async {
+        let (sites, (mut hikers, mut swimmers)) = Box::pin(funded_with_votes_by_members()).await;
+        let TwoSites { town, country } = &sites;
+        country.set_connected(false).await;
+        request_payment(town, &mut hikers[0], &town.venture, "500").await;
+        town.decide(&town.hikers, &mut hikers, "yes").await;
+        sites.wait(15 * DAY).await;
+        sites.wait(3 * DAY).await;
+        country.set_connected(true).await;
+        sites.wait(1).await;
+
+        let page = at(&country.swimmers, "books");
+        let sam = swimmers[0].open(&page).await;
+        let id = form(sam, "confirm-payment").replace("confirm-payment", "object-to-payment");
+        sam.send(&id, &[]).await.open(&page).await;
+        assert_eq!(sam.main().matches("Objection from Sam").count(), 1);
+    });
+}
+
+#[test]
+fn a_member_is_admitted_once() {
+    play(&["propose/admit"], async {
+        let mut books = Books::new().await;
+        let key = ethereum("Nia").address();
+        let newcomer = [("name", "Nia"), ("wallet", &*key), ("standing", "core")];
+        books
+            .coop
+            .act(&mut books.members[0], "propose/admit", "review", &newcomer)
+            .await;
+        books.pass().await;
+        assert_eq!(books.coop.view().await.proposals, 1);
+        let members = books.get("Eve", "members").await;
+        assert_eq!(column(&members["items"], "seat"), json!([1, 2, 3, 4, 5]));
+    });
+}
+
+/// Ann signs with a Cosmos wallet, which this browser lacks. A repeat that led to a second text to sign would fail.
+#[test]
+fn each_form_about_coins_prepares_one_text_to_sign() {
+    let forms = [
+        "do/contribute",
+        "do/stake",
+        "do/pledge",
+        "do/take-stake",
+        "do/pay-out",
+    ];
+    play(&forms, async {
+        let club = Club::open().await;
+        ann_stakes(&club).await;
+        let [wallet, other] = ["Ann", "founder"].map(|name| club.world.address(name));
+        let mut ann = Browser::of(&club.relay, "Ann").await;
+        ann.send_to("/wallet", "wallet", &[("wallet", &wallet)])
+            .await;
+        let answers = [("amount", "5"), ("denom", "ustake"), ("to", &*other)];
+        for page in forms {
+            ann.send_to(&club.at(page), "review", &answers).await;
+            assert!(ann.path.starts_with("/sign/"), "{page}: {}", ann.main());
+        }
+    });
+}

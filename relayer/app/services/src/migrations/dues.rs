@@ -20,7 +20,7 @@ use crate::books::account_lines::store;
 use crate::books::account_lines::types::{AccountChange, DuesRate};
 use crate::books::bank_account::{self, Account, normalise};
 use crate::books::common::store::read_setting;
-use crate::books::common::unreadable;
+use crate::books::common::{time_zone, unreadable};
 
 /// The name of its row in `books_settings`. It is also the ID of the bank account, which signatures may already name.
 const SETTING: &str = "dues";
@@ -93,6 +93,8 @@ pub(super) async fn convert_plan(cx: Context<'_>, group: &Group) -> Result<(), E
     };
     let place = format!("books_settings/{SETTING}");
     if let Some(plan) = unreadable::parse::<Plan>(cx.db, address, &place, &json).await {
+        let words = &time_zone::words(cx, group).await?;
+        let cx = Context { words, ..cx };
         // Releases 0.1.2 to 0.1.4 wrote the lines, and kept the plan. Another process may also write them first.
         while !has_lines(cx.db, address).await? {
             let ledger = load(cx, group, Purpose::Payments).await?;

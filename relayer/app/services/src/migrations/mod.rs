@@ -55,14 +55,13 @@ pub(crate) async fn convert_imported_rows(
 /// Finishes the conversion of a group's archive, after its transaction.
 pub(crate) async fn convert_imported_group(cx: Context<'_>, group: &Group) -> Result<(), Error> {
     receipts::move_receipts(cx.db).await?;
-    convert_group(cx.db, cx.registers, cx.chain, cx.words, group.on_chain()).await
+    convert_group(cx.db, cx.registers, cx.chain, group.on_chain()).await
 }
 
 async fn convert_group(
     db: &Database,
     registers: &Registers,
     chain: &Arc<Model>,
-    words: &Words,
     group: &Group,
 ) -> Result<(), Error> {
     // A caller's own caches and registers are from before the conversion.
@@ -74,7 +73,7 @@ async fn convert_group(
         chain,
         model: chain,
         readable: &Readable::new(),
-        words,
+        words: &Words::default(),
         caller: Caller::Anonymous,
         prefix: "",
         clock: chain.now.at,
@@ -142,7 +141,7 @@ impl GroupMigrations {
             .filter_map(|address| chain.group(address))
             .collect();
         for group in groups {
-            convert_group(&self.db, &self.registers, chain, &Words::default(), group).await?;
+            convert_group(&self.db, &self.registers, chain, group).await?;
             waiting.dues_plans.remove(group.address());
             waiting.unanchored_posts.remove(group.address());
         }

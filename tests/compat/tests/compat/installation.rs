@@ -6,6 +6,7 @@
 use std::path::Path;
 use std::process::{Command, Output};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use folkmoot_chain::clock::{Clock, SystemClock};
@@ -34,7 +35,7 @@ pub struct Installation {
 /// Runs at normal speed from the time of the recording.
 #[derive(Debug)]
 pub struct RecordedClock {
-    start: u64,
+    start: AtomicU64,
     since: Instant,
     minute_ended: Notify,
 }
@@ -42,10 +43,14 @@ pub struct RecordedClock {
 impl RecordedClock {
     pub fn at(start: u64) -> Self {
         Self {
-            start,
+            start: AtomicU64::new(start),
             since: Instant::now(),
             minute_ended: Notify::new(),
         }
+    }
+
+    pub fn skip_days(&self, days: u64) {
+        self.start.fetch_add(days * 86_400, Ordering::SeqCst);
     }
 
     /// Ends every running sleep of one minute, which is the interval between rounds of mail.
@@ -56,7 +61,7 @@ impl RecordedClock {
 
 impl Clock for RecordedClock {
     fn now(&self) -> u64 {
-        self.start + self.since.elapsed().as_secs()
+        self.start.load(Ordering::SeqCst) + self.since.elapsed().as_secs()
     }
 
     fn sleep(&self, duration: Duration) -> BoxFuture<'_, ()> {

@@ -32,6 +32,7 @@ impl Clock for Shifted {
 pub struct Computer {
     wall: Arc<Shifted>,
     since_boot: Arc<Shifted>,
+    is_trusted: bool,
 }
 
 impl Computer {
@@ -40,6 +41,14 @@ impl Computer {
         let computer = Self::default();
         computer.set_day(day);
         computer
+    }
+
+    /// Like [`Self::on_day`], but the days that [`Self::set_day`] skips pass for a running site without an outage.
+    pub fn trusted_on_day(day: i64) -> Self {
+        Self {
+            is_trusted: true,
+            ..Self::on_day(day)
+        }
     }
 
     pub fn set_day(&self, day: i64) {
@@ -54,9 +63,12 @@ impl Computer {
 
     /// Starts a site in the test's own process, by these clocks.
     pub fn serve(&self, home: &Path) -> Server {
-        let Self { wall, since_boot } = self.clone();
+        let Self {
+            wall, since_boot, ..
+        } = self.clone();
         let mut options = ServeOptions::default();
         options.since_boot = Some(since_boot);
+        options.trust_clock = self.is_trusted;
         Server::in_process(home, options, wall)
     }
 }

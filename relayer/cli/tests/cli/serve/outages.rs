@@ -1,4 +1,4 @@
-//! Decisions that fall due while a site is off.
+//! Decisions and waiting periods that end while a site is off, or a group is suspended.
 
 use harness::browser::Visitor;
 use harness::wait::eventually;
@@ -7,7 +7,11 @@ use serde_json::{Value, json};
 use super::computer::Computer;
 use super::site::{Site, Voter};
 use super::text;
+use crate::cli::barbecue::clubs::Club;
+use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
+
+const PAYEE: &str = "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
 
 /// A site on which Ann, who has a key in its keystore, belongs to every group.
 struct Groups {
@@ -17,7 +21,11 @@ struct Groups {
 
 impl Groups {
     fn on_day(day: i64) -> Self {
-        let site = Site::start_on(&Computer::on_day(day));
+        Self::on(&Computer::on_day(day))
+    }
+
+    fn on(computer: &Computer) -> Self {
+        let site = Site::start_on(computer);
         let ann = text(&site.new_key(&["ann", "--ethereum"])["address"]);
         Self { site, ann }
     }
@@ -61,6 +69,58 @@ impl Groups {
         });
     }
 
+    /// Creates a group of Ann and Bo, in which Ann's vote alone passes a proposal at its deadline.
+    fn pair(&self, name: &str, more: &[&str]) -> String {
+        let bo = format!("Bo={}", Voter::new(1).address());
+        self.create(name, &[&["--member", &bo][..], more].concat())
+    }
+
+    /// Gives a group 900 coins, and has Ann vote to pay out 400 of them.
+    fn open_payment(&self, group: &str) -> u64 {
+        self.site.text(&["site", "issue", group, "900ustake"]);
+        let spend = format!("{PAYEE}:400ustake");
+        self.open(
+            group,
+            &["propose", group, "--title", "Hot tub", "--spend", &spend],
+        )
+    }
+
+    fn assert_unpaid(&self, group: &str, number: u64, reason: &str) {
+        let execute = ["execute", group, &number.to_string(), "--key", "operator"];
+        let refused = self.site.run(&execute);
+        assert_eq!(self.site.funds(group), "900", "{refused:?}");
+        assert_has(&refused.error(), &[reason]);
+    }
+
+    /// Returns a team with a payment of its 900 coins that its funders are reviewing, the funders, and the payment.
+    fn with_review(&self) -> (String, String, u64) {
+        let team = self.create("Team", &[]);
+        let funders = self.create("Funders", &[]);
+        let [asked, agreed] = [&funders, &team].map(|group| format!("{group}@7d"));
+        let in_team = ["propose", &team, "--title", "Hot tub"];
+        let appoint = [&in_team[..], &["--appoint-house", &asked]].concat();
+        self.decide(&team, &appoint);
+        let agree = ["propose", &funders, "--title=T", "--become-house", &agreed];
+        self.decide(&funders, &agree);
+        let show = ["charter", "show", "--preset", "cell", "--house", &asked];
+        let mut rules = self.site.json(&show);
+        // A site makes the usual 1,000 blocks in 83 minutes.
+        rules["charter"]["procedures"][0]["stages"][1]["refer"]["min_height_delta"] = json!(1);
+        let file = self.site.folder.path().join("rules.json");
+        std::fs::write(file, rules.to_string()).unwrap();
+        let amend = [&in_team[..], &["--amend-charter", "rules.json"]].concat();
+        self.decide(&team, &amend);
+        self.site.text(&["site", "issue", &team, "900ustake"]);
+        let gift = format!("{funders}:500ustake");
+        let pay = [&in_team[..], &["--contribute", &gift]].concat();
+        let payment = self.open(&team, &pay);
+        eventually("the funders get the notice", || {
+            let stage = &self.proposal(&team, payment)["stages"][0];
+            stage["review"]["asked"].is_object().then_some(())
+        });
+        (team, funders, payment)
+    }
+
     /// Opens a page as Ann, once it shows this text.
     fn page_with(&self, path: &str, wanted: &str) -> Visitor {
         let mut ann = Visitor::at(&self.site.addresses.api);
@@ -71,23 +131,47 @@ impl Groups {
     }
 }
 
-#[test]
-fn a_joint_decision_that_was_approved_in_time_passes_through_two_levels() {
-    let mut groups = Groups::on_day(-60);
+/// Returns North, which belongs to Middle, and Top, which Middle belongs to. North's vote 3 on Top's proposal 1 runs for
+/// its whole period, and lacks only Bo's ballot.
+fn vote_through_two_levels(groups: &Groups) -> [String; 2] {
     let bo = Voter::new(1);
-    let north = groups.create("North", &["--member", &format!("Bo={}", bo.address())]);
+    let north = groups.pair("North", &[]);
     let middle = groups.create("Middle", &["--member", &format!("North=group:{north}@3d")]);
     let top = groups.create("Top", &["--member", &format!("Middle=group:{middle}@7d")]);
     groups.decide(&middle, &["join", &middle, &top, "--lead-time", "7d"]);
-    groups.open(&north, &["join", &north, &middle, "--lead-time", "3d"]);
-    groups.site.vote(&north, 1, &bo).unwrap();
-    groups.reaches(&north, 1, "executed");
+    let mut rules = groups
+        .site
+        .json(&["charter", "show", "--preset", "majority"]);
+    rules["charter"]["upstream"]["round"]["early_finish"] = json!(false);
+    let file = groups.site.folder.path().join("north.json");
+    std::fs::write(file, rules.to_string()).unwrap();
+    let amend = [
+        "propose",
+        &north,
+        "--title=T",
+        "--amend-charter",
+        "north.json",
+    ];
+    let join = ["join", &north, &middle, "--lead-time", "3d"];
+    for command in [&amend[..], &join[..]] {
+        let number = groups.open(&north, command);
+        groups.site.vote(&north, number, &bo).unwrap();
+        groups.reaches(&north, number, "executed");
+    }
 
-    // Only half of each group votes, so each vote stays open until its deadline.
-    let propose = ["propose", &top, "--title", "A van", "--key", "ann"];
-    groups.site.json(&propose);
-    groups.reaches(&north, 2, "open");
-    groups.vote(&north, 2);
+    groups.open(&top, &["propose", &top, "--title", "A van"]);
+    groups.reaches(&north, 3, "open");
+    groups.vote(&middle, 2);
+    groups.vote(&north, 3);
+    [north, top]
+}
+
+#[test]
+fn a_joint_decision_that_was_approved_in_time_passes_through_two_levels() {
+    let mut groups = Groups::on_day(-60);
+    let [north, top] = vote_through_two_levels(&groups);
+    let receipt = groups.site.vote(&north, 3, &Voter::new(1)).unwrap();
+    groups.site.counted(&receipt);
     groups.site.kill();
     groups.site.restart();
     groups.site.wait_until_ready();
@@ -102,38 +186,11 @@ fn a_joint_decision_that_was_approved_in_time_passes_through_two_levels() {
 #[test]
 fn a_review_that_an_outage_cut_short_approves_nothing() {
     let mut groups = Groups::on_day(-16);
-    let team = groups.create("Team", &[]);
-    let funders = groups.create("Funders", &[]);
-    let [asked, agreed] = [&funders, &team].map(|group| format!("{group}@7d"));
-    let in_team = ["propose", &team, "--title", "Hot tub"];
-    let appoint = [&in_team[..], &["--appoint-house", &asked]].concat();
-    groups.decide(&team, &appoint);
-    let agree = ["propose", &funders, "--title=T", "--become-house", &agreed];
-    groups.decide(&funders, &agree);
-    let show = ["charter", "show", "--preset", "cell", "--house", &asked];
-    let mut rules = groups.site.json(&show);
-    // A site makes the usual 1,000 blocks in 83 minutes.
-    rules["charter"]["procedures"][0]["stages"][1]["refer"]["min_height_delta"] = json!(1);
-    let file = groups.site.folder.path().join("rules.json");
-    std::fs::write(file, rules.to_string()).unwrap();
-    let amend = [&in_team[..], &["--amend-charter", "rules.json"]].concat();
-    groups.decide(&team, &amend);
-    groups.site.text(&["site", "issue", &team, "900ustake"]);
-    let gift = format!("{funders}:500ustake");
-    let pay = [&in_team[..], &["--contribute", &gift]].concat();
-    let payment = groups.open(&team, &pay);
-    eventually("the funders get the notice", || {
-        let stage = &groups.proposal(&team, payment)["stages"][0];
-        stage["review"]["asked"].is_object().then_some(())
-    });
-
+    let (team, _, payment) = groups.with_review();
     groups.site.kill();
     groups.site.restart();
     groups.site.wait_until_ready();
-    let execute = ["execute", &team, "3", "--key", "operator"];
-    let refused = groups.site.run(&execute);
-    assert_eq!(groups.site.funds(&team), "900", "{refused:?}");
-    assert_has(&refused.error(), &["the site was down during its review"]);
+    groups.assert_unpaid(&team, payment, "during its review");
 
     let path = format!("/groups/{team}/proposals/{payment}");
     let mut ann = groups.page_with(&path, "Propose again");
@@ -141,4 +198,145 @@ fn a_review_that_an_outage_cut_short_approves_nothing() {
     ann.send(&path, "propose-again", &[]);
     assert!(ann.path.starts_with("/sign/"), "{}", ann.html);
     assert_has(&ann.html, &["Hot tub", "500"]);
+}
+
+#[test]
+fn a_groups_vote_that_an_outage_cut_short_is_not_cast_as_yes() {
+    let computer = Computer::trusted_on_day(-20);
+    let groups = Groups::on(&computer);
+    let [north, top] = vote_through_two_levels(&groups);
+    computer.sleep_for_days(20);
+    groups.site.wait_until_ready();
+
+    let mirror = groups.proposal(&north, 3);
+    assert_eq!(mirror["status"], "passed");
+    assert!(mirror["roll_up"].is_null(), "{mirror}");
+    assert_ne!(groups.proposal(&top, 1)["status"], "executed");
+    groups.page_with(&format!("/groups/{top}/proposals/1"), "Propose again");
+}
+
+#[test]
+fn a_vote_that_an_outage_cut_short_pays_nothing_unless_its_result_was_certain() {
+    let computer = Computer::trusted_on_day(-16);
+    let groups = Groups::on(&computer);
+    let uncertain = groups.pair("Uncertain", &[]);
+    let payment = groups.open_payment(&uncertain);
+    let certain = groups.create("Certain", &["--whole-period"]);
+    let other = groups.open_payment(&certain);
+    computer.sleep_for_days(16);
+    groups.site.wait_until_ready();
+
+    groups.reaches(&certain, other, "executed");
+    groups.assert_unpaid(&uncertain, payment, "during its vote");
+    let path = format!("/groups/{uncertain}/proposals/{payment}");
+    let ann = groups.page_with(&path, "Propose again");
+    assert_has(&ann.html, &["This site was down", "be carried out"]);
+}
+
+#[test]
+fn a_suspension_cuts_short_the_groups_votes_and_its_reviews() {
+    let computer = Computer::trusted_on_day(-16);
+    let groups = Groups::on(&computer);
+    let (team, _, reviewed) = groups.with_review();
+    let [suspended, active] = ["Suspended", "Active"].map(|name| groups.pair(name, &[]));
+    let payment = groups.open_payment(&suspended);
+    let other = groups.open_payment(&active);
+    for name in ["Suspended", "Funders"] {
+        eventually("the host can suspend the group", || {
+            let output = groups
+                .site
+                .run(&["site", "group", "suspend", name, "--json"]);
+            output.stdout.contains("suspended").then_some(())
+        });
+    }
+    computer.set_day(0);
+    groups.site.wait_until_ready();
+
+    groups.reaches(&active, other, "executed");
+    groups.assert_unpaid(&team, reviewed, "during its review");
+    groups.assert_unpaid(&suspended, payment, "during its vote");
+    groups.site.text(&["site", "group", "resume", "Suspended"]);
+    groups.assert_unpaid(&suspended, payment, "during its vote");
+    let path = format!("/groups/{suspended}/proposals/{payment}");
+    let ann = groups.page_with(&path, "Propose again");
+    assert_has(&ann.html, &["was suspended from"]);
+}
+
+#[test]
+fn a_decision_waits_until_members_have_had_its_waiting_period() {
+    let computer = Computer::trusted_on_day(-6);
+    let groups = Groups::on(&computer);
+    let group = groups.create("Careful", &["--delay", "2d"]);
+    let payment = groups.open_payment(&group);
+    groups.reaches(&group, payment, "delayed");
+    computer.sleep_for_days(3);
+    groups.site.wait_until_ready();
+    groups.assert_unpaid(&group, payment, "during its waiting period");
+
+    computer.set_day(0);
+    groups.reaches(&group, payment, "executed");
+}
+
+#[test]
+fn a_stake_counts_only_once_members_have_had_a_week_to_contest_it() {
+    let computer = Computer::trusted_on_day(-16);
+    let site = Site::start_on(&computer);
+    let terminal = terminal_for(&site);
+    let link = text(&site.json(&["site", "founder-link", "new"])["link"]);
+    let club = Club::found(&terminal, &link, "Garden", &["gia", "maya"]);
+    club.json_as(1, "books stake pay-in CLUB 2 500 USD");
+    club.json("books stake confirm CLUB 2");
+    computer.sleep_for_days(8);
+    site.wait_until_ready();
+
+    let count = format!("books stake count {} 2", club.address);
+    assert_has(
+        &terminal.run("maya", &count).error(),
+        &["during its waiting period"],
+    );
+    let waiting = club.json("books stake waiting CLUB");
+    assert_eq!(waiting["waiting"].as_array().unwrap().len(), 1, "{waiting}");
+    computer.set_day(0);
+    site.wait_until_ready();
+    club.wait_for("books stake waiting CLUB", |stakes| {
+        stakes["waiting"].as_array()?.is_empty().then_some(stakes)
+    });
+}
+
+#[test]
+fn a_recovery_is_completed_only_once_its_member_has_had_a_week_to_contest_it() {
+    let computer = Computer::trusted_on_day(-100);
+    let groups = Groups::on(&computer);
+    let group = groups.pair("Partners", &[]);
+    let new = text(&groups.site.new_key(&["nova", "--ethereum"])["address"]);
+    groups
+        .site
+        .json(&["recovery", "approve", &group, "Bo", &new, "--key", "ann"]);
+    computer.sleep_for_days(92);
+    groups.site.wait_until_ready();
+
+    let complete = ["recovery", "complete", &group, "Bo", "--key", "nova"];
+    assert_has(
+        &groups.site.run(&complete).error(),
+        &["during its waiting period"],
+    );
+    computer.set_day(0);
+    groups.site.wait_until_ready();
+    assert_has(&groups.site.text(&complete), &["The recovery is complete."]);
+}
+
+#[test]
+fn a_nominee_is_not_acclaimed_while_nobody_could_object() {
+    let computer = Computer::trusted_on_day(-8);
+    let groups = Groups::on(&computer);
+    let group = groups.pair("Tenants", &["--preset", "housing-cooperative"]);
+    let step = |name| {
+        groups
+            .site
+            .run(&["role", name, &group, "caretaker", "Ann", "--key", "ann"])
+    };
+    step("nominate").text();
+    computer.sleep_for_days(8);
+    groups.site.wait_until_ready();
+    assert_has(&step("acclaim").error(), &["during its waiting period"]);
 }

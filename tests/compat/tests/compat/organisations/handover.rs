@@ -11,7 +11,7 @@ const HANDOVER: u64 = 1;
 
 #[test]
 fn an_open_handover_finishes_before_the_terms_end() {
-    let (mut site, _mailbox) = start(Release::named("3efa8d57"));
+    let (site, _mailbox) = start(Release::named("3efa8d57"));
     let roy = Member::signed_in(&site, "Roy");
     assert_eq!(holders(&roy, "board"), ["Rob", "Sol", "Sue"]);
     // It needs three votes, so the two from before the upgrade must count.
@@ -21,8 +21,7 @@ fn an_open_handover_finishes_before_the_terms_end() {
     });
 
     // Members have a week to object.
-    site.stop();
-    site.start_after_days(7);
+    site.pass_days(7);
     let roy = Member::signed_in(&site, "Roy");
     until("the winners are in office", || {
         holders(&roy, "board") == ["Hedy", "Roy", "Sue"]

@@ -75,7 +75,7 @@ fn signed_minutes_keep_their_text_and_digest_and_half_signed_minutes_can_be_fini
 
 #[test]
 fn open_confirmations_of_a_rooms_elections_finish_and_seat_the_winners() {
-    let (mut site, _mailbox) = start(Release::named("d9e080df"));
+    let (site, _mailbox) = start(Release::named("d9e080df"));
     let roy = Member::signed_in(&site, "Roy");
     let sol = Member::signed_in(&site, "Sol");
     assert_eq!(holders(&roy, "board"), ["Rob", "Sol", "Sue"]);
@@ -98,8 +98,7 @@ fn open_confirmations_of_a_rooms_elections_finish_and_seat_the_winners() {
     });
 
     // Members have a week to object.
-    site.stop();
-    site.start_after_days(7);
+    site.pass_days(7);
     let roy = Member::signed_in(&site, "Roy");
     let confirmed = json!([
         [{ "confirmed": BOARD_CONFIRMATION }],

@@ -133,10 +133,15 @@ impl Hosted {
         self.server = None;
     }
 
-    /// Restarts the site later, and makes a block with the new time.
-    pub fn skip_days(&mut self, days: u64) {
-        self.stop();
-        self.start_after_days(days);
+    /// Lets days pass while the site is up. In an outage, no vote or waiting period would decide anything.
+    pub fn pass_days(&self, days: u64) {
+        self.clock.skip_days(days);
+        until_ready(&self.addresses().admin);
+    }
+
+    /// Like [`Self::pass_days`], and makes a block with the new time.
+    pub fn skip_days(&self, days: u64) {
+        self.pass_days(days);
         self.run("site issue @trio 1ustake");
     }
 

@@ -125,6 +125,7 @@ mod remote_secret_ballots;
 mod remote_steps;
 mod restored_payments;
 mod restores;
+mod retried_requests;
 mod role_changes;
 mod rollbacks;
 mod room;

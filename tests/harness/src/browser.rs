@@ -136,8 +136,8 @@ impl Browser {
     /// Submits a form on the current page.
     pub async fn send(&mut self, form: &str, fields: &[(&str, &str)]) -> &mut Self {
         let fields = [
-            &[("form", form), ("csrf", &self.cookies["folkmoot-csrf"])],
-            &with_choices(form, fields),
+            [("form", form), ("csrf", &self.cookies["folkmoot-csrf"])].as_slice(),
+            with_choices(form, fields).as_slice(),
         ]
         .concat();
         if repeats::is_wanted(&self.path, form) {

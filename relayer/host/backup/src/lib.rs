@@ -31,7 +31,6 @@ pub use daily::backup_on_request;
 pub use daily::{backup_if_due, keep_daily};
 pub use encryption::{Decryption, Encryption};
 pub use error::BackupError;
-pub(crate) use files::match_owner;
 pub use keys::Keys;
 pub use keys::passphrase_source;
 pub use layout::Layout;

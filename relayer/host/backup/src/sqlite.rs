@@ -99,7 +99,7 @@ pub(crate) fn export(database: &Path, name: &str, to: &Path) -> Result<Table, Ba
     let mut written = Ok(());
     let table = with(database, OpenFlags::SQLITE_OPEN_READ_WRITE, |db| {
         let mut select = db.prepare(&format!("SELECT * FROM {name}"))?;
-        let columns: Vec<String> = select.column_names().into_iter().map(Into::into).collect();
+        let columns: Vec<String> = select.column_names().map(Into::into).collect();
         let (mut cursor, mut rows) = (select.query([])?, 0);
         while written.is_ok()
             && let Some(row) = cursor.next()?

@@ -70,7 +70,7 @@ pub async fn serve(config: &Path, start: &str) -> anyhow::Result<()> {
     let death = Arc::new(Death::default());
     let mut orders = orders();
     let signers = signers(&config, &start.edition);
-    let starting = start(
+    let starting = folkmoot_daemon::relay::start(
         &config,
         signers,
         Environment {

@@ -38,20 +38,21 @@ pub struct RestoreArgs {
 
 pub async fn run(args: RestoreArgs, output: &mut Output) -> Result<(), CliError> {
     let home = args.place.home.find()?;
-    let mut options = RestoreOptions::default();
-    options.is_move = args.is_move;
-    options.config = args.place.config;
-    options.passphrase = args
-        .passphrase_file
-        .as_deref()
-        .map(passphrase_of_file)
-        .transpose()
-        .map_err(|error| CliError::other("--passphrase-file can't be read", error))?;
-    options.decryption = match args.backup_passphrase_file {
-        Some(file) => Decryption::Passphrase(passphrase_of_file(&file)?),
-        None => args
-            .identity
-            .map_or(Decryption::None, Decryption::IdentityFile),
+    let options = RestoreOptions {
+        is_move: args.is_move,
+        config: args.place.config,
+        passphrase: args
+            .passphrase_file
+            .as_deref()
+            .map(passphrase_of_file)
+            .transpose()
+            .map_err(|error| CliError::other("--passphrase-file can't be read", error))?,
+        decryption: match args.backup_passphrase_file {
+            Some(file) => Decryption::Passphrase(passphrase_of_file(&file)?),
+            None => args
+                .identity
+                .map_or(Decryption::None, Decryption::IdentityFile),
+        },
     };
     let restored = folkmoot_backup::restore(&args.file, &home, options, SystemClock.now()).await;
     let restored = restored.map_err(|error| CliError::other("nothing was restored", error))?;

@@ -76,15 +76,17 @@ pub async fn run(args: ServeArgs, output: &mut Output) -> Result<(), CliError> {
     let folder = home.home().folder();
     file_owners::refuse_root(folder)?;
     let not_started = |error: SiteError| file_owners::explain_failed_start(folder, error.into());
-    let mut options = ServeOptions::default();
-    options.listen = args.listen;
-    options.admin_listen = args.admin_listen;
-    options.public_url = args
-        .public_url
-        .or(args.initial_url.filter(|_| !home.is_site()));
-    options.commons = args.commons;
-    options.daily_backups = args.daily_backups;
-    options.trust_clock = args.trust_clock;
+    let options = ServeOptions {
+        listen: args.listen,
+        admin_listen: args.admin_listen,
+        public_url: args
+            .public_url
+            .or(args.initial_url.filter(|_| !home.is_site())),
+        commons: args.commons,
+        daily_backups: args.daily_backups,
+        trust_clock: args.trust_clock,
+        ..ServeOptions::default()
+    };
     let config = options.relayer_config(&home).map_err(not_started)?;
     let contracts = contracts();
     let serve = async {

@@ -176,7 +176,6 @@ fn a_missing_an_unknown_and_a_mistyped_key_are_named() {
 }
 
 #[test]
-#[expect(clippy::result_large_err, reason = "the jail's own signature")]
 fn environment_variables_override_the_file_and_unrelated_ones_are_ignored() {
     figment::Jail::expect_with(|jail| {
         jail.create_file(
@@ -265,7 +264,6 @@ fn known_values_are_filled_into_the_example() {
 }
 
 #[test]
-#[expect(clippy::result_large_err, reason = "the jail's own signature")]
 fn files_default_to_the_home_folder_and_misplaced_files_are_reported() {
     figment::Jail::expect_with(|jail| {
         let (stands, home) = (jail.directory().to_owned(), jail.create_dir("home")?);

@@ -3,7 +3,6 @@
 use folkmoot_api::charter::Filling;
 use folkmoot_services::rules::Rulebook;
 use harness::builders::{charter, signer};
-use harness::club::{HIKERS, NewClub};
 use serde_json::json;
 
 use crate::first_officers::{role, site};

@@ -1,6 +1,5 @@
 //! Members' own money in the books: shares, funding rounds, leaving, and a committee's budget.
 
-use folkmoot_engine::metrics::DutyLabels;
 use folkmoot_group::msg::SubgroupView;
 use serde_json::json;
 
@@ -312,8 +311,8 @@ async fn the_parents_treasurer_pays_for_a_committee_and_gets_the_rest_back() {
         .await
         .shows(200, "The books agree with the bank: €220");
 
-    let kind = "settle_books".to_owned();
-    let done = &coop.club.relay.metrics().duties_done;
-    let runs = done.get_or_create(&DutyLabels { kind }).get();
+    let metrics = coop.club.relay.metrics().text().unwrap();
+    let series = r#"folkmoot_duties_done_total{kind="settle_books"} "#;
+    let runs: u64 = between(&metrics, series, "\n").parse().unwrap();
     assert_eq!(runs, 1, "one job returns the budget");
 }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::every_proposal::form::fill_in;
 use super::two_sites::TwoSites;
 use super::venture::{Venture, at};
-use super::{Browser, DAY, Secret, between};
+use super::{Browser, Club, DAY, Secret, between};
 
 pub(super) type Answers<'a> = &'a [(&'a str, &'a str)];
 

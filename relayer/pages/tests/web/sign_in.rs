@@ -12,6 +12,7 @@ use harness::keys::Passkey;
 use serde::Deserialize;
 
 use super::Club;
+use super::key_of;
 use super::devices::{new_link, prove};
 
 #[derive(Deserialize)]

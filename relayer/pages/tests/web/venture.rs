@@ -1,7 +1,8 @@
 //! Two private clubs with books in dollars and no member in common, and their joint venture.
 
 use folkmoot_daemon::config::{Config, Secret, Site};
-use folkmoot_group::msg::{GroupView, Holder, QueryMsg, SeatSpec, Standing};
+use folkmoot_group::msg::{GroupView, QueryMsg, SeatSpec, Standing};
+use folkmoot_group::wallet::Holder;
 use folkmoot_pages::{ANYBODY, Mail};
 use folkmoot_presets::{Preset, Setting};
 use folkmoot_services::rules::JointRule;

@@ -352,8 +352,7 @@ async fn only_confirmed_addresses_get_mail_and_new_links_revoke_the_old() {
         subscription.groups
     );
 
-    links::renew(ann).await.unwrap();
-    let old = links::current(ann).await.unwrap().unwrap().calendar;
+    let old = links::renew(ann).await.unwrap().calendar;
     let owner = links::calendar_owner(db, &old).await.unwrap().unwrap();
     assert!(owner.groups.includes(&club.address));
     assert!(links::feed_owner(db, &old).await.unwrap().is_none());

@@ -66,9 +66,11 @@ impl Computer {
         let Self {
             wall, since_boot, ..
         } = self.clone();
-        let mut options = ServeOptions::default();
-        options.since_boot = Some(since_boot);
-        options.trust_clock = self.is_trusted;
+        let options = ServeOptions {
+            since_boot: Some(since_boot),
+            trust_clock: self.is_trusted,
+            ..ServeOptions::default()
+        };
         Server::in_process(home, options, wall)
     }
 }

@@ -175,8 +175,10 @@ async fn every_row_of_every_table_comes_back() {
 
     let mut new = Database::new().await;
     fs::write(site.at("new.toml"), format!("postgres = {:?}", new.url)).unwrap();
-    let mut options = RestoreOptions::default();
-    options.config = Some(site.at("new.toml"));
+    let options = RestoreOptions {
+        config: Some(site.at("new.toml")),
+        ..RestoreOptions::default()
+    };
     assert_eq!(
         site.restore("b", "new", options)
             .await

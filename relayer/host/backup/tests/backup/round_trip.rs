@@ -278,9 +278,10 @@ async fn an_encrypted_backup_opens_only_with_its_secret() {
         let (file, home) = (format!("b{number}"), format!("new{number}"));
         site.backup_with(&file, &encryption).await.unwrap();
         let with = |decryption| {
-            let mut options = RestoreOptions::default();
-            options.decryption = decryption;
-            options
+            RestoreOptions {
+                decryption,
+                ..RestoreOptions::default()
+            }
         };
         has(
             &site.refuses(&file, &home, with(Decryption::None)).await,

@@ -115,9 +115,10 @@ impl Site {
 }
 
 pub fn with_passphrase(passphrase: &str) -> RestoreOptions {
-    let mut options = RestoreOptions::default();
-    options.passphrase = Some(passphrase.into());
-    options
+    RestoreOptions {
+        passphrase: Some(passphrase.into()),
+        ..RestoreOptions::default()
+    }
 }
 
 pub fn names(folder: &Path) -> Vec<String> {

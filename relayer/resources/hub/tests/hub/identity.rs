@@ -6,7 +6,7 @@ use std::time::Duration;
 use folkmoot_chain::Signer;
 use folkmoot_commons::wire::{EventQuery, Grant, NewVote, Personal, Signature};
 use folkmoot_commons::{Member, Role, Rule};
-use folkmoot_daemon::relay::{Signers, start};
+use folkmoot_daemon::relay::{Environment, Signers, start};
 use folkmoot_group::action::Action;
 use harness::builders::{account, signer};
 use serde_json::json;
@@ -303,8 +303,7 @@ async fn a_members_key_is_encrypted_with_the_groups_account_and_follows_a_new_on
         });
         let relay = start(
             &cluster.servers[0].config,
-            signers,
-            cluster.world.clock.clone(),
+            signers, Environment::new(cluster.world.clock.clone()),
         )
         .await
         .unwrap();

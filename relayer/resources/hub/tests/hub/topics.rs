@@ -5,13 +5,11 @@ use std::io::{BufRead, BufReader};
 use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use folkmoot_chain::Signer;
-use folkmoot_commons::{Refusal, Rule};
 use folkmoot_gateway::topics::Publisher;
 use folkmoot_hub::{Hub, Relayer};
 use folkmoot_journal::Follower;
-use serde_json::{Value, json};
+use serde_json::{ json};
 use tokio::io::AsyncReadExt;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;

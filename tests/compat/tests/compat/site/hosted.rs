@@ -109,8 +109,10 @@ impl Hosted {
     }
 
     pub fn start(&mut self) {
-        let mut options = ServeOptions::default();
-        options.trust_clock = true;
+        let options = ServeOptions {
+            trust_clock: true,
+            ..ServeOptions::default()
+        };
         let server = Server::in_process(&self.path("home"), options, self.clock.clone());
         until_ready(&server.addresses.admin);
         self.server = Some(server);
@@ -196,7 +198,7 @@ impl Hosted {
     #[track_caller]
     pub fn assert_chain_verifies(&self, receipts: &str) {
         self.run("site export now.gz");
-        let verified = self.json(format!("verify --chain now.gz {receipts}").trim_end());
+        self.run(format!("verify --chain now.gz {receipts}").trim_end());
     }
 
     /// Like [`Self::assert_chain_verifies`], but replays an earlier release's chain only in a thorough run.

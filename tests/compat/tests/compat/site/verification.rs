@@ -46,12 +46,12 @@ fn assert_refused(site: &Hosted, reason: &str) {
 #[test]
 fn a_released_export_and_its_receipts_verify_although_a_step_is_now_refused() {
     for site in Hosted::all() {
-        let verified = site.json(&format!("verify --chain files/chain.export {RECEIPTS}"));
+        site.run(&format!("verify --chain files/chain.export {RECEIPTS}"));
         if site.release.commit == "6a8c008" {
             let export = site.release.bytes("site/files/chain.export");
             let today = replay(
                 export.as_slice(),
-                &[group_code(), ballot_box_code()],
+                &[vec![group_code(), ballot_box_code()]],
                 &BTreeSet::new(),
             );
             assert!(

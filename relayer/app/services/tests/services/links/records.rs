@@ -8,7 +8,7 @@ use folkmoot_services::trust::record::{Ballots, Support, VoteRecord, check};
 use folkmoot_services::trust::signed::Vote;
 use serde_json::json;
 
-use super::{decision, partner_vote};
+use super::partner_vote;
 
 const SECRET_VOTE: &str = include_str!("../../../../booth/tests/records/secret-vote.json");
 
@@ -111,13 +111,12 @@ fn statement(message: ExecuteMsg, question: Option<&str>) -> String {
 
 #[test]
 fn a_veto_must_follow_from_its_record() {
-    let decision = decision();
-    let proposal = decision.proposal;
+    let proposal = folkmoot_rules::ProposalId::new(7);
     let notice = NoticeSpec {
         proposal,
         version: 1,
-        content_hash: decision.content_hash().unwrap(),
-        title: decision.title,
+        content_hash: record().content_hash,
+        title: "Hire a stall".to_owned(),
         mode: ReviewMode::Ratify,
         until: 1,
         min_height_delta: 0,

@@ -11,7 +11,7 @@ use std::time::Duration;
 use folkmoot_chain::clock::{Clock, ManualClock, SystemClock};
 use folkmoot_daemon::config::{Config, Home};
 use folkmoot_daemon::log;
-use folkmoot_daemon::relay::{Environment, Relay, Signers, };
+use folkmoot_daemon::relay::{Environment, Relay, Signers};
 use folkmoot_engine::faults::{FaultPoint, Faults};
 use futures::future::BoxFuture;
 use serde::{Deserialize, Serialize};

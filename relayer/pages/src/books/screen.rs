@@ -8,7 +8,7 @@ use folkmoot_words::say;
 use super::work::Work;
 use super::{actions, export, forms};
 use crate::paths;
-use crate::request::{ Reply, RequestContext};
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Page, Pager};
 
 #[derive(Template)]

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::coop::Coop;
-use super::{Browser, Club, };
+use super::{Browser, Club};
 
 const REFUSED: &str = "so you haven&#39;t been asked to sign";
 const WARNED: &str = "If this passed today";

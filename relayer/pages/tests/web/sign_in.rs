@@ -12,8 +12,8 @@ use harness::keys::Passkey;
 use serde::Deserialize;
 
 use super::Club;
-use super::key_of;
 use super::devices::{new_link, prove};
+use super::key_of;
 
 #[derive(Deserialize)]
 struct Challenge {

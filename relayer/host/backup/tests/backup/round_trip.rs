@@ -277,11 +277,9 @@ async fn an_encrypted_backup_opens_only_with_its_secret() {
     for (number, (encryption, [wrong, right])) in cases.into_iter().enumerate() {
         let (file, home) = (format!("b{number}"), format!("new{number}"));
         site.backup_with(&file, &encryption).await.unwrap();
-        let with = |decryption| {
-            RestoreOptions {
-                decryption,
-                ..RestoreOptions::default()
-            }
+        let with = |decryption| RestoreOptions {
+            decryption,
+            ..RestoreOptions::default()
         };
         has(
             &site.refuses(&file, &home, with(Decryption::None)).await,

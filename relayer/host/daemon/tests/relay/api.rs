@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use folkmoot_chain::Node;
-use harness::builders::{charter,  member, };
+use harness::builders::{charter, member};
 use harness::world::World;
 use serde_json::{Value, json};
 

@@ -19,7 +19,7 @@ use serde_json::Value;
 
 pub use self::account::Account;
 pub use self::setting::Setting;
-use crate::error::{Context, HostError, StoryResult, };
+use crate::error::{Context, HostError, StoryResult};
 
 /// One message of a transaction.
 #[derive(Debug, Clone)]

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_commons::{Refusal, Rule, ensure};
-use jsonwebtoken::{ Validation};
+use jsonwebtoken::Validation;
 use secrecy::ExposeSecret;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};

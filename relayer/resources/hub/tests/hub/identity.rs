@@ -303,7 +303,8 @@ async fn a_members_key_is_encrypted_with_the_groups_account_and_follows_a_new_on
         });
         let relay = start(
             &cluster.servers[0].config,
-            signers, Environment::new(cluster.world.clock.clone()),
+            signers,
+            Environment::new(cluster.world.clock.clone()),
         )
         .await
         .unwrap();

@@ -9,7 +9,7 @@ use folkmoot_chain::Signer;
 use folkmoot_gateway::topics::Publisher;
 use folkmoot_hub::{Hub, Relayer};
 use folkmoot_journal::Follower;
-use serde_json::{ json};
+use serde_json::json;
 use tokio::io::AsyncReadExt;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;

@@ -14,7 +14,7 @@ mod types;
 pub use offering::{offers_stakes, switch_stakes, uses_stakes};
 pub use orders::{take_back_limit, take_step};
 pub use own::own_money;
+pub(crate) use rounds::can_start_round;
 pub use rounds::running_round;
-pub(crate) use rounds::{can_start_round, };
 pub use summary::{summary, waiting_stakes};
 pub use types::*;

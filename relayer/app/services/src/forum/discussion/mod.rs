@@ -30,4 +30,4 @@ pub(crate) use access::{new_post, read_post, require_own};
 pub use authors::{PartnerAuthor, PartnerAuthors};
 pub(crate) use sharing::as_overseer;
 pub use sharing::{SHARED_MEETINGS, sharing_groups};
-pub(crate) use store::{ Posts,  import_post};
+pub(crate) use store::{Posts, import_post};

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use folkmoot_journal::Group;
 use folkmoot_protocol::minutes::signed_text;
-use folkmoot_rules::{ SeatId};
+use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
-use super::agenda::{AgendaEntry, Item,  Subject, topic_key};
+use super::agenda::{AgendaEntry, Item, Subject, topic_key};
 use super::meeting::Meeting;
 use super::minutes::{Minutes, Office, Signature};
 use super::room::types::{Decision, Proxy, Question, RoomItem, RoomMinutes, RoomResult};

@@ -3,7 +3,7 @@
 use folkmoot_api::action::Ground;
 use folkmoot_api::msg::{Cast, ExecuteMsg, HouseSays, NoticeSpec};
 use folkmoot_protocol::links::proxy::statement::{Body, Statement, hash};
-use folkmoot_rules::{Choice, ReviewMode, SeatId, Signal, UpstreamBallot};
+use folkmoot_rules::{Choice, ProposalId, ReviewMode, SeatId, Signal, UpstreamBallot};
 use folkmoot_services::trust::record::{Ballots, Support, VoteRecord, check};
 use folkmoot_services::trust::signed::Vote;
 use serde_json::json;
@@ -111,7 +111,7 @@ fn statement(message: ExecuteMsg, question: Option<&str>) -> String {
 
 #[test]
 fn a_veto_must_follow_from_its_record() {
-    let proposal = folkmoot_rules::ProposalId::new(7);
+    let proposal = ProposalId(7);
     let notice = NoticeSpec {
         proposal,
         version: 1,

@@ -260,18 +260,15 @@ impl Totals {
     }
 }
 
-pub async fn year_report(
+/// Adds up the days from `first` to `last`, inclusive. Everything earlier is the opening balance.
+async fn totals_between(
     cx: Context<'_>,
     group: &Group,
-    query: &ReportQuery,
-) -> Result<YearReport, Error> {
-    let denom = require_books(cx, group)?;
-    let words = &time_zone::words(cx, group).await?;
-    let cx = Context { words, ..cx };
-    let first = first_day(cx, group, query).await?;
-    let after = |months: usize| first.saturating_add(Span::new().months(months as i64));
-    let last = after(MONTHS - 1).last_of_month();
-    let (earlier, lines) = ledger_index::during(cx, group, &denom, &around(first, last));
+    denom: &str,
+    first: Date,
+    last: Date,
+) -> Result<Totals, Error> {
+    let (earlier, lines) = ledger_index::during(cx, group, denom, &around(first, last));
     let classifier = Classifier::load(cx, group).await?;
     let mut totals = Totals::default();
     totals.count(Category::Opening, first, earlier, String::new);
@@ -287,6 +284,21 @@ pub async fn year_report(
             }
         }
     }
+    Ok(totals)
+}
+
+pub async fn year_report(
+    cx: Context<'_>,
+    group: &Group,
+    query: &ReportQuery,
+) -> Result<YearReport, Error> {
+    let denom = require_books(cx, group)?;
+    let words = &time_zone::words(cx, group).await?;
+    let cx = Context { words, ..cx };
+    let first = first_day(cx, group, query).await?;
+    let after = |months: usize| first.saturating_add(Span::new().months(months as i64));
+    let last = after(MONTHS - 1).last_of_month();
+    let totals = totals_between(cx, group, &denom, first, last).await?;
     let dates = matched_dates::load(cx, group, &denom).await?;
     let bank = if has_own_account(group) {
         Some(

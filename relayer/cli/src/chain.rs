@@ -4,6 +4,7 @@ pub mod code;
 pub mod conflicts;
 pub mod errors;
 pub mod events;
+pub mod example_wallets;
 mod fees;
 pub mod nodes;
 pub mod permissions;

@@ -25,7 +25,6 @@ mod relayer;
 mod reports;
 mod seat;
 mod simulation;
-mod test_accounts;
 mod wait;
 
 use std::path::{Path, PathBuf};
@@ -39,8 +38,10 @@ use self::instructions::MemberOptions;
 use self::manifest::Manifest;
 use self::relayer::Relayer;
 use self::reports::Step;
-use crate::args::SignArgs;
+use self::seat::SeatHolder;
+use crate::args::{ChainArgs, SignArgs};
 use crate::chain::code::{Code, CodeArgs, find_preferring};
+use crate::chain::example_wallets::TestAccounts;
 use crate::chain::session::Session;
 use crate::commands::propose::denominations::check_charter;
 use crate::{CliError, Output, site_discovery};
@@ -89,7 +90,7 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
         let checked = check_charter(&session.client, &group.charter).await;
         checked.map_err(|error| in_group(&group.name, &error))?;
     }
-    test_accounts::warn(&federation, &session.client, &args.sign.chain.prefix).await?;
+    refuse_test_accounts(&federation, &args.sign.chain).await?;
     simulation::simulate(&federation, &args.sign.chain.prefix, chain_id)?;
     let mut deployment = Deployment::of(&session, &federation, &code, path, manifest)?;
     let unfounded = deployment.check(&code, relayer.as_ref()).await?;
@@ -173,4 +174,18 @@ async fn find_code(
 ) -> Result<Code, CliError> {
     let recorded = |codes: &[CodeInfo]| manifest?.code.find_in(codes).cloned();
     find_preferring(session, args, recorded).await
+}
+
+async fn refuse_test_accounts(federation: &Federation, chain: &ChainArgs) -> Result<(), CliError> {
+    let mut test_accounts = TestAccounts::of(chain)?;
+    for group in &federation.groups {
+        let members = group.seats.iter().filter_map(|seat| {
+            let SeatHolder::Known(holder) = &seat.holder else {
+                return None;
+            };
+            Some((seat.name.as_str(), holder))
+        });
+        test_accounts.search(&group.name, members, &group.charter.group_accounts);
+    }
+    test_accounts.refuse().await
 }

@@ -216,7 +216,7 @@ fn the_public_rpc_steers_nothing_founds_nothing_and_is_rate_limited() {
     );
     assert_eq!(site.get("/rpc/folkmoot_advance_time?seconds=60").0, 404);
 
-    let mnemonic = folkmoot_localnet::dev_accounts(0, 1, "wasm")
+    let mnemonic = folkmoot_localnet::dev_accounts(1, 1, "wasm")
         .unwrap()
         .remove(0);
     site.json(&["keys", "fund", &mnemonic.address, "5ustake"]);

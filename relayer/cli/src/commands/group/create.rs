@@ -18,6 +18,7 @@ use super::member_list::{People, core_seat, read_members, read_people};
 use super::preset::PresetArgs;
 use crate::args::SignArgs;
 use crate::chain::code::{Code, CodeArgs, ensure_stored, find, is_native};
+use crate::chain::example_wallets::TestAccounts;
 use crate::chain::permissions::check_can_create;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
@@ -142,6 +143,7 @@ pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> 
     };
     let is_private = args.site.asks_for_privacy() || !invitees.is_empty();
     let mut group = build_instantiate_msg(&args, seats, is_private)?;
+    refuse_test_accounts(&group, &args.sign).await?;
     if is_private {
         if args.invite.is_some() {
             return Err(CliError::refused(
@@ -194,6 +196,16 @@ pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> 
         created.invitations_folder = Some(list.folder);
     }
     output.print(&created)
+}
+
+async fn refuse_test_accounts(group: &InstantiateMsg, sign: &SignArgs) -> Result<(), CliError> {
+    let mut test_accounts = TestAccounts::of(&sign.chain)?;
+    let members = group
+        .seats
+        .iter()
+        .map(|seat| (seat.name.as_str(), &seat.holder));
+    test_accounts.search(&group.name, members, &group.charter.group_accounts);
+    test_accounts.refuse().await
 }
 
 /// Returns the people to invite, and the founder's future seat.

@@ -39,7 +39,7 @@ pub enum MailError {
 
 impl Mail {
     /// Parses the settings. `url` is `smtps://…` for TLS, or `smtp://…?tls=required` for STARTTLS. Plain `smtp://…` also
-    /// requires STARTTLS if it has a password and the server isn't on loopback, unless it ends in `?tls=none`.
+    /// requires STARTTLS unless the server is on loopback, or the URL ends in `?tls=none`.
     ///
     /// # Errors
     /// The URL or the sender is invalid.

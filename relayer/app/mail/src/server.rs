@@ -19,7 +19,7 @@ pub enum MailSecurity {
     StartTls,
     /// `?tls=opportunistic`: if the server offers STARTTLS, and always if a password would cross a network.
     Opportunistic,
-    /// Plain `smtp://`: only if a password would cross a network.
+    /// Plain `smtp://`: always, unless the server is on loopback.
     Unspecified,
     /// `?tls=none`: never, even with a password.
     Disabled,
@@ -202,9 +202,8 @@ impl MailServer {
     pub fn needs_starttls(&self) -> bool {
         match self.security {
             MailSecurity::StartTls => true,
-            MailSecurity::Opportunistic | MailSecurity::Unspecified => {
-                self.login.is_some() && !is_loopback(&self.host)
-            }
+            MailSecurity::Unspecified => !is_loopback(&self.host),
+            MailSecurity::Opportunistic => self.login.is_some() && !is_loopback(&self.host),
             MailSecurity::Tls | MailSecurity::Disabled => false,
         }
     }

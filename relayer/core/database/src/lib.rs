@@ -11,6 +11,7 @@
 
 mod database;
 mod dialect;
+mod encryption;
 mod error;
 pub mod internal;
 mod lock;
@@ -28,5 +29,5 @@ pub use dialect::Dialect;
 pub use error::is_transient;
 pub use lock::AdvisoryLock;
 pub use schema::Schema;
-pub use source::{Source, execute};
+pub use source::{Source, execute, postgres_options};
 pub use transaction::Transaction;

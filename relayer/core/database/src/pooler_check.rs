@@ -5,17 +5,19 @@
 
 use std::time::Duration;
 
-use sqlx::postgres::PgPoolOptions;
+use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
 use sqlx::{Executor, Row};
+
+use crate::encryption;
 
 const TIMEOUT: Duration = Duration::from_secs(5);
 /// The order in which two connections query their server process id. It exposes shared processes, whether the pooler
 /// reuses the latest one or rotates through them.
 const TURNS: [usize; 6] = [0, 1, 1, 0, 0, 1];
 
-pub(crate) async fn check(url: &str) -> Result<(), sqlx::Error> {
+pub(crate) async fn check(server: PgConnectOptions) -> Result<(), sqlx::Error> {
     let options = PgPoolOptions::new().max_connections(2);
-    let pool = options.acquire_timeout(TIMEOUT).connect_lazy(url)?;
+    let pool = options.acquire_timeout(TIMEOUT).connect_lazy_with(server);
     let first = pool.acquire().await.map_err(explain)?;
     let mut connections = [first, pool.acquire().await?];
     let (mut processes, mut is_shared) = ([None; 2], false);
@@ -46,6 +48,6 @@ fn explain(error: sqlx::Error) -> sqlx::Error {
             let remedy = "use the database's direct address, or add the parameter to ignore_startup_parameters in PgBouncer";
             sqlx::Error::Configuration(format!("{message}; {remedy}").into())
         }
-        _ => error,
+        _ => encryption::explain(error),
     }
 }

@@ -6,11 +6,12 @@ use std::time::Duration;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_encode};
 use secrecy::{ExposeSecret, SecretString};
 use sqlx::any::{AnyConnectOptions, AnyPoolOptions};
+use sqlx::postgres::PgConnectOptions;
 use sqlx::{AnyConnection, AnyPool, AssertSqlSafe, ConnectOptions, Executor};
 
 use crate::dialect::Dialect;
-use crate::pooler_check;
 use crate::statement_log::logs_statements;
+use crate::{encryption, pooler_check};
 
 /// How long to wait for a connection before failing, so that the caller can retry.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -52,7 +53,7 @@ impl Source {
     /// The database is unreachable, or behind a pooler that shares sessions.
     pub async fn check_pooling(&self) -> Result<(), sqlx::Error> {
         match self {
-            Self::Postgres(url) => pooler_check::check(url.expose_secret()).await,
+            Self::Postgres(url) => pooler_check::check(postgres_options(url)?).await,
             Self::File(_) | Self::Memory => Ok(()),
         }
     }
@@ -77,7 +78,8 @@ impl Source {
     pub async fn connect(&self, setup: &str) -> Result<AnyConnection, sqlx::Error> {
         let options = self.options()?;
         let connecting = tokio::time::timeout(CONNECT_TIMEOUT, options.connect());
-        let mut connection = connecting.await.map_err(|_| sqlx::Error::PoolTimedOut)??;
+        let connected = connecting.await.map_err(|_| sqlx::Error::PoolTimedOut)?;
+        let mut connection = connected.map_err(encryption::explain)?;
         execute(&mut connection, setup).await?;
         Ok(connection)
     }
@@ -109,7 +111,7 @@ impl Source {
     fn options(&self) -> Result<AnyConnectOptions, sqlx::Error> {
         sqlx::any::install_default_drivers();
         let options: AnyConnectOptions = match self {
-            Self::Postgres(url) => url.expose_secret().parse()?,
+            Self::Postgres(url) => encryption::options(url.expose_secret())?,
             Self::Memory => "sqlite::memory:".parse()?,
             Self::File(path) => file_url(path).map_err(sqlx::Error::config)?.parse()?,
         };
@@ -118,6 +120,14 @@ impl Source {
         }
         Ok(options.disable_statement_logging())
     }
+}
+
+/// Parses a PostgreSQL URL as a [`Source`] does, for a caller that needs the driver's own connection.
+///
+/// # Errors
+/// The URL is invalid.
+pub fn postgres_options(url: &SecretString) -> Result<PgConnectOptions, sqlx::Error> {
+    PgConnectOptions::try_from(&encryption::options(url.expose_secret())?)
 }
 
 /// Creates the file if it is missing, and returns its URL.

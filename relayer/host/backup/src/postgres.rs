@@ -7,9 +7,9 @@ use std::io::{Read, Write};
 use std::ops::Range;
 use std::path::Path;
 
-use folkmoot_database::Source;
+use folkmoot_database::{Source, postgres_options};
 use futures::TryStreamExt;
-use secrecy::{ExposeSecret, SecretString};
+use secrecy::SecretString;
 use sqlx::{AssertSqlSafe, Connection, PgConnection};
 
 use crate::component::{COMPONENTS, Component};
@@ -41,7 +41,7 @@ const fn format_of(table: &Table) -> &'static str {
 
 async fn connect(url: &SecretString) -> Result<PgConnection, BackupError> {
     Source::Postgres(url.clone()).check_pooling().await?;
-    let mut db = PgConnection::connect(url.expose_secret()).await?;
+    let mut db = PgConnection::connect_with(&postgres_options(url)?).await?;
     execute(&mut db, SESSION.to_owned()).await?;
     Ok(db)
 }

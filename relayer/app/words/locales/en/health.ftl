@@ -19,7 +19,7 @@ outbox-off = This site sends no mail.
 outbox-nothing-sent = Nothing has been sent since the site started.
 outbox-last-sent = Working. Last message sent: { $at }.
 outbox-unreachable = The mail server can't be reached.
-outbox-no-encryption = The mail server offers no encryption, or its certificate isn't valid.
+outbox-no-encryption = The mail server offers no encryption, or its certificate isn't valid. On a network that you trust, you can turn encryption off in the mail settings, or add ?tls=none to mail_server.
 outbox-password = The mail server refused the password or the user name.
 outbox-sender = The mail server refused the sender's address.
 outbox-rate-limit = The mail server limits how fast this site may send.

@@ -19,7 +19,7 @@ outbox-off = Este sitio no envía correo.
 outbox-nothing-sent = No se ha enviado nada desde que arrancó el sitio.
 outbox-last-sent = Funciona. Último mensaje enviado: { $at }.
 outbox-unreachable = No se puede conectar con el servidor de correo.
-outbox-no-encryption = El servidor de correo no ofrece cifrado, o su certificado no es válido.
+outbox-no-encryption = El servidor de correo no ofrece cifrado, o su certificado no es válido. En una red de confianza, puedes desactivar el cifrado en los ajustes de correo, o añadir ?tls=none a mail_server.
 outbox-password = El servidor de correo ha rechazado la contraseña o el nombre de usuario.
 outbox-sender = El servidor de correo ha rechazado la dirección del remitente.
 outbox-rate-limit = El servidor de correo limita la velocidad de envío de este sitio.

@@ -39,7 +39,7 @@ pub struct ServeArgs {
     /// Make a backup every day and keep this many; 0 turns daily backups off. A new site keeps 14. The setting is saved
     #[arg(long, value_name = "N")]
     daily_backups: Option<usize>,
-    /// Follow this computer's clock even after a large jump or 180 days off. For tests that shift the clock
+    /// Follow this computer's clock even after a large jump or a day off. For tests that shift the clock
     #[arg(long, env = "FOLKMOOT_TRUST_CLOCK", value_parser = clap::builder::BoolishValueParser::new())]
     trust_clock: bool,
 }

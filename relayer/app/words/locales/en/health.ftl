@@ -5,7 +5,7 @@
 checkup-clock = Clock
 clock-right = It is { $now }.
 clock-jumped = This computer's clock has jumped, and says { $now }. The site has been paused since { $last }, so that no vote ends at the wrong time.
-clock-long-gap = This computer's clock says { $now }, more than { $days } days after the site last ran ({ $last }). The site is paused, so that no vote ends at the wrong time.
+clock-long-gap = This computer's clock says { $now }, more than a day after the site last ran ({ $last }), and no time server confirms it. The site is paused, so that no vote ends at the wrong time.
 clock-paused-remedy = If the time is wrong, correct it, and the site continues by itself. If it is right, confirm it on the host's page or run `folkmoot site confirm-clock`.
 clock-ahead = The site's records are ahead of this computer's clock: they reach { $last }, and the clock says { $now }. No deadline passes until then.
 clock-ahead-remedy = If the computer's time is wrong, correct it. Otherwise run `folkmoot site clock`, which finds a backup from before the jump and lists what a restore loses.

@@ -5,7 +5,7 @@
 checkup-clock = Reloj
 clock-right = Fecha y hora: { $now }.
 clock-jumped = El reloj de este ordenador ha dado un salto y marca el { $now }. El sitio está en pausa desde el { $last }, para que ninguna votación termine a destiempo.
-clock-long-gap = El reloj de este ordenador marca el { $now }, más de { $days } días después de la última vez que funcionó el sitio ({ $last }). El sitio está en pausa, para que ninguna votación termine a destiempo.
+clock-long-gap = El reloj de este ordenador marca el { $now }, más de un día después de la última vez que funcionó el sitio ({ $last }), y ningún servidor de hora lo confirma. El sitio está en pausa, para que ninguna votación termine a destiempo.
 clock-paused-remedy = Si la hora está mal, corrígela y el sitio continuará solo. Si está bien, confírmala en la página de administración o ejecuta `folkmoot site confirm-clock`.
 clock-ahead = Los registros del sitio van por delante del reloj de este ordenador: llegan hasta el { $last } y el reloj marca el { $now }. Hasta entonces no vence ningún plazo.
 clock-ahead-remedy = Si la hora del ordenador está mal, corrígela. Si no, ejecuta `folkmoot site clock`, que busca una copia de seguridad anterior al salto e indica qué se pierde al restaurarla.

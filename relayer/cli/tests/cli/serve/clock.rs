@@ -76,8 +76,8 @@ fn a_jump_stops_the_chain_until_the_clock_is_back_or_confirmed() {
 }
 
 #[test]
-fn a_start_after_more_than_180_days_waits_for_the_host() {
-    let mut site = Site::start_on(&Computer::on_day(-600));
+fn a_start_after_more_than_a_day_waits_for_the_host() {
+    let mut site = Site::start_on(&Computer::on_day(-421));
     site.restart_on(&Computer::on_day(-421));
     site.wait_until_ready();
     assert_eq!(day_of_chain(&site), -421);
@@ -85,7 +85,7 @@ fn a_start_after_more_than_180_days_waits_for_the_host() {
     site.kill();
     assert_doctor_fails(&site, &["folkmoot site confirm-clock"]);
     site.restart();
-    assert_failing(&site, &["180 days", "folkmoot site confirm-clock"]);
+    assert_failing(&site, &["more than a day", "folkmoot site confirm-clock"]);
     assert_eq!(day_of_chain(&site), -421);
     let confirmed = site.json(&["site", "confirm-clock"]);
     assert_eq!(confirmed["was_paused"], json!(true));
@@ -117,6 +117,7 @@ fn a_synchronised_clock_needs_no_confirmation() {
     at_start.synchronise_clock();
     assert!(!at_start.run(&["doctor"]).stdout.contains("confirm-clock"));
     at_start.restart();
+    at_start.wait_until_ready();
     assert_eq!(day_of_chain(&at_start), 0);
 
     // A server often starts the site before it has reached a time server.
@@ -137,7 +138,7 @@ fn only_the_host_confirms_the_clock_in_the_web_app() {
     let link = path_of(&text(&site.json(&["site", "host-link"])["link"]));
     let mut host = signed_in(&site, 1);
     host.send(&link, "become-host", &[]);
-    assert_has(&host.html, &["180 days", "form-confirm-clock"]);
+    assert_has(&host.html, &["more than a day", "form-confirm-clock"]);
 
     let mut other = signed_in(&site, 2);
     assert_eq!(other.send("/host", "confirm-clock", &[]).status, 403);
@@ -174,6 +175,7 @@ fn a_chain_that_is_ahead_is_reported_with_the_backup_and_the_losses() {
     site.text(&["backup", "home/backups/good.tar.gz"]);
     site.counted(&site.vote(&group, 1, &voters[0]).unwrap());
     site.restart_on(&Computer::on_day(100));
+    site.text(&["site", "confirm-clock"]);
     site.wait_until_ready();
     site.kill();
     assert_doctor_fails(&site, &["ahead", "folkmoot site clock"]);

@@ -185,7 +185,7 @@ fn the_host_confirms_the_clock_on_her_page() {
     let link = path_of(&text(&site.json(&["site", "host-link"])["link"]));
     let mut host = signed_in(&site, 1);
     host.send(&link, "become-host", &[]);
-    assert_has(&host.html, &["180 days", "Is the date above right?"]);
+    assert_has(&host.html, &["more than a day", "Is the date above right?"]);
     host.send("/host", "confirm-clock", &[]);
     site.wait_until_ready();
     assert!(!host.open("/host").html.contains("Is the date above right?"));

@@ -173,6 +173,7 @@ fn a_joint_decision_that_was_approved_in_time_passes_through_two_levels() {
     let receipt = groups.site.vote(&north, 3, &Voter::new(1)).unwrap();
     groups.site.counted(&receipt);
     groups.site.kill();
+    groups.site.text(&["site", "confirm-clock"]);
     groups.site.restart();
     groups.site.wait_until_ready();
 
@@ -188,6 +189,7 @@ fn a_review_that_an_outage_cut_short_approves_nothing() {
     let mut groups = Groups::on_day(-16);
     let (team, _, payment) = groups.with_review();
     groups.site.kill();
+    groups.site.text(&["site", "confirm-clock"]);
     groups.site.restart();
     groups.site.wait_until_ready();
     groups.assert_unpaid(&team, payment, "during its review");

@@ -1,6 +1,7 @@
 //! Takes the chain through the deadlines that fell in an outage, so that the relayer does each job in its time.
 
 use std::convert::Infallible;
+use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_chain::clock::{Clock, Pace, SystemClock};
@@ -17,10 +18,15 @@ const WATCH_INTERVAL: Duration = Duration::from_secs(1);
 const STEP_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Takes the host's confirmation, catches up after sleep or a pause, and logs changes of the clock's health.
-pub(crate) async fn watch(clock: &SiteClock, relay: &Relay, chain: Option<Caller>) -> Infallible {
+pub(crate) async fn watch(
+    clock: &Arc<SiteClock>,
+    relay: &Relay,
+    chain: Option<Caller>,
+) -> Infallible {
     let mut logged = Level::Ok;
     loop {
         clock.take_confirmation();
+        clock.follow_time_server().await;
         run(clock, relay, chain.as_ref()).await;
         let check = clock.check();
         if check.level != logged {

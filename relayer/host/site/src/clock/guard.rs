@@ -9,8 +9,8 @@ use super::sources::Reading;
 
 /// How far the wall clock may move against the time that has really passed, in seconds. Corrections by NTP are smaller.
 pub const MAX_JUMP: u64 = 15 * 60;
-pub(super) const MAX_GAP_DAYS: u64 = 180;
-pub const MAX_GAP: u64 = MAX_GAP_DAYS * 86_400;
+/// The longest time after the last block that is believed without a time server or the host, in seconds.
+pub const MAX_GAP: u64 = 86_400;
 
 /// Why the wall clock isn't believed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub enum Doubt {
     Jump,
     /// It jumped forward to this time before the last restart, and hasn't been set back.
     EarlierJump(u64),
-    /// It is implausibly far after the last block.
+    /// It is so far after the last block that a wrong date could end votes.
     LongGap,
 }
 

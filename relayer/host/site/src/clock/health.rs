@@ -5,7 +5,8 @@ use folkmoot_services::health::Check;
 use folkmoot_words::say;
 
 use super::files::ClockFiles;
-use super::guard::{Doubt, MAX_GAP_DAYS, MAX_JUMP};
+use super::guard::{Doubt, MAX_JUMP};
+use super::sources::is_system_clock_synchronised;
 use crate::SiteHome;
 
 pub(super) const NAME: &str = "clock";
@@ -16,6 +17,7 @@ pub fn check_stopped_site(home: &SiteHome, now: u64) -> Option<Check> {
     let files = ClockFiles::of(home);
     let doubt = Doubt::at_start(now, last_block, files.jumped_to());
     let doubt = doubt.filter(|_| !files.confirms(now));
+    let doubt = doubt.filter(|doubt| *doubt != Doubt::LongGap || !is_system_clock_synchronised());
     Some(check(doubt, now, last_block))
 }
 
@@ -38,8 +40,7 @@ pub(super) fn check(doubt: Option<Doubt>, wall: u64, last_block: u64) -> Check {
                 words,
                 found,
                 now = words.full_moment(wall),
-                last = words.full_moment(last_block),
-                days = MAX_GAP_DAYS
+                last = words.full_moment(last_block)
             )
         },
         move |words| say!(words, remedy),

@@ -118,7 +118,7 @@ impl SiteClock {
         let reading = self.read(&mut state);
         if let Some(guard) = state.guard.as_mut().filter(|guard| guard.doubt().is_some()) {
             guard.believe(reading);
-            info!(now = reading.wall, "the host confirmed the clock");
+            info!(now = reading.wall, "the clock was confirmed");
             self.record(None, None);
         }
     }
@@ -126,6 +126,18 @@ impl SiteClock {
     /// Ends a pause if `folkmoot site confirm-clock` has been run during it.
     pub(super) fn take_confirmation(&self) {
         if self.uptime().pace == Pace::Paused && self.files.has_confirmation() {
+            self.confirm();
+        }
+    }
+
+    /// Ends a pause after a long gap once a time server confirms the clock, which may be a while after a boot.
+    pub(super) async fn follow_time_server(self: &Arc<Self>) {
+        if self.observe().doubt() != Some(Doubt::LongGap) {
+            return;
+        }
+        let clock = Arc::clone(self);
+        let asking = tokio::task::spawn_blocking(move || clock.sources.is_synchronised());
+        if asking.await.unwrap_or(false) {
             self.confirm();
         }
     }
@@ -169,6 +181,8 @@ impl SiteClock {
         let now = self.read(state);
         let doubt = Doubt::at_start(now.wall, state.last_block, self.files.jumped_to());
         let doubt = doubt.filter(|_| !self.is_trusted && !self.files.confirms(now.wall));
+        let doubt =
+            doubt.filter(|doubt| *doubt != Doubt::LongGap || !self.sources.is_synchronised());
         state.guard = Some(Guard::start(now, state.last_block, doubt));
         self.record(doubt, None);
     }

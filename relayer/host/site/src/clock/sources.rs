@@ -1,5 +1,6 @@
 //! Reads the computer's two clocks.
 
+use std::process::Command;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -36,6 +37,20 @@ impl Sources {
         let injected = self.since_boot.as_ref();
         injected.map_or_else(since_boot, |clock| clock.now())
     }
+
+    /// Whether a time server confirms the wall clock. This blocks while it runs a program.
+    pub(super) fn is_synchronised(&self) -> bool {
+        self.wall.is_none() && is_system_clock_synchronised()
+    }
+}
+
+/// Asks systemd for the kernel's flag, which every NTP client sets. The service's `ProtectClock` forbids reading it directly.
+pub(super) fn is_system_clock_synchronised() -> bool {
+    let mut command = Command::new("timedatectl");
+    command.args(["show", "--property=NTPSynchronized", "--value"]);
+    command
+        .output()
+        .is_ok_and(|output| output.stdout.trim_ascii() == b"yes")
 }
 
 /// `Instant` stops during sleep on Linux and macOS. Linux's `CLOCK_BOOTTIME` and macOS's `CLOCK_MONOTONIC` don't.

@@ -64,6 +64,10 @@ async fn assemble(
     let config = &storage::wait_for(config, clock.as_ref()).await?;
     let settings = config.engine_settings()?;
     let engine = Engine::open(&settings, signers.keys, clock, faults).await?;
+    // A site keeps its own record of where each database is.
+    if hosting.is_none() {
+        storage::remember(config);
+    }
     let (handle, from) = (engine.handle(), engine.start_height());
     let members = listen(config.listen).await?;
     let operator = listen(config.admin_listen).await?;

@@ -1,17 +1,39 @@
-//! Decides whether a site that names a PostgreSQL database has moved there yet.
+//! Decides whether a relayer's data is in PostgreSQL or in files.
+
+use std::path::PathBuf;
 
 use folkmoot_chain::clock::{self, Clock};
+use folkmoot_chain::private_files;
 use tracing::warn;
 
 use super::error::RelayError;
-use crate::config::Config;
+use crate::config::{Config, ConfigError};
+
+const MARKER_TEXT: &str = "This relayer's data is in PostgreSQL, so it refuses to start without the setting `postgres`.\n";
+
+/// Returns the path of the file that shows that the relayer has used PostgreSQL.
+fn marker(config: &Config) -> PathBuf {
+    config.database.with_added_extension("in-postgres")
+}
 
 /// Returns the configuration to find the databases with. It has no `postgres` while the journal is in a file and not in
 /// PostgreSQL, so that an existing site keeps all its files until they are moved.
 ///
 /// # Errors
-/// The file with PostgreSQL's URL can't be read, or PostgreSQL is unreachable.
+/// The file with PostgreSQL's URL can't be read, PostgreSQL is unreachable, or `postgres` is no longer set.
 pub async fn effective_storage(config: &Config) -> Result<Config, RelayError> {
+    let marker = marker(config);
+    // New, empty files would hide the data even after the setting is back.
+    if config.postgres.is_none() && marker.exists() {
+        return Err(RelayError::Config(ConfigError::Value {
+            key: "postgres".to_owned(),
+            value: "missing".to_owned(),
+            expected: format!(
+                "the URL of the database that has this relayer's data; to use SQLite files instead, delete {}",
+                marker.display()
+            ),
+        }));
+    }
     let on_files = Config {
         postgres: None,
         ..config.clone()
@@ -35,4 +57,15 @@ pub(super) async fn wait_for(config: &Config, clock: &dyn Clock) -> Result<Confi
         );
     }
     Ok(effective)
+}
+
+/// Records that the relayer has opened its PostgreSQL database, if it has one. `config` must be the effective one.
+pub(super) fn remember(config: &Config) {
+    let marker = marker(config);
+    if config.postgres.is_some()
+        && !marker.exists()
+        && let Err(error) = private_files::create(&marker, MARKER_TEXT.as_bytes())
+    {
+        warn!(%error, file = %marker.display(), "can't record that the data is in PostgreSQL");
+    }
 }

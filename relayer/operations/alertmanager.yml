@@ -1,4 +1,4 @@
-# Who is told of what. Put in your own addresses, and name this Alertmanager under `alerting` in prometheus.yml.
+# Routes each alert to an email address. Put in your own mail server and addresses.
 global: {smtp_smarthost: "localhost:25", smtp_from: folkmoot@example.org}
 route:
   receiver: operator

@@ -84,8 +84,8 @@ groups:
       summary: "{{ $value }} groups can't be read"
       runbook: docs/hosting/monitoring.md#folkmootgroupunread
   - alert: FolkmootLowBalance
-    # Enough for about 80 votes at a gas price of 0.025. Adjust it to your chain's price.
-    expr: folkmoot_account_balance < 525000
+    # 21 million gas is enough for about 80 votes. Where gas is free, as on a site, this never fires.
+    expr: folkmoot_account_balance < on (instance) group_left () 21000000 * folkmoot_gas_price
     for: 5m
     labels: {severity: ticket}
     annotations:

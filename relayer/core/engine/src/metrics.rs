@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use folkmoot_chain::Client;
+use folkmoot_chain::{Client, GasPrice};
 use folkmoot_plan::Kind;
 use folkmoot_protocol::intake::Code;
 use folkmoot_protocol::links::LinkStatus;
@@ -194,6 +194,8 @@ metrics! {
     roll_up_lag_blocks: Histogram = "roll_up_lag_blocks", Histogram::new(LAG_BLOCKS);
     /// The balance that each account has left for fees.
     account_balance: Family<AccountLabels, Gauge<f64, AtomicU64>> = "account_balance";
+    /// The price of a unit of gas, in the denomination of the fees. It is 0 on a chain without fees.
+    gas_price: Gauge<f64, AtomicU64> = "gas_price";
 }
 
 impl fmt::Debug for Metrics {
@@ -364,6 +366,13 @@ impl Metrics {
         self.account_balance
             .get_or_create(&labels)
             .set(amount as f64);
+    }
+
+    #[expect(clippy::cast_precision_loss, reason = "a gauge is a float")]
+    pub(crate) fn set_gas_price(&self, price: &GasPrice) {
+        // Fees are whole numbers, so a large amount of gas keeps the price's decimals.
+        const GAS: u64 = 1_000_000_000_000;
+        self.gas_price.set(price.fee(GAS) as f64 / GAS as f64);
     }
 }
 

@@ -45,6 +45,10 @@ pub(crate) async fn watch(context: Context, stop: CancellationToken) -> Result<(
                     Err(error) => debug!(%error, "can't read the gas price"),
                 }
             }
+            let price = context.accounts.prices().current();
+            context
+                .metrics
+                .set_gas_price(&price.unwrap_or_else(|too_high| too_high.price));
             let payers = context.accounts.payers();
             let mut any_failed = false;
             for address in payers.next_to_query(MAX_PER_POLL) {

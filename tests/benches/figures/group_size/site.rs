@@ -122,6 +122,8 @@ impl Site {
         )?;
         let mut command = program::command(binary, home);
         command.args(SERVE).args(flags);
+        // A kept site may have been off for days.
+        command.env("FOLKMOOT_TRUST_CLOCK", "true");
         Ok(Self {
             server: Server::start_with(command, home, &home.join("log")),
             home: home.to_owned(),

@@ -1,4 +1,4 @@
-//! The JSON with which the web app's pages respond to the command line, for data that isn't on the chain.
+//! Data that isn't on the chain, in the forms that the web app, its services and the command line share.
 
 #![expect(missing_docs, reason = "most fields are explained by their names")]
 

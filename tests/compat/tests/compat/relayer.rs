@@ -28,7 +28,8 @@ async fn a_missed_job_stays_missed_and_the_manifest_and_the_fee_grants_still_wor
         let installation = Installation::of_deployment(&release).await;
         installation.settle().await;
         let missed = json(&installation, "relay duties --state missed");
-        assert_eq!(missed["duties"].as_array().unwrap().len(), 1, "{missed}");
+        // Bakery and Farm each lost their vote.
+        assert_eq!(missed["duties"].as_array().unwrap().len(), 2, "{missed}");
         let failed = json(&installation, "relay duties --state failed");
         assert_eq!(failed["duties"].as_array().unwrap().len(), 0, "{failed}");
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use folkmoot_embedded::{ballot_box_code, group_code};
 use folkmoot_group::contract::CONTRACT_VERSION;
-use folkmoot_localnet::{ReplayError, replay};
+use folkmoot_localnet::{NativeCode, ReplayError, replay};
 use test_support::effort::cases;
 
 use super::hosted::Hosted;
@@ -49,13 +49,15 @@ fn a_released_export_and_its_receipts_verify_although_a_step_is_now_refused() {
         site.run(&format!("verify --chain files/chain.export {RECEIPTS}"));
         if site.release.commit == "6a8c008" {
             let export = site.release.bytes("site/files/chain.export");
-            let today = replay(
-                export.as_slice(),
-                &[vec![group_code(), ballot_box_code()]],
-                &BTreeSet::new(),
-            );
+            // Today's rules, under the version that the export names.
+            let group = NativeCode {
+                version: "0.4.0".to_owned(),
+                ..group_code()
+            };
+            let releases = [vec![group, ballot_box_code()]];
+            let today = replay(export.as_slice(), &releases, &BTreeSet::new());
             assert!(
-                matches!(today, Err(ReplayError::Diverged { .. })),
+                matches!(&today, Err(ReplayError::Diverged { reason, .. }) if !reason.contains("site's state")),
                 "{today:?}"
             );
         }

@@ -41,4 +41,6 @@ pub struct Trial<'a> {
     pub events: &'a [Event],
     /// Reads the state after the transaction.
     pub query: Query<'a>,
+    /// Reads the state as the last block left it.
+    pub query_before: Query<'a>,
 }

@@ -55,6 +55,10 @@ impl Actor {
             signers: &tx.signers,
             events: &result.events,
             query: &|address, message| query::contract(machine, address, message).ok(),
+            query_before: &|address, message| {
+                let read = || query::contract(machine, address, message).ok();
+                machine.journal.without_open_block(read)
+            },
         };
         supervisor.admit(&trial).map_err(refused)?;
         Ok(result)

@@ -28,6 +28,7 @@ type Replaced = (Vec<u8>, Option<Vec<u8>>);
 pub struct Journal {
     replaced: RefCell<Vec<Replaced>>,
     paused: Cell<bool>,
+    hides_changes: Cell<bool>,
 }
 
 impl Journal {
@@ -51,6 +52,14 @@ impl Journal {
             }
         }
         self.paused.set(false);
+    }
+
+    /// Runs `read` on the state after the last block. It must write nothing.
+    pub fn without_open_block<T>(&self, read: impl FnOnce() -> T) -> T {
+        self.hides_changes.set(true);
+        let result = read();
+        self.hides_changes.set(false);
+        result
     }
 
     /// Clears the log, which makes every write final.
@@ -129,6 +138,9 @@ impl Store {
 
 impl Storage for Store {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
+        if self.journal.hides_changes.get() {
+            return self.table.get(key);
+        }
         let changed = self.changes.borrow().get(key).cloned();
         changed.unwrap_or_else(|| self.table.get(key))
     }
@@ -140,6 +152,9 @@ impl Storage for Store {
         order: Order,
     ) -> Box<dyn Iterator<Item = Record> + 'a> {
         let below = Box::new(self.table.range(start, end, order));
+        if self.journal.hides_changes.get() {
+            return below;
+        }
         overlaid(&self.changes, below, (start, end), order)
     }
 

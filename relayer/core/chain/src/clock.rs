@@ -1,5 +1,6 @@
 //! An injectable clock and exponential backoff. Production code uses the system clock, and tests use a manual one.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 use std::sync::{Arc, LazyLock};
@@ -39,6 +40,48 @@ pub struct Uptime {
     pub pace: Pace,
     /// The periods without service, in Unix seconds, oldest first.
     pub outages: Arc<[Range<u64>]>,
+    /// The periods in which the host had suspended a group.
+    pub suspensions: Arc<Suspensions>,
+    /// The site's time, in Unix seconds. While the chain catches up, this is ahead of its blocks.
+    pub now: u64,
+}
+
+/// Each group's periods by its address, in Unix seconds, oldest first. One that hasn't ended lasts until `u64::MAX`.
+pub type Suspensions = BTreeMap<String, Vec<Range<u64>>>;
+
+impl Uptime {
+    /// Whether every group has always been served, as it has on a chain that isn't a site's own.
+    pub fn is_unbroken(&self) -> bool {
+        self.outages.is_empty() && self.suspensions.is_empty()
+    }
+
+    /// Returns a group's suspensions up to now.
+    pub fn suspensions_of(&self, group: &str) -> Vec<Range<u64>> {
+        let periods = self.suspensions.get(group).into_iter().flatten();
+        periods
+            .map(|period| period.start..period.end.min(self.now))
+            .collect()
+    }
+
+    /// Returns the periods in which a group's members couldn't act, oldest first. They don't overlap.
+    pub fn outages_of(&self, group: &str) -> Vec<Range<u64>> {
+        let mut periods = self.suspensions_of(group);
+        periods.extend(self.outages.iter().cloned());
+        periods.sort_by_key(|period| period.start);
+        merged(periods)
+    }
+}
+
+/// Joins the periods that overlap. They must be in order of their starts.
+pub fn merged(periods: impl IntoIterator<Item = Range<u64>>) -> Vec<Range<u64>> {
+    let mut all: Vec<Range<u64>> = Vec::new();
+    for period in periods {
+        match all.last_mut().filter(|last| period.start <= last.end) {
+            Some(last) => last.end = last.end.max(period.end),
+            None => all.push(period),
+        }
+    }
+    all
 }
 
 /// What a chain's time is doing.

@@ -1,24 +1,181 @@
-//! Decides whether a site's outages kept an oversight group from reviewing a decision.
+//! Silence is no agreement while nobody can answer. These functions apply that rule to a site's outages, and to the
+//! suspensions of its groups.
 
+use std::fmt;
 use std::ops::Range;
 
-use folkmoot_rules::{Facts, Later, Review, Seconds};
+use folkmoot_api::action::Action;
+use folkmoot_api::bylaws::Formalities;
+use folkmoot_api::charter::LaterStage;
+use folkmoot_api::limits::STAKE_NOTICE_SECONDS;
+use folkmoot_api::msg::{BooksStep, ExecuteMsg, ProposalView};
+use folkmoot_chain::clock::Uptime;
+use folkmoot_rules::{Fallback, Later, Outcome, Phase, Review, Rounds, Seconds, reached, stand};
 
-/// A shorter outage, such as a restart, matters only to a review that is itself very short.
+/// A shorter outage, such as a restart, matters only to a period that is itself very short.
 pub const NOTICEABLE: Seconds = Seconds::minutes(60);
 
-/// Whether an outage cut one of a proposal's reviews short. The oversight group's silence is then no approval, and the
-/// site doesn't execute the proposal. A ratification needs no such check, because silence never approves one.
-pub fn has_interrupted_review(facts: &Facts, outages: &[Range<u64>]) -> bool {
-    facts.later.iter().any(|stage| match stage {
-        Later::Refer(review) => {
-            veto_period(review).is_some_and(|period| is_interrupted(&period, outages))
-        }
-        Later::Delay(_) => false,
-    })
+/// The period that members lost.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Interruption {
+    /// The missing ballots could have changed the result, so the proposal must be made again.
+    Vote,
+    /// The oversight group couldn't veto, so the proposal must be made again.
+    Review,
+    /// The step is possible once members have had the lost time.
+    WaitingPeriod,
 }
 
-/// Returns the time in which the oversight group can stop the decision, including a vote on a veto.
+impl fmt::Display for Interruption {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (period, remedy) = match self {
+            Self::Vote => ("vote", "propose it again"),
+            Self::Review => ("review", "propose it again"),
+            Self::WaitingPeriod => (
+                "waiting period",
+                "try again once members have had the lost time",
+            ),
+        };
+        write!(
+            f,
+            "the site was down or the group suspended during its {period}; {remedy}"
+        )
+    }
+}
+
+/// A proposal, with everything that decides whether its silence counts.
+#[derive(Debug, Clone, Copy)]
+pub struct Decision<'a> {
+    /// The group's address.
+    pub group: &'a str,
+    /// Read at any time since the vote opened.
+    pub view: &'a ProposalView,
+    /// `None` for a vote without a notice period or a ballot box.
+    pub formalities: Option<&'a Formalities>,
+    /// Empty for a mirror.
+    pub actions: &'a [Action],
+}
+
+impl Decision<'_> {
+    /// Returns why the site doesn't execute the proposal, or doesn't cast a mirror's vote.
+    pub fn interruption(&self, uptime: &Uptime) -> Option<Interruption> {
+        let outages = uptime.outages_of(self.group);
+        if self.view.origin.is_mirror() {
+            // Any other result is no Yes.
+            let is_withheld = self.view.outcome == Outcome::Passed
+                && self.has_interrupted_vote(&outages, uptime.now);
+            return is_withheld.then_some(Interruption::Vote);
+        }
+        // Holding back a veto or a cancellation would let the other decision through.
+        let only_stops = !self.actions.is_empty() && self.actions.iter().all(stops_a_decision);
+        if !only_stops && self.has_interrupted_vote(&outages, uptime.now) {
+            return Some(Interruption::Vote);
+        }
+        let mut waits = false;
+        for (later, stage) in self.view.facts.later.iter().zip(&self.view.stages) {
+            match (later, &stage.stage, stage.begun) {
+                (Later::Refer(review), LaterStage::Refer(refer), _) => {
+                    let outages = uptime.outages_of(&refer.house);
+                    if veto_period(review).is_some_and(|period| is_interrupted(&period, &outages)) {
+                        return Some(Interruption::Review);
+                    }
+                }
+                (Later::Delay(length), _, Some(begun)) if !only_stops => {
+                    waits |= is_extended(uptime, self.group, &(begun..length.after(begun)));
+                }
+                _ => {}
+            }
+        }
+        waits.then_some(Interruption::WaitingPeriod)
+    }
+
+    fn has_interrupted_vote(&self, outages: &[Range<u64>], now: u64) -> bool {
+        let period = self.voting_period(now);
+        if !is_interrupted(&period, outages) {
+            return false;
+        }
+        let mut rounds = Rounds {
+            resolved_at: None,
+            ..self.view.rounds
+        };
+        // A member group that cast no vote ends a joint vote early, although its own vote may have been cut short.
+        let whole = period.start..period.end.max(rounds.deadline);
+        if self.view.group_electorate.seats > 0 && is_interrupted(&whole, outages) {
+            for tally in [&mut rounds.tally, &mut rounds.fallback] {
+                tally.weight.not_cast = 0;
+                tally.seats.not_cast = 0;
+            }
+        }
+        let translation = self.view.translation.as_ref();
+        let before_end = stand(
+            &rounds,
+            true,
+            translation,
+            None,
+            period.end.saturating_sub(1),
+        );
+        let was_certain = before_end.ripe || before_end.may_resolve;
+        !was_certain
+    }
+
+    /// Returns the time in which the deciding ballots could be cast.
+    fn voting_period(&self, now: u64) -> Range<u64> {
+        let rounds = &self.view.rounds;
+        let moved_at = self.view.facts.moved.map_or(u64::MAX, |moved| moved.at);
+        let last = reached(rounds, moved_at.min(now));
+        let fallback = rounds.resolving.map(|resolving| resolving.fallback);
+        if let (Phase::Fallback, Some(Fallback::Rule { period, .. })) = (last.phase, fallback) {
+            return last.ends.saturating_sub(period.0)..last.ends.min(moved_at);
+        }
+        let opens_at = self.formalities.map_or(0, |vote| vote.opens_at);
+        let in_box = self.formalities.filter(|vote| vote.uses_box());
+        let ends = [
+            rounds.closed_at,
+            in_box.map(|vote| vote.closes_at),
+            Some(moved_at),
+        ];
+        opens_at.max(self.view.opened_at)
+            ..ends.into_iter().flatten().fold(rounds.deadline, u64::min)
+    }
+}
+
+const fn stops_a_decision(action: &Action) -> bool {
+    matches!(action, Action::Veto { .. } | Action::Rescind { .. })
+}
+
+/// Returns the time in which members can contest a stake that counts from this Unix time.
+pub const fn stake_period(counts_at: u64) -> Range<u64> {
+    counts_at.saturating_sub(STAKE_NOTICE_SECONDS)..counts_at
+}
+
+/// Whether the next step in a group's books would count a stake that members have yet to get their week to contest.
+pub fn delays_books_step(uptime: &Uptime, group: &str, step: &BooksStep) -> bool {
+    matches!(*step.message, ExecuteMsg::CountStake { .. })
+        && is_extended(uptime, group, &stake_period(step.at))
+}
+
+/// Whether a group's waiting period was interrupted, and its members haven't had the lost time again yet.
+pub fn is_extended(uptime: &Uptime, group: &str, period: &Range<u64>) -> bool {
+    end_of_wait(period, &uptime.outages_of(group)) > period.end.max(uptime.now)
+}
+
+/// Returns the end of a waiting period. An interrupted one lasts until members have had its whole length.
+/// `outages` must be in order, and must not overlap.
+pub fn end_of_wait(period: &Range<u64>, outages: &[Range<u64>]) -> u64 {
+    if !is_interrupted(period, outages) {
+        return period.end;
+    }
+    let mut end = period.end;
+    for outage in outages {
+        if outage.start < end {
+            end = end.saturating_add(length(&(outage.start.max(period.start)..outage.end)));
+        }
+    }
+    end
+}
+
+/// Returns the time in which the oversight group can stop the decision, including a vote on a veto. A ratification
+/// has none, because silence never approves one.
 fn veto_period(review: &Review) -> Option<Range<u64>> {
     if !review.by_notice() || review.facts.word.is_some() {
         return None;
@@ -65,6 +222,20 @@ mod tests {
             (vec![hours(100, 130), hours(135, 160)], true),
         ] {
             assert_eq!(is_interrupted(&review, &outages), expected, "{outages:?}");
+        }
+    }
+
+    #[test]
+    fn an_interrupted_wait_lasts_until_members_have_had_its_whole_length() {
+        let hours = |from: u64, to: u64| from * 3_600..to * 3_600;
+        let wait = hours(100, 200);
+        for (outages, end) in [
+            (vec![hours(0, 100), hours(110, 150)], 200),
+            (vec![hours(190, 300), hours(400, 500)], 310),
+            (vec![hours(0, 400)], 500),
+            (vec![hours(190, 300), hours(305, 315)], 320),
+        ] {
+            assert_eq!(end_of_wait(&wait, &outages), end * 3_600, "{outages:?}");
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::clock::{Clock, Suspensions, SystemClock};
 use folkmoot_pages::{Host, MailSettings};
 use folkmoot_services::addresses::Addresses;
 use folkmoot_services::health::Checks;
@@ -167,6 +167,10 @@ impl Host for SiteHost {
             let is_refused = is_suspended(contract) && !operators.iter().any(|own| own == sender);
             is_refused.then(|| "the site's host has suspended this group".to_owned())
         });
+    }
+
+    fn set_suspensions(&self, periods: Arc<Suspensions>) {
+        self.clock.set_suspensions(periods);
     }
 
     fn is_setup_token(&self, token: &str) -> bool {

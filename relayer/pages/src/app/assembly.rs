@@ -190,6 +190,10 @@ impl Pages {
         let host = self.0.host.get_or_init(|| host);
         self.0.registers.addresses.get_or_init(|| host.addresses());
         host.enforce_suspensions(self.suspension_check());
+        let restrictions = &self.0.registers.restrictions;
+        host.set_suspensions(restrictions.periods());
+        let clock = self.0.intake.clock();
+        restrictions.set_uptime(Box::new(move || clock.uptime()));
     }
 
     /// Lets joint ventures switch on shared resources. Only the first call has an effect.

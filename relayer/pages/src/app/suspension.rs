@@ -31,6 +31,7 @@ impl Pages {
     /// Follows the changes that commands and other processes make, until the future is dropped.
     pub async fn watch_suspensions(&self) {
         let mut database = ChangeDetector::new(self.0.db.source().clone());
+        self.0.record_suspensions().await;
         loop {
             SystemClock.next_poll(REFRESH_INTERVAL).await;
             if database.may_have_changed() {
@@ -46,6 +47,22 @@ impl Site {
     pub(crate) async fn refresh_restrictions(&self) {
         let chain = Arc::clone(&self.model.borrow());
         drop(suspend_subgroups(&self.db, &self.registers.restrictions, &chain).await);
+        self.record_suspensions().await;
+    }
+
+    /// On a chain that isn't the site's own, a suspended group's members can still act, so nothing is recorded.
+    async fn record_suspensions(&self) {
+        let Some(host) = self.host.get() else {
+            return;
+        };
+        let restrictions = &self.registers.restrictions;
+        if let Err(error) = restrictions
+            .record_periods(&self.db, self.intake.now())
+            .await
+        {
+            tracing::warn!(%error, "can't record when a suspension began or ended");
+        }
+        host.set_suspensions(restrictions.periods());
     }
 
     /// Returns the latest model. It has dropped groups only for the host, and where members export or erase data.

@@ -58,7 +58,7 @@ struct Screen<'v> {
     row: GroupRow,
     address: &'v str,
     state: GroupState,
-    /// Says whose payments would go unreviewed.
+    /// Says whose payments nobody could review.
     unreviewed: Option<String>,
     usage: String,
     quota: Form<'v>,

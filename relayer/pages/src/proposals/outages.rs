@@ -1,9 +1,10 @@
-//! Tells members when the site was down, and lets them propose again what failed meanwhile.
+//! Tells members when the site was down or a group suspended, and lets them propose again what failed meanwhile.
 
 use std::ops::Range;
 
+use folkmoot_api::charter::LaterStage;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_protocol::outages::{NOTICEABLE, has_interrupted_review};
+use folkmoot_protocol::outages::{Decision, Interruption, NOTICEABLE};
 use folkmoot_rules::{Seconds, Status};
 use folkmoot_services::deciding::cancelled::was_cancelled;
 use folkmoot_words::say;
@@ -31,35 +32,52 @@ pub(crate) fn on_overview(page: &mut Page<'_>) {
 /// Mentions the outages that affected a proposal, and handles the form that proposes it again.
 pub(super) async fn on_proposal(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     let req = page.req;
-    let outages = req.site.intake.uptime().outages;
+    let is_uncast = proposal.view.origin.is_mirror() && proposal.view.roll_up.is_none();
+    if is_uncast
+        && proposal.view.status == Status::Passed
+        && interruption(req, group, proposal).is_some()
+    {
+        page.warning(req.t("joint-vote-interrupted"));
+    }
     // A member group's vote is part of a joint decision, and only that can be proposed again.
     let original = req.model.original(group, proposal);
     let (group, proposal) = original.unwrap_or((group, proposal));
     let view = &proposal.view;
-    let is_interrupted = has_interrupted_review(&view.facts, &outages);
-    let shortest = if is_interrupted {
-        Seconds::ZERO
-    } else {
-        NOTICEABLE
-    };
-    let mut sentences = outages_in(req, &active_period(req, proposal), shortest);
+    let interruption = interruption(req, group, proposal);
+    let shortest = interruption.map_or(NOTICEABLE, |_| Seconds::ZERO);
+    let period = active_period(req, proposal);
+    let mut sentences = outages_in(req, &period, shortest);
+    sentences.extend(suspensions_in(req, group, proposal, &period));
     if sentences.is_empty() || view.facts.ended.is_some_and(|ended| ended.is_taken_back()) {
         return;
     }
-    let failure = match view.status {
-        Status::Delayed { .. } | Status::Passed | Status::Expired if is_interrupted => {
-            Some("review-interrupted")
-        }
-        Status::Rejected
-        | Status::NoQuorum
-        | Status::Blocked
-        | Status::Lapsed
-        | Status::Expired => Some("site-was-down-failed"),
+    let has_passed = matches!(
+        view.status,
+        Status::Delayed { .. } | Status::Passed | Status::Expired
+    );
+    let is_referred = matches!(view.status, Status::Referred { .. });
+    let failure = match (interruption, view.status) {
+        (Some(Interruption::Vote), _) if has_passed || is_referred => Some("vote-interrupted"),
+        (Some(Interruption::Review), _) if has_passed => Some("review-interrupted"),
+        (
+            _,
+            Status::Rejected
+            | Status::NoQuorum
+            | Status::Blocked
+            | Status::Lapsed
+            | Status::Expired,
+        ) => Some("site-was-down-failed"),
         _ => None,
     };
-    if is_interrupted && matches!(view.status, Status::Referred { .. }) {
-        sentences.push(req.t("review-being-interrupted"));
-    }
+    let note = match (interruption, view.status) {
+        (Some(Interruption::Vote), Status::Open) => Some("vote-being-interrupted"),
+        (Some(Interruption::Review), Status::Referred { .. }) => Some("review-being-interrupted"),
+        (Some(Interruption::WaitingPeriod), Status::Delayed { .. } | Status::Passed) => {
+            Some("wait-extended")
+        }
+        _ => None,
+    };
+    sentences.extend(note.map(|key| req.t(key)));
     sentences.extend(failure.map(|key| req.t(key)));
     match failure
         .and(original)
@@ -68,6 +86,54 @@ pub(super) async fn on_proposal(page: &mut Page<'_>, group: &Group, proposal: &P
         Some(_) => again::offer(page, group, proposal, sentences.join(" ")).await,
         None => page.warning(sentences.join(" ")),
     }
+}
+
+/// This site's outages don't bind a group on another site.
+fn interruption(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Interruption> {
+    if group.remote().is_some() {
+        return None;
+    }
+    let decision = Decision {
+        group: group.address(),
+        view: &proposal.view,
+        formalities: proposal.formalities(),
+        actions: &proposal.content.actions,
+    };
+    decision.interruption(&req.site.intake.uptime())
+}
+
+/// Returns a sentence for each of the latest suspensions in a period, of a proposal's group and of its reviewers.
+fn suspensions_in(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    period: &Range<u64>,
+) -> Vec<String> {
+    let words = &req.words;
+    let uptime = req.site.intake.uptime();
+    let reviewers = proposal
+        .view
+        .stages
+        .iter()
+        .filter_map(|stage| match &stage.stage {
+            LaterStage::Refer(refer) => Some(refer.house.as_str()),
+            LaterStage::Delay { .. } => None,
+        });
+    let mut sentences = Vec::new();
+    for address in reviewers.chain([group.address()]) {
+        let all = uptime.suspensions_of(address).into_iter().rev();
+        let overlapping = all.filter(|one| one.start <= period.end && period.start < one.end);
+        sentences.extend(overlapping.take(MAX_LISTED).map(|one| {
+            say!(
+                words,
+                "group-was-suspended",
+                group = req.group_link(address).text,
+                from = words.full_moment(one.start),
+                to = words.full_moment(one.end)
+            )
+        }));
+    }
+    sentences
 }
 
 /// Returns a sentence for each of the latest outages that overlap a period.

@@ -1,5 +1,8 @@
 //! What the web app needs from a site that runs its own chain.
 
+use std::sync::Arc;
+
+use folkmoot_chain::clock::Suspensions;
 use folkmoot_services::addresses::Addresses;
 
 /// The site behind the pages, when `folkmoot serve` runs them.
@@ -38,6 +41,9 @@ pub trait Host: Send + Sync {
 
     /// Makes the chain refuse members' transactions to every group that `_is_suspended` accepts.
     fn enforce_suspensions(&self, _is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {}
+
+    /// Has the chain treat these periods as outages of their groups.
+    fn set_suspensions(&self, _periods: Arc<Suspensions>) {}
 
     /// Whether this is the secret of a setup link that is unused and has not expired.
     fn is_setup_token(&self, token: &str) -> bool;

@@ -144,7 +144,7 @@ async fn a_public_team_publishes_no_private_funder_and_the_host_is_warned_of_rev
         .await
         .open(&format!("/host/groups/{swimmers}"))
         .await
-        .shows(200, "go ahead unreviewed");
+        .shows(200, "review their payments, so those");
 }
 
 #[tokio::test]

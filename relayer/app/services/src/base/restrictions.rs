@@ -1,12 +1,21 @@
 //! A copy in memory of the host's key, the suspended groups and the revoked founders, which every vote is checked against.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+
+use folkmoot_chain::clock::{Suspensions, Uptime};
+use folkmoot_protocol::outages::end_of_wait;
+use serde_json::json;
 
 use super::database::Database;
 
+type ReadUptime = Box<dyn Fn() -> Uptime + Send + Sync>;
+
 #[derive(Default)]
 pub struct Restrictions {
+    /// Set on a site that runs its own chain.
+    uptime: OnceLock<ReadUptime>,
     stored: Mutex<Arc<Stored>>,
     /// The setting `dropped_groups`.
     dropped: OnceLock<BTreeSet<String>>,
@@ -20,6 +29,7 @@ struct Stored {
     /// For each suspended group, the group that the host suspended.
     causes: BTreeMap<String, String>,
     revoked: BTreeSet<String>,
+    periods: Arc<Suspensions>,
 }
 
 impl Restrictions {
@@ -28,7 +38,8 @@ impl Restrictions {
         let select = sqlx::query_as(
             "SELECT CAST(0 AS BIGINT), grp, cause FROM suspended_groups \
              UNION ALL SELECT 1, wallet, wallet FROM revoked_founders \
-             UNION ALL SELECT 2, wallet, wallet FROM site_host WHERE wallet != ''",
+             UNION ALL SELECT 2, wallet, wallet FROM site_host WHERE wallet != '' \
+             UNION ALL SELECT 3, value, value FROM books_settings WHERE grp = '' AND name = 'suspensions'",
         );
         let rows: Vec<(i64, String, String)> = select.fetch_all(db.readers()).await?;
         let mut stored = Stored::default();
@@ -36,7 +47,8 @@ impl Restrictions {
             match table {
                 0 => drop(stored.causes.insert(subject, cause)),
                 1 => stored.revoked.extend([subject]),
-                _ => stored.host = Some(subject),
+                2 => stored.host = Some(subject),
+                _ => stored.periods = Arc::new(serde_json::from_str(&subject).unwrap_or_default()),
             }
         }
         *self.stored.lock().unwrap_or_else(PoisonError::into_inner) = Arc::new(stored);
@@ -45,6 +57,55 @@ impl Restrictions {
 
     fn stored(&self) -> Arc<Stored> {
         Arc::clone(&self.stored.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    /// Starts a period for each group that has been suspended since the last call, and ends those of the others. `now`
+    /// is in Unix seconds. While a site is stopped, its outage covers the same time.
+    pub async fn record_periods(&self, db: &Database, now: u64) -> Result<(), sqlx::Error> {
+        let stored = self.stored();
+        let mut periods = Suspensions::clone(&stored.periods);
+        for group in stored
+            .causes
+            .keys()
+            .chain(self.dropped.get().into_iter().flatten())
+        {
+            periods.entry(group.clone()).or_default();
+        }
+        for (group, own) in &mut periods {
+            let open = own.pop_if(|last| last.end == u64::MAX);
+            if self.is_suspended(group) {
+                own.push(open.unwrap_or(now..u64::MAX));
+            } else {
+                own.extend(open.map(|period| period.start..now));
+            }
+        }
+        if periods == *stored.periods {
+            return Ok(());
+        }
+        let upsert = sqlx::query(
+            "INSERT INTO books_settings (grp, name, value) VALUES ('', 'suspensions', $1) \
+             ON CONFLICT (grp, name) DO UPDATE SET value = $1",
+        );
+        upsert
+            .bind(json!(periods).to_string())
+            .execute(db.writer())
+            .await?;
+        self.refresh(db).await
+    }
+
+    pub fn periods(&self) -> Arc<Suspensions> {
+        Arc::clone(&self.stored().periods)
+    }
+
+    /// Only the first call has an effect.
+    pub fn set_uptime(&self, uptime: ReadUptime) {
+        self.uptime.get_or_init(|| uptime);
+    }
+
+    /// Returns the Unix time at which a group's waiting period ends, once its outages and suspensions are made up for.
+    pub(crate) fn end_of_wait(&self, group: &str, period: &Range<u64>) -> u64 {
+        let outages = self.uptime.get().map(|uptime| uptime().outages_of(group));
+        end_of_wait(period, &outages.unwrap_or_default())
     }
 
     /// Only the first call has an effect.

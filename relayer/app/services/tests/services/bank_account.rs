@@ -1,5 +1,6 @@
 //! Nobody redirects the money that a club is owed alone, or without notice.
 
+use folkmoot_chain::clock::Uptime;
 use folkmoot_rules::Choice;
 use folkmoot_services::books::bank_account::{self, BankAccounts};
 use folkmoot_services::books::{self, DuesTerms};
@@ -281,4 +282,23 @@ async fn a_restore_gives_members_the_whole_wait_to_object_again() {
     restores::record(cx.db, lost, true).await.unwrap();
     assert_eq!(club.shown_after(6).await, "First");
     assert_eq!(club.shown_after(1).await, "Second");
+}
+
+#[tokio::test]
+async fn an_outage_gives_members_the_lost_time_to_object() {
+    let club = Club::with_account().await;
+    club.agree_on_change().await;
+    club.site.wait(8 * DAY).await;
+    let visit = club.site.visit("Hana").await;
+    let cx = visit.context();
+    let outage = cx.now() - 5 * DAY..cx.now();
+    let uptime = Uptime {
+        outages: std::iter::once(outage).collect(),
+        ..Uptime::default()
+    };
+    cx.registers
+        .restrictions
+        .set_uptime(Box::new(move || uptime.clone()));
+    assert_eq!(club.shown_after(3).await, "First");
+    assert_eq!(club.shown_after(2).await, "Second");
 }

@@ -2,6 +2,7 @@
 
 use folkmoot_chain::Node;
 use folkmoot_plan::Key;
+use folkmoot_protocol::outages::delays_books_step;
 
 use super::error::JobError;
 use super::perform::{Done, Runnable};
@@ -25,7 +26,10 @@ impl Runnable for SettleBooks {
         for _ in 1..MAX_STEPS {
             let now = context.client.status().await?.time;
             let next = next_books_step(context.contract(&self.group)).await?;
-            let Some(step) = next.filter(|step| step.at <= now) else {
+            let uptime = context.clock.uptime();
+            let due = next
+                .filter(|step| step.at <= now && !delays_books_step(&uptime, &self.group, step));
+            let Some(step) = due else {
                 break;
             };
             height = context.call(key, &self.group, &step.message).await?.height;

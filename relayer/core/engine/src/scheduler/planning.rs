@@ -25,9 +25,13 @@ impl Scheduler {
         let view = self.cache.view(&self.context);
         let now = Now { chain, clock };
         let mut jobs = plan(&view, &self.tracker, now);
+        let interrupted = Box::pin(outages::interrupted(&self.context, &uptime, &jobs)).await;
         {
-            let is_skipped =
-                |job: &Job| self.operator.skips(job) || outages::holds_back(&uptime, &view, job);
+            let is_skipped = |job: &Job| {
+                self.operator.skips(job)
+                    || outages::holds_back(uptime.pace, job)
+                    || interrupted.contains(job)
+            };
             jobs.retain(|job| !is_skipped(job));
             self.backlog
                 .count(&self.context.metrics, &view, now, is_skipped);

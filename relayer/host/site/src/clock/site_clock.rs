@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use folkmoot_chain::clock::{Clock, Pace, SystemClock, Uptime};
+use folkmoot_chain::clock::{Clock, Pace, Suspensions, SystemClock, Uptime, merged};
 use folkmoot_localnet::BlockTime;
 use folkmoot_services::health::{Check, Checks};
 use futures::future::BoxFuture;
@@ -40,6 +40,7 @@ struct State {
     /// Whether the chain is behind because a trusted clock was shifted while the site was up. That is no outage.
     is_shifted: bool,
     outages: Arc<[Range<u64>]>,
+    suspensions: Arc<Suspensions>,
     wall: Duration,
     /// The believed time.
     now: u64,
@@ -65,22 +66,10 @@ impl State {
             self.step.get_or_insert(self.last_block);
             if !self.is_shifted {
                 let gap = self.last_block..self.now;
-                self.outages = merged(self.outages.iter().cloned().chain([gap]));
+                self.outages = merged(self.outages.iter().cloned().chain([gap])).into();
             }
         }
     }
-}
-
-/// Joins the periods that overlap. They must be in order of their starts.
-fn merged(periods: impl Iterator<Item = Range<u64>>) -> Arc<[Range<u64>]> {
-    let mut all: Vec<Range<u64>> = Vec::new();
-    for period in periods {
-        match all.last_mut().filter(|last| period.start <= last.end) {
-            Some(last) => last.end = last.end.max(period.end),
-            None => all.push(period),
-        }
-    }
-    all.into()
 }
 
 impl SiteClock {
@@ -96,7 +85,11 @@ impl SiteClock {
     /// Adds the outages that the chain's file has recorded.
     pub(crate) fn remember(&self, recorded: Vec<Range<u64>>) {
         let mut state = self.lock();
-        state.outages = merged(recorded.into_iter().chain(state.outages.iter().cloned()));
+        state.outages = merged(recorded.into_iter().chain(state.outages.iter().cloned())).into();
+    }
+
+    pub(crate) fn set_suspensions(&self, suspensions: Arc<Suspensions>) {
+        self.lock().suspensions = suspensions;
     }
 
     pub(crate) fn report_to(self: &Arc<Self>, checks: &Checks) {
@@ -263,6 +256,8 @@ impl Clock for SiteClock {
         Uptime {
             pace: state.pace(),
             outages: Arc::clone(&state.outages),
+            suspensions: Arc::clone(&state.suspensions),
+            now: state.now,
         }
     }
 }

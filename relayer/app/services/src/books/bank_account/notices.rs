@@ -39,7 +39,7 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
         }
         if account.changed_at.is_none()
             && account
-                .signatures(cx.db, group, cx.now())
+                .signatures(cx, group)
                 .await?
                 .asks(cx, account.entered_at)
         {
@@ -48,7 +48,7 @@ pub(crate) async fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice
     }
     if let Some(change) = &state.change {
         let account = &change.account;
-        let signatures = account.signatures(cx.db, group, cx.now()).await?;
+        let signatures = account.signatures(cx, group).await?;
         let signed_at = change.decided_at.or(signatures.answered_at());
         let news = stage(cx, group, change, signed_at.zip(state.changes_at));
         all.extend(news.map(|news| news.urgent(say!(cx.words, "mail-subject-bank-account"))));

@@ -9,7 +9,6 @@ use sqlx::AnyConnection;
 
 use super::state::{State, write_setting};
 use crate::base::context::Context;
-use crate::base::database::Database;
 use crate::base::error::Error;
 use crate::books::common::custody::bank_of;
 use crate::books::common::names::quoted;
@@ -43,7 +42,8 @@ pub struct PayTo {
     pub(crate) change_at: Option<u64>,
 }
 
-pub(crate) async fn published(db: &Database, group: &Group, now: u64) -> sqlx::Result<Published> {
+pub(crate) async fn published(cx: Context<'_>, group: &Group) -> sqlx::Result<Published> {
+    let db = cx.db;
     if group.remote().is_some() {
         let stored = setting(db, group.address(), RECEIVED).await?;
         let place = format!("books_settings/{RECEIVED}");
@@ -51,11 +51,11 @@ pub(crate) async fn published(db: &Database, group: &Group, now: u64) -> sqlx::R
         let account = unreadable::parse(db, group.address(), &place, &json).await;
         return Ok(account.unwrap_or_default());
     }
-    let state = State::read(db, group, now).await?;
+    let state = State::read(cx, group).await?;
     let Some(account) = state.current else {
         return Ok(Published::default());
     };
-    if !account.is_confirmed(db, group, now).await? {
+    if !account.is_confirmed(cx, group).await? {
         return Ok(Published::default());
     }
     Ok(Published {
@@ -88,7 +88,7 @@ pub(crate) async fn receive(
 /// Returns a group's account, or its holder's for a joint group or a committee. Call it only for somebody who owes it.
 pub async fn pay_to(cx: Context<'_>, payee: &Group) -> Result<PayTo, Error> {
     let bank = bank_of(cx.chain, payee);
-    let account = published(cx.db, bank, cx.now()).await?;
+    let account = published(cx, bank).await?;
     if account.details.is_empty() {
         return Ok(PayTo {
             text: say!(cx.words, "group-account-unknown", group = quoted(cx, bank)),

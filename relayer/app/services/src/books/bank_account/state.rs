@@ -75,24 +75,18 @@ impl Account {
 
     pub(super) async fn signatures<'g>(
         &self,
-        db: &Database,
+        cx: Context<'_>,
         group: &'g Group,
-        now: u64,
     ) -> sqlx::Result<Endorsements<'g>> {
-        let mut signatures = Endorsements::read(db, group, &self.subject(), now).await?;
+        let mut signatures = Endorsements::read(cx, group, &self.subject()).await?;
         if let Some(seat) = self.entered_by.filter(|_| self.is_vouched_for) {
             signatures.count_as_first(seat);
         }
         Ok(signatures)
     }
 
-    pub(super) async fn is_confirmed(
-        &self,
-        db: &Database,
-        group: &Group,
-        now: u64,
-    ) -> sqlx::Result<bool> {
-        Ok(self.changed_at.is_some() || self.signatures(db, group, now).await?.is_agreed())
+    pub(super) async fn is_confirmed(&self, cx: Context<'_>, group: &Group) -> sqlx::Result<bool> {
+        Ok(self.changed_at.is_some() || self.signatures(cx, group).await?.is_agreed())
     }
 }
 
@@ -111,9 +105,13 @@ impl Change {
     }
 
     /// A restore can lose an objection, so a wait that was running at the backup starts again.
-    async fn end_of_wait(&self, db: &Database, start: u64) -> sqlx::Result<u64> {
-        let mut end = self.notice.after(start);
-        for restore in restores::all(db).await?.iter().rev() {
+    async fn end_of_wait(&self, cx: Context<'_>, group: &Group, start: u64) -> sqlx::Result<u64> {
+        let wait = start..self.notice.after(start);
+        let mut end = cx
+            .registers
+            .restrictions
+            .end_of_wait(group.address(), &wait);
+        for restore in restores::all(cx.db).await?.iter().rev() {
             if restore.backup_at < end {
                 end = end.max(self.notice.after(restore.restored_at));
             }
@@ -128,13 +126,14 @@ impl Change {
 
 impl State {
     pub(super) async fn load(cx: Context<'_>, group: &Group) -> sqlx::Result<Self> {
-        let state = Self::read(cx.db, group, cx.now()).await?;
+        let state = Self::read(cx, group).await?;
         cx.note_deadline(state.changes_at);
         Ok(state)
     }
 
-    /// Like [`Self::load`], without a caller.
-    pub(super) async fn read(db: &Database, group: &Group, now: u64) -> sqlx::Result<Self> {
+    /// Like [`Self::load`], but notes no deadline.
+    pub(super) async fn read(cx: Context<'_>, group: &Group) -> sqlx::Result<Self> {
+        let db = cx.db;
         let Some(stored) = setting(db, group.address(), SETTING).await? else {
             return Ok(Self::default());
         };
@@ -145,13 +144,13 @@ impl State {
         if let Some(change) = &state.change {
             let agreed_at = match change.objection {
                 Some(_) => change.decided_at,
-                None => change.account.signatures(db, group, now).await?.agreed_at(),
+                None => change.account.signatures(cx, group).await?.agreed_at(),
             };
             if let Some(start) = agreed_at {
-                state.changes_at = Some(change.end_of_wait(db, start).await?);
+                state.changes_at = Some(change.end_of_wait(cx, group, start).await?);
             }
         }
-        if let Some(at) = state.changes_at.take_if(|at| *at <= now) {
+        if let Some(at) = state.changes_at.take_if(|at| *at <= cx.now()) {
             state.current = state.change.take().map(|change| Account {
                 changed_at: Some(at),
                 ..change.account

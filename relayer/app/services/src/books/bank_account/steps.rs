@@ -65,7 +65,7 @@ async fn enter(
         if change.account.details == details {
             return Ok(change.account.id.clone());
         }
-        let signatures = change.account.signatures(cx.db, group, cx.now()).await?;
+        let signatures = change.account.signatures(cx, group).await?;
         if change.objection.is_some() || !signatures.is_empty() {
             return Err(Error::conflict("bank-account-changing"));
         }

@@ -105,8 +105,8 @@ async fn describe(cx: Context<'_>, group: &Group, state: &State) -> Result<BankA
         may_request: require_session(cx).is_ok() && cx.may(group, Operation::KeepBooks),
     };
     if let Some(account) = &state.current {
-        view.is_confirmed = account.is_confirmed(cx.db, group, cx.now()).await?;
-        let signatures = account.signatures(cx.db, group, cx.now()).await?;
+        view.is_confirmed = account.is_confirmed(cx, group).await?;
+        let signatures = account.signatures(cx, group).await?;
         let mut shown = outline(cx, group, account, &signatures);
         if view.is_confirmed {
             shown.steps.clear();
@@ -118,7 +118,7 @@ async fn describe(cx: Context<'_>, group: &Group, state: &State) -> Result<BankA
         view.current = Some(shown);
     }
     if let Some(change) = &state.change {
-        let signatures = change.account.signatures(cx.db, group, cx.now()).await?;
+        let signatures = change.account.signatures(cx, group).await?;
         let mut shown = describe_change(cx, group, change, &signatures);
         shown.sentences.push(match state.changes_at {
             Some(at) => say!(words, "group-account-applies", day = words.full_date(at)),
@@ -221,7 +221,7 @@ pub(in crate::books) async fn for_dues(
     let state = State::load(cx, group).await?;
     let mut warnings = Vec::new();
     if let Some(account) = &state.current {
-        if !account.is_confirmed(cx.db, group, cx.now()).await? {
+        if !account.is_confirmed(cx, group).await? {
             warnings.push(say!(cx.words, "group-account-unconfirmed"));
         }
         warnings.extend(change_warning(cx, account.changed_at, state.changes_at));

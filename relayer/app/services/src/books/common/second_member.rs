@@ -42,29 +42,39 @@ impl<'g> Endorsements<'g> {
         group: &'g Group,
         subject: &str,
     ) -> Result<Self, Error> {
-        let endorsements = Self::read(cx.db, group, subject, cx.now()).await?;
+        let endorsements = Self::read(cx, group, subject).await?;
         cx.note_deadline(endorsements.agreed_at());
         Ok(endorsements)
     }
 
-    /// Like [`Self::load`], without a caller.
+    /// Like [`Self::load`], but notes no deadline.
     pub(crate) async fn read(
-        db: &Database,
+        cx: Context<'_>,
         group: &'g Group,
         subject: &str,
-        now: u64,
     ) -> sqlx::Result<Self> {
+        let db = cx.db;
         let query = sqlx::query_as::<_, Answer>(
             "SELECT seat, objects, at, suffices_at FROM endorsements WHERE grp = $1 AND subject = $2 ORDER BY at, seat",
         );
         let query = query.bind(group.address()).bind(subject);
         let key = format!("endorsements/{}/{subject}", group.address());
         let read = Box::pin(query.fetch_all(db.readers()));
-        let answers = db.cached(key, read).await?;
+        let mut answers = db.cached(key, read).await?;
+        for answer in answers
+            .iter_mut()
+            .filter(|answer| answer.suffices_at > answer.at)
+        {
+            let wait = answer.at..answer.suffices_at;
+            answer.suffices_at = cx
+                .registers
+                .restrictions
+                .end_of_wait(group.address(), &wait);
+        }
         Ok(Self {
             group,
             answers,
-            now,
+            now: cx.now(),
         })
     }
 

@@ -11,7 +11,6 @@ use super::items::{Item, SharedAccount};
 use super::scope::Scope;
 use super::summary;
 use crate::base::context::Context;
-use crate::base::database::Database;
 use crate::base::membership::has_joined;
 use crate::base::secret::id_of;
 use crate::books::bank_account::{self, Published};
@@ -29,14 +28,14 @@ pub(super) async fn to_send(
     let mut all = of_partners(cx, scope).await?;
     for departure in scope.departures() {
         if has_debts(cx, scope, Some(departure.local)).await? {
-            all.extend(current(cx.db, &departure).await?);
+            all.extend(current(cx, &departure).await?);
         }
     }
     Ok(all)
 }
 
 async fn of_partners(cx: Context<'_>, scope: &Scope<'_>) -> sqlx::Result<Vec<(String, String)>> {
-    let mut all = current(cx.db, scope).await?;
+    let mut all = current(cx, scope).await?;
     if all.is_empty() || !scope.is_former() {
         return Ok(all);
     }
@@ -55,7 +54,7 @@ async fn of_partners(cx: Context<'_>, scope: &Scope<'_>) -> sqlx::Result<Vec<(St
 }
 
 /// Without joint books, a member group gets only the account for its dues.
-async fn current(db: &Database, scope: &Scope<'_>) -> sqlx::Result<Vec<(String, String)>> {
+async fn current(cx: Context<'_>, scope: &Scope<'_>) -> sqlx::Result<Vec<(String, String)>> {
     let joint = match scope.proxy.side {
         LinkSide::Above if scope.until != 0 => scope.shared.clone(),
         LinkSide::Below => scope.written_in(),
@@ -74,7 +73,7 @@ async fn current(db: &Database, scope: &Scope<'_>) -> sqlx::Result<Vec<(String, 
         if group.joint_books().is_some() {
             continue;
         }
-        let published = bank_account::published(db, group, scope.chain.now.at).await?;
+        let published = bank_account::published(cx, group).await?;
         if !published.details.is_empty() {
             let account = SharedAccount {
                 group: group.address().to_owned(),
@@ -116,10 +115,10 @@ async fn has_debts(
 }
 
 /// Returns a number that changes whenever an account does, which the passing of time can cause.
-pub(super) async fn version(db: &Database, scope: &Scope<'_>) -> sqlx::Result<i64> {
-    let mut items = current(db, scope).await?;
+pub(super) async fn version(cx: Context<'_>, scope: &Scope<'_>) -> sqlx::Result<i64> {
+    let mut items = current(cx, scope).await?;
     for departure in scope.departures() {
-        items.extend(current(db, &departure).await?);
+        items.extend(current(cx, &departure).await?);
     }
     let mut hasher = DefaultHasher::new();
     items.hash(&mut hasher);

@@ -179,7 +179,7 @@ impl Exchange {
                 .await?;
             counts.push(revision_of(self.db.readers(), venture).await?);
         }
-        counts.push(accounts::version(&self.db, scope).await?);
+        counts.push(accounts::version(self.dues.context(chain), scope).await?);
         counts.push(self.dues.version(chain, scope).await?);
         for group in &scope.shared {
             let silences = silence::lasting(group, chain.now.at);

@@ -1,13 +1,18 @@
-//! Answers a repeated REST request with its first result, for the routes that would otherwise add something twice.
-//!
-//! A request is a repeat if it is identical to its caller's previous change, and follows it within ten minutes. Every other
+//! Gives a repeated REST request no second effect, for the routes that would otherwise add something twice. Every other
 //! route sets a value, checks a version or recognises its own earlier post.
+//!
+//! A request that repeats its caller's previous change within ten minutes gets the first result. Results can have secrets,
+//! so they stay in memory. The database keeps only a hash of each correction, and of each request with an
+//! `Idempotency-Key`, by which any process refuses a repeat for a day.
 
 use axum::body::Bytes;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
+use folkmoot_rules::Seconds;
 use folkmoot_services::secret::id_of;
-use serde_json::Value;
+use folkmoot_services::sessions::Expiring;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use super::operation::Operation;
@@ -15,10 +20,13 @@ use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::request::repeats::{LastChange, LastChanges};
 
+/// A second one changes a debt again, so it is recognised even without a key.
+const CORRECTIONS: &str = "/books/corrections";
+
 /// The ends of those routes' paths.
 const ADDING: [&str; 13] = [
     "/tokens",
-    "/books/corrections",
+    CORRECTIONS,
     "/books/dues",
     "/books/bank-account",
     "/invitations/{id}/links",
@@ -34,6 +42,15 @@ const ADDING: [&str; 13] = [
 
 /// A larger response isn't kept, in bytes.
 const MAX_RESULT: usize = 1 << 20;
+
+/// Stands for a request that has had its effect, or is being handled.
+#[derive(Serialize, Deserialize)]
+struct Handled {}
+
+impl Expiring for Handled {
+    const KIND: &'static str = "handled-request";
+    const LIFETIME: Seconds = Seconds::days(1);
+}
 
 /// Runs an operation's handler, unless the request is a repeat.
 pub(super) async fn handle_once(
@@ -53,14 +70,21 @@ pub(super) async fn handle_once(
         return (operation.handler)(req, body).await;
     }
     let digest = hex::encode(Sha256::digest(&body));
-    let fingerprint = id_of(&format!("{} {} {digest}", req.bearer(), req.uri.path()));
+    let key = req.headers.get("idempotency-key");
+    let key = key.map(|key| hex::encode(key.as_bytes()));
+    let request = json!([caller, req.uri.path(), digest, key]).to_string();
+    let fingerprint = id_of(&format!("{} {request}", req.bearer()));
     let slot = changes.slot(caller, req.clock());
     let mut last = slot.lock().await;
     if let Some(last) = last.as_ref().filter(|last| last.fingerprint == fingerprint) {
-        return Ok(json(last.result.clone()));
+        return Ok(json_response(last.result.clone()));
     }
     *last = None;
-    let response = (operation.handler)(req, body).await?;
+    let response = if key.is_some() || operation.route.path.ends_with(CORRECTIONS) {
+        handle_first(operation, req, body, &request).await?
+    } else {
+        (operation.handler)(req, body).await?
+    };
     let result = axum::body::to_bytes(response.into_body(), usize::MAX).await;
     let result = result.map_err(|error| Refusal::try_later().because(error))?;
     if result.len() <= MAX_RESULT {
@@ -69,9 +93,36 @@ pub(super) async fn handle_once(
             result: result.clone(),
         });
     }
-    Ok(json(result))
+    Ok(json_response(result))
 }
 
-fn json(body: Bytes) -> Response {
+/// The request is marked before it is handled, so that no interruption lets it count twice.
+async fn handle_first(
+    operation: &Operation,
+    req: &RequestContext,
+    body: Bytes,
+    request: &str,
+) -> Result<Response, Refusal> {
+    // Nobody else can add anything, so a stranger's request isn't worth a write.
+    if req.signed_in().is_none() {
+        return (operation.handler)(req, body).await;
+    }
+    let tokens = &req.site.tokens;
+    if tokens.get::<Handled>(request, req.clock()).await?.is_some() {
+        return Err(Refusal::conflict("already-done"));
+    }
+    // An expired mark may not have been deleted yet.
+    tokens.remove(&id_of(request)).await?;
+    tokens
+        .put_as(request, &Handled {}, req.from, req.clock())
+        .await?;
+    let response = (operation.handler)(req, body).await;
+    if response.is_err() {
+        tokens.remove(&id_of(request)).await?;
+    }
+    response
+}
+
+fn json_response(body: Bytes) -> Response {
     ([(header::CONTENT_TYPE, "application/json")], body).into_response()
 }

@@ -160,6 +160,7 @@ payee-approved = { $name } receives this payment, and also voted to approve it.
 entry-repeated = The books already have a similar entry: { $item }. Check that this isn't the same one.
 problem-entry-recorded = Nothing was added, because the books already have this, or no longer need it. Check the books before you try again.
 problem-sent-meanwhile = Nothing was sent, because the same thing has just been sent from another page or by another member.
+problem-already-done = Nothing was changed, because the same request was already handled in the last 24 hours. If you mean to repeat it, give another reason or another Idempotency-Key.
 problem-sent-already = Nothing was changed, because you have already sent this form. To send it a second time, open its page again and fill it in.
 open-form-again = Open the page again
 receipt-repeated-open = The same receipt is attached to { $title }, another open request for { $amount }.

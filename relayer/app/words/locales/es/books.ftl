@@ -160,6 +160,7 @@ payee-approved = { $name } recibe este pago y también votó a favor de aprobarl
 entry-repeated = Las cuentas ya tienen un apunte parecido: { $item }. Comprueba que no sea el mismo.
 problem-entry-recorded = No se ha añadido nada, porque las cuentas ya lo tienen o ya no lo necesitan. Revísalas antes de intentarlo de nuevo.
 problem-sent-meanwhile = No se ha enviado nada, porque lo mismo acaba de enviarse desde otra página o lo ha enviado otro miembro.
+problem-already-done = No ha cambiado nada, porque la misma solicitud ya se atendió en las últimas 24 horas. Si quieres repetirla, indica otro motivo u otra Idempotency-Key.
 problem-sent-already = No ha cambiado nada, porque ya enviaste este formulario. Para enviarlo por segunda vez, vuelve a abrir su página y rellénalo.
 open-form-again = Volver a abrir la página
 receipt-repeated-open = El mismo recibo está adjunto a { $title }, otra solicitud abierta de { $amount }.

@@ -99,6 +99,7 @@ pub const TOKEN_KINDS: &[Class<&str>] = &[
             "challenge",
             "device-link",
             "edited-groups",
+            "handled-request",
             "join-request",
             "recovery-request",
             "recovery-code",

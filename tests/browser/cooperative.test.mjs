@@ -29,7 +29,7 @@ const host = await hosted();
 const { site } = host;
 
 /** Votes and the notice periods of recovery last 7 days. */
-const waitOverAWeek = () => host.skip(8);
+const waitOverAWeek = () => host.pass(8);
 
 async function openMember(person, { name }) {
   await person.open(`${group}/seats`);
@@ -375,7 +375,7 @@ test('after a change of host name, members are back with a passkey that they add
   await nia.sees('Your new passkey is ready');
 
   moving.rename(renamed);
-  await moving.skip(8);
+  await moving.pass(8);
   await omar.finds(backup, 'This is set up.');
   assert.equal((await nia.open(memberList)).status(), 403);
   await nia.press(/^Sign in$/, 'Sign in with a passkey');
@@ -394,7 +394,7 @@ test('after a change of host name, members are back with a passkey that they add
     await omar.sees(text);
   }
   await waitForRecovery('has started');
-  await moving.skip(8);
+  await moving.pass(8);
   await waitForRecovery('Complete the recovery');
   await omar.press('Complete the recovery');
   await omar.signs();

@@ -113,7 +113,7 @@ step('a new co-op has bylaws, and is led to appoint tellers', async () => {
       await voter.finds(path, 'form-vote');
       await voter.votes('yes');
     }
-    await host.skip(days);
+    await host.pass(days);
   }
   await maya.finds(`${group}/charter`, 'secret for elections and general decisions');
 });
@@ -178,7 +178,7 @@ step('the secretary calls an election, one member stands and another accepts a n
   for (const item of ['Election: chair', 'Open on Sundays']) await tick(maya, item);
   await maya.press('Save agenda');
   meeting = maya.path;
-  await host.skip(8);
+  await host.pass(8);
   await signInAgain(maya, luis, ana, ben, priya, tom);
 });
 
@@ -222,7 +222,7 @@ step('without JavaScript, no form holds the choice', async () => {
 });
 
 step('two of three tellers are reminded, and count in 3 taps each, even after a warning', async () => {
-  await host.skip(7);
+  await host.pass(7);
   await luis.finds(`${election}/count`, 'form-teller');
   await audit(luis, { 'teller-count': luis.path });
   for (const teller of [luis, ana]) {
@@ -284,12 +284,12 @@ step('under bylaws with open elections, members rank the candidates and see the 
   await tick(maya, 'Elections are secret');
   await maya.press('Keep this change');
   const bylaws = await maya.proposes();
-  await host.skip(8);
+  await host.pass(8);
   for (const voter of [maya, priya]) {
     await voter.finds(bylaws, 'form-vote');
     await voter.votes('yes');
   }
-  await host.skip(15);
+  await host.pass(15);
   await signInAgain(maya, priya, tom);
   await maya.finds(`${group}/propose/election?role=treasurer`, 'Rank the candidates');
   const ranked = await maya.proposes({ 'voting-method': 'stv' });
@@ -298,7 +298,7 @@ step('under bylaws with open elections, members rank the candidates and see the 
     await candidate.press('Stand for election');
     await candidate.signs();
   }
-  await host.skip(8);
+  await host.pass(8);
   for (const voter of [maya, priya]) {
     await voter.finds(ranked, 'form-ballot');
     await voter.fill({ 'candidate-1': '2', 'candidate-6': '1' });
@@ -306,7 +306,7 @@ step('under bylaws with open elections, members rank the candidates and see the 
     await voter.sees('Your ballot is in the box', 'Tom Becker and Maya Okafor');
   }
   await audit(tom, { 'ranked-ballot': ranked });
-  await host.skip(7);
+  await host.pass(7);
   await tom.finds(ranked, 'Tom Becker took office');
   await tom.sees('2 first choices', 'Round 1');
   await audit(tom, { 'ranked-result': ranked });
@@ -318,14 +318,14 @@ step('blank ballots reject the only candidate', async () => {
   const rejected = await maya.proposes({});
   await maya.press('Stand for election');
   await maya.signs();
-  await host.skip(8);
+  await host.pass(8);
   for (const voter of [priya, tom]) {
     await voter.finds(rejected, 'Vote against all the candidates');
     await tick(voter, 'Blank ballot');
     await voter.press('Cast my ballot');
     await voter.sees('Your ballot is in the box');
   }
-  await host.skip(7);
+  await host.pass(7);
   await tom.finds(rejected, 'Nobody was elected');
   await tom.sees('2 ballots were blank');
   await audit(tom, { 'rejected-election': rejected });

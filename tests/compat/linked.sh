@@ -39,9 +39,10 @@ record_linked() {
 }
 
 start_linked() {
-  LD_PRELOAD=$(faketime -m now printenv LD_PRELOAD) FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 FOLKMOOT_LOG=error \
-    FOLKMOOT_TRUST_CLOCK=true FOLKMOOT_MAX_REQUESTS_PER_MINUTE=10000 FOLKMOOT_HOME=$PWD/$1 \
-    "$binary" serve --json --daily-backups 0 --listen "127.0.0.1:${ports[$1]}" --admin-listen 127.0.0.1:0 \
+  write_offset
+  LD_PRELOAD=$(faketime -m now printenv LD_PRELOAD) FAKETIME_TIMESTAMP_FILE=$work/offset FAKETIME_CACHE_DURATION=1 \
+    FAKETIME_DONT_FAKE_MONOTONIC=1 FOLKMOOT_LOG=error FOLKMOOT_TRUST_CLOCK=true FOLKMOOT_MAX_REQUESTS_PER_MINUTE=10000 \
+    FOLKMOOT_HOME=$PWD/$1 "$binary" serve --json --daily-backups 0 --listen "127.0.0.1:${ports[$1]}" --admin-listen 127.0.0.1:0 \
     --public-url "$(url_of "$1")" >"$1.out" &
   site_pids+=" $!"
   await test -s "$1.out"

@@ -62,13 +62,14 @@ record_organisations() {
   jq --argjson time "$(site_time)" '. + {$time}' groups.json >"$out/organisations/facts.json"
 }
 
-# open_on DAY: restarts the site on that morning.
+# open_on DAY: starts the site on that morning, or moves its clock there.
 open_on() {
-  # The mail server keeps running.
-  node_pid='' stop
-  rm -f valley.out
   offset=$(($(date -d "$1 09:00" +%s) - $(date +%s)))
-  start_linked valley
+  if [[ -s valley.out ]]; then
+    move_clock "$(url_of valley)"
+  else
+    start_linked valley
+  fi
 }
 
 step() { SITE_URL=$(url_of valley) node "$here/organisations/main.mjs" "$@"; }

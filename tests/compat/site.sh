@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154,SC2034 # `record` sources this file, and shares variables with it.
-# What `record` does with a release's `folkmoot serve`. The site's clock starts on 1 January 2025, and jumps at each restart.
+# What `record` does with a release's `folkmoot serve`. The site's clock starts on 1 January 2025, and jumps while the site runs.
 
 members=(ann ben cleo dan eve flo)
 
@@ -23,8 +23,9 @@ record_site() {
 
 # The `faketime` command would run the site as a child, which `stop` couldn't signal.
 start_site() {
-  LD_PRELOAD=$(faketime -m now printenv LD_PRELOAD) FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 FOLKMOOT_TRUST_CLOCK=true FOLKMOOT_LOG=error \
-    FOLKMOOT_MAX_REQUESTS_PER_MINUTE=10000 \
+  write_offset
+  LD_PRELOAD=$(faketime -m now printenv LD_PRELOAD) FAKETIME_TIMESTAMP_FILE=$work/offset FAKETIME_CACHE_DURATION=1 \
+    FAKETIME_DONT_FAKE_MONOTONIC=1 FOLKMOOT_TRUST_CLOCK=true FOLKMOOT_LOG=error FOLKMOOT_MAX_REQUESTS_PER_MINUTE=10000 \
     "$binary" serve --json --daily-backups 0 --listen "${api#http://}" --admin-listen "${admin#http://}" --public-url "$site" >"$work/relay.out" &
   relay_pid=$!
   await test -s "$work/relay.out"
@@ -32,13 +33,23 @@ start_site() {
 }
 
 site_time() { echo $(($(date +%s) + offset)); }
-has_recent_block() { (($(date -d "$(curl -fs "$api/rpc/status" | jq -r .result.sync_info.latest_block_time)" +%s) > $(site_time) - 60)); }
+has_recent_block() { (($(date -d "$(curl -fs "$1/rpc/status" | jq -r .result.sync_info.latest_block_time)" +%s) > $(site_time) - 60)); }
+
+write_offset() {
+  printf '%+d\n' "$offset" >"$work/offset.new"
+  mv "$work/offset.new" "$work/offset"
+}
+
+# move_clock URL: applies `offset` to the running site. A restart would be an outage, which cuts votes short.
+move_clock() {
+  write_offset
+  await has_recent_block "$1"
+  await curl -fs "$1/readyz"
+}
 
 skip_days() {
-  stop
   offset=$((offset + $1 * 86400))
-  start_site
-  await has_recent_block
+  move_clock "$api"
 }
 
 # as KEY ARGUMENT...

@@ -41,7 +41,8 @@ const FAKETIME = process.env.LIBFAKETIME ?? '/usr/$LIB/faketime/libfaketimeMT.so
 
 /**
  * Starts `folkmoot serve` in a new folder. A hosted site has no way to skip time, so `skip` stops the site and starts it again
- * with a later system clock, as if it had been switched off for those days.
+ * with a later system clock, as if it had been switched off for those days. That is an outage, in which no vote or waiting period
+ * decides anything. Use `pass` to wait for those.
  */
 export async function hosted() {
   const folder = mkdtempSync(join(home, 'site-'));
@@ -97,7 +98,7 @@ export async function hosted() {
     run('restore', archive, '--passphrase-file', passphrase);
     await serve(new URL(site).port);
   }
-  /** Changes the site's address as the manual says. It applies from the next `skip`. */
+  /** Changes the site's address as the manual says. It applies from the next `skip`, or the first `pass`. */
   function rename(url) {
     const file = join(folder, 'site.toml');
     writeFileSync(file, readFileSync(file, 'utf8').replace(/^public_url = .*/m, `public_url = "${url}"`));

@@ -17,7 +17,11 @@ pub(super) const DIFFERENCE: &str = "Sort out a difference at the bank";
 const REPEAT: &str = "This may have been paid already";
 
 /// Opens the first obligation that a section of the current page links to.
-async fn open_in<'b>(member: &'b mut Browser, group: &str, section: &str) -> &'b mut Browser {
+pub(super) async fn open_in<'b>(
+    member: &'b mut Browser,
+    group: &str,
+    section: &str,
+) -> &'b mut Browser {
     let section = between(&member.html, &format!("id=\"{section}\""), "</section>");
     let id = between(section, "payments/transfers?id=", "\"");
     let path = at(group, &format!("payments/transfers?id={id}"));

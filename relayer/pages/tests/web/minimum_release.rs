@@ -1,11 +1,16 @@
 //! A partner whose site runs less than the minimum release.
 
+use std::time::Duration;
+
 use folkmoot_protocol::links::{AttachmentPage, LinkStatus};
 use folkmoot_services::health::Level;
 use folkmoot_services::link_health;
 use folkmoot_words::Words;
 use serde_json::{Value, json};
 
+use super::bank_transfers::open_in;
+use super::books::form;
+use super::joint_steps::{CONFIRM, PAY_SHARE, follow, today};
 use super::partners::BARBECUE;
 use super::rules_editor::change_links;
 use super::two_sites::TwoSites;
@@ -63,9 +68,24 @@ async fn try_payment(town: &Venture, hana: &Browser) -> [Value; 2] {
     [requested, prepared]
 }
 
+/// The Swimmers pay their share, and Hana records its transfer and confirms its entry.
+async fn transfer_share(sites: &TwoSites, hana: &mut Browser, sam: &mut Browser) {
+    let TwoSites { town, country } = sites;
+    country.complete(sam, PAY_SHARE, "pay-share").await;
+    sites.settles().await;
+    let day = today(hana, &town.hikers).await;
+    open_in(follow(hana, CONFIRM).await, &town.venture, "to-confirm").await;
+    let arrived = form(hana, "transfer-arrived");
+    hana.send(&arrived, &[("amount", "200"), ("date", &day)])
+        .await;
+    town.complete(hana, CONFIRM, "confirm-entry").await;
+    sites.settles().await;
+}
+
 #[tokio::test]
 async fn an_older_site_gets_proposals_and_a_warning_and_the_books_follow_its_upgrade() {
-    let (sites, ([mut hana, ..], [mut sam, ..])) = Box::pin(TwoSites::with_funded_venture()).await;
+    let (sites, ([mut hana, ..], [mut sam, ..])) = Box::pin(TwoSites::with_venture()).await;
+    Box::pin(transfer_share(&sites, &mut hana, &mut sam)).await;
     let TwoSites { town, country } = &sites;
     country.set_connected(false).await;
     let number = sites.hikers_propose(&mut hana, &BARBECUE).await;
@@ -159,6 +179,7 @@ async fn an_older_site_that_has_gone_silent_blocks_no_payment() {
     assert_eq!(refusal["type"], PAYMENT_REFUSED, "{refusal}");
 
     sites.wait(29 * DAY).await;
+    sites.town.club.waits(Duration::from_secs(29 * DAY)).await;
     let hana = sites.town.signed_in("Hana").await;
     for answer in try_payment(&sites.town, &hana).await {
         assert!(answer["type"].is_null(), "{answer}");

@@ -7,8 +7,10 @@ use super::books_steps::Books;
 
 const CORRECTIONS: &str = "books/corrections";
 
+/// A correction of capital waits for a second member.
 fn arrears() -> Value {
-    json!({ "change": { "add": [{ "account": 2, "amount": 5_000 }] }, "reason": "Last year's dues" })
+    let change = json!({ "add": [{ "account": 2, "amount": 5_000, "fund": "capital" }] });
+    json!({ "change": change, "reason": "Last year's capital" })
 }
 
 async fn with_dues() -> Books {

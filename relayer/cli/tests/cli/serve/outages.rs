@@ -291,9 +291,11 @@ fn a_stake_counts_only_once_members_have_had_a_week_to_contest_it() {
     computer.sleep_for_days(8);
     site.wait_until_ready();
 
-    let count = format!("books stake count {} 2", club.address);
+    let count = ["books", "stake", "count", &club.address, "2"];
     assert_has(
-        &terminal.run("maya", &count).error(),
+        &site
+            .run(&[&count[..], &["--key", "operator"]].concat())
+            .error(),
         &["during its waiting period"],
     );
     let waiting = club.json("books stake waiting CLUB");
@@ -332,13 +334,16 @@ fn a_nominee_is_not_acclaimed_while_nobody_could_object() {
     let computer = Computer::trusted_on_day(-8);
     let groups = Groups::on(&computer);
     let group = groups.pair("Tenants", &["--preset", "housing-cooperative"]);
-    let step = |name| {
+    let step = |name, key| {
         groups
             .site
-            .run(&["role", name, &group, "caretaker", "Ann", "--key", "ann"])
+            .run(&["role", name, &group, "caretaker", "Ann", "--key", key])
     };
-    step("nominate").text();
+    step("nominate", "ann").text();
     computer.sleep_for_days(8);
     groups.site.wait_until_ready();
-    assert_has(&step("acclaim").error(), &["during its waiting period"]);
+    assert_has(
+        &step("acclaim", "operator").error(),
+        &["during its waiting period"],
+    );
 }

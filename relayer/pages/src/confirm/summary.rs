@@ -210,6 +210,13 @@ fn describe_order<'v>(
             let fact = |(name, value): &(String, String)| field(&req.words, name, value, shortens);
             let mut facts = req.facts(joint_books(req, order).map(|name| ("in-books-of", name)));
             facts.0.extend(fields.iter().map(fact));
+            // This signer may not have compared the new device's short code.
+            if let Some(ExecuteMsg::AddWallet { wallet }) = order.act.base()
+                && !shortens
+            {
+                let key = field(&req.words, "wallet", wallet.key(), false);
+                facts.0.push(key);
+            }
             (facts, None)
         }
     })

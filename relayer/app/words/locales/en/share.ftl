@@ -130,7 +130,6 @@ money-verify = Verify: addresses, blocks and hashes
 
 roles-add = Propose a role
 roles-change = Change this role
-fault-same-role = The role is already like this. Change at least one field.
 roles-none = This group has no roles yet. A role, such as treasurer, gives a member a job and can come with a budget.
 roles-vacancies = { $count ->
         [one] 1 vacancy

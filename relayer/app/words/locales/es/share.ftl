@@ -130,7 +130,6 @@ money-verify = Verificar: direcciones, bloques y hashes
 
 roles-add = Proponer un cargo
 roles-change = Cambiar este cargo
-fault-same-role = El cargo ya es así. Cambia al menos un campo.
 roles-none = Este grupo aún no tiene cargos. Un cargo, como la tesorería, da una tarea a un miembro y puede incluir un presupuesto.
 roles-vacancies = { $count ->
         [one] 1 vacante

@@ -30,8 +30,9 @@ async fn discussion_input_cannot_forge_page_content() {
         ),
     ] {
         let lines = if has_lines { "\nAnn (1): yes" } else { "" };
-        // A proposal's thread accepts uploads, so there the field exceeds its limit before the request does.
-        let too_long = if page.ends_with("/talk") { 422 } else { 413 };
+        // These pages accept uploads, so there the field exceeds its limit before the request does.
+        let has_uploads = page.ends_with("/talk") || page.starts_with("threads/");
+        let too_long = if has_uploads { 422 } else { 413 };
         for (text, status) in [
             ("x".repeat(100_000), too_long),
             ("Pay\u{202e}01".to_owned(), 422),

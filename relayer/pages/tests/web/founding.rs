@@ -120,11 +120,6 @@ async fn a_stranger_added_to_a_group_must_opt_in_to_its_mail_and_calendar() {
         fay.sign_in("/notifications")
             .await
             .send("calendar", &[])
-            .await
-            .send(
-                "subscribe",
-                &[("mail", "fay@example.org"), ("often", often)],
-            )
             .await;
         let calendar = between(
             fay.html.split_once("<h2>Calendar").unwrap().1,
@@ -132,6 +127,8 @@ async fn a_stranger_added_to_a_group_must_opt_in_to_its_mail_and_calendar() {
             "?",
         );
         let calendar = format!("/members/{calendar}");
+        let settings = [("mail", "fay@example.org"), ("often", often)];
+        fay.send("subscribe", &settings).await;
         let token = between(&club.mailbox.new_mail()[0], "/mail/", ">").to_owned();
         fay.open(&format!("/mail/{token}/confirm"))
             .await

@@ -17,7 +17,7 @@ const THIS_YEAR: &str = "Vorname;Name;E-Mail;Status\n\
     Flo;Reyes;flo@example.org;Deceased\n";
 
 #[tokio::test]
-pub(crate) async fn only_new_people_and_ticked_rows_are_invited() {
+async fn only_new_people_and_ticked_rows_are_invited() {
     let (mut coop, [ada, ..]) = Coop::with_members("members").await;
     let page = coop.at("invitations");
     coop.eve.open(&page).await;

@@ -525,13 +525,11 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
         )
         .await
         .shows(403, "didn&#39;t come from this site");
-    eve.send_at(
-        "threads/round",
-        "round",
-        &[("question", &"x".repeat(100_000))],
-    )
-    .await
-    .shows(413, "shorten it");
+    eve.open(&club.at("meetings"))
+        .await
+        .send("meeting", &[("title", &"x".repeat(100_000))])
+        .await
+        .shows(413, "shorten it");
     eve.open("/preferences?back=//example.org")
         .await
         .send("preferences", &[("language", "es"), ("zone", "UTC")])

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use crate::plain_words::visible_text;
 use crate::remote_steps::save_page;
+use crate::rules_editor::save_part;
 use crate::shared_resources::record;
 use crate::venture::{Venture, at};
 use crate::{Browser, DAY, between};
@@ -129,8 +130,9 @@ async fn in_a_plain_group_a_feature_moves_from_about_to_its_own_place_once_it_is
 
     let delegation = [("seat", "1"), ("until", "2026-03-01")];
     let rules = [("meeting-notice", "14"), ("meeting-voting", "60")];
-    site.submit(&mut hikers[0], club, "meeting-rules", &rules)
-        .await;
+    let editor = hikers[0].open(&at(club, "propose/meeting-rules")).await;
+    save_part(editor, &rules).await;
+    site.club.propose_edits(editor).await;
     site.decide_on_rules(club, &mut hikers, "yes").await;
     site.act(
         &mut hikers[2],

@@ -247,21 +247,35 @@ async fn every_type_of_group_has_three_facts_and_can_elect_three_officers() {
 }
 
 #[tokio::test]
-async fn a_founders_purpose_fills_in_the_proposal_to_adopt_it() {
+async fn the_purpose_of_a_ventures_new_group_fills_in_the_proposal_to_adopt_it() {
     let club = Club::open().await;
     let mut eve = club.member("Eve").await;
-    let fields = [
-        ("stage", "money"),
-        ("name", "Corner Shop"),
-        ("purpose", "Fresh food for all"),
-        ("preset", "association"),
-        ("own-name", "Eve"),
+    let members = format!("Eve;{}", ethereum("Eve").address());
+    let mut back = "/found/joint?with=".to_owned();
+    for name in ["Corner Shop", "Farm"] {
+        let fields = [
+            ("stage", "money"),
+            ("name", name),
+            ("purpose", "Fresh food for all"),
+            ("preset", "association"),
+            ("members", &members),
+        ];
+        let wizard = eve.open(&format!("/found/group?back={back}")).await;
+        back = format!("{}.", wizard.send("add-partner", &fields).await.path);
+    }
+    let venture = [
+        ("name", "Bread"),
+        ("preset", "equal-partnership"),
+        ("period", "30"),
+        ("buffer", "2"),
         ("button", "found"),
     ];
-    club.while_polling(eve.open("/found/group").await.send("plan", &fields))
+    club.while_polling(eve.open(&back).await.send("plan", &venture))
         .await;
-    let group = between(&eve.path, "/groups/", "/").to_owned();
+    let (before, _) = eve.html.split_once("Invitation for Corner Shop").unwrap();
+    let group = between(before.rsplit_once("/groups/").unwrap().1, "", "/").to_owned();
 
+    eve.open(&format!("/groups/{group}/invitations")).await;
     let form = between(&eve.html, "propose/document?", "\"").replace("&#38;", "&");
     eve.open(&format!("/groups/{group}/propose/document?{form}"))
         .await
@@ -288,12 +302,7 @@ async fn members_need_real_names_and_the_founder_need_not_be_one() {
         ("Eve", String::new(), 200, "<dd>Eve</dd>"),
         ("Eve", format!("Evelyn, {own}"), 200, "<dd>Evelyn</dd>"),
         ("", format!("Jo, {other}"), 200, "t be a member.</dd>"),
-        (
-            "Eve",
-            "eve, eve@example.org".into(),
-            200,
-            "eve is already a member",
-        ),
+        ("Eve", "eve, eve@example.org".into(), 200, "<dd>Eve</dd>"),
     ] {
         let fields = [
             ("stage", "money"),
@@ -304,6 +313,18 @@ async fn members_need_real_names_and_the_founder_need_not_be_one() {
         ];
         eve.send("plan", &fields).await.shows(status, text);
     }
+    // With another address, the row may be a namesake's.
+    let namesake = [
+        ("stage", "money"),
+        ("name", "Elm"),
+        ("preset", "association"),
+        ("own-name", "Eve"),
+        ("own-email", "eve@example.com"),
+        ("members", "eve, eve@example.org"),
+    ];
+    eve.send("plan", &namesake)
+        .await
+        .shows(200, "eve is already a member");
 }
 
 #[tokio::test]
@@ -344,7 +365,7 @@ async fn a_group_chooses_when_it_votes_yes_in_a_joint_decision() {
     club.settles().await;
     eve.open(&format!("/groups/{group}/propose/rule"))
         .await
-        .shows(200, "Members: Voting on joint decisions");
+        .shows(200, "Voting on joint decisions");
     edit(&mut eve, "joint", &[("rule-vote-share", "50%")]).await;
     review(&mut eve).await;
     club.while_polling(eve.sign()).await;

@@ -9,6 +9,7 @@ use serde_json::json;
 use super::books::{DUES, confirm};
 use super::coop::Coop;
 use super::inventory::{classified, connect, contents};
+use super::rules_editor::save_part;
 use super::{Browser, DAY, between, ethereum};
 
 /// Each is in one of the things that Hal writes, or that are stored about him.
@@ -306,23 +307,20 @@ async fn a_former_name_and_objections_are_erased() {
         ("name", "Kim Latter"),
     ];
     let role = [
-        ("title", "A host"),
-        ("name", "host"),
+        ("rule-role-name", "host"),
         ("places", "2"),
         ("filling", "acclamation"),
         ("term", "300"),
     ];
     for (kind, fields) in [("role", &role[..]), ("admit", &admit), ("change", &rename)] {
-        coop.act(
-            &mut members[0],
-            &format!("propose/{kind}"),
-            "review",
-            fields,
-        )
-        .await;
+        let (ada, page) = (&mut members[0], format!("propose/{kind}"));
         if kind == "role" {
+            save_part(ada.open(&coop.at(&page)).await, fields).await;
+            coop.club.propose_edits(ada).await;
             // A change to the rules is discussed for a week first.
             coop.wait(7 * DAY).await;
+        } else {
+            coop.act(ada, &page, "review", fields).await;
         }
         let proposal = coop.passes(&mut members, "").await;
         coop.wait(DAY).await;

@@ -1,5 +1,6 @@
 //! What a private group shows to whom, and what reaches the chain.
 
+use folkmoot_hub::DownloadSignature;
 use folkmoot_journal::Record;
 
 use super::coop::Coop;
@@ -165,7 +166,9 @@ async fn a_member_who_has_left_exports_and_erases_their_data_and_decisions_still
     ada.open(&format!("{proposal}/record.json"))
         .await
         .lacks(TITLE);
-    serde_json::from_str::<Record>(&ada.html)
+    let mut file = serde_json::from_str(&ada.html).unwrap();
+    DownloadSignature::take(&mut file).unwrap();
+    serde_json::from_value::<Record>(file)
         .unwrap()
         .check()
         .unwrap();

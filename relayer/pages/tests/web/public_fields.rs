@@ -217,11 +217,10 @@ async fn members_read_a_sealed_document_before_and_after_it_is_adopted() {
     coop.act(&mut members[0], "propose/document", "review", &fields)
         .await;
     let proposal = coop.passes(&mut members, "").await;
-    let overview = format!("/groups/{}", coop.group);
     let mut read = String::new();
     for table in ["documents", "answers"] {
         read += &members[1]
-            .open(&format!("{overview}?table={table}&format=csv"))
+            .open(&coop.at(&format!("about?table={table}&format=csv")))
             .await
             .html;
     }

@@ -154,7 +154,11 @@ async fn a_founder_is_asked_too_and_the_answers_reach_the_summary() {
         .shows(422, "their rows are hidden");
     save_page(eve, "wizard-questions");
     let [cadet, refused] = ["Cadet", "Refused"].map(|value| field_about(&eve.html, value));
-    fields.extend([(cadet.as_str(), "voter"), (refused.as_str(), "leave-out")]);
+    fields.extend([
+        (cadet.as_str(), "voter"),
+        (refused.as_str(), "leave-out"),
+        ("members-answer-lapsed", "leave-out"),
+    ]);
     eve.send("plan", &fields)
         .await
         .shows(200, "Ida Ross, Al Bell")

@@ -67,13 +67,8 @@ async fn a_roles_form_is_filled_in_and_changes_only_the_edited_field() {
         .await
         .shows(200, "Change the role of board");
     save_page(cal.open(&form).await, "change-role");
-    let mut unedited = fill_in(&cal.html, "save-rule", &[]).unwrap();
+    let unedited = fill_in(&cal.html, "save-rule", &[]).unwrap();
     cal.send("save-rule", &borrowed(&unedited))
         .await
         .lacks("form-review");
-    // Earlier releases had a form of its own, without the editor's fields.
-    unedited.retain(|(name, _)| !["form", "rules"].contains(&name.as_str()));
-    cal.send("review", &borrowed(&unedited))
-        .await
-        .shows(422, "already like this");
 }

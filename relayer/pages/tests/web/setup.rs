@@ -116,8 +116,9 @@ async fn build_and_save(build: Builder) -> Vec<SavedPart> {
 }
 
 async fn save(parts: Vec<Part>) -> Vec<SavedPart> {
-    for part in &parts {
-        wait_for_pairings(&part.club).await;
+    let clubs: Vec<_> = parts.iter().map(|part| &part.club).collect();
+    for club in &clubs {
+        wait_for_pairings(club, &clubs).await;
     }
     let mut saved = Vec::new();
     // The sites that still run may call those that have stopped.
@@ -140,13 +141,21 @@ async fn save(parts: Vec<Part>) -> Vec<SavedPart> {
     saved
 }
 
-/// A copy with an unfinished pairing would call the original's address.
-async fn wait_for_pairings(club: &Club) {
+/// A copy with an unfinished pairing would call the original's address. A pairing's next step is due once time has
+/// passed on `all` the sites.
+async fn wait_for_pairings(club: &Club, all: &[&Club]) {
     let file = club.config.database.with_extension("pages.sqlite");
     let mut db = connect(&club.config, &file).await;
     let have_ended = async || {
         let query = "SELECT count(*) FROM venture_pairings WHERE calls_until > 0";
         let count: i64 = sqlx::query_scalar(query).fetch_one(&mut db).await.unwrap();
+        if count > 0 {
+            settle_clubs(all).await;
+            for site in all {
+                site.world.advance(1).await;
+            }
+            settle_clubs(all).await;
+        }
         count == 0
     };
     eventually("the pairings to end", have_ended).await;

@@ -54,12 +54,6 @@ async fn turn_details_off(member: &mut Browser, address: &str) {
 async fn each_vote_has_its_own_mail_with_the_details_that_its_recipient_wants() {
     let (coop, [mut ada, mut bo, _]) = in_the_morning().await;
     turn_details_off(&mut bo, "bo@example.org").await;
-    // The released form has no such field.
-    bo.send(
-        "subscribe",
-        &[("mail", "bo@example.org"), ("often", "each")],
-    )
-    .await;
     coop.act(&mut ada, "payments/new?payee=supplier", "review", &TIMBER)
         .await;
     coop.act(

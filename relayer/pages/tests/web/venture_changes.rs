@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use super::partners::BARBECUE;
 use super::payments_to_check::confirm_twice;
 use super::remote_steps::save_page;
+use super::rules_editor::edit;
 use super::two_sites::{TwoSites, start_relay};
 use super::venture::{TERMS, Venture, at};
 use super::{Browser, DAY};
@@ -25,14 +26,10 @@ async fn days_to_vote(site: &Venture, member: &mut Browser, group: &str) -> u64 
 async fn members_get_the_agreed_days_on_both_sites_also_after_a_change() {
     let (sites, mut members) = Box::pin(TwoSites::with_venture()).await;
     let TwoSites { town, country } = &sites;
-    let fields = [
-        ("title", "More time"),
-        ("procedure", "ordinary"),
-        ("period", "14"),
-    ];
-    let change = town
-        .submit(&mut members.0[0], &town.venture, "rule", &fields)
-        .await;
+    let editor = members.0[0].open(&at(&town.venture, "propose/rule")).await;
+    edit(editor, "procedure:ordinary", &[("rule-days", "14")]).await;
+    town.club.propose_edits(editor).await;
+    let change = town.newest(&town.venture).await;
     sites.wait(1).await;
     members.0[0]
         .open(&change)

@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::plain_words::{crawl, visible_text};
+use super::rules_editor::save_part;
 use super::venture::{Venture, at};
 use super::{DAY, between, key_of, meetings};
 
@@ -214,13 +215,13 @@ async fn the_rules_and_a_new_review_start_with_their_important_sentences() {
     );
 
     let role = [
-        ("title", "A guide"),
-        ("name", "guide"),
+        ("rule-role-name", "guide"),
         ("places", "1"),
         ("filling", "decision"),
         ("term", "90"),
     ];
-    site.submit(&mut hana, &site.hikers, "role", &role).await;
+    save_part(hana.open(&at(&site.hikers, "propose/role")).await, &role).await;
+    site.club.propose_edits(&mut hana).await;
     let proposal = format!("proposals/{}", site.view(&site.hikers).await.proposals);
     hana.open(&at(&site.hikers, &proposal)).await;
     assert!(unfolded_words(&hana.html).contains(&"After:"));

@@ -93,7 +93,7 @@ pub(crate) fn fill_in(
         let answer = answers.iter().rfind(|(name, _)| *name == field.name);
         let mut options = field.options.iter().filter(|(value, _)| !value.is_empty());
         let value = match answer {
-            Some((_, answer)) if field.options.is_empty() => answer.clone(),
+            Some((_, answer)) if field.options.is_empty() || answer.is_empty() => answer.clone(),
             Some((name, answer)) => options
                 .find(|(value, label)| value == answer || label.contains(answer.as_str()))
                 .map(|(value, _)| value.clone())

@@ -7,11 +7,12 @@ use crate::books::form;
 use crate::books_steps::{Books, column};
 use crate::first_officers::site;
 use crate::joint_steps::today;
+use crate::member_list::with_absent_members;
 use crate::partner_checks::{funded_with_votes_by_members, request_payment};
 use crate::recovery::ann_stakes;
 use crate::two_sites::TwoSites;
 use crate::venture::at;
-use crate::{Browser, Club, DAY, ethereum};
+use crate::{Browser, Club, DAY, between, ethereum};
 
 /// Plays a story while its members repeat these forms.
 fn play(forms: &[&'static str], story: impl Future<Output = ()>) {
@@ -101,8 +102,8 @@ fn a_stake_is_discarded_once() {
         let waiting = coop.at("funding/waiting");
         let id = form(coop.eve.open(&money).await, "confirm-stake");
         let discard = id.replace("confirm-stake", "discard-stake");
-        coop.eve.send_to(&waiting, &discard, &[]).await;
-        coop.club.while_polling(coop.eve.sign()).await;
+        members[0].send_to(&waiting, &discard, &[]).await;
+        coop.club.while_polling(members[0].sign()).await;
         coop.eve.open(&money).await.lacks("form-confirm-stake");
     });
 }
@@ -143,6 +144,41 @@ fn an_objection_to_a_payment_counts_once() {
 }
 
 #[test]
+fn a_payment_is_requested_once() {
+    play(&["payments/new"], async {
+        let mut books = Books::new().await;
+        books.income(100_000, "2025-12-01", None).await;
+        let request = [("title", "Maps"), ("amount", "42")];
+        books
+            .coop
+            .act(&mut books.members[0], "payments/new", "review", &request)
+            .await;
+        books.pass().await;
+        assert_eq!(books.coop.view().await.proposals, 1);
+        assert_eq!(books.balance().await, "95800");
+    });
+}
+
+#[test]
+fn members_are_invited_again_once() {
+    play(&["invite-members"], async {
+        let (mut coop, _) = Box::pin(with_absent_members("members")).await;
+        coop.wait(91 * DAY).await;
+        let before = coop.view().await.proposals;
+        let page = coop.at("member-list");
+        let eve = coop.eve.open(&page).await;
+        let start = "members-to-invite-";
+        let tick = format!(
+            "{start}{}",
+            between(&eve.html, &format!("name=\"{start}"), "\"")
+        );
+        eve.send("invite-members", &[(tick.as_str(), "on")]).await;
+        coop.club.while_polling(coop.eve.sign()).await;
+        assert_eq!(coop.view().await.proposals, before + 1);
+    });
+}
+
+#[test]
 fn a_member_is_admitted_once() {
     play(&["propose/admit"], async {
         let mut books = Books::new().await;
@@ -160,15 +196,10 @@ fn a_member_is_admitted_once() {
 }
 
 /// Ann signs with a Cosmos wallet, which this browser lacks. A repeat that led to a second text to sign would fail.
+/// Paying coins in is missing, because her wallet sends that transaction and the form stores nothing.
 #[test]
 fn each_form_about_coins_prepares_one_text_to_sign() {
-    let forms = [
-        "do/contribute",
-        "do/stake",
-        "do/pledge",
-        "do/take-stake",
-        "do/pay-out",
-    ];
+    let forms = ["do/pledge", "do/take-stake", "do/pay-out"];
     play(&forms, async {
         let club = Club::open().await;
         ann_stakes(&club).await;

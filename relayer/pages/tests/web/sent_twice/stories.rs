@@ -16,7 +16,7 @@ macro_rules! stories {
 }
 
 stories! {
-    a_repayment: ["record-income", "confirm-entry", "payments/new", "mark-paid"]
+    a_repayment: ["record-income", "confirm-entry", "mark-paid"]
         => crate::books::a_repayment_is_voted_on_paid_and_found_in_the_banks_statement;
     several_payments: ["propose/spend-several", "mark-paid"]
         => crate::books::identical_payments_in_one_proposal_are_marked_paid_one_by_one;
@@ -78,8 +78,6 @@ stories! {
         => crate::member_list::an_ended_member_is_mailed_once_and_undoes_the_ending_with_one_click;
     inviting_one_member: ["invite-member", "change-entry-detach"]
         => crate::member_list::a_member_is_invited_from_her_page_after_her_first_invitation_has_ended;
-    inviting_several_members: ["invite-members"]
-        => crate::list_review::only_new_people_and_ticked_rows_are_invited;
     a_later_list: ["invite", "ask-to-join", "requests", "claim"]
         => crate::invitations::a_later_list_and_requests_to_join_each_take_one_decision;
     suspending_votes: ["propose/suspend", "propose/restore-vote"]

@@ -9,6 +9,7 @@ mod voting;
 mod wallets;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 
 use folkmoot_daemon::relay::Relay;
 use reqwest::Method;
@@ -355,6 +356,14 @@ impl Browser {
             self.main()
         );
         self
+    }
+}
+
+/// Saves the open page in the folder `FOLKMOOT_SAVED_PAGES`, if that is set, so that a developer can look at it.
+pub fn save_page(member: &Browser, name: &str) {
+    if let Some(folder) = std::env::var_os("FOLKMOOT_SAVED_PAGES") {
+        let file = Path::new(&folder).join(format!("{name}.html"));
+        std::fs::write(file, &member.html).unwrap();
     }
 }
 

@@ -6,6 +6,7 @@ use harness::club::{NewClub, link_in, mail_invitations};
 use serde_json::{Value, json};
 
 use super::coop::{Coop, LIST};
+use super::remote_steps::save_page;
 use super::{Browser, DAY, between};
 
 /// Returns a list in alphabetical order.
@@ -256,4 +257,5 @@ async fn an_invitation_does_not_reveal_that_its_address_has_an_account() {
         .shows(200, "Join with a passkey")
         .shows(200, "I already have a passkey here")
         .lacks("have an account");
+    save_page(&inviter, "join");
 }

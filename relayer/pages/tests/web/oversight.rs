@@ -140,11 +140,11 @@ async fn a_public_team_publishes_no_private_funder_and_the_host_is_warned_of_rev
         .shows(200, "Funder 2")
         .lacks("Sue");
 
-    super::host::become_host(&site.club, "Hope")
-        .await
-        .open(&format!("/host/groups/{swimmers}"))
+    let mut host = super::host::become_host(&site.club, "Hope").await;
+    host.open(&format!("/host/groups/{swimmers}"))
         .await
         .shows(200, "review their payments, so those");
+    save_page(&host, "host-group");
 }
 
 #[tokio::test]

@@ -1,6 +1,6 @@
 //! Steps that the tests of members on different sites share.
 
-use std::path::Path;
+pub(super) use harness::browser::save_page;
 
 use folkmoot_daemon::config::Config;
 use folkmoot_protocol::links::{AttachmentPage, LinkStatus};
@@ -133,14 +133,6 @@ impl TwoSites {
         town.decide(&town.hikers, hikers, "yes").await;
         country.decide(&country.swimmers, swimmers, "yes").await;
         self.wait(1).await;
-    }
-}
-
-/// Saves the open page in the folder `FOLKMOOT_SAVED_PAGES`, if that is set, so that a developer can look at it.
-pub(super) fn save_page(member: &Browser, name: &str) {
-    if let Some(folder) = std::env::var_os("FOLKMOOT_SAVED_PAGES") {
-        let file = Path::new(&folder).join(format!("{name}.html"));
-        std::fs::write(file, &member.html).unwrap();
     }
 }
 

@@ -136,6 +136,7 @@ async fn two_editors_of_one_item_keep_each_others_counts_and_notes() {
     bo.shows(200, "For: 3, Against: 1.")
         .shows(200, "A long debate.")
         .shows(200, "Tea was served.");
+    save_page(&bo, "two-editors");
 
     let more = [&SIGNERS, &closing("")[1..]].concat();
     enter(&mut second_tab, &item("", "0", ""), &more).await;

@@ -1,6 +1,6 @@
 //! Decisions and waiting periods that end while a site is off, or a group is suspended.
 
-use harness::browser::Visitor;
+use harness::browser::{Visitor, save_page};
 use harness::wait::eventually;
 use serde_json::{Value, json};
 
@@ -233,6 +233,7 @@ fn a_vote_that_an_outage_cut_short_pays_nothing_unless_its_result_was_certain() 
     let path = format!("/groups/{uncertain}/proposals/{payment}");
     let ann = groups.page_with(&path, "Propose again");
     assert_has(&ann.html, &["This site was down", "be carried out"]);
+    save_page(&ann, "vote-cut-short");
 }
 
 #[test]
@@ -262,6 +263,7 @@ fn a_suspension_cuts_short_the_groups_votes_and_its_reviews() {
     let path = format!("/groups/{suspended}/proposals/{payment}");
     let ann = groups.page_with(&path, "Propose again");
     assert_has(&ann.html, &["was suspended from"]);
+    save_page(&ann, "vote-while-suspended");
 }
 
 #[test]

@@ -127,7 +127,7 @@ cli-preset-cell = For a core team of fewer than ten that works by consent. Contr
 cli-preset-stakeholder-group = For the people that a team serves, as its oversight group. A majority can veto or ratify the team's decision. Its own decisions pass unless two members block.
 cli-preset-federation = For independent groups that decide a few things together, with one vote each. Membership and rules need two thirds. Representatives decide small payments, if the rules set a limit for them.
 cli-preset-federation-with-dues = For cooperatives that fund a federation with dues, with one vote each. Membership and rules need two thirds. Create it in the web app, which also sets up its officers and books.
-cli-preset-plain = One rule for every decision: { $rule }.
+cli-preset-plain = For a group that wants one rule for every decision: { $rule }.
 
 ## Problems that a contract reports during `folkmoot execute`
 

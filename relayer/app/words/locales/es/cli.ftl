@@ -124,7 +124,7 @@ cli-preset-cell = Para un equipo de menos de diez personas que decide por consen
 cli-preset-stakeholder-group = Para las personas a las que sirve un equipo, como su grupo de supervisión. La mayoría puede vetar o ratificar una decisión del equipo. Sus propias decisiones se aprueban salvo que bloqueen dos miembros.
 cli-preset-federation = Para grupos independientes que deciden algunas cosas juntos, con un voto cada uno. Los miembros y las reglas requieren dos tercios. Los representantes deciden los pagos pequeños, si las reglas les fijan un límite.
 cli-preset-federation-with-dues = Para cooperativas que financian una federación con cuotas, con un voto cada una. Los miembros y las reglas requieren dos tercios. Créala en la aplicación web, que también configura sus cargos y sus cuentas.
-cli-preset-plain = Una sola regla para todas las decisiones: { $rule }.
+cli-preset-plain = Para un grupo que quiere una sola regla para todas las decisiones: { $rule }.
 
 ## Problems that a contract reports during `folkmoot execute`
 

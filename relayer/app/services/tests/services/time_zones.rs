@@ -67,8 +67,10 @@ async fn a_years_accounts_are_the_same_for_readers_in_every_time_zone() {
 #[tokio::test]
 async fn an_upgrade_gives_a_group_the_zone_of_most_of_its_subscribers() {
     let (site, club) = DefaultSite::with_club().await;
-    site.wait_until("2026-02-01T01:36Z").await;
     site.fund(&club, &HIKERS).await;
+    site.wait_until("2026-02-01T01:36Z").await;
+    site.request_payment(HIKERS[0], &club, 30_000).await;
+    site.decide(&club, &HIKERS, Choice::Yes).await;
     let visit = treasurer_in(&site, MADRID).await;
     let (cx, group) = visit.in_group(&club);
     for (wallet, zone) in [("a", MADRID), ("b", NEW_YORK), ("c", NEW_YORK)] {
@@ -81,8 +83,6 @@ async fn an_upgrade_gives_a_group_the_zone_of_most_of_its_subscribers() {
     }
     let migration = sqlx::raw_sql(include_str!("../../migrations/0034_time_zones.sql"));
     migration.execute(cx.db.writer()).await.unwrap();
-    assert_eq!(
-        books::ledger(cx, group).await.unwrap()[0].date,
-        "2026-01-31"
-    );
+    let payment = books::ledger(cx, group).await.unwrap().pop().unwrap();
+    assert_eq!(payment.date, "2026-01-31");
 }

@@ -53,6 +53,16 @@ pub fn summary(reading: &Reading) -> String {
 }
 
 #[test]
+fn a_file_with_each_row_in_one_cell_is_refused() {
+    let file = "\"Date,Text,Amount\"\n\"2026-03-17,Ida,45.00\"\n\"2026-03-18,Van,-120.00\"";
+    let result = outcome(file, "EUR", &[]);
+    assert!(
+        matches!(result, Err(ReadError::NotAStatement)),
+        "{result:?}"
+    );
+}
+
+#[test]
 fn the_direction_is_read_however_the_bank_writes_it() {
     for file in [
         "Datum;Omschrijving;Bedrag;Af Bij\n17-03-2026;Ida;45,00;Bij\n18-03-2026;Van;120,00;Af",
@@ -70,7 +80,6 @@ fn the_direction_is_read_however_the_bank_writes_it() {
         "17.03.2026;Ida;45,00;EUR\n18.03.2026;Van;-120,00;EUR",
         "Päivä;Selite;Euroa\n17.3.2026;Ida;45,00\n18.3.2026;Van;−120,00",
         "Account;12\nFrom;01/03/2026\n\nDate;Text;Amount\n17/03/2026;Ida;45\n\n18/03/2026;Van;-120\nEnd of report",
-        "\"Date,Text,Amount\"\n\"2026-03-17,Ida,45.00\"\n\"2026-03-18,Van,-120.00\"",
         "Date,Text,Original amount,Original currency,Amount\n2026-03-17,Ida,,,45\n2026-03-18,Van,-1300,SEK,-120",
     ] {
         let reading = read(file);

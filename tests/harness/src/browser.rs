@@ -73,12 +73,7 @@ impl Browser {
     }
 
     fn new(origin: String, name: &'static str) -> Self {
-        let http = http::builder()
-            .redirect(Policy::none())
-            // The tests use a self-signed certificate.
-            .danger_accept_invalid_certs(true)
-            .build()
-            .unwrap();
+        let http = http::builder().redirect(Policy::none()).build().unwrap();
         Self {
             http,
             site_url: origin.clone(),

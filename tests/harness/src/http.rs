@@ -4,19 +4,22 @@ use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use folkmoot_outbound::tls::{RootCertStore, http_client_trusting};
+use rcgen::{CertifiedKey, KeyPair};
 use reqwest::{Client, ClientBuilder, RequestBuilder};
 use tokio::runtime::{self, Runtime};
 
 /// A relayer closes a connection after 10 idle seconds, and a request that is sent at that moment is lost.
 const MAX_IDLE: Duration = Duration::from_secs(2);
 
-/// Trusts no certificate, because loading the system's is slow, and tests call only their own servers.
-pub fn builder() -> ClientBuilder {
-    builder_trusting(Arc::new(RootCertStore::empty()))
-}
+/// The self-signed certificate and key of every test server that speaks TLS.
+pub static TLS_IDENTITY: LazyLock<CertifiedKey<KeyPair>> =
+    LazyLock::new(|| rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap());
 
-pub fn builder_trusting(roots: Arc<RootCertStore>) -> ClientBuilder {
-    http_client_trusting(roots)
+/// Trusts only [`TLS_IDENTITY`], because tests call only their own servers.
+pub fn builder() -> ClientBuilder {
+    let mut roots = RootCertStore::empty();
+    roots.add(TLS_IDENTITY.cert.der().clone()).unwrap();
+    http_client_trusting(Arc::new(roots))
         .pool_idle_timeout(MAX_IDLE)
         .no_proxy()
 }

@@ -107,7 +107,7 @@ mod tests {
             ("test = false", TEST, "a test"),
             (
                 "test = false",
-                "#[tokio::test(start_paused = true)]",
+                "#[tokio::test(start_paused = true)] async fn waits() {}",
                 "a test",
             ),
             ("doctest = false", EXAMPLE, "an example"),

@@ -183,6 +183,8 @@ fn a_failed_backup_reaches_the_to_do_list_and_the_mail_of_a_host_without_a_group
     let (token, _) = link.split_once('>').unwrap();
     host.send(&format!("/mail/{token}/confirm"), "confirm-mail", &[]);
     assert!(!host.open("/host").html.contains(OFFER));
+    // A start begins a round of mail, which otherwise comes once a minute.
+    site.restart();
     let warning = eventually("the warning is mailed", || {
         mailbox
             .new_mail()

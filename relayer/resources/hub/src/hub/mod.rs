@@ -49,7 +49,7 @@ pub enum OpenError {
     #[error(transparent)]
     Journal(#[from] JournalError),
     /// One of the extra certificate authorities is damaged.
-    #[error("a certificate authority can't be read: {0}")]
+    #[error("no connections to other servers can be made: {0}")]
     Authorities(#[from] AuthorityError),
     /// The HTTP client can't be built.
     #[error("no connections to other servers can be made: {0}")]

@@ -167,15 +167,14 @@ impl Cluster {
             });
         }
         let network = world.create_group("network", charter(7), seats).await;
-        let identity = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap();
+        let identity = &harness::http::TLS_IDENTITY;
         let (certificate, files) = (
             identity.cert.pem(),
             ["certificate", "key"].map(|name| world.folder.path().join(name)),
         );
         std::fs::write(&files[0], &certificate).unwrap();
         std::fs::write(&files[1], identity.signing_key.serialize_pem()).unwrap();
-        let roots = folkmoot_outbound::tls::system_roots_and(certificate.as_bytes()).unwrap();
-        let http = harness::http::builder_trusting(roots).build().unwrap();
+        let http = harness::http::client();
         let mut cluster = Self {
             world,
             network,

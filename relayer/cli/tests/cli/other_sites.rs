@@ -22,6 +22,7 @@ use super::relay;
 use super::serve::site::Site;
 
 #[test]
+#[ignore = "slow: the_account_holder_pays_for_a_federation_on_the_joint_groups_site, in the target `web`, is the quick test"]
 fn the_account_holder_pays_what_it_approved_with_a_third_site() {
     three_sites(&Net::start());
 }

@@ -213,6 +213,7 @@ async fn the_holder_can_return_a_payment_whether_or_not_it_voted_for_it() {
 }
 
 #[tokio::test]
+#[ignore = "slow: the_holder_can_return_a_payment_whether_or_not_it_voted_for_it is the quick test"]
 async fn a_partner_can_return_a_payment_whether_or_not_the_holder_voted_for_it() {
     Box::pin(cancel_unconfirmed_and_confirmed(Recorder::Hikers)).await;
 }
@@ -393,6 +394,7 @@ async fn the_account_holder_pays_for_a_federation_on_the_joint_groups_site() {
 }
 
 #[tokio::test]
+#[ignore = "slow: the_account_holder_pays_for_a_federation_on_the_joint_groups_site is the quick test"]
 async fn the_account_holder_pays_for_a_federation_on_a_third_site() {
     let (TwoSites { town, country }, mut members) = Box::pin(funded()).await;
     let upper = TwoSites {

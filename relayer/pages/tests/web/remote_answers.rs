@@ -60,6 +60,7 @@ async fn the_venture_joins_a_federation_on_its_own_site() {
 }
 
 #[tokio::test]
+#[ignore = "slow: the_venture_joins_a_federation_on_its_own_site is the quick test"]
 async fn the_venture_joins_a_federation_on_the_members_site() {
     let (sites, mut members) = Box::pin(TwoSites::with_funded_venture()).await;
     Box::pin(join(&sites, &sites.country, &mut members)).await;

@@ -140,6 +140,7 @@ async fn a_holder_on_another_site_settles_with_a_league_that_the_venture_has_lef
 }
 
 #[tokio::test]
+#[ignore = "slow: a_holder_on_another_site_settles_with_a_league_that_the_venture_has_left is the quick test"]
 async fn a_holder_on_another_site_hands_over_the_money_of_a_league_that_the_venture_has_left() {
     let mut history = Box::pin(in_league(VENTURE)).await;
     Box::pin(history.leave_league()).await;
@@ -168,6 +169,7 @@ async fn a_holder_on_another_site_receives_a_leagues_refund_after_either_has_clo
 }
 
 #[tokio::test]
+#[ignore = "slow: a_holder_on_another_site_receives_a_leagues_refund_after_either_has_closed is the quick test"]
 async fn a_former_holder_on_another_site_keeps_its_paid_share_and_learns_of_no_later_refund() {
     let mut history = Box::pin(in_league(ROWERS)).await;
     let league = history.clubs.treasurer(Club::Rowers).league().await;

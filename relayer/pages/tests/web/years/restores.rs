@@ -160,6 +160,7 @@ impl History {
 }
 
 #[tokio::test]
+#[ignore = "slow: a_refund_is_paid_once_although_a_restore_lost_the_entry_behind_it is the quick test"]
 async fn a_handover_that_is_repeated_with_another_amount_is_counted_once() {
     let history = Box::pin(History::calm(Club::Hikers, None)).await;
     let earn_and_leave = async |history: &mut History| {

@@ -144,6 +144,6 @@ mod tests {
         );
         assert_eq!(words.distance(90_061, 0), "dentro de 1 día 1 hora");
         assert_eq!(words.distance(0, 172_801), "hace 2 días");
-        assert_eq!(words.percentage(1, 8), "12,5\u{a0}%");
+        assert_eq!(words.percentage(1, 8), "12,5 %");
     }
 }

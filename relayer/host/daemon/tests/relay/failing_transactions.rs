@@ -108,7 +108,7 @@ async fn an_expired_job_is_closed() {
     let jobs = book.jobs().list(&all, PageRequest::first(10)).await;
     let jobs = jobs.unwrap().items;
     assert_eq!(jobs.len(), 1, "{jobs:?}");
-    assert_eq!(jobs[0].state, JobState::Failed);
+    assert_eq!(jobs[0].state, JobState::Missed);
     let reason = jobs[0].last_error.as_deref().unwrap();
     assert!(reason.contains("expired"), "{reason}");
 }

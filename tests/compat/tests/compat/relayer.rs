@@ -6,6 +6,11 @@ use crate::installation::Installation;
 use crate::release::Release;
 
 fn json(installation: &Installation, line: &str) -> Value {
+    objects(installation, line).pop().unwrap()
+}
+
+/// Runs a command, and returns the objects that it printed, one per line.
+fn objects(installation: &Installation, line: &str) -> Vec<Value> {
     let home = if line.starts_with("relay ") {
         "relayer"
     } else {
@@ -18,7 +23,8 @@ fn json(installation: &Installation, line: &str) -> Value {
         .collect();
     let output = installation.run(&arguments);
     assert!(output.status.success(), "{line}: {output:?}");
-    serde_json::from_slice(&output.stdout).unwrap()
+    let printed = serde_json::Deserializer::from_slice(&output.stdout).into_iter();
+    printed.map(Result::unwrap).collect()
 }
 
 /// The chain and the relayer need worker threads, because this one blocks while a command runs.
@@ -35,15 +41,14 @@ async fn a_missed_job_stays_missed_and_the_manifest_and_the_fee_grants_still_wor
 
         let manifest: Value =
             serde_json::from_str(&release.text("relayer/federation.manifest.json")).unwrap();
-        let addresses = |deployed: &Value| -> Vec<Value> {
-            let groups = deployed["groups"].as_array().unwrap();
-            groups
-                .iter()
-                .map(|group| group["address"].clone())
-                .collect()
-        };
-        let deployed = json(&installation, "deploy federation.toml --key ann");
-        assert_eq!(addresses(&deployed), addresses(&manifest));
+        let recorded = manifest["groups"].as_array().unwrap().iter();
+        let recorded: Vec<_> = recorded.map(|group| &group["address"]).collect();
+        let steps = objects(&installation, "deploy federation.toml --key ann");
+        let found = steps
+            .iter()
+            .filter(|step| step["step"] == "group" && step["state"] == "before");
+        let found: Vec<_> = found.map(|step| &step["address"]).collect();
+        assert_eq!(found, recorded, "{steps:?}");
 
         // Each group's account has no coins, so only a fee grant can pay for its vote.
         json(

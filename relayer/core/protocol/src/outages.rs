@@ -26,6 +26,14 @@ pub enum Interruption {
     WaitingPeriod,
 }
 
+impl Interruption {
+    /// Whether a chain's error gives an interruption as its reason.
+    pub fn is_named_in(log: &str) -> bool {
+        let all = [Self::Vote, Self::Review, Self::WaitingPeriod];
+        all.iter().any(|one| log.contains(&one.to_string()))
+    }
+}
+
 impl fmt::Display for Interruption {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (period, remedy) = match self {

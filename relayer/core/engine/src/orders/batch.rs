@@ -11,6 +11,7 @@ use folkmoot_api::msg::{GroupMsg, Order};
 use folkmoot_chain::{
     Event, Job, Node, Refusal, SimulationCheck, TxHash, TxOutcome, WriteError, execute, tx_outcome,
 };
+use folkmoot_protocol::outages::Interruption;
 use folkmoot_rules::SeatId;
 use folkmoot_store::{BallotState, ReceiptId, SignedOrder as StoredOrder};
 use serde::Deserialize;
@@ -199,7 +200,7 @@ fn is_refused(error: &JobError) -> bool {
 
 /// A node also rejects requests for its own reasons, such as its query gas limit.
 fn is_message_error(refusal: &Refusal) -> bool {
-    refusal.message().is_some()
+    refusal.message().is_some() || Interruption::is_named_in(&refusal.log)
 }
 
 /// Resolves orders that were already signed into a transaction, and returns those that still need submitting. If the

@@ -127,20 +127,7 @@ struct Created {
 }
 
 pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> {
-    let prefix = &args.sign.chain.prefix;
-    let People { seats, invitees } = match &args.members_file {
-        Some(path) if args.site.is_given() => read_people(path, prefix, &args.status)?,
-        Some(_) if !args.status.is_empty() => {
-            return Err(CliError::refused(
-                "--status needs a site: add a column “standing” instead",
-            ));
-        }
-        Some(path) => People {
-            seats: read_members(path, Some(prefix))?,
-            invitees: Vec::new(),
-        },
-        None => People::default(),
-    };
+    let People { seats, invitees } = people_in_file(&args)?;
     let is_private = args.site.asks_for_privacy() || !invitees.is_empty();
     let mut group = build_instantiate_msg(&args, seats, is_private)?;
     refuse_test_accounts(&group, &args.sign).await?;
@@ -196,6 +183,21 @@ pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> 
         created.invitations_folder = Some(list.folder);
     }
     output.print(&created)
+}
+
+fn people_in_file(args: &CreateArgs) -> Result<People, CliError> {
+    let prefix = &args.sign.chain.prefix;
+    match &args.members_file {
+        Some(path) if args.site.is_given() => read_people(path, prefix, &args.status),
+        Some(_) if !args.status.is_empty() => Err(CliError::refused(
+            "--status needs a site: add a column “standing” instead",
+        )),
+        Some(path) => Ok(People {
+            seats: read_members(path, Some(prefix))?,
+            invitees: Vec::new(),
+        }),
+        None => Ok(People::default()),
+    }
 }
 
 async fn refuse_test_accounts(group: &InstantiateMsg, sign: &SignArgs) -> Result<(), CliError> {

@@ -110,7 +110,10 @@ room-original-amount = The amount in the notice was { $amount }.
 minutes-codes-heading = Check codes
 minutes-codes-about = These codes identify the exact effects of each decision, so that the signatures cover them too.
 minutes-code = Item { $item }: { $code }
-room-warn-quorum = The rules require { $needed } members for this vote. Present or represented: { $count }.
+room-warn-quorum = The rules require { $needed ->
+    [one] { $needed } member
+   *[other] { $needed } members
+    } for this vote. Present or represented: { $count }.
 room-warn-votes = There are more votes ({ $votes }) than members who are present or represented ({ $count }).
 room-warn-election-votes = The candidates have { $votes } votes in all, but the { $count } members who are present or represented can give only { $most }.
 room-warn-few-places = This election has more places to fill ({ $places }) than are vacant or up for election ({ $count }).

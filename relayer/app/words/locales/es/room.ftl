@@ -110,7 +110,10 @@ room-original-amount = El importe de la convocatoria era { $amount }.
 minutes-codes-heading = Códigos de comprobación
 minutes-codes-about = Estos códigos identifican los efectos exactos de cada decisión, para que las firmas también los cubran.
 minutes-code = Punto { $item }: { $code }
-room-warn-quorum = Las reglas exigen { $needed } miembros para esta votación. Presentes o con representación: { $count }.
+room-warn-quorum = Las reglas exigen { $needed ->
+    [one] { $needed } miembro
+   *[other] { $needed } miembros
+    } para esta votación. Presentes o con representación: { $count }.
 room-warn-votes = Hay más votos ({ $votes }) que miembros presentes o con representación ({ $count }).
 room-warn-election-votes = Las candidaturas suman { $votes } votos, pero los { $count } miembros presentes o con representación solo pueden dar { $most }.
 room-warn-few-places = Esta elección tiene más plazas por cubrir ({ $places }) que las que están vacantes o se renuevan ({ $count }).

@@ -42,21 +42,26 @@ async fn a_missed_job_stays_missed_and_the_manifest_and_the_fee_grants_still_wor
         let manifest: Value =
             serde_json::from_str(&release.text("relayer/federation.manifest.json")).unwrap();
         let recorded = manifest["groups"].as_array().unwrap().iter();
-        let recorded: Vec<_> = recorded.map(|group| &group["address"]).collect();
+        let recorded: Vec<_> = recorded
+            .map(|group| group["address"].as_str().unwrap())
+            .collect();
         let steps = objects(&installation, "deploy federation.toml --key ann");
         let found = steps
             .iter()
             .filter(|step| step["step"] == "group" && step["state"] == "before");
-        let found: Vec<_> = found.map(|step| &step["address"]).collect();
+        let found: Vec<_> = found
+            .map(|step| step["address"].as_str().unwrap())
+            .collect();
         assert_eq!(found, recorded, "{steps:?}");
+        let [bakery, farm, valley]: [&str; 3] = recorded.try_into().unwrap();
 
         // Each group's account has no coins, so only a fee grant can pay for its vote.
         json(
             &installation,
-            "propose Bakery --upstream Valley --title Feast --key ann",
+            &format!("propose {bakery} --upstream {valley} --title Feast --key ann"),
         );
         installation.settle().await;
-        for group in ["Bakery", "Farm"] {
+        for group in [bakery, farm] {
             let newest = &json(&installation, &format!("group show {group}"))["group"]["proposals"];
             for key in ["ann", "ben"] {
                 json(
@@ -66,7 +71,7 @@ async fn a_missed_job_stays_missed_and_the_manifest_and_the_fee_grants_still_wor
             }
         }
         installation.settle().await;
-        let shown = json(&installation, "group show Valley --proposal 2");
+        let shown = json(&installation, &format!("group show {valley} --proposal 2"));
         assert_eq!(shown["proposal"]["status"], "executed", "{shown}");
         installation.stop().await;
     }

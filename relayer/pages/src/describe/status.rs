@@ -18,6 +18,7 @@ pub(crate) use folkmoot_services::groups::wording::{
 use folkmoot_services::remote::held_by;
 use folkmoot_words::{Words, say};
 
+use crate::proposals::outages::is_cut_short;
 use crate::request::RequestContext;
 use crate::ui::{Bar, Chip, Icon, Meter, Text, Tone};
 
@@ -161,6 +162,9 @@ pub(crate) fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> 
     if req.model.is_called_off(group, proposal) {
         return req.status_chip(Status::Withdrawn);
     }
+    if is_cut_short(req, group, proposal) {
+        return Chip::new(req.t("status-cut-short"), Tone::Neutral);
+    }
     if let Some(text) = waiting_for(req, proposal) {
         return Chip::new(text, Tone::Warn);
     }
@@ -176,7 +180,9 @@ pub(crate) fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> 
 /// Returns the status for a table. Exports keep the contract's name for it.
 pub(crate) fn cell(req: &RequestContext, group: &Group, proposal: &Proposal) -> Text {
     let mut cell = req.status(proposal.view.status);
-    if let Some((key, _)) = status_key(group, proposal) {
+    if is_cut_short(req, group, proposal) {
+        cell.text = req.t("status-cut-short");
+    } else if let Some((key, _)) = status_key(group, proposal) {
         cell.text = req.t(key);
     } else if let Some(vote) = own_vote(proposal) {
         cell.text = req.words.term("own-vote", vote);

@@ -88,6 +88,21 @@ pub(super) async fn on_proposal(page: &mut Page<'_>, group: &Group, proposal: &P
     }
 }
 
+/// Whether a proposal has passed on the chain, but has no effect because its vote or its review was cut short.
+pub(crate) fn is_cut_short(req: &RequestContext, group: &Group, proposal: &Proposal) -> bool {
+    let view = &proposal.view;
+    let has_passed = matches!(
+        view.status,
+        Status::Delayed { .. } | Status::Passed | Status::Expired
+    );
+    has_passed
+        && view.roll_up.is_none()
+        && matches!(
+            interruption(req, group, proposal),
+            Some(Interruption::Vote | Interruption::Review)
+        )
+}
+
 /// This site's outages don't bind a group on another site.
 fn interruption(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Interruption> {
     if group.remote().is_some() {

@@ -5,6 +5,7 @@ use folkmoot_rules::{Outcome, Status};
 use folkmoot_services::groups::wording;
 use folkmoot_words::say;
 
+use super::outages::is_cut_short;
 use crate::describe::status;
 use crate::describe::unpaid::UnpaidReason;
 use crate::request::RequestContext;
@@ -53,7 +54,7 @@ pub(super) fn banners(
 }
 
 /// A decision that passed can still fail to be paid, so its status follows its outcome. If a review holds it or has
-/// stopped it, only the status is shown.
+/// stopped it, or an outage has cut it short, only the status is shown.
 pub(super) fn banner(
     req: &RequestContext,
     group: &Group,
@@ -62,7 +63,7 @@ pub(super) fn banner(
     unpaid: Option<UnpaidReason>,
 ) -> Option<Chip> {
     let (view, status) = (&proposal.view, proposal.view.status);
-    let is_held = matches!(status, Status::Referred { .. });
+    let is_held = matches!(status, Status::Referred { .. }) || is_cut_short(req, group, proposal);
     if is_held || status::is_stopped(proposal) || status::has_vetoed(proposal) {
         let chip = status::chip(req, group, proposal);
         if !names_group {

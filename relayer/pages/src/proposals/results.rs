@@ -9,6 +9,7 @@ use folkmoot_words::say;
 
 use super::flow::Flow;
 use super::joint::{self, Node};
+use super::outages::is_cut_short;
 use super::outcome::outcome;
 use crate::describe::status;
 use crate::describe::unpaid::UnpaidReason;
@@ -123,7 +124,7 @@ fn heading(req: &RequestContext, group: &Group, proposal: &Proposal) -> String {
     }
     match outcome(req, group, proposal, proposal.mirrors().is_some()) {
         None => req.t("votes-so-far"),
-        Some(outcome) if status::has_tally(proposal) => {
+        Some(outcome) if status::has_tally(proposal) && !is_cut_short(req, group, proposal) => {
             format!("{}: {outcome}", req.t("table-result"))
         }
         Some(_) => req.t("table-result"),

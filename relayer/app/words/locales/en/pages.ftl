@@ -264,6 +264,7 @@ status-resolving = resolving objections
 status-delayed = passed, on hold
 status-referred = under review
 status-passed = passed
+status-cut-short = cut short
 status-executed = done
 status-execution_failed = couldn't complete
 status-expired = expired

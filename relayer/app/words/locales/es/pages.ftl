@@ -264,6 +264,7 @@ status-resolving = resolviendo objeciones
 status-delayed = aprobada, en espera
 status-referred = en revisión
 status-passed = aprobada
+status-cut-short = interrumpida
 status-executed = realizada
 status-execution_failed = no se pudo realizar
 status-expired = vencida

@@ -234,6 +234,12 @@ fn a_vote_that_an_outage_cut_short_pays_nothing_unless_its_result_was_certain() 
     let ann = groups.page_with(&path, "Propose again");
     assert_has(&ann.html, &["This site was down", "be carried out"]);
     save_page(&ann, "vote-cut-short");
+    let banner = r#"<p class="banner"><span class="pill"><span>cut short<"#;
+    assert_has(&ann.html, &[banner]);
+    for wrong in ["<span>passed</span>", "Result: Passed"] {
+        assert!(!ann.html.contains(wrong), "{wrong}: {}", ann.html);
+    }
+    groups.page_with(&format!("/groups/{uncertain}/proposals"), "cut short");
 }
 
 #[test]

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use super::home::{Home, JOE, PUBLIC_URL, validator};
-use crate::cli::harness::{CommandOutput, Net, assert_has};
+use crate::cli::harness::{CommandOutput, assert_has};
 
 /// The fields of `wasmd init`'s file that the export reads or replaces.
 const TEMPLATE: &str = include_str!("template.json");
@@ -266,11 +266,12 @@ fn a_ballot_box_replays_and_moves_with_its_own_wasm_but_not_as_a_group() {
 
 #[test]
 fn a_site_with_uncounted_secret_ballots_does_not_move() {
-    // Only the keys of this chain's accounts are used.
-    let (keys, (home, _)) = (Net::start(), stopped_site());
+    // A site refuses the accounts of the default seed.
+    let keys = folkmoot_localnet::dev_accounts(1, 6, "wasm").unwrap();
+    let (home, _) = stopped_site();
     let site = home.serve();
     let members: Vec<_> = (1..=5)
-        .map(|seat| format!("M{seat}={}", keys.address(seat)))
+        .map(|seat| format!("M{seat}={}", keys[seat].address))
         .collect();
     let group = home.create_group("Bakery", "majority", &members);
     // Only the operator can deploy the ballot box.
@@ -285,14 +286,14 @@ fn a_site_with_uncounted_secret_ballots_does_not_move() {
     let run = |seat: usize, line: &str| {
         let line = line.replace('G', &group);
         let mut command = home.command(&line.split(' ').collect::<Vec<_>>());
-        let account = &keys.started["accounts"][seat];
+        let account = &keys[seat];
         command
-            .env("FOLKMOOT_MNEMONIC", account["mnemonic"].as_str().unwrap())
-            .env("FOLKMOOT_MNEMONIC_PATH", account["path"].as_str().unwrap());
+            .env("FOLKMOOT_MNEMONIC", &account.mnemonic)
+            .env("FOLKMOOT_MNEMONIC_PATH", &account.path);
         CommandOutput::of(&command.output().unwrap()).text()
     };
     for seat in 1..=3 {
-        home.operator(&["keys", "fund", &keys.address(seat), "1ustake"]);
+        home.operator(&["keys", "fund", &keys[seat].address, "1ustake"]);
         home.write(&format!("code{seat}"), &run(seat, "teller new-code"));
     }
     home.write("bylaws.json", r#"{"secret_for": ["statement"]}"#);

@@ -184,6 +184,7 @@ fn a_failed_backup_reaches_the_to_do_list_and_the_mail_of_a_host_without_a_group
     host.send(&format!("/mail/{token}/confirm"), "confirm-mail", &[]);
     assert!(!host.open("/host").html.contains(OFFER));
     // A start begins a round of mail, which otherwise comes once a minute.
+    site.stop();
     site.restart();
     let warning = eventually("the warning is mailed", || {
         mailbox

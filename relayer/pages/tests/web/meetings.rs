@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::assembly::NAMES;
 use super::books::{DUES, confirm};
 use super::coop::Coop;
+use super::every_proposal::form::fill_in;
 use super::rules_editor::{edit, press, save_part};
 use super::{Browser, Choice, Club, DAY, ProposalId, QueryMsg, between};
 
@@ -97,18 +98,28 @@ impl Club {
 
 /// Proposes two rule changes, a statement and an election as proposals 4 to 7, and an amendment as proposal 8.
 async fn propose_motions(club: &Club, eve: &mut Browser, meeting: &str) {
-    let quorum = [
-        ("title", "Lower the quorum"),
-        ("procedure", "ordinary"),
-        ("quorum", "40"),
-    ];
     let role = [
-        ("title", "Add an auditor"),
-        ("name", "auditor"),
+        ("rule-role-name", "auditor"),
         ("places", "1"),
         ("term", "365"),
         ("filling", "decision"),
     ];
+    for (title, part, answers) in [
+        (
+            "Lower the quorum",
+            "procedure:ordinary",
+            &[("rule-quorum", "40")][..],
+        ),
+        ("Add an auditor", "new-role", &role[..]),
+    ] {
+        edit(eve.open(&club.at("propose/rule")).await, part, answers).await;
+        let shown = fill_in(&eve.html, "review", &[]).unwrap();
+        let mut fields = vec![("title", title), ("meeting", meeting)];
+        let edits = shown.iter().map(|(name, value)| (&**name, &**value));
+        fields.extend(edits.filter(|(name, _)| !["title", "meeting"].contains(name)));
+        club.has_signed(eve, "propose/rule", "review", &fields)
+            .await;
+    }
     let dues = [
         ("title", "Raise dues to $45"),
         ("text", "From January,\ndues are $45."),
@@ -118,12 +129,7 @@ async fn propose_motions(club: &Club, eve: &mut Browser, meeting: &str) {
         ("places", "2"),
         ("voting-method", "up-to"),
     ];
-    for (kind, fields) in [
-        ("rule", &quorum[..]),
-        ("role", &role[..]),
-        ("statement", &dues[..]),
-        ("election", &board[..]),
-    ] {
+    for (kind, fields) in [("statement", &dues[..]), ("election", &board[..])] {
         let fields = [fields, &[("meeting", meeting)]].concat();
         club.has_signed(eve, &format!("propose/{kind}"), "review", &fields)
             .await;

@@ -161,7 +161,10 @@ async fn a_founder_is_asked_too_and_the_answers_reach_the_summary() {
     ]);
     eve.send("plan", &fields)
         .await
-        .shows(200, "Ida Ross, Al Bell")
-        .shows(200, "Left out: Jo Kerr and Lu Chen")
+        .shows(200, "Left out: Jo Kerr and Lu Chen");
+    fields.retain(|(name, _)| *name != "stage");
+    fields.push(("stage", "money"));
+    eve.send("plan", &fields).await;
+    eve.shows(200, "Ida Ross, Al Bell")
         .shows(200, &format!("name=\"{refused}\" value=\"leave-out\""));
 }

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;
+use std::time::Duration;
 
 use folkmoot_daemon::config::{Config, Secret, Site};
 use folkmoot_pages::Mail;
@@ -150,11 +151,9 @@ async fn wait_for_pairings(club: &Club, all: &[&Club]) {
         let query = "SELECT count(*) FROM venture_pairings WHERE calls_until > 0";
         let count: i64 = sqlx::query_scalar(query).fetch_one(&mut db).await.unwrap();
         if count > 0 {
-            settle_clubs(all).await;
             for site in all {
-                site.world.advance(1).await;
+                site.waits(Duration::from_secs(1)).await;
             }
-            settle_clubs(all).await;
         }
         count == 0
     };

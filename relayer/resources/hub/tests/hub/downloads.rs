@@ -1,7 +1,7 @@
 //! Results, decision records and audit trails are signed by a group's account.
 
 use folkmoot_hub::{DownloadSignature, proposal_id};
-use harness::browser::{Browser, between};
+use harness::browser::Browser;
 use serde_json::{Value, json};
 
 use super::cluster::Cluster;
@@ -20,17 +20,18 @@ async fn results_records_and_trails_are_signed_and_no_change_goes_unnoticed() {
     let record_page = format!("/groups/{group}/proposals/3/record");
     browser.sign_in("/commons").await.open(&record_page).await;
     let link = format!("{record_page}.json");
-    let signed_record = format!("{link}{}", between(&browser.html, &link, "\""));
+    browser.shows(200, &format!("{link}\""));
     let mut download = async |path: &str| {
         let file = &browser.open(path).await.shows(200, "").html;
         file.parse::<Value>().unwrap()
     };
-    // Released readers of a record refuse unknown fields.
-    serde_json::from_value::<folkmoot_journal::Record>(download(&link).await).unwrap();
+    let mut record = download(&link).await;
+    DownloadSignature::take(&mut record).unwrap();
+    serde_json::from_value::<folkmoot_journal::Record>(record).unwrap();
 
     let results = format!("proposals/{}/results", proposal_id(group, 3));
     let files = [
-        (download(&signed_record).await, "/title"),
+        (download(&link).await, "/title"),
         (get(&baker, &results).await, "/votes/0/vote_type"),
         (
             download(&format!("/commons/{id}/trail.json")).await,

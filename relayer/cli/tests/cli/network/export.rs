@@ -292,8 +292,8 @@ fn a_site_with_uncounted_secret_ballots_does_not_move() {
             .env("FOLKMOOT_MNEMONIC_PATH", &account.path);
         CommandOutput::of(&command.output().unwrap()).text()
     };
-    for seat in 1..=3 {
-        home.operator(&["keys", "fund", &keys[seat].address, "1ustake"]);
+    for (seat, key) in keys.iter().enumerate().skip(1).take(3) {
+        home.operator(&["keys", "fund", &key.address, "1ustake"]);
         home.write(&format!("code{seat}"), &run(seat, "teller new-code"));
     }
     home.write("bylaws.json", r#"{"secret_for": ["statement"]}"#);

@@ -9,21 +9,30 @@ use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_site::ServeOptions;
 use futures::future::BoxFuture;
 use harness::server::Server;
+use tokio::sync::Notify;
 
 const DAY: i64 = 86_400;
 
 /// The system's clock, plus a number of seconds.
 #[derive(Debug, Default)]
-struct Shifted(AtomicI64);
+struct Shifted {
+    seconds: AtomicI64,
+    minute_ended: Notify,
+}
 
 impl Clock for Shifted {
     fn now(&self) -> u64 {
-        let shift = self.0.load(Ordering::SeqCst);
+        let shift = self.seconds.load(Ordering::SeqCst);
         SystemClock.now().saturating_add_signed(shift)
     }
 
     fn sleep(&self, duration: Duration) -> BoxFuture<'_, ()> {
-        SystemClock.sleep(duration)
+        Box::pin(async move {
+            tokio::select! {
+                () = SystemClock.sleep(duration) => {}
+                () = self.minute_ended.notified(), if duration == Duration::from_secs(60) => {}
+            }
+        })
     }
 }
 
@@ -52,12 +61,17 @@ impl Computer {
     }
 
     pub fn set_day(&self, day: i64) {
-        self.wall.0.store(day * DAY, Ordering::SeqCst);
+        self.wall.seconds.store(day * DAY, Ordering::SeqCst);
+    }
+
+    /// Ends every running sleep of one minute, which is the interval between rounds of mail.
+    pub fn end_minute(&self) {
+        self.wall.minute_ended.notify_waiters();
     }
 
     pub fn sleep_for_days(&self, days: i64) {
         for clock in [&self.since_boot, &self.wall] {
-            clock.0.fetch_add(days * DAY, Ordering::SeqCst);
+            clock.seconds.fetch_add(days * DAY, Ordering::SeqCst);
         }
     }
 

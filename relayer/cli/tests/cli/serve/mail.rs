@@ -5,6 +5,7 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use harness::wait::eventually;
 
+use super::computer::Computer;
 use super::host::{complete_setup, first_setup_path, signed_in};
 use super::site::Site;
 use super::text;
@@ -164,7 +165,8 @@ fn a_failed_backup_reaches_the_to_do_list_and_the_mail_of_a_host_without_a_group
     let backups = site.home().join("backups");
     drop(std::fs::remove_dir_all(&backups));
     std::fs::write(&backups, "not a folder").unwrap();
-    site.restart();
+    let computer = Computer::default();
+    site.restart_on(&computer);
 
     let mut host = complete_setup(&site, &first_setup_path(&site), 1);
     eventually("the host has a task", || {
@@ -183,10 +185,8 @@ fn a_failed_backup_reaches_the_to_do_list_and_the_mail_of_a_host_without_a_group
     let (token, _) = link.split_once('>').unwrap();
     host.send(&format!("/mail/{token}/confirm"), "confirm-mail", &[]);
     assert!(!host.open("/host").html.contains(OFFER));
-    // A start begins a round of mail, which otherwise comes once a minute.
-    site.stop();
-    site.restart();
     let warning = eventually("the warning is mailed", || {
+        computer.end_minute();
         mailbox
             .new_mail()
             .into_iter()

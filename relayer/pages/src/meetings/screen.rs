@@ -383,7 +383,7 @@ async fn edit_minutes<'a>(
         let new = NewMinutes {
             chair: chair.into(),
             secretary: secretary.into(),
-            notes,
+            notes: notes.or_else(|| Some(record.closing_notes().to_owned())),
             revision,
         };
         let saved = meetings::draw_up_minutes(req.services(), group, meeting.id, new, |content| {

@@ -167,6 +167,28 @@ async fn prepared() -> (Club, Browser) {
     (club, eve)
 }
 
+/// The page's script saves the notes while they are typed, and then posts only the signers.
+#[tokio::test]
+async fn minutes_of_an_online_meeting_keep_closing_notes_that_are_not_sent_again() {
+    let (club, mut eve) = prepared().await;
+    let page = club.at("meetings/1");
+    let swapped = [("chair", "2"), ("secretary", "3")];
+    eve.send_to(&page, "minutes", &swapped).await;
+    let minutes_text = async |eve: &Browser| {
+        let (_, meeting) = eve.api_get(&format!("/api/v1{page}")).await;
+        meeting["minutes"]["text"].as_str().unwrap().to_owned()
+    };
+    assert!(minutes_text(&eve).await.contains("In the barn"));
+
+    let typed = [
+        ("button", "save-record"),
+        ("minutes-notes", "Tea was served"),
+    ];
+    eve.send_to(&page, "minutes", &typed).await;
+    eve.send_to(&page, "minutes", &MINUTES[..2]).await;
+    assert!(minutes_text(&eve).await.contains("Tea was served"));
+}
+
 #[tokio::test]
 async fn no_part_of_a_meeting_with_final_minutes_can_be_deleted() {
     let (club, mut eve) = prepared().await;

@@ -9,6 +9,7 @@ pub(crate) mod diff;
 pub(crate) mod effects;
 pub(crate) mod ended_seats;
 pub(crate) mod holders;
+pub(crate) mod interruptions;
 pub(crate) mod invited_names;
 mod new_members;
 pub(crate) mod offers;

@@ -18,7 +18,7 @@ pub(crate) use folkmoot_services::groups::wording::{
 use folkmoot_services::remote::held_by;
 use folkmoot_words::{Words, say};
 
-use crate::proposals::outages::is_cut_short;
+use super::interruptions::is_cut_short;
 use crate::request::RequestContext;
 use crate::ui::{Bar, Chip, Icon, Meter, Text, Tone};
 

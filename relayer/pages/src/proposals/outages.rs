@@ -4,12 +4,13 @@ use std::ops::Range;
 
 use folkmoot_api::charter::LaterStage;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_protocol::outages::{Decision, Interruption, NOTICEABLE};
+use folkmoot_protocol::outages::{Interruption, NOTICEABLE};
 use folkmoot_rules::{Seconds, Status};
 use folkmoot_services::deciding::cancelled::was_cancelled;
 use folkmoot_words::say;
 
 use super::again;
+use crate::describe::interruptions::interruption;
 use crate::request::RequestContext;
 use crate::ui::Page;
 
@@ -86,35 +87,6 @@ pub(super) async fn on_proposal(page: &mut Page<'_>, group: &Group, proposal: &P
         Some(_) => again::offer(page, group, proposal, sentences.join(" ")).await,
         None => page.warning(sentences.join(" ")),
     }
-}
-
-/// Whether a proposal has passed on the chain, but has no effect because its vote or its review was cut short.
-pub(crate) fn is_cut_short(req: &RequestContext, group: &Group, proposal: &Proposal) -> bool {
-    let view = &proposal.view;
-    let has_passed = matches!(
-        view.status,
-        Status::Delayed { .. } | Status::Passed | Status::Expired
-    );
-    has_passed
-        && view.roll_up.is_none()
-        && matches!(
-            interruption(req, group, proposal),
-            Some(Interruption::Vote | Interruption::Review)
-        )
-}
-
-/// This site's outages don't bind a group on another site.
-fn interruption(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Interruption> {
-    if group.remote().is_some() {
-        return None;
-    }
-    let decision = Decision {
-        group: group.address(),
-        view: &proposal.view,
-        formalities: proposal.formalities(),
-        actions: &proposal.content.actions,
-    };
-    decision.interruption(&req.site.intake.uptime())
 }
 
 /// Returns a sentence for each of the latest suspensions in a period, of a proposal's group and of its reviewers.

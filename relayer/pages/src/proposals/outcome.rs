@@ -5,7 +5,7 @@ use folkmoot_rules::{Outcome, Status};
 use folkmoot_services::groups::wording;
 use folkmoot_words::say;
 
-use super::outages::is_cut_short;
+use crate::describe::interruptions::is_cut_short;
 use crate::describe::status;
 use crate::describe::unpaid::UnpaidReason;
 use crate::request::RequestContext;

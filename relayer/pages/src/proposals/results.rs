@@ -9,8 +9,8 @@ use folkmoot_words::say;
 
 use super::flow::Flow;
 use super::joint::{self, Node};
-use super::outages::is_cut_short;
 use super::outcome::outcome;
+use crate::describe::interruptions::is_cut_short;
 use crate::describe::status;
 use crate::describe::unpaid::UnpaidReason;
 use crate::elections::Count;

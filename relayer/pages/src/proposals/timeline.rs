@@ -10,6 +10,7 @@ use folkmoot_services::remote::held_by;
 use folkmoot_words::say;
 
 use super::group_votes;
+use crate::describe::interruptions::is_cut_short;
 use crate::describe::unpaid::UnpaidReason;
 use crate::describe::{other_sites, own_votes, status};
 use crate::request::RequestContext;
@@ -44,6 +45,10 @@ pub(super) fn of(
         UnpaidReason::AwaitingTransfer => (Progress::Now, req.t("payment-transfer"), String::new()),
         UnpaidReason::Cancelled => (Progress::Done, req.t("cancelled-payment"), String::new()),
     }));
+    if is_cut_short(req, group, proposal) {
+        steps.push((Progress::Stopped, req.t("step-cut-short"), String::new()));
+        return Timeline(steps);
+    }
     if view.status.is_final() && view.status != Status::Passed {
         return Timeline(steps);
     }

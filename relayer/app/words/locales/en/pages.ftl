@@ -284,6 +284,7 @@ step-proposal_amended = New version
 step-consensus_reached = Passed
 step-proposal_rejected = Did not pass
 step-proposal_referred = Sent to the oversight group
+step-cut-short = Not carried out, because it was cut short
 step-unreviewed = Lapsed without a review
 step-house_spoke = Oversight group responded
 step-proposal_withdrawn = Withdrawn

@@ -284,6 +284,7 @@ step-proposal_amended = Nueva versión
 step-consensus_reached = Aprobada
 step-proposal_rejected = No aprobada
 step-proposal_referred = Enviada al grupo supervisor
+step-cut-short = No se ejecuta porque quedó interrumpida
 step-unreviewed = Caducó sin revisión
 step-house_spoke = El grupo supervisor respondió
 step-proposal_withdrawn = Retirada

@@ -236,6 +236,10 @@ fn a_vote_that_an_outage_cut_short_pays_nothing_unless_its_result_was_certain() 
     save_page(&ann, "vote-cut-short");
     let banner = r#"<p class="banner"><span class="pill"><span>cut short<"#;
     assert_has(&ann.html, &[banner]);
+    assert!(
+        ann.html
+            .contains("Not carried out, because it was cut short")
+    );
     for wrong in ["<span>passed</span>", "Result: Passed"] {
         assert!(!ann.html.contains(wrong), "{wrong}: {}", ann.html);
     }

@@ -68,8 +68,8 @@ step('they record income, request a repayment and propose invitations', async ()
 
 step('the repayment is marked as paid, exported and compared with the bank', async () => {
   await secretary.finds(`${page}/books`, 'Mark as paid');
-  const [{ id, details }] = (await json(ben, 'books', 'status', group)).to_pay;
-  assert.ok(details.includes(BANK) && details.join().includes('flour.pdf'));
+  const [{ id, bank_details: bankDetails, receipt }] = (await json(ben, 'books', 'status', group)).to_pay;
+  assert.deepEqual([bankDetails, receipt.name], [BANK, 'flour.pdf']);
   assert.match(await ben('books', 'mark-paid', group, id, 'TX-17'), /No approved payment is waiting/);
   await assert.rejects(ben('books', 'mark-paid', group, id, 'TX-18'), /no payment .* is waiting/);
   assert.match(await ben('books', 'export', group), /Ann Ashgrove.*42\.80.*TX-17/);

@@ -7,7 +7,7 @@ use std::pin::Pin;
 use std::task::{Context, Poll};
 
 use bytes::Bytes;
-use folkmoot_chain::private_files;
+use folkmoot_private_files as private_files;
 use http_body::Frame;
 use tempfile::NamedTempFile;
 

@@ -5,8 +5,9 @@ use std::path::PathBuf;
 use std::sync::OnceLock;
 
 use folkmoot_api::limits::MAX_NAME;
-use folkmoot_chain::{folded, private_files};
+use folkmoot_chain::folded;
 use folkmoot_daemon::config::Home;
+use folkmoot_private_files as private_files;
 
 use crate::input::read_json;
 use crate::{CliError, display};

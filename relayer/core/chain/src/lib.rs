@@ -16,7 +16,6 @@ pub mod in_process;
 pub mod keystore;
 mod node;
 mod node_url;
-pub mod private_files;
 mod rpc;
 mod signer;
 mod text;

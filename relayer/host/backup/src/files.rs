@@ -9,8 +9,8 @@ use std::fs::{self, File, TryLockError};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use folkmoot_chain::private_files;
-pub(crate) use folkmoot_chain::private_files::parent;
+use folkmoot_private_files as private_files;
+pub(crate) use folkmoot_private_files::parent;
 use tempfile::TempDir;
 
 use crate::BackupError;

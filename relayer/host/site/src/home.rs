@@ -4,8 +4,8 @@ use std::fs::{File, TryLockError};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use folkmoot_chain::private_files;
 use folkmoot_daemon::config::Home;
+use folkmoot_private_files as private_files;
 use serde::{Deserialize, Serialize};
 
 use crate::SiteError;

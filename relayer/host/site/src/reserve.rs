@@ -3,7 +3,7 @@
 use std::io::Write;
 
 use folkmoot_backup::Layout;
-use folkmoot_chain::private_files;
+use folkmoot_private_files as private_files;
 use rand::RngCore;
 use tracing::warn;
 

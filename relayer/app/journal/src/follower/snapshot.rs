@@ -8,7 +8,8 @@ use std::io::{self, BufRead, BufReader, BufWriter, Write};
 use std::path::Path;
 use std::sync::Arc;
 
-use folkmoot_chain::{Client, private_files};
+use folkmoot_chain::Client;
+use folkmoot_private_files as private_files;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 

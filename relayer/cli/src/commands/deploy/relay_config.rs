@@ -3,9 +3,9 @@
 use std::path::Path;
 
 use folkmoot_chain::keystore::KeyName;
-use folkmoot_chain::private_files;
 use folkmoot_daemon::config::{Config, Home, UncheckedGroup, example};
 use folkmoot_input::document::{self, Format};
+use folkmoot_private_files as private_files;
 use folkmoot_site::SiteHome;
 
 use crate::CliError;

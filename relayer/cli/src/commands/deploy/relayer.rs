@@ -8,8 +8,9 @@ use cosmwasm_std::Coin;
 use folkmoot_chain::keystore::{
     KeyInfo, KeyKind, KeyName, Keystore, passphrase_of_environment, passphrase_of_file,
 };
-use folkmoot_chain::{private_files, send};
+use folkmoot_chain::send;
 use folkmoot_daemon::config::{Config, GroupAccount, Home, UncheckedGroup};
+use folkmoot_private_files as private_files;
 use folkmoot_site::RELAYER_KEY;
 use secrecy::SecretString;
 

@@ -7,8 +7,9 @@ use clap::Args;
 use cosmos_sdk_proto::cosmos::auth::v1beta1::{Bech32PrefixRequest, Bech32PrefixResponse};
 use cosmos_sdk_proto::cosmos::base::node::v1beta1::{ConfigRequest, ConfigResponse};
 use folkmoot_chain::keystore::{KeyKind, KeyName};
-use folkmoot_chain::{ChainError, Client, Node, private_files};
+use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_daemon::config::{Known, MAX_GROUPS, UncheckedGroup, example};
+use folkmoot_private_files as private_files;
 use serde::Serialize;
 
 use super::check::accounts::how_to_open_account;

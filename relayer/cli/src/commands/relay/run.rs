@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use folkmoot_chain::clock::SystemClock;
-use folkmoot_chain::private_files;
 use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::{self, Signers};
+use folkmoot_private_files as private_files;
 use serde::Serialize;
 
 use crate::args::KeystoreArgs;

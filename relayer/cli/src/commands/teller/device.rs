@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use folkmoot_booth::{Memory, Prepared, TellerCode};
-use folkmoot_chain::private_files;
+use folkmoot_private_files as private_files;
 
 use crate::ballot_box::sender::SenderArgs;
 use crate::output::{print_stderr, sanitize};

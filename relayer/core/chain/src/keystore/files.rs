@@ -5,7 +5,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use super::{KeyName, KeystoreError};
-use crate::private_files;
+use folkmoot_private_files as private_files;
 
 /// The extension of an encrypted key file.
 pub(super) const SECRET: &str = "age";

@@ -119,7 +119,7 @@ fn write_settings(
     if is_chain_closed {
         text.push_str("closed_chain = true\n");
     }
-    folkmoot_chain::private_files::create(&path, text.as_bytes()).map_err(BackupError::io(&path))
+    folkmoot_private_files::create(&path, text.as_bytes()).map_err(BackupError::io(&path))
 }
 
 /// Renames a file along with SQLite's files beside it, and returns its new path if it existed.

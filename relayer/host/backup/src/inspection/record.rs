@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_chain::private_files;
+use folkmoot_private_files as private_files;
 use serde::{Deserialize, Serialize};
 
 use super::problem::{Fault, Item};

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use folkmoot_chain::clock::{self, Clock};
-use folkmoot_chain::private_files;
+use folkmoot_private_files as private_files;
 use tracing::warn;
 
 use super::error::RelayError;

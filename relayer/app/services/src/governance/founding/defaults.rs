@@ -1,6 +1,6 @@
 //! The offices and rules that the wizard gives a new group, in addition to its preset's.
 //!
-//! The REST routes take a whole charter, and the form of release 0.1.1 gets the plain preset. Neither uses these defaults.
+//! The REST routes take a whole charter, and don't use these defaults.
 
 use folkmoot_api::charter::{CharterSpec, Filling};
 use folkmoot_api::special_rules::SpecialRules;

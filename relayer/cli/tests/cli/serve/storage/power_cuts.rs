@@ -8,8 +8,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-use folkmoot_chain::{Node, private_files};
+use folkmoot_chain::Node;
 use folkmoot_group::msg::{ProposalId, ProposalView, QueryMsg};
+use folkmoot_private_files as private_files;
 use harness::browser::Visitor;
 use harness::http::block_on;
 use harness::keys::key_of;

@@ -230,7 +230,6 @@ pub(crate) async fn a_later_list_and_requests_to_join_each_take_one_decision() {
 }
 
 #[tokio::test]
-#[ignore = "slow: a_later_list_and_requests_to_join_each_take_one_decision is the quick test"]
 async fn five_thousand_rows_take_the_same_steps_as_three() {
     let rows = (0..5_000).map(|row| format!("Person Number{row},person{row}@example.org\n"));
     let mut coop = Coop::create("members", &rows.collect::<String>()).await;

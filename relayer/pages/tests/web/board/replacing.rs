@@ -108,7 +108,6 @@ async fn directors_who_lost_but_stayed_in_release_0_1_2_are_replaced_after_the_u
 }
 
 #[tokio::test]
-#[ignore = "slow: directors_who_lost_but_stayed_in_release_0_1_2_are_replaced_after_the_upgrade is the quick test"]
 async fn a_board_that_was_made_smaller_in_release_0_1_2_is_replaced_after_the_upgrade() {
     let mut shop = Box::pin(Shop::on_release_0_1_2()).await;
     shop.resize_board("2").await;

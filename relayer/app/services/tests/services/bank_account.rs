@@ -3,7 +3,7 @@
 use folkmoot_chain::clock::Uptime;
 use folkmoot_rules::Choice;
 use folkmoot_services::books::bank_account::{self, BankAccounts};
-use folkmoot_services::books::{self, DuesTerms};
+use folkmoot_services::books::{self, DuesTerms, bank_details};
 use folkmoot_services::{Caller, Context, Error, restores};
 use folkmoot_wallets::normalize_text_signature;
 use harness::club::NewClub;
@@ -301,4 +301,38 @@ async fn an_outage_gives_members_the_lost_time_to_object() {
         .set_uptime(Box::new(move || uptime.clone()));
     assert_eq!(club.shown_after(3).await, "First");
     assert_eq!(club.shown_after(2).await, "Second");
+}
+
+#[tokio::test]
+async fn an_outage_gives_a_member_the_lost_time_to_cancel_her_new_details() {
+    let club = Club::new().await;
+    let passkey = Passkey::of("Hana");
+    let assertion = passkey.assertion("text", "https://clubs.example.org");
+    let signed = [normalize_text_signature(&passkey.wallet(), &assertion, "text").unwrap()];
+    for details in ["Hana's bank", "A thief"] {
+        let visit = club.site.visit("Hana").await;
+        let (cx, group) = visit.in_group(&club.address);
+        let seat = bank_details::check_change(cx, group, details).unwrap().seat;
+        let saved = bank_details::save(cx, &club.address, seat, details, ("text", &signed));
+        saved.await.unwrap();
+    }
+    club.site.wait(8 * DAY).await;
+    let visit = club.site.visit("Hana").await;
+    let (cx, group) = visit.in_group(&club.address);
+    let uptime = Uptime {
+        outages: std::iter::once(cx.now() - 8 * DAY..cx.now()).collect(),
+        ..Uptime::default()
+    };
+    let restrictions = &cx.registers.restrictions;
+    restrictions.set_uptime(Box::new(move || uptime.clone()));
+
+    let waiting = bank_details::own(cx, group).await.unwrap();
+    assert_eq!(waiting.current.as_deref(), Some("Hana's bank"));
+    assert!(waiting.changes_at > Some(cx.now() + 6 * DAY));
+    bank_details::cancel_change(cx, group).await.unwrap();
+    club.site.wait(8 * DAY).await;
+    let visit = club.site.visit("Hana").await;
+    let (cx, group) = visit.in_group(&club.address);
+    let kept = bank_details::own(cx, group).await.unwrap();
+    assert_eq!(kept.current.as_deref(), Some("Hana's bank"));
 }

@@ -1,5 +1,8 @@
 //! Decisions and waiting periods that end while a site is off, or a group is suspended.
 
+mod members;
+mod seeded;
+
 use harness::browser::{Visitor, save_page};
 use harness::wait::eventually;
 use serde_json::{Value, json};
@@ -119,6 +122,30 @@ impl Groups {
             stage["review"]["asked"].is_object().then_some(())
         });
         (team, funders, payment)
+    }
+
+    /// Returns a joint group in which Ann's vote alone passes a proposal at its deadline, and its member group.
+    fn joint(&self, name: &str) -> (String, String) {
+        let partner = self.create(&format!("Partner of {name}"), &[]);
+        let member = format!("Partner=group:{partner}@3d");
+        let joint = self.create(name, &["--preset", "majority", "--member", &member]);
+        self.decide(&partner, &["join", &partner, &joint, "--lead-time", "3d"]);
+        (joint, partner)
+    }
+
+    /// Returns once the running site has noticed.
+    fn set_suspended(&self, group: &str, is_suspended: bool) {
+        let step = if is_suspended { "suspend" } else { "resume" };
+        eventually("the host's command knows the group", || {
+            let output = self.site.run(&["site", "group", step, group, "--json"]);
+            output.stdout.contains(group).then_some(())
+        });
+        let path = format!("/groups/{group}");
+        let mut ann = self.page_with(&path, "");
+        eventually("the site has noticed", || {
+            let shown = ann.open(&path).html.contains("has suspended this group");
+            (shown == is_suspended).then_some(())
+        });
     }
 
     /// Opens a page as Ann, once it shows this text.
@@ -250,17 +277,14 @@ fn a_vote_that_an_outage_cut_short_pays_nothing_unless_its_result_was_certain() 
 fn a_suspension_cuts_short_the_groups_votes_and_its_reviews() {
     let computer = Computer::trusted_on_day(-16);
     let groups = Groups::on(&computer);
-    let (team, _, reviewed) = groups.with_review();
+    let (team, funders, reviewed) = groups.with_review();
+    let (joint, partner) = groups.joint("Joint");
+    let shared = groups.open_payment(&joint);
     let [suspended, active] = ["Suspended", "Active"].map(|name| groups.pair(name, &[]));
     let payment = groups.open_payment(&suspended);
     let other = groups.open_payment(&active);
-    for name in ["Suspended", "Funders"] {
-        eventually("the host can suspend the group", || {
-            let output = groups
-                .site
-                .run(&["site", "group", "suspend", name, "--json"]);
-            output.stdout.contains("suspended").then_some(())
-        });
+    for group in [&suspended, &funders, &partner] {
+        groups.set_suspended(group, true);
     }
     computer.set_day(0);
     groups.site.wait_until_ready();
@@ -268,12 +292,37 @@ fn a_suspension_cuts_short_the_groups_votes_and_its_reviews() {
     groups.reaches(&active, other, "executed");
     groups.assert_unpaid(&team, reviewed, "during its review");
     groups.assert_unpaid(&suspended, payment, "during its vote");
+    groups.assert_unpaid(&joint, shared, "during its vote");
+    groups.page_with(
+        &format!("/groups/{joint}/proposals/{shared}"),
+        "was suspended from",
+    );
     groups.site.text(&["site", "group", "resume", "Suspended"]);
     groups.assert_unpaid(&suspended, payment, "during its vote");
     let path = format!("/groups/{suspended}/proposals/{payment}");
     let ann = groups.page_with(&path, "Propose again");
     assert_has(&ann.html, &["was suspended from"]);
     save_page(&ann, "vote-while-suspended");
+}
+
+#[test]
+fn a_silent_partner_is_not_removed_while_its_members_couldnt_object() {
+    let computer = Computer::trusted_on_day(-120);
+    let groups = Groups::on(&computer);
+    let (joint, partner) = groups.joint("Joint");
+    let ignored = groups.open(&joint, &["propose", &joint, "--title", "A van"]);
+    groups.reaches(&partner, 2, "open");
+    computer.set_day(-112);
+    groups.reaches(&joint, ignored, "executed");
+    computer.set_day(-10);
+    groups.site.wait_until_ready();
+    let remove = ["propose", &joint, "--title=T", "--remove", "2"];
+    let removal = groups.open(&joint, &remove);
+    computer.sleep_for_days(10);
+    groups.site.wait_until_ready();
+
+    let execute = ["execute", &joint, &removal.to_string(), "--key", "operator"];
+    assert_has(&groups.site.run(&execute).error(), &["during its vote"]);
 }
 
 #[test]

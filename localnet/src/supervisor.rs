@@ -33,6 +33,9 @@ pub struct BlockTime {
 /// Sends a JSON query to the contract at an address, and returns the answer.
 type Query<'a> = &'a dyn Fn(&str, &[u8]) -> Option<Vec<u8>>;
 
+/// Takes an event's type and a contract's address. Returns the events, oldest first, each with its Unix time in seconds.
+type Search<'a> = &'a dyn Fn(&str, &str) -> Vec<(u64, Event)>;
+
 /// A transaction that has run, and can still be undone.
 pub struct Trial<'a> {
     /// The addresses that signed it.
@@ -43,4 +46,6 @@ pub struct Trial<'a> {
     pub query: Query<'a>,
     /// Reads the state as the last block left it.
     pub query_before: Query<'a>,
+    /// Finds a contract's events in earlier blocks.
+    pub earlier_events: Search<'a>,
 }

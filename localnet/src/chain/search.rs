@@ -1,5 +1,6 @@
 //! Searches transactions and blocks by their events.
 
+use cosmwasm_std::{Event, Timestamp};
 use serde_json::{Value, json};
 
 use super::block::{Hash, TxRecord};
@@ -51,6 +52,26 @@ pub fn transactions(
     let txs = txs.filter_map(|position| ledger.tx_at(position));
     let txs: Value = txs.map(|record| render::tx(&record)).collect();
     Ok(json!({"txs": txs, "total_count": total}))
+}
+
+/// Returns a contract's events of one type, oldest first, each with its Unix time in seconds.
+pub(super) fn events(ledger: &Ledger, kind: &str, contract: &str) -> Vec<(u64, Event)> {
+    let is_wanted = |event: &&Event| {
+        let mut attributes = event.attributes.iter();
+        event.ty == kind
+            && attributes.any(|one| is_indexed(kind, &one.key) && one.value == contract)
+    };
+    let mut found = Vec::new();
+    for position in ledger.positions_about(kind, contract, 0..=ledger.height()) {
+        let (Some(tx), Some(block)) = (ledger.tx_at(position), ledger.block(position.height()))
+        else {
+            continue;
+        };
+        let at = Timestamp::from_nanos(block.nanos).seconds();
+        let events = tx.result.events.iter().filter(is_wanted);
+        found.extend(events.map(|event| (at, event.clone())));
+    }
+    found
 }
 
 fn by_hash(ledger: &Ledger, text: &str) -> Option<Position> {

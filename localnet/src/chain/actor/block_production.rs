@@ -10,8 +10,8 @@ use crate::chain::block::{Block, Executed};
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::machine::TxResult;
 use crate::chain::persistence::outages;
-use crate::chain::query;
 use crate::chain::tx::DecodedTx;
+use crate::chain::{query, search};
 use crate::supervisor::Trial;
 
 impl Actor {
@@ -59,6 +59,7 @@ impl Actor {
                 let read = || query::contract(machine, address, message).ok();
                 machine.journal.without_open_block(read)
             },
+            earlier_events: &|kind, address| search::events(&self.ledger, kind, address),
         };
         supervisor.admit(&trial).map_err(refused)?;
         Ok(result)

@@ -8,9 +8,11 @@ use folkmoot_api::action::Action;
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_api::limits::STAKE_NOTICE_SECONDS;
-use folkmoot_api::msg::{BooksStep, ExecuteMsg, ProposalView};
+use folkmoot_api::msg::{AskView, BallotView, BooksStep, Cast, ExecuteMsg, ProposalView};
 use folkmoot_chain::clock::Uptime;
-use folkmoot_rules::{Fallback, Later, Outcome, Phase, Review, Rounds, Seconds, reached, stand};
+use folkmoot_rules::{
+    Fallback, Later, Outcome, Phase, Review, Rounds, Seconds, Signal, reached, stand,
+};
 
 /// A shorter outage, such as a restart, matters only to a period that is itself very short.
 pub const NOTICEABLE: Seconds = Seconds::minutes(60);
@@ -62,12 +64,16 @@ pub struct Decision<'a> {
     pub formalities: Option<&'a Formalities>,
     /// Empty for a mirror.
     pub actions: &'a [Action],
+    /// The member groups that can vote. Only those that have ever been suspended matter.
+    pub asks: &'a [AskView],
+    /// These need only include the ballots of `asks`.
+    pub ballots: &'a [BallotView],
 }
 
-impl Decision<'_> {
+impl<'a> Decision<'a> {
     /// Returns why the site doesn't execute the proposal, or doesn't cast a mirror's vote.
     pub fn interruption(&self, uptime: &Uptime) -> Option<Interruption> {
-        let outages = uptime.outages_of(self.group);
+        let outages = uptime.outages_of_any(self.absent_groups().chain([self.group]));
         if self.view.origin.is_mirror() {
             // Any other result is no Yes.
             let is_withheld = self.view.outcome == Outcome::Passed
@@ -97,10 +103,30 @@ impl Decision<'_> {
         waits.then_some(Interruption::WaitingPeriod)
     }
 
+    /// Returns the member groups that have cast no vote.
+    pub fn absent_groups(&self) -> impl Iterator<Item = &'a str> {
+        let ballots = self.ballots;
+        let absent = self.asks.iter().filter(move |ask| {
+            let mut own = ballots.iter().filter(|ballot| ballot.seat == ask.seat);
+            !own.any(is_groups_vote)
+        });
+        absent.map(|ask| ask.group.as_str())
+    }
+
+    /// Whether this may be a removal of silent partners. They are outside its electorate, but any ballot of theirs
+    /// stops it, so its result is never certain before the deadline.
+    fn may_remove_silent_groups(&self) -> bool {
+        let removes = |action: &Action| matches!(action, Action::RemoveSeat { .. });
+        !self.view.early_finish && !self.actions.is_empty() && self.actions.iter().all(removes)
+    }
+
     fn has_interrupted_vote(&self, outages: &[Range<u64>], now: u64) -> bool {
         let period = self.voting_period(now);
         if !is_interrupted(&period, outages) {
             return false;
+        }
+        if self.may_remove_silent_groups() {
+            return true;
         }
         let mut rounds = Rounds {
             resolved_at: None,
@@ -147,6 +173,10 @@ impl Decision<'_> {
     }
 }
 
+fn is_groups_vote(view: &BallotView) -> bool {
+    matches!(&view.cast, Cast::Upstream { ballot, .. } if ballot.signal() != Signal::NotCast)
+}
+
 const fn stops_a_decision(action: &Action) -> bool {
     matches!(action, Action::Veto { .. } | Action::Rescind { .. })
 }
@@ -165,6 +195,21 @@ pub fn delays_books_step(uptime: &Uptime, group: &str, step: &BooksStep) -> bool
 /// Whether a group's waiting period was interrupted, and its members haven't had the lost time again yet.
 pub fn is_extended(uptime: &Uptime, group: &str, period: &Range<u64>) -> bool {
     end_of_wait(period, &uptime.outages_of(group)) > period.end.max(uptime.now)
+}
+
+/// Whether a change has taken effect by time alone, and its member has yet to get the lost time. `notices` are the
+/// waiting periods of her changes, oldest first. She corrects a change with another, which is waited for too.
+pub fn awaits_correction(uptime: &Uptime, group: &str, notices: &[Range<u64>]) -> bool {
+    let outages = uptime.outages_of(group);
+    let mut until = 0;
+    for notice in notices {
+        let end = end_of_wait(notice, &outages);
+        let was_cut_short = notice.end < end && notice.end <= uptime.now;
+        if was_cut_short || notice.start < until {
+            until = until.max(end);
+        }
+    }
+    uptime.now < until
 }
 
 /// Returns the end of a waiting period. An interrupted one lasts until members have had its whole length.
@@ -244,6 +289,27 @@ mod tests {
             (vec![hours(190, 300), hours(305, 315)], 320),
         ] {
             assert_eq!(end_of_wait(&wait, &outages), end * 3_600, "{outages:?}");
+        }
+    }
+
+    #[test]
+    fn a_correction_that_begins_in_the_lost_time_is_waited_for() {
+        let hours = |from: u64, to: u64| from * 3_600..to * 3_600;
+        let cut_short = hours(100, 200);
+        for (later, now, expected) in [
+            (hours(900, 1_000), 349, true),
+            (hours(900, 1_000), 350, false),
+            (hours(340, 440), 439, true),
+            (hours(360, 460), 400, false),
+        ] {
+            let uptime = Uptime {
+                outages: std::iter::once(hours(150, 300)).collect(),
+                now: now * 3_600,
+                ..Uptime::default()
+            };
+            let notices = [cut_short.clone(), later];
+            let found = awaits_correction(&uptime, "group", &notices);
+            assert_eq!(found, expected, "{notices:?} at hour {now}");
         }
     }
 }

@@ -27,14 +27,31 @@ pub(crate) fn interruption(
     group: &Group,
     proposal: &Proposal,
 ) -> Option<Interruption> {
-    if group.remote().is_some() {
+    let uptime = req.site.intake.uptime();
+    if group.remote().is_some() || uptime.is_unbroken() {
         return None;
     }
-    let decision = Decision {
+    with_decision(group, proposal, |decision| decision.interruption(&uptime))
+}
+
+/// Returns the addresses of the member groups that have cast no vote.
+pub(crate) fn absent_groups(group: &Group, proposal: &Proposal) -> Vec<String> {
+    with_decision(group, proposal, |decision| {
+        decision.absent_groups().map(str::to_owned).collect()
+    })
+}
+
+fn with_decision<T>(group: &Group, proposal: &Proposal, read: impl FnOnce(Decision<'_>) -> T) -> T {
+    let asks = &proposal.asks;
+    let ballots = asks
+        .iter()
+        .filter_map(|ask| group.ballot(proposal, ask.seat));
+    read(Decision {
         group: group.address(),
         view: &proposal.view,
         formalities: proposal.formalities(),
         actions: &proposal.content.actions,
-    };
-    decision.interruption(&req.site.intake.uptime())
+        asks,
+        ballots: &ballots.collect::<Vec<_>>(),
+    })
 }

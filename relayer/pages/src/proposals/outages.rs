@@ -10,7 +10,7 @@ use folkmoot_services::deciding::cancelled::was_cancelled;
 use folkmoot_words::say;
 
 use super::again;
-use crate::describe::interruptions::interruption;
+use crate::describe::interruptions::{absent_groups, interruption};
 use crate::request::RequestContext;
 use crate::ui::Page;
 
@@ -89,7 +89,7 @@ pub(super) async fn on_proposal(page: &mut Page<'_>, group: &Group, proposal: &P
     }
 }
 
-/// Returns a sentence for each of the latest suspensions in a period, of a proposal's group and of its reviewers.
+/// Returns a sentence for each of the latest suspensions in a period, of any group that could have answered.
 fn suspensions_in(
     req: &RequestContext,
     group: &Group,
@@ -107,7 +107,9 @@ fn suspensions_in(
             LaterStage::Delay { .. } => None,
         });
     let mut sentences = Vec::new();
-    for address in reviewers.chain([group.address()]) {
+    let absent = absent_groups(group, proposal);
+    let voters = absent.iter().map(String::as_str).chain([group.address()]);
+    for address in reviewers.chain(voters) {
         let all = uptime.suspensions_of(address).into_iter().rev();
         let overlapping = all.filter(|one| one.start <= period.end && period.start < one.end);
         sentences.extend(overlapping.take(MAX_LISTED).map(|one| {

@@ -141,10 +141,10 @@ impl Groups {
             output.stdout.contains(group).then_some(())
         });
         let path = format!("/groups/{group}");
-        let mut ann = self.page_with(&path, "");
+        let mut visitor = Visitor::at(&self.site.addresses.api);
         eventually("the site has noticed", || {
-            let shown = ann.open(&path).html.contains("has suspended this group");
-            (shown == is_suspended).then_some(())
+            let is_closed = visitor.open(&path).status != 200;
+            (is_closed == is_suspended).then_some(())
         });
     }
 

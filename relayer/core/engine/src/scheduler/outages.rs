@@ -51,11 +51,18 @@ async fn is_interrupted(context: &Context, uptime: &Uptime, job: &Job) -> Result
     } else {
         contract.content(number).await?.actions
     };
+    let (mut asks, mut ballots) = (Vec::new(), Vec::new());
+    if view.group_electorate.seats > 0 && !uptime.suspensions.is_empty() {
+        asks = contract.asks(number).await?;
+        ballots = contract.ballots(number).await?;
+    }
     let decision = Decision {
         group,
         view: &view,
         formalities: formalities.as_ref(),
         actions: &actions,
+        asks: &asks,
+        ballots: &ballots,
     };
     Ok(decision.interruption(uptime).is_some())
 }

@@ -7,6 +7,7 @@ pub(crate) mod catch_up;
 mod files;
 pub(crate) mod guard;
 mod health;
+mod silence;
 mod site_clock;
 pub(crate) mod sources;
 mod supervisor;

@@ -16,48 +16,74 @@ use crate::books::common::custody::bank_of;
 use crate::books::common::input::{check_bank_details, invalid};
 use crate::books::common::second_member::require_session;
 
+struct Row {
+    announced_at: i64,
+    holds_from: i64,
+    details: String,
+    wallet: String,
+}
+
+/// Returns the Unix time at which stored details apply, once any outage in their wait is made up for.
+fn applies_at(cx: Context<'_>, group: &Group, announced_at: i64, holds_from: i64) -> u64 {
+    let wait = announced_at.cast_unsigned()..holds_from.cast_unsigned();
+    cx.registers
+        .restrictions
+        .end_of_wait(group.address(), &wait)
+}
+
+async fn rows(cx: Context<'_>, group: &Group, seat: SeatId) -> sqlx::Result<Vec<Row>> {
+    let select = sqlx::query_as(
+        "SELECT announced_at, holds_from, details, wallet FROM bank_details WHERE grp = $1 AND seat = $2 \
+         ORDER BY holds_from",
+    );
+    let select = select.bind(group.address()).bind(i64::from(seat.0));
+    let rows = select.fetch_all(cx.db.readers()).await?;
+    let row = |(announced_at, holds_from, details, wallet)| Row {
+        announced_at,
+        holds_from,
+        details,
+        wallet,
+    };
+    Ok(rows.into_iter().map(row).collect())
+}
+
 /// Returns the details that a current key of the seat has signed. A recovery therefore clears what a thief has set.
 pub(crate) async fn load(
     cx: Context<'_>,
     group: &Group,
     seat: &SeatView,
 ) -> Result<BankDetails, Error> {
-    let rows = sqlx::query_as(
-        "SELECT holds_from, details, wallet FROM bank_details WHERE grp = $1 AND seat = $2 ORDER BY holds_from",
-    );
-    let rows = rows.bind(group.address()).bind(i64::from(seat.seat.0));
-    let rows: Vec<(i64, String, String)> = rows.fetch_all(cx.db.readers()).await?;
+    let mut rows = rows(cx, group, seat.seat).await?;
+    rows.retain(|row| seat.holder.keys().contains(&row.wallet.as_str()));
     let mut saved = BankDetails::default();
-    for (from, details, _) in rows
-        .into_iter()
-        .filter(|(.., key)| seat.holder.keys().contains(&key.as_str()))
-    {
-        match from.cast_unsigned() {
-            from if from <= cx.now() => saved.current = Some(details),
-            from => (saved.changes_at, saved.announced) = (Some(from), details),
+    for row in rows {
+        match applies_at(cx, group, row.announced_at, row.holds_from) {
+            from if from <= cx.now() => saved.current = Some(row.details),
+            from => (saved.changes_at, saved.announced) = (Some(from), row.details),
         }
     }
     Ok(saved)
 }
 
 /// Returns the Unix time at which a member's announced details take effect. A round of mail reads the group's few
-/// announcements once.
+/// changes once.
 pub(crate) async fn announced_change(
     cx: Context<'_>,
     group: &Group,
     seat: &SeatView,
 ) -> Result<Option<u64>, Error> {
-    let (address, now) = (group.address(), cx.now());
-    let select = sqlx::query_scalar::<_, i64>(
-        "SELECT seat FROM bank_details WHERE grp = $1 AND holds_from > $2",
+    let address = group.address();
+    let select = sqlx::query_as::<_, (i64, i64, i64)>(
+        "SELECT seat, announced_at, holds_from FROM bank_details WHERE grp = $1 AND announced_at < holds_from",
     );
-    let select = select.bind(address).bind(now.cast_signed());
-    let key = format!("bank-details/{address}/{now}");
-    let seats = cx
-        .db
-        .cached(key, Box::pin(select.fetch_all(cx.db.readers())))
-        .await?;
-    if !seats.contains(&i64::from(seat.seat.0)) {
+    let select = select.bind(address).fetch_all(cx.db.readers());
+    let key = format!("bank-details/{address}");
+    let changes = cx.db.cached(key, Box::pin(select)).await?;
+    let is_waiting = |&(number, announced_at, holds_from): &(i64, i64, i64)| {
+        number == i64::from(seat.seat.0)
+            && applies_at(cx, group, announced_at, holds_from) > cx.now()
+    };
+    if !changes.iter().any(is_waiting) {
         return Ok(None);
     }
     Ok(load(cx, group, seat).await?.changes_at)
@@ -110,8 +136,8 @@ pub async fn save(
         None => cx.now(),
     };
     let insert = sqlx::query(
-        "INSERT INTO bank_details (grp, seat, holds_from, details, wallet, proof) VALUES ($1, $2, $3, $4, $5, $6) \
-         ON CONFLICT (grp, seat, holds_from) DO UPDATE SET details = $4, wallet = $5, proof = $6",
+        "INSERT INTO bank_details (grp, seat, holds_from, details, wallet, proof, announced_at) \
+         VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (grp, seat, holds_from) DO UPDATE SET details = $4, wallet = $5, proof = $6",
     );
     let insert = insert
         .bind(group.address())
@@ -120,19 +146,25 @@ pub async fn save(
         .bind(details);
     let insert = insert
         .bind(signer)
-        .bind(json!({ "text": text, "signatures": signatures }).to_string());
+        .bind(json!({ "text": text, "signatures": signatures }).to_string())
+        .bind(cx.now().cast_signed());
     insert.execute(cx.db.writer()).await?;
     Ok(())
 }
 
 async fn cancel(cx: Context<'_>, group: &Group, seat: SeatId) -> Result<(), Error> {
-    let delete =
-        sqlx::query("DELETE FROM bank_details WHERE grp = $1 AND seat = $2 AND holds_from > $3");
-    let delete = delete
-        .bind(group.address())
-        .bind(i64::from(seat.0))
-        .bind(cx.now().cast_signed());
-    delete.execute(cx.db.writer()).await?;
+    for row in rows(cx, group, seat).await? {
+        if applies_at(cx, group, row.announced_at, row.holds_from) > cx.now() {
+            let delete = sqlx::query(
+                "DELETE FROM bank_details WHERE grp = $1 AND seat = $2 AND holds_from = $3",
+            );
+            let delete = delete
+                .bind(group.address())
+                .bind(i64::from(seat.0))
+                .bind(row.holds_from);
+            delete.execute(cx.db.writer()).await?;
+        }
+    }
     Ok(())
 }
 

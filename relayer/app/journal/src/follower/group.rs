@@ -23,8 +23,6 @@ pub(super) struct FollowedGroup {
     pub is_balanced: bool,
     /// Whether nothing has changed since [`FollowedGroup::archive`] last ran.
     pub is_archived: bool,
-    /// Whether the stored rows are those of an earlier release, and must all be replaced.
-    pub has_earlier_layout: bool,
     pub history: History,
     pub state: Option<State>,
     pub stamp: Stamp,
@@ -51,12 +49,7 @@ impl FollowedGroup {
                 history.ballots.take_from(proposal, &mut patterns);
             }
         });
-        let Some(Stored {
-            state,
-            stamp,
-            has_earlier_layout,
-        }) = stored
-        else {
+        let Some(Stored { state, stamp }) = stored else {
             return Self::default();
         };
         let has_turn = state.about.roles.iter().any(|role| role.next.is_some());
@@ -72,7 +65,6 @@ impl FollowedGroup {
             ..Stale::default()
         };
         Self {
-            has_earlier_layout,
             history,
             unsettled: state.unsettled_at(stamp.at),
             state: Some(state),

@@ -65,7 +65,7 @@ impl Follower {
         // A contract emits no event when its admin is removed.
         stale.about |= stale.notices && !state.about.group.sealed;
         stale.notices &= stale.about || !state.about.reviewed.is_empty();
-        (!stale.is_empty() || group.has_earlier_layout).then_some(stale)
+        (!stale.is_empty()).then_some(stale)
     }
 
     fn reusable_state(&self, address: &str, stale: &Stale) -> Option<&State> {
@@ -119,9 +119,7 @@ impl Follower {
             .collect();
         self.store_events(&derived).await?;
         // The row of a proposal that has become unreadable must be deleted, which only a full rewrite does.
-        let before = before
-            .filter(|before| state.unreadable.is_subset(&before.unreadable))
-            .filter(|_| !group.has_earlier_layout);
+        let before = before.filter(|before| state.unreadable.is_subset(&before.unreadable));
         let mut archived = group.history.ballots.clone();
         archived.retain(|id| !stale.all && !stale.proposals.contains(id));
         if before.is_none() {
@@ -138,7 +136,6 @@ impl Follower {
             .await?;
         let group = self.followed(address).await?;
         group.is_balanced &= !stale.all;
-        group.has_earlier_layout = false;
         group.is_searched = false;
         (group.history.ballots, group.is_archived) = (archived, false);
         group.unsettled = state.unsettled_at(stamp.at);

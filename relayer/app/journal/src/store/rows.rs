@@ -9,7 +9,8 @@
 //! | `electorate/7` | The seats that can vote on proposal 7 |
 //! | `delegations` | All delegations |
 //!
-//! Earlier releases kept these lists inside the rows `seats`, `proposals/7` and `about`. Such rows can still be read.
+//! The rows only copy the chain. Those of another layout have another stamp, so the group is read again and they are
+//! replaced.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
@@ -20,7 +21,7 @@ use folkmoot_protocol::seats::{OfSeat, SeatMap, chunk_number};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use super::seats_row::{FullRow, SeatsRow};
+use super::seats_row::SeatsRow;
 use crate::error::JournalError;
 use crate::model::seats::{SeatSet, Seats};
 use crate::model::state::{About, Books, Proposal, State};
@@ -28,8 +29,6 @@ use crate::store::{Row, Store};
 
 /// The row that records when the others were read.
 pub(crate) const STAMP: &str = "stamp/2";
-/// The stamp of earlier releases. They find none among today's rows, and so never mistake those for a whole state.
-const EARLIER_STAMP: &str = "stamp";
 /// The body of a chunk that has lost all its entries. It means the same as a missing row.
 pub(crate) const EMPTY_CHUNK: &str = "[]";
 const ABOUT: &str = "about";
@@ -216,8 +215,6 @@ fn without_lists(proposal: &Proposal) -> Proposal {
 pub(crate) struct Stored {
     pub(crate) state: State,
     pub(crate) stamp: Stamp,
-    /// Whether an earlier release wrote the rows, so that the next save must replace them all.
-    pub(crate) has_earlier_layout: bool,
 }
 
 /// Decodes a state. Returns `None` if a row is missing or has another format, and the group is then read again.
@@ -225,20 +222,14 @@ pub(crate) struct Stored {
 /// Each proposal goes through `shrink` before the next is parsed, so that a long history is never fully in memory.
 pub(crate) fn state(rows: Vec<Row>, mut shrink: impl FnMut(&mut Arc<Proposal>)) -> Option<Stored> {
     let mut parts = Parts::of(rows);
-    let has_earlier_layout = parts.0.contains_key(EARLIER_STAMP);
-    let stamp = match (has_earlier_layout, parts.0.contains_key(STAMP)) {
-        // Two releases have written to the same rows.
-        (true, true) => return None,
-        (true, false) => parts.take(EARLIER_STAMP)?,
-        (false, _) => parts.take(STAMP)?,
-    };
+    let stamp = parts.take(STAMP)?;
     let mut proposals = BTreeMap::new();
     for body in parts.take_under(PROPOSALS) {
         let mut proposal = Arc::new(parts.proposal(&body)?);
         shrink(&mut proposal);
         proposals.insert(proposal.view.proposal, proposal);
     }
-    let mut row = parts.take::<SeatsRow>(SEATS)?.into_full();
+    let mut row: SeatsRow = parts.take(SEATS)?;
     let state = State {
         about: Arc::new(parts.about()?),
         seats: Arc::new(parts.seats(&mut row)?),
@@ -254,11 +245,7 @@ pub(crate) fn state(rows: Vec<Row>, mut shrink: impl FnMut(&mut Arc<Proposal>)) 
         proposals,
         unreadable: parts.take("unreadable")?,
     };
-    Some(Stored {
-        state,
-        stamp,
-        has_earlier_layout,
-    })
+    Some(Stored { state, stamp })
 }
 
 /// The rows that haven't been decoded yet, by name.
@@ -308,13 +295,12 @@ impl Parts {
         Some(about)
     }
 
-    fn seats(&mut self, row: &mut FullRow) -> Option<Seats> {
+    fn seats(&mut self, row: &mut SeatsRow) -> Option<Seats> {
         let mut seats = Seats {
-            keys: take(&mut row.keys).into_iter().collect(),
             departures: take(&mut row.departures),
             batches: take(&mut row.batches),
             silent: take(&mut row.silent),
-            ..take(&mut row.all).into()
+            ..Vec::new().into()
         };
         for body in self.take_under(SEATS) {
             for seat in serde_json::from_str::<Vec<SeatView>>(&body).ok()? {

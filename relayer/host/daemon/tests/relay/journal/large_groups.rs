@@ -171,7 +171,7 @@ async fn each_change_costs_a_few_queries_and_rows() {
 }
 
 #[tokio::test]
-async fn the_rows_of_earlier_releases_open_whole_and_are_replaced() {
+async fn the_rows_of_earlier_releases_are_replaced_from_the_chain() {
     let club = Club::founded().await;
     club.pays(30).await;
     let mut kept = club.journal("live", &club.world.client).await;
@@ -198,7 +198,7 @@ async fn the_rows_of_earlier_releases_open_whole_and_are_replaced() {
         .unwrap();
 
     let mut upgraded = club.journal("live", &club.world.client).await;
-    assert_eq!(upgraded.follower.model().groups[&club.group].state, state);
+    assert_eq!(upgraded.group().await.state, state);
     upgraded.assert_consistent().await;
     let rows = upgraded.store.rows(&club.group).await.unwrap();
     assert!(rows.iter().all(|row| row.part != "stamp"));

@@ -108,14 +108,12 @@ async fn handle_first(
         return (operation.handler)(req, body).await;
     }
     let tokens = &req.site.tokens;
-    if tokens.get::<Handled>(request, req.clock()).await?.is_some() {
+    if !tokens
+        .claim(request, &Handled {}, req.from, req.clock())
+        .await?
+    {
         return Err(Refusal::conflict("already-done"));
     }
-    // An expired mark may not have been deleted yet.
-    tokens.remove(&id_of(request)).await?;
-    tokens
-        .put_as(request, &Handled {}, req.from, req.clock())
-        .await?;
     let response = (operation.handler)(req, body).await;
     if response.is_err() {
         tokens.remove(&id_of(request)).await?;

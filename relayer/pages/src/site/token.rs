@@ -35,7 +35,18 @@ impl Tokens {
         from: ClientAddr,
         now: u64,
     ) -> Result<(), Refusal> {
-        Ok(self.0.put(token, value, from.0, now).await?)
+        self.0.put(token, value, from.0, now).await?;
+        Ok(())
+    }
+
+    pub(crate) async fn claim<T: Expiring>(
+        &self,
+        token: &str,
+        value: &T,
+        from: ClientAddr,
+        now: u64,
+    ) -> Result<bool, Refusal> {
+        Ok(self.0.claim(token, value, from.0, now).await?)
     }
 
     pub(crate) async fn count_from<T: Expiring>(

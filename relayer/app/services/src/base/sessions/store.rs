@@ -112,17 +112,31 @@ impl TokenStore {
             .await?)
     }
 
-    /// Stores a value under a token, unless that token is in use.
+    /// Like [`Self::put`], but replaces a value that has expired. Of several processes that try at once, one succeeds.
+    pub async fn claim<T: Expiring>(
+        &self,
+        token: &str,
+        value: &T,
+        from: Option<IpAddr>,
+        now: u64,
+    ) -> Result<bool, Error> {
+        let delete = sqlx::query("DELETE FROM tokens WHERE id = $1 AND expires_at <= $2");
+        let delete = delete.bind(id_of(token)).bind(now.cast_signed());
+        delete.execute(self.db.writer()).await?;
+        self.put(token, value, from, now).await
+    }
+
+    /// Stores a value under a token, unless that token is in use. Returns whether it did.
     pub async fn put<T: Expiring>(
         &self,
         token: &str,
         value: &T,
         from: Option<IpAddr>,
         now: u64,
-    ) -> Result<(), Error> {
+    ) -> Result<bool, Error> {
         let body = to_json(value)?;
         let mut write = Write::begin(&self.db, value.needs_sync()).await?;
-        sqlx::query(
+        let inserted = sqlx::query(
             "INSERT INTO tokens (id, kind, quota, bytes, body, client, started_at, expires_at) \
              VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
         )
@@ -141,7 +155,8 @@ impl TokenStore {
             let evict = sqlx::query(EVICT).bind(value.quota());
             evict.execute(write.connection()).await?;
         }
-        Ok(write.finish().await?)
+        write.finish().await?;
+        Ok(inserted.rows_affected() > 0)
     }
 
     pub async fn get<T: Expiring>(&self, token: &str, now: u64) -> Result<Option<T>, Error> {

@@ -88,7 +88,8 @@ impl Registration {
             pause,
         };
         let store = TokenStore::new(db.clone());
-        store.put(&random_token(), &heartbeat, None, clock).await
+        store.put(&random_token(), &heartbeat, None, clock).await?;
+        Ok(())
     }
 }
 

@@ -376,6 +376,17 @@ impl Club {
         query.bind(text).fetch_one(&db).await.unwrap()
     }
 
+    /// Changes the web app's database, as an earlier release would have.
+    async fn writes(&self, statement: &'static str) {
+        let file = self.config.database.with_extension("pages.sqlite");
+        let url = match &self.config.postgres {
+            Some(Secret(url)) => url.clone(),
+            None => format!("sqlite://{}", file.display()),
+        };
+        let db = sqlx::AnyPool::connect(&url).await.unwrap();
+        sqlx::query(statement).execute(&db).await.unwrap();
+    }
+
     /// Returns the browser of a member who has signed in.
     async fn member(&self, name: &'static str) -> Browser {
         let mut browser = Browser::of(&self.relay, name).await;

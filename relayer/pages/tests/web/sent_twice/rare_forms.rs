@@ -1,17 +1,21 @@
 //! Repeats the forms about money and members that no other test takes to their success.
 
+use cosmwasm_std::coin;
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_rules::Choice;
 use harness::browser::repeating;
 use serde_json::json;
 
 use crate::books::form;
 use crate::books_steps::{Books, column};
 use crate::first_officers::site;
-use crate::joint_steps::today;
+use crate::joint_steps::{pay, today};
 use crate::member_list::with_absent_members;
 use crate::partner_checks::{funded_with_votes_by_members, request_payment};
 use crate::recovery::ann_stakes;
 use crate::two_sites::TwoSites;
-use crate::venture::at;
+use crate::venture::{Venture, at};
 use crate::{Browser, Club, DAY, between, ethereum};
 
 /// Plays a story while its members repeat these forms.
@@ -212,5 +216,88 @@ fn each_form_about_coins_prepares_one_text_to_sign() {
             ann.send_to(&club.at(page), "review", &answers).await;
             assert!(ann.path.starts_with("/sign/"), "{page}: {}", ann.main());
         }
+    });
+}
+
+#[test]
+fn a_share_of_a_funding_cycle_is_settled_and_paid_once() {
+    play(&["do/settle", "do/pay-claim"], async {
+        let club = Club::open().await;
+        let (world, group) = (&club.world, &club.group);
+        ann_stakes(&club).await;
+        let amount = coin(1_250, "ustake");
+        world
+            .call("Ann", group, &ExecuteMsg::Pledge { amount })
+            .await
+            .unwrap();
+        let cycle = Action::OpenCycle {
+            denom: "ustake".to_owned(),
+            ends_at: world.now().await + 10 * DAY,
+        };
+        let proposal = world.propose("Ann", group, "A cycle", vec![cycle]).await;
+        world.vote("Ann", group, proposal, Choice::Yes).await;
+        for name in ["Eve", "Fay"] {
+            let receipt = world
+                .cast(&club.relay, name, group, proposal, Choice::Yes)
+                .await;
+            world.final_receipt(&club.relay, &receipt).await;
+        }
+        for days in [4, 7] {
+            club.waits_until(world.now().await + days * DAY).await;
+        }
+
+        let ann = world.address("Ann");
+        let before = world.balance(&ann).await;
+        let mut eve = club.member("Eve").await;
+        for (page, seat) in [("do/settle", "1 ustake"), ("do/pay-claim", "seat 1 ustake")] {
+            eve.send_to(&club.at(page), "review", &[("seat", seat)])
+                .await;
+            club.while_polling(eve.sign()).await;
+            club.settles().await;
+        }
+        assert_eq!(world.balance(&ann).await, before + 1_250);
+    });
+}
+
+#[test]
+fn a_debt_from_before_an_upgrade_is_confirmed_once() {
+    play(&["confirm-debt"], async {
+        let (site, mut hikers, mut swimmers) = Venture::funded().await;
+        site.leave(&site.swimmers, &mut swimmers, "$200").await;
+        pay(&mut hikers[0], "Pay $200").await;
+        site.act(
+            &mut hikers[0],
+            &at(&site.venture, "books/close"),
+            "review",
+            &[],
+        )
+        .await;
+        site.pass_in(&site.hikers, &mut hikers).await;
+        let charge = [
+            ("amount", "90"),
+            ("income-for", "Fee"),
+            ("date", "2025-12-31"),
+        ];
+        site.act(
+            &mut hikers[0],
+            &at(&site.venture, "books"),
+            "record-charge",
+            &charge,
+        )
+        .await;
+        let later = site.club.world.now().await + 30 * DAY;
+        site.club.waits_until(later).await;
+        let upgrade = "INSERT INTO books_settings VALUES ('', 'balances-since', '4000000000')";
+        site.club.writes(upgrade).await;
+
+        let page = format!("books/balances/{}", site.venture);
+        for (treasurer, club) in [
+            (&mut hikers[0], &site.hikers),
+            (&mut swimmers[0], &site.swimmers),
+        ] {
+            let id = form(treasurer.open(&at(club, &page)).await, "confirm-debt");
+            treasurer.send(&id, &[]).await.lacks("form-confirm-debt");
+        }
+        swimmers[0].open("/").await.shows(200, "Settle your group");
     });
 }

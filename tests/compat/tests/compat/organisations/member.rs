@@ -43,6 +43,12 @@ impl<'a> Member<'a> {
         block_on(self.browser.open(path)).shows(200, text);
     }
 
+    /// Sends a form of one of the group's pages.
+    pub fn send(&mut self, group: &str, page: &str, form: &str, fields: &[(&str, &str)]) {
+        let path = format!("/groups/{}/{page}", self.site.group(group));
+        block_on(self.browser.send_to(&path, form, fields));
+    }
+
     fn path(&self, group: &str, route: &str) -> String {
         format!("/api/v1/groups/{}/{route}", self.site.group(group))
     }

@@ -8,6 +8,7 @@ mod meetings;
 mod member;
 mod member_list;
 
+use harness::browser::repeating;
 use harness::mailbox::Mailbox;
 use harness::wait::until;
 use serde_json::json;
@@ -118,6 +119,28 @@ fn two_officers_say_who_is_a_member_and_the_treasurer_adds_the_missed_dues() {
     }
     assert_eq!(bo.items("riverside", "register").len(), 7);
     assert!(!bo.inbox().to_string().contains("Check who is a member"));
+}
+
+#[test]
+fn the_form_that_says_who_is_a_member_has_its_effect_once() {
+    let (site, _mailbox) = start(Release::named("80006bb4"));
+    let mut bo = Member::signed_in(&site, "Bo");
+    let accounts = Member::signed_in(&site, "Ada").items("riverside", "books/accounts");
+    let nora = accounts
+        .iter()
+        .find(|account| account["name"] == "Nora Weiss");
+    let number = nora.unwrap()["member"].to_string();
+    let tick = format!("listed-members-{number}");
+    repeating(&["check-members"], || {
+        let fields = [("shown", &*number), (&*tick, "on")];
+        bo.send("riverside", "member-list", "check-members", &fields);
+    });
+    let waiting = bo.get("riverside", "member-list/waiting");
+    assert_eq!(
+        waiting["requests"].as_array().unwrap().len(),
+        1,
+        "{waiting}"
+    );
 }
 
 #[test]

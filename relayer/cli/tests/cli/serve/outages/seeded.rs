@@ -50,6 +50,7 @@ fn open_payments(groups: &Groups, dice: &Dice) -> Vec<Payment> {
 }
 
 /// Returns how many payments had to be made, and how many had to be held back.
+#[expect(clippy::print_stdout, reason = "a failed test shows its history")]
 fn live_a_week(seed: u64) -> (usize, usize) {
     let dice = Dice::new(seed);
     let computer = Computer::trusted_on_day(-20);

@@ -74,7 +74,10 @@ found_on_site() {
   rm -f "$work/cookies"
   setup=/setup/$(basename "$(cat "$(jq -r .setup_link_file "$work/relay.out")")")/founder
   sign_in "$setup" "$(wallet_of ann)" "$(printf '%064x' 1)"
-  submit "$setup" finish-setup
+  # A release without restore codes shows none, and ignores both fields.
+  browser -f -o "$work/body" "$api$setup"
+  submit "$setup" finish-setup "shown=$(sed -n 's/.*name="shown" value="\([^"]*\).*/\1/p' "$work/body")" \
+    "restore-code=$(sed -n '/well restore-code/s/<[^>]*>//gp' "$work/body")"
   # The grocery is private and keeps books. The club and the trio are public.
   grocery=$(submit /found/group plan name=Grocery preset=consumer-cooperative currency=EUR privacy=members "members=$list" \
     button=found | cut -d / -f 3)

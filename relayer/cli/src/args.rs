@@ -212,19 +212,19 @@ impl KeystoreArgs {
 
     /// Opens the keystore with the passphrase from a file, the environment or a prompt.
     pub fn open(&self) -> Result<Keystore, CliError> {
+        Ok(Keystore::open(&self.folder()?, self.passphrase()?)?)
+    }
+
+    /// Prompts at most once for each run of the program.
+    pub fn passphrase(&self) -> Result<SecretString, CliError> {
         let folder = self.folder()?;
-        let passphrase = match self
-            .configured_passphrase()?
-            .or_else(|| self.typed_passphrase())
-        {
-            Some(known) => known,
-            None => {
-                let typed = prompt_secret("Keystore passphrase: ")?;
-                UNLOCKED.get_or_init(|| (folder.clone(), typed.clone()));
-                typed
-            }
-        };
-        Ok(Keystore::open(&folder, passphrase)?)
+        let known = self.configured_passphrase()?;
+        if let Some(known) = known.or_else(|| self.typed_passphrase()) {
+            return Ok(known);
+        }
+        let typed = prompt_secret("Keystore passphrase: ")?;
+        UNLOCKED.get_or_init(|| (folder, typed.clone()));
+        Ok(typed)
     }
 
     pub fn load(&self, name: &KeyName) -> Result<LocalSigner, CliError> {

@@ -13,6 +13,7 @@ mod account;
 mod api;
 mod app;
 mod assets;
+mod backups;
 mod books;
 mod closed_chain;
 mod committees;

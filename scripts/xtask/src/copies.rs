@@ -12,7 +12,7 @@ use anyhow::{Context, Result};
 const FOLDERS: [(&str, &[&str]); 2] = [
     (
         "relayer/cli/files",
-        &["relayer/operations", "docs/examples", "scripts"],
+        &["relayer/operations", "docs/examples"],
     ),
     ("relayer/host/daemon/files", &["relayer/host/embedded/wasm"]),
 ];

@@ -157,6 +157,15 @@ impl Browser {
         self.send_to(&path, form, fields).await
     }
 
+    /// Submits a form on the current page, and returns the file that answers it.
+    pub async fn download(&self, form: &str) -> Vec<u8> {
+        let fields = [("form", form), ("csrf", &self.cookies["folkmoot-csrf"])];
+        let request = self.request(Method::POST, &self.path).form(&fields);
+        let answer = self.with_cookies(request).send().await.unwrap();
+        assert!(answer.headers().contains_key("content-disposition"));
+        answer.bytes().await.unwrap().into()
+    }
+
     /// Starts any request to the site, for [`Self::follow`].
     pub fn request(&self, method: Method, path: &str) -> reqwest::RequestBuilder {
         self.http.request(method, format!("{}{path}", self.origin))

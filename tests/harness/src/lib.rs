@@ -5,6 +5,7 @@
 //! charters.
 #![expect(missing_docs, reason = "only tests use this crate")]
 
+#[cfg(feature = "relayer")]
 pub mod backup;
 #[cfg(feature = "relayer")]
 pub mod browser;

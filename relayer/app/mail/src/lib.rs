@@ -21,6 +21,7 @@ mod letter;
 mod list_changes;
 mod listed;
 mod mailer;
+pub mod offsite;
 mod outbox;
 pub mod partners;
 mod recovery;

@@ -66,7 +66,6 @@ static FILES: &[File] = &[
         "commons-board.json",
         "a Grafana dashboard for shared resources"
     ),
-    embedded!("relay-backup", "a script that backs up a relayer"),
     File {
         name: "folkmoot_group.wasm",
         description: "the group contract, for real chains",

@@ -112,6 +112,7 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
 }
 
 async fn read(args: &ConfigArgs) -> Result<Config, CliError> {
+    args.back_up_before_migration().await?;
     let config = folkmoot_daemon::relay::effective_storage(&args.read()?).await;
     config.map_err(|error| CliError::other("the journal can't be found", error))
 }

@@ -122,6 +122,23 @@ enum Command {
     },
 }
 
+impl Command {
+    const fn config(&self) -> Option<&ConfigArgs> {
+        match self {
+            Self::Init(_) => None,
+            Self::Check { config }
+            | Self::Plan { config }
+            | Self::Explain { config, .. }
+            | Self::Skip { config, .. }
+            | Self::Status { config }
+            | Self::Duties { config, .. }
+            | Self::Retry { config, .. }
+            | Self::Replay { config, .. }
+            | Self::MoveToPostgres { config } => Some(config),
+        }
+    }
+}
+
 fn job_state(text: &str) -> Result<JobState, String> {
     JobState::of_name(text).ok_or_else(|| {
         let names = JobState::ALL.map(JobState::name);
@@ -132,8 +149,11 @@ fn job_state(text: &str) -> Result<JobState, String> {
 pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
     let Some(command) = args.command else {
         let config = args.config.read()?;
-        return with_log(&config, run::run(&config, output)).await;
+        return with_log(&config, run::run(&config, args.config.layout()?, output)).await;
     };
+    if let Some(config) = command.config() {
+        config.back_up_before_migration().await?;
+    }
     match command {
         Command::Init(args) => init::run(args, output).await,
         Command::Check { config } => {

@@ -36,7 +36,7 @@ pub struct ServeArgs {
     /// Let the members of this joint group share resources. The setting is saved
     #[arg(long, value_name = "GROUP", value_parser = parse::address)]
     commons: Option<String>,
-    /// Make a backup every day and keep this many; 0 turns daily backups off. A new site keeps 14. The setting is saved
+    /// Make a backup every day and keep this many; 0 turns daily backups off. The setting is saved [default: 14]
     #[arg(long, value_name = "N")]
     daily_backups: Option<usize>,
     /// Follow this computer's clock even after a large jump or a day off. For tests that shift the clock

@@ -2,9 +2,13 @@
 
 use std::fs;
 
+use folkmoot_chain::keystore::EthereumSigner;
+use harness::browser::Visitor;
 use harness::http;
+use tempfile::TempDir;
 
-use super::harness::{Daemon, Net, assert_has};
+use super::harness::{CommandOutput, Daemon, Net, assert_has, program};
+use super::operator;
 use super::relay::{command, prepared, run};
 use super::serve::site::Site;
 
@@ -81,4 +85,41 @@ fn an_exported_chain_verifies_and_replaces_no_file() {
     assert_has(&site.text(&["verify", "chain.gz"]), &["Replayed chain"]);
     assert_has(&export("chain.gz").error(), &["chain.gz already exists"]);
     assert_has(&export("usb/chain.gz").error(), &["there is no folder usb"]);
+}
+
+#[test]
+fn a_relayer_with_the_web_app_comes_back_from_a_download_and_the_code_that_init_printed() {
+    let net = Net::start();
+    operator::prepared(&net);
+    let folder = net.folder.path();
+    let written = operator::run(&net, &["relay", "init", "--json"]).json();
+    let code = written["restore_code"].as_str().unwrap();
+    fs::write(folder.join("code.txt"), code.to_lowercase()).unwrap();
+    let config = fs::read_to_string(folder.join("relay.toml")).unwrap();
+    let web_app = "pages = true\nlisten = '127.0.0.1:0'\nadmin_listen = '127.0.0.1:0'\n";
+    fs::write(folder.join("relay.toml"), format!("{web_app}{config}")).unwrap();
+    let (relay, started) = Daemon::start(operator::command(&net, &["relay", "--json"]));
+
+    let wallet = EthereumSigner::from_hex(&format!("{:064x}", 1).into()).unwrap();
+    let mut host = Visitor::signed_in(started["api"].as_str().unwrap(), &wallet);
+    let link = operator::run(&net, &["site", "host-link", "--json"]).json();
+    host.send(link["link"].as_str().unwrap(), "become-host", &[]);
+    host.waits_for("/host", "folkmoot-daily-");
+    host.waits_for("/host", "No complete copy");
+    let copy = http::block_on(host.download("download-copy"));
+    fs::write(folder.join("copy.age"), copy).unwrap();
+    host.waits_for("/host", "The last complete copy left");
+    relay.stop();
+
+    let empty = TempDir::new().unwrap();
+    let mut restore = program(empty.path());
+    restore.arg("restore").arg(folder.join("copy.age"));
+    restore.stdin(fs::File::open(folder.join("code.txt")).unwrap());
+    let restored = CommandOutput::of(&restore.output().unwrap()).text();
+    assert_has(&restored, &["The passphrase opens the keys"]);
+    let mut relay = program(empty.path());
+    relay.args(["relay", "--json"]);
+    let (_relay, started) = Daemon::start(relay);
+    let (_, page) = http::get(started["api"].as_str().unwrap());
+    assert_has(&page, &["restored from a backup"]);
 }

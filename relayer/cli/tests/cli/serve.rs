@@ -11,6 +11,7 @@ mod lists;
 mod lost_files;
 mod mail;
 mod new_server;
+mod offsite;
 mod outages;
 mod separate_relayer;
 pub mod site;

@@ -80,6 +80,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "api_tokens",
             "founder_links",
             "site_host",
+            "offsite_copies",
             "suspended_groups",
             "revoked_founders",
             "moved_keys",

@@ -1,24 +1,31 @@
 //! Makes a backup while the site or relayer runs.
 
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use serde::Serialize;
 
 use crate::files::{self, WORK_PREFIX, WorkFolder};
 use crate::inspection::{Depth, inspect};
-use crate::layout::{BACKUPS, PASSPHRASE, RECORD, RESERVE, RETIRED, SITE_LOCK, moved_at_height};
-use crate::manifest::{
-    CHAIN, COMMONS, CONFIG, FORMAT, FORMER_CONFIG, JOURNAL, KEYS, LOCKED_KEYS, NAMES, PAGES,
-    RELAYER, SITE,
+use crate::layout::{
+    BACKUPS, LAST_RELEASE, PASSPHRASE, POSTGRES_MARKER, RECORD, RESERVE, RETIRED, SITE_LOCK,
+    moved_at_height,
 };
+use crate::manifest::{
+    CHAIN, COMMONS, CONFIG, FORMAT, FORMER_CONFIG, JOURNAL, KEYS, LOCAL_FORMAT, LOCKED_KEYS, NAMES,
+    PAGES, RELAYER, SITE,
+};
+use crate::offsite_copy::Extras;
 use crate::{
-    BackupError, Encryption, Entry, Layout, Manifest, Part, archive, blocking, postgres, sqlite,
+    BackupError, Encryption, Entry, Layout, Manifest, Part, archive, blocking, postgres,
+    printed_key, sqlite,
 };
 
 /// Each database is copied before those that it refers to, so no copy is ahead of a later one. The chain follows them all.
 const DATABASES: [&str; 4] = [PAGES, COMMONS, JOURNAL, RELAYER];
 /// Files that belong to one copy of a site.
-const THROWAWAY: [&str; 6] = [
+const THROWAWAY: [&str; 7] = [
+    LAST_RELEASE,
     RETIRED,
     RESERVE,
     RECORD,
@@ -66,6 +73,14 @@ pub enum Reason {
     UnknownTable,
 }
 
+#[derive(Clone)]
+pub(crate) enum Purpose {
+    Backup,
+    /// The site is retired with this backup.
+    Move,
+    Offsite(Arc<Extras>),
+}
+
 /// Writes a backup to `file`, which must not exist. `now` is the current time in Unix seconds.
 ///
 /// Unencrypted copies of the databases are kept in the home while this runs. If its disk is full, they go beside an
@@ -79,7 +94,7 @@ pub async fn backup(
     encryption: &Encryption,
     now: u64,
 ) -> Result<Backup, BackupError> {
-    save(layout, file, encryption, now, false).await
+    save(layout, file, encryption, now, Purpose::Backup).await
 }
 
 pub(crate) async fn save(
@@ -87,7 +102,7 @@ pub(crate) async fn save(
     file: &Path,
     encryption: &Encryption,
     now: u64,
-    is_last: bool,
+    purpose: Purpose,
 ) -> Result<Backup, BackupError> {
     check(layout, file)?;
     if layout.path_of(SITE).exists() {
@@ -97,13 +112,14 @@ pub(crate) async fn save(
             return Err(BackupError::Unfit(loss.to_string()));
         }
     }
-    match write(layout, file, encryption, now, is_last, layout.home.clone()).await {
+    let home = layout.home.clone();
+    match write(layout, file, encryption, now, purpose.clone(), home).await {
         Err(error) if error.is_disk_full() && !file.starts_with(&layout.home) => {
             let elsewhere = match encryption {
                 Encryption::None => files::parent(file).to_owned(),
                 _ => std::env::temp_dir(),
             };
-            write(layout, file, encryption, now, is_last, elsewhere).await
+            write(layout, file, encryption, now, purpose, elsewhere).await
         }
         written => written,
     }
@@ -115,7 +131,7 @@ async fn write(
     file: &Path,
     encryption: &Encryption,
     now: u64,
-    is_last: bool,
+    purpose: Purpose,
     work_parent: PathBuf,
 ) -> Result<Backup, BackupError> {
     let (own, encryption) = (layout.clone(), encryption.clone());
@@ -127,7 +143,8 @@ async fn write(
     .await?;
     let (mut schema, mut unknown_tables) = (None, Vec::new());
     if let Some(url) = &layout.postgres {
-        let (saved, unknown) = postgres::dump(&url.reveal()?, work.path()).await?;
+        let has_files = !matches!(&purpose, Purpose::Offsite(extras) if !extras.has_files());
+        let (saved, unknown) = postgres::dump(&url.reveal()?, work.path(), has_files).await?;
         names.extend(saved.tables.iter().map(postgres::file_of));
         (schema, unknown_tables) = (Some(saved), unknown);
     }
@@ -136,12 +153,17 @@ async fn write(
         let folder = work.path();
         names.extend(copy_files(&layout, folder)?);
         names.extend(snapshot(&layout, folder, &[CHAIN])?);
+        let mut format = LOCAL_FORMAT;
+        if let Purpose::Offsite(extras) = &purpose {
+            names.extend(extras.apply(folder)?);
+            format = FORMAT;
+        }
         let manifest = Manifest {
-            format: FORMAT,
+            format,
             created_at: now,
             chain_height: check_copies(&layout, folder, &names)?,
             postgres: schema,
-            is_last,
+            is_last: matches!(purpose, Purpose::Move),
             files: names
                 .iter()
                 .map(|name| Entry::measure(folder, name))
@@ -279,6 +301,8 @@ fn left_out(layout: &Layout, manifest: &Manifest) -> Result<Vec<LeftOut>, Backup
             let is_temporary = name.starts_with(WORK_PREFIX)
                 || name.contains(JOURNAL_CACHE)
                 || path == layout.relayer_lock()
+                || path == layout.path_of(POSTGRES_MARKER)
+                || path == printed_key::path(&layout.config)
                 || THROWAWAY.contains(&name.as_str());
             if is_temporary || saved.contains(&folder.join(database.unwrap_or(&name))) {
                 continue;

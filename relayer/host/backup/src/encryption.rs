@@ -1,16 +1,19 @@
 //! Optional encryption of a backup, in the format that the `age` command reads.
 
 use std::io::{BufRead, Read, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use age::DecryptError;
 use age::stream::StreamWriter;
+use folkmoot_services::restore_code::{RestoreCode, RestoreKey};
 use secrecy::SecretString;
 
 use crate::BackupError;
 
 /// How every age file starts.
 const MAGIC: &[u8] = b"age-encryption.org/";
+/// How a file starts that was encrypted to a restore code.
+const COPY_HEADER: &[u8] = b"age-encryption.org/v1\n-> mlkem768x25519 ";
 /// The cost of scrypt as a binary logarithm: 256 MiB, as for the `age` command.
 const WORK_FACTOR: u8 = 18;
 /// A file that asks for more than 4 GiB is refused.
@@ -26,6 +29,8 @@ pub enum Encryption {
     Passphrase(SecretString),
     /// The holder of any of these age keys (`age1…`). The host then needs no secret to make a backup.
     Recipients(Vec<String>),
+    /// The holder of a restore code.
+    RestoreKey(RestoreKey),
 }
 
 /// The secret that opens a backup. It is ignored if the backup is not encrypted.
@@ -38,6 +43,15 @@ pub enum Decryption {
     Passphrase(SecretString),
     /// A file of age private keys, as `age-keygen` writes it.
     IdentityFile(PathBuf),
+    /// Opens an off-site copy.
+    RestoreCode(Box<RestoreCode>),
+}
+
+/// Whether a file is an off-site copy. One that can't be read isn't.
+pub fn needs_restore_code(file: &Path) -> bool {
+    let mut start = [0; COPY_HEADER.len()];
+    let read = std::fs::File::open(file).and_then(|mut file| file.read_exact(&mut start));
+    read.is_ok() && start == COPY_HEADER
 }
 
 impl Encryption {
@@ -53,6 +67,10 @@ impl Encryption {
                 .iter()
                 .map(|key| recipient(key))
                 .collect::<Result<_, _>>()?,
+            Self::RestoreKey(key) => {
+                let key = key.recipient.parse::<age::pq::Recipient>();
+                vec![Box::new(key.map_err(BackupError::Recipient)?)]
+            }
         };
         let recipients = recipients.iter().map(AsRef::as_ref);
         Ok(Some(age::Encryptor::with_recipients(recipients)?))
@@ -100,6 +118,7 @@ impl Decryption {
                 identity.set_max_work_factor(MAX_WORK_FACTOR);
                 vec![Box::new(identity)]
             }
+            Self::RestoreCode(code) => vec![Box::new(code.identity())],
             Self::IdentityFile(path) => {
                 let file = std::fs::File::open(path).map(std::io::BufReader::new);
                 let file = file
@@ -118,7 +137,10 @@ impl Decryption {
                 DecryptError::DecryptionFailed
                 | DecryptError::KeyDecryptionFailed
                 | DecryptError::NoMatchingKeys,
-            ) => Err(BackupError::WrongBackupKey),
+            ) => Err(match self {
+                Self::RestoreCode(code) => BackupError::WrongRestoreCode(code.key(0).ending),
+                _ => BackupError::WrongBackupKey,
+            }),
             Err(error) => Err(BackupError::damaged(error)),
         }
     }

@@ -29,7 +29,7 @@ pub enum BackupError {
     )]
     NotEmpty { home: PathBuf, name: String },
     #[error(
-        "{0} was not made by `folkmoot backup`, or was unpacked and packed again: use the original file. Restore a file made by scripts/relay-backup with that script"
+        "{0} was not made by `folkmoot backup`, or was unpacked and packed again: use the original file"
     )]
     NotABackup(PathBuf),
     #[error("the backup is damaged or incomplete: {0}")]
@@ -44,6 +44,10 @@ pub enum BackupError {
     Encrypted,
     #[error("the passphrase or age key does not decrypt this backup")]
     WrongBackupKey,
+    #[error(
+        "the restore code that ends in {0} doesn't open this copy. A copy needs the code that was in use when it was made, even if that code has been replaced since. The copy's file name and its email have the end of that code"
+    )]
+    WrongRestoreCode(String),
     #[error("a recipient is not an age public key, which starts with age1: {0}")]
     Recipient(&'static str),
     #[error("the backup can't be encrypted: {0}")]
@@ -99,6 +103,12 @@ pub enum BackupError {
         needed: u64,
         free: u64,
     },
+    #[error("a database is unavailable: {0}")]
+    Unavailable(String),
+    #[error(
+        "this release has to migrate the data, and the backup before that failed: {0}. If you have made a backup yourself, start the server once with 0 daily backups"
+    )]
+    BeforeMigration(Box<Self>),
     #[error("{0}")]
     NotRebuilt(String),
     #[error("{0}")]
@@ -111,11 +121,20 @@ pub enum BackupError {
         "the site will read its passphrase from {0}, which doesn't exist: copy the passphrase to that file. If the passphrase is lost, unset FOLKMOOT_PASSPHRASE_FILE, put a relay.toml without `passphrase_file` in the home folder, and name it with --config"
     )]
     MissingPassphrase(PathBuf),
+    #[error(
+        "{0} has another passphrase than this copy's keys need: move that file away, and the restore writes the right one"
+    )]
+    PassphraseInTheWay(PathBuf),
     #[error("the work was interrupted: {0}")]
     Interrupted(#[from] tokio::task::JoinError),
 }
 
 impl BackupError {
+    /// Whether waiting may help.
+    pub const fn is_transient(&self) -> bool {
+        matches!(self, Self::Unavailable(_))
+    }
+
     pub(crate) fn io(path: &Path) -> impl Fn(io::Error) -> Self + Copy + '_ {
         move |source| Self::Io {
             path: path.to_owned(),

@@ -12,6 +12,9 @@ use crate::layout::PASSPHRASE;
 use crate::manifest::{KEYS, LOCKED_KEYS};
 use crate::{BackupError, Layout, files};
 
+/// In an unpacked copy, the passphrase that goes to the file that the settings name.
+pub(crate) const NAMED_PASSPHRASE: &str = "named-passphrase";
+
 /// What a restore did with the backup's keys.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
@@ -76,6 +79,34 @@ pub(crate) fn find_passphrase(
         Some(_) => Ok(None),
         None => Ok(passphrase_of_environment()?),
     }
+}
+
+/// Opens the keys of an unpacked off-site copy, and prepares its passphrase for the file in which the server will look.
+pub(crate) fn open_with_enclosed_passphrase(
+    folder: &Path,
+    layout: &Layout,
+) -> Result<Keys, BackupError> {
+    let enclosed = folder.join(PASSPHRASE);
+    let passphrase = passphrase_of_file(&enclosed)?;
+    let keys = if folder.join(KEYS).exists() {
+        open(&folder.join(KEYS), &passphrase)?
+    } else {
+        Keys::None
+    };
+    let in_home = layout.home.join(PASSPHRASE);
+    let prepared = match passphrase_source(layout.passphrase_file.as_deref(), &in_home) {
+        Some(file) if file.exists() => {
+            let found = passphrase_of_file(&file);
+            if !found.is_ok_and(|found| found.expose_secret() == passphrase.expose_secret()) {
+                return Err(BackupError::PassphraseInTheWay(file));
+            }
+            files::remove(&enclosed)
+        }
+        Some(_) => std::fs::rename(&enclosed, folder.join(NAMED_PASSPHRASE)),
+        None => Ok(()),
+    };
+    prepared.map_err(BackupError::io(&enclosed))?;
+    Ok(keys)
 }
 
 /// Decrypts every key in `folder`. The passphrase is wrong if it opens none of them.

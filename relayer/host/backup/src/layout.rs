@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use figment::Figment;
 use figment::providers::Env;
 use folkmoot_daemon::config::{ConfigError, ConfigFile, Home, PREFIX, Secret};
+use folkmoot_daemon::relay::postgres_marker;
 use serde::Deserialize;
 
 use crate::manifest::{COMMONS, CONFIG, JOURNAL, KEYS, PAGES, RELAYER, SITE};
@@ -17,6 +18,10 @@ pub(crate) const RECORD: &str = "last-seen.json";
 /// Disk space that a site frees when it must start on a full disk.
 pub(crate) const RESERVE: &str = "reserved-space";
 pub(crate) const RETIRED: &str = "retired";
+/// The version of the program that last started in a home.
+pub(crate) const LAST_RELEASE: &str = "last-release";
+/// In an unpacked backup, the file by which a relayer remembers that it uses PostgreSQL.
+pub(crate) const POSTGRES_MARKER: &str = "in-postgres";
 pub(crate) const BACKUPS: &str = "backups";
 
 /// The storage settings of a home. No other setting is read, so a backup needs neither a node nor a valid configuration.
@@ -97,6 +102,7 @@ impl Layout {
             JOURNAL => self.database.with_extension("journal.sqlite"),
             PAGES => self.database.with_extension("pages.sqlite"),
             COMMONS => self.database.with_extension("commons.sqlite"),
+            POSTGRES_MARKER => postgres_marker(&self.database),
             _ => self.home.join(name),
         }
     }

@@ -7,9 +7,12 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use crate::BackupError;
+use crate::layout::PASSPHRASE;
 
 /// Raise it when an older release would restore a backup incorrectly.
-pub(crate) const FORMAT: u32 = 1;
+pub(crate) const FORMAT: u32 = 2;
+/// Only an off-site copy needs the later format, so earlier releases can still restore every other backup.
+pub(crate) const LOCAL_FORMAT: u32 = 1;
 pub(crate) const MANIFEST: &str = "manifest.json";
 
 pub(crate) const SITE: &str = "site.toml";
@@ -25,6 +28,7 @@ pub(crate) const COMMONS: &str = "folkmoot.commons.sqlite";
 pub(crate) const KEYS: &str = "keys";
 /// Also the prefix of further such folders: `keys.locked.2`.
 pub(crate) const LOCKED_KEYS: &str = "keys.locked";
+pub(crate) const LEFT_OUT_FILES: &str = "left-out-files.json";
 pub(crate) const POSTGRES: &str = "postgres";
 
 /// The first entry of every backup.
@@ -113,6 +117,10 @@ pub enum Part {
     LockedKeys,
     /// Configuration and the address book.
     Settings,
+    /// The keystore's passphrase, which only an off-site copy has.
+    Passphrase,
+    /// The list of attached files that an off-site copy lacks.
+    LeftOutFiles,
 }
 
 impl Part {
@@ -128,6 +136,8 @@ impl Part {
                 PAGES => Self::Pages,
                 COMMONS => Self::Commons,
                 SITE | CONFIG | FORMER_CONFIG | NAMES => Self::Settings,
+                PASSPHRASE => Self::Passphrase,
+                LEFT_OUT_FILES => Self::LeftOutFiles,
                 _ => return None,
             },
             Some((folder, file)) if !is_plain(folder) || !is_plain(file) => return None,
@@ -186,11 +196,11 @@ impl Manifest {
             });
         }
         let manifest: Self = serde_json::from_slice(json).map_err(unreadable)?;
-        match manifest
-            .files
-            .iter()
-            .find(|entry| Part::of(&entry.name).is_none())
-        {
+        let is_unknown = |entry: &&Entry| match Part::of(&entry.name) {
+            Some(Part::Passphrase | Part::LeftOutFiles) => format == LOCAL_FORMAT,
+            part => part.is_none(),
+        };
+        match manifest.files.iter().find(is_unknown) {
             Some(entry) => Err(BackupError::damaged(format!(
                 "{:?} is not a file of a home folder",
                 entry.name

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::create::save;
+use crate::create::{Purpose, save};
 use crate::files::{self, Lock};
 use crate::layout::{RETIRED, SITE_LOCK, moved_at_height};
 use crate::manifest::SITE;
@@ -35,7 +35,7 @@ pub async fn retire(
         files::create(&marker)?;
         files::sync_folder(&layout.home)?;
     }
-    let saved = save(layout, file, encryption, now, true).await;
+    let saved = save(layout, file, encryption, now, Purpose::Move).await;
     if saved.is_err() && !was_retired {
         files::remove(&marker).map_err(BackupError::io(&marker))?;
     }

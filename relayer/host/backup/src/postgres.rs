@@ -8,11 +8,13 @@ use std::ops::Range;
 use std::path::Path;
 
 use folkmoot_database::{Source, postgres_options};
+use folkmoot_services::hosting::ATTACHED_FILES;
 use futures::TryStreamExt;
 use secrecy::SecretString;
 use sqlx::{AssertSqlSafe, Connection, PgConnection};
 
 use crate::component::{COMPONENTS, Component};
+use crate::fingerprint::IGNORED_COLUMNS;
 use crate::manifest::{POSTGRES, Table};
 use crate::{BackupError, Postgres, files};
 
@@ -96,10 +98,38 @@ async fn version(
     Ok(sqlx::query_scalar(sql).fetch_one(db).await?)
 }
 
+/// Returns a hash of each query's result, whatever the order of its rows. A table that doesn't exist yet has none.
+pub(crate) async fn hash_rows(
+    url: &SecretString,
+    queries: &[String],
+) -> Result<String, BackupError> {
+    const UNDEFINED_TABLE: &str = "42P01";
+    let mut db = connect(url).await?;
+    let ignored = IGNORED_COLUMNS.join(",");
+    let mut hashes = String::new();
+    for query in queries {
+        let sum = AssertSqlSafe(format!(
+            "SELECT coalesce(sum(hashtextextended((to_jsonb(found) - '{{{ignored}}}'::text[])::text, 0)), 0)::text || ' ' \
+             FROM ({query}) AS found"
+        ));
+        match sqlx::query_scalar::<_, String>(sum)
+            .fetch_one(&mut db)
+            .await
+        {
+            Err(sqlx::Error::Database(error))
+                if error.code().is_some_and(|code| code == UNDEFINED_TABLE) => {}
+            hash => hashes.push_str(&hash?),
+        }
+    }
+    db.close().await?;
+    Ok(hashes)
+}
+
 /// Writes Folkmoot's tables to `folder`, all as of one moment. Also returns the names of any other tables.
 pub(crate) async fn dump(
     url: &SecretString,
     folder: &Path,
+    has_files: bool,
 ) -> Result<(Postgres, Vec<String>), BackupError> {
     let mut db = connect(url).await?;
     execute(
@@ -114,7 +144,7 @@ pub(crate) async fn dump(
         // Without the component's migrations, a table such as `orders` belongs to somebody else.
         for name in component.tables.iter().filter(|_| last.is_some()) {
             if found.extract_if(.., |table| table == name).count() > 0 {
-                tables.push(dump_table(&mut db, name, folder).await?);
+                tables.push(dump_table(&mut db, name, folder, has_files).await?);
             }
         }
     }
@@ -139,12 +169,13 @@ async fn dump_table(
     db: &mut PgConnection,
     name: &str,
     folder: &Path,
+    has_files: bool,
 ) -> Result<Table, BackupError> {
     let columns = sqlx::query_scalar(
         "SELECT attname::text FROM pg_attribute WHERE attrelid = $1::text::regclass AND attnum > 0 AND NOT attisdropped \
          ORDER BY attnum",
     );
-    let table = Table {
+    let mut table = Table {
         name: name.to_owned(),
         columns: columns.bind(name).fetch_all(&mut *db).await?,
         rows: count(db, name).await?,
@@ -153,12 +184,15 @@ async fn dump_table(
     };
     let path = folder.join(file_of(&table));
     let mut file = std::io::BufWriter::new(files::create(&path)?);
-    let sql = format!(
-        "COPY {} ({}) TO STDOUT (FORMAT {})",
-        quoted(name),
-        column_list(&table.columns),
-        format_of(&table)
-    );
+    let columns = column_list(&table.columns);
+    let mut source = format!("{} ({columns})", quoted(name));
+    if name == "files" && !has_files {
+        let kept = format!("FROM files WHERE file NOT IN ({ATTACHED_FILES})");
+        let count = sqlx::query_scalar(AssertSqlSafe(format!("SELECT count(*) {kept}")));
+        table.rows = count.fetch_one(&mut *db).await?;
+        source = format!("(SELECT {columns} {kept})");
+    }
+    let sql = format!("COPY {source} TO STDOUT (FORMAT {})", format_of(&table));
     let mut chunks = db.copy_out_raw(&sql).await?;
     while let Some(chunk) = chunks.try_next().await? {
         file.write_all(&chunk).map_err(BackupError::io(&path))?;
@@ -237,6 +271,7 @@ impl Loaded {
         &mut self,
         lost: Range<u64>,
         has_chain: bool,
+        has_code: bool,
     ) -> Result<u64, BackupError> {
         let links = count(&mut self.0, "calendars").await?;
         execute(&mut self.0, folkmoot_pages::restore_sql(lost, has_chain)).await?;
@@ -247,6 +282,10 @@ impl Loaded {
         if tables.iter().any(|name| name == "site_host") {
             let revoke = folkmoot_services::restores::REVOKE_HOST;
             execute(&mut self.0, revoke.to_owned()).await?;
+        }
+        if tables.iter().any(|name| name == "offsite_copies") {
+            let note = folkmoot_services::restores::note_restore_code(has_code);
+            execute(&mut self.0, note.to_owned()).await?;
         }
         Ok(links.cast_unsigned())
     }

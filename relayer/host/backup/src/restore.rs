@@ -4,16 +4,21 @@ use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
 use folkmoot_daemon::config::Home;
+use folkmoot_daemon::relay::POSTGRES_MARKER_TEXT;
+use folkmoot_services::backups::AttachedFile;
+use folkmoot_services::restores::note_restore_code;
 use secrecy::{ExposeSecret, SecretString};
 use serde::Serialize;
 
 use crate::files::{self, Lock, WORK_PREFIX, WorkFolder};
 use crate::inspection::{Depth, inspect};
-use crate::layout::{BACKUPS, PASSPHRASE, RECORD, RESERVE, SITE_LOCK, moved_at_height};
+use crate::layout::{
+    BACKUPS, LAST_RELEASE, PASSPHRASE, POSTGRES_MARKER, RECORD, RESERVE, SITE_LOCK, moved_at_height,
+};
 use crate::manifest::{CHAIN, COMMONS, CONFIG, KEYS, PAGES, POSTGRES, SITE};
 use crate::{
-    BackupError, Decryption, Keys, Layout, Manifest, Part, archive, blocking, keys, planned_move,
-    postgres, sqlite,
+    BackupError, Decryption, Keys, Layout, Manifest, Part, archive, blocking, keys, offsite_copy,
+    planned_move, postgres, printed_key, sqlite,
 };
 
 /// The secrets and settings for a restore. The default suits an unencrypted backup.
@@ -49,6 +54,9 @@ pub struct Restored {
     /// Whether the rows went into a PostgreSQL database that the restored `relay.toml` doesn't name.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub needs_postgres_setting: bool,
+    /// The attached files that a mailed copy had no room for.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub missing_files: Vec<AttachedFile>,
 }
 
 /// A checked backup in a work folder inside the home.
@@ -58,6 +66,7 @@ struct Unpacked {
     layout: Layout,
     keys: Keys,
     runs_chain: bool,
+    missing_files: Vec<AttachedFile>,
     _locks: Vec<Lock>,
 }
 
@@ -83,6 +92,7 @@ pub async fn restore(
         planned_move::check(file, manifest, &unpacked.keys, now)?;
     }
     let (mut revoked_calendars, mut unlinked_accounts, mut loaded) = (0, 0, None);
+    let has_code = manifest.has(Part::Passphrase);
     if manifest.has(Part::Pages) && !is_move {
         revoked_calendars = folkmoot_pages::record_restore(
             &folder.join(PAGES),
@@ -90,6 +100,7 @@ pub async fn restore(
             unpacked.runs_chain,
         )
         .await?;
+        sqlite::execute(&folder.join(PAGES), note_restore_code(has_code))?;
     }
     if manifest.has(Part::Commons) && !is_move {
         unlinked_accounts += sqlite::revoke_credentials(&folder.join(COMMONS))? as u64;
@@ -109,7 +120,9 @@ pub async fn restore(
         }
         if saved.pages_version.is_some() && !is_move {
             let lost = manifest.created_at..now;
-            revoked_calendars += rows.record_restore(lost, unpacked.runs_chain).await?;
+            revoked_calendars += rows
+                .record_restore(lost, unpacked.runs_chain, has_code)
+                .await?;
         }
         loaded = Some(rows);
     }
@@ -129,6 +142,7 @@ pub async fn restore(
     }
     Ok(Restored {
         needs_postgres_setting: is_in_postgres && !unpacked.layout.is_postgres_saved(),
+        missing_files: unpacked.missing_files,
         manifest: unpacked.manifest,
         restored_at: now,
         keys: unpacked.keys,
@@ -175,8 +189,16 @@ fn unpack(file: &Path, home: &Home, options: &RestoreOptions) -> Result<Unpacked
     // A site that has moved keeps its chain file, but its votes and payments are on the network.
     let runs_chain = manifest.has(Part::Chain) && moved_at_height(work.path()).is_none();
     let passphrase = options.passphrase.as_ref();
-    let keys = check_keys(&manifest, work.path(), &layout, passphrase, runs_chain)?;
+    let keys = if manifest.has(Part::Passphrase) {
+        keys::open_with_enclosed_passphrase(work.path(), &layout)?
+    } else {
+        check_keys(&manifest, work.path(), &layout, passphrase, runs_chain)?
+    };
+    if !runs_chain {
+        add_postgres_marker(&manifest, work.path(), &layout)?;
+    }
     Ok(Unpacked {
+        missing_files: offsite_copy::take_left_out_files(work.path())?,
         work,
         manifest,
         layout,
@@ -184,6 +206,21 @@ fn unpack(file: &Path, home: &Home, options: &RestoreOptions) -> Result<Unpacked
         runs_chain,
         _locks: locks,
     })
+}
+
+/// Keeps a restored relayer from starting with empty SQLite files. A site has its own record of where each database is.
+fn add_postgres_marker(
+    manifest: &Manifest,
+    folder: &Path,
+    layout: &Layout,
+) -> Result<(), BackupError> {
+    let versions = manifest.postgres.iter().flat_map(crate::Postgres::versions);
+    if versions.flatten().next().is_none() || layout.path_of(POSTGRES_MARKER).exists() {
+        return Ok(());
+    }
+    let path = folder.join(POSTGRES_MARKER);
+    folkmoot_private_files::create(&path, POSTGRES_MARKER_TEXT.as_bytes())
+        .map_err(BackupError::io(&path))
 }
 
 /// A home may keep its passphrase, its backups, stale locks and the files that this command was given.
@@ -203,6 +240,7 @@ fn check_empty(layout: &Layout, backup: &Path, has_own_config: bool) -> Result<(
         [
             PASSPHRASE,
             BACKUPS,
+            LAST_RELEASE,
             RECORD,
             RESERVE,
             SITE_LOCK,
@@ -211,6 +249,7 @@ fn check_empty(layout: &Layout, backup: &Path, has_own_config: bool) -> Result<(
         .contains(&name.as_str())
             || name.starts_with(WORK_PREFIX)
             || path == layout.relayer_lock()
+            || path == printed_key::path(&layout.config)
             || path.canonicalize().is_ok_and(|path| given.contains(&path))
     };
     match files::names(&layout.home)?
@@ -283,6 +322,7 @@ fn plan_moves(folder: &Path, layout: &Layout) -> Result<Vec<(PathBuf, PathBuf)>,
     for name in names {
         let target = match name.as_str() {
             CONFIG => layout.home.join(CONFIG),
+            keys::NAMED_PASSPHRASE => layout.passphrase_file.clone().unwrap_or_default(),
             name => layout.path_of(name),
         };
         if name == CONFIG && files::is_taken(&target) {

@@ -6,9 +6,12 @@ use std::io::{BufWriter, Write};
 use std::path::Path;
 use std::time::Duration;
 
+use folkmoot_services::hosting::ATTACHED_FILES;
 use rusqlite::types::ValueRef;
 use rusqlite::{Connection, OpenFlags};
+use sha2::{Digest, Sha256};
 
+use crate::fingerprint::IGNORED_COLUMNS;
 use crate::manifest::Table;
 use crate::{BackupError, files};
 
@@ -90,6 +93,42 @@ pub(crate) fn revoke_credentials(commons: &Path) -> Result<usize, BackupError> {
             db.execute_batch("DELETE FROM sessions; DELETE FROM public_keys")?;
         }
         db.execute("DELETE FROM identities", [])
+    })
+}
+
+/// Runs statements on a copy.
+pub(crate) fn execute(copy: &Path, sql: &str) -> Result<(), BackupError> {
+    with(copy, OpenFlags::SQLITE_OPEN_READ_WRITE, |db| {
+        db.execute_batch(sql)
+    })
+}
+
+/// Deletes the files' contents from a copy of the web app's database, and shrinks it.
+pub(crate) fn delete_attached_files(copy: &Path) -> Result<(), BackupError> {
+    let sql = format!(
+        "PRAGMA journal_mode = OFF; DELETE FROM files WHERE file IN ({ATTACHED_FILES}); VACUUM"
+    );
+    execute(copy, &sql)
+}
+
+/// Returns a hash of the queries' results.
+pub(crate) fn hash_rows(database: &Path, queries: &[String]) -> Result<Vec<u8>, BackupError> {
+    with(database, OpenFlags::SQLITE_OPEN_READ_WRITE, |db| {
+        let mut hash = Sha256::new();
+        for query in queries {
+            let mut select = db.prepare(query)?;
+            let names = select.column_names().enumerate();
+            let columns = names.filter(|(_, name)| !IGNORED_COLUMNS.contains(name));
+            let columns: Vec<usize> = columns.map(|(column, _)| column).collect();
+            hash.update(query);
+            let mut rows = select.query([])?;
+            while let Some(row) = rows.next()? {
+                for column in &columns {
+                    hash.update(copy_text(row.get_ref(*column)?) + "\t");
+                }
+            }
+        }
+        Ok(hash.finalize().to_vec())
     })
 }
 

@@ -11,12 +11,11 @@ use jiff::tz::Offset;
 use crate::layout::BACKUPS;
 use crate::{BackupError, Layout, archive, blocking, files};
 
-/// How many daily backups a new site keeps.
-pub const DEFAULT_DAILY_BACKUPS: usize = 14;
-
 const PREFIX: &str = "folkmoot-";
 const DAILY: &str = "folkmoot-daily-";
 pub(crate) const ON_REQUEST: &str = "folkmoot-on-request-";
+pub(crate) const NEW_GROUP: &str = "folkmoot-new-group-";
+const BEFORE_UPGRADE: &str = "folkmoot-before-upgrade-";
 const BEFORE_REBUILD: &str = "folkmoot-before-rebuild-";
 const SUFFIX: &str = ".tar.gz";
 const DAMAGED: &str = ".damaged";
@@ -33,11 +32,33 @@ pub(crate) fn daily_name(now: u64) -> String {
     format!("{DAILY}{}{SUFFIX}", utc(now).date())
 }
 
-pub(crate) fn on_request_name(now: u64) -> String {
-    format!(
-        "{ON_REQUEST}{}{SUFFIX}",
-        utc(now).strftime("%Y-%m-%d-%H%M%S")
-    )
+pub(crate) fn extra_name(kind: &str, time: u64) -> String {
+    format!("{kind}{}{SUFFIX}", utc(time).strftime("%Y-%m-%d-%H%M%S"))
+}
+
+pub(crate) fn before_upgrade_name(now: u64) -> String {
+    format!("{BEFORE_UPGRADE}{}{SUFFIX}", utc(now).date())
+}
+
+/// The name says which restore code opens the copy, and whether the copy is complete.
+pub(crate) fn copy_name(now: u64, code_ending: &str, has_files: bool) -> String {
+    let remark = if has_files { "" } else { "-without-files" };
+    let date = utc(now).date();
+    format!("{PREFIX}copy-{date}-code-{code_ending}{remark}.age")
+}
+
+/// Returns the backups of new groups and of upgrades that are from an earlier day than a daily backup.
+pub(crate) fn automatic_before(layout: &Layout, daily: &str) -> Result<Vec<String>, BackupError> {
+    let day = |name: &str, kind: &str| -> Option<Date> {
+        let rest = name.strip_prefix(kind)?.strip_suffix(SUFFIX)?;
+        rest.get(.."2000-01-01".len())?.parse().ok()
+    };
+    let mut names = files::names(&folder(layout))?;
+    names.retain(|name| {
+        let made = day(name, NEW_GROUP).or_else(|| day(name, BEFORE_UPGRADE));
+        made.is_some() && made < day(daily, DAILY)
+    });
+    Ok(names)
 }
 
 /// Returns the names of the daily backups, the latest date first.
@@ -76,7 +97,7 @@ pub fn list(layout: &Layout) -> Result<Vec<BackupFile>, BackupError> {
     };
     let names = files::names(&folder(layout))?.into_iter().rev();
     let is_own = |name: &String| {
-        [DAILY, ON_REQUEST, BEFORE_REBUILD]
+        [DAILY, ON_REQUEST, NEW_GROUP, BEFORE_UPGRADE, BEFORE_REBUILD]
             .iter()
             .any(|prefix| name.starts_with(prefix))
     };

@@ -5,6 +5,7 @@ mod backup {
     mod daily;
     mod damage;
     mod migrations;
+    mod offsite;
     mod postgres;
     mod round_trip;
     mod site;

@@ -60,6 +60,8 @@ pub enum SiteError {
     #[error("the chain can't start: {0}")]
     Chain(#[from] folkmoot_localnet::Error),
     #[error(transparent)]
+    Backup(#[from] folkmoot_backup::BackupError),
+    #[error(transparent)]
     Node(#[from] ChainError),
     #[error(transparent)]
     Config(#[from] ConfigError),

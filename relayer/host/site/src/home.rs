@@ -59,7 +59,7 @@ impl SiteHome {
         self.path("chain.sqlite")
     }
 
-    /// The keystore's passphrase, unless the host supplies it in another way. Backups leave it out.
+    /// The keystore's passphrase, unless the host supplies it in another way. Only off-site copies include it.
     pub fn passphrase_file(&self) -> PathBuf {
         self.path("passphrase")
     }

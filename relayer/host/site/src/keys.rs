@@ -25,6 +25,7 @@ pub(crate) struct Keys {
     pub operator_address: String,
     pub relayer_address: String,
     pub relayer: Arc<dyn Signer>,
+    pub passphrase: SecretString,
 }
 
 impl Keys {
@@ -47,7 +48,7 @@ impl Keys {
     }
 
     fn load(home: &SiteHome, config: &Config) -> Result<Self, SiteError> {
-        let keystore = open_keystore(home, config)?;
+        let (keystore, passphrase) = open_keystore(home, config)?;
         let load = |name: &str| -> Result<LocalSigner, SiteError> {
             let name: KeyName = name.parse()?;
             if keystore.list()?.iter().all(|key| key.name != name) {
@@ -60,13 +61,17 @@ impl Keys {
             operator_address: operator.address(&config.prefix)?,
             relayer_address: relayer.address(&config.prefix)?,
             relayer: Arc::new(relayer),
+            passphrase,
         })
     }
 }
 
-fn open_keystore(home: &SiteHome, config: &Config) -> Result<Keystore, SiteError> {
+fn open_keystore(home: &SiteHome, config: &Config) -> Result<(Keystore, SecretString), SiteError> {
     match home.passphrase(config.passphrase_file.as_deref())? {
-        Some(passphrase) => Ok(Keystore::open(&config.keystore, passphrase)?),
+        Some(passphrase) => Ok((
+            Keystore::open(&config.keystore, passphrase.clone())?,
+            passphrase,
+        )),
         None => with_new_passphrase(home, &config.keystore),
     }
 }
@@ -79,7 +84,8 @@ impl SiteHome {
         spare: KeySource,
     ) -> Result<String, SiteError> {
         let name: KeyName = RELAYER_KEY.parse()?;
-        open_keystore(self, config)?.import(&name, KeyKind::Cosmos, spare)?;
+        let (keystore, _) = open_keystore(self, config)?;
+        keystore.import(&name, KeyKind::Cosmos, spare)?;
         Ok(Keys::load(self, config)?.relayer_address)
     }
 
@@ -98,7 +104,10 @@ impl SiteHome {
     }
 }
 
-fn with_new_passphrase(home: &SiteHome, folder: &Path) -> Result<Keystore, SiteError> {
+fn with_new_passphrase(
+    home: &SiteHome,
+    folder: &Path,
+) -> Result<(Keystore, SecretString), SiteError> {
     let (passphrase, file) = (random_hex(32), home.passphrase_file());
     let keystore = Keystore::open(folder, passphrase.as_str().into())?;
     if !keystore.list()?.is_empty() {
@@ -106,5 +115,8 @@ fn with_new_passphrase(home: &SiteHome, folder: &Path) -> Result<Keystore, SiteE
         return Err(SiteError::NoPassphrase { keys, file });
     }
     write_private(&file, format!("{passphrase}\n").as_bytes())?;
-    Ok(keystore.with_work_factor(LOW_WORK_FACTOR))
+    Ok((
+        keystore.with_work_factor(LOW_WORK_FACTOR),
+        passphrase.into(),
+    ))
 }

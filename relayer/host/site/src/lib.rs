@@ -4,7 +4,6 @@
 //! find the running site through [`SiteHome::running`].
 
 mod address;
-mod backups;
 pub mod clock;
 mod contracts;
 mod error;

@@ -6,10 +6,10 @@ use std::net::{Ipv4Addr, SocketAddr};
 use std::pin::pin;
 use std::sync::{Arc, Mutex};
 
-use folkmoot_backup::Layout;
 use folkmoot_backup::inspection::Depth;
+use folkmoot_backup::{BackupService, Layout, backup_before_start};
 use folkmoot_chain::Client;
-use folkmoot_chain::clock::Clock;
+use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_daemon::config::{Config, MAX_GROUPS};
 use folkmoot_daemon::relay::{self, Hosting, Relay, Signers};
 use folkmoot_localnet::{ChainFile, Handle, Hosted};
@@ -17,7 +17,6 @@ use folkmoot_pages::ChainEndpoints;
 use futures::{FutureExt, StreamExt};
 use tokio::sync::Notify;
 
-use crate::backups::SiteBackups;
 use crate::clock::{ChainSupervisor, ClockFiles, SiteClock, Sources, catch_up};
 use crate::contracts::proxy_code;
 use crate::file_checks::{FileChecks, check_before_start};
@@ -92,7 +91,6 @@ pub struct Site {
     relay: Relay,
     parts: Parts,
     file_checks: FileChecks,
-    backups: SiteBackups,
     running: Running,
     setup_link: Option<SetupLink>,
 }
@@ -101,6 +99,7 @@ pub struct Site {
 struct Parts {
     host: Arc<SiteHost>,
     hosting: Hosting,
+    backups: BackupService,
     keys: Keys,
     client: Client,
     listen: SocketAddr,
@@ -138,9 +137,15 @@ impl Site {
         crate::reserve::adjust(&layout);
         Box::pin(check_before_start(&layout)).await?;
         let settings = options.settings(&home)?;
-        let daily_backups = settings.daily_backups;
         let config = settings.relayer_config(&home, NO_NODE_YET)?;
+        let daily_backups = config.pages.as_ref().map_or(0, |pages| pages.daily_backups);
         let keys = Keys::open(&home, &config)?;
+        Box::pin(backup_before_start(
+            &layout,
+            daily_backups,
+            SystemClock.now(),
+        ))
+        .await?;
         let clock = options.clock(&home, clock);
         let chain = start_chain(&home, &settings, &keys, contracts, &clock).await?;
         settings.write(&home)?;
@@ -160,6 +165,7 @@ impl Site {
         let mut parts = Parts {
             hosting: Hosting::new(host.clone(), routes.unwrap_or_default()),
             host,
+            backups: BackupService::new(layout.clone(), daily_backups, keys.passphrase.clone()),
             keys,
             client: Client::connect(&chain.rpc_url()).await?,
             listen,
@@ -175,8 +181,6 @@ impl Site {
             _lock: lock,
         };
         let checks = parts.hosting.checks().clone();
-        let backups = SiteBackups::new(layout.clone(), daily_backups, checks.clone());
-        parts.hosting.set_backups(Arc::new(backups.clone()));
         clock.report_to(&checks);
         Arc::clone(&parts.host).report_addresses_to(&checks);
         let (relay, running, setup_link) = parts.start_relayer().await?;
@@ -185,7 +189,6 @@ impl Site {
         Box::pin(catch_up::run(&clock, &relay, parts.chain.caller().as_ref())).await;
         Ok(Self {
             file_checks,
-            backups,
             relay,
             parts,
             running,
@@ -214,13 +217,11 @@ impl Site {
             mut relay,
             mut parts,
             file_checks,
-            backups,
             ..
         } = self;
         let host = Arc::clone(&parts.host);
         let created = parts.chain.caller().map(|chain| chain.new_contracts());
         let (mut stop, mut created) = (pin!(stop), pin!(futures::stream::iter(created).flatten()));
-        let mut daily_backups = Box::pin(backups.keep_daily());
         let mut watching_files = Box::pin(file_checks.watch());
         loop {
             for group in parts.new_groups().await? {
@@ -232,7 +233,6 @@ impl Site {
             tokio::select! {
                 () = &mut stop => break,
                 () = failed.cancelled() => break,
-                never = &mut daily_backups => match never {},
                 never = &mut watching_files => match never {},
                 never = catch_up::watch(&host.clock, &relay, parts.chain.caller()) => match never {},
                 never = host.follow_settings(pages) => match never {},
@@ -245,7 +245,7 @@ impl Site {
                 }
             }
         }
-        drop((daily_backups, watching_files));
+        drop(watching_files);
         let ended = relay.stop().await;
         parts.chain.shutdown().await?;
         // A database that is down must not delay the stop.
@@ -277,6 +277,7 @@ impl Parts {
         }
         let environment = relay::Environment {
             hosting: Some(self.hosting.clone()),
+            backups: Some(Arc::new(self.backups.clone())),
             ..relay::Environment::new(self.host.clock.clone())
         };
         let relay = relay::start(&config, signers, environment).await?;

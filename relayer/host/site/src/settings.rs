@@ -1,6 +1,5 @@
 //! What a site remembers about itself, and the relayer configuration that follows from it.
 
-use folkmoot_backup::stored::DEFAULT_DAILY_BACKUPS;
 use folkmoot_daemon::config::Config;
 use folkmoot_input::document::{self, Format};
 use folkmoot_localnet::{ChainFile, FileError};
@@ -49,7 +48,7 @@ pub struct Settings {
     pub founders: Vec<String>,
     /// The joint group whose members share resources.
     pub commons: Option<String>,
-    /// How many daily backups to keep.
+    /// How many daily backups to keep. It overrides the relayer's setting.
     pub daily_backups: Option<usize>,
     /// Whether the chain's data needs a member's or the host's credential. Only `Some(false)` opens a closed
     /// chain, so that an older copy of the file doesn't.
@@ -102,7 +101,6 @@ impl Settings {
         };
         Ok(Self {
             chain_id,
-            daily_backups: Some(DEFAULT_DAILY_BACKUPS),
             ..Self::default()
         })
     }
@@ -163,6 +161,7 @@ impl Settings {
             "carrier": RELAYER_KEY,
             "code_id": 1,
             "pages": true,
+            "daily_backups": self.daily_backups,
         });
         [defaults, fixed].map(without_nulls)
     }

@@ -6,7 +6,6 @@ use folkmoot_database::Source;
 use folkmoot_hub::{Hub, OnDemand};
 use folkmoot_journal::Model;
 use folkmoot_mail::{Mail, Mailer, Outbox, health};
-use folkmoot_services::backups::Backups;
 use folkmoot_services::caches::Caches;
 use folkmoot_services::health::Checks;
 use folkmoot_services::invitations::forget_unclaimed;
@@ -122,11 +121,6 @@ impl Pages {
     pub async fn migrations(&self) -> Result<GroupMigrations, DatabaseError> {
         let loaded = GroupMigrations::load(&self.0.db, &self.0.registers).await;
         loaded.map_err(DatabaseError::at(self.0.db.source()))
-    }
-
-    /// Gives the host's page access to the site's backups. Only the first call has an effect.
-    pub fn set_backups(&self, backups: Arc<dyn Backups>) {
-        self.0.backups.get_or_init(|| backups);
     }
 
     /// Returns when the site's own chain was last restored from a backup, in Unix seconds.

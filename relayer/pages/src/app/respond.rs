@@ -113,6 +113,7 @@ impl RequestContext {
             Ok(Answer::Problem(status, detail)) => ApiError::Page(status, detail).into_response(),
             Ok(Answer::File(name, bytes)) => self.export(&name, bytes),
             Ok(Answer::Archive(archive)) => archive_stream::send(self, *archive),
+            Ok(Answer::OffsiteCopy(copy)) => crate::backups::download::send(self, *copy),
             Ok(Answer::Download(name, bytes)) => download(&name, bytes),
             Ok(Answer::Redirect(path, more)) => {
                 cookies.extend(more);

@@ -286,6 +286,10 @@ fn host_routes() -> Router<Pages> {
             page!(host_page::federation::show, await),
         )
         .route("/host/mail", page!(host_page::mail_settings, await))
+        .route(
+            crate::backups::RESTORE_CODE_PATH,
+            page!(host_page::restore_code, await),
+        )
         .route("/host/link/{secret}", page!(host_page::use_link, await))
         .route(
             "/host/groups/{address}",

@@ -48,6 +48,8 @@ pub(super) async fn section<'v>(page: &mut Page<'v>) -> Option<Backups<'v>> {
     let form = Form::new(req, "back-up-now");
     if form.is_sent() {
         let made = backups.make_now().await;
+        // Whatever stopped the daily backup may have been fixed, and whatever stopped this one may affect it too.
+        req.site.make_due_backups(None).await;
         page.redirect_after(made.map(|_| format!("{}?backup=made", paths::HOST)));
     } else if req.posted.is_empty() && !req.query_param("backup").is_empty() {
         page.success(req.t("host-backup-made"));

@@ -9,7 +9,9 @@ mod founders;
 mod groups;
 mod mail;
 mod mail_settings;
+mod offsite;
 mod overview;
+mod restore_code;
 pub(crate) mod setup;
 
 pub(crate) use access::use_link;
@@ -17,3 +19,4 @@ pub(crate) use chain::close as close_chain;
 pub(crate) use groups::manage as manage_group;
 pub(crate) use mail::show as mail_settings;
 pub(crate) use overview::show;
+pub(crate) use restore_code::show as restore_code;

@@ -12,6 +12,7 @@ use super::address::{self, AddressMove};
 use super::backups::{self, Backups};
 use super::founders::{self, Founders};
 use super::groups::GroupRow;
+use super::offsite::{self, OffsiteCopies};
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Chip, Form, Page, Tone, warn_if_local};
@@ -28,6 +29,7 @@ struct Screen<'v> {
     confirm_clock: Option<Form<'v>>,
     address: Option<AddressMove<'v>>,
     groups: Vec<GroupRow>,
+    offsite: Option<OffsiteCopies<'v>>,
     backups: Option<Backups<'v>>,
     founders: Founders<'v>,
 }
@@ -39,6 +41,8 @@ struct CheckRow {
     level: Chip,
     /// The page with the settings that the check is about.
     settings: Option<&'static str>,
+    /// Whether the check needs the section about off-site copies.
+    needs_offsite: bool,
 }
 
 impl CheckRow {
@@ -49,6 +53,7 @@ impl CheckRow {
             found: report.found,
             remedy: report.remedy,
             settings: (check.name == folkmoot_mail::health::NAME).then_some(super::mail::PATH),
+            needs_offsite: check.name == crate::backups::CHECK && check.level != Level::Ok,
             level: match check.level {
                 Level::Ok => Chip::new(req.t("host-level-ok"), Tone::Good),
                 Level::Warning => Chip::new(req.t("host-level-warning"), Tone::Warn),
@@ -70,6 +75,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let founders = founders::section(&mut page, admin).await?;
     let confirm_clock = clock_form(&mut page);
     let backups = backups::section(&mut page).await;
+    let offsite = offsite::section(&mut page).await?;
     warn_if_local(&mut page);
     let address = address::section(req, admin).await?;
     let groups = admin.groups().await?;
@@ -90,6 +96,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         mail_setup,
         confirm_clock,
         address,
+        offsite,
         backups,
         founders,
     });

@@ -1,10 +1,12 @@
-//! The two steps of a site's one-time setup link: its address and mail, then its first founder.
+//! The steps of a site's one-time setup link: its address and mail, its first founder, and her restore code.
 
 use std::sync::Arc;
 
-use folkmoot_services::hosting;
+use folkmoot_services::hosting::{self, Admin};
+use folkmoot_services::restore_code::RestoreKey;
 use folkmoot_words::say;
 
+use super::restore_code;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
@@ -92,22 +94,35 @@ pub(crate) async fn founder(req: &RequestContext) -> Reply {
         page.lead = Some(req.t("setup-founder"));
         return page.finish();
     };
+    // Only the first setup of a site names its host. A later link may have been passed on to a founder.
+    if host.founders().is_empty() && hosting::awaits_first_host(req.services()).await? {
+        let intro = vec![req.t("setup-restore-code"), req.t("restore-code-about")];
+        if let Some(key) = restore_code::new_code(&mut page, "finish-setup", intro) {
+            page.attempt(finish(req, host.as_ref(), wallet, Some(key)).await);
+        }
+        return page.finish();
+    }
     let form = Form::new(req, "finish-setup");
     if form.is_sent() {
-        let finished = finish(req, host.as_ref(), wallet).await;
-        page.attempt(finished.map(|()| Answer::redirect("/found/group")));
+        page.attempt(finish(req, host.as_ref(), wallet, None).await);
     }
     (FormScreen::new(form).intro([req.t("setup-signed-in")])).show_on(&mut page);
     page.finish()
 }
 
-/// Only the first setup of a site names its host. A later link may have been passed on to a founder.
-async fn finish(req: &RequestContext, host: &dyn Host, wallet: &str) -> Result<(), Refusal> {
-    let is_first = host.founders().is_empty();
+/// Only the person who becomes the host has a `key`.
+async fn finish(
+    req: &RequestContext,
+    host: &dyn Host,
+    wallet: &str,
+    key: Option<RestoreKey>,
+) -> Reply {
     host.finish_setup(req.segment("token"), wallet)
         .map_err(Refusal::refused)?;
-    if is_first {
+    if let Some(key) = key {
         hosting::name_first_host(req.services()).await?;
+        let admin = Admin::signed_in(req.services()).await?;
+        admin.save_restore_key(&key, wallet).await?;
     }
-    Ok(())
+    Ok(Answer::redirect("/found/group"))
 }

@@ -24,6 +24,8 @@ use crate::site::{Pages, Site};
 impl Pages {
     /// Sends all mail that is due. Mail that fails is tried again by a later call, after a wait that doubles each time.
     pub async fn send_mail(&self) {
+        // The host isn't asked to download a copy that is about to be mailed.
+        self.0.check_offsite().await;
         self.0.mailer.send_due(self.0.clone()).await;
     }
 

@@ -5,6 +5,7 @@ use folkmoot_services::archive::ArchiveDownload;
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use crate::backups::download::CopyDownload;
 use crate::error::Refusal;
 
 /// The result of a page handler.
@@ -20,6 +21,8 @@ pub(crate) enum Answer {
     File(String, Vec<u8>),
     /// A group's archive, which is read while it is sent.
     Archive(Box<ArchiveDownload>),
+    /// A complete copy of the site, which is read while it is sent.
+    OffsiteCopy(Box<CopyDownload>),
     /// A file that a member uploaded, with the name that they gave it.
     Download(String, Vec<u8>),
     /// A media type and an image that never changes.

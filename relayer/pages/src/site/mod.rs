@@ -157,7 +157,7 @@ pub(crate) struct SiteState {
     pub(crate) db: Database,
     /// Every health check of this process.
     pub(crate) checks: Checks,
-    /// Set if `folkmoot serve` runs the web app.
+    /// Not set in a demo.
     pub(crate) backups: OnceLock<Arc<dyn Backups>>,
     pub(crate) logos: Arc<LogoCache>,
     pub(crate) caches: Arc<Caches>,

@@ -47,7 +47,8 @@ pub fn schema() -> Schema {
                 "0031_member_list.sql",
                 "0032_partner_balances.sql",
                 "0033_mail_rounds.sql",
-                "0034_time_zones.sql"
+                "0034_time_zones.sql",
+                "0037_offsite_copies.sql"
             ]
         ),
         postgres: postgres_migrations(),
@@ -89,7 +90,8 @@ fn postgres_migrations() -> Migrator {
             "0024_member_list.sql",
             "0025_partner_balances.sql",
             "0026_mail_rounds.sql",
-            "0027_time_zones.sql"
+            "0027_time_zones.sql",
+            "0030_offsite_copies.sql"
         ]
     )
 }

@@ -27,6 +27,7 @@ pub(crate) mod posts;
 pub mod proposal_content;
 pub mod query;
 pub mod register;
+pub mod restore_code;
 pub mod restores;
 pub mod restrictions;
 pub mod secret;

@@ -10,6 +10,16 @@ use super::database::{Database, Flag};
 /// The host may have replaced a stolen passkey after the backup. The row stays, so that no setup link names a new host.
 pub const REVOKE_HOST: &str = "UPDATE site_host SET wallet = '', link_hash = ''";
 
+/// Returns the statement that records whether the person who restored the site has entered its restore code. If not, the
+/// code may have been replaced since the backup, so the host is asked for it.
+pub const fn note_restore_code(was_entered: bool) -> &'static str {
+    if was_entered {
+        "UPDATE offsite_copies SET holder = '', next_mail_at = 0"
+    } else {
+        "UPDATE offsite_copies SET holder = NULL"
+    }
+}
+
 /// Times are in Unix seconds.
 pub struct Restore {
     pub backup_at: u64,

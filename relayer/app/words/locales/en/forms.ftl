@@ -561,7 +561,7 @@ payee-is = Payee: { $name }
 ## Setting up a site
 
 page-setup = Set up your site
-setup-address = Step 1 of 2. Choose the address that members will open. Passkeys work only at this address, so if you move the site later, every member will need a new one.
+setup-address = Step 1 of 3. Choose the address that members will open. Passkeys work only at this address, so if you move the site later, every member will need a new one.
 field-public-url = Public address
 hint-public-url = For example, https://vote.example.coop. Keep the address that is shown if you are only trying Folkmoot on this computer.
 fault-public-url = Enter an address without a path, such as https://vote.example.coop
@@ -590,8 +590,9 @@ submit-setup = Save
 setup-saved = Saved. Your site's address is { $url }
 setup-continue = Continue to step 2
 setup-unreachable = If the next page does not open, check that the address points to this server. To correct the address, open your setup link again.
-setup-founder = Step 2 of 2. Choose “Sign in”, and then create a passkey or connect a wallet. You will then be able to create groups on this site.
-setup-signed-in = Step 2 of 2. You are signed in. Finish the setup to create your first group.
+setup-founder = Step 2 of 3. Choose “Sign in”, and then create a passkey or connect a wallet. You will then be able to create groups on this site.
+setup-restore-code = Step 3 of 3. Save your restore code.
+setup-signed-in = You are signed in. Finish the setup to create your first group.
 submit-finish-setup = Finish setup and create a group
 problem-setup-link = This setup link has expired or was already used. To create a group, ask the site's host for a founder's link. If the site is yours and isn't set up yet, run: folkmoot site setup-link
 no-passkeys-yet = Passkeys are available once this site is set up. Its host has a setup link.

@@ -134,9 +134,25 @@ address-remedy-unreached = Have your proxy serve each such name and pass on the 
 
 checkup-backups = Backups
 backups-off = Daily backups are off.
-backups-off-remedy = Start the site once with `--daily-backups 14`. If you make backups in another way, use `--daily-backups 0`.
 backups-under-way = Today's backup is being made or checked.
 backups-last = Last backup: { $time }, { $size }. It was read again to check it.
 backups-failed = Today's backup failed: { $detail }
 backups-failed-remedy = Fix the cause. The site tries again every hour, and keeps the older backups until then.
 problem-backup-not-made = No backup was made.
+
+## Off-site copies
+
+checkup-offsite = Off-site copy
+offsite-no-groups = The site has no group yet, so there is nothing to copy.
+offsite-no-code = You have no restore code, so no copy can leave this server. If the server is lost, so is everything on it.
+offsite-remedy-no-code = Choose “Save a restore code” on the host's page. If you can't open that page, run: folkmoot site host-link
+offsite-code-not-held = The site has been restored or has a new host, so you may not have the code that opens its copies.
+offsite-remedy-code-not-held = Choose “Check my code” on the host's page. If you don't have the code, replace it.
+offsite-none = No complete copy for your restore code has left this server yet.
+offsite-last = The last complete copy left this server on { $time }.
+offsite-unchanged = Nothing has changed since then.
+offsite-under-way = This week's copy is being emailed to you.
+offsite-remedy-no-mail = Download a complete copy from the host's page each week. To get it by email instead, choose “Get an email when your site needs you” there.
+offsite-remedy-without-files = The copy that was emailed to you lacks the attached files, which made it too large. Download a complete copy from the host's page each week.
+offsite-remedy-too-large = The site is too large to email, because a copy has more than 10 MB. Download a complete copy from the host's page each week.
+offsite-remedy-not-sent = This week's copy couldn't be emailed. Download a complete copy from the host's page.

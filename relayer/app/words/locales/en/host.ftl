@@ -68,8 +68,47 @@ host-older-backups = Older backups
 host-backup-checked = Checked
 host-backup-damaged = Damaged
 host-backup-made = The backup was made and checked.
-host-backups-about = Backups are in the folder “backups” on the server. Copy them to another computer regularly.
+host-backups-about = These backups are in the folder “backups” on the server, so they are lost with it.
 submit-back-up-now = Back up now
+
+## Off-site copies
+
+offsite-about = If this server is lost, a copy and your restore code bring the site back on another one. A copy is encrypted, so you can keep it anywhere. Keep your two newest copies and delete the rest, because they still have data that members have erased.
+offsite-go = Go to copies
+offsite-not-ready = The copy is still being made. Wait a few minutes, and choose “Download a complete copy” again.
+submit-download-copy = Download a complete copy
+offsite-mail-subject = The weekly copy of your site
+offsite-mail-about = The attached file is an encrypted copy of { $site }. Keep it in case the server is lost.
+offsite-mail-incomplete = { $count ->
+    [one] The copy was too large, so it leaves out 1 attached file. Download a complete copy from the host's page.
+   *[other] The copy was too large, so it leaves out { $count } attached files. Download a complete copy from the host's page.
+}
+offsite-mail-code = It opens with the restore code that was saved on { $day }, which ends in { $ending }. To restore the site, install Folkmoot on a new server and run:
+offsite-mail-delete = Keep your two newest copies and delete the rest, because they still have data that members have erased.
+problem-file-gone = This file is no longer on the site. It may have been lost when the site was restored, so ask its author for it.
+page-restore-code = Restore code
+restore-code-about = If this server is lost, you need this code and a copy of the site to bring everything back. The site emails you an encrypted copy each week, or asks you to download one.
+restore-code-replaces = This code replaces your present one once you have entered it. Earlier copies still open only with the earlier code, so keep that until you have a new copy.
+restore-code-yours = Your restore code
+restore-code-keep = Save it in a password manager, or write it down. Don't keep it on the server or in your email. The site can't show it again.
+restore-code-copy = Copy the code
+restore-code-copied = Copied
+submit-code-saved = I have saved it
+restore-code-enter = Enter the code from the place where you saved it, to check that it is right.
+field-restore-code = Restore code
+hint-restore-code = Spaces, line breaks and capital letters don't matter.
+fault-restore-code-length = A restore code has { $length } characters after { $prefix }, and this one has { $count }. Check that you have entered all of it, and nothing else.
+fault-restore-code-mistyped = This code has a typing error. Compare it with the one that you saved.
+fault-restore-code-other = This is a different code from the one that was just shown. Enter that one, or get a new code.
+fault-restore-code-replaced = This isn't the code that the site uses. It may be an earlier one. Enter the code that is in use, or get a new code.
+restore-code-new = I don't have it. Get a new code
+submit-use-restore-code = Use this code
+submit-check-restore-code = Check the code
+restore-code-in-use = The restore code in use was saved on { $day }, and ends in { $ending }.
+restore-code-accepted = The code is right. New copies open with it.
+restore-code-save = Save a restore code
+restore-code-check = Check my code
+restore-code-replace = Replace the code
 
 ## Groups
 
@@ -91,7 +130,7 @@ host-hand-over = Hand over its data
 host-hand-over-about = The group's secretary can download its archive, even during a suspension.
 host-hand-over-command = Create the archive on the server instead
 host-delete = Delete its data
-host-delete-about = This permanently deletes the group's member list, private texts, discussions, files and bank details. Its record of votes and amounts stays. Your backups keep the data until they are replaced.
+host-delete-about = This permanently deletes the group's member list, private texts, discussions, files and bank details. Its record of votes and amounts stays. Your backups keep the data until they are replaced, and your off-site copies until you delete them.
 field-confirm-group = Type the group's name to confirm
 fault-confirm-group = Type the name exactly as it appears above.
 submit-delete-group-data = Delete the data permanently

@@ -562,7 +562,7 @@ payee-is = Cobra: { $name }
 ## Setting up a site
 
 page-setup = Configura tu sitio
-setup-address = Paso 1 de 2. Elige la dirección que abrirán los miembros. Las llaves de acceso solo funcionan en esta dirección, así que, si trasladas el sitio más adelante, cada miembro necesitará una nueva.
+setup-address = Paso 1 de 3. Elige la dirección que abrirán los miembros. Las llaves de acceso solo funcionan en esta dirección, así que, si trasladas el sitio más adelante, cada miembro necesitará una nueva.
 field-public-url = Dirección pública
 hint-public-url = Por ejemplo, https://vote.example.coop. Deja la dirección que aparece si solo estás probando Folkmoot en este equipo.
 fault-public-url = Escribe una dirección sin ruta, como https://vote.example.coop
@@ -591,8 +591,9 @@ submit-setup = Guardar
 setup-saved = Guardado. La dirección de tu sitio es { $url }
 setup-continue = Ir al paso 2
 setup-unreachable = Si la página siguiente no se abre, comprueba que la dirección apunta a este servidor. Para corregirla, abre de nuevo tu enlace de configuración.
-setup-founder = Paso 2 de 2. Elige «Iniciar sesión» y crea una llave de acceso o conecta una cartera. Después podrás crear grupos en este sitio.
-setup-signed-in = Paso 2 de 2. Has iniciado sesión. Termina la configuración para crear tu primer grupo.
+setup-founder = Paso 2 de 3. Elige «Iniciar sesión» y crea una llave de acceso o conecta una cartera. Después podrás crear grupos en este sitio.
+setup-restore-code = Paso 3 de 3. Guarda tu código de restauración.
+setup-signed-in = Has iniciado sesión. Termina la configuración para crear tu primer grupo.
 submit-finish-setup = Terminar y crear un grupo
 problem-setup-link = Este enlace de configuración ha caducado o ya se usó. Para crear un grupo, pide un enlace de fundación a quien administra el sitio. Si el sitio es tuyo y aún no está configurado, ejecuta: folkmoot site setup-link
 no-passkeys-yet = Las llaves de acceso estarán disponibles cuando el sitio esté configurado. Quien lo administra tiene un enlace de configuración.

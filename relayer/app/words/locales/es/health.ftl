@@ -132,9 +132,25 @@ address-remedy-unreached = Haz que tu proxy sirva cada uno de esos nombres y tra
 
 checkup-backups = Copias de seguridad
 backups-off = Las copias diarias están desactivadas.
-backups-off-remedy = Inicia el sitio una vez con `--daily-backups 14`. Si haces copias de otra forma, usa `--daily-backups 0`.
 backups-under-way = Se está haciendo o comprobando la copia de hoy.
 backups-last = Última copia: { $time }, { $size }. Se volvió a leer para comprobarla.
 backups-failed = La copia de hoy ha fallado: { $detail }
 backups-failed-remedy = Corrige la causa. El sitio lo intenta de nuevo cada hora, y mientras tanto conserva las copias anteriores.
 problem-backup-not-made = No se ha hecho la copia de seguridad.
+
+## Off-site copies
+
+checkup-offsite = Copia externa
+offsite-no-groups = El sitio aún no tiene ningún grupo, así que no hay nada que copiar.
+offsite-no-code = No tienes un código de restauración, así que ninguna copia puede salir de este servidor. Si se pierde el servidor, se pierde todo lo que contiene.
+offsite-remedy-no-code = Elige «Guardar un código de restauración» en la página de tu sitio. Si no puedes abrirla, ejecuta: folkmoot site host-link
+offsite-code-not-held = El sitio se ha restaurado o lo gestiona otra persona, así que puede que no tengas el código que abre sus copias.
+offsite-remedy-code-not-held = Elige «Comprobar mi código» en la página de tu sitio. Si no tienes el código, sustitúyelo.
+offsite-none = Todavía no ha salido de este servidor ninguna copia completa para tu código de restauración.
+offsite-last = La última copia completa salió de este servidor el { $time }.
+offsite-unchanged = No ha cambiado nada desde entonces.
+offsite-under-way = Te estamos enviando por correo la copia de esta semana.
+offsite-remedy-no-mail = Descarga una copia completa de la página de tu sitio cada semana. Para recibirla por correo, activa allí los avisos por correo.
+offsite-remedy-without-files = A la copia que recibiste por correo le faltan los archivos adjuntos, porque ocupaba demasiado con ellos. Descarga una copia completa de la página de tu sitio cada semana.
+offsite-remedy-too-large = El sitio es demasiado grande para enviarlo por correo, porque una copia ocupa más de 10 MB. Descarga una copia completa de la página de tu sitio cada semana.
+offsite-remedy-not-sent = No se ha podido enviar por correo la copia de esta semana. Descarga una copia completa de la página de tu sitio.

@@ -68,8 +68,47 @@ host-older-backups = Copias anteriores
 host-backup-checked = Comprobada
 host-backup-damaged = Dañada
 host-backup-made = La copia de seguridad se ha creado y comprobado.
-host-backups-about = Las copias están en la carpeta «backups» del servidor. Cópialas a otro equipo con regularidad.
+host-backups-about = Estas copias están en la carpeta «backups» del servidor, así que se pierden con él.
 submit-back-up-now = Hacer una copia ahora
+
+## Off-site copies
+
+offsite-about = Si se pierde este servidor, una copia y tu código de restauración recuperan el sitio en otro. Las copias están cifradas, así que puedes guardarlas en cualquier lugar. Conserva las dos más recientes y elimina las demás, porque aún contienen datos que los miembros han borrado.
+offsite-go = Ir a las copias
+offsite-not-ready = La copia aún se está creando. Espera unos minutos y elige de nuevo «Descargar una copia completa».
+submit-download-copy = Descargar una copia completa
+offsite-mail-subject = La copia semanal de tu sitio
+offsite-mail-about = El archivo adjunto es una copia cifrada de { $site }. Guárdala por si se pierde el servidor.
+offsite-mail-incomplete = { $count ->
+    [one] La copia ocupaba demasiado, así que le falta 1 archivo adjunto. Descarga una copia completa de la página de tu sitio.
+   *[other] La copia ocupaba demasiado, así que le faltan { $count } archivos adjuntos. Descarga una copia completa de la página de tu sitio.
+}
+offsite-mail-code = Se abre con el código de restauración que se guardó el { $day } y que termina en { $ending }. Para restaurar el sitio, instala Folkmoot en un servidor nuevo y ejecuta:
+offsite-mail-delete = Conserva las dos copias más recientes y elimina las demás, porque aún contienen datos que los miembros han borrado.
+problem-file-gone = Este archivo ya no está en el sitio. Puede que se perdiera al restaurar el sitio, así que pídeselo a quien lo subió.
+page-restore-code = Código de restauración
+restore-code-about = Si se pierde este servidor, necesitas este código y una copia del sitio para recuperarlo todo. El sitio te envía por correo una copia cifrada cada semana, o te pide que descargues una.
+restore-code-replaces = Este código sustituye al actual en cuanto lo introduzcas. Las copias anteriores solo se abren con el código anterior, así que consérvalo hasta que tengas una copia nueva.
+restore-code-yours = Tu código de restauración
+restore-code-keep = Guárdalo en un gestor de contraseñas o anótalo. No lo guardes en el servidor ni en tu correo. El sitio no puede volver a mostrarlo.
+restore-code-copy = Copiar el código
+restore-code-copied = Copiado
+submit-code-saved = Ya lo he guardado
+restore-code-enter = Introduce el código desde el lugar donde lo guardaste, para comprobar que es correcto.
+field-restore-code = Código de restauración
+hint-restore-code = Los espacios, los saltos de línea y las mayúsculas no importan.
+fault-restore-code-length = Un código de restauración tiene { $length } caracteres después de { $prefix }, y este tiene { $count }. Comprueba que lo has introducido entero y sin nada más.
+fault-restore-code-mistyped = Este código tiene una errata. Compáralo con el que guardaste.
+fault-restore-code-other = Este código no es el que se acaba de mostrar. Introduce aquel u obtén un código nuevo.
+fault-restore-code-replaced = Este no es el código que usa el sitio. Puede que sea uno anterior. Introduce el código en uso u obtén un código nuevo.
+restore-code-new = No lo tengo. Obtener un código nuevo
+submit-use-restore-code = Usar este código
+submit-check-restore-code = Comprobar el código
+restore-code-in-use = El código de restauración en uso se guardó el { $day } y termina en { $ending }.
+restore-code-accepted = El código es correcto. Las copias nuevas se abren con él.
+restore-code-save = Guardar un código de restauración
+restore-code-check = Comprobar mi código
+restore-code-replace = Sustituir el código
 
 ## Groups
 
@@ -91,7 +130,7 @@ host-hand-over = Entregar sus datos
 host-hand-over-about = La secretaría del grupo puede descargar su archivo, incluso durante una suspensión.
 host-hand-over-command = Crear el archivo en el servidor
 host-delete = Eliminar sus datos
-host-delete-about = Esto elimina para siempre la lista de miembros, los textos privados, los debates, los archivos y los datos bancarios del grupo. Su registro de votos e importes se conserva. Tus copias de seguridad guardan los datos hasta que se sustituyan.
+host-delete-about = Esto elimina para siempre la lista de miembros, los textos privados, los debates, los archivos y los datos bancarios del grupo. Su registro de votos e importes se conserva. Tus copias de seguridad guardan los datos hasta que se sustituyan, y tus copias externas hasta que las elimines.
 field-confirm-group = Escribe el nombre del grupo para confirmar
 fault-confirm-group = Escribe el nombre tal como aparece arriba.
 submit-delete-group-data = Eliminar los datos para siempre

@@ -5,7 +5,7 @@ use indicatif::DecimalBytes;
 use serde::Serialize;
 
 use crate::Report;
-use crate::display::instant;
+use crate::display::{self, instant};
 use crate::output::{bold, good, warn};
 
 #[derive(Serialize)]
@@ -66,6 +66,7 @@ fn contents(manifest: &Manifest) -> Vec<String> {
             Part::LockedKeys,
             format!("former keys: {}", keys(Part::LockedKeys)),
         ),
+        (Part::Passphrase, "the keystore's passphrase".to_owned()),
         (Part::Settings, settings.join(", ")),
     ];
     let held = lines.into_iter().filter(|(part, _)| manifest.has(*part));
@@ -105,7 +106,7 @@ impl Report for BackupReport {
         }
         if manifest.has(Part::Keys) {
             lines.push(warn(
-                "The keystore's passphrase is never in a backup. Keep a copy elsewhere: the keys are useless without it.",
+                "The keystore's passphrase isn't in this backup. Keep a copy elsewhere: the keys are useless without it.",
             ));
         }
         lines.push(if self.encrypted {
@@ -136,6 +137,7 @@ impl Report for RestoreReport {
         } else {
             lines.extend(self.losses(&from, &to));
         }
+        lines.extend(self.describe_copy());
         lines.extend(self.describe_addresses());
         if self.restored.needs_postgres_setting {
             lines.push(warn(
@@ -160,6 +162,25 @@ impl Report for RestoreReport {
 }
 
 impl RestoreReport {
+    fn describe_copy(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        if self.restored.manifest.has(Part::Passphrase) {
+            lines.push("New copies will open with the same restore code, until you replace it on the host's page.".to_owned());
+        }
+        let files = &self.restored.missing_files;
+        if !files.is_empty() {
+            let count = display::count(files.len() as u128, "attached file");
+            lines.push(warn(&format!(
+                "This copy was made small enough for mail, so it lacks {count}:"
+            )));
+        }
+        lines.extend(files.iter().map(|file| {
+            let (group, name) = (display::line(&file.group), display::line(&file.name));
+            format!("  {group}: {name} ({})", DecimalBytes(file.bytes))
+        }));
+        lines
+    }
+
     fn describe_addresses(&self) -> Option<String> {
         let (current, former) = self.addresses.split_first()?;
         let mut lines = vec![format!(

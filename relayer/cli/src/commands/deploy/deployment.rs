@@ -209,6 +209,7 @@ impl<'a> Deployment<'a> {
             account: account.clone(),
             funded,
             needs_restart: relayer.configure(self.session, sign).await?,
+            restore_code: relayer.new_restore_code()?,
             group_accounts: relayer.own_accounts(),
         };
         self.bar.suspend(|| output.print(&step))

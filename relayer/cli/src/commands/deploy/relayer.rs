@@ -22,6 +22,7 @@ use super::relay_config::{self, NewConfig};
 use super::{earlier_chain, fee_grants};
 use crate::args::SignArgs;
 use crate::chain::session::Session;
+use crate::commands::relay::init;
 use crate::keystore::address_of;
 use crate::output::print_stderr;
 use crate::{CliError, parse};
@@ -263,6 +264,12 @@ impl Relayer {
 
     fn grants_fees(&self) -> bool {
         !self.own_accounts.is_empty() && self.can_pay_for_all()
+    }
+
+    /// Returns `None` if the folder already had a configuration, and so has had its code.
+    pub fn new_restore_code(&self) -> Result<Option<String>, CliError> {
+        let make = || init::new_restore_code(&self.home.config());
+        self.config.is_none().then(make).transpose()
     }
 
     /// Writes the configuration, or adds the missing groups to it. Returns whether a running relayer needs a restart.

@@ -5,10 +5,11 @@ use serde::Serialize;
 
 use super::accounts::OwnAccount;
 use crate::chain::transaction::Transaction;
+use crate::commands::relay::init::restore_code_words;
 use crate::display;
 use crate::output::{Report, bold, good, warn};
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 #[serde(tag = "step", rename_all = "snake_case")]
 pub enum Step {
     /// The contract's code was found or uploaded.
@@ -39,6 +40,9 @@ pub enum Step {
         funded: bool,
         /// Whether groups were added to an existing configuration, which a running relayer doesn't read again.
         needs_restart: bool,
+        /// Only the run that writes the relayer's configuration has it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        restore_code: Option<String>,
         /// The groups that have their own account.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         group_accounts: Vec<OwnAccount>,
@@ -125,10 +129,12 @@ impl Report for Step {
                 account,
                 funded,
                 needs_restart,
+                restore_code,
                 group_accounts,
             } => {
                 let mut lines: Vec<_> = group_accounts.iter().map(own_account_words).collect();
                 lines.push(relayer_words(home, account, *funded, *needs_restart));
+                lines.extend(restore_code.as_deref().map(restore_code_words));
                 lines.join("\n")
             }
             Self::Decision {

@@ -3,12 +3,16 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use folkmoot_backup::{Layout, backup_before_migration};
 use folkmoot_chain::Client;
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::keystore::PASSPHRASE_VARIABLE;
 use folkmoot_daemon::config::{Config, ConfigError, GroupAccount};
 use folkmoot_site::Settings;
 
 use crate::CliError;
 use crate::args::HomeArgs;
+use crate::output::print_stderr;
 use crate::site_discovery::{NO_NODE, has_moved, not_running};
 
 /// The relayer's configuration.
@@ -43,14 +47,46 @@ impl ConfigArgs {
             .home
             .site()
             .filter(|site| self.config.is_none() && !has_moved(site));
-        Config::read(self.config.as_deref(), &home).map_err(|error| match (error, stopped_site) {
+        let config = Config::read(self.config.as_deref(), &home);
+        let mut config = config.map_err(|error| match (error, stopped_site) {
             (ConfigError::Shape(_), Some(site)) => not_running(&site),
             (ConfigError::Shape(_), None) if is_bare => CliError::refused(format!(
                 "there is no site here, and no configuration {}. For a site, name its folder with --home. For a relayer, make it with `folkmoot relay init`, or name another with --config",
                 home.config().display()
             )),
             (error, _) => error.into(),
-        })
+        })?;
+        // A restore saves the passphrase there. A site has its own order of places.
+        let restored = home.folder().join("passphrase");
+        if restored.exists()
+            && self.home.site().is_none()
+            && std::env::var_os(PASSPHRASE_VARIABLE).is_none()
+        {
+            config.passphrase_file.get_or_insert(restored);
+        }
+        Ok(config)
+    }
+
+    pub fn layout(&self) -> Result<Layout, CliError> {
+        Ok(Layout::read(&self.home.find()?, self.config.as_deref())?)
+    }
+
+    /// Call this before opening a database, which migrates it. The command itself reports any other problem.
+    pub async fn back_up_before_migration(&self) -> Result<(), CliError> {
+        let Ok(layout) = self.layout() else {
+            return Ok(());
+        };
+        match Box::pin(backup_before_migration(&layout, SystemClock.now())).await {
+            Ok(Some(file)) => print_stderr(&format!(
+                "note: saved {} before migrating the data",
+                file.display()
+            )),
+            Err(error) if !error.is_transient() => {
+                return Err(CliError::other("nothing was changed", error));
+            }
+            Ok(None) | Err(_) => {}
+        }
+        Ok(())
     }
 
     /// Like [`ConfigArgs::read`], but also works on a stopped site, whose node can't be reached.

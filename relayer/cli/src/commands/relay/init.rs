@@ -6,10 +6,12 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use cosmos_sdk_proto::cosmos::auth::v1beta1::{Bech32PrefixRequest, Bech32PrefixResponse};
 use cosmos_sdk_proto::cosmos::base::node::v1beta1::{ConfigRequest, ConfigResponse};
+use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyKind, KeyName};
 use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_daemon::config::{Known, MAX_GROUPS, UncheckedGroup, example};
 use folkmoot_private_files as private_files;
+use secrecy::ExposeSecret;
 use serde::Serialize;
 
 use super::check::accounts::how_to_open_account;
@@ -34,7 +36,7 @@ pub struct InitArgs {
     chain: ChainArgs,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Written {
     config: PathBuf,
     chain_id: String,
@@ -43,6 +45,7 @@ struct Written {
     carrier: Option<KeyName>,
     /// The settings that couldn't be detected, with advice for each.
     missing: Vec<String>,
+    restore_code: String,
 }
 
 /// Writes the configuration. An existing file is never overwritten.
@@ -96,6 +99,7 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
     }
     write(&path, &example(&known))?;
     output.print(&Written {
+        restore_code: new_restore_code(&path)?,
         config: path,
         chain_id: client.chain_id().to_owned(),
         groups: known.groups,
@@ -220,6 +224,20 @@ pub fn write(path: &Path, text: &str) -> Result<(), CliError> {
     private_files::create(path, text.as_bytes()).map_err(CliError::file(path))
 }
 
+/// Makes the restore code of the relayer that uses this configuration, for the caller to print.
+pub fn new_restore_code(config: &Path) -> Result<String, CliError> {
+    let code = folkmoot_backup::new_restore_code(config, SystemClock.now());
+    let code = code.map_err(|error| CliError::other("no restore code was made", error))?;
+    Ok(code.expose_secret().to_owned())
+}
+
+pub fn restore_code_words(code: &str) -> String {
+    format!(
+        "{} It is shown only once. With the web app, the relayer's off-site copies need it.\n  {code}",
+        bold("Save this restore code away from the server.")
+    )
+}
+
 impl Report for Written {
     fn words(&self) -> String {
         let groups = display::count(self.groups.len() as u128, "group");
@@ -241,6 +259,7 @@ impl Report for Written {
                 .iter()
                 .map(|missing| format!("  {}", warn(missing))),
         );
+        lines.push(restore_code_words(&self.restore_code));
         lines.push("Next: `folkmoot relay check`, then `folkmoot relay`.".to_owned());
         lines.join("\n")
     }

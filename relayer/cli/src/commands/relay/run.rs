@@ -2,10 +2,12 @@
 
 use std::sync::Arc;
 
-use folkmoot_chain::clock::SystemClock;
+use folkmoot_backup::{BackupService, Layout, backup_before_start};
+use folkmoot_chain::clock::{Clock, SystemClock, wait_for};
 use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::{self, Signers};
 use folkmoot_private_files as private_files;
+use secrecy::SecretString;
 use serde::Serialize;
 
 use crate::args::KeystoreArgs;
@@ -22,20 +24,19 @@ struct Started {
 }
 
 /// Runs the relayer until Ctrl-C or SIGTERM.
-pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
+pub async fn run(config: &Config, layout: Layout, output: &mut Output) -> Result<(), CliError> {
     let stop = stop_signal();
     tokio::pin!(stop);
-    let signers = signers(config)?;
+    let (signers, passphrase) = signers(config)?;
     if let Some(folder) = config.database.parent() {
         private_files::create_folder(folder).map_err(CliError::file(folder))?;
     }
-    let environment = relay::Environment::new(Arc::new(SystemClock));
     // Startup waits for an unreachable node, so it must be interruptible.
     let started = tokio::select! {
-        started = relay::start(config, signers, environment) => started,
+        started = start(config, layout, signers, passphrase) => started,
         stopped = &mut stop => return stopped,
     };
-    let relay = started.map_err(|error| CliError::other("the relayer can't start", error))?;
+    let relay = started?;
     output.print(&Started {
         api: relay.api_url(),
         admin: relay.admin_url(),
@@ -56,15 +57,36 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     ended.map_err(|error| CliError::other("the relayer stopped", error))
 }
 
-/// Loads the configured keys. If there are none, it fails without asking for a passphrase.
-fn signers(config: &Config) -> Result<Signers, CliError> {
+async fn start(
+    config: &Config,
+    layout: Layout,
+    signers: Signers,
+    passphrase: SecretString,
+) -> Result<relay::Relay, CliError> {
+    const FAILED: &str = "the relayer can't start";
+    let mut environment = relay::Environment::new(Arc::new(SystemClock));
+    if let Some(pages) = &config.pages {
+        let keep = pages.daily_backups;
+        let back_up = || Box::pin(backup_before_start(&layout, keep, SystemClock.now()));
+        let is_transient = folkmoot_backup::BackupError::is_transient;
+        let saved = wait_for("the database", &SystemClock, is_transient, back_up).await;
+        saved.map_err(|error| CliError::other(FAILED, error))?;
+        environment.backups = Some(Arc::new(BackupService::new(layout, keep, passphrase)));
+    }
+    let started = relay::start(config, signers, environment).await;
+    started.map_err(|error| CliError::other(FAILED, error))
+}
+
+/// Loads the configured keys, and also returns their passphrase. If there are none, it fails without asking for a passphrase.
+fn signers(config: &Config) -> Result<(Signers, SecretString), CliError> {
     if config.groups.is_empty() && config.carrier.is_none() {
         return Err(CliError::refused(
             "the configuration names no key to sign with: add groups with their keys, or set `carrier`",
         ));
     }
     let keys = KeystoreArgs::from_config(config);
-    Ok(Signers::of_keystore(config, &keys.open()?)?)
+    let passphrase = keys.passphrase()?;
+    Ok((Signers::of_keystore(config, &keys.open()?)?, passphrase))
 }
 
 impl Report for Started {

@@ -57,6 +57,7 @@ fn relayer_origin(config: &Config) -> String {
 
 /// Returns the relayer's configuration alone, for commands that need no web app.
 pub async fn relayer_config(args: &ConfigArgs) -> Result<Config, CliError> {
+    args.back_up_before_migration().await?;
     let config = match served_home(args) {
         Some(home) => Settings::read(&home)?.relayer_config(&home, NO_NODE)?,
         None => args.read()?,
@@ -72,6 +73,7 @@ fn served_home(args: &ConfigArgs) -> Option<SiteHome> {
 
 impl LocalSite {
     pub async fn open(args: &ConfigArgs) -> Result<Self, CliError> {
+        args.back_up_before_migration().await?;
         let home = served_home(args);
         let (config, mut founders) = match &home {
             Some(home) => {

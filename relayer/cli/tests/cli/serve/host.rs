@@ -1,7 +1,7 @@
 //! Who becomes a site's host, and the host's commands.
 
 use folkmoot_chain::keystore::EthereumSigner;
-use harness::browser::Visitor;
+use harness::browser::{Visitor, between};
 use harness::http;
 use harness::wait::eventually;
 use serde_json::Value;
@@ -31,9 +31,26 @@ pub(super) fn signed_in(site: &Site, number: usize) -> Visitor {
 
 pub(super) fn complete_setup(site: &Site, path: &str, number: usize) -> Visitor {
     let mut visitor = signed_in(site, number);
-    visitor.send(&format!("{path}/founder"), "finish-setup", &[]);
-    assert_eq!(visitor.path, "/found/group", "{}", visitor.html);
+    finish_setup(&mut visitor, path);
     visitor
+}
+
+/// Returns the restore code, which is empty unless the visitor becomes the host.
+pub(super) fn finish_setup(visitor: &mut Visitor, path: &str) -> String {
+    let path = format!("{path}/founder");
+    let (code, id) = shown_code(visitor.open(&path)).unwrap_or_default();
+    let fields = [("shown", id.as_str()), ("restore-code", &code)];
+    visitor.send(&path, "finish-setup", &fields);
+    assert_eq!(visitor.path, "/found/group", "{}", visitor.html);
+    code
+}
+
+/// Returns the new restore code on the open page, in groups, and the value by which the next form knows it.
+pub(super) fn shown_code(visitor: &Visitor) -> Option<(String, String)> {
+    let (_, rest) = visitor.html.split_once("well restore-code")?;
+    let groups = between(rest, "<span>", "</span></p>");
+    let id = between(rest, "name=\"shown\" value=\"", "\"");
+    Some((groups.replace("</span><span>", " "), id.to_owned()))
 }
 
 fn site_with_address() -> Site {

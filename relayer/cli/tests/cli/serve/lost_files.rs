@@ -255,6 +255,9 @@ fn a_new_site_backs_up_daily_and_a_failure_is_only_a_warning() {
     let mut site = Site::start();
     wait_for_backup(&site);
     site.stop();
+    // Like the site of an earlier release, it has no setting for them.
+    let settings = fs::read_to_string(site.home().join("site.toml")).unwrap();
+    assert!(!settings.contains("daily_backups"), "{settings}");
     assert_has(&site.text(&["relay", "duties"]), &["No jobs"]);
     assert_has(&site.run(&["relay", "plan"]).error(), &["folkmoot serve"]);
     let folder = site.home().join("backups");
@@ -275,23 +278,13 @@ fn a_new_site_backs_up_daily_and_a_failure_is_only_a_warning() {
     assert_has(&site.text(&["doctor"]), &["backups: Today's backup failed"]);
     site.stop();
 
-    // The site of an earlier release has no such setting.
     fs::remove_file(&folder).unwrap();
-    let settings = site.home().join("site.toml");
-    let earlier = fs::read_to_string(&settings)
-        .unwrap()
-        .replace("daily_backups = 14\n", "");
-    fs::write(&settings, earlier).unwrap();
-    for (flags, level) in [(&[][..], "warning"), (&["--daily-backups", "0"][..], "ok")] {
-        site.restart_with(flags);
-        let (_, backups) = check(&site, "backups");
-        assert_eq!(
-            [&backups["level"], &backups["found"]],
-            [level, "Daily backups are off."]
-        );
-        site.stop();
-        assert!(!folder.exists());
-    }
+    site.restart_with(&["--daily-backups", "0"]);
+    eventually("backups are off", || {
+        (check(&site, "backups").1["found"] == "Daily backups are off.").then_some(())
+    });
+    site.stop();
+    assert!(!folder.exists());
 }
 
 #[test]

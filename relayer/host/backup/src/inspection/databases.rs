@@ -8,9 +8,9 @@ use sqlx::{AnyConnection, AssertSqlSafe, Connection};
 
 use super::problem::{Fault, Item};
 use super::record::Seen;
-use crate::Layout;
 use crate::component::{COMPONENTS, Component};
 use crate::manifest::{CHAIN, COMMONS, JOURNAL, KEYS, PAGES, RELAYER, SITE};
+use crate::{BackupError, Layout};
 
 /// The largest file that is read whole before a site starts, in bytes.
 const MAX_BYTES_AT_START: u64 = 64_000_000;
@@ -232,6 +232,34 @@ async fn read_migrations(
     } else {
         &[]
     })
+}
+
+/// Returns whether this release has migrations that a database lacks, or `None` if there is no such database. Whoever
+/// opens a damaged database reports that.
+pub(crate) async fn migration_state(
+    layout: &Layout,
+    item: Item,
+) -> Result<Option<bool>, BackupError> {
+    let Some(component) = component(item) else {
+        return Ok(None);
+    };
+    let (mut db, bytes) = match connect(layout, item).await {
+        Ok(connected) => connected,
+        Err(Failure::Transient(detail)) => return Err(BackupError::Unavailable(detail)),
+        Err(Failure::Fault(_)) => return Ok(None),
+    };
+    let schema = (component.schema)();
+    let migrator = if bytes == 0 {
+        schema.postgres
+    } else {
+        schema.sqlite
+    };
+    let latest = migrator.iter().map(|migration| migration.version).max();
+    let query = format!("SELECT max(version) FROM {}", migrator.table_name);
+    let version = number(&mut db, &query).await;
+    drop(db.close().await);
+    let version = version.ok().flatten().filter(|version| *version > 0);
+    Ok(version.map(|version| Some(version) < latest))
 }
 
 async fn chain_id(db: &mut AnyConnection, item: Item) -> Result<Option<String>, Failure> {

@@ -10,6 +10,7 @@ mod record;
 mod stamps;
 
 pub use databases::Depth;
+pub(crate) use databases::migration_state;
 pub use examination::{Inspection, inspect};
 pub use problem::{Fault, Item, Problem};
 pub use rebuild::{Rebuilt, rebuild};

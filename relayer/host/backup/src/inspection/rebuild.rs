@@ -114,8 +114,7 @@ fn write_settings(
     is_chain_closed: bool,
 ) -> Result<(), BackupError> {
     let path = databases::path(layout, Item::Settings);
-    let keep = stored::DEFAULT_DAILY_BACKUPS;
-    let mut text = format!("chain_id = {chain_id:?}\ndaily_backups = {keep}\n");
+    let mut text = format!("chain_id = {chain_id:?}\n");
     if is_chain_closed {
         text.push_str("closed_chain = true\n");
     }

@@ -4,8 +4,9 @@ use std::fs;
 use std::num::NonZeroUsize;
 use std::time::Duration;
 
-use folkmoot_backup::{backup_if_due, keep_daily};
-use folkmoot_chain::clock::{Clock, ManualClock};
+use folkmoot_backup::{
+    backup_after_founding, backup_before_migration, backup_before_start, backup_if_due,
+};
 use folkmoot_database::{Database, Source};
 
 use super::site::{NOW, PASSPHRASE, Site, has, names, with_passphrase};
@@ -73,25 +74,49 @@ async fn backups_dated_in_the_future_do_not_push_out_todays() {
 }
 
 #[tokio::test]
-async fn the_task_goes_on_from_day_to_day() {
+async fn a_founding_and_an_upgrade_are_backed_up_once_and_expire_with_the_daily_backups() {
     let site = Site::new().await;
-    let (layout, clock) = (site.layout("home"), ManualClock::eager(NOW));
-    let third_noon = async {
-        while clock.now() < NOW + 2 * DAY + DAY / 2 {
-            tokio::task::yield_now().await;
-        }
-    };
-    let task: std::pin::Pin<Box<dyn Future<Output = ()> + Send>> =
-        Box::pin(keep_daily(&layout, TWO, &clock));
-    tokio::select! {
-        () = task => panic!("the task ended"),
-        () = third_noon => {}
+    let (layout, folder) = (site.layout("home"), site.at("home/backups"));
+    backup_before_start(&layout, 2, NOW).await.unwrap();
+    backup_after_founding(&layout, NOW - DAY, NOW)
+        .await
+        .unwrap();
+    assert_eq!(names(&folder), [""; 0]);
+
+    for now in [NOW + 65, NOW + 600] {
+        backup_after_founding(&layout, NOW + 60, now).await.unwrap();
     }
-    let kept = [
+    let latest =
+        "DELETE FROM _sqlx_migrations WHERE version = (SELECT max(version) FROM _sqlx_migrations)";
+    site.execute("home/folkmoot.pages.sqlite", latest);
+    for is_first in [true, false] {
+        let made = backup_before_migration(&layout, NOW).await.unwrap();
+        assert_eq!(made.is_some(), is_first);
+    }
+    for now in [NOW, NOW + DAY] {
+        backup_if_due(&layout, TWO, now).await.unwrap();
+    }
+    let all = [
+        "folkmoot-before-upgrade-2026-01-01.tar.gz",
+        "folkmoot-daily-2026-01-01.tar.gz",
         "folkmoot-daily-2026-01-02.tar.gz",
-        "folkmoot-daily-2026-01-03.tar.gz",
+        "folkmoot-new-group-2026-01-01-000100.tar.gz",
     ];
-    assert_eq!(names(&site.at("home/backups")), kept);
+    assert_eq!(names(&folder), all);
+    backup_if_due(&layout, TWO, NOW + 2 * DAY).await.unwrap();
+    assert_eq!(names(&folder), [all[2], "folkmoot-daily-2026-01-03.tar.gz"]);
+}
+
+#[tokio::test]
+async fn a_new_release_does_not_start_without_its_backup_unless_backups_are_off() {
+    let site = Site::new().await;
+    let layout = site.layout("home");
+    fs::write(site.at("home/last-release"), "0.0.1").unwrap();
+    fs::write(site.at("home/backups"), "not a folder").unwrap();
+    let error = backup_before_start(&layout, 2, NOW).await.unwrap_err();
+    has(&error.to_string(), "the backup before that failed");
+    backup_before_start(&layout, 0, NOW).await.unwrap();
+    backup_before_start(&layout, 2, NOW).await.unwrap();
 }
 
 #[tokio::test]

@@ -53,8 +53,8 @@ async fn an_archive_that_differs_from_its_manifest_is_refused() {
     has(&error, "does not list");
     let error = refused_after(&site, |manifest, _| manifest["chain_height"] = json!(10)).await;
     has(&error, "height");
-    let error = refused_after(&site, |manifest, _| *manifest = json!({ "format": 2 })).await;
-    has(&error, "format 2, and this release reads formats up to 1");
+    let error = refused_after(&site, |manifest, _| *manifest = json!({ "format": 3 })).await;
+    has(&error, "format 3, and this release reads formats up to 2");
     for name in ["../outside", "keys/../../outside", "/outside", "passphrase"] {
         let error = refused_after(&site, |manifest, _| {
             manifest["files"][0]["name"] = json!(name)

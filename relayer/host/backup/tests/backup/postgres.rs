@@ -47,6 +47,7 @@ const ROWS: &str = r#"
     INSERT INTO suspended_groups VALUES ('g', 'g');
     INSERT INTO moved_keys VALUES ('w', 'https://a.example');
     INSERT INTO added_devices VALUES ('g', 1, 'new', 'w', 1, 0, 1);
+    INSERT INTO offsite_copies (id, recipient, code_ending, code_saved_at) VALUES (1, 'age1pq1', 'CODE', 1);
     INSERT INTO revoked_founders VALUES ('w');
     INSERT INTO group_founders VALUES ('g', 'w');
     INSERT INTO link_evidence VALUES ('p', 'cursor', '', 0, '{}', 1);

@@ -22,6 +22,8 @@ pub struct Site {
     pub dropped: BTreeSet<String>,
     /// The mail server and sender address, if email is enabled.
     pub mail: Option<Mail>,
+    /// How many daily backups to keep.
+    pub daily_backups: usize,
 }
 
 impl Site {
@@ -86,6 +88,7 @@ impl Site {
             founders: founders.collect::<Result<_, _>>()?,
             dropped: dropped(config)?,
             mail: mail.transpose()?,
+            daily_backups: config.daily_backups,
         };
         Ok(has_pages.then_some(site))
     }

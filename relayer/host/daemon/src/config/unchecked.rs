@@ -106,6 +106,8 @@ settings! {
     code_id: Option<u64>, Nothing 1;
     /// Groups to stop showing and serving. Applies to groups created in the web app, and to their subgroups.
     dropped_groups: Vec<String>, Default [];
+    /// With the web app, how many daily backups to keep in the home folder. 0 turns them off.
+    daily_backups: usize, Default 14;
     /// The SMTP server for invitations and notifications. The URL contains a password, so prefer the environment variable
     /// FOLKMOOT_MAIL_SERVER.
     mail_server: Option<String>, Nothing "smtps://USER:PASSWORD@mail.example.org";

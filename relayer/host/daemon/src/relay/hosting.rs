@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use folkmoot_pages::Host;
-use folkmoot_services::backups::Backups;
 use folkmoot_services::health::Checks;
 
 /// What a site that runs its own chain adds to its relayer. Such a relayer also signs receipts.
@@ -12,7 +11,6 @@ pub struct Hosting {
     pub(crate) host: Arc<dyn Host>,
     pub(crate) routes: axum::Router,
     checks: Checks,
-    pub(crate) backups: Option<Arc<dyn Backups>>,
 }
 
 impl Hosting {
@@ -22,13 +20,7 @@ impl Hosting {
             host,
             routes,
             checks: Checks::default(),
-            backups: None,
         }
-    }
-
-    /// Lets the host's page list and make backups.
-    pub fn set_backups(&mut self, backups: Arc<dyn Backups>) {
-        self.backups = Some(backups);
     }
 
     /// Returns the site's own health checks, which outlive a restart of its relayer.

@@ -24,4 +24,4 @@ pub use links::PROXY_WASM;
 pub use running::Relay;
 pub use signers::Signers;
 pub use start::{Environment, start};
-pub use storage::effective_storage;
+pub use storage::{POSTGRES_MARKER_TEXT, effective_storage, postgres_marker};

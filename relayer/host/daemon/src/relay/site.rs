@@ -74,9 +74,6 @@ pub(super) async fn open(
     if let Some(hosting) = &state.hosting {
         pages.set_host(Arc::clone(&hosting.host));
         pages.checks().include(hosting.checks());
-        if let Some(backups) = &hosting.backups {
-            pages.set_backups(Arc::clone(backups));
-        }
     }
     state.checks = pages.checks().clone();
     state.journal = Some(Arc::clone(&indexer.progress));
@@ -117,6 +114,11 @@ pub(super) fn spawn(
     );
     tasks.spawn("streams", close_streams(pages.clone(), stop.clone()));
     tasks.spawn("mail", mail(engine.clone(), pages, stop));
+}
+
+pub(super) async fn keep_backups(pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
+    stop.run_until_cancelled(pages.keep_backups()).await;
+    Ok(())
 }
 
 async fn watch_suspensions(pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use folkmoot_chain::clock::Clock;
 use folkmoot_engine::faults::{Faults, NoFaults};
 use folkmoot_engine::{Engine, TaskGroup};
+use folkmoot_services::backups::Backups;
 use folkmoot_store::Lock;
 use tokio_util::task::AbortOnDropHandle;
 use tracing::info;
@@ -23,6 +24,8 @@ pub struct Environment {
     pub faults: Arc<dyn Faults>,
     /// Set by a site that runs its own chain.
     pub hosting: Option<Hosting>,
+    /// Makes the backups and off-site copies of a relayer that has the web app.
+    pub backups: Option<Arc<dyn Backups>>,
 }
 
 impl Environment {
@@ -32,6 +35,7 @@ impl Environment {
             clock,
             faults: Arc::new(NoFaults),
             hosting: None,
+            backups: None,
         }
     }
 }
@@ -59,6 +63,7 @@ async fn assemble(
         clock,
         faults,
         hosting,
+        backups,
     } = environment;
     let lock = lock_database(config)?;
     let config = &storage::wait_for(config, clock.as_ref()).await?;
@@ -82,6 +87,10 @@ async fn assemble(
     let site = site::open(config, &mut state, api).await?;
     let commons = commons::launch(config, state.hub.clone(), &mut tasks, &stop).await?;
     if let Some((pages, indexer)) = site.clone() {
+        if let Some(backups) = backups {
+            pages.set_backups(backups).await;
+            tasks.spawn("backups", site::keep_backups(pages.clone(), stop.clone()));
+        }
         site::spawn(config, pages, indexer, &handle, &mut tasks);
     }
     engine.spawn(&mut tasks);

@@ -1,6 +1,6 @@
 //! Decides whether a relayer's data is in PostgreSQL or in files.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use folkmoot_chain::clock::{self, Clock};
 use folkmoot_private_files as private_files;
@@ -9,11 +9,12 @@ use tracing::warn;
 use super::error::RelayError;
 use crate::config::{Config, ConfigError};
 
-const MARKER_TEXT: &str = "This relayer's data is in PostgreSQL, so it refuses to start without the setting `postgres`.\n";
+/// The content of the [`postgres_marker`].
+pub const POSTGRES_MARKER_TEXT: &str = "This relayer's data is in PostgreSQL, so it refuses to start without the setting `postgres`.\n";
 
-/// Returns the path of the file that shows that the relayer has used PostgreSQL.
-fn marker(config: &Config) -> PathBuf {
-    config.database.with_added_extension("in-postgres")
+/// Returns the path of the file that shows that the relayer has used PostgreSQL. `database` is that setting.
+pub fn postgres_marker(database: &Path) -> PathBuf {
+    database.with_added_extension("in-postgres")
 }
 
 /// Returns the configuration to find the databases with. It has no `postgres` while the journal is in a file and not in
@@ -22,7 +23,7 @@ fn marker(config: &Config) -> PathBuf {
 /// # Errors
 /// The file with PostgreSQL's URL can't be read, PostgreSQL is unreachable, or `postgres` is no longer set.
 pub async fn effective_storage(config: &Config) -> Result<Config, RelayError> {
-    let marker = marker(config);
+    let marker = postgres_marker(&config.database);
     // New, empty files would hide the data even after the setting is back.
     if config.postgres.is_none() && marker.exists() {
         return Err(RelayError::Config(ConfigError::Value {
@@ -61,10 +62,10 @@ pub(super) async fn wait_for(config: &Config, clock: &dyn Clock) -> Result<Confi
 
 /// Records that the relayer has opened its PostgreSQL database, if it has one. `config` must be the effective one.
 pub(super) fn remember(config: &Config) {
-    let marker = marker(config);
+    let marker = postgres_marker(&config.database);
     if config.postgres.is_some()
         && !marker.exists()
-        && let Err(error) = private_files::create(&marker, MARKER_TEXT.as_bytes())
+        && let Err(error) = private_files::create(&marker, POSTGRES_MARKER_TEXT.as_bytes())
     {
         warn!(%error, file = %marker.display(), "can't record that the data is in PostgreSQL");
     }

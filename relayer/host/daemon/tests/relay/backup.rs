@@ -5,14 +5,13 @@ use std::time::Duration;
 
 use folkmoot_engine::faults::NoFaults;
 use folkmoot_rules::{Choice, Status};
-use harness::backup::backup;
+use harness::backup;
 use harness::builders::spend;
 
 use super::restarts::events;
 use super::venture::Venture;
 
 #[tokio::test]
-#[ignore = "needs sqlite3: scripts/operators-guide runs it"]
 async fn a_restored_relayer_repeats_nothing_and_knows_each_receipt() {
     let venture = Venture::new().await;
     let world = &venture.world;
@@ -40,9 +39,9 @@ async fn a_restored_relayer_repeats_nothing_and_knows_each_receipt() {
                 .await,
         );
     }
-    backup("save", &file, &old).unwrap();
-    let refused = backup("save", &file, &old).unwrap_err();
-    assert!(refused.contains("is there already"), "{refused}");
+    backup::save(&file, &old).await.unwrap();
+    let refused = backup::save(&file, &old).await.unwrap_err().to_string();
+    assert!(refused.contains("already exists"), "{refused}");
 
     // The backup misses everything from here on: the other group's ballots, its vote and the payment.
     for name in ["Sam", "Sue", "Sid"] {
@@ -54,9 +53,9 @@ async fn a_restored_relayer_repeats_nothing_and_knows_each_receipt() {
     assert_eq!(world.balance(&caterer).await, before + 500);
     drop(relay);
 
-    backup("restore", &file, &new).unwrap();
-    let refused = backup("restore", &file, &new).unwrap_err();
-    assert!(refused.contains("has a database already"), "{refused}");
+    backup::restore(&file, &new).await.unwrap();
+    let refused = backup::restore(&file, &new).await.unwrap_err().to_string();
+    assert!(refused.contains("is not empty"), "{refused}");
     let relay = venture
         .relay_with("new/folkmoot.sqlite", Arc::new(NoFaults))
         .await;

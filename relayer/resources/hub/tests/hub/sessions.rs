@@ -5,7 +5,7 @@ use std::time::Duration;
 use folkmoot_commons::wire::{Grant, Tokens};
 use folkmoot_commons::{Refusal, Rule};
 use folkmoot_hub::Hub;
-use harness::backup::backup;
+use harness::backup;
 use harness::browser::{Browser, between};
 
 use super::cluster::{Cluster, count, run, sign};
@@ -159,7 +159,6 @@ async fn expired_sessions_and_keys_are_deleted() {
 }
 
 #[tokio::test]
-#[ignore = "needs sqlite3: scripts/commons-tests"]
 async fn a_restore_ends_all_sessions() {
     let mut cluster = Cluster::of(2, 1, |config| {
         config.postgres = None;
@@ -170,9 +169,9 @@ async fn a_restore_ends_all_sessions() {
     let tokens = answer(cluster.hub(0), &text).await.unwrap();
     let old = cluster.world.folder.path();
     let (file, new) = (old.join("relay.tar"), old.join("new"));
-    backup("save", &file, old).unwrap();
+    backup::save(&file, old).await.unwrap();
     cluster.stop(0).await;
-    backup("restore", &file, &new).unwrap();
+    backup::restore(&file, &new).await.unwrap();
     cluster.servers[0].config.database = new.join("folkmoot.sqlite");
     cluster.start(0).await;
     let hub = cluster.hub(0);

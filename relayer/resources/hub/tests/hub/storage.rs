@@ -5,7 +5,7 @@ use folkmoot_commons::{Kind, Rule};
 use folkmoot_hub::{migrate, schema, verify};
 use folkmoot_journal::Location;
 use futures::future::join_all;
-use harness::backup::backup;
+use harness::backup;
 use serde_json::json;
 
 use super::cluster::{Cluster, connect, count, hour, request, run};
@@ -415,7 +415,6 @@ async fn a_connection_dropped_while_idle_fails_no_command() {
 }
 
 #[tokio::test]
-#[ignore = "needs sqlite3: scripts/commons-tests"]
 async fn a_backup_brings_the_commons_in_sqlite_back() {
     let mut cluster = Cluster::of(2, 1, |config| {
         config.postgres = None;
@@ -427,9 +426,9 @@ async fn a_backup_brings_the_commons_in_sqlite_back() {
     cluster.settle().await;
     let old = cluster.world.folder.path();
     let (file, new) = (old.join("relay.tar"), old.join("new"));
-    backup("save", &file, old).unwrap();
+    backup::save(&file, old).await.unwrap();
     cluster.stop(0).await;
-    backup("restore", &file, &new).unwrap();
+    backup::restore(&file, &new).await.unwrap();
     cluster.servers[0].config.database = new.join("folkmoot.sqlite");
     cluster.start(0).await;
     assert_eq!(cluster.book(1, van, 0).await.unwrap_err().rule, Rule::Taken);

@@ -24,12 +24,12 @@ pub(crate) enum Body {
 }
 
 impl Body {
-    /// Also returns a hidden text.
+    /// Also returns a hidden text. Returns `None` for a receipt that the copy from which the site was restored left out.
     pub(crate) async fn load(db: &Database, group: &str, hash: &str) -> sqlx::Result<Option<Self>> {
         let query = sqlx::query_as(
             "SELECT body, content FROM private_texts \
              LEFT JOIN file_index ON file_index.grp = private_texts.grp AND receipt = hash LEFT JOIN files ON file = id \
-             WHERE private_texts.grp = $1 AND hash = $2",
+             WHERE private_texts.grp = $1 AND hash = $2 AND (id IS NULL OR file IS NOT NULL)",
         );
         let query = query.bind(group).bind(hash);
         let row: Option<(String, Option<Vec<u8>>)> = query.fetch_optional(db.readers()).await?;

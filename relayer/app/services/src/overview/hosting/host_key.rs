@@ -31,10 +31,19 @@ impl Context<'_> {
     }
 }
 
-/// Makes the caller the host, unless the site has a group or has ever had a host. The caller must have completed the
-/// site's first setup.
-pub async fn name_first_host(cx: Context<'_>) -> Result<(), Error> {
+/// Whether the site has no group, and has never had a host.
+pub async fn awaits_first_host(cx: Context<'_>) -> Result<bool, Error> {
     if !cx.chain.groups.is_empty() || !cx.registers.profiles().is_empty() {
+        return Ok(false);
+    }
+    let host = sqlx::query("SELECT id FROM site_host").fetch_optional(cx.db.readers());
+    Ok(host.await?.is_none())
+}
+
+/// Makes the caller the host, if the site [awaits one](awaits_first_host). The caller must have completed the site's
+/// first setup.
+pub async fn name_first_host(cx: Context<'_>) -> Result<(), Error> {
+    if !awaits_first_host(cx).await? {
         return Ok(());
     }
     let insert = sqlx::query(
@@ -93,5 +102,6 @@ pub async fn use_link(cx: Context<'_>, secret: &str) -> Result<(), Error> {
     if update.execute(cx.db.writer()).await?.rows_affected() == 0 {
         return Err(unusable());
     }
+    super::offsite::pass_code_to(cx.db, cx.wallet()?).await?;
     Ok(cx.registers.restrictions.refresh(cx.db).await?)
 }

@@ -9,7 +9,7 @@ use harness::http::block_on;
 use harness::mailbox::Mailbox;
 use harness::wait::eventually;
 
-use crate::cli::serve::host::first_setup_path;
+use crate::cli::serve::host::{finish_setup, first_setup_path};
 use crate::cli::serve::site::Site;
 use crate::cli::serve::text;
 
@@ -37,8 +37,7 @@ impl Club {
         }
 
         let [founder, invited @ ..] = &mut members;
-        let setup = format!("{}/founder", first_setup_path(&site));
-        founder.send(&setup, "finish-setup", &[]);
+        finish_setup(founder, &first_setup_path(&site));
         let group = block_on(NewClub::new("Hikers", &HIKERS).create(founder));
         block_on(mail_invitations(founder, &group, 1));
         let chain_id = text(&site.started["chain_id"]);

@@ -159,6 +159,7 @@ pub const WEB_APP: &[Class<&str>] = &[
     (
         &[
             "site_host",
+            "offsite_copies",
             "suspended_groups",
             "revoked_founders",
             "moved_keys",

@@ -5,6 +5,7 @@ import { after, test } from 'node:test';
 import { audit, auditSent, check } from './lib/audit.mjs';
 import { mailServer } from './lib/mail.mjs';
 import { Person, browser } from './lib/person.mjs';
+import { finishSetup } from './lib/setup.mjs';
 import { PHONE, onScreen } from './lib/screen.mjs';
 import { folkmoot, home, hosted, inDays } from './lib/site.mjs';
 import { passkey } from './lib/wallets.mjs';
@@ -76,7 +77,8 @@ step('a new co-op has bylaws, and is led to appoint tellers', async () => {
   maya = await newPerson('Maya Okafor');
   await maya.open(host.setupLink);
   await maya.fill({ 'public-url': site, 'mail-server': mail.url, 'mail-from': 'vote@example.coop' });
-  await maya.press('Save', 'Continue to step 2', 'Sign in', 'Create a passkey', 'Finish setup');
+  await maya.press('Save', 'Continue to step 2', 'Sign in', 'Create a passkey');
+  await finishSetup(maya);
   const members = ['Name\tEmail', ...NAMES.map((name) => `${name}\t${emailOf(name)}`)].join('\n');
   for (const answers of [{ name: 'Riverside Food Co-op', preset: 'Consumer cooperative', currency: 'EUR', 'election-ballots': 'By secret ballot' }, { 'own-name': 'Maya Okafor', members }, {}]) {
     await maya.fill(answers);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { audit } from './lib/audit.mjs';
 import { Person } from './lib/person.mjs';
+import { finishSetup } from './lib/setup.mjs';
 import { PHONE } from './lib/screen.mjs';
 import { hosted, inDays } from './lib/site.mjs';
 import { ethereum, passkey } from './lib/wallets.mjs';
@@ -13,7 +14,8 @@ const csv = (...lines) => ({ name: 'list.csv', mimeType: 'text/csv', buffer: Buf
 const ann = await Person.new(passkey('Ann'), site);
 await ann.open(setupLink);
 await ann.fill({ 'public-url': site });
-await ann.press('Save', 'Continue to step 2', 'Sign in', 'Create a passkey', 'Finish setup');
+await ann.press('Save', 'Continue to step 2', 'Sign in', 'Create a passkey');
+await finishSetup(ann);
 await ann.fill({ name: 'Bike Kitchen', preset: 'Worker cooperative', currency: 'EUR' });
 await ann.press('Continue');
 await ann.fill({ 'own-name': 'Ann Vale' });

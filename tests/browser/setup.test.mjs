@@ -8,6 +8,7 @@ import { after, test } from 'node:test';
 import { audit } from './lib/audit.mjs';
 import { mailServer } from './lib/mail.mjs';
 import { Person, browser, watched } from './lib/person.mjs';
+import { finishSetup } from './lib/setup.mjs';
 import { folkmoot, home } from './lib/site.mjs';
 import { passkey } from './lib/wallets.mjs';
 
@@ -43,7 +44,8 @@ test('the first person fixes the address, makes a passkey, creates a group and v
   await ann.fill({ 'mail-from': 'vote@example.coop' });
   await ann.press('Save', 'Continue to step 2');
   await audit(ann, { 'setup-founder': ann.path });
-  await ann.press('Sign in', 'Create a passkey', 'Finish setup');
+  await ann.press('Sign in', 'Create a passkey');
+  await finishSetup(ann);
 
   for (const step of [{ name: 'Corner Food Co-op', preset: 'Worker cooperative', currency: 'EUR' }, { 'own-name': 'Ann' }, {}]) {
     await ann.fill(step);

@@ -2,6 +2,7 @@
 import { after, test } from 'node:test';
 import { mailServer } from './mail.mjs';
 import { Person } from './person.mjs';
+import { finishSetup } from './setup.mjs';
 import { passkey } from './wallets.mjs';
 
 export const GROUP = 'Corner Food Co-op';
@@ -16,7 +17,8 @@ export async function setUp({ site, setupLink }) {
   const secretary = await Person.new(passkey(SECRETARY), site, { permissions: ['clipboard-read', 'clipboard-write'] });
   await secretary.open(setupLink);
   await secretary.fill({ 'public-url': site, 'mail-server': mail.url, 'mail-from': 'vote@example.coop' });
-  await secretary.press('Save', 'Continue to step 2', 'Sign in', 'Create a passkey', 'Finish setup');
+  await secretary.press('Save', 'Continue to step 2', 'Sign in', 'Create a passkey');
+  await finishSetup(secretary);
   await secretary.open('/');
   return secretary;
 }

@@ -19,9 +19,10 @@ export async function mailServer() {
       arrivals.emit('refusal');
     },
     async onData(stream, { envelope }, done) {
-      const { messageId: id, subject, text, attachments } = await PostalMime.parse(await buffer(stream), { attachmentEncoding: 'utf8' });
-      const calendar = attachments.find(({ mimeType }) => mimeType === 'text/calendar')?.content;
-      received.push(...envelope.rcptTo.map(({ address }) => ({ to: address, id, subject, text, calendar })));
+      const { messageId: id, subject, text, attachments } = await PostalMime.parse(await buffer(stream));
+      const event = attachments.find(({ mimeType }) => mimeType === 'text/calendar');
+      const calendar = event && Buffer.from(event.content).toString();
+      received.push(...envelope.rcptTo.map(({ address }) => ({ to: address, id, subject, text, calendar, attachments })));
       arrivals.emit('mail');
       done();
     },

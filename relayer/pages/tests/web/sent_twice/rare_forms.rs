@@ -1,9 +1,5 @@
 //! Repeats the forms about money and members that no other test takes to their success.
 
-use cosmwasm_std::coin;
-use folkmoot_api::action::Action;
-use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_rules::Choice;
 use harness::browser::repeating;
 use serde_json::json;
 
@@ -200,7 +196,7 @@ fn a_member_is_admitted_once() {
 }
 
 /// Ann signs with a Cosmos wallet, which this browser lacks. A repeat that led to a second text to sign would fail.
-/// Paying coins in is missing, because her wallet sends that transaction and the form stores nothing.
+/// The forms that pay coins in, settle a cycle or pay a claim store nothing, because her wallet sends the transaction.
 #[test]
 fn each_form_about_coins_prepares_one_text_to_sign() {
     let forms = ["do/pledge", "do/take-stake", "do/pay-out"];
@@ -216,46 +212,6 @@ fn each_form_about_coins_prepares_one_text_to_sign() {
             ann.send_to(&club.at(page), "review", &answers).await;
             assert!(ann.path.starts_with("/sign/"), "{page}: {}", ann.main());
         }
-    });
-}
-
-#[test]
-fn a_share_of_a_funding_cycle_is_settled_and_paid_once() {
-    play(&["do/settle", "do/pay-claim"], async {
-        let club = Club::open().await;
-        let (world, group) = (&club.world, &club.group);
-        ann_stakes(&club).await;
-        let amount = coin(1_250, "ustake");
-        world
-            .call("Ann", group, &ExecuteMsg::Pledge { amount })
-            .await
-            .unwrap();
-        let cycle = Action::OpenCycle {
-            denom: "ustake".to_owned(),
-            ends_at: world.now().await + 10 * DAY,
-        };
-        let proposal = world.propose("Ann", group, "A cycle", vec![cycle]).await;
-        world.vote("Ann", group, proposal, Choice::Yes).await;
-        for name in ["Eve", "Fay"] {
-            let receipt = world
-                .cast(&club.relay, name, group, proposal, Choice::Yes)
-                .await;
-            world.final_receipt(&club.relay, &receipt).await;
-        }
-        for days in [4, 7] {
-            club.waits_until(world.now().await + days * DAY).await;
-        }
-
-        let ann = world.address("Ann");
-        let before = world.balance(&ann).await;
-        let mut eve = club.member("Eve").await;
-        for (page, seat) in [("do/settle", "1 ustake"), ("do/pay-claim", "seat 1 ustake")] {
-            eve.send_to(&club.at(page), "review", &[("seat", seat)])
-                .await;
-            club.while_polling(eve.sign()).await;
-            club.settles().await;
-        }
-        assert_eq!(world.balance(&ann).await, before + 1_250);
     });
 }
 

@@ -48,6 +48,7 @@ pub fn schema() -> Schema {
                 "0032_partner_balances.sql",
                 "0033_mail_rounds.sql",
                 "0034_time_zones.sql",
+                "0035_announced_details.sql",
                 "0037_offsite_copies.sql"
             ]
         ),
@@ -91,6 +92,7 @@ fn postgres_migrations() -> Migrator {
             "0025_partner_balances.sql",
             "0026_mail_rounds.sql",
             "0027_time_zones.sql",
+            "0028_announced_details.sql",
             "0030_offsite_copies.sql"
         ]
     )

@@ -15,18 +15,18 @@ const LOGO_AND_MINUTES: &str = "INSERT INTO posts (id, grp, thread, seat, wallet
     INSERT INTO file_index VALUES (1, 'g', 1, NULL, 1, '', 1), (2, 'g', 2, NULL, 500000, '', 1); \
     INSERT INTO files VALUES (1, x'00'), (2, randomblob(500000))";
 
-fn service(site: &Site) -> BackupService {
+pub fn service(site: &Site) -> BackupService {
     BackupService::new(site.layout("home"), 2, PASSPHRASE.into())
 }
 
 /// Saves a copy under `name`, and returns its size.
-async fn copy(site: &Site, code: &RestoreCode, contents: Contents, name: &str) -> u64 {
+pub async fn copy(site: &Site, code: &RestoreCode, contents: Contents, name: &str) -> u64 {
     let made = service(site).make_copy(&code.key(NOW), contents).await;
     let mut file = fs::File::create(site.at(name)).unwrap();
     std::io::copy(&mut made.unwrap().file, &mut file).unwrap()
 }
 
-fn with_code(code: &RestoreCode) -> RestoreOptions {
+pub fn with_code(code: &RestoreCode) -> RestoreOptions {
     RestoreOptions {
         decryption: Decryption::RestoreCode(Box::new(code.clone())),
         ..RestoreOptions::default()

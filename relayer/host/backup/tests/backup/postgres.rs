@@ -4,9 +4,12 @@ use std::fs;
 
 use folkmoot_backup::{Reason, RestoreOptions};
 use folkmoot_hub::Location;
+use folkmoot_services::backups::Contents;
+use folkmoot_services::restore_code::RestoreCode;
 use sqlx::{AssertSqlSafe, Connection, PgConnection};
 
-use super::site::{Site, has};
+use super::offsite::{copy, service, with_code};
+use super::site::{Site, has, names};
 
 /// A row for every table, with values that a text format could mangle.
 const ROWS: &str = r#"
@@ -234,4 +237,36 @@ async fn a_policy_that_could_hide_rows_fails_the_backup() {
         );
         assert!(!site.at("b").exists());
     }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: scripts/commons-tests runs it"]
+async fn a_relayers_copy_follows_its_tables_and_the_restored_home_remembers_postgres() {
+    let (site, mut old) = site_on_postgres().await;
+    for name in names(&site.at("home")) {
+        if name.contains(".sqlite") || name == "site.toml" {
+            fs::remove_file(site.at("home").join(name)).unwrap();
+        }
+    }
+    let service = service(&site);
+    let before = service.fingerprint().await.unwrap();
+    old.run("UPDATE subscriptions SET needs_check = 1 - needs_check; DELETE FROM tokens")
+        .await;
+    assert_eq!(service.fingerprint().await.unwrap(), before);
+    old.run("UPDATE posts SET text = 'Bus?'").await;
+    assert_ne!(service.fingerprint().await.unwrap(), before);
+
+    let code = RestoreCode::generate();
+    copy(&site, &code, Contents::WithoutFiles(Vec::new()), "copy.age").await;
+    let mut new = Database::new().await;
+    fs::write(site.at("new.toml"), format!("postgres = {:?}", new.url)).unwrap();
+    let options = RestoreOptions {
+        config: Some(site.at("new.toml")),
+        ..with_code(&code)
+    };
+    site.restore("copy.age", "new", options).await.unwrap();
+    assert_eq!(new.text("SELECT text FROM posts").await, "Bus?");
+    assert_eq!(new.rows("files").await, "");
+    assert_eq!(new.text("SELECT holder FROM offsite_copies").await, "");
+    assert!(site.at("new/folkmoot.sqlite.in-postgres").exists());
 }

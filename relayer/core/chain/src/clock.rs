@@ -65,15 +65,8 @@ impl Uptime {
 
     /// Returns the periods in which a group's members couldn't act, oldest first. They don't overlap.
     pub fn outages_of(&self, group: &str) -> Vec<Range<u64>> {
-        self.outages_of_any([group])
-    }
-
-    /// Like [`Self::outages_of`], for the periods in which at least one of these groups couldn't act.
-    pub fn outages_of_any<'a>(&self, groups: impl IntoIterator<Item = &'a str>) -> Vec<Range<u64>> {
-        let mut periods = self.outages.to_vec();
-        for group in groups {
-            periods.extend(self.suspensions_of(group));
-        }
+        let mut periods = self.suspensions_of(group);
+        periods.extend(self.outages.iter().cloned());
         periods.sort_by_key(|period| period.start);
         merged(periods)
     }

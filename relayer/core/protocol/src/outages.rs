@@ -64,7 +64,7 @@ pub struct Decision<'a> {
     pub formalities: Option<&'a Formalities>,
     /// Empty for a mirror.
     pub actions: &'a [Action],
-    /// The member groups that can vote. Only those that have ever been suspended matter.
+    /// The member groups that can vote.
     pub asks: &'a [AskView],
     /// These need only include the ballots of `asks`.
     pub ballots: &'a [BallotView],
@@ -73,16 +73,15 @@ pub struct Decision<'a> {
 impl<'a> Decision<'a> {
     /// Returns why the site doesn't execute the proposal, or doesn't cast a mirror's vote.
     pub fn interruption(&self, uptime: &Uptime) -> Option<Interruption> {
-        let outages = uptime.outages_of_any(self.absent_groups().chain([self.group]));
         if self.view.origin.is_mirror() {
             // Any other result is no Yes.
-            let is_withheld = self.view.outcome == Outcome::Passed
-                && self.has_interrupted_vote(&outages, uptime.now);
+            let is_withheld =
+                self.view.outcome == Outcome::Passed && self.has_interrupted_vote(uptime);
             return is_withheld.then_some(Interruption::Vote);
         }
         // Holding back a veto or a cancellation would let the other decision through.
         let only_stops = !self.actions.is_empty() && self.actions.iter().all(stops_a_decision);
-        if !only_stops && self.has_interrupted_vote(&outages, uptime.now) {
+        if !only_stops && self.has_interrupted_vote(uptime) {
             return Some(Interruption::Vote);
         }
         let mut waits = false;
@@ -103,14 +102,27 @@ impl<'a> Decision<'a> {
         waits.then_some(Interruption::WaitingPeriod)
     }
 
-    /// Returns the member groups that have cast no vote.
-    pub fn absent_groups(&self) -> impl Iterator<Item = &'a str> {
-        let ballots = self.ballots;
-        let absent = self.asks.iter().filter(move |ask| {
-            let mut own = ballots.iter().filter(|ballot| ballot.seat == ask.seat);
-            !own.any(is_groups_vote)
-        });
-        absent.map(|ask| ask.group.as_str())
+    /// Returns the member groups whose own vote was cut short, unless they have voted Yes or No.
+    pub fn unheard_groups(&self, uptime: &Uptime) -> Vec<&'a AskView> {
+        let period = self.voting_period(uptime.now);
+        let is_unheard = |ask: &&AskView| {
+            let (end, signal) = self
+                .signal_of(ask)
+                .map_or((period.end, Signal::NotCast), |(ballot, signal)| {
+                    (ballot.at, signal)
+                });
+            !matches!(signal, Signal::Yes | Signal::No)
+                && is_interrupted(&(period.start..end), &uptime.outages_of(&ask.group))
+        };
+        self.asks.iter().filter(is_unheard).collect()
+    }
+
+    fn signal_of(&self, ask: &AskView) -> Option<(&'a BallotView, Signal)> {
+        let view = self.ballots.iter().find(|view| view.seat == ask.seat)?;
+        match &view.cast {
+            Cast::Upstream { ballot, .. } => Some((view, ballot.signal())),
+            _ => None,
+        }
     }
 
     /// Whether this may be a removal of silent partners. They are outside its electorate, but any ballot of theirs
@@ -120,9 +132,10 @@ impl<'a> Decision<'a> {
         !self.view.early_finish && !self.actions.is_empty() && self.actions.iter().all(removes)
     }
 
-    fn has_interrupted_vote(&self, outages: &[Range<u64>], now: u64) -> bool {
-        let period = self.voting_period(now);
-        if !is_interrupted(&period, outages) {
+    fn has_interrupted_vote(&self, uptime: &Uptime) -> bool {
+        let period = self.voting_period(uptime.now);
+        let unheard = self.unheard_groups(uptime);
+        if unheard.is_empty() && !is_interrupted(&period, &uptime.outages_of(self.group)) {
             return false;
         }
         if self.may_remove_silent_groups() {
@@ -132,12 +145,15 @@ impl<'a> Decision<'a> {
             resolved_at: None,
             ..self.view.rounds
         };
-        // A member group that cast no vote ends a joint vote early, although its own vote may have been cut short.
-        let whole = period.start..period.end.max(rounds.deadline);
-        if self.view.group_electorate.seats > 0 && is_interrupted(&whole, outages) {
+        // A group that missed its quorum has sent a result, but with its whole time it might have voted.
+        for (ballot, signal) in unheard.into_iter().filter_map(|ask| self.signal_of(ask)) {
             for tally in [&mut rounds.tally, &mut rounds.fallback] {
-                tally.weight.not_cast = 0;
-                tally.seats.not_cast = 0;
+                let (weight, seats) = match signal {
+                    Signal::Abstain => (&mut tally.weight.abstain, &mut tally.seats.abstain),
+                    _ => (&mut tally.weight.not_cast, &mut tally.seats.not_cast),
+                };
+                *weight = weight.saturating_sub(ballot.weight.into());
+                *seats = seats.saturating_sub(1);
             }
         }
         let translation = self.view.translation.as_ref();
@@ -171,10 +187,6 @@ impl<'a> Decision<'a> {
         opens_at.max(self.view.opened_at)
             ..ends.into_iter().flatten().fold(rounds.deadline, u64::min)
     }
-}
-
-fn is_groups_vote(view: &BallotView) -> bool {
-    matches!(&view.cast, Cast::Upstream { ballot, .. } if ballot.signal() != Signal::NotCast)
 }
 
 const fn stops_a_decision(action: &Action) -> bool {

@@ -1,5 +1,6 @@
 //! Works out whether an outage or a suspension has cut a decision short.
 
+use folkmoot_chain::clock::Uptime;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::outages::{Decision, Interruption};
 use folkmoot_rules::Status;
@@ -34,10 +35,11 @@ pub(crate) fn interruption(
     with_decision(group, proposal, |decision| decision.interruption(&uptime))
 }
 
-/// Returns the addresses of the member groups that have cast no vote.
-pub(crate) fn absent_groups(group: &Group, proposal: &Proposal) -> Vec<String> {
+/// Returns the addresses of the member groups whose own vote was cut short.
+pub(crate) fn unheard_groups(uptime: &Uptime, group: &Group, proposal: &Proposal) -> Vec<String> {
     with_decision(group, proposal, |decision| {
-        decision.absent_groups().map(str::to_owned).collect()
+        let asks = decision.unheard_groups(uptime).into_iter();
+        asks.map(|ask| ask.group.clone()).collect()
     })
 }
 

@@ -10,7 +10,7 @@ use folkmoot_services::deciding::cancelled::was_cancelled;
 use folkmoot_words::say;
 
 use super::again;
-use crate::describe::interruptions::{absent_groups, interruption};
+use crate::describe::interruptions::{interruption, unheard_groups};
 use crate::request::RequestContext;
 use crate::ui::Page;
 
@@ -107,8 +107,8 @@ fn suspensions_in(
             LaterStage::Delay { .. } => None,
         });
     let mut sentences = Vec::new();
-    let absent = absent_groups(group, proposal);
-    let voters = absent.iter().map(String::as_str).chain([group.address()]);
+    let unheard = unheard_groups(&uptime, group, proposal);
+    let voters = unheard.iter().map(String::as_str).chain([group.address()]);
     for address in reviewers.chain(voters) {
         let all = uptime.suspensions_of(address).into_iter().rev();
         let overlapping = all.filter(|one| one.start <= period.end && period.start < one.end);

@@ -52,7 +52,7 @@ async fn is_interrupted(context: &Context, uptime: &Uptime, job: &Job) -> Result
         contract.content(number).await?.actions
     };
     let (mut asks, mut ballots) = (Vec::new(), Vec::new());
-    if view.group_electorate.seats > 0 && !uptime.suspensions.is_empty() {
+    if view.group_electorate.seats > 0 {
         asks = contract.asks(number).await?;
         ballots = contract.ballots(number).await?;
     }

@@ -6,10 +6,10 @@ use cosmwasm_std::Event;
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::events::Attention;
 use folkmoot_api::funding::{PendingStake, StakeStage, payee_seat};
-use folkmoot_api::limits::MIN_RECOVERY_NOTICE_SECONDS;
+use folkmoot_api::limits::{MAX_PAGE, MIN_RECOVERY_NOTICE_SECONDS};
 use folkmoot_api::msg::{
     AskView, BallotView, CharterView, ContentView, Initiator, KeysView, ProposalView, QueryMsg,
-    RoleView, SeatView,
+    RoleView,
 };
 use folkmoot_chain::clock::Uptime;
 use folkmoot_localnet::Trial;
@@ -88,10 +88,7 @@ impl<'a> Step<'a> {
         let formalities: Option<Formalities> = self.after(&QueryMsg::Formalities { proposal });
         let content: Option<ContentView> = self.after(&QueryMsg::Content { proposal });
         let actions = content.map(|content| content.actions).unwrap_or_default();
-        let suspended = uptime.suspensions.keys();
-        let asks: Vec<_> = suspended
-            .filter_map(|group| self.ask(proposal, group))
-            .collect();
+        let asks = self.asks(proposal);
         let ballot_of = |ask: &AskView| {
             let seat = ask.seat;
             self.after::<BallotView>(&QueryMsg::Ballot { proposal, seat })
@@ -111,17 +108,20 @@ impl<'a> Step<'a> {
         ))
     }
 
-    /// Returns `None` if the other group can't vote on the proposal. Reads the earlier state, because the decision may
-    /// remove that group.
-    fn ask(&self, proposal: ProposalId, other: &str) -> Option<AskView> {
-        let holder = other.to_owned();
-        let member: SeatView = self.before(&QueryMsg::SeatOf { holder })?;
-        let page: Vec<AskView> = self.before(&QueryMsg::Asks {
-            proposal,
-            start_after: Some(SeatId(member.seat.0.saturating_sub(1))),
-            limit: Some(1),
-        })?;
-        page.into_iter().find(|ask| ask.seat == member.seat)
+    /// Reads the earlier state, because the decision may remove a member group.
+    fn asks(&self, proposal: ProposalId) -> Vec<AskView> {
+        let mut all: Vec<AskView> = Vec::new();
+        loop {
+            let page = self.before::<Vec<AskView>>(&QueryMsg::Asks {
+                proposal,
+                start_after: all.last().map(|ask| ask.seat),
+                limit: Some(MAX_PAGE),
+            });
+            match page {
+                Some(page) if !page.is_empty() => all.extend(page),
+                _ => return all,
+            }
+        }
     }
 
     fn seat(&self) -> Option<SeatId> {

@@ -6,7 +6,7 @@ use test_support::dice::Dice;
 
 use super::{Computer, Groups};
 
-/// The length of every vote, review and waiting period here, in days.
+/// The days until each payment is due.
 const WEEK: usize = 7;
 
 /// A payment that Ann alone has voted for.
@@ -15,6 +15,8 @@ struct Payment {
     number: u64,
     /// The group whose members could stop it.
     silent: String,
+    /// The days that they have for that.
+    days: usize,
     /// A waiting period is extended, whereas a vote or a review must be repeated.
     can_wait: bool,
     /// The days on which the host suspends `silent`.
@@ -36,6 +38,8 @@ fn open_payments(groups: &Groups, dice: &Dice) -> Vec<Payment> {
         payer: payer.to_owned(),
         number,
         silent: silent.to_owned(),
+        // A member group's vote ends three days before the joint vote.
+        days: if payer == joint { WEEK - 3 } else { WEEK },
         can_wait: payer == careful,
         suspension: some_days(dice),
     };
@@ -74,13 +78,15 @@ fn live_a_week(seed: u64) -> (usize, usize) {
     let (mut made, mut held) = (0, 0);
     for payment in &payments {
         let is_lost = |day: &usize| outage.contains(day) || payment.suspension.contains(day);
-        let lost: Vec<usize> = (0..WEEK).filter(is_lost).collect();
+        let lost: Vec<usize> = (0..payment.days).filter(is_lost).collect();
         println!("seed {seed}: {} lost the days {lost:?}", payment.silent);
         // Between these two cases, the result depends on seconds.
-        if lost.len() > WEEK / 2 || lost.contains(&(WEEK - 1)) {
+        if lost.len() > payment.days / 2 || lost.contains(&(payment.days - 1)) {
             groups.assert_unpaid(&payment.payer, payment.number, "the site was down or");
             held += 1;
-        } else if lost.len() <= 2 && lost.iter().all(|day| *day < 4) {
+        } else if lost.iter().all(|day| day + lost.len() + 2 <= payment.days)
+            && lost.len() * 2 < payment.days
+        {
             groups.reaches(&payment.payer, payment.number, "executed");
             made += 1;
         }

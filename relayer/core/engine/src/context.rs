@@ -35,6 +35,26 @@ pub struct Context {
     pub rolls: Rosters,
     /// Hooks at which tests simulate a crash.
     pub faults: Arc<dyn Faults>,
+    pub(crate) sharing: Sharing,
+}
+
+/// Which messages may share a transaction.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Sharing {
+    /// Any that are waiting, which saves fees and blocks.
+    AcrossGroups,
+    /// Only one group's ballots. A site shows a transaction only to those who may read every group that it touches.
+    OnlyBallots,
+}
+
+impl Sharing {
+    /// Returns the size of a batch whose items can each reach another group.
+    pub(crate) const fn batch_size(self, most: usize) -> usize {
+        match self {
+            Self::AcrossGroups => most,
+            Self::OnlyBallots => 1,
+        }
+    }
 }
 
 impl Context {

@@ -8,6 +8,7 @@ use folkmoot_chain::{Client, Node};
 use folkmoot_plan::{Job, JobTracker, Now, View, plan};
 use folkmoot_store::SqlStore;
 
+use crate::context::Sharing;
 use crate::error::EngineError;
 use crate::faults::NoFaults;
 use crate::groups::GroupCache;
@@ -43,7 +44,15 @@ pub async fn survey(
         Some(store) => store,
         None => SqlStore::in_memory().await?,
     });
-    let context = startup::context(settings, client, store, keys, clock, Arc::new(NoFaults))?;
+    let context = startup::context(
+        settings,
+        client,
+        store,
+        keys,
+        clock,
+        Arc::new(NoFaults),
+        Sharing::AcrossGroups,
+    )?;
     let mut cache = GroupCache::default();
     for group in context.accounts.operated() {
         cache.follow(&group);

@@ -6,6 +6,7 @@ use folkmoot_chain::clock::Clock;
 use folkmoot_store::{AdvisoryLock, LinkStore};
 
 use crate::accounts::balances;
+use crate::context::Sharing;
 use crate::error::EngineError;
 use crate::faults::Faults;
 use crate::handle::Handle;
@@ -47,6 +48,29 @@ impl Engine {
         clock: Arc<dyn Clock>,
         faults: Arc<dyn Faults>,
     ) -> Result<Self, EngineError> {
+        Self::open_with(settings, keys, clock, faults, Sharing::AcrossGroups).await
+    }
+
+    /// Like [`Self::open`], for a site's own chain. There, no transaction mixes the business of several groups.
+    ///
+    /// # Errors
+    /// A failure that waiting can't fix.
+    pub async fn open_on_site(
+        settings: &Settings,
+        keys: SigningKeys,
+        clock: Arc<dyn Clock>,
+        faults: Arc<dyn Faults>,
+    ) -> Result<Self, EngineError> {
+        Self::open_with(settings, keys, clock, faults, Sharing::OnlyBallots).await
+    }
+
+    async fn open_with(
+        settings: &Settings,
+        keys: SigningKeys,
+        clock: Arc<dyn Clock>,
+        faults: Arc<dyn Faults>,
+        sharing: Sharing,
+    ) -> Result<Self, EngineError> {
         let client = startup::connect(settings, &clock).await?;
         let store = startup::open_store(settings, &client, clock.as_ref()).await?;
         let head = startup::head(&client, clock.as_ref()).await?;
@@ -55,7 +79,15 @@ impl Engine {
         let link_store = store.links();
         let link_signals = LinkSignals::default();
         let leadership = Leadership::begin(leader_lock.as_mut()).await;
-        let mut context = startup::context(settings, client, Arc::new(store), keys, clock, faults)?;
+        let mut context = startup::context(
+            settings,
+            client,
+            Arc::new(store),
+            keys,
+            clock,
+            faults,
+            sharing,
+        )?;
         let operated = context.accounts.operated().into_iter().collect();
         context.pulse = Arc::new(SharedStatus::starting(head.time, operated));
         let reader = startup::reader(settings, &context, start_height);

@@ -10,7 +10,7 @@ use folkmoot_chain::{
 use folkmoot_store::{SqlStore, Store, StoreError};
 
 use crate::accounts::Accounts;
-use crate::context::Context;
+use crate::context::{Context, Sharing};
 use crate::contract::Rosters;
 use crate::error::EngineError;
 use crate::faults::Faults;
@@ -31,10 +31,13 @@ pub(crate) fn context(
     keys: SigningKeys,
     clock: Arc<dyn Clock>,
     faults: Arc<dyn Faults>,
+    sharing: Sharing,
 ) -> Result<Context, EngineError> {
     let mut writing = WriterConfig::new(&settings.prefix, settings.fees.gas_price.clone());
     writing.poll = settings.poll_interval.min(MAX_WRITER_POLL);
-    writing.joined_gas = JOINED_GAS;
+    if sharing == Sharing::AcrossGroups {
+        writing.joined_gas = JOINED_GAS;
+    }
     writing.gas_percent = settings.gas_percent;
     let fees = &settings.fees;
     Ok(Context {
@@ -47,6 +50,7 @@ pub(crate) fn context(
         pulse: Arc::default(),
         rolls: Rosters::default(),
         faults,
+        sharing,
     })
 }
 

@@ -28,7 +28,7 @@ impl Runnable for FanOut {
         let (failed, waiting): (Vec<_>, Vec<_>) = asks.into_iter().partition(is_failed);
         let (mut done, mut any_paid) = (None, false);
         for (asks, on_record) in [(waiting, false), (failed, true)] {
-            for part in asks.chunks(MAX_ASKED_A_CALL) {
+            for part in asks.chunks(context.sharing.batch_size(MAX_ASKED_A_CALL)) {
                 match self.ask(context, key, part, on_record).await {
                     Ok(height) => (done, any_paid) = (Some(Done { height }), true),
                     Err(JobError::Retry(Reason::Write(WriteError::Foreseen(_)))) => {}

@@ -148,7 +148,7 @@ async fn submit_in_batches(
         .partition(|order| kind_of(order) == CARRY_ORDERS);
     let batches = ballots
         .chunks(MAX_BATCH_SIZE)
-        .chain(others.chunks(MAX_BATCH_SIZE));
+        .chain(others.chunks(context.sharing.batch_size(MAX_BATCH_SIZE)));
     let mut batches: Vec<&[StoredOrder]> = batches.rev().collect();
     let mut held = BTreeSet::new();
     while let Some(batch) = batches.pop() {

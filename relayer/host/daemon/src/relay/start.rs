@@ -68,7 +68,10 @@ async fn assemble(
     let lock = lock_database(config)?;
     let config = &storage::wait_for(config, clock.as_ref()).await?;
     let settings = config.engine_settings()?;
-    let engine = Engine::open(&settings, signers.keys, clock, faults).await?;
+    let engine = match hosting {
+        Some(_) => Box::pin(Engine::open_on_site(&settings, signers.keys, clock, faults)).await?,
+        None => Box::pin(Engine::open(&settings, signers.keys, clock, faults)).await?,
+    };
     // A site keeps its own record of where each database is.
     if hosting.is_none() {
         storage::remember(config);

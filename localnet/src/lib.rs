@@ -22,6 +22,7 @@
 mod accounts;
 mod chain;
 mod config;
+mod filter;
 mod node;
 mod rpc;
 mod supervisor;
@@ -29,5 +30,6 @@ mod supervisor;
 pub use accounts::{DevAccount, WalletError, dev_accounts};
 pub use chain::{ChainFile, Checkpoint, FileError, Replay, ReplayError, ReplayedBlock, replay};
 pub use config::{BlockMode, Clock, Config, Hosted, NativeCode, Upgrade};
+pub use filter::{TxContent, TxPart};
 pub use node::{Caller, Code, Error, Handle, spawn};
 pub use supervisor::{BlockTime, Supervisor, Trial};

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::in_process::Registration;
 use futures::Stream;
+use futures::future::BoxFuture;
 use serde_json::Value;
 use tokio::net::TcpListener;
 use tokio::sync::broadcast::error::RecvError;
@@ -14,6 +15,7 @@ use tokio_util::sync::CancellationToken;
 use crate::accounts::{DevAccount, WalletError, dev_accounts};
 use crate::chain::{self, ChainClient, StartError};
 use crate::config::Config;
+use crate::filter::TxPart;
 use crate::rpc::{self, Backend, RpcError, Source};
 
 /// The chain cannot be started or stopped.
@@ -67,13 +69,12 @@ impl Caller {
         rpc::answer(&self.0, rpc::Request::parse(request).ok()?, Source::Program).await
     }
 
-    /// Refuses each new transaction that calls a contract, if `filter` returns a reason for its sender and
-    /// that contract. It replaces any earlier filter.
+    /// Refuses each new transaction for one of whose parts `filter` returns a reason. It replaces any earlier filter.
     pub fn filter_calls(
         &self,
-        filter: impl Fn(&str, &str) -> Option<String> + Send + Sync + 'static,
+        filter: impl Fn(TxPart) -> BoxFuture<'static, Option<String>> + Send + Sync + 'static,
     ) {
-        self.0.filter_calls(Box::new(filter));
+        self.0.filter_calls(Arc::new(filter));
     }
 
     /// Produces an empty block now, if the supervisor allows it.

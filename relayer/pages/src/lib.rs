@@ -52,6 +52,7 @@ mod ventures;
 use folkmoot_services::paths;
 
 pub use api::{site_api_paths, site_api_routes};
+pub use app::form_sealer::FormSealer;
 pub use app::restores::{record_restore, restore_sql};
 pub use demo::member::DemoMember;
 pub use discussion::files::Upload;
@@ -69,6 +70,7 @@ pub use site::database::{DatabaseError, schema};
 pub use site::demo_tasks::{DemoRepeat, DemoTask, DemoTasks};
 pub use site::host::{Host, MailSettings};
 pub use site::intake::Intake;
+pub use site::text_check::TextCheck;
 pub use site::transfer_progress::TransferProgress;
 pub use site::{
     ChainEndpoints, DemoVisits, Pages, PlaygroundCommand, PlaygroundCommands, Settings,

@@ -15,13 +15,11 @@ use super::outbox::Head;
 use crate::chain::error::{AbciError, Kind};
 use crate::chain::tx::{self, DecodedTx, Msg, SignatureCheck, SignerAccount};
 use crate::chain::{coins, render};
+use crate::filter::{Filter, TxContent, TxPart};
 use crate::rpc::{Backend, Method, Notification, RpcError, TxBytes};
 
 /// A native contract that loops forever can't be stopped, but its callers can be given an error.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
-
-/// Takes the sender and the contract of a call, and returns the reason to refuse it, if any.
-type CallFilter = Box<dyn Fn(&str, &str) -> Option<String> + Send + Sync>;
 
 /// Sends commands to the actor.
 #[derive(Clone)]
@@ -41,7 +39,7 @@ struct Shared {
     /// A cache of signer accounts. The actor verifies a signature again if the cached account turns out to be stale.
     accounts: RwLock<HashMap<String, SignerAccount>>,
     /// It applies before the actor sees a transaction, so a replay doesn't depend on it.
-    call_filter: RwLock<Option<CallFilter>>,
+    call_filter: RwLock<Option<Filter>>,
 }
 
 impl ChainClient {
@@ -78,7 +76,7 @@ impl ChainClient {
         }
     }
 
-    pub fn filter_calls(&self, filter: CallFilter) {
+    pub fn filter_calls(&self, filter: Filter) {
         let current = self.shared.call_filter.write();
         *current.unwrap_or_else(PoisonError::into_inner) = Some(filter);
     }
@@ -98,18 +96,21 @@ impl ChainClient {
         Ok(tx)
     }
 
-    fn check_calls(&self, tx: DecodedTx) -> Result<DecodedTx, AbciError> {
-        let filter = self.shared.call_filter.read();
-        let filter = filter.unwrap_or_else(PoisonError::into_inner);
-        for message in &tx.messages {
-            // Bech32 also allows capital letters.
-            if let (Msg::Execute(call), Some(filter)) = (message, filter.as_ref())
-                && let Some(reason) = filter(&call.sender, &call.contract.to_ascii_lowercase())
-            {
+    async fn check_calls(&self, tx: DecodedTx) -> Result<DecodedTx, AbciError> {
+        let Some(filter) = self.filter() else {
+            return Ok(tx);
+        };
+        for part in parts_of(&tx) {
+            if let Some(reason) = filter(part).await {
                 return Err(AbciError::new(Kind::Unauthorized, reason));
             }
         }
         Ok(tx)
+    }
+
+    fn filter(&self) -> Option<Filter> {
+        let filter = self.shared.call_filter.read();
+        filter.unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     pub(super) async fn request<T>(
@@ -200,7 +201,7 @@ impl ChainClient {
         let hash = Sha256::digest(&bytes);
         let decoded = tx::decode(bytes, &self.shared.prefix);
         let decoded = decoded.and_then(|decoded| self.check_fee(decoded));
-        let decoded = match decoded.and_then(|decoded| self.check_calls(decoded)) {
+        let decoded = match async { self.check_calls(decoded?).await }.await {
             Ok(decoded) => decoded,
             Err(error) => {
                 return Ok(broadcast_response(
@@ -236,6 +237,39 @@ impl ChainClient {
             .unwrap_or_else(PoisonError::into_inner);
         cache.clear();
     }
+}
+
+fn parts_of(tx: &DecodedTx) -> Vec<TxPart> {
+    let mut parts = Vec::new();
+    for message in &tx.messages {
+        let (sender, recipient, content) = match message {
+            Msg::Execute(call) => (
+                &call.sender,
+                &call.contract,
+                Some(TxContent::Call(call.msg.clone())),
+            ),
+            Msg::Instantiate(new) => (
+                &new.sender,
+                &new.admin,
+                Some(TxContent::Creation(new.msg.clone())),
+            ),
+            Msg::Instantiate2(new) => (
+                &new.sender,
+                &new.admin,
+                Some(TxContent::Creation(new.msg.clone())),
+            ),
+            Msg::Send(payment) => (&payment.from_address, &payment.to_address, None),
+            _ => continue,
+        };
+        let memo = (!tx.body.memo.is_empty()).then_some(TxContent::Memo);
+        parts.extend(content.into_iter().chain(memo).map(|content| TxPart {
+            sender: sender.clone(),
+            // Bech32 also allows capital letters.
+            recipient: recipient.to_ascii_lowercase(),
+            content,
+        }));
+    }
+    parts
 }
 
 fn broadcast_response(hash: &[u8], mode: BroadcastMode, gas_wanted: u64, sent: TxStatus) -> Value {

@@ -19,6 +19,7 @@ mod saved_settings;
 mod server;
 mod settings;
 mod setup;
+mod submissions;
 mod test_mail;
 
 pub use contracts::Contracts;

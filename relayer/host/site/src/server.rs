@@ -154,6 +154,7 @@ impl Site {
         let operators = ChainFile::open(&chain_file).and_then(|file| file.operators());
         let host = Arc::new(SiteHost {
             operators: operators.map_err(SiteError::file(&chain_file))?,
+            relayer: keys.relayer_address.clone(),
             home,
             settings: Mutex::new(settings),
             chain: chain.caller(),

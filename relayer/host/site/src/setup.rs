@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use folkmoot_chain::clock::{Clock, Suspensions, SystemClock};
-use folkmoot_pages::{Host, MailSettings};
+use folkmoot_pages::{Host, MailSettings, TextCheck};
 use folkmoot_services::addresses::Addresses;
 use folkmoot_services::health::Checks;
 use sha2::{Digest, Sha256};
@@ -12,6 +12,7 @@ use tokio::sync::Notify;
 use crate::clock::SiteClock;
 use crate::home::{remove_if_present, write_private};
 use crate::settings::public_url;
+use crate::submissions::SubmissionFilter;
 use crate::{Settings, SiteError, SiteHome, address, random_hex};
 
 /// How long a link works, in seconds.
@@ -73,6 +74,8 @@ pub(crate) struct SiteHost {
     pub settings: Mutex<Settings>,
     /// Everybody who ever was an operator of the chain.
     pub operators: Vec<String>,
+    /// The account of the site's relayer.
+    pub relayer: String,
     pub chain: Option<folkmoot_localnet::Caller>,
     /// Signals that the relayer must restart with new settings.
     pub changed: Notify,
@@ -157,15 +160,23 @@ impl Host for SiteHost {
         })
     }
 
-    fn enforce_suspensions(&self, is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {
+    fn filter_submissions(
+        &self,
+        is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>,
+        texts: TextCheck,
+    ) {
         let Some(chain) = &self.chain else {
             return;
         };
-        // The site's own accounts still submit the votes that have a receipt, and close the decisions.
-        let operators = self.operators.clone();
-        chain.filter_calls(move |sender, contract| {
-            let is_refused = is_suspended(contract) && !operators.iter().any(|own| own == sender);
-            is_refused.then(|| "the site's host has suspended this group".to_owned())
+        let filter = Arc::new(SubmissionFilter {
+            operators: self.operators.clone(),
+            relayer: self.relayer.clone(),
+            is_suspended,
+            texts,
+        });
+        chain.filter_calls(move |part| {
+            let filter = Arc::clone(&filter);
+            Box::pin(async move { filter.refusal(part).await })
         });
     }
 

@@ -1,15 +1,16 @@
-//! Creates a members-only group.
+//! Creates a group.
 
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_mail::public_address;
 use folkmoot_protocol::site_api::Done;
 use folkmoot_protocol::site_api::founding::{
-    CHECK_FOUNDER, CREATE, CreatedGroup, FounderCheck, GroupRequest,
+    CHECK_FOUNDER, CREATE, CreatedGroup, FounderCheck, GroupRequest, NewRegister, PREPARE_REGISTER,
+    SealedSeats,
 };
 use folkmoot_services::Error;
 use folkmoot_services::founding::routes::CREATE_COMPLETE;
 use folkmoot_services::founding::{
-    CompleteGroupRequest, NewGroup, Person, Setup, check_people, links,
+    CompleteGroupRequest, NewGroup, Person, Setup, check_people, links, prepare_register,
 };
 
 use super::operation::{Operation, operation};
@@ -26,16 +27,50 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(CHECK_FOUNDER, check_founder),
         operation!(CREATE, create),
         operation!(CREATE_COMPLETE, create_complete),
+        operation!(PREPARE_REGISTER, register),
     ]
 }
 
 /// Whether a key is known to be a founder's before the request's body is read.
 pub(super) async fn is_founder(req: &RequestContext, wallet: &str) -> bool {
     req.site.may_found(wallet)
+        || is_operator(req, wallet)
         || matches!(
             links::has_presented(&req.site.db, wallet, req.clock()).await,
             Ok(true)
         )
+}
+
+fn is_operator(req: &RequestContext, wallet: &str) -> bool {
+    let host = req.site.host.get();
+    host.is_some_and(|host| host.is_operator(wallet))
+}
+
+fn check_seed(seed: &str) -> Result<(), Error> {
+    if seed.len() < MIN_SEED {
+        let detail = format!(
+            "the seed needs {MIN_SEED} characters, but has {}",
+            seed.len()
+        );
+        return Err(Error::invalid("refused").because(detail));
+    }
+    Ok(())
+}
+
+async fn register(req: &RequestContext, input: NewRegister) -> Result<SealedSeats, Refusal> {
+    let wallet = req.services().wallet()?;
+    let Some(node) = req.site.intake.chain().filter(|_| is_operator(req, wallet)) else {
+        let detail = format!(
+            "only this site's operator can create a group by transaction, and {wallet} is not the operator"
+        );
+        return Err(Error::forbidden("refused").because(detail).into());
+    };
+    check_seed(&input.seed)?;
+    // The model may lack a group that was created a moment ago.
+    let contract = node.contract_info(&input.group).await;
+    let contract = contract.map_err(|error| Error::try_later().because(error))?;
+    let seats = prepare_register(req.services(), input, contract.is_some()).await?;
+    Ok(SealedSeats { seats })
 }
 
 async fn check_founder(req: &RequestContext, input: FounderCheck) -> Result<Done, Refusal> {
@@ -73,13 +108,7 @@ async fn found(
     setup: Option<Setup>,
 ) -> Result<CreatedGroup, Refusal> {
     let permission = creation::permission(req, input.link_secret.as_deref()).await?;
-    if input.seed.len() < MIN_SEED {
-        let detail = format!(
-            "the seed needs {MIN_SEED} characters, but has {}",
-            input.seed.len()
-        );
-        return Err(Error::invalid("refused").because(detail).into());
-    }
+    check_seed(&input.seed)?;
     let mut invitees = Vec::new();
     for invitee in input.invitees {
         let email = invitee.email.as_deref().map(read_email).transpose()?;
@@ -104,7 +133,11 @@ async fn found(
         invitees,
         bylaws,
         profile: Profile {
-            privacy: Privacy::Members,
+            privacy: if input.public {
+                Privacy::Public
+            } else {
+                Privacy::Members
+            },
             currency: input.currency.unwrap_or_default(),
             purpose,
             ..Profile::default()

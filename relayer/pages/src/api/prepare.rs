@@ -63,9 +63,16 @@ pub(super) async fn prepare_with_records(
 }
 
 async fn privacy(req: &RequestContext, (): ()) -> Result<GroupPrivacy, Refusal> {
-    let group = req.chain.group(req.segment("group"));
-    let group = group.ok_or_else(|| Refusal::missing("group-not-followed"))?;
-    let privacy = req.profile(group).privacy;
+    let (site, group) = (&req.site, req.segment("group"));
+    // A command asks before it signs in, and may have created the group a moment ago.
+    if req.chain.group(group).is_none() {
+        site.catch_up().await;
+    }
+    let chain = site.model_with_levels().await?;
+    if chain.group(group).is_none() {
+        return Err(Refusal::missing("group-not-followed"));
+    }
+    let privacy = site.registers.privacy_of(&chain, group);
     Ok(GroupPrivacy {
         hides_names: privacy.hides_names(),
         hides_texts: privacy == Privacy::Members,

@@ -183,7 +183,7 @@ impl Pages {
     pub fn set_host(&self, host: Arc<dyn Host>) {
         let host = self.0.host.get_or_init(|| host);
         self.0.registers.addresses.get_or_init(|| host.addresses());
-        host.enforce_suspensions(self.suspension_check());
+        host.filter_submissions(self.suspension_check(), self.text_check());
         let restrictions = &self.0.registers.restrictions;
         host.set_suspensions(restrictions.periods());
         let clock = self.0.intake.clock();

@@ -3,8 +3,10 @@
 mod assembly;
 mod attachments;
 mod extract;
+pub(crate) mod form_sealer;
 mod former_address;
 mod gallery;
+mod new_groups;
 mod order_check;
 mod partner_checks;
 mod respond;

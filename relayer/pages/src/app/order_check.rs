@@ -26,7 +26,7 @@ impl Pages {
             boxed(async move {
                 let site = site.ok_or_else(Refusal::try_later)?;
                 let checked = check(&site, &group, &order, &waiting).await;
-                checked.map_err(explain)
+                checked.map_err(Refusal::for_programs)
             })
         })
     }
@@ -62,12 +62,4 @@ async fn keys_of(site: &Arc<Site>, group: &str, order: &Order) -> Result<Vec<Str
     let words = Words::default();
     let signer = RequestContext::on_behalf_of(site, signature.wallet.key(), &words).await?;
     Ok(submission::check(signer.services(), group, &order.act).await?)
-}
-
-/// Gives a program the sentence that a page would show.
-fn explain(refusal: Refusal) -> Problem {
-    let sentence = refusal.sentence(&Words::default());
-    let mut problem = Problem::from(refusal);
-    problem.title = sentence;
-    problem
 }

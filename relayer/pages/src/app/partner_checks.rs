@@ -33,7 +33,7 @@ impl Site {
             db: &self.db,
             client: self.intake.chain().ok_or("the web app has no node")?,
             chain,
-            is_chain_closed: self.is_chain_closed(),
+            registers: &self.registers,
         })
     }
 

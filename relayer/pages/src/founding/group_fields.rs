@@ -10,6 +10,7 @@ use folkmoot_input::members::has_email;
 use folkmoot_mail::public_address;
 use folkmoot_presets::{Adjustment, DUES_FEDERATION, Setting, deciding, default_bylaws};
 use folkmoot_rules::{Preset, Ratio};
+use folkmoot_services::founding::DEFAULT_PRIVACY;
 use folkmoot_services::founding::NewGroup;
 use folkmoot_services::rules::JointRule;
 use folkmoot_words::{Language, Words, say};
@@ -118,8 +119,9 @@ pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<(NewGroup, Foundin
     let mut people = people.unwrap_or_default();
     let founder_email = form.optional(founder_email);
     let (own_row, question) = own_row::take(form, mode, founder_email.as_deref(), &mut people);
-    let privacy = privacy.unwrap_or_default();
-    let is_needed = !people.invitees.is_empty() || privacy == Privacy::Members;
+    let privacy = privacy.unwrap_or(DEFAULT_PRIVACY);
+    // A partner is often created for other people.
+    let is_needed = !people.invitees.is_empty() || privacy == Privacy::Members && !mode.is_partner;
     let seats = with_founder(form, std::mem::take(&mut people.seats), is_needed)?;
     if seats.len() > people.seat_rows.len() {
         people.seat_rows.insert(0, own_row);

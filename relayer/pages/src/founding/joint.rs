@@ -8,6 +8,7 @@ use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_presets::{Setting, deciding};
 use folkmoot_rules::{Seconds, check_period};
+use folkmoot_services::founding::DEFAULT_PRIVACY;
 use folkmoot_words::say;
 
 use super::GroupChooser;
@@ -78,12 +79,17 @@ pub(crate) async fn joint(req: &RequestContext) -> Reply {
     let mut form = Form::new(req, "plan");
     form.is_checked_live = true;
     let (group, verdict) = read(&mut form, &partners);
+    // Its members are groups, whose names no level hides.
+    form.preset("privacy", DEFAULT_PRIVACY.as_str());
+    let levels = [Privacy::Members, Privacy::Public];
+    let privacy = form.optional(|form| form.term("privacy", &levels, Privacy::as_str));
     if let Some(group) = form.submitted(group) {
+        let privacy = privacy.unwrap_or(DEFAULT_PRIVACY);
         let new: Vec<_> = partners
             .iter()
             .filter_map(|one| one.planned.as_ref())
             .collect();
-        page.attempt(super::plan(req, group, &new).await);
+        page.attempt(super::plan(req, group, privacy, &new).await);
     }
     page.check(&form);
     screen.venture = Some((form, page.live_region(None, &verdict)));

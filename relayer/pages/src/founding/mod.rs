@@ -26,13 +26,16 @@ use folkmoot_services::founding::Planned;
 
 use crate::error::Refusal;
 use crate::paths;
-use crate::register::Profile;
+use crate::register::{Privacy, Profile};
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::ui::{Buttons, Facts, Form, Icon, Page, Rules};
 
 pub(crate) use group::group;
 pub(crate) use joint::joint;
 pub(crate) use partnership::partnership;
+
+/// Where a founder arrives who isn't a member of the members-only groups that they have created.
+const CREATED_FOR_OTHERS: &str = "/found?created=for-others";
 
 #[derive(Template)]
 #[template(path = "screens/wizards.html")]
@@ -82,6 +85,9 @@ impl askama::filters::HtmlSafe for GroupChooser<'_> {}
 /// Lists the wizards.
 pub(crate) fn menu(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "found");
+    if req.query_param("created") == "for-others" {
+        page.success(req.t("created-for-others"));
+    }
     let kinds = [
         ("group", Icon::Members),
         ("joint", Icon::Joint),
@@ -98,15 +104,18 @@ async fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
 }
 
 /// Shows the plan for a group and its new partners.
-async fn plan(req: &RequestContext, group: InstantiateMsg, partners: &[&Planned]) -> Reply {
+async fn plan(
+    req: &RequestContext,
+    group: InstantiateMsg,
+    privacy: Privacy,
+    partners: &[&Planned],
+) -> Reply {
     let sponsor = creation::sponsor(req).await?;
-    let last = Planned::new(
-        req.services(),
-        sponsor,
-        &req.csrf,
-        group,
-        Profile::default(),
-    )?;
+    let profile = Profile {
+        privacy,
+        ..Profile::default()
+    };
+    let last = Planned::new(req.services(), sponsor, &req.csrf, group, profile)?;
     let next = paths::below(&last.address()?, "invitations?founded=yes");
     let all = [partners, &[&last]].concat();
     let wait = match usual_wait(&last.founding) {
@@ -119,7 +128,7 @@ async fn plan(req: &RequestContext, group: InstantiateMsg, partners: &[&Planned]
         back: Some(Submission::of(req).edit_button(req, "change")),
         ..Plan::new(req, &all)
     };
-    plan.review(&all, next).await
+    plan.review(&all, next, &[&last.address()?]).await
 }
 
 impl<'a> Plan<'a> {
@@ -145,16 +154,36 @@ impl<'a> Plan<'a> {
         }
     }
 
-    /// Shows the plan. Once it is confirmed, creates the groups and redirects to `next`.
-    async fn review(self, all: &[&Planned], next: String) -> Reply {
+    /// Shows the plan. Once it is confirmed, creates the groups and redirects to `next`, which shows the groups `shown`.
+    async fn review(self, all: &[&Planned], next: String, shown: &[&str]) -> Reply {
         let mut page = Page::named(self.req, "plan");
         if is_confirmed(self.req) {
-            page.attempt(found(self.req, all).await.map(|()| Answer::redirect(next)));
+            let created = async {
+                found(self.req, all).await?;
+                let may_follow = may_read(self.req, shown).await?;
+                Ok(Answer::redirect(if may_follow {
+                    &next
+                } else {
+                    CREATED_FOR_OTHERS
+                }))
+            };
+            page.attempt(created.await);
         }
         page.member_notices();
         page.screen(&self);
         page.finish()
     }
+}
+
+/// Whether the founder can open groups that may have just been created.
+async fn may_read(req: &RequestContext, groups: &[&str]) -> Result<bool, Refusal> {
+    let (site, wallet) = (&req.site, req.services().wallet()?);
+    let chain = site.model_with_levels().await?;
+    let readable = site.registers.readable_by(&site.db, &chain, wallet).await?;
+    let is_open = |group| site.registers.privacy_of(&chain, group) != Privacy::Members;
+    Ok(groups
+        .iter()
+        .all(|group| is_open(group) || readable.contains_key(*group)))
 }
 
 fn is_confirmed(req: &RequestContext) -> bool {

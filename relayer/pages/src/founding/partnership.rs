@@ -129,7 +129,8 @@ async fn plan(req: &RequestContext, house: &Partner<'_>, cell: &Partner<'_>) -> 
         ]),
         ..Plan::new(req, &new)
     };
-    plan.review(&new, next).await
+    plan.review(&new, next, &[&house.address, &cell.address])
+        .await
 }
 
 /// Returns the remaining steps once both groups exist.

@@ -76,8 +76,6 @@ impl Screen<'_> {
     /// Whether an option is chosen. Private is the default.
     fn is_chosen(&self, name: &str, option: &str) -> bool {
         let default = match name {
-            // The other partners have to read a partner's pages, and its founder needn't be a member.
-            "privacy" if self.mode.is_partner => Privacy::Names.as_str(),
             "privacy" => DEFAULT_PRIVACY.as_str(),
             "list-kind" => ListKind::Members.as_str(),
             "election-ballots" => ElectionBallots::Open.as_str(),

@@ -9,6 +9,7 @@ use folkmoot_words::say;
 
 use crate::error::Refusal;
 use crate::paths;
+use crate::register::Privacy;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Link, Page};
 
@@ -52,7 +53,7 @@ impl PartnerVotes {
         if has_left_site(group, proposal) && req.seat_in(group).is_some() {
             let path = paths::proposal(group.address(), proposal.view.proposal);
             let link = req.nav_link("own-record-download", format!("{path}/vote-record.json"));
-            let key = if req.site.is_chain_closed() {
+            let key = if req.profile(group).privacy == Privacy::Members {
                 "own-record-totals"
             } else {
                 "own-record-sent"

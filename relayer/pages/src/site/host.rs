@@ -5,6 +5,8 @@ use std::sync::Arc;
 use folkmoot_chain::clock::Suspensions;
 use folkmoot_services::addresses::Addresses;
 
+use super::text_check::TextCheck;
+
 /// The site behind the pages, when `folkmoot serve` runs them.
 pub trait Host: Send + Sync {
     /// The public address, once it is fixed. No passkey is made before that.
@@ -39,8 +41,14 @@ pub trait Host: Send + Sync {
         Err("this server has no chain of its own".to_owned())
     }
 
-    /// Makes the chain refuse members' transactions to every group that `_is_suspended` accepts.
-    fn enforce_suspensions(&self, _is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {}
+    /// Makes the chain refuse members' transactions to every group that `_is_suspended` accepts, and those with private
+    /// texts.
+    fn filter_submissions(
+        &self,
+        _is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>,
+        _texts: TextCheck,
+    ) {
+    }
 
     /// Has the chain treat these periods as outages of their groups.
     fn set_suspensions(&self, _periods: Arc<Suspensions>) {}

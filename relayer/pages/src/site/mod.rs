@@ -14,6 +14,7 @@ pub(crate) mod renderer;
 pub(crate) mod seat_summary;
 pub(crate) mod sessions;
 pub(crate) mod stream_limits;
+pub(crate) mod text_check;
 pub(crate) mod token;
 pub(crate) mod transfer_progress;
 pub(crate) mod user_agent;

@@ -46,6 +46,14 @@ async fn an_authorised_user_founds_a_group_once_and_it_survives_a_lost_disk() {
     }
     // Two transactions store and instantiate the ballot box, and one creates the group.
     assert_eq!(club.world.transactions("carrier").await, 3);
+    let mut stranger = Browser::of(&club.relay, "Fay").await;
+    stranger.open(&eve.path).await.shows(403, "Only members");
+    stranger
+        .open("/groups")
+        .await
+        .lacks("Bread")
+        .lacks("Mill")
+        .lacks("Farm");
 
     club.config.database.set_file_name("new disk.db");
     club = club.restarted_for(&[]).await;

@@ -98,7 +98,7 @@ async fn the_account_holder_pays_only_what_it_can_confirm_and_only_once() {
     hikers[1]
         .open(&at(&town.venture, "proposals/1"))
         .await
-        .shows(200, "counted the ballots of “Swimmers” again");
+        .shows(200, "The vote of “Swimmers” matches its totals");
     sam.open(&at(&country.venture, "proposals/1"))
         .await
         .shows(200, "on the site of “Hikers”, so that partner sends no")

@@ -1,12 +1,13 @@
 //! New partner groups and subgroups keep their members' names off the chain.
 
 use folkmoot_group::msg::SubgroupView;
+use harness::browser::save_page;
 
 use super::coop::Coop;
 use super::{Browser, Club, key_of};
 
 #[tokio::test]
-async fn a_new_partner_hides_its_members_names_by_default() {
+async fn a_new_partner_is_members_only_by_default_even_if_its_founder_is_no_member() {
     let club = Club::open().await;
     let mut eve = club.member("Eve").await;
     let wizard = format!(
@@ -18,30 +19,35 @@ async fn a_new_partner_hides_its_members_names_by_default() {
         .await
         .send("add-partner", &first)
         .await
-        .shows(200, "value=\"names\" checked");
+        .shows(200, "value=\"members\" checked");
     let members = format!("Ada Quill;{}", key_of("Ada"));
     let all = [
         first[0],
         first[1],
         ("stage", "money"),
-        ("privacy", "names"),
         ("members", &members),
     ];
     eve.send("add-partner", &all).await.shows(200, "Ada Quill");
     club.while_polling(eve.send("", &[("button", "found")]))
-        .await;
+        .await
+        .shows(200, "Only their members can see them");
+    save_page(&eve, "created-for-others");
 
-    let mill = eve.path.split_once("cell=").unwrap().1.to_owned();
-    let state = club.world.raw_state(&mill).await;
+    let mut ada = Browser::of(&club.relay, "Ada").await;
+    ada.sign_in("/my-data").await;
+    let (_, listed) = ada.api_get("/api/v1/groups").await;
+    let mut groups = listed["items"].as_array().unwrap().iter();
+    let mill = groups.find(|group| group["name"] == "Mill").unwrap()["address"]
+        .as_str()
+        .unwrap();
+    let state = club.world.raw_state(mill).await;
     assert!(state.contains("Mill") && !state.contains("Quill"));
     let seats = format!("/groups/{mill}/seats");
-    eve.open(&seats).await.shows(200, "Member 1").lacks("Quill");
-    let mut ada = Browser::of(&club.relay, "Ada").await;
-    ada.sign_in("/my-data")
+    eve.open(&seats)
         .await
-        .open(&seats)
-        .await
-        .shows(200, "Ada Quill");
+        .shows(403, "Only members")
+        .lacks("Quill");
+    ada.open(&seats).await.shows(200, "Ada Quill");
 }
 
 #[tokio::test]

@@ -2,11 +2,14 @@
 
 use std::sync::Arc;
 
+use async_trait::async_trait;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::Signer;
 use folkmoot_commons::{Refusal, wire};
 use folkmoot_protocol::intake::{Problem, Service};
 
 /// The services that the hub needs from the relayer that hosts it.
+#[async_trait]
 pub trait Relayer: Send + Sync {
     /// Returns the key of a group's account. A server writes for the cooperatives whose keys it has.
     fn signer(&self, group: &str) -> Option<Arc<dyn Signer>>;
@@ -16,6 +19,17 @@ pub trait Relayer: Send + Sync {
 
     /// Returns the service that takes signed ballots and orders.
     fn service(&self) -> Box<dyn Service + '_>;
+
+    /// Returns a signed-in member's message with references in place of the texts that a private group keeps off the chain.
+    /// Asking again gives the same message, until it is signed.
+    async fn seal(
+        &self,
+        _group: &str,
+        _wallet: &str,
+        act: ExecuteMsg,
+    ) -> Result<ExecuteMsg, Problem> {
+        Ok(act)
+    }
 }
 
 /// Converts a relayer's error. Unless its type names a rule of the commons, its status decides the rule.

@@ -49,6 +49,7 @@ pub fn schema() -> Schema {
                 "0033_mail_rounds.sql",
                 "0034_time_zones.sql",
                 "0035_announced_details.sql",
+                "0036_chosen_privacy.sql",
                 "0037_offsite_copies.sql"
             ]
         ),
@@ -93,6 +94,7 @@ fn postgres_migrations() -> Migrator {
             "0026_mail_rounds.sql",
             "0027_time_zones.sql",
             "0028_announced_details.sql",
+            "0029_chosen_privacy.sql",
             "0030_offsite_copies.sql"
         ]
     )

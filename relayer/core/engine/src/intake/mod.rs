@@ -13,6 +13,7 @@ mod listing;
 mod lookup;
 mod member_transactions;
 mod orders;
+mod private_texts;
 pub mod problems;
 mod proof;
 mod query_cache;
@@ -66,6 +67,7 @@ pub struct Intake {
     signs_receipts: bool,
     suspensions: Suspensions,
     gate: Arc<orders::Gate>,
+    text_check: private_texts::TextCheck,
     /// Limits concurrent signature checks to the number of processors.
     verifiers: Arc<Semaphore>,
 }
@@ -88,6 +90,7 @@ impl Intake {
             signs_receipts: settings.signs_receipts,
             suspensions,
             gate: Arc::default(),
+            text_check: private_texts::TextCheck::default(),
             verifiers: Arc::new(Semaphore::new(processors)),
         };
         (intake, task)

@@ -19,6 +19,7 @@ impl Intake {
         seat: SeatId,
         message: &ExecuteMsg,
     ) -> Result<u64, Problem> {
+        self.check_texts(group, message.clone()).await?;
         self.quota.take(group, seat)?;
         let writer = self.sponsor_of(group)?;
         let call = execute(writer.address(), group, message, Vec::new());

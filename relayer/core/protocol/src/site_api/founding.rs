@@ -1,4 +1,4 @@
-//! Creating a members-only group.
+//! Creating a group.
 
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{SeatSpec, Standing};
@@ -16,9 +16,41 @@ pub const CHECK_FOUNDER: Route<FounderCheck, Done> = Route::post(
 pub const CREATE: Route<GroupRequest, CreatedGroup> = Route::post(
     "/api/v1/groups",
     "createGroup",
-    "Create a members-only group",
+    "Create a group, which is members-only unless you choose otherwise",
 )
 .large();
+
+pub const PREPARE_REGISTER: Route<NewRegister, SealedSeats> = Route::post(
+    "/api/v1/registers",
+    "prepareRegister",
+    "As the site's operator, store the level and the names of a group that you will create by transaction",
+)
+.large();
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewRegister {
+    /// The address that the group will have. A group that already exists keeps its level.
+    pub group: String,
+    /// Whether anybody may read the group, with its members' names.
+    #[serde(default)]
+    pub public: bool,
+    /// All its founding seats, in order.
+    pub seats: Vec<SeatSpec>,
+    /// The ISO 4217 code of the group's books. Without it, the group keeps none.
+    pub currency: Option<String>,
+    /// A secret of at least 32 characters, from which the names' salts are derived.
+    pub seed: String,
+    /// Stores nothing.
+    #[serde(default)]
+    pub dry_run: bool,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct SealedSeats {
+    /// The seats to put on the chain, with references in place of private names.
+    pub seats: Vec<SeatSpec>,
+}
 
 #[derive(Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -32,7 +64,10 @@ pub struct FounderCheck {
 pub struct GroupRequest {
     pub name: String,
     pub charter: CharterSpec,
-    /// The members who already have keys, including you. The site keeps their names off the chain.
+    /// Whether anybody may read the group, with its members' names. By default only its members can.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub public: bool,
+    /// The members who already have keys. To invite people, you must be one of them.
     pub seats: Vec<SeatSpec>,
     /// These people become the group's first batch of invitations, with you as the inviter.
     #[serde(default)]

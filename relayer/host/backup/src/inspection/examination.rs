@@ -229,7 +229,9 @@ async fn lacks_every_register(layout: &Layout) -> bool {
     let Some(private) = private.filter(|private| !private.is_empty()) else {
         return false;
     };
-    let registers = databases::column(layout, Item::Pages, "SELECT grp FROM registers").await;
+    // A site gives every group a row, also in an empty database.
+    let used = "SELECT grp FROM registers WHERE privacy != 'public' OR version > 1";
+    let registers = databases::column(layout, Item::Pages, used).await;
     let is_private = |group: &String| private.iter().any(|stream| stream.contains(group.as_str()));
     registers.is_some_and(|registers| !registers.iter().any(is_private))
 }

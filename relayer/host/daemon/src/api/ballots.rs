@@ -5,9 +5,11 @@ use axum::body::Bytes;
 use axum::extract::rejection::PathRejection;
 use axum::extract::{Extension, Path, State};
 use axum::http::HeaderMap;
+use axum::http::request::Parts;
 use axum::response::Response;
-use folkmoot_engine::intake::{parse_ballots, parse_json};
-use folkmoot_protocol::intake::{BallotForm, Problem, Service};
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
+use folkmoot_engine::intake::{Intake, parse_ballots, parse_json};
+use folkmoot_protocol::intake::{BallotForm, BallotRequest, Problem, Service};
 use folkmoot_rules::ProposalId;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -39,12 +41,35 @@ pub(super) fn routes() -> OpenApiRouter<AppState> {
 async fn form(
     State(state): State<AppState>,
     path: ProposalPath,
+    head: Parts,
     body: Bytes,
 ) -> Result<Json<BallotForm>, ApiError> {
     let Path((group, proposal)) = path?;
-    let request = parse_json(&body).map_err(Problem::unreadable_request)?;
-    let form = state.intake.ballot_form(&group, proposal, &request).await?;
-    Ok(Json(form))
+    let request: BallotRequest = parse_json(&body).map_err(Problem::unreadable_request)?;
+    let vote = GroupMsg::from(ExecuteMsg::Vote {
+        proposal,
+        choice: request.choice,
+        reason: Some(request.reason.clone()),
+    });
+    let fill = |vote| fill(&state.intake, (&group, proposal), &request, vote);
+    Ok(Json(match state.sealer.get() {
+        Some(sealer) => Box::pin(sealer.fill(&head, (&group, &request.wallet), vote, fill)).await?,
+        None => fill(vote).await?,
+    }))
+}
+
+/// Fills the form with the reason that `vote` has.
+async fn fill(
+    intake: &Intake,
+    (group, proposal): (&str, ProposalId),
+    request: &BallotRequest,
+    vote: GroupMsg,
+) -> Result<BallotForm, Problem> {
+    let mut request = request.clone();
+    if let GroupMsg::Base(ExecuteMsg::Vote { reason, .. }) = vote {
+        request.reason = reason.unwrap_or_default();
+    }
+    intake.ballot_form(group, proposal, &request).await
 }
 
 #[utoipa::path(

@@ -14,7 +14,7 @@ use folkmoot_chain::{Client, execute};
 use folkmoot_engine::intake::problems::{node_error, refused, starting};
 use folkmoot_founding::{Batch, CodeInfo, Founding, FoundingError};
 use folkmoot_pages::{Call, Intake, Refusal};
-use folkmoot_protocol::intake::Service;
+use folkmoot_protocol::intake::{Problem, Service};
 use folkmoot_protocol::links::Links;
 use folkmoot_rules::SeatId;
 use serde_json::Value;
@@ -226,6 +226,7 @@ impl Intake for LocalClient {
             intake.sponsor_of(group)?,
             ExecuteMsg::ClaimInvitation(claim.into()),
         );
+        intake.check_texts(group, claim.clone()).await?;
         let call = execute(writer.address(), group, &claim, Vec::new()).map_err(node_error)?;
         Ok(intake.sponsor(&writer, group, vec![call]).await?)
     }
@@ -243,7 +244,21 @@ impl Intake for LocalClient {
     }
 }
 
+#[async_trait]
 impl folkmoot_hub::Relayer for LocalClient {
+    async fn seal(
+        &self,
+        group: &str,
+        wallet: &str,
+        act: ExecuteMsg,
+    ) -> Result<ExecuteMsg, Problem> {
+        let Some(sealer) = self.state.sealer.get() else {
+            return Ok(act);
+        };
+        let sealed = Box::pin(sealer.seal(group, wallet, act.clone().into())).await?;
+        Ok(sealed.base().cloned().unwrap_or(act))
+    }
+
     fn is_suspended(&self, group: &str) -> bool {
         self.state.intake.is_suspended(group)
     }

@@ -5,8 +5,10 @@ use axum::body::Bytes;
 use axum::extract::rejection::PathRejection;
 use axum::extract::{Extension, Path, State};
 use axum::http::HeaderMap;
+use axum::http::request::Parts;
 use axum::response::Response;
-use folkmoot_engine::intake::{parse_json, parse_orders};
+use folkmoot_api::msg::GroupMsg;
+use folkmoot_engine::intake::{Intake, parse_json, parse_orders};
 use folkmoot_protocol::intake::{GroupOrderRequest, Problem, Service};
 use serde_json::{Value, json};
 use utoipa_axum::router::OpenApiRouter;
@@ -35,17 +37,33 @@ pub(super) fn routes() -> OpenApiRouter<AppState> {
 async fn form(
     State(state): State<AppState>,
     path: Result<Path<String>, PathRejection>,
+    head: Parts,
     body: Bytes,
 ) -> Result<Json<Value>, ApiError> {
     let Path(group) = path?;
     let request: GroupOrderRequest = parse_json(&body).map_err(Problem::unreadable_request)?;
-    let form = state.intake.group_order_form(&group, &request).await?;
-    let mut form = json!(form);
+    let act = (*request.act).clone();
+    let fill = |act| fill(&state.intake, &group, &request, act);
+    Ok(Json(match state.sealer.get() {
+        Some(sealer) => Box::pin(sealer.fill(&head, (&group, &request.wallet), act, fill)).await?,
+        None => fill(act).await?,
+    }))
+}
+
+async fn fill(
+    intake: &Intake,
+    group: &str,
+    request: &GroupOrderRequest,
+    act: GroupMsg,
+) -> Result<Value, Problem> {
+    let mut request = request.clone();
+    *request.act = act;
+    let mut form = json!(intake.group_order_form(group, &request).await?);
     // The typed form can hold only an `ExecuteMsg`.
     if let Some(act) = form.pointer_mut("/order/act") {
         *act = json!(request.act);
     }
-    Ok(Json(form))
+    Ok(form)
 }
 
 #[utoipa::path(

@@ -1,10 +1,11 @@
 //! The state that all handlers share.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use folkmoot_engine::intake::{BatchWriterTask, Intake, IntakeSettings};
 use folkmoot_engine::links::Transport;
 use folkmoot_engine::{Context, Handle};
+use folkmoot_pages::FormSealer;
 use folkmoot_services::health::Checks;
 
 use super::middleware::Limiter;
@@ -21,6 +22,8 @@ pub(crate) struct AppState {
     /// Set once the commons are open.
     pub hub: Option<Arc<folkmoot_hub::Hub>>,
     pub hosting: Option<Hosting>,
+    /// Set once the web app is open, for every clone.
+    pub sealer: Arc<OnceLock<FormSealer>>,
     /// The web app's list, once that is open.
     pub checks: Checks,
     /// Set once the web app is open.
@@ -49,6 +52,7 @@ impl AppState {
             intake,
             links,
             hub: None,
+            sealer: Arc::default(),
             hosting,
             checks: Checks::default(),
             journal: None,

@@ -65,6 +65,11 @@ pub(super) async fn open(
     pages.set_dropped(config.dropped(), indexer.model_with_dropped());
     state.intake.enforce_suspensions(pages.suspension_check());
     state.intake.check_orders_with(pages.order_check());
+    let texts = pages.text_check();
+    state.intake.check_texts_with(Box::new(move |group, act| {
+        let texts = texts.clone();
+        Box::pin(async move { texts.message(&group, act).await })
+    }));
     if state.hub.is_none() {
         let client = LocalClient::new(state.clone(), None);
         pages.set_on_demand(
@@ -72,9 +77,12 @@ pub(super) async fn open(
         );
     }
     if let Some(hosting) = &state.hosting {
+        let existing = folkmoot_founding::all_groups(&context.client).await?;
+        pages.default_to_members(&existing).await?;
         pages.set_host(Arc::clone(&hosting.host));
         pages.checks().include(hosting.checks());
     }
+    state.sealer.get_or_init(|| pages.form_sealer());
     state.checks = pages.checks().clone();
     state.journal = Some(Arc::clone(&indexer.progress));
     Ok(Some((pages, indexer)))
@@ -106,6 +114,7 @@ pub(super) fn spawn(
         "suspensions",
         watch_suspensions(pages.clone(), stop.clone()),
     );
+    tasks.spawn("levels", watch_new_groups(pages.clone(), stop.clone()));
     let pairing = run_pairings(engine.clone(), pages.clone(), stop.clone());
     tasks.spawn("pairings", pairing);
     tasks.spawn(
@@ -123,6 +132,11 @@ pub(super) async fn keep_backups(pages: Pages, stop: CancellationToken) -> Resul
 
 async fn watch_suspensions(pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
     stop.run_until_cancelled(pages.watch_suspensions()).await;
+    Ok(())
+}
+
+async fn watch_new_groups(pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
+    stop.run_until_cancelled(pages.watch_new_groups()).await;
     Ok(())
 }
 

@@ -82,9 +82,12 @@ impl Voting {
             Invalid,
             "a proposal needs a title or an aggregate_id"
         );
+        let act = self
+            .relayer
+            .seal(&group, &caller.wallet, ExecuteMsg::Propose { proposal });
         let request = OrderRequest {
             wallet: caller.wallet.clone(),
-            act: Box::new(ExecuteMsg::Propose { proposal }),
+            act: Box::new(act.await.map_err(to_refusal)?),
             expires: new.signed.as_ref().map(|signed| signed.expires),
             number: None,
         };
@@ -105,10 +108,21 @@ impl Voting {
         } = self.proposals.current_results(caller, id).await?;
         let proposal = ProposalId(proposal);
         let choice = serde_json::from_value(new.vote_type.into());
+        let choice = choice.map_err(|error| to_refusal(Problem::unreadable_request(error)))?;
+        let vote = ExecuteMsg::Vote {
+            proposal,
+            choice,
+            reason: Some(new.reasoning),
+        };
+        let sealed = self.relayer.seal(&group, &caller.wallet, vote).await;
+        let reason = match sealed.map_err(to_refusal)? {
+            ExecuteMsg::Vote { reason, .. } => reason,
+            _ => None,
+        };
         let request = BallotRequest {
-            choice: choice.map_err(|error| to_refusal(Problem::unreadable_request(error)))?,
+            choice,
             wallet: caller.wallet.clone(),
-            reason: new.reasoning,
+            reason: reason.unwrap_or_default(),
             expires: None,
         };
         let service = self.relayer.service();

@@ -172,6 +172,20 @@ impl Registers {
         self.profiles().get(group).cloned().unwrap_or_default()
     }
 
+    /// Returns a group's level. On a site, an address that neither `chain` nor the database knows is members-only.
+    pub fn privacy_of(&self, chain: &Model, group: &str) -> Privacy {
+        lock(&self.profiles).privacy_of(chain, group)
+    }
+
+    pub(super) fn default_to_members(&self) {
+        lock(&self.profiles).default_to_members();
+    }
+
+    pub(super) fn default_levels(&self, chain: &Arc<Model>) -> BTreeMap<String, Privacy> {
+        self.find_missing(chain);
+        lock(&self.profiles).defaults().clone()
+    }
+
     /// Takes the stored profile of every group, by its address.
     pub fn replace_profiles(&self, stored: BTreeMap<String, Profile>) {
         lock(&self.profiles).replace_stored(stored);

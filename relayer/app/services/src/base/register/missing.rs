@@ -1,6 +1,7 @@
-//! Recognises private groups whose register this site doesn't have, because it was lost or awaits an import.
+//! Finds the level of each group that has none in the database.
 //!
-//! Such a group counts as members-only, since the chain doesn't say how private it is.
+//! A private group's register may be lost, or await an import. Such a group counts as members-only, since the chain
+//! doesn't say how private it is. On a site, any other subgroup has its parent's level, and the rest are members-only.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Weak};
@@ -20,9 +21,13 @@ const EARLIEST_SEATS: usize = 200;
 pub(super) struct Profiles {
     stored: BTreeMap<String, Profile>,
     missing: BTreeSet<String>,
+    /// Whether the chain is a site's own, where a group is members-only by default.
+    is_site: bool,
+    /// The levels of a site's groups that have no stored level, and aren't in `missing`.
+    defaults: BTreeMap<String, Privacy>,
     /// The privacy and the currency of each group on another site, which that site reports.
     remote: BTreeMap<String, (Privacy, String)>,
-    /// The stored settings, with the groups in `missing` made members-only, and with those in `remote`.
+    /// The stored settings, with the groups in `missing` made members-only, and with `defaults` and `remote`.
     effective: Arc<BTreeMap<String, Profile>>,
     /// The model that `missing` was derived from.
     examined: Weak<Model>,
@@ -37,8 +42,38 @@ impl Profiles {
         &self.missing
     }
 
+    pub(super) const fn defaults(&self) -> &BTreeMap<String, Privacy> {
+        &self.defaults
+    }
+
+    pub(super) fn default_to_members(&mut self) {
+        self.is_site = true;
+        self.examined = Weak::new();
+    }
+
+    /// Also answers for a group that is newer than `chain`, or than the last model that was examined.
+    pub(super) fn privacy_of(&self, chain: &Model, address: &str) -> Privacy {
+        let group = chain.group(address);
+        if let Some(copy) = group.and_then(Group::remote) {
+            return Privacy::from(copy.privacy.clone());
+        }
+        if self.missing.contains(address) {
+            return Privacy::Members;
+        }
+        if let Some(stored) = self.stored.get(address).filter(|stored| stored.has_level()) {
+            return stored.privacy;
+        }
+        match group {
+            _ if !self.is_site => Privacy::Public,
+            // A subgroup's founder is its parent. An account is no group, so it counts as members-only.
+            Some(group) => self.privacy_of(chain, &group.state.about.group.founder),
+            None => Privacy::Members,
+        }
+    }
+
     pub(super) fn replace_stored(&mut self, stored: BTreeMap<String, Profile>) {
         self.missing.retain(|group| !is_private(&stored, group));
+        self.defaults.retain(|group, _| !has_level(&stored, group));
         self.stored = stored;
         self.examined = Weak::new();
         self.combine();
@@ -62,11 +97,29 @@ impl Profiles {
                 missing.insert(address.clone());
             }
         }
-        if missing != self.missing || remote != self.remote {
-            self.missing = missing;
-            self.remote = remote;
+        let is_changed = missing != self.missing || remote != self.remote;
+        self.missing = missing;
+        self.remote = remote;
+        let defaults = self.find_defaults(chain);
+        if is_changed || defaults != self.defaults {
+            self.defaults = defaults;
             self.combine();
         }
+    }
+
+    fn find_defaults(&self, chain: &Model) -> BTreeMap<String, Privacy> {
+        let mut defaults = self.defaults.clone();
+        if !self.is_site {
+            return defaults;
+        }
+        for address in chain.groups.keys() {
+            if self.missing.contains(address) || self.remote.contains_key(address) {
+                defaults.remove(address);
+            } else if !has_level(&self.stored, address) {
+                defaults.insert(address.clone(), self.privacy_of(chain, address));
+            }
+        }
+        defaults
     }
 
     fn looks_private(&self, chain: &Model, group: &Group) -> bool {
@@ -91,10 +144,11 @@ impl Profiles {
 
     fn combine(&mut self) {
         let mut all = self.stored.clone();
-        for group in &self.missing {
+        let missing = self.missing.iter().map(|group| (group, &Privacy::Members));
+        for (group, privacy) in self.defaults.iter().chain(missing) {
             let profile = all.entry(group.clone()).or_default();
             profile.group.clone_from(group);
-            profile.privacy = Privacy::Members;
+            profile.privacy = *privacy;
         }
         for (group, (privacy, currency)) in &self.remote {
             let profile = all.entry(group.clone()).or_default();
@@ -104,6 +158,10 @@ impl Profiles {
         }
         self.effective = Arc::new(all);
     }
+}
+
+fn has_level(profiles: &BTreeMap<String, Profile>, group: &str) -> bool {
+    profiles.get(group).is_some_and(Profile::has_level)
 }
 
 fn is_private(profiles: &BTreeMap<String, Profile>, group: &str) -> bool {

@@ -111,6 +111,11 @@ impl PrivateText {
         }
     }
 
+    /// Whether one stored text can stand for both. Namesakes can't share a name, because each may erase their own.
+    pub(crate) fn is_interchangeable_with(&self, other: &Self) -> bool {
+        self.kind != TextKind::Name && self.kind == other.kind && self.body == other.body
+    }
+
     pub fn reference(&self) -> Reference {
         Reference::of(&self.salt, &self.body)
     }

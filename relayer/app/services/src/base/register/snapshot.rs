@@ -206,6 +206,20 @@ impl Register {
         self.stored(reference)?.hidden_for.as_deref()
     }
 
+    /// Returns the reference of an identical text that the reader has stored, and that nobody has signed yet.
+    pub(crate) fn unsigned(&self, reader: &Reader, wanted: &PrivateText) -> Option<Reference> {
+        if wanted.kind == TextKind::Name || !self.has_hidden() {
+            return None;
+        }
+        let all = self.layers.iter().flat_map(|layer| layer.iter());
+        let same = all.filter(|(_, text)| text.kind == wanted.kind && *text.body == wanted.body);
+        let own = same.map(|(reference, _)| *reference).filter(|reference| {
+            let author = self.author_of_hidden(*reference);
+            author.is_some_and(|author| reader.acts_for(author))
+        });
+        own.min_by_key(|reference| reference.0)
+    }
+
     /// Returns the groups in which a reference to a hidden text appears first: the register's own, and the authors'.
     pub(super) fn sources<'a>(&'a self, own: &'a str) -> BTreeSet<&'a str> {
         let authors = self.authors_groups.iter().map(String::as_str);

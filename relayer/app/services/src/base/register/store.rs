@@ -49,9 +49,11 @@ pub struct Profile {
     pub list_version: i64,
     /// Whether it may have unsigned texts, from an earlier release or an archive, that haven't been hidden yet.
     pub needs_review: bool,
+    /// Whether its privacy was stored on purpose, and not as the default of a row that something else needed.
+    pub is_chosen: bool,
 }
 
-from_row!(Profile { group = "grp", privacy as String, currency, purpose, request_token, version, additions, list_version, needs_review as Flag });
+from_row!(Profile { group = "grp", privacy as String, currency, purpose, request_token, version, additions, list_version, needs_review as Flag, is_chosen as Flag });
 
 /// Stores texts that members can read at once, such as the founders' names. A text that is already stored is skipped.
 ///
@@ -163,21 +165,37 @@ impl Profile {
         self.version - self.additions
     }
 
-    /// Stores the settings of a new group. A group that already has settings keeps them.
+    /// Whether its privacy is final. Otherwise a site applies its default.
+    pub(super) fn has_level(&self) -> bool {
+        self.is_chosen || self.privacy.hides_names()
+    }
+
+    /// Stores the settings of a new group. A group that already has a level keeps its settings.
     pub async fn create(&self, db: &mut AnyConnection) -> Result<(), sqlx::Error> {
         let insert = sqlx::query(
-            "INSERT INTO registers (grp, privacy, currency, purpose) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING",
+            "INSERT INTO registers (grp, privacy, currency, purpose, is_chosen) VALUES ($1, $2, $3, $4, 1) ON CONFLICT (grp) DO UPDATE \
+             SET privacy = $2, is_chosen = 1, version = registers.version + 1 WHERE registers.privacy = 'public' AND registers.is_chosen = 0",
         );
         let insert = insert.bind(&self.group).bind(self.privacy.as_str());
         let insert = insert.bind(&self.currency).bind(&self.purpose);
         insert.execute(db).await.map(drop)
     }
 
+    /// Like [`Self::create`], in place of any earlier level and currency. Use it only before anybody has read the group.
+    pub(crate) async fn replace(&self, db: &mut AnyConnection) -> Result<(), sqlx::Error> {
+        let upsert = sqlx::query(
+            "INSERT INTO registers (grp, privacy, currency, is_chosen) VALUES ($1, $2, $3, 1) ON CONFLICT (grp) DO UPDATE \
+             SET privacy = $2, currency = $3, is_chosen = 1, version = registers.version + 1",
+        );
+        let upsert = upsert.bind(&self.group).bind(self.privacy.as_str());
+        upsert.bind(&self.currency).execute(db).await.map(drop)
+    }
+
     /// Stores imported settings in place of any public ones. Returns false if the group is already private here.
     pub async fn import(&self, db: &mut AnyConnection) -> Result<bool, sqlx::Error> {
         let upsert = sqlx::query(
-            "INSERT INTO registers (grp, privacy, currency, purpose, needs_review) VALUES ($1, $2, $3, $4, 1) ON CONFLICT (grp) DO UPDATE \
-             SET privacy = $2, currency = $3, purpose = $4, needs_review = 1, version = registers.version + 1 WHERE registers.privacy = 'public'",
+            "INSERT INTO registers (grp, privacy, currency, purpose, needs_review, is_chosen) VALUES ($1, $2, $3, $4, 1, 1) ON CONFLICT (grp) DO UPDATE \
+             SET privacy = $2, currency = $3, purpose = $4, needs_review = 1, is_chosen = 1, version = registers.version + 1 WHERE registers.privacy = 'public'",
         );
         let upsert = upsert.bind(&self.group).bind(self.privacy.as_str());
         let upsert = upsert.bind(&self.currency).bind(&self.purpose);

@@ -77,7 +77,7 @@ async fn create_register(
         ..Profile::default()
     };
     let mut transaction = db.begin_write().await?;
-    profile.create(transaction.connection()).await?;
+    profile.replace(transaction.connection()).await?;
     for (seat, name) in names {
         let connection = transaction.connection();
         store::move_name(connection, *name, &parent.group, &subgroup.group, *seat).await?;

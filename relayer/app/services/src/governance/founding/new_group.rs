@@ -19,8 +19,8 @@ use super::types::Setup;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::paths;
+use crate::base::register::Profile;
 use crate::base::register::members::ListKind;
-use crate::base::register::{Privacy, Profile};
 
 /// The founder, and a full list of other members who have keys.
 const MAX_SEATS: usize = MAX_SEATS_A_MESSAGE + 1;
@@ -50,6 +50,15 @@ fn invalid(detail: String) -> Error {
     Error::invalid("refused").because(detail)
 }
 
+pub(super) fn check_currency(currency: &str) -> Result<(), Error> {
+    if !currency.is_empty() && Denomination::of_books(&books::denom(currency)).is_none() {
+        return Err(invalid(format!(
+            "the currency must be a code such as EUR or USD, but is {currency:?}"
+        )));
+    }
+    Ok(())
+}
+
 impl NewGroup {
     fn check(&self) -> Result<(), Error> {
         for (what, count, limit) in [
@@ -62,12 +71,7 @@ impl NewGroup {
                 )));
             }
         }
-        let currency = &self.profile.currency;
-        if !currency.is_empty() && Denomination::of_books(&books::denom(currency)).is_none() {
-            return Err(invalid(format!(
-                "the currency must be a code such as EUR or USD, but is {currency:?}"
-            )));
-        }
+        check_currency(&self.profile.currency)?;
         for seat in &self.group.seats {
             check_name(&seat.name)?;
         }
@@ -96,7 +100,8 @@ impl NewGroup {
             .zip(&self.group.seats)
             .find_map(|(number, seat)| seat.brings(wallet).then_some(SeatId(number)));
         let invites = !self.invitees.is_empty();
-        if founder_seat.is_none() && (invites || privacy == Privacy::Members) {
+        // A founder may create a members-only group for others, but only a member can invite people.
+        if founder_seat.is_none() && invites {
             return Err(invalid(format!(
                 "the founder's key {wallet} must belong to a member"
             )));

@@ -1,6 +1,6 @@
 //! A group that is about to be created, with the names that it keeps off the chain.
 
-use folkmoot_api::msg::InstantiateMsg;
+use folkmoot_api::msg::{InstantiateMsg, SeatSpec};
 use folkmoot_founding::{CodeInfo, Founding};
 use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
@@ -51,9 +51,8 @@ impl Planned {
         let secret = id_of(&format!("{seed} {}", group.name));
         let secret = profile.privacy.hides_names().then_some(secret);
         let names: Vec<_> = group.seats.iter().map(|seat| seat.name.clone()).collect();
-        let texts = private_names(&names, secret.as_deref());
-        for (seat, text) in group.seats.iter_mut().zip(texts) {
-            seat.name = text.reference().to_string();
+        if let Some(secret) = &secret {
+            seal_names(&mut group.seats, secret);
         }
         Ok(Self {
             founding: founding(cx, sponsor, group)?,
@@ -85,19 +84,27 @@ impl Planned {
         };
         profile.create(db).await?;
         time_zone::store(db, &profile.group, &cx.words.zone).await?;
-        let names = private_names(&self.names, self.secret.as_deref());
+        let mut seats = self.founding.group.seats.clone();
+        for (seat, name) in seats.iter_mut().zip(&self.names) {
+            seat.name.clone_from(name);
+        }
+        let names = match &self.secret {
+            Some(secret) => seal_names(&mut seats, secret),
+            None => Vec::new(),
+        };
         Ok(add_texts(db, &profile.group, &names, cx.now()).await?)
     }
 }
 
-fn private_names(names: &[String], secret: Option<&str>) -> Vec<PrivateText> {
-    let Some(secret) = secret else {
-        return Vec::new();
-    };
-    let texts = (1..).zip(names).map(|(number, name)| {
-        PrivateText::new(TextKind::Name, name.clone())
+/// Replaces people's names with references, and returns the names to store. Groups' names stay on the chain.
+pub(super) fn seal_names(seats: &mut [SeatSpec], secret: &str) -> Vec<PrivateText> {
+    let people = (1..).zip(seats).filter(|(_, seat)| !seat.holder.is_group());
+    let texts = people.map(|(number, seat)| {
+        let text = PrivateText::new(TextKind::Name, std::mem::take(&mut seat.name))
             .salted_by(&format!("{secret} seat {number}"))
-            .of_seat(number)
+            .of_seat(number);
+        seat.name = text.reference().to_string();
+        text
     });
     texts.collect()
 }

@@ -14,7 +14,7 @@ use crate::signing::preflight::routes::PreparedAct;
 pub const CREATE_COMPLETE: Route<CompleteGroupRequest, CreatedGroup> = Route::post(
     "/api/v1/complete-groups",
     "createCompleteGroup",
-    "Create a members-only group with its officers, its special rules and drafts of its books",
+    "Create a group with its officers, its special rules and drafts of its books",
 )
 .large();
 

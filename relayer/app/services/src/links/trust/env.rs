@@ -8,6 +8,7 @@ use serde::de::DeserializeOwned;
 
 use crate::base::database::Database;
 use crate::base::error::Error;
+use crate::base::register::Registers;
 
 #[derive(Clone, Copy)]
 pub struct Env<'a> {
@@ -15,7 +16,7 @@ pub struct Env<'a> {
     /// The model can be a few blocks behind, so a check that is final reads the chain.
     pub client: &'a Client,
     pub chain: &'a Model,
-    pub is_chain_closed: bool,
+    pub registers: &'a Registers,
 }
 
 impl Env<'_> {

@@ -21,7 +21,7 @@ use super::types::OwnProposal;
 use crate::base::context::Context;
 use crate::base::database::Database;
 use crate::base::register::members::MemberList;
-use crate::base::register::{Reference, TextKind, add_texts};
+use crate::base::register::{Privacy, Reference, TextKind, add_texts};
 use crate::overview::archive::references::shown_in;
 
 pub(super) struct OwnText {
@@ -264,7 +264,13 @@ fn objections_and_concerns<'a>(cx: Context<'a>, subject: Subject<'a>) -> Vec<(&'
     for notice in state.notices.iter() {
         let concerns = notice.concerns.iter();
         let own = concerns.filter(|concern| is_own(concern.seat, concern.at));
-        found.extend(own.map(|concern| (notice.view.group.as_str(), concern.text.as_str())));
+        // The oversight group keeps a concern about a team that publishes its texts.
+        let team = notice.view.group.as_str();
+        let register = match cx.registers.profile(team).privacy {
+            Privacy::Members => team,
+            Privacy::Names | Privacy::Public => subject.address(),
+        };
+        found.extend(own.map(|concern| (register, concern.text.as_str())));
     }
     if found.is_empty() {
         return found;

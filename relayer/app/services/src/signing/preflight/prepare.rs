@@ -19,7 +19,7 @@ use crate::base::membership::proposer;
 use crate::links::status::require_content;
 use crate::signing::deciding::admissions::repeats_overturned_invitation;
 use crate::signing::handover;
-use crate::signing::seal::conceal;
+use crate::signing::seal::{conceal, require_sealed, texts_for};
 
 /// The code of an error whose detail is the chain's log.
 pub const WOULD_BE_REFUSED: &str = "would-be-refused";
@@ -75,6 +75,11 @@ pub async fn check_sealed(
     wallet: &Wallet,
     act: GroupMsg,
 ) -> Result<Checked, Problem> {
+    require_sealed(
+        cx.registers,
+        cx.chain,
+        &texts_for(group.address(), act.clone()),
+    )?;
     if repeats_overturned_invitation(cx, group, &act).await? {
         let reason = SpecialRuleError::AdmissionOverturned.to_string();
         return Err(Error::conflict(WOULD_BE_REFUSED).because(reason).into());

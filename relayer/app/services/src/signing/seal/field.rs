@@ -2,6 +2,8 @@
 
 use folkmoot_api::msg::ProposalSpec;
 
+use crate::base::register::Privacy;
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Field {
     /// With the member's seat, or 0 if they have none yet.
@@ -33,7 +35,16 @@ pub enum Field {
 }
 
 impl Field {
-    /// Returns an English noun for a warning, such as `title`.
+    /// Whether a group of this level keeps such a text off the chain.
+    pub const fn is_hidden_at(self, privacy: Privacy) -> bool {
+        match privacy {
+            Privacy::Members => true,
+            Privacy::Names => matches!(self, Self::MemberName(_)),
+            Privacy::Public => false,
+        }
+    }
+
+    /// Returns an English noun for a message, such as `title`.
     pub const fn label(self) -> &'static str {
         match self {
             Self::MemberName(_) => "member's name",
@@ -61,6 +72,9 @@ impl Field {
 pub(super) trait Visitor {
     /// Visits a text that a reference can replace. `group` is the group whose register would keep it.
     fn sealable(&mut self, group: &str, field: Field, text: &mut String);
+
+    /// Visits a text that `group` may keep private, but that can't be replaced here, for example because it is signed.
+    fn fixed(&mut self, group: &str, field: Field, text: &str);
 
     /// Visits a text that the chain gets as it is, whatever the group's privacy.
     fn public(&mut self, field: Field, text: &str);

@@ -11,7 +11,7 @@ use super::field::{Field, Visitor};
 use super::walk;
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::register::{Privacy, PrivateText, TextKind, unsigned};
+use crate::base::register::{Privacy, PrivateText, Reference, TextKind, unsigned};
 use crate::links::acts::{address_to_partner, rewrite_proposal};
 
 /// Stores the message's private texts. Each belongs to the group that decides on it, which may be a joint group.
@@ -21,18 +21,48 @@ pub async fn seal(cx: Context<'_>, group: &Group, act: &mut ExecuteMsg) -> Resul
 
 /// Like [`seal`], but the texts are stored only if the caller calls [`Sealer::store`].
 pub(crate) fn conceal<'a>(cx: Context<'a>, group: &'a Group, act: &mut GroupMsg) -> Sealer<'a> {
+    let mut sealer = Sealer::new(cx, group);
+    walk::group_message(&mut sealer, group.address(), act);
     match act {
-        GroupMsg::Base(act) => conceal_base(cx, group, act),
+        GroupMsg::Base(act) => address_to_partner(cx.chain, act),
         GroupMsg::ProposeUnder(under) => {
-            let mut sealer = Sealer::new(cx, group);
             let deciding = under.group.as_deref().unwrap_or(group.address());
-            sealer.proposal(deciding, &mut under.proposal);
             rewrite_proposal(cx.chain, deciding, &mut under.proposal);
-            sealer
         }
-        // The others have no private text, or can't be in an order. A test fails until a new message has been considered here.
-        _ => Sealer::new(cx, group),
+        _ => {}
     }
+    sealer
+}
+
+/// The private texts of a message that a program is about to sign.
+pub struct FormTexts<'a>(Sealer<'a>);
+
+impl FormTexts<'_> {
+    /// Call this once the form has been accepted, so that a refused one stores nothing.
+    pub async fn store(self) -> Result<(), Error> {
+        self.0.store().await
+    }
+}
+
+/// Replaces the private texts in a program's message for `wallet` to sign, which must be a key of the caller's own seat.
+///
+/// A reference stays as it is, and an unsigned text keeps its reference. Asking twice therefore gives the same message.
+pub fn seal_form<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    wallet: &str,
+    act: &mut GroupMsg,
+) -> Result<FormTexts<'a>, Error> {
+    let own = cx.member_of(group)?.seat;
+    let mut seats = cx.chain.seats_of(wallet);
+    if !seats.any(|(other, seat)| other.address() == group.address() && seat.seat == own) {
+        let detail = format!("wallet {wallet} isn't a key of member {own}, who is signed in");
+        return Err(Error::members_only().because(detail));
+    }
+    let mut sealer = Sealer::new(cx, group);
+    sealer.is_repeatable = true;
+    walk::group_message(&mut sealer, group.address(), act);
+    Ok(FormTexts(sealer))
 }
 
 fn conceal_base<'a>(cx: Context<'a>, group: &'a Group, act: &mut ExecuteMsg) -> Sealer<'a> {
@@ -56,12 +86,32 @@ pub(crate) struct Sealer<'a> {
     home: &'a Group,
     /// By the group whose register keeps them.
     texts: BTreeMap<String, Vec<PrivateText>>,
+    /// Whether sealing a message again, or sealing its result, gives the same references.
+    is_repeatable: bool,
 }
 
 impl<'a> Sealer<'a> {
     const fn new(cx: Context<'a>, home: &'a Group) -> Self {
         let texts = BTreeMap::new();
-        Self { cx, home, texts }
+        Self {
+            cx,
+            home,
+            texts,
+            is_repeatable: false,
+        }
+    }
+
+    /// Returns the reference that a repeatable message already has for a text.
+    fn earlier_reference(&self, group: &str, text: &PrivateText) -> Option<Reference> {
+        if !self.is_repeatable {
+            return None;
+        }
+        let mut added = self.texts.get(group).into_iter().flatten();
+        if let Some(same) = added.find(|other| other.is_interchangeable_with(text)) {
+            return Some(same.reference());
+        }
+        let readable = self.cx.readable;
+        readable.get(group)?.unsigned(readable.reader(), text)
     }
 
     fn private_text(&self, field: Field, body: String) -> PrivateText {
@@ -114,20 +164,24 @@ impl<'a> Sealer<'a> {
 
 impl Visitor for Sealer<'_> {
     fn sealable(&mut self, group: &str, field: Field, text: &mut String) {
-        let is_private = match self.cx.registers.profile(group).privacy {
-            Privacy::Members => true,
-            Privacy::Names => matches!(field, Field::MemberName(_)),
-            Privacy::Public => false,
-        };
-        if is_private && !text.is_empty() {
-            let private = self.private_text(field, std::mem::take(text));
-            *text = private.reference().to_string();
-            self.texts
-                .entry(group.to_owned())
-                .or_default()
-                .push(private);
+        let is_private = field.is_hidden_at(self.cx.registers.profile(group).privacy);
+        let is_sealed = self.is_repeatable && Reference::parse(text).is_some();
+        if !is_private || is_sealed || text.is_empty() {
+            return;
         }
+        let private = self.private_text(field, std::mem::take(text));
+        if let Some(reference) = self.earlier_reference(group, &private) {
+            *text = reference.to_string();
+            return;
+        }
+        *text = private.reference().to_string();
+        self.texts
+            .entry(group.to_owned())
+            .or_default()
+            .push(private);
     }
+
+    fn fixed(&mut self, _: &str, _: Field, _: &str) {}
 
     fn public(&mut self, _: Field, _: &str) {}
 

@@ -7,7 +7,9 @@ use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::books::Entry;
 use folkmoot_api::document::{Answer, DocumentKind, DocumentSpec};
-use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, SeatSpec, SignedOrder, SubgroupSpec, Text};
+use folkmoot_api::msg::{
+    ExecuteMsg, GroupMsg, ProposalSpec, SeatSpec, SignedOrder, SubgroupSpec, Text,
+};
 use folkmoot_api::reserved;
 use folkmoot_protocol::reference::Reference;
 
@@ -18,8 +20,12 @@ use super::rules;
 struct Final<'a>(&'a mut dyn Visitor);
 
 impl Visitor for Final<'_> {
-    fn sealable(&mut self, _: &str, field: Field, text: &mut String) {
-        self.0.public(field, text);
+    fn sealable(&mut self, group: &str, field: Field, text: &mut String) {
+        self.0.fixed(group, field, text);
+    }
+
+    fn fixed(&mut self, group: &str, field: Field, text: &str) {
+        self.0.fixed(group, field, text);
     }
 
     fn public(&mut self, field: Field, text: &str) {
@@ -32,6 +38,32 @@ impl Visitor for Final<'_> {
 }
 
 /// `own` is the group that receives the message.
+pub(super) fn group_message(visitor: &mut dyn Visitor, own: &str, act: &mut GroupMsg) {
+    match act {
+        GroupMsg::Base(act) => message(visitor, own, act),
+        GroupMsg::ProposeUnder(under) => {
+            let deciding = under.group.as_deref().unwrap_or(own);
+            visitor.proposal(deciding, &mut under.proposal);
+        }
+        GroupMsg::SetUp(set_up) => {
+            if let Some(purpose) = &mut set_up.purpose {
+                document(&mut Final(visitor), own, purpose);
+            }
+        }
+        GroupMsg::OfferSeat(spec) => seat(&mut Final(visitor), own, spec),
+        GroupMsg::CarryOrders { orders } => {
+            for order in orders {
+                group_message(&mut Final(visitor), own, &mut order.act);
+            }
+        }
+        GroupMsg::PerformOrder { order } | GroupMsg::RetryOrder { index: _, order } => {
+            group_message(&mut Final(visitor), own, &mut order.act);
+        }
+        // The enum is non-exhaustive. A test fails until a new message has been considered here.
+        _ => {}
+    }
+}
+
 #[rustfmt::skip]
 pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg) {
     match act {
@@ -47,28 +79,29 @@ pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg
             if role.as_str() == reserved::PAYMENT_LIMIT && Reference::from_hex(reason.as_str()).is_some() => {}
         ExecuteMsg::SpendAllowance { role: _, to: _, amount: _, reason } => visitor.sealable(own, Field::PaymentReason, reason),
         ExecuteMsg::BallotBox { proposal: _, request } => ballot_box(visitor, own, request),
-        ExecuteMsg::RaiseConcern { group, proposal: _, text } => visitor.sealable(group, Field::Concern, text),
-        // The books store an entry's details as a record, and put its reference here.
+        ExecuteMsg::RaiseConcern { group, proposal: _, text } => concern(visitor, own, group, text),
+        // The site's own books store an entry's details as a record, and put its reference here.
+        ExecuteMsg::RecordEntry(entry) if is_free_text(&entry.reference) => visitor.sealable(own, Field::EntryReference, &mut entry.reference),
         ExecuteMsg::RecordEntry(entry)
         | ExecuteMsg::ConfirmEntry(entry)
         | ExecuteMsg::DiscardEntry(entry)
-        | ExecuteMsg::PromiseShare(entry)
-        | ExecuteMsg::JointEntry { path: _, step: _, entry }
-        | ExecuteMsg::PartnerEntry { path: _, step: _, entry } => books_entry(visitor, entry),
+        | ExecuteMsg::PromiseShare(entry) => books_entry(visitor, own, entry),
+        ExecuteMsg::JointEntry { path, step: _, entry }
+        | ExecuteMsg::PartnerEntry { path, step: _, entry } => books_entry(visitor, path.last().map_or(own, String::as_str), entry),
         // Founding and joining have made references of the names already.
         ExecuteMsg::AddSeats { seats } => seats.iter_mut().for_each(|spec| seat(&mut Final(visitor), own, spec)),
-        ExecuteMsg::ClaimInvitation(claim) => visitor.public(Field::MemberName(0), &claim.invitation.name),
+        ExecuteMsg::ClaimInvitation(claim) => visitor.fixed(own, Field::MemberName(0), &claim.invitation.name),
         ExecuteMsg::CastBallots { proposal: _, ballots } => {
-            ballots.iter().for_each(|ballot| visitor.public(Field::Reason, &ballot.reason));
+            ballots.iter().for_each(|ballot| visitor.fixed(own, Field::Reason, &ballot.reason));
         }
         ExecuteMsg::CarryOrders { orders } => orders.iter_mut().for_each(|order| signed(visitor, own, order)),
         ExecuteMsg::PerformOrder { order }
         | ExecuteMsg::RetryOrder { index: _, order } => signed(visitor, own, order),
         // Only contracts send these, with copies of texts that are on the chain.
-        ExecuteMsg::OpenMirror(mirror) => visitor.public(Field::Title, &mirror.title),
-        ExecuteMsg::TakeNotice(notice) => visitor.public(Field::Title, &notice.title),
-        ExecuteMsg::TakeAnswer { proposal: _, seat: _, text } => visitor.public(Field::Answer, text),
-        ExecuteMsg::ReturnShare { reference } => visitor.public(Field::EntryReference, reference),
+        ExecuteMsg::OpenMirror(mirror) => visitor.fixed(own, Field::Title, &mirror.title),
+        ExecuteMsg::TakeNotice(notice) => visitor.fixed(own, Field::Title, &notice.title),
+        ExecuteMsg::TakeAnswer { proposal: _, seat: _, text } => visitor.fixed(own, Field::Answer, text),
+        ExecuteMsg::ReturnShare { reference } => visitor.fixed(own, Field::EntryReference, reference),
         ExecuteMsg::CountSignal(_)
         | ExecuteMsg::CorrectVerdict { mirror: _, verdict: _ }
         | ExecuteMsg::PerformActions { proposal: _ }
@@ -146,6 +179,27 @@ pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg
     }
 }
 
+/// A concern belongs to the team that it is about. If the team publishes its texts, the oversight group may still hide it.
+fn concern(visitor: &mut dyn Visitor, own: &str, team: &str, text: &mut String) {
+    let plain = text.clone();
+    visitor.sealable(team, Field::Concern, text);
+    if *text == plain && own != team {
+        visitor.sealable(own, Field::Concern, text);
+    }
+}
+
+/// A group can hold a seat as a contract, and then sends another group its messages in calls.
+fn call(visitor: &mut dyn Visitor, contract: &str, message: &[u8]) {
+    visitor.public(Field::ContractMessage, &String::from_utf8_lossy(message));
+    if let Ok(mut act) = serde_json::from_slice(message) {
+        group_message(
+            &mut Final(visitor),
+            &contract.to_ascii_lowercase(),
+            &mut act,
+        );
+    }
+}
+
 fn signed(visitor: &mut dyn Visitor, own: &str, order: &mut SignedOrder) {
     message(&mut Final(visitor), own, &mut order.act);
 }
@@ -199,8 +253,8 @@ fn action(visitor: &mut dyn Visitor, group: &str, action: &mut Action) {
         Action::AmendMotion { motion: _, wording } => amendment(visitor, group, wording),
         Action::AmendCharter { version: _, charter } => rules::charter(visitor, charter),
         Action::ChangeRules { version: _, changes } => changes.iter().for_each(|change| rules::change(visitor, change)),
-        Action::Call { contract: _, msg, funds: _ } => visitor.public(Field::ContractMessage, &String::from_utf8_lossy(msg.as_slice())),
-        Action::ConfirmEntry(entry) => books_entry(visitor, entry),
+        Action::Call { contract, msg, funds: _ } => call(visitor, contract, msg.as_slice()),
+        Action::ConfirmEntry(entry) => books_entry(visitor, group, entry),
         // The rest have no text. Money:
         Action::Spend { to: _, amount: _, cycle: _ }
         | Action::Contribute { group: _, amount: _, cycle: _ }
@@ -253,7 +307,7 @@ fn amendment(visitor: &mut dyn Visitor, group: &str, wording: &mut ProposalSpec)
     wording.actions = actions;
 }
 
-fn seat(visitor: &mut dyn Visitor, group: &str, spec: &mut SeatSpec) {
+pub(super) fn seat(visitor: &mut dyn Visitor, group: &str, spec: &mut SeatSpec) {
     let SeatSpec {
         name,
         holder,
@@ -325,11 +379,27 @@ fn document(visitor: &mut dyn Visitor, group: &str, spec: &mut DocumentSpec) {
     }
 }
 
-fn books_entry(visitor: &mut dyn Visitor, entry: &Entry) {
+fn books_entry(visitor: &mut dyn Visitor, group: &str, entry: &Entry) {
     let Entry {
         amount: _,
         reference,
         reversal: _,
     } = entry;
-    visitor.public(Field::EntryReference, reference);
+    if is_free_text(reference) {
+        visitor.fixed(group, Field::EntryReference, reference);
+    }
+}
+
+/// Returns false for an entry's reference that names a record, or a payment as `PAYER/HEIGHT/PROPOSAL[/SUFFIX]`.
+fn is_free_text(reference: &str) -> bool {
+    let parts: Vec<_> = reference.split('/').collect();
+    let [payer, height, proposal, suffixes @ ..] = parts.as_slice() else {
+        return Reference::parse(reference).is_none();
+    };
+    let mut rest = suffixes.iter().flat_map(|suffix| suffix.bytes());
+    let names_payment = Reference::from_address(payer).is_some()
+        && height.parse::<u64>().is_ok()
+        && proposal.parse::<u64>().is_ok()
+        && rest.all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
+    !names_payment
 }

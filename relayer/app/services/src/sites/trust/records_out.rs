@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::record::{Ballots, VoteRecord};
 use crate::base::error::Error;
+use crate::base::register::Privacy;
 use crate::links::trust::env::{Env, unavailable};
 use crate::links::trust::items::{Item, MAX_PARTS, PART_BYTES, RecordPart};
 use crate::links::trust::store::{Changes, Kind, Store, damaged};
@@ -142,6 +143,8 @@ fn split(mut text: &str) -> Vec<&str> {
     pieces
 }
 
+/// A members-only group sends only its totals, and the hash of its record.
+///
 /// The whole record is kept, so that its parts agree with each other and members can show what a hash stands for.
 async fn text_to_send(env: Env<'_>, link: &LinkStatus, vote: &Source) -> Result<String, Error> {
     let own = link.own();
@@ -161,7 +164,8 @@ async fn text_to_send(env: Env<'_>, link: &LinkStatus, vote: &Source) -> Result<
             whole
         }
     };
-    if !env.is_chain_closed && split(&whole).len() as u64 <= MAX_PARTS {
+    let is_public = env.registers.privacy_of(env.chain, &own.group) != Privacy::Members;
+    if is_public && split(&whole).len() as u64 <= MAX_PARTS {
         return Ok(whole);
     }
     let totals = VoteRecord {

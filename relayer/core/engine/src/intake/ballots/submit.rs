@@ -1,6 +1,6 @@
 //! Accepts signed ballots for submission.
 
-use folkmoot_api::msg::SignedBallot;
+use folkmoot_api::msg::{ExecuteMsg, SignedBallot};
 use folkmoot_plan::Kind;
 use folkmoot_protocol::intake::{Accepted, Problem};
 use folkmoot_rules::ProposalId;
@@ -171,6 +171,14 @@ async fn check(
     validator.check_time(&ballot)?;
     let voter = validator.voter(&keys, ballot.revision).await?;
     voter.check_count(keys.len())?;
+    if !ballot.reason.is_empty() {
+        let vote = ExecuteMsg::Vote {
+            proposal: validator.proposal.proposal,
+            choice: ballot.choice,
+            reason: Some(ballot.reason.clone()),
+        };
+        intake.check_texts(group, vote).await?;
+    }
     let until = ballot.expires.min(validator.proposal.deadline);
     admission::check_payer(intake, group, Kind::CarryBallots.as_str(), until).await?;
     Ok(Checked {

@@ -99,6 +99,7 @@ async fn accept(
     let to_sign = validator.to_sign(&order).await?;
     let receipt = ReceiptId::of(&to_sign.plain.digest, &wallets.join(","));
     order.signatures = check_all(intake, answers, to_sign).await?;
+    intake.check_texts(group, (*order.act).clone()).await?;
     admission::check_order_payer(intake, group, &order.act, until).await?;
     let lock = intake.pass_gate(group, &order, &receipt).await?;
     save(intake, group, &order, &wallets, &receipt).await?;

@@ -39,7 +39,7 @@ step('members join with a Cosmos key and an Ethereum key', async () => {
 });
 
 step('they record income, request a repayment and propose invitations', async () => {
-  await ann('books', 'record', group, '300', 'EUR', 'Membership share', '--private', '--payer', '3');
+  await ann('books', 'record', group, '300', 'EUR', 'Membership share', '--payer', '3');
   await secretary.finds(`${page}/books`, 'Membership share');
   const [entry] = (await json(ben, 'books', 'status', group, '--relayer', host.site)).to_confirm;
   assert.match(entry.details[0], /Ben Birchwood · Membership share/);

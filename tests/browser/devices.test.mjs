@@ -103,7 +103,7 @@ test('Keplr adds no fee on a site, and a fee that its owner sets is refused', as
   const leo = await Person.with(await cosmos('Leo'), site);
   const { address } = leo.wallet;
   writeFileSync(join(home, 'Bread.csv'), `name,wallet\nLeo,${address}\n`);
-  const bread = JSON.parse(onSite('group', 'create', '--members-file', 'Bread.csv')).address;
+  const bread = JSON.parse(onSite('group', 'create', '--public', '--members-file', 'Bread.csv')).address;
   onSite('keys', 'fund', address, '20000ustake');
   const balance = async () => (await (await fetch(`${site}/rpc/cosmos/bank/v1beta1/balances/${address}`)).json()).balances[0].amount;
   async function review() {

@@ -21,7 +21,7 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
     await joe.press('Create a new group');
     await joe.plans(name, 'association', members);
   }
-  await joe.fill({ name: 'Barbecue Committee' });
+  await joe.fill({ name: 'Barbecue Committee', privacy: 'public' });
   await joe.press('Review summary', 'Create group');
   const committee = joe.group;
   await joe.press('Invitation for Swim Buddies');

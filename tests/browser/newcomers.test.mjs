@@ -126,7 +126,7 @@ test('a joint venture of three new groups is founded and decides within ten minu
     await pia.plans(name, 'worker-cooperative', [people[nth].wallet, second]);
   }
   const wizard = pia.path;
-  await pia.fill({ name: 'Bread Chain', period: '5' });
+  await pia.fill({ name: 'Bread Chain', period: '5', privacy: 'public' });
   await pia.sees('Allow at least 7 days');
   await pia.fill({ period: '8' });
   await pia.sees('There is enough time');

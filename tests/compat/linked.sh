@@ -110,7 +110,7 @@ found_club() {
 
 # open_books CLUB FOUNDER MEMBER
 open_books() {
-  by "$2" books record "$1" 1000 USD 'Opening balance' --private
+  by "$2" books record "$1" 1000 USD 'Opening balance'
   by "$3" books confirm "$1" "$(item "$3" "$1" to_confirm 100000)"
 }
 
@@ -188,7 +188,7 @@ spend_jointly() {
 
 keep_club_books() {
   by hana books dues set "$hikers" 30 USD --every year --from 2025-03-01 --bank-details 'Hikers, GB29 NWBK 6016 1331 9268 19'
-  by hana books record "$hikers" 30 USD Dues --private --payer 2
+  by hana books record "$hikers" 30 USD Dues --payer 2
   by hugo books confirm "$hikers" "$(item hugo "$hikers" to_confirm 3000)"
   by hugo books bank-details "$hikers" 'Hugo, DE89 3704 0044 0532 0130 00'
   request hugo "$hikers" 15 Maps
@@ -203,7 +203,7 @@ keep_club_books() {
 
 call_meeting() {
   meeting=$(by hana meeting call "$hikers" Assembly --at 2025-03-21T08:30 --place Hall --topic Report | jq .id)
-  by hana propose "$hikers" --title 'Walk on Sundays' --text 'From April' --meeting "$meeting" --private
+  by hana propose "$hikers" --title 'Walk on Sundays' --text 'From April' --meeting "$meeting"
   # A site sends its notifications once a minute.
   sleep 65
   mailed rosa Assembly

@@ -152,9 +152,9 @@ hold_elections() {
 }
 
 keep_books() {
-  as ann books record "$grocery" 500.00 EUR 'Market stall' --private
+  as ann books record "$grocery" 500.00 EUR 'Market stall'
   as ben books confirm "$grocery" "$(folkmoot books show "$grocery" --json | jq -r '[.. | .reference? // empty][0]')"
-  as ann books record "$grocery" 20.00 EUR 'Dues for March' --private --payer 2
+  as ann books record "$grocery" 20.00 EUR 'Dues for March' --payer 2
   as ben books bank-details "$grocery" 'Ben Ode, DE89 3704 0044 0532 0130 00'
   echo 'Flour, 42.80' >flour.txt
   as ben books request "$grocery" 42.80 EUR Flour --receipt flour.txt

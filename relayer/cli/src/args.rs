@@ -137,7 +137,7 @@ pub struct ActingArgs {
     #[command(flatten)]
     /// Options for sending a transaction or doing a dry run.
     pub sign: SignArgs,
-    /// The relayer that submits the message when you sign with an Ethereum key or a key without an account, and the site for commands that sign in
+    /// The relayer that submits the message when you sign with an Ethereum key or a key without an account, and the site that keeps a private group's texts
     #[arg(
         long,
         env = "FOLKMOOT_RELAYER",
@@ -148,9 +148,6 @@ pub struct ActingArgs {
     /// How long to wait for the relayer to submit the message
     #[arg(long, value_name = "DURATION", default_value = "60s", value_parser = parse::duration)]
     pub wait: Duration,
-    /// Keep the names and texts that the group hides on its site, and put only their hashes on the chain
-    #[arg(long)]
-    pub private: bool,
 }
 
 impl ActingArgs {
@@ -160,7 +157,6 @@ impl ActingArgs {
             sign: sign.clone(),
             relayer: Some(site),
             wait: Duration::from_secs(60),
-            private: false,
         }
     }
 }

@@ -13,8 +13,9 @@ use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use folkmoot_site::{Running, Settings, SiteHome};
 use folkmoot_words::Denomination;
 
-use crate::args::{HomeArgs, SignArgs};
+use crate::args::{ChainArgs, HomeArgs, SignArgs};
 use crate::chain::nodes;
+use crate::signing::site_login::site_of_node;
 use crate::{CliError, runtime};
 
 /// The default node while the site is stopped. Nothing can listen there, so no command falls back
@@ -212,16 +213,32 @@ fn with_network(command: Command, config: &Config, node: Option<&str>) -> Comman
     command.mut_subcommands(|command| with_network(command, config, node))
 }
 
-/// Completes the charter of a group that is founded on a site: the site's relayer works for the
-/// group, and the host does not inherit its treasury.
-pub fn adapt_charter(charter: &mut CharterSpec, args: &SignArgs) {
-    let running = args.signer.keys.home.site().and_then(|home| home.running());
+/// Returns the site in the home folder, if it is running and the command uses its chain.
+fn own_site(chain: &ChainArgs, home: &HomeArgs) -> Option<Running> {
     let is_target = |site: &Running| {
-        let node = args.chain.node.trim_end_matches('/');
+        let node = chain.node.trim_end_matches('/');
         let mut urls = [&site.api, &site.url].into_iter();
         node == site.node || urls.any(|url| node == format!("{url}/rpc"))
     };
-    if let Some(site) = running.filter(is_target) {
+    home.site()?.running().filter(is_target)
+}
+
+/// Returns the address of the site whose own chain a command uses. `chain_id` is what its node reports.
+pub fn site_of_chain(chain: &ChainArgs, home: &HomeArgs, chain_id: &str) -> Option<String> {
+    if let Some(site) = own_site(chain, home) {
+        return Some(site.api);
+    }
+    // A provider of another chain's nodes can use the same path.
+    let digits = chain_id.strip_prefix("folkmoot-")?;
+    let is_site = digits.bytes().all(|digit| digit.is_ascii_hexdigit());
+    let url = reqwest::Url::parse(site_of_node(&chain.node).filter(|_| is_site)?).ok()?;
+    Some(url.origin().ascii_serialization())
+}
+
+/// Completes the charter of a group that is founded on a site: the site's relayer works for the
+/// group, and the host does not inherit its treasury.
+pub fn adapt_charter(charter: &mut CharterSpec, args: &SignArgs) {
+    if let Some(site) = own_site(&args.chain, &args.signer.keys.home) {
         if !charter.group_accounts.contains(&site.relayer_account) {
             charter.group_accounts.push(site.relayer_account);
         }

@@ -42,6 +42,7 @@ mod cli {
     mod payment_details;
     mod platforms;
     mod preflight;
+    mod private_by_default;
     mod private_groups;
     mod proposals;
     mod public_chain;

@@ -233,9 +233,9 @@ export class Person {
     }
   }
 
-  /** A new group, to be founded together with a joint venture. */
-  async plans(...group) {
-    await this.describes(...group);
+  /** A new group, to be founded together with a joint venture. It is open to `othersVote`, which doesn't sign in. */
+  async plans(name, preset, members) {
+    await this.describes(name, preset, members, { privacy: 'names' });
     await this.press('Add group');
   }
 

@@ -65,8 +65,8 @@ function createGroup() {
     run(member, 'keys', 'new', member, '--work-factor', '10');
     run(member, 'invitation', 'claim', links[place].link);
   }
-  for (const title of ['Buy boots', 'Buy maps']) run(FOUNDER, 'propose', address, '--title', title, '--private');
-  run(INVITED[0], 'vote', address, '1', 'yes', '--reason', 'Blisters', '--private');
+  for (const title of ['Buy boots', 'Buy maps']) run(FOUNDER, 'propose', address, '--title', title);
+  run(INVITED[0], 'vote', address, '1', 'yes', '--reason', 'Blisters');
   return address;
 }
 

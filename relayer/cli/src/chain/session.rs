@@ -21,8 +21,9 @@ use crate::args::{ActingArgs, SignArgs};
 use crate::signing::draft::draft_order;
 use crate::signing::file::SignedFile;
 use crate::signing::relayed::{ORDER_LIFETIME, RelayedSigner};
-use crate::signing::sealing;
+use crate::signing::sealing::Sources;
 use crate::signing::web_app::SignInArgs;
+use crate::site_discovery::site_of_chain;
 use crate::{CliError, display, keystore};
 
 /// The interval at which a transaction is polled. It is short because a user is waiting.
@@ -39,10 +40,8 @@ pub struct Session {
     /// Whether messages are only simulated.
     pub dry_run: bool,
     route: Route,
-    /// The URL of the site that knows which groups are private.
-    site: Option<String>,
-    /// Set if private texts are to stay on the site.
-    sealing: Option<Box<SignInArgs>>,
+    /// The site that keeps private groups' texts.
+    site: Option<Box<SignInArgs>>,
 }
 
 /// How messages reach the chain.
@@ -77,9 +76,27 @@ impl Session {
     /// Cosmos key that has no account yet, if a relayer is given.
     pub async fn acting(args: &ActingArgs) -> Result<Self, CliError> {
         let mut session = Self::choose_route(args).await?;
-        session.site.clone_from(&args.relayer);
-        session.sealing = args.private.then(|| Box::new(args.into()));
+        session.find_site(args.relayer.clone(), &args.sign);
         Ok(session)
+    }
+
+    /// Uses the `named` site for private texts, or else the site that runs the chain, if there is one.
+    pub fn find_site(&mut self, named: Option<String>, sign: &SignArgs) {
+        let (chain, signer) = (&sign.chain, &sign.signer);
+        let address =
+            named.or_else(|| site_of_chain(chain, &signer.keys.home, self.client.chain_id()));
+        self.site = address.map(|address| {
+            let mut site = SignInArgs::new(address, chain, signer);
+            site.require_key();
+            Box::new(site)
+        });
+    }
+
+    pub fn sources(&self) -> Sources<'_> {
+        Sources {
+            site: self.site.as_deref(),
+            node: Some(&self.client),
+        }
     }
 
     async fn choose_route(args: &ActingArgs) -> Result<Self, CliError> {
@@ -99,7 +116,6 @@ impl Session {
             address,
             dry_run: sign.dry_run,
             site: None,
-            sealing: None,
             route: Route::Relayer(Box::new(RelayedSigner::new(key, args))),
         })
     }
@@ -129,7 +145,6 @@ impl Session {
             address: writer.address().to_owned(),
             dry_run: false,
             site: None,
-            sealing: None,
             route: Route::Own(Box::new(Payer {
                 signer,
                 config,
@@ -139,16 +154,8 @@ impl Session {
     }
 
     /// Sends a message without funds to a group, by transaction or through the relayer, and waits for the result.
-    pub async fn act(&self, group: &str, mut message: ExecuteMsg) -> Result<Sent, CliError> {
-        if let Some(site) = &self.sealing {
-            message = Box::pin(sealing::seal(site, group, message, self.dry_run)).await?;
-        } else {
-            let reader = Reader::new(&self.client, group);
-            let site = self.site.as_deref();
-            if sealing::would_publish(Some(&reader), site, group, &message).await {
-                sealing::warn(sealing::remedy_for(&message));
-            }
-        }
+    pub async fn act(&self, group: &str, message: ExecuteMsg) -> Result<Sent, CliError> {
+        let message = Box::pin(self.sources().seal(group, message, self.dry_run)).await?;
         Box::pin(self.act_sealed(group, message)).await
     }
 

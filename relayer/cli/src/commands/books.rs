@@ -24,7 +24,7 @@ use folkmoot_api::books::{self, Entry, PendingEntry};
 use folkmoot_api::joint_books::EntryStep;
 use folkmoot_api::msg::{ExecuteMsg, SeatId};
 use folkmoot_chain::{ChainError, Client};
-use folkmoot_protocol::reference::Reference;
+use folkmoot_services::books::routes::STATUS;
 use serde::Serialize;
 
 use self::amounts::read_amount;
@@ -128,13 +128,13 @@ struct Record {
     amount: String,
     /// The currency's code, such as EUR
     currency: String,
-    /// What it is for. Without --private, this is public permanently, except in a joint venture
+    /// What it is for
     reference: String,
     /// Lower the balance, to correct an earlier entry
-    #[arg(long, conflicts_with = "private")]
+    #[arg(long, conflicts_with = "payer")]
     reversal: bool,
     /// The member who paid. The income counts towards their dues
-    #[arg(long, value_name = "SEAT", requires = "private")]
+    #[arg(long, value_name = "SEAT")]
     payer: Option<SeatId>,
     #[command(flatten)]
     sign: Box<ActingArgs>,
@@ -241,7 +241,7 @@ async fn send(session: &Session, group: &str, message: ExecuteMsg) -> Result<Boo
 
 impl Record {
     async fn send(self) -> Result<Books, CliError> {
-        let mut entry = Entry {
+        let entry = Entry {
             amount: read_amount(&self.amount, &self.currency)?,
             reference: self.reference,
             reversal: self.reversal,
@@ -256,14 +256,23 @@ impl Record {
             ));
         } else if is_joint && session.dry_run {
             return Books::read(&reader, Some(Transaction::Unsigned { dry_run: true })).await;
-        } else if self.sign.private && session.dry_run {
-            entry.reference = Reference([0; 32]).to_string();
-        } else if self.sign.private || is_joint {
-            let work =
-                async |app: &WebApp| income::store(app, &self.group, self.payer, &entry).await;
-            let (own, act) = WebApp::with(&SignInArgs::from(&*self.sign), work).await?;
-            let sent = session.act_sealed(&own, act).await?;
-            return Books::read(&reader, Some(Transaction::from(&sent))).await;
+        }
+        let needs_record = is_joint || self.payer.is_some();
+        let is_private = session.sources().privacy(&self.group).await?.hides_names();
+        if (needs_record || is_private) && !self.reversal && !session.dry_run {
+            let work = async |app: &WebApp| match app.call(&STATUS, &[&self.group], &()).await {
+                // Without a currency, the site has no books before the first entry. It then keeps only the description.
+                Err(_) if !needs_record => Ok(None),
+                status => income::store(app, &status?, &self.group, self.payer, &entry)
+                    .await
+                    .map(Some),
+            };
+            let named = SignInArgs::from(&*self.sign);
+            let site = session.sources().site.unwrap_or(&named);
+            if let Some((own, act)) = WebApp::with(site, work).await? {
+                let sent = session.act_sealed(&own, act).await?;
+                return Books::read(&reader, Some(Transaction::from(&sent))).await;
+            }
         }
         send(&session, &self.group, ExecuteMsg::RecordEntry(entry)).await
     }

@@ -35,7 +35,7 @@ enum ConcernCommand {
     Raise {
         #[command(flatten)]
         about: About,
-        /// The text of your concern, which is public without --private
+        /// The text of your concern
         #[arg(long)]
         text: String,
         #[command(flatten)]

@@ -137,7 +137,9 @@ async fn open_session(args: &DeployArgs) -> Result<Session, CliError> {
             signer.keys.folder()?.display()
         )));
     }
-    Session::open(&args.sign).await
+    let mut session = Session::open(&args.sign).await?;
+    session.find_site(None, &args.sign);
+    Ok(session)
 }
 
 /// Opens the relayer that the file asks for, if any, and names one of its accounts in every group's rules.

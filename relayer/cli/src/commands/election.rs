@@ -42,7 +42,7 @@ enum Command {
     Stand {
         #[command(flatten)]
         on: ProposalArgs,
-        /// A short statement to the voters, which is public without --private
+        /// A short statement to the voters
         #[arg(long, value_name = "TEXT")]
         statement: Option<String>,
         #[command(flatten)]

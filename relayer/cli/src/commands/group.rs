@@ -12,6 +12,7 @@ mod member_list;
 mod payments;
 mod preset;
 mod proposal;
+pub(crate) mod register;
 mod show;
 mod upgrade;
 mod viewer;

@@ -76,7 +76,7 @@ pub struct ContentArgs {
     #[arg(long, value_name = "FILE")]
     text_file: Option<PathBuf>,
     /// Put the text in the transaction only, which costs less. The contract stores just its hash
-    #[arg(long, conflicts_with = "private")]
+    #[arg(long)]
     carry: bool,
     /// Make this member group a party; repeat for each. Only the parties vote, and all must vote yes
     #[arg(long, value_name = "SEAT")]

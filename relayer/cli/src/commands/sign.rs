@@ -12,12 +12,13 @@ use folkmoot_chain::Client;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyKind, KeyName};
 use folkmoot_rules::{Choice, Seconds};
+use folkmoot_services::seal::public_texts;
 use folkmoot_wallets::{normalize_signature, sign_adr036, sign_eip191, sign_eip712};
 use serde_json::Value;
 
 use self::action::ActArgs;
 use self::report::{Format, report};
-use crate::args::{ChainArgs, KeystoreArgs};
+use crate::args::{ChainArgs, KeystoreArgs, SignerArgs};
 use crate::chain::reader::Reader;
 use crate::commands::group::warn_voter;
 use crate::keystore::address_of;
@@ -25,7 +26,9 @@ use crate::relayer_api::RelayerApi;
 use crate::signing::draft::{draft_ballot, draft_order};
 use crate::signing::file::{Signable, Signature, SignedFile, invalid_file};
 use crate::signing::relayer_draft::FormRequest;
-use crate::signing::sealing;
+use crate::signing::sealing::Sources;
+use crate::signing::web_app::SignInArgs;
+use crate::site_discovery::site_of_chain;
 use crate::{CliError, Output, parse};
 
 /// Sign a vote or another action for someone else to submit
@@ -88,7 +91,7 @@ struct BallotArgs {
     /// yes, no, abstain, stand_aside or block, as the voting rule allows. In a sociocratic circle, consent or object
     #[arg(value_parser = parse::choice)]
     choice: Choice,
-    /// The reason for your vote, which is public
+    /// The reason for your vote
     #[arg(long, value_name = "TEXT", default_value = "")]
     reason: String,
     #[command(flatten)]
@@ -170,8 +173,10 @@ pub async fn run(args: SignArgs, output: &mut Output) -> Result<(), CliError> {
 }
 
 async fn order(args: OrderArgs, output: &mut Output) -> Result<(), CliError> {
-    let act = args.act.act()?;
-    args.from.warn_if_published(&args.group, &act).await;
+    let act = args
+        .from
+        .seal(&args.how.form, &args.group, args.act.act()?)
+        .await?;
     if let Some(relayer) = &args.from.relayer {
         let wallet = args.who.wallet(&args.how.form, &args.from.chain.prefix)?;
         let request = FormRequest {
@@ -197,13 +202,17 @@ async fn order(args: OrderArgs, output: &mut Output) -> Result<(), CliError> {
     finish(file, args.how, &args.from.chain.prefix, output).await
 }
 
-async fn ballot(args: BallotArgs, output: &mut Output) -> Result<(), CliError> {
+async fn ballot(mut args: BallotArgs, output: &mut Output) -> Result<(), CliError> {
     let vote = ExecuteMsg::Vote {
         proposal: args.proposal,
         choice: args.choice,
         reason: Some(args.reason.clone()),
     };
-    args.from.warn_if_published(&args.group, &vote).await;
+    if let ExecuteMsg::Vote { reason, .. } =
+        args.from.seal(&args.how.form, &args.group, vote).await?
+    {
+        args.reason = reason.unwrap_or_default();
+    }
     if let Some(relayer) = &args.from.relayer {
         let wallet = args.who.wallet(&args.how.form, &args.from.chain.prefix)?;
         let good_for = args.good_for;
@@ -299,17 +308,35 @@ fn signable(file: &SignedFile, path: &std::path::Path) -> Result<Signable, CliEr
 }
 
 impl SourceArgs {
-    async fn warn_if_published(&self, group: &str, message: &ExecuteMsg) {
-        let client = match self.relayer {
-            Some(_) => None,
-            None => Client::connect(&self.chain.node).await.ok(),
-        };
-        let reader = client.as_ref().map(|client| Reader::new(client, group));
-        if sealing::would_publish(reader.as_ref(), self.relayer.as_deref(), group, message).await {
-            sealing::warn(
-                "use `folkmoot vote`, `propose` or the action's own command, with --private",
-            );
+    /// Signs in with `--key` if the message has a private text. Without it, a script's token or the only key will do.
+    async fn seal(
+        &self,
+        form: &FormatArgs,
+        group: &str,
+        message: ExecuteMsg,
+    ) -> Result<ExecuteMsg, CliError> {
+        if public_texts(&message).is_empty() {
+            return Ok(message);
         }
+        let node = match self.relayer {
+            Some(_) => None,
+            None => Some(Client::connect(&self.chain.node).await?),
+        };
+        let of_node = || site_of_chain(&self.chain, &form.keys.home, node.as_ref()?.chain_id());
+        let signer = SignerArgs {
+            key: form.key.clone(),
+            keys: form.keys.clone(),
+            gas_price: None,
+            denom: String::new(),
+            gas_percent: None,
+        };
+        let site = self.relayer.clone().or_else(of_node);
+        let site = site.map(|site| SignInArgs::new(site, &self.chain, &signer));
+        let sources = Sources {
+            site: site.as_ref(),
+            node: node.as_ref(),
+        };
+        Box::pin(sources.seal(group, message, false)).await
     }
 }
 

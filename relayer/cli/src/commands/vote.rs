@@ -33,7 +33,7 @@ pub struct VoteArgs {
     /// yes, no, abstain, stand_aside or block, as the voting rule allows. In a sociocratic circle, consent or object
     #[arg(value_parser = parse::choice)]
     choice: Choice,
-    /// The reason for your vote, which is public without --private
+    /// The reason for your vote
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
     #[command(flatten)]

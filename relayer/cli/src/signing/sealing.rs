@@ -1,13 +1,16 @@
-//! Keeps a message's texts on the group's site, or warns that they are about to be published.
+//! Keeps a message's texts on the group's site. A command stops if it can't do that.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec, Text};
+use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalId, ProposalSpec, Text};
+use folkmoot_chain::Client;
 use folkmoot_protocol::reference::Reference;
 use folkmoot_services::preflight::base_proposal_in;
-use folkmoot_services::preflight::routes::{ActToPrepare, GroupPrivacy, PREPARE, PRIVACY};
-use folkmoot_services::seal::{Field, public_texts};
+use folkmoot_services::preflight::routes::{ActToPrepare, PREPARE, PRIVACY};
+use folkmoot_services::register::Privacy;
+use folkmoot_services::seal::{Field, public_texts, texts_for};
+use reqwest::StatusCode;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
@@ -20,17 +23,88 @@ use crate::{CliError, display};
 /// How many members' names are read to tell whether a group is private.
 const SEATS_SAMPLED: usize = 5;
 
-/// Returns the message with references in place of its private texts. In a dry run, the site doesn't store the texts.
-pub async fn seal(
+/// Where a command can learn whether a group is private.
+#[derive(Clone, Copy)]
+pub struct Sources<'a> {
+    pub site: Option<&'a SignInArgs>,
+    pub node: Option<&'a Client>,
+}
+
+impl Sources<'_> {
+    /// Returns a group's level. Fails if the site can't be asked, or if the chain shows a private group that it doesn't know.
+    pub async fn privacy(self, group: &str) -> Result<Privacy, CliError> {
+        if let Some(site) = self.site {
+            match RelayerApi::at(site.address())?
+                .get(&PRIVACY, &[group])
+                .await
+            {
+                Ok(privacy) if privacy.hides_texts => return Ok(Privacy::Members),
+                Ok(privacy) if privacy.hides_names => return Ok(Privacy::Names),
+                Ok(_) => return Ok(Privacy::Public),
+                // The relayer has no web app, or doesn't follow the group.
+                Err(CliError::RelayerRefused {
+                    status: StatusCode::NOT_FOUND,
+                    ..
+                }) => {}
+                Err(error) => {
+                    let what = "nothing was sent, because only the site can keep a private group's texts off the chain";
+                    return Err(CliError::other(what, error));
+                }
+            }
+        }
+        match self.node {
+            Some(node) if looks_private(&Reader::new(node, group)).await => {
+                Err(CliError::refused(format!(
+                    "nothing was sent, because group {group} keeps its texts on its site: give that site's address with --relayer"
+                )))
+            }
+            _ => Ok(Privacy::Public),
+        }
+    }
+
+    /// Returns a message for the group `own` with references in place of its private texts. In a dry run, the site
+    /// doesn't store the texts.
+    pub async fn seal(
+        self,
+        own: &str,
+        act: ExecuteMsg,
+        dry_run: bool,
+    ) -> Result<ExecuteMsg, CliError> {
+        let mut fields_by_group = BTreeMap::<String, Vec<Field>>::new();
+        for text in texts_for(own, act.clone().into()) {
+            if let Some(group) = text.group {
+                fields_by_group.entry(group).or_default().push(text.field);
+            }
+        }
+        for (group, fields) in fields_by_group {
+            let privacy = self.privacy(&group).await?;
+            if let Some(site) = self.site
+                && fields.iter().any(|field| field.is_hidden_at(privacy))
+            {
+                return Box::pin(seal_on(site, own, act, dry_run)).await;
+            }
+        }
+        Ok(act)
+    }
+}
+
+/// A joint group has no private names, so its first title decides.
+async fn looks_private(reader: &Reader<'_>) -> bool {
+    let is_reference = |text: &str| Reference::parse(text).is_some();
+    let seats = reader.first_seats(SEATS_SAMPLED).await.unwrap_or_default();
+    if let Some(founder) = seats.iter().find(|seat| !seat.holder.is_group()) {
+        return is_reference(&founder.name);
+    }
+    let first = reader.proposal(ProposalId(1)).await;
+    first.is_ok_and(|first| is_reference(&first.title))
+}
+
+async fn seal_on(
     site: &SignInArgs,
     group: &str,
     act: ExecuteMsg,
     dry_run: bool,
 ) -> Result<ExecuteMsg, CliError> {
-    if hideable_fields(&act).is_empty() {
-        warn_of_remaining(&act);
-        return Ok(act);
-    }
     let input = ActToPrepare {
         act: act.clone().into(),
         dry_run,
@@ -52,12 +126,7 @@ pub async fn seal(
             "nothing was signed, because the site changed more than the texts",
         ));
     }
-    if sealed_act == act {
-        return Err(CliError::refused(
-            "nothing was sent, because this group's texts are public: to publish yours, leave out --private",
-        ));
-    }
-    warn_of_remaining(&sealed_act);
+    mention_remaining(&sealed_act);
     Ok(sealed_act)
 }
 
@@ -73,7 +142,7 @@ pub fn base_message(prepared: GroupMsg) -> Result<ExecuteMsg, CliError> {
 
 fn text_hash(message: &ExecuteMsg) -> Option<String> {
     match &final_proposal("", message)?.1.text {
-        Text::Stored(text) => Some(hex::encode(Sha256::digest(text))),
+        Text::Stored(text) | Text::Carried(text) => Some(hex::encode(Sha256::digest(text))),
         _ => None,
     }
 }
@@ -123,9 +192,10 @@ pub fn is_sealed_copy(plain: &Value, sealed: &Value) -> bool {
         }
         (Value::Object(plain), Value::Object(sealed)) => {
             let is_kept = |(key, value): (&String, &Value)| {
-                sealed
-                    .get(key)
-                    .is_some_and(|sealed| is_sealed_copy(value, sealed))
+                // The contract stores the reference of a text that would only have been carried.
+                let stored = || sealed.get("stored").filter(|_| key == "carried");
+                let sealed = sealed.get(key).or_else(stored);
+                sealed.is_some_and(|sealed| is_sealed_copy(value, sealed))
             };
             plain.len() == sealed.len() && plain.iter().all(is_kept)
         }
@@ -136,84 +206,14 @@ pub fn is_sealed_copy(plain: &Value, sealed: &Value) -> bool {
     }
 }
 
-/// Whether a message to the group `own` would put a private group's text or names on the chain.
-pub async fn would_publish(
-    chain: Option<&Reader<'_>>,
-    site: Option<&str>,
-    own: &str,
-    message: &ExecuteMsg,
-) -> bool {
-    let fields = hideable_fields(message);
-    if fields.is_empty() {
-        return false;
-    }
-    if let Some(privacy) = privacy_on_site(site, group_of_texts(own, message)).await {
-        let names_a_member = fields
-            .iter()
-            .any(|field| matches!(field, Field::MemberName(_)));
-        return privacy.hides_texts || privacy.hides_names && names_a_member;
-    }
-    // The chain shows only whether names are private.
-    let Some(reader) = chain else {
-        return false;
-    };
-    let seats = reader.first_seats(SEATS_SAMPLED).await.unwrap_or_default();
-    seats
-        .iter()
-        .any(|seat| Reference::parse(&seat.name).is_some())
-}
-
-/// Warns on stderr that a text is being published. `remedy` completes "To keep it private, …".
-pub fn warn(remedy: &str) {
-    print_stderr(&format!(
-        "Warning: this group is private, but this command publishes its text permanently. To keep it private, {remedy}."
-    ));
-}
-
-/// Returns what to do instead of sending a message that a member's own command has built.
-pub const fn remedy_for(message: &ExecuteMsg) -> &'static str {
-    match message {
-        ExecuteMsg::RecordEntry(entry) if entry.reversal => "use `folkmoot books reverse`",
-        _ => "add --private",
-    }
-}
-
-/// Returns the kinds of text in a message that a members-only group's site could keep off the chain.
-fn hideable_fields(message: &ExecuteMsg) -> Vec<Field> {
-    // The books store an entry's description as a record, and not by sealing it.
-    let is_new_entry = matches!(message, ExecuteMsg::RecordEntry(_));
-    let texts = public_texts(message).into_iter();
-    let hideable = texts.filter(|text| text.is_sealable || is_new_entry);
-    hideable.map(|text| text.field).collect()
-}
-
-/// Returns the group whose privacy applies to a message's texts.
-fn group_of_texts<'a>(own: &'a str, message: &'a ExecuteMsg) -> &'a str {
-    match message {
-        ExecuteMsg::RaiseConcern { group, .. } => group,
-        _ => final_proposal(own, message).map_or(own, |(group, _)| group),
-    }
-}
-
-/// Warns about the texts that sealing has left, such as a role's name, or a title in a group that hides only names.
-fn warn_of_remaining(sealed: &ExecuteMsg) {
-    let labels: BTreeSet<_> = public_texts(sealed)
-        .iter()
-        .map(|text| text.field.label())
-        .collect();
+/// Names the texts that no level hides, such as a role's name, as the site's forms do.
+fn mention_remaining(sealed: &ExecuteMsg) {
+    let texts = public_texts(sealed).into_iter();
+    let remaining = texts.filter(|text| text.group.is_none());
+    let labels: BTreeSet<_> = remaining.map(|text| text.field.label()).collect();
     if !labels.is_empty() {
         let fields = labels.into_iter().map(|label| format!("the {label}"));
         let fields = display::locale().list(fields);
-        print_stderr(&format!(
-            "Warning: even with --private, this command publishes {fields}."
-        ));
+        print_stderr(&format!("The chain keeps {fields} permanently."));
     }
-}
-
-async fn privacy_on_site(site: Option<&str>, group: &str) -> Option<GroupPrivacy> {
-    RelayerApi::at(site?)
-        .ok()?
-        .get(&PRIVACY, &[group])
-        .await
-        .ok()
 }

@@ -39,6 +39,20 @@ pub struct SignInArgs {
 }
 
 impl SignInArgs {
+    /// A script's token will do, unless `signer` names a key.
+    pub fn new(site: String, chain: &ChainArgs, signer: &SignerArgs) -> Self {
+        Self {
+            relayer: Some(site),
+            chain: chain.clone(),
+            signer: signer.clone(),
+            needs_key: false,
+        }
+    }
+
+    pub fn address(&self) -> &str {
+        self.relayer.as_deref().unwrap_or_default()
+    }
+
     /// Signs in with a key even if a script's token is set.
     pub const fn require_key(&mut self) {
         self.needs_key = true;
@@ -99,7 +113,7 @@ impl WebApp {
         args: &SignInArgs,
         work: impl AsyncFnOnce(&Self) -> Result<T, CliError>,
     ) -> Result<T, CliError> {
-        let address = args.relayer.as_deref().unwrap_or_default();
+        let address = args.address();
         let token = script_token().filter(|_| !args.needs_key && args.signer.key.is_none());
         let app = match token {
             Some(token) => Self::with_token(address, token)?,

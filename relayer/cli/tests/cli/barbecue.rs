@@ -104,7 +104,7 @@ fn play(terminal: &Terminal, new_link: impl Fn() -> String) {
     );
     let rowers = Club::found(terminal, &new_link(), "Rowers", &["ria", "rob"]);
     for club in [&hikers, &swimmers] {
-        club.json("books record CLUB 1000 USD 'Opening balance' --private");
+        club.json("books record CLUB 1000 USD 'Opening balance'");
         club.confirm("CLUB", "100000");
     }
     let venture = form(&hikers, &swimmers);
@@ -235,7 +235,7 @@ fn federate(hikers: &Club<'_>, swimmers: &Club<'_>, rowers: &Club<'_>, venture: 
     hikers.executed(venture, &joining["proposal"]);
 
     let opened = rowers.json(&format!(
-        "propose CLUB --upstream {federation} --title 'Clean the river bank' --private"
+        "propose CLUB --upstream {federation} --title 'Clean the river bank'"
     ));
     for club in [rowers, hikers, swimmers] {
         club.agree();

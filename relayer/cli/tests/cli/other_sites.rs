@@ -44,7 +44,7 @@ fn three_sites(net: &Net) {
     let swimmers = found(&lake, &terminals[1], "Swimmers", &["sam", "sue"]);
     let link = text(&relay::run(net, &NEW_LINK).json()["link"]);
     let rowers = Club::found(&river, &link, "Rowers", &["ria", "rob"]);
-    swimmers.json("books record CLUB 1000 USD 'Opening balance' --private");
+    swimmers.json("books record CLUB 1000 USD 'Opening balance'");
     swimmers.confirm("CLUB", "100000");
 
     let terms = "--public --partner Swimmers=600 --partner Rowers --account-holder Swimmers";
@@ -68,7 +68,7 @@ fn three_sites(net: &Net) {
     );
 
     let page = format!("/groups/{venture}/proposals/{number}");
-    let file = download_vote(&town, &page, "Rowers", "counted the ballots");
+    let file = download_vote(&town, &page, "Rowers", "matches its totals");
     let node = text(&net.started["rpc"]);
     let verified = verify(&town, &file, &["--partner-node", &node]);
     assert_has(
@@ -85,6 +85,17 @@ pub fn found<'t>(
 ) -> Club<'t> {
     let link = text(&site.run(&NEW_LINK).json()["link"]);
     Club::found(terminal, &link, name, members)
+}
+
+/// Creates a club that sends its partners whole records, and whose votes a stranger can verify.
+fn found_public<'t>(
+    site: &Site,
+    terminal: &'t Terminal,
+    name: &str,
+    members: &'t [&'t str],
+) -> Club<'t> {
+    let link = text(&site.run(&NEW_LINK).json()["link"]);
+    Club::found_with(terminal, &format!("--public --link {link}"), name, members)
 }
 
 /// Forms a venture on the first club's site. Returns the address by which each club's site knows it.

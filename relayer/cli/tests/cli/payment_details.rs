@@ -11,7 +11,7 @@ fn members_see_the_supplier_and_that_the_payment_was_cancelled() {
     let terminal = terminal_for(&site);
     let link = text(&site.run(&NEW_LINK).json()["link"]);
     let club = Club::found(&terminal, &link, "Gardeners", &["gus", "gil"]);
-    club.json("books record CLUB 100 USD Grant --private");
+    club.json("books record CLUB 100 USD Grant");
     club.confirm("CLUB", "10000");
     let opened = club.json("books request CLUB 40 USD Planks --supplier 'Timber Yard'");
     let number = opened["proposal"].to_string();

@@ -15,54 +15,6 @@ fn link(site: &Site) -> String {
 }
 
 #[test]
-fn a_text_stays_private_on_request_and_is_otherwise_published_with_a_warning() {
-    let site = Site::start();
-    let terminal = terminal_for(&site);
-    let club = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo", "hedy"]);
-    let stderr = |line: &str| {
-        let output = terminal.run("hugo", &line.replace("CLUB", &club.address));
-        assert_eq!(output.code, 0, "{output:?}");
-        output.stderr
-    };
-    for line in [
-        "propose CLUB --title Boots --private --dry-run",
-        "propose CLUB --title Boots --text Waterproof --private",
-        "vote CLUB 1 yes --reason Blisters --private",
-    ] {
-        assert_eq!(stderr(line), "");
-    }
-    let on_chain = site
-        .json(&["group", "show", &club.address, "--proposal", "1"])
-        .to_string();
-    for private in ["Boots", "Waterproof", "Blisters"] {
-        assert!(!on_chain.contains(private), "{on_chain}");
-    }
-    assert_eq!(
-        club.json_as(1, "register my-data")["groups"][0]["reasons"],
-        json!(["Blisters"])
-    );
-
-    for line in [
-        "propose CLUB --title Maps",
-        "vote CLUB 2 yes --reason Lost",
-        "seat change CLUB 3 --name Heidi --dry-run",
-        "books record CLUB 5 USD Raffle --dry-run",
-        "sign ballot CLUB 2 no --reason Dear --seat 3 --format eip191",
-    ] {
-        assert_has(
-            &stderr(line),
-            &["publishes its text permanently", "--private"],
-        );
-    }
-    assert_has(
-        &site
-            .json(&["group", "show", &club.address, "--proposal", "2"])
-            .to_string(),
-        &["Maps", "Lost"],
-    );
-}
-
-#[test]
 fn every_command_shows_a_member_the_private_names_and_texts_without_a_prompt() {
     let site = Site::start();
     let terminal = terminal_for(&site);
@@ -70,9 +22,9 @@ fn every_command_shows_a_member_the_private_names_and_texts_without_a_prompt() {
     let command = |line: &str| terminal.command("hana", &line.replace("CLUB", &club.address));
     let run = |command: &mut std::process::Command| CommandOutput::of(&command.output().unwrap());
     let shown = |line: &str| run(&mut command(line)).text();
-    club.json_as(1, "propose CLUB --title Boots --private");
-    club.json_as(1, r#"vote CLUB 1 yes --reason '=1 "big" step' --private"#);
-    club.json("seat change CLUB 3 --name Heidi --private");
+    club.json_as(1, "propose CLUB --title Boots");
+    club.json_as(1, r#"vote CLUB 1 yes --reason '=1 "big" step'"#);
+    club.json("seat change CLUB 3 --name Heidi");
     for (line, expected) in [
         ("inbox", "Boots"),
         ("seat list CLUB", "hedy Quillfeather"),
@@ -109,7 +61,7 @@ fn every_command_shows_a_member_the_private_names_and_texts_without_a_prompt() {
     assert_eq!(completed["private_texts"][&reference], "hana Quillfeather");
 
     // An entry's reference is its ID, and a wallet must get the message that is signed.
-    let recorded = club.json("books record CLUB 5 USD Raffle --private");
+    let recorded = club.json("books record CLUB 5 USD Raffle");
     let entry = text(&recorded["pending"][0]["entry"]["reference"]);
     assert_has(&shown("books show CLUB"), &[&entry, "hana Quillfeather"]);
     let to_sign = shown("sign ballot CLUB 1 yes --seat 3 --format eip191");
@@ -284,7 +236,7 @@ fn partners_pay_in_more_correct_their_books_and_close_the_venture() {
     );
     decide_jointly("books ask Regatta 300 USD");
 
-    rowers.json("books record CLUB 500 USD Dues --private");
+    rowers.json("books record CLUB 500 USD Dues");
     rowers.confirm("CLUB", "50000");
     assert_has(
         &rowers.text("books pay-share Rowers Regatta"),

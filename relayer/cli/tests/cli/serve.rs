@@ -25,7 +25,7 @@ use serde_json::{Value, json};
 use super::harness::{CommandOutput, Daemon, assert_has, program};
 use site::{Site, Voter};
 
-/// Founds a club from a spreadsheet. Its first member has a key in the site's keystore.
+/// Founds a public club from a spreadsheet. Its first member has a key in the site's keystore.
 fn club(site: &Site, name: &str, new_key: &[&str], others: &[Voter]) -> String {
     let secretary = new_key[0];
     let made = site.new_key(new_key);
@@ -34,14 +34,14 @@ fn club(site: &Site, name: &str, new_key: &[&str], others: &[Voter]) -> String {
         sheet += &format!("Member {number},{}\r\n", voter.address());
     }
     std::fs::write(site.folder.path().join("members.csv"), sheet).unwrap();
-    let create = ["group", "create", "--name", name];
+    let create = ["group", "create", "--public", "--name", name];
     let more = [
         "--members-file",
         "members.csv",
         "--upstream-preset",
         "majority",
     ];
-    text(&site.json(&[create, more].concat())["address"])
+    text(&site.json(&[&create[..], &more].concat())["address"])
 }
 
 fn text(value: &Value) -> String {
@@ -99,6 +99,7 @@ fn two_clubs_decide_together_through_a_crash_and_a_restore() {
     let create = [
         "group",
         "create",
+        "--public",
         "--name",
         "Joint",
         "--preset",
@@ -229,7 +230,7 @@ fn the_public_rpc_steers_nothing_founds_nothing_and_is_rate_limited() {
         .args(["--node", &text(&site.started["rpc"])])
         .output();
     let refusal = CommandOutput::of(&founding.unwrap()).error();
-    assert_has(&refusal, &["only this site's operator"]);
+    assert_has(&refusal, &["permission to create groups"]);
 
     assert!((0..1_000).any(|_| site.get("/rpc/health").0 == 429));
 }
@@ -317,6 +318,7 @@ fn the_commons_and_daily_backups_stay_on_once_asked_for() {
     let create = [
         "group",
         "create",
+        "--public",
         "--name",
         "Valley",
         "--preset",
@@ -408,20 +410,15 @@ fn a_passphrase_from_systemd_stays_out_of_the_home() {
 fn common_mistakes_on_a_site_get_advice() {
     let site = Site::start();
     let ann = text(&site.new_key(&["ann"])["address"]);
-    std::fs::write(
-        site.folder.path().join("Bread.csv"),
-        format!("name,wallet\nAnn,{ann}"),
-    )
-    .unwrap();
+    let file =
+        format!("[[groups]]\nname = 'Bread'\nseats = [{{ name = 'Ann', wallet = '{ann}' }}]");
+    std::fs::write(site.folder.path().join("bread.toml"), file).unwrap();
     site.text(&["keys", "fund", "ann"]);
     for (command, advice) in [
         ("booking list --key ann", "serve --commons"),
         ("booking show van --key ann", "36-character ID"),
         ("vote bread #1 yes --key ann", "such as 3"),
-        (
-            "group create --members-file Bread.csv --key ann",
-            "leave out --key",
-        ),
+        ("deploy bread.toml --key ann", "leave out --key"),
     ] {
         let output = site.run(&command.split(' ').collect::<Vec<_>>());
         assert_has(&output.stderr, &[advice]);

@@ -162,7 +162,10 @@ impl Bulk {
         self.group = groups
             .find(|group| !earlier.contains(group))
             .ok_or("no new group")?;
-        sqlx::query("INSERT INTO registers (grp, privacy, currency) VALUES ($1, 'members', 'EUR')")
+        sqlx::query(
+            "INSERT INTO registers (grp, privacy, currency) VALUES ($1, 'members', 'EUR') ON CONFLICT (grp) DO UPDATE \
+             SET privacy = 'members', currency = 'EUR', version = registers.version + 1",
+        )
             .bind(&self.group)
             .execute(&mut self.database)
             .await?;

@@ -77,6 +77,7 @@ impl Decision {
             parties: vec![],
         };
         let msg = ExecuteMsg::Propose { proposal };
+        let msg = Box::pin(session.sources().seal(&self.address, msg, false)).await?;
         let sent = self.send(session, &msg).await?;
         let id = attribute(sent.events(), &self.address, "proposal_opened", "proposal");
         id.and_then(|id| id.parse().ok()).ok_or_else(|| {

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use folkmoot_api::action::Action;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::LinkState;
+use folkmoot_protocol::reference::Reference;
 
 use super::federation::Federation;
 use super::group::Group;
@@ -44,7 +45,7 @@ pub async fn pending_decisions(
             decisions.push(decision(format!("Join {}", names.join(", ")), joins));
         }
         let reader = Reader::new(&session.client, address);
-        let (names, appointments) = appointments(&reader, &group.representatives).await?;
+        let (names, appointments) = appointments(&reader, group).await?;
         let verb = if names.len() == 1 { "speaks" } else { "speak" };
         if !appointments.is_empty() {
             let title = format!("{} {verb} for us", names.join(", "));
@@ -123,19 +124,28 @@ async fn joins(
 
 async fn appointments(
     reader: &Reader<'_>,
-    names: &[String],
+    group: &Group,
 ) -> Result<(Vec<String>, Vec<Action>), CliError> {
-    if names.is_empty() {
+    if group.representatives.is_empty() {
         return Ok((vec![], vec![]));
     }
     let appointed = reader.representatives().await?;
     let seats = reader.seats().await?;
-    let missing = seats.iter().filter(|seat| {
-        names.contains(&seat.name)
+    // A private group's names aren't on the chain, but its first seats are in the file's order.
+    let missing = seats.iter().filter_map(|seat| {
+        let name = match Reference::parse(&seat.name) {
+            Some(_) => {
+                &group
+                    .seats
+                    .get((seat.seat.0 as usize).checked_sub(1)?)?
+                    .name
+            }
+            None => &seat.name,
+        };
+        let is_missing = group.representatives.contains(name)
             && seat.left_at.is_none()
-            && !appointed.iter().any(|other| other.seat == seat.seat)
+            && !appointed.iter().any(|other| other.seat == seat.seat);
+        is_missing.then(|| (name.clone(), Action::appoint(seat.seat)))
     });
-    Ok(missing
-        .map(|seat| (seat.name.clone(), Action::appoint(seat.seat)))
-        .unzip())
+    Ok(missing.unzip())
 }

@@ -21,6 +21,7 @@ use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
 use crate::commands::first_bylaws::first_bylaws;
+use crate::commands::group::register;
 use crate::{CliError, Output};
 
 /// A deployment in progress.
@@ -116,7 +117,8 @@ impl<'a> Deployment<'a> {
         output: &mut Output,
     ) -> Result<(), CliError> {
         let address = self.address(group)?.clone();
-        let founding = self.founding(group, code)?;
+        let mut founding = self.founding(group, code)?;
+        register::prepare(self.session, &mut founding, group.is_public, None).await?;
         let (mut state, done) = self.founding_state(&founding, &address).await?;
         let mut transactions = vec![];
         if state != FoundingState::Before && self.session.dry_run {

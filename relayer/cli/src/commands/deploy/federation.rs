@@ -182,6 +182,7 @@ fn group(
     Ok(Group {
         wait: wait.filter(|_| longest_wait != Seconds(0)),
         name: entry.name,
+        is_public: entry.public,
         charter,
         oversight: rules.oversight,
         has_bylaws: entry.bylaws == Some(true),

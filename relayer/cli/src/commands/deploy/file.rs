@@ -37,6 +37,9 @@ pub struct RelayerEntry {
 pub struct GroupEntry {
     /// The name by which other groups' seats refer to this group.
     pub name: String,
+    /// On a site, lets anybody read the group. Without a site, every group is public.
+    #[serde(default)]
+    pub public: bool,
     /// The charter, with the options of `folkmoot group create` as keys. Excludes `charter_file`.
     #[serde(default)]
     pub charter: BTreeMap<String, OptionValue>,

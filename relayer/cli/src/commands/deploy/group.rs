@@ -16,6 +16,7 @@ use crate::CliError;
 #[derive(Debug, Clone)]
 pub struct Group {
     pub name: String,
+    pub is_public: bool,
     /// The rules at the founding, which lack the reviews of `oversight`.
     pub charter: CharterSpec,
     pub oversight: Option<Oversight>,

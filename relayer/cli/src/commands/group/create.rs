@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use super::create_private::{self, PrivateArgs, PrivateGroup};
 use super::member_list::{People, core_seat, read_members, read_people};
 use super::preset::PresetArgs;
+use super::register;
 use crate::args::SignArgs;
 use crate::chain::code::{Code, CodeArgs, ensure_stored, find, is_native};
 use crate::chain::example_wallets::TestAccounts;
@@ -38,7 +39,7 @@ const MAX_DRY_RUN_BYTES: usize = 1_000_000;
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot group create --name 'Swim Buddies' --members-file club.csv --me ann@example.org --currency USD\n\n\
-                  On a site, email addresses, --me, --currency or --link make the group private. Otherwise names go on the chain, permanently.\n\
+                  On a site, only its members can read the group, unless you add --public. Without a site, every group is public.\n\
                   `folkmoot charter show --help` lists further options for the rules, which work here too.",
     mut_args = hide_detailed_rules
 )]
@@ -64,6 +65,9 @@ pub struct CreateArgs {
     /// Start with the default bylaws for notice, elections and secret ballots, as a cooperative does in the web app
     #[arg(long)]
     bylaws: bool,
+    /// Let anybody read the group, and put its members' names and its texts on the chain permanently
+    #[arg(long)]
+    public: bool,
     #[command(flatten)]
     site: PrivateArgs,
     #[command(flatten)]
@@ -128,25 +132,37 @@ struct Created {
 
 pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> {
     let People { seats, invitees } = people_in_file(&args)?;
-    let is_private = args.site.asks_for_privacy() || !invitees.is_empty();
-    let mut group = build_instantiate_msg(&args, seats, is_private)?;
+    let is_by_site = !invitees.is_empty() || args.site.needs_site_to_create(&args.sign).await;
+    let has_books = is_by_site || args.site.currency.is_some();
+    let group = build_instantiate_msg(&args, seats, is_by_site, has_books)?;
     refuse_test_accounts(&group, &args.sign).await?;
-    if is_private {
+    if is_by_site {
         if args.invite.is_some() {
             return Err(CliError::refused(
-                "a private group takes all its people from --members-file: leave out --invite",
+                "a group that the site creates takes all its people from --members-file: leave out --invite",
             ));
         }
         let group = PrivateGroup {
             group,
             invitees,
             bylaws: args.bylaws || args.preset.preset().has_bylaws(),
+            public: args.public,
             salt: args.salt,
         };
         return create_private::run(group, &args.site, &args.sign, output).await;
     }
+    by_transaction(args, group, output).await
+}
+
+async fn by_transaction(
+    args: CreateArgs,
+    mut group: InstantiateMsg,
+    output: &mut Output,
+) -> Result<(), CliError> {
     site_discovery::adapt_charter(&mut group.charter, &args.sign);
-    let session = Session::open(&args.sign).await?;
+    let mut session = Session::open(&args.sign).await?;
+    session.find_site(None, &args.sign);
+    let is_members_only = session.sources().site.is_some() && !args.public;
     check_charter(&session.client, &group.charter).await?;
     let code = find(&session, &args.code).await?;
     check_can_create(&session.client, &session.address, &code).await?;
@@ -154,18 +170,28 @@ pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> 
         missing @ Code::Missing { .. } if session.dry_run => missing.info(),
         code => ensure_stored(&session, code).await?,
     };
-    let founding = Founding {
+    let mut founding = Founding {
         group,
         founder: session.address.clone(),
         code,
         salt: args.salt,
         deposit: vec![],
     };
+    register::prepare(
+        &session,
+        &mut founding,
+        args.public,
+        args.site.currency.as_deref(),
+    )
+    .await?;
     let founders = args
         .invite
         .map(|file| read_founders(&file, &founding))
         .transpose()?;
     let mut created = found(&session, founding, args.bylaws, founders.as_ref()).await?;
+    created
+        .hints
+        .extend(is_members_only.then(|| "Only its members can read it.".to_owned()));
     let preset = args.preset.preset();
     if preset.has_bylaws() && !args.bylaws {
         created.hints.push(format!(
@@ -368,7 +394,8 @@ fn progress(seats: usize, steps: usize) -> ProgressBar {
 fn build_instantiate_msg(
     args: &CreateArgs,
     listed: Vec<SeatSpec>,
-    is_private: bool,
+    is_by_site: bool,
+    has_books: bool,
 ) -> Result<InstantiateMsg, CliError> {
     let file: GroupFile = match &args.file {
         Some(path) => read_json(path, "group: name, charter and seats")?,
@@ -390,7 +417,7 @@ fn build_instantiate_msg(
     let mut seats = file.seats;
     seats.extend(listed);
     seats.extend(args.member.iter().cloned().map(core_seat));
-    if seats.is_empty() && !is_private {
+    if seats.is_empty() && !is_by_site {
         return Err(CliError::refused(
             "a group needs at least one member: name one with --member NAME=WALLET",
         ));
@@ -401,7 +428,7 @@ fn build_instantiate_msg(
     }
     let charter = match file.charter {
         Some(charter) => charter,
-        None if is_private => args
+        None if has_books => args
             .preset
             .charter_with_books(&seats, args.site.currency())?,
         None => args.preset.charter(&seats)?,

@@ -1,8 +1,9 @@
-//! `folkmoot group create` for a members-only group. The site creates it, and keeps the names and email addresses.
+//! `folkmoot group create` for a founder who isn't the site's operator. The site creates the group, and keeps the email addresses.
 
 use clap::Args;
 use folkmoot_api::books;
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec};
+use folkmoot_chain::Client;
 use folkmoot_founding::FOUNDING_WAIT;
 use folkmoot_input::members::Member;
 use folkmoot_protocol::site_api::founding::{
@@ -10,16 +11,18 @@ use folkmoot_protocol::site_api::founding::{
 };
 use folkmoot_rules::Seconds;
 use folkmoot_services::secret::id_of;
+use folkmoot_site::OPERATOR_KEY;
 use folkmoot_words::Denomination;
 use serde::Serialize;
 
 use super::member_list::core_seat;
-use crate::args::{ActingArgs, SignArgs};
+use crate::args::{ActingArgs, SignArgs, SignerArgs};
 use crate::commands::invitation::mail_first_batch;
 use crate::commands::relay::ConfigArgs;
 use crate::commands::site::founder_link::FounderLinks;
 use crate::output::{Report, bold, print_stderr};
 use crate::signing::web_app::{SignInArgs, WebApp};
+use crate::site_discovery::site_of_chain;
 use crate::{CliError, Output, display, parse};
 
 /// The lifetime of the link that the command makes for itself in the site's own home folder.
@@ -30,13 +33,13 @@ pub struct PrivateArgs {
     /// Your name or email address in the members file. That member gets your key, and invites the others
     #[arg(long, value_name = "PERSON")]
     me: Option<String>,
-    /// The currency of a private group's books [default: EUR]
+    /// The currency of the group's books, on a site [default for a founder with a key: EUR]
     #[arg(long, value_name = "CODE", value_parser = currency)]
-    currency: Option<String>,
+    pub(super) currency: Option<String>,
     /// Your founder's link. The host needs none
     #[arg(long, value_name = "URL")]
     link: Option<String>,
-    /// The address of the site for a private group [default: the link's]
+    /// The address of the site [default: the link's]
     #[arg(
         long,
         env = "FOLKMOOT_RELAYER",
@@ -54,12 +57,21 @@ fn currency(text: &str) -> Result<String, &'static str> {
 }
 
 impl PrivateArgs {
-    pub fn asks_for_privacy(&self) -> bool {
-        self.me.is_some() || self.currency.is_some() || self.link.is_some()
+    /// Whether the site's account creates the group. On a site's own chain, only the operator can do that by transaction.
+    pub async fn needs_site_to_create(&self, sign: &SignArgs) -> bool {
+        if self.me.is_some() || self.link.is_some() {
+            return true;
+        }
+        match site_of_node(sign).await {
+            Some(_) => !is_operator(&sign.signer),
+            None => self.currency.is_some(),
+        }
     }
 
     pub fn is_given(&self) -> bool {
-        self.relayer.is_some() || self.asks_for_privacy()
+        [&self.relayer, &self.me, &self.currency, &self.link]
+            .iter()
+            .any(|option| option.is_some())
     }
 
     pub fn currency(&self) -> &str {
@@ -67,15 +79,31 @@ impl PrivateArgs {
     }
 
     /// A whole link decides, so that its secret never goes to another site.
-    fn address(&self) -> Result<String, CliError> {
+    async fn address(&self, sign: &SignArgs) -> Result<String, CliError> {
         let link = self
             .link
             .as_deref()
             .and_then(|link| reqwest::Url::parse(link).ok());
         let origin = link.map(|link| link.origin().ascii_serialization());
-        origin.or_else(|| self.relayer.clone()).ok_or_else(|| {
-            CliError::refused("a private group needs a site: give your whole founder's link with --link, or the site's address with --relayer")
+        if let Some(named) = origin.or_else(|| self.relayer.clone()) {
+            return Ok(named);
+        }
+        site_of_node(sign).await.ok_or_else(|| {
+            CliError::refused("--me, --currency and email addresses need a site: give your whole founder's link with --link, or the site's address with --relayer")
         })
+    }
+}
+
+/// A node that can't be reached is reported by the step that needs it.
+async fn site_of_node(sign: &SignArgs) -> Option<String> {
+    let client = Client::connect(&sign.chain.node).await.ok()?;
+    site_of_chain(&sign.chain, &sign.signer.keys.home, client.chain_id())
+}
+
+fn is_operator(signer: &SignerArgs) -> bool {
+    match &signer.key {
+        Some(key) => key.is(OPERATOR_KEY),
+        None => !signer.is_mnemonic() && signer.keys.site().is_some(),
     }
 }
 
@@ -83,6 +111,7 @@ pub struct PrivateGroup {
     pub group: InstantiateMsg,
     pub invitees: Vec<Member>,
     pub bylaws: bool,
+    pub public: bool,
     pub salt: String,
 }
 
@@ -92,6 +121,7 @@ struct Created {
     on_site: CreatedGroup,
     name: String,
     currency: String,
+    public: bool,
     seats: usize,
     invited: Vec<FoundingInvitee>,
     /// The number of invitations that this command had the site email.
@@ -107,11 +137,11 @@ pub async fn run(
     sign: &SignArgs,
     output: &mut Output,
 ) -> Result<(), CliError> {
-    let acting = ActingArgs::through(site.address()?, sign);
+    let acting = ActingArgs::through(site.address(sign).await?, sign);
     let signer = &sign.signer;
-    if signer.key.is_none() && !signer.is_mnemonic() && signer.keys.site().is_some() {
+    if signer.key.is_none() && is_operator(signer) {
         return Err(CliError::refused(
-            "a private group's founder is one of its members, and the site's operator is not. Make that member a key with \
+            "only a member can invite the others, and the site's operator is not a member. Make that member a key with \
              `folkmoot keys new NAME`, and add `--key NAME --me EMAIL`. For a founder with a passkey, use \
              `folkmoot site founder-link new`",
         ));
@@ -172,6 +202,7 @@ async fn request(
     Ok(GroupRequest {
         name: new.group.name,
         charter: new.group.charter,
+        public: new.public,
         seats: new.group.seats,
         invitees: invitees.collect(),
         currency: Some(site.currency().to_owned()),
@@ -192,7 +223,7 @@ fn seat_founder(
     let is_seated = new.group.seats.iter().any(|seat| seat.brings(wallet));
     let me = match me {
         Some(me) => me.trim(),
-        None if is_seated => return Ok(None),
+        None if is_seated || new.invitees.is_empty() => return Ok(None),
         None => {
             return Err(CliError::refused(
                 "say which member you are: add --me with your name or email address, as the members file has it",
@@ -248,6 +279,7 @@ async fn send(
         rules: display::charter(display::locale(), &request.charter),
         name: request.name,
         currency: request.currency.unwrap_or_default(),
+        public: request.public,
         seats: request.seats.len(),
         invited: request.invitees,
         mailed: 0,
@@ -272,9 +304,14 @@ impl Report for Created {
         };
         let members = display::count(self.seats as u64, "member");
         let invitations = display::count(self.invited.len() as u64, "invitation");
+        let readers = if self.public {
+            "Anybody"
+        } else {
+            "Only its members"
+        };
         let mut lines = vec![
             format!("{name} {verb} at {address} with {members} and {invitations}."),
-            format!("Only its members can read it. It keeps books in {currency}."),
+            format!("{readers} can read it. It keeps books in {currency}."),
             self.rules.clone(),
         ];
         if !self.invited.is_empty() {

@@ -68,6 +68,16 @@ pub struct Club<'t> {
 impl<'t> Club<'t> {
     /// Creates a club from a spreadsheet, and has everybody join. Every second member has an Ethereum key.
     pub fn found(terminal: &'t Terminal, link: &str, name: &str, members: &'t [&'t str]) -> Self {
+        Self::found_with(terminal, &format!("--link {link}"), name, members)
+    }
+
+    /// Like [`Self::found`]. `options` for `group create` must include the founder's link.
+    pub fn found_with(
+        terminal: &'t Terminal,
+        options: &str,
+        name: &str,
+        members: &'t [&'t str],
+    ) -> Self {
         let mut rows = vec!["Name,Email".to_owned()];
         for (member, kind) in members.iter().zip(["", "--ethereum"].into_iter().cycle()) {
             terminal.json(
@@ -80,7 +90,7 @@ impl<'t> Club<'t> {
         let founder = members[0];
         let create = format!(
             "group create --name '{name}' --members-file club.csv --me {founder}@example.org --currency USD \
-             --upstream-rule majority --link {link}"
+             --upstream-rule majority {options}"
         );
         let address = text(&terminal.json(founder, &create)["address"]);
         let issued = terminal.json(founder, &format!("invitation send {address} 1 --print"));

@@ -18,13 +18,13 @@ pub fn move_and_cancel(club: &Club<'_>) {
     ));
     let (id, show) = (&called["id"], format!("meeting show CLUB {}", called["id"]));
     let motion = club.json(&format!(
-        "propose CLUB --title 'Dues of 45' --text Yearly --meeting {id} --private"
+        "propose CLUB --title 'Dues of 45' --text Yearly --meeting {id}"
     ));
     let motion = &motion["proposal"];
     club.wait_for(&show, |shown| shown["agenda"].get(1));
     club.json_as(
         1,
-        &format!("meeting amend CLUB {motion} --title 'Dues of 40' --private"),
+        &format!("meeting amend CLUB {motion} --title 'Dues of 40'"),
     );
     let ordered = club.json(&format!("meeting agenda CLUB {id} {motion} Report"));
     assert_eq!(ordered["agenda"][0]["is_motion"], true);
@@ -46,7 +46,7 @@ pub fn move_and_cancel(club: &Club<'_>) {
     );
     club.json(&format!("meeting cancel CLUB {id} --reason Snow"));
     club.wait_for(&show, |shown| shown.get("is_cancelled"));
-    assert!(club.json("meeting rules CLUB --private")["proposal"].is_u64());
+    assert!(club.json("meeting rules CLUB")["proposal"].is_u64());
 }
 
 pub fn enter_afterwards(club: &Club<'_>) {

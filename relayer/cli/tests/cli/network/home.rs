@@ -65,9 +65,11 @@ impl Home {
         CommandOutput::of(&command.output().unwrap()).json()
     }
 
-    /// Founds a group and returns its address. Members are NAME=HOLDER.
+    /// Founds a public group and returns its address. Members are NAME=HOLDER.
     pub fn create_group(&self, name: &str, preset: &str, members: &[String]) -> String {
-        let mut arguments = vec!["group", "create", "--name", name, "--preset", preset];
+        let mut arguments = vec![
+            "group", "create", "--public", "--name", name, "--preset", preset,
+        ];
         arguments.extend(members.iter().flat_map(|member| ["--member", member]));
         let created = self.operator(&arguments);
         created["address"].as_str().unwrap().to_owned()

@@ -19,8 +19,8 @@ use harness::wait::eventually;
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
-use super::{download_vote, download_vote_as, form, found, url, verify};
-use crate::cli::barbecue::clubs::{Club, Terminal, text};
+use super::{download_vote, download_vote_as, form, found_public, url, verify};
+use crate::cli::barbecue::clubs::{Club, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::{CommandOutput, assert_has};
 use crate::cli::serve::site::Site;
@@ -28,14 +28,9 @@ use crate::cli::serve::site::Site;
 #[test]
 fn a_forged_yes_is_flagged_and_fails_verify() {
     let (town, mut country) = (Site::start(), Site::start());
-    // Members of a closed chain sign in at its public address.
-    let public = text(&country.started["url"]);
-    let terminals = [
-        terminal_for(&town),
-        Terminal::new(format!("{public}/rpc"), public),
-    ];
-    let bakery = found(&town, &terminals[0], "Bakery", &["ann", "abe"]);
-    let farm = found(&country, &terminals[1], "Farm", &["ben", "bea"]);
+    let terminals = [terminal_for(&town), terminal_for(&country)];
+    let bakery = found_public(&town, &terminals[0], "Bakery", &["ann", "abe"]);
+    let farm = found_public(&country, &terminals[1], "Farm", &["ben", "bea"]);
     let [venture, venture_copy] = form([&bakery, &farm], "--public --partner Farm");
     let propose = |title: &str| {
         bakery.json(&format!(
@@ -54,25 +49,14 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
     let copy_page = format!("/groups/{venture_copy}/proposals/1");
     check_from_the_farm(&town, &country, &farm, &copy_page);
 
-    country.text(&["site", "close-chain"]);
-    propose("Awning");
-    farm.agree();
-    let closed = download_vote(&town, &page(2), "Farm", "matches its totals");
-    let record: Value =
-        serde_json::from_str(closed["partner_vote"]["record"].as_str().unwrap()).unwrap();
-    assert_eq!(
-        record["ballots"]["withheld"].as_str().map(str::len),
-        Some(64),
-        "{record}"
-    );
-    assert_not_checked(verify(&town, &closed, &at_the_farm), "is closed");
     let export = town.folder.path().join("farm.gz");
     let from_a_member = ["--chain", export.to_str().unwrap()];
 
     propose("Van");
+    let earlier = honest.clone();
     let honest: PartnerVote = serde_json::from_value(honest["partner_vote"].clone()).unwrap();
     let forger = Forger::new(&town, &country, honest.terms.clone());
-    let question = forger.question(ProposalId(3));
+    let question = forger.question(ProposalId(2));
     country.text(&["site", "export", from_a_member[1]]);
     // Otherwise the honest site could continue the link between the forger's two requests.
     country.stop();
@@ -80,12 +64,12 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
         &question,
         serde_json::from_str(&honest.record.unwrap()).unwrap(),
     );
-    assert_not_checked(verify(&town, &closed, &at_the_farm), "can't be downloaded");
-    let mut forged = flagged_vote(&town, &page(3));
+    assert_not_checked(verify(&town, &earlier, &at_the_farm), "can't be downloaded");
+    let mut forged = flagged_vote(&town, &page(2));
     assert_invalid(verify(&town, &forged, &at_the_farm), "its record gives no");
     // A forger could also invent the record, but not the chain.
     forged["partner_vote"]["record"] = Value::Null;
-    verify(&town, &closed, &from_a_member).text();
+    verify(&town, &earlier, &from_a_member).text();
     assert_invalid(
         verify(&town, &forged, &from_a_member),
         "its chain has no such vote",

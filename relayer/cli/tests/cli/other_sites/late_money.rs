@@ -51,7 +51,7 @@ fn with_venture(old: usize, terms: &str, story: impl FnOnce(&[Club<'_>; 2], &[St
         found(&sites[1], &terminals[1], "Swimmers", &["sam", "sue"]),
     ];
     for club in &clubs {
-        club.json("books record CLUB 1000 USD 'Opening balance' --private");
+        club.json("books record CLUB 1000 USD 'Opening balance'");
         club.confirm("CLUB", "100000");
     }
     let ventures = form(clubs.each_ref(), terms);

@@ -42,9 +42,7 @@ fn one_host_gives_the_other_sites_new_address() {
     let in_country = reconnected(in_country, &country);
     let bakery = Club::existing(&in_town, &addresses[0], &["ann", "abe"]);
     let farm = Club::existing(&in_country, &addresses[1], &["ben", "bea"]);
-    bakery.json(&format!(
-        "propose CLUB --upstream {venture} --title Van --private"
-    ));
+    bakery.json(&format!("propose CLUB --upstream {venture} --title Van"));
     bakery.agree();
     farm.agree();
     bakery.executed(&venture, &json!(1));

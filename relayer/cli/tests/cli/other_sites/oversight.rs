@@ -5,7 +5,7 @@ use harness::browser::Visitor;
 use harness::wait::eventually;
 use serde_json::{Value, json};
 
-use super::{download_vote_as, found, url, verify};
+use super::{download_vote_as, found, found_public, url, verify};
 use crate::cli::barbecue::clubs::{Club, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
@@ -35,7 +35,7 @@ fn a_veto_and_a_ratification_are_recounted_and_pass_verify() {
     let (town, country) = (Site::start(), Site::start());
     let terminals = [terminal_for(&town), terminal_for(&country)];
     let team = found(&town, &terminals[0], "Gardeners", &["gus", "gil"]);
-    let funders = found(&country, &terminals[1], "Funders", &["fay", "fin"]);
+    let funders = found_public(&country, &terminals[1], "Funders", &["fay", "fin"]);
     let proxy = start_oversight(&funders, &team);
     let secret = text(&team.json("keys export gil")["secret"]);
     let wallet = EthereumSigner::from_mnemonic(&secret.into()).unwrap();
@@ -44,7 +44,7 @@ fn a_veto_and_a_ratification_are_recounted_and_pass_verify() {
     let funders_site = url(&country);
     let at_the_funders = ["--partner-site", funders_site.as_str()];
 
-    team.json("books record CLUB 1000 USD 'Opening balance' --private");
+    team.json("books record CLUB 1000 USD 'Opening balance'");
     team.confirm("CLUB", "100000");
     team.json("books request CLUB 800 USD 'A hot tub' --supplier 'Timber Yard'");
     let tub = team.agree();

@@ -1,8 +1,12 @@
 //! What two sites' chains and logs say about a members-only venture.
 
+use folkmoot_chain::keystore::EthereumSigner;
+use harness::browser::Visitor;
 use harness::wait::eventually;
+use serde_json::Value;
 
-use super::{form, found};
+use super::{download_vote_as, form, found, url};
+use crate::cli::barbecue::clubs::text;
 use crate::cli::barbecue::terminal_for;
 use crate::cli::serve::site::Site;
 
@@ -22,12 +26,19 @@ fn no_private_text_reaches_either_sites_chain_or_log() {
     let farm = found(&sites[1], &terminals[1], "Farm", &["ben", "bea"]);
     let [venture, proxy] = form([&bakery, &farm], "--partner Farm");
     bakery.json(&format!(
-        "propose CLUB --upstream {venture} --title Sourdough --text 'With rye flour' --private"
+        "propose CLUB --upstream {venture} --title Sourdough --text 'With rye flour'"
     ));
     bakery.json(&format!("comment add {venture} 1 'It has gluten'"));
     bakery.agree();
     farm.agree();
     bakery.executed(&venture, &1.into());
+    let secret = text(&bakery.json("keys export abe")["secret"]);
+    let wallet = EthereumSigner::from_mnemonic(&secret.into()).unwrap();
+    let mut abe = Visitor::signed_in(&url(&sites[0]), &wallet);
+    let page = format!("/groups/{venture}/proposals/1");
+    let vote = download_vote_as(&mut abe, &page, "Farm", "matches its totals");
+    let record: Value = serde_json::from_str(&text(&vote["partner_vote"]["record"])).unwrap();
+    assert_eq!(text(&record["ballots"]["withheld"]).len(), 64, "{record}");
     eventually("the farm reads the bakery's comment", || {
         let comments = terminals[1].run("ben", &format!("comment list {proxy} 1"));
         comments.stdout.contains("gluten").then_some(())

@@ -68,7 +68,7 @@ fn work_together(binaries: [PathBuf; 2], old: usize) {
     let [in_town, at_lake] = sites.each_ref().map(terminal_for);
     let hikers = found(&sites[0], &in_town, "Hikers", &HIKERS);
     let swimmers = found(&sites[1], &at_lake, "Swimmers", &SWIMMERS);
-    swimmers.json("books record CLUB 1000 USD 'Opening balance' --private");
+    swimmers.json("books record CLUB 1000 USD 'Opening balance'");
     swimmers.confirm("CLUB", "100000");
     let terms = "--partner Swimmers=600 --account-holder Swimmers";
     let [venture, copy] = form([&hikers, &swimmers], terms);

@@ -170,7 +170,7 @@ fn members_join_vote_and_read_from_their_own_computers() {
     let link = text(&site.json(&["site", "founder-link", "new"])["link"]);
     let terminal = terminal(&site);
     let club = Club::found(&terminal, &link, "Hikers", &["hana", "hugo"]);
-    club.json("propose CLUB --title Boots --private");
+    club.json("propose CLUB --title Boots");
     club.decide();
     assert_has(&club.text("group show Hikers --proposal 1"), &["Boots"]);
 

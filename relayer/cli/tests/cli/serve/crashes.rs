@@ -39,7 +39,14 @@ impl Election {
             members += &format!("Member {number}={}\n", voter.address());
         }
         std::fs::write(site.folder.path().join("members"), members).unwrap();
-        let create = ["group", "create", "--name", "Club", "--whole-period"];
+        let create = [
+            "group",
+            "create",
+            "--public",
+            "--name",
+            "Club",
+            "--whole-period",
+        ];
         let founded = site.json(&[&create[..], &["--members-file", "members"]].concat());
         let group = founded["address"].as_str().unwrap().to_owned();
         for _ in 0..proposals {

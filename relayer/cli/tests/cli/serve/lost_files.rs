@@ -159,7 +159,7 @@ fn a_site_names_each_lost_or_damaged_file_and_its_remedy() {
     as_founder(
         &site,
         &terminal,
-        &format!("propose {address} --title Boots --private"),
+        &format!("propose {address} --title Boots"),
     )
     .text();
     site.stop();
@@ -237,7 +237,7 @@ fn damage_while_running_is_reported_and_a_private_group_stays_private_without_it
     as_founder(
         &site,
         &terminal,
-        &format!("propose {address} --title Boots --private"),
+        &format!("propose {address} --title Boots"),
     )
     .text();
     let on_chain = site

@@ -9,7 +9,7 @@ mod steps;
 use std::collections::BTreeMap;
 
 #[cfg(feature = "relayer")]
-pub use self::steps::{confirm_officers, join, link_in, mail_invitations};
+pub use self::steps::{confirm_officers, join, link_in, mail_invitations, open_invitation};
 use crate::keys::key_of;
 
 pub const HIKERS: [&str; 3] = ["Hana", "Hugo", "Hedy"];

@@ -1,4 +1,6 @@
 //! The page that an invitation's link opens. Opening it changes nothing, because only `assets/join.js` can read the secret.
+//!
+//! The page names the group and its people only once that script has proved, in a cookie, that it has the secret.
 
 use askama::Template;
 use folkmoot_api::invitation::Invitation;
@@ -6,7 +8,7 @@ use folkmoot_mail::invitations::heading;
 use folkmoot_mail::joined;
 use folkmoot_services::books::opening::dues_for_invitee;
 use folkmoot_services::founding::officers_for_invitee;
-use folkmoot_services::invitations::{self, Opened, Usability};
+use folkmoot_services::invitations::{self, Opened, READING_TEXT, Usability};
 use folkmoot_services::rules::Rulebook;
 use folkmoot_services::subscriptions::{devices, mail};
 use folkmoot_words::say;
@@ -19,11 +21,13 @@ use crate::rules::table::RulesTable;
 use crate::signing::{NewPasskey, public_point};
 use crate::ui::{Avatar, Page, Rules};
 
+const PROOF_COOKIE: &str = "invitation";
+
 #[derive(Template)]
 #[template(path = "screens/join.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    avatar: Avatar,
+    avatar: Option<Avatar>,
     heading: String,
     purpose: String,
     step: Step<'a>,
@@ -38,11 +42,7 @@ struct Terms {
     rules: Rules,
 }
 
-/// Only a link that still works shows them.
 async fn terms(req: &RequestContext, opened: &Opened<'_>) -> Result<Option<Terms>, Refusal> {
-    if !matches!(opened.usability, Usability::Open { .. }) {
-        return Ok(None);
-    }
     let group = opened.group;
     let Some(officers) = officers_for_invitee(req.services(), group).await? else {
         return Ok(None);
@@ -69,6 +69,7 @@ enum Step<'a> {
 }
 
 struct Offer<'a> {
+    /// Empty until the visitor has proved that they have the link's secret.
     name: String,
     notes: Vec<String>,
     /// The configuration of `assets/join.js`, as JSON.
@@ -95,24 +96,16 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let opened = invitations::open(req.services(), req.segment("token")).await?;
     let group = opened.group;
-    let words = &req.words;
-    let inviter = words.foreign(&opened.inviter);
-    let is_delegate = opened.invitee.is_delegate(group);
-    // A link that no longer works doesn't reveal whom it was for.
-    let is_usable = matches!(
-        opened.usability,
-        Usability::Open { .. } | Usability::ForAnother
-    );
-    let coop = (is_delegate && is_usable).then(|| words.foreign(&opened.name));
+    let has_secret = opened.is_read_with_secret(req.cookie(PROOF_COOKIE));
     let mut page = Page::named(req, "join");
     let step = match &opened.usability {
         Usability::UsedByCaller => return Ok(welcome(req, &opened)),
         Usability::UsedByAnother => Step::Closed(format!(
             "{} {}",
             req.t("invitation-used"),
-            say!(words, "invitation-used-by-another", inviter = inviter)
+            req.t("invitation-used-by-another")
         )),
-        Usability::Closed => Step::Closed(say!(words, "invitation-closed", inviter = inviter)),
+        Usability::Closed => Step::Closed(req.t("invitation-closed")),
         Usability::ForAnother if group.is_federation() => {
             Step::Closed(req.t("federation-second-passkey"))
         }
@@ -132,29 +125,42 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
                 let claimed = claim(req, &opened, req.form_value("signature")).await;
                 page.attempt(claimed.map(|()| welcome(req, &opened)));
             }
-            let mail_note = mail_note(req, &opened).await?;
             // Only the browser may suggest an account. An inviter could otherwise find out who has one.
             let has_account = remembers_member(req, &opened);
-            let mut offer = offer(req, &opened, invitation, has_account);
-            offer.notes.extend(mail_note);
+            let mut offer = offer(req, &opened, invitation, has_account, has_secret);
+            offer.notes.extend(mail_note(req, &opened).await?);
             Step::Open(Box::new(offer))
         }
     };
-    let terms = terms(req, &opened).await?;
-    page.screen(&Screen {
+    let mut screen = Screen {
         req,
-        avatar: req.group_avatar(group).large(),
-        heading: heading(
-            words,
-            &inviter,
-            &words.foreign(group.name()),
-            coop.as_deref(),
-        ),
-        purpose: words.foreign(&req.profile(group).purpose),
+        avatar: None,
+        heading: req.t("invitation-heading-plain"),
+        purpose: String::new(),
         step,
-        terms,
-    });
+        terms: None,
+    };
+    if has_secret {
+        screen.introduce(&opened).await?;
+    }
+    page.screen(&screen);
     page.finish()
+}
+
+impl Screen<'_> {
+    /// Adds the group, the inviter and the terms.
+    async fn introduce(&mut self, opened: &Opened<'_>) -> Result<(), Refusal> {
+        let (req, group) = (self.req, opened.group);
+        let words = &req.words;
+        let is_delegate = opened.invitee.is_delegate(group);
+        let coop = is_delegate.then(|| words.foreign(&opened.name));
+        let (inviter, name) = (words.foreign(&opened.inviter), words.foreign(group.name()));
+        self.avatar = Some(req.group_avatar(group).large());
+        self.heading = heading(words, &inviter, &name, coop.as_deref());
+        self.purpose = words.foreign(&req.profile(group).purpose);
+        self.terms = terms(req, opened).await?;
+        Ok(())
+    }
 }
 
 /// Leads to the group, unless losing this device would lock the newcomer out.
@@ -198,6 +204,7 @@ fn offer<'r>(
     opened: &Opened<'_>,
     invitation: &Invitation,
     has_account: bool,
+    has_secret: bool,
 ) -> Offer<'r> {
     let wallet = req.signed_in();
     // Otherwise a link from another site could make a signed-in visitor join without a click.
@@ -209,35 +216,36 @@ fn offer<'r>(
         "key": public_point(&invitation.key),
         "text": wallet.map(|wallet| opened.text(&req.site.settings.chain_id, wallet)),
         "isAutomatic": is_returning && req.posted.is_empty() && !req.query_param("continue").is_empty(),
+        "proof": (!has_secret).then(|| json!({
+            "text": READING_TEXT,
+            "cookie": format!("{}{PROOF_COOKIE}", req.site.cookie_prefix(&req.headers)),
+        })),
         "incomplete": req.t("invitation-link-incomplete"),
         "replaced": req.t("invitation-link-replaced"),
     });
     let back = paths::with(req.uri.path(), &[("continue", "yes")]);
-    let notes = [
-        Some(if req.profile(opened.group).privacy.hides_names() {
-            "join-name-private"
-        } else {
-            "join-name-public"
-        }),
-        req.site
-            .is_chain_closed()
-            .then_some("public-on-closed-chain"),
-    ];
+    let note = if req.profile(opened.group).privacy.hides_names() {
+        "join-name-private"
+    } else {
+        "join-name-public"
+    };
     let joins_as = if opened.invitee.is_delegate(opened.group) {
         "join-as-delegate"
     } else {
         "join-as"
     };
+    let name = if has_secret { &opened.name[..] } else { "" };
+    let joins_as = has_secret.then(|| say!(req.words, joins_as, name = req.words.foreign(name)));
     Offer {
-        name: say!(req.words, joins_as, name = req.words.foreign(&opened.name)),
-        notes: notes.into_iter().flatten().map(|key| req.t(key)).collect(),
+        name: joins_as.unwrap_or_default(),
+        notes: vec![req.t(note)],
         setup: setup.to_string(),
         has_account,
         sign_in: wallet.is_none().then(|| {
             if has_account {
-                NewPasskey::for_returning_member(req, &back, &opened.name)
+                NewPasskey::for_returning_member(req, &back, name)
             } else {
-                NewPasskey::new(req, "join-with-passkey", &back, Some(&opened.name))
+                NewPasskey::new(req, "join-with-passkey", &back, Some(name))
             }
         }),
     }

@@ -133,8 +133,8 @@ async fn the_invitation_shows_the_officers_and_the_rules_but_the_chain_has_no_na
     let link = link_in(mail_to(&mails, "Wes"));
     let path = between(&link, "", "#");
     let mut stranger = site.signed_in("Mallory").await;
-    stranger
-        .open(path)
+    stranger.open(path).await.lacks("Tom Becker").lacks("$20");
+    harness::club::open_invitation(&mut stranger, &link)
         .await
         .shows(200, officer)
         .shows(200, "Each member pays $20")

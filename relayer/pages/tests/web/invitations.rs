@@ -20,8 +20,11 @@ async fn a_link_admits_one_person_once_and_its_secret_is_never_stored() {
     assert!(!coop.club.stores(secret).await);
 
     let mut scanner = Browser::of(&coop.club.relay, "A mail scanner").await;
-    scanner
-        .open(path)
+    (scanner.open(path).await.shows(200, "Your invitation"))
+        .lacks("Evelyn")
+        .lacks("Corner Shop")
+        .lacks("Ada Quill");
+    harness::club::open_invitation(&mut scanner, &links[0])
         .await
         .shows(200, "Evelyn Oakes invites you to join Corner Shop");
     scanner
@@ -38,7 +41,8 @@ async fn a_link_admits_one_person_once_and_its_secret_is_never_stored() {
     assert!(coop.club.mails(1).await[0].contains("To: ada@example.org"));
     coop.try_to_join(&links[0], "Mallory")
         .await
-        .shows(200, "tell Evelyn Oakes and another member");
+        .shows(200, "tell the person who invited you and another member")
+        .lacks("Evelyn");
     coop.try_to_join(&links[1], "Ada")
         .await
         .shows(200, "member of this group already");
@@ -88,7 +92,7 @@ async fn a_link_ends_when_it_is_resent_revoked_or_too_old() {
     coop.club.while_polling(coop.eve.sign()).await;
     coop.try_to_join(&old[1], "Bo")
         .await
-        .shows(200, "Ask Evelyn Oakes for a new one");
+        .shows(200, "Ask the person who invited you for a new one");
     coop.join(&new[0], "Ada").await;
     coop.wait(14 * DAY).await;
     coop.try_to_join(&old[2], "Cy")

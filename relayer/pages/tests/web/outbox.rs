@@ -456,7 +456,7 @@ async fn a_link_that_a_mail_filter_rewrote_still_leads_to_the_invitation() {
     let (path, secret) = link.split_once('#').unwrap();
     let mut visitor = Browser::of(&coop.club.relay, "A visitor").await;
     visitor.open(&link.replace('#', "%23")).await;
-    visitor.shows(200, "invites you to join");
+    visitor.shows(200, "Your invitation");
     assert_eq!(visitor.path, link);
     // The secret also comes as a code, for a link that has lost it.
     assert!(mail.lines().any(|line| line == secret), "{mail}");

@@ -40,6 +40,15 @@ pub fn link_in(mail: &str) -> String {
     format!("/join/{}", between(mail, "/join/", "\n"))
 }
 
+/// Opens an invitation's page with the proof of its secret, as `assets/join.js` does.
+pub async fn open_invitation<'b>(person: &'b mut Browser, link: &str) -> &'b mut Browser {
+    let (path, key) = InvitationKey::from_link(link).unwrap();
+    let proof = hex::encode(key.sign("Folkmoot: show my invitation"));
+    let cookie = "folkmoot-invitation".to_owned();
+    person.cookies.insert(cookie, proof);
+    person.open(path).await
+}
+
 /// Has a signed-in person send what `assets/join.js` would. The browser then shows whether they have joined.
 pub async fn join(person: &mut Browser, chain_id: &str, group: &str, link: &str) {
     let (path, key) = InvitationKey::from_link(link).unwrap();
@@ -54,7 +63,7 @@ pub async fn join(person: &mut Browser, chain_id: &str, group: &str, link: &str)
         &key_of(person.name()),
     );
     let signature = hex::encode(key.sign(&text));
-    person.open(path).await;
+    open_invitation(person, link).await;
     person.send("claim", &[("signature", &signature)]).await;
 }
 

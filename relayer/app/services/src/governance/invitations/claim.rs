@@ -114,6 +114,9 @@ pub async fn is_usable(
     Ok(found.is_some_and(|(invitation, _)| invitation.key == *key && now < invitation.expires))
 }
 
+/// What a link's key signs to show that its holder may read the invitation. No contract accepts this text.
+pub const READING_TEXT: &str = "Folkmoot: show my invitation";
+
 impl Opened<'_> {
     /// Returns the text that the link's key signs for a wallet.
     pub fn text(&self, chain_id: &str, wallet: &str) -> String {
@@ -125,6 +128,13 @@ impl Opened<'_> {
             self.invitee.place,
             wallet,
         )
+    }
+
+    /// Whether `signature`, in hexadecimal, is the link's signature of [`READING_TEXT`]. The token alone isn't a secret,
+    /// because it is in the logs of proxies and mail filters.
+    pub fn is_read_with_secret(&self, signature: &str) -> bool {
+        matches!(&self.usability, Usability::Open { invitation, .. }
+            if verified(&invitation.key, READING_TEXT, signature).is_some())
     }
 
     /// Whether the current link was mailed, so that using it confirms the address.

@@ -26,7 +26,7 @@ pub(crate) use absent::{count_expired, yet_to_join};
 pub(crate) use batch::count_undelivered;
 pub use batch::{BatchView, batches, cancel};
 pub use cache::InvitationCache;
-pub use claim::{Opened, Usability, is_usable, open};
+pub use claim::{Opened, READING_TEXT, Usability, is_usable, open};
 pub use continuing::Invitable;
 pub use issuing::{Draft, Medium, choose, issue};
 pub use keys::Seed;

@@ -15,6 +15,9 @@ use crate::supervisor::Supervisor;
 pub struct Config {
     /// The port on 127.0.0.1. With 0, the system picks a free one.
     pub port: u16,
+    /// The password that every request to that port needs. It must be safe in a URL, and [`Handle::rpc_url`](crate::Handle::rpc_url)
+    /// has it.
+    pub password: Option<String>,
     /// The id that signatures on this chain are bound to.
     pub chain_id: String,
     /// The Bech32 prefix of addresses.
@@ -58,6 +61,7 @@ impl Default for Config {
     fn default() -> Self {
         Self {
             port: 0,
+            password: None,
             chain_id: "folkmoot-local-1".to_owned(),
             prefix: "wasm".to_owned(),
             denom: "ustake".to_owned(),

@@ -28,7 +28,9 @@ mod rpc;
 mod supervisor;
 
 pub use accounts::{DevAccount, WalletError, dev_accounts};
-pub use chain::{ChainFile, Checkpoint, FileError, Replay, ReplayError, ReplayedBlock, replay};
+pub use chain::{
+    Call, ChainFile, Checkpoint, FileError, Replay, ReplayError, ReplayedBlock, replay,
+};
 pub use config::{BlockMode, Clock, Config, Hosted, NativeCode, Upgrade};
 pub use filter::{TxContent, TxPart};
 pub use node::{Caller, Code, Error, Handle, spawn};

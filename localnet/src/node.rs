@@ -101,6 +101,9 @@ impl Caller {
 
     /// The RPC and REST routes, without the websocket, for another server to mount. That server
     /// must limit the rate of requests. Calls are answered one at a time, with lower limits on gas and searches.
+    ///
+    /// Each request needs a [`ChainReader`](folkmoot_chain::read_rule::ChainReader) in its extensions, and gets only what
+    /// that caller may see.
     pub fn public_routes(&self) -> axum::Router {
         rpc::public_routes(chain::PublicClient::new(&self.0))
     }
@@ -120,9 +123,9 @@ pub async fn spawn(config: Config) -> Result<Handle, Error> {
     let codes = codes.collect();
     let (chain_id, prefix) = (config.chain_id.clone(), config.prefix.clone());
     let denom = config.denom.clone();
+    let password = rpc::Password(config.password.clone());
     let (client, resumed_at) = chain::start(config, accounts.clone(), address.to_string()).await?;
     let shutdown = CancellationToken::new();
-    let password = rpc::Password::default();
     let serving = rpc::serve(listener, client.clone(), password.clone(), shutdown.clone());
     let server = tokio::spawn(serving);
     Ok(Handle {
@@ -150,12 +153,7 @@ impl Handle {
         }
     }
 
-    /// Refuses later requests without this password, which must be safe in a URL. [`Self::rpc_url`] then has it.
-    pub fn require_password(&self, password: &str) {
-        self.password.set(password);
-    }
-
-    /// Lets this process's clients of [`Self::rpc_url`] skip the socket. Call it again after setting a password.
+    /// Lets this process's clients of [`Self::rpc_url`] skip the socket.
     pub fn serve_in_process(&mut self) {
         // The earlier registration must end first, because it may have the same URL.
         self.in_process = None;

@@ -38,6 +38,8 @@ pub struct Block {
     pub last_app_hash: Hash,
     /// The hash of the previous block's results.
     pub last_results_hash: Hash,
+    /// The Merkle root of the transaction results, which goes into the next header.
+    pub results_hash: Hash,
     /// The app hash after this block.
     pub app_hash: Hash,
     /// The hash of the header.
@@ -104,6 +106,18 @@ impl Executed {
 impl Block {
     /// Builds the block that follows `last`, or the first block.
     pub fn after(last: Option<&Self>, chain_id: &str, nanos: u64, executed: Vec<Executed>) -> Self {
+        let results = results_hash(executed.iter().map(|tx| &tx.result));
+        Self::with_results(last, chain_id, nanos, executed, results)
+    }
+
+    /// Like [`Self::after`], for a caller who knows only the Merkle root of the results.
+    pub fn with_results(
+        last: Option<&Self>,
+        chain_id: &str,
+        nanos: u64,
+        executed: Vec<Executed>,
+        results_hash: Hash,
+    ) -> Self {
         let height = last.map_or(1, |last| last.height + 1);
         let record = |(index, executed): (u32, Executed)| {
             Arc::new(TxRecord {
@@ -122,7 +136,8 @@ impl Block {
             txs: (0..).zip(executed).map(record).collect(),
             last_hash: last.map(|last| last.hash),
             last_app_hash: last.map_or_else(genesis_hash, |last| last.app_hash),
-            last_results_hash: last.map_or_else(|| merkle(Vec::new()), Self::results_hash),
+            last_results_hash: last.map_or_else(|| merkle(Vec::new()), |last| last.results_hash),
+            results_hash,
             app_hash: Hash::default(),
             hash: Hash::default(),
         };
@@ -138,7 +153,7 @@ impl Block {
             .chain_update(self.last_app_hash)
             .chain_update(self.height.to_be_bytes())
             .chain_update(self.data_hash())
-            .chain_update(self.results_hash())
+            .chain_update(self.results_hash)
             .finalize()
             .into()
     }
@@ -146,22 +161,6 @@ impl Block {
     /// The Merkle root of the transaction hashes.
     pub fn data_hash(&self) -> Hash {
         merkle(self.txs.iter().map(|tx| tx.hash.to_vec()).collect())
-    }
-
-    /// The Merkle root of the transaction results, which goes into the next header.
-    pub(crate) fn results_hash(&self) -> Hash {
-        let leaf = |tx: &Arc<TxRecord>| {
-            let result = &tx.result;
-            let numbers = (result.code, result.gas_wanted, result.gas_used);
-            [
-                &numbers.0.to_be_bytes()[..],
-                &numbers.1.to_be_bytes(),
-                &numbers.2.to_be_bytes(),
-                &result.data,
-            ]
-            .concat()
-        };
-        merkle(self.txs.iter().map(leaf).collect())
     }
 
     /// Stands in for the hash of the previous block's commit signatures.
@@ -202,22 +201,34 @@ impl Block {
     }
 }
 
+pub(crate) fn results_hash<'a>(results: impl Iterator<Item = &'a TxResult>) -> Hash {
+    merkle(results.map(result_leaf).collect())
+}
+
+/// Encodes the parts of a result that block hashes cover.
+pub(crate) fn result_leaf(result: &TxResult) -> Vec<u8> {
+    [
+        &result.code.to_be_bytes()[..],
+        &result.gas_wanted.to_be_bytes(),
+        &result.gas_used.to_be_bytes(),
+        &result.data,
+    ]
+    .concat()
+}
+
 /// The root of an RFC 6962 Merkle tree, as used by CometBFT.
 pub(crate) fn merkle(leaves: Vec<Vec<u8>>) -> Hash {
-    let hashes: Vec<Hash> = leaves
-        .into_iter()
-        .map(|leaf| {
-            Sha256::new()
-                .chain_update([0])
-                .chain_update(leaf)
-                .finalize()
-                .into()
-        })
-        .collect();
+    let hashes: Vec<Hash> = leaves.into_iter().map(|leaf| leaf_hash(&leaf)).collect();
     root(&hashes)
 }
 
-fn root(hashes: &[Hash]) -> Hash {
+pub(crate) fn leaf_hash(leaf: &[u8]) -> Hash {
+    let hasher = Sha256::new().chain_update([0]).chain_update(leaf);
+    hasher.finalize().into()
+}
+
+/// Like [`merkle`], from the hashes of the leaves.
+pub(crate) fn root(hashes: &[Hash]) -> Hash {
     match hashes {
         [] => Sha256::digest([]).into(),
         [one] => *one,

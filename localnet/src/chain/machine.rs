@@ -7,6 +7,7 @@ use cw_multi_test::{
     App, AppBuilder, DistributionKeeper, FailingModule, GovFailingModule, IbcFailingModule,
     StakeKeeper, StargateFailing, no_init,
 };
+use folkmoot_chain::read_rule::ChainReader;
 use serde::{Deserialize, Serialize};
 
 use super::auth;
@@ -17,6 +18,7 @@ use super::host_api::CachingApi;
 use super::panic_recovery::catch_panic;
 use super::store::{Changes, Journal, Layer, Store, apply};
 use super::tx::{Ante, ChainParams, DecodedTx, Mode, SignatureCheck};
+use super::visibility::Visibility;
 use super::wasm::{Keeper, Native, WasmModule};
 
 /// The cw-multi-test application with this chain's modules.
@@ -34,7 +36,7 @@ pub(crate) type ChainApp = App<
 >;
 
 /// The result of executing a transaction.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TxResult {
     /// The error code, or 0 on success.
     pub code: u32,
@@ -163,6 +165,17 @@ impl Machine {
         self.abandon();
         self.app.set_block(now);
         result
+    }
+
+    /// Also returns every contract that `work` executed, even in a call that failed.
+    pub fn listing_calls<T>(&mut self, work: impl FnOnce(&mut Self) -> T) -> (T, Vec<String>) {
+        self.keeper.called.replace(Some(Vec::new()));
+        let outcome = work(self);
+        (outcome, self.keeper.called.take().unwrap_or_default())
+    }
+
+    pub fn visibility<'a>(&'a self, reader: &'a ChainReader) -> Visibility<'a> {
+        Visibility::new(reader, self.view(), &self.params.prefix)
     }
 
     /// Runs the ante handler on top of the mempool's transactions, and returns the gas used. With `keep`, later checks

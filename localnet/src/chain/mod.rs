@@ -26,6 +26,7 @@ mod render;
 mod search;
 mod store;
 mod tx;
+mod visibility;
 mod wasm;
 
 pub use actor::client::ChainClient;
@@ -34,4 +35,4 @@ pub use actor::start::{StartError, start};
 pub use persistence::chain_file::ChainFile;
 pub use persistence::checkpoint::Checkpoint;
 pub use persistence::database::FileError;
-pub use persistence::replay::{Replay, ReplayError, ReplayedBlock, replay};
+pub use persistence::replay::{Call, Replay, ReplayError, ReplayedBlock, replay};

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use super::block::{Hash, TxRecord};
 use super::persistence::ledger::{Ledger, Position, is_indexed};
 use super::render;
+use super::visibility::Visibility;
 use crate::rpc::{Page, Query, RpcError};
 
 fn parse(query: &str) -> Result<Query, RpcError> {
@@ -19,8 +20,11 @@ fn too_broad(what: &str, limit: usize, key: &str) -> RpcError {
 }
 
 /// Handles `tx_search`. A search that can't use an index may read at most `scan_limit` transactions.
+///
+/// The conditions are tested against what the caller may see, so that a match reveals nothing more.
 pub fn transactions(
     ledger: &Ledger,
+    visibility: &Visibility<'_>,
     query: &str,
     page: &Page,
     scan_limit: usize,
@@ -31,13 +35,18 @@ pub fn transactions(
         let (event, attribute) = key.rsplit_once('.')?;
         is_indexed(event, attribute).then_some((event, query.required_value(key)?))
     });
+    if let Some((_, address)) = indexed.filter(|(_, address)| visibility.hides(address)) {
+        return Err(RpcError::internal(visibility.deny(address).log()));
+    }
+    let shown = |position| Some(visibility.record(ledger.tx_at(position)?));
     let mut found = match (query.required_value("tx.hash"), indexed) {
         (Some(hash), _) => by_hash(ledger, hash).into_iter().collect(),
         (None, Some((event, address))) => ledger.positions_about(event, address, heights),
         (None, None) => ledger.positions(heights, scan_limit.saturating_add(1)),
     };
     let others = query.keys().filter(|key| *key != "tx.height").count();
-    if indexed.is_some() && others == 1 {
+    let is_readable = |address| visibility.reads(address) || visibility.reads_all();
+    if others == 1 && indexed.is_some_and(|(_, address)| is_readable(address)) {
         found.retain(|position| {
             let height = position.height().to_string();
             query.matches(&|key, test| key != "tx.height" || test(&height))
@@ -45,11 +54,11 @@ pub fn transactions(
     } else if found.len() > scan_limit {
         return Err(too_broad("transactions", scan_limit, "tx.height"));
     } else {
-        found.retain(|at| ledger.tx_at(*at).is_some_and(|tx| tx_matches(&tx, &query)));
+        found.retain(|at| shown(*at).is_some_and(|tx| tx_matches(&tx, &query)));
     }
     let total = found.len().to_string();
     let txs = page.paginate(found)?.into_iter();
-    let txs = txs.filter_map(|position| ledger.tx_at(position));
+    let txs = txs.filter_map(shown);
     let txs: Value = txs.map(|record| render::tx(&record)).collect();
     Ok(json!({"txs": txs, "total_count": total}))
 }
@@ -103,6 +112,7 @@ fn tx_matches(record: &TxRecord, query: &Query) -> bool {
 /// Handles `block_search`. It matches on height only, because this chain's blocks have no events of their own.
 pub fn blocks(
     ledger: &Ledger,
+    visibility: &Visibility<'_>,
     query: &str,
     page: &Page,
     scan_limit: usize,
@@ -124,6 +134,8 @@ pub fn blocks(
     let total = found.len().to_string();
     let blocks = page.paginate(found)?.into_iter();
     let blocks = blocks.filter_map(|height| ledger.block(height));
-    let blocks: Value = blocks.map(|block| render::block(&block)).collect();
+    let blocks: Value = blocks
+        .map(|block| render::block(&visibility.block(&block)))
+        .collect();
     Ok(json!({"blocks": blocks, "total_count": total}))
 }

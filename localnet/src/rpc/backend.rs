@@ -3,6 +3,7 @@
 use std::future::Future;
 use std::sync::Arc;
 
+use axum::http::Extensions;
 use serde_json::Value;
 use tokio::sync::broadcast;
 
@@ -10,7 +11,10 @@ use super::error::RpcError;
 use super::method::Method;
 
 /// Handles RPC calls and publishes events.
-pub trait Backend: Send + Sync + 'static {
+pub trait Backend: Sized + Send + Sync + 'static {
+    /// Returns the backend for the caller of one HTTP request, or `None` if the request doesn't say who that is.
+    fn for_request(&self, extensions: &Extensions) -> Option<Self>;
+
     fn call(&self, method: Method) -> impl Future<Output = Result<Value, RpcError>> + Send;
 
     /// Subscribes to all future events.

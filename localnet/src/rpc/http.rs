@@ -1,10 +1,9 @@
 //! HTTP handlers: JSON-RPC over POST, and URI requests over GET.
 
 use std::collections::HashMap;
-use std::sync::Arc;
 
 use axum::body::Bytes;
-use axum::extract::{Path, Query, State};
+use axum::extract::{Path, Query};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use serde_json::{Map, Value};
@@ -14,7 +13,7 @@ use super::envelope::{Id, Request, parse_error, response};
 use super::error::RpcError;
 use super::method::{Method, ParamEncoding};
 use super::origin::Source;
-use super::state::ServerState;
+use super::state::Node;
 use super::uri;
 
 /// The most requests in one batch: CometBFT's default.
@@ -34,11 +33,7 @@ fn failed(error: RpcError) -> Response {
 }
 
 /// Handles one request or a batch. Like CometBFT, it unwraps a batch that has only one response.
-pub async fn post<B: Backend>(
-    State(shared): State<Arc<ServerState<B>>>,
-    headers: HeaderMap,
-    body: Bytes,
-) -> Response {
+pub async fn post<B: Backend>(Node(backend): Node<B>, headers: HeaderMap, body: Bytes) -> Response {
     if body.is_empty() {
         return INDEX.into_response();
     }
@@ -54,7 +49,7 @@ pub async fn post<B: Backend>(
     }
     let mut answers = Vec::with_capacity(requests.len());
     for request in requests {
-        answers.extend(answer(&shared.backend, request, Source::of(&headers)).await);
+        answers.extend(answer(&backend, request, Source::of(&headers)).await);
     }
     match answers.len() {
         0 => StatusCode::OK.into_response(),
@@ -83,7 +78,7 @@ pub async fn answer<B: Backend>(backend: &B, request: Request, source: Source) -
 
 /// Handles a request in a URI, such as `/block?height=5` or `/tx?hash=0xAB…`.
 pub async fn get<B: Backend>(
-    State(shared): State<Arc<ServerState<B>>>,
+    Node(backend): Node<B>,
     Path(name): Path<String>,
     Query(query): Query<HashMap<String, String>>,
     headers: HeaderMap,
@@ -96,7 +91,7 @@ pub async fn get<B: Backend>(
         .and_then(|params| Method::parse(&name, Value::Object(params), ParamEncoding::Http))
         .and_then(|method| Source::of(&headers).admit(method));
     let result = match method {
-        Ok(method) => shared.backend.call(method).await,
+        Ok(method) => backend.call(method).await,
         Err(error) => Err(error),
     };
     let status = match &result {

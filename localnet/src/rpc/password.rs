@@ -1,7 +1,5 @@
 //! An optional password for the whole server, which clients send as basic authentication.
 
-use std::sync::{Arc, PoisonError, RwLock};
-
 use axum::extract::{Request, State};
 use axum::http::{StatusCode, header};
 use axum::middleware::Next;
@@ -12,19 +10,13 @@ use sha2::{Digest, Sha256};
 
 const USER: &str = "host";
 
-#[derive(Clone, Default)]
-pub struct Password(Arc<RwLock<Option<String>>>);
+#[derive(Clone)]
+pub struct Password(pub Option<String>);
 
 impl Password {
-    pub fn set(&self, password: &str) {
-        let credentials = format!("{USER}:{password}");
-        *self.0.write().unwrap_or_else(PoisonError::into_inner) = Some(credentials);
-    }
-
-    /// Returns `USER:PASSWORD`, if a password is set.
+    /// Returns `USER:PASSWORD`, if there is a password.
     pub fn credentials(&self) -> Option<String> {
-        let credentials = self.0.read().unwrap_or_else(PoisonError::into_inner);
-        credentials.clone()
+        Some(format!("{USER}:{}", self.0.as_ref()?))
     }
 }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::body::Bytes;
-use axum::extract::{Path, State};
+use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::routing::{get, post};
 use axum::{Json, Router};
@@ -22,9 +22,8 @@ use serde_json::{Value, json};
 
 use super::backend::Backend;
 use super::method::{Method, ParamEncoding};
-use super::state::ServerState;
+use super::state::{Node, ServerState};
 
-type Node<B> = State<Arc<ServerState<B>>>;
 type Failure = (StatusCode, Json<Value>);
 type Answer = Result<Json<Value>, Failure>;
 
@@ -60,7 +59,7 @@ fn failure(message: impl ToString) -> Failure {
 }
 
 async fn call<B: Backend>(node: &Node<B>, name: &str, params: Value) -> Result<Value, Failure> {
-    node.backend
+    node.0
         .call(Method::parse(name, params, ParamEncoding::Http).map_err(failure)?)
         .await
         .map_err(failure)

@@ -2,6 +2,7 @@
 
 use cosmos_sdk_proto::cosmos::tx::v1beta1::SimulateRequest;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::QuerySmartContractStateRequest;
+use folkmoot_chain::read_rule::ChainReader;
 use prost::Message;
 use tendermint_rpc::Order;
 use tendermint_rpc::client::Client;
@@ -13,6 +14,7 @@ use crate::common::{Draft, Net, execute};
 
 async fn public(net: &Net) -> HttpClient {
     let routes = net.handle.caller().expect("it runs").public_routes();
+    let routes = routes.layer(axum::Extension(ChainReader::unrestricted()));
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await;
     let listener = listener.expect("a free port");
     let url = format!("http://{}", listener.local_addr().expect("an address"));

@@ -83,7 +83,7 @@ pub fn main() -> ExitCode {
     let program = || {
         let code = run(std::env::args_os());
         private_texts::finish();
-        signing::closed_chain::finish();
+        signing::site_token::finish();
         code
     };
     runtime::on_large_stack(program).unwrap_or_else(|error| {
@@ -112,7 +112,7 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     };
     let command_line = argv::CommandLine::new(&program, &matches);
     signing::site_texts::start(&command_line);
-    signing::closed_chain::start(&command_line);
+    signing::site_token::start(&command_line);
     let arguments = if command_line.may_contain_names() {
         runtime::build().and_then(|runtime| runtime.block_on(command_line.resolve_names()))
     } else {

@@ -196,7 +196,7 @@ impl RelayerApi {
             };
             let response = request.send().await.map_err(failed)?;
             let status = response.status();
-            // A site with a closed chain takes the same token for its forms as for its node.
+            // A site takes the same token for its forms as for its node.
             if status == StatusCode::UNAUTHORIZED
                 && token.is_none()
                 && let Some(found) = token_for(&format!("{}/rpc", self.url)).await

@@ -127,7 +127,7 @@ impl Discovery {
             };
             // clap needs a `'static` default.
             let url: &'static str = url.map_or(NO_NODE, |url| url.clone().leak());
-            // The node of a closed chain has a password.
+            // A site's node has a password.
             let is_hidden = arg.is_hide_default_value_set() || url.contains('@');
             arg.default_value(url).hide_default_value(is_hidden)
         };

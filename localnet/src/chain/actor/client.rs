@@ -6,6 +6,7 @@ use std::sync::mpsc::Sender;
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
+use folkmoot_chain::read_rule::ChainReader;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tokio::sync::{broadcast, oneshot, watch};
@@ -29,6 +30,7 @@ pub struct ChainClient {
     pub(super) head: watch::Receiver<Head>,
     shared: Arc<Shared>,
     gas_cap: u64,
+    reader: ChainReader,
 }
 
 struct Shared {
@@ -64,6 +66,7 @@ impl ChainClient {
                 call_filter: RwLock::default(),
             }),
             gas_cap: u64::MAX,
+            reader: ChainReader::unrestricted(),
         }
     }
 
@@ -72,6 +75,14 @@ impl ChainClient {
     pub(crate) fn with_gas_cap(&self, gas_cap: u64) -> Self {
         Self {
             gas_cap,
+            ..self.clone()
+        }
+    }
+
+    /// Returns a client that gets only what `reader` may see.
+    pub(crate) fn with_reader(&self, reader: ChainReader) -> Self {
+        Self {
+            reader,
             ..self.clone()
         }
     }
@@ -222,6 +233,7 @@ impl ChainClient {
             .request(|reply| Command::Send {
                 prepared,
                 mode,
+                reader: self.reader.clone(),
                 reply,
             })
             .await??;
@@ -298,6 +310,10 @@ fn broadcast_response(hash: &[u8], mode: BroadcastMode, gas_wanted: u64, sent: T
 }
 
 impl Backend for ChainClient {
+    fn for_request(&self, _: &axum::http::Extensions) -> Option<Self> {
+        Some(self.clone())
+    }
+
     async fn call(&self, method: Method) -> Result<Value, RpcError> {
         match method {
             Method::BroadcastTxSync { tx: TxBytes(bytes) } => {
@@ -330,6 +346,7 @@ impl Backend for ChainClient {
                 let call = |reply| Command::Call {
                     method,
                     gas_cap,
+                    reader: self.reader.clone(),
                     reply,
                 };
                 let answer = self.request(call).await?;

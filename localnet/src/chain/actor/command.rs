@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use folkmoot_chain::read_rule::ChainReader;
 use serde_json::Value;
 use tokio::sync::oneshot;
 
@@ -45,6 +46,7 @@ pub enum Command {
     Send {
         prepared: Box<PreparedTx>,
         mode: BroadcastMode,
+        reader: ChainReader,
         reply: TxReply,
     },
     /// Looks up the account number and public key of each signer.
@@ -68,6 +70,7 @@ pub enum Command {
         method: Method,
         /// Lowers the gas limit of a simulation or a query.
         gas_cap: u64,
+        reader: ChainReader,
         reply: oneshot::Sender<Result<Value, RpcError>>,
     },
     /// Produces an empty block now, if the supervisor allows it.

@@ -19,6 +19,7 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
+use folkmoot_chain::read_rule::ChainReader;
 use serde_json::Value;
 use tokio::sync::oneshot;
 
@@ -209,8 +210,9 @@ impl Actor {
             Command::Send {
                 prepared,
                 mode,
+                reader,
                 reply,
-            } => self.broadcast(prepared, mode, reply),
+            } => self.broadcast(prepared, mode, &reader, reply),
             Command::LookUpSigners { signers, reply } => {
                 let signer_account = |signer: &String| self.parts.machine.signer_account(signer);
                 drop(reply.send(signers.iter().map(signer_account).collect()));
@@ -231,10 +233,11 @@ impl Actor {
             Command::Call {
                 method,
                 gas_cap,
+                reader,
                 reply,
             } => {
                 self.parts.machine.params.gas_cap = gas_cap;
-                let answer = self.call(method);
+                let answer = self.call(method, &reader);
                 self.outbox.hold(reply, answer);
             }
             Command::Tick { reply } => {
@@ -245,7 +248,19 @@ impl Actor {
         }
     }
 
-    fn broadcast(&mut self, prepared: Box<PreparedTx>, mode: BroadcastMode, reply: TxReply) {
+    fn broadcast(
+        &mut self,
+        prepared: Box<PreparedTx>,
+        mode: BroadcastMode,
+        reader: &ChainReader,
+        reply: TxReply,
+    ) {
+        let machine = &self.parts.machine;
+        let visibility = machine.visibility(reader);
+        if let Err(error) = query::restricted::check_fee(machine, &visibility, &prepared.tx) {
+            self.outbox.hold(reply, Ok(TxStatus::Rejected(error)));
+            return;
+        }
         if mode == BroadcastMode::Check {
             let PreparedTx {
                 tx,
@@ -268,7 +283,12 @@ impl Actor {
             return;
         }
         if self.parts.mode == BlockMode::PerTransaction {
-            let sent = self.include(&prepared);
+            let sent = match self.include(&prepared) {
+                TxStatus::Included(record) if mode == BroadcastMode::Commit => {
+                    TxStatus::Included(self.parts.machine.visibility(reader).record(record))
+                }
+                sent => sent,
+            };
             self.outbox.hold(reply, Ok(sent));
             return;
         }
@@ -281,7 +301,7 @@ impl Actor {
                 self.outbox.hold(reply, Ok(TxStatus::Rejected(error)));
                 return;
             }
-            Ok(_) if mode == BroadcastMode::Commit => Some(reply),
+            Ok(_) if mode == BroadcastMode::Commit && reader.rule().is_none() => Some(reply),
             Ok(gas) => {
                 self.outbox.hold(reply, Ok(TxStatus::InMempool(gas)));
                 None

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use axum::http::Extensions;
+use folkmoot_chain::read_rule::ChainReader;
 use serde_json::Value;
 use tokio::sync::{Semaphore, broadcast};
 
@@ -29,6 +31,14 @@ impl PublicClient {
 }
 
 impl Backend for PublicClient {
+    fn for_request(&self, extensions: &Extensions) -> Option<Self> {
+        let reader = extensions.get::<ChainReader>()?;
+        Some(Self {
+            client: self.client.with_reader(reader.clone()),
+            permit: Arc::clone(&self.permit),
+        })
+    }
+
     async fn call(&self, method: Method) -> Result<Value, RpcError> {
         let method = bounded(method)?;
         let permit = Arc::clone(&self.permit).acquire_owned().await;

@@ -3,12 +3,14 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use folkmoot_chain::read_rule::ChainReader;
 use serde_json::{Value, json};
 
 use super::Actor;
 use super::snapshot::Snapshot;
 use crate::chain::block::{Block, Hash};
 use crate::chain::error::{AbciError, Kind};
+use crate::chain::visibility::Visibility;
 use crate::chain::{query, render, search};
 use crate::rpc::{Count, Method, Number, Page, RpcError, page_size};
 
@@ -21,30 +23,43 @@ const MAX_METAS: u64 = 20;
 /// The most blocks or transactions that a search on a hosted chain reads without an index.
 const MAX_HOSTED_SCAN: usize = 2_000;
 
+fn answered_elsewhere(method: &Method) -> RpcError {
+    RpcError::invalid_request(format!("{method:?} is answered elsewhere"))
+}
+
 impl Actor {
-    /// Handles one RPC call.
-    pub(super) fn call(&mut self, method: Method) -> Result<Value, RpcError> {
+    /// Handles one RPC call, within what `reader` may see.
+    pub(super) fn call(&mut self, method: Method, reader: &ChainReader) -> Result<Value, RpcError> {
+        match method {
+            Method::AbciQuery {
+                path, data, height, ..
+            } => Ok(self.abci_query(reader, (&path.0, &data.0), height)),
+            method if method.is_dev_method() => self.call_dev_method(method),
+            method => self.read(method, &self.parts.machine.visibility(reader)),
+        }
+    }
+
+    fn read(&self, method: Method, visibility: &Visibility<'_>) -> Result<Value, RpcError> {
+        let shown = |height| Ok::<_, RpcError>(visibility.block(&*self.block_at(height)?));
+        let (ledger, scan_limit) = (&self.ledger, self.scan_limit());
         match method {
             Method::Health {} => Ok(json!({})),
             Method::Status {} => self.status(),
             Method::NetInfo {} => Ok(render::net_info()),
             Method::AbciInfo {} => self.abci_info(),
-            Method::AbciQuery {
-                path, data, height, ..
-            } => Ok(self.abci_query(&path.0, &data.0, height)),
-            Method::Tx { hash, .. } => self.tx(&hash.0),
+            Method::Tx { hash, .. } => self.tx(&hash.0, visibility),
             Method::TxSearch { query, page, .. } => {
-                search::transactions(&self.ledger, &query.0, &page, self.scan_limit())
+                search::transactions(ledger, visibility, &query.0, &page, scan_limit)
             }
             Method::BlockSearch { query, page } => {
-                search::blocks(&self.ledger, &query.0, &page, self.scan_limit())
+                search::blocks(ledger, visibility, &query.0, &page, scan_limit)
             }
-            Method::Block { height } => Ok(render::block(&*self.block_at(height)?)),
+            Method::Block { height } => Ok(render::block(&shown(height)?)),
             Method::BlockByHash { hash } => Ok(match self.with_hash(&hash.0) {
-                Some(block) => render::block(&block),
+                Some(block) => render::block(&visibility.block(&block)),
                 None => json!({"block_id": render::block_id(None), "block": null}),
             }),
-            Method::BlockResults { height } => Ok(render::block_results(&*self.block_at(height)?)),
+            Method::BlockResults { height } => Ok(render::block_results(&shown(height)?)),
             Method::Header { height } => {
                 Ok(json!({"header": render::header(&*self.block_at(height)?)}))
             }
@@ -55,7 +70,7 @@ impl Actor {
             Method::Blockchain {
                 min_height,
                 max_height,
-            } => self.blockchain(min_height, max_height),
+            } => self.blockchain(min_height, max_height, visibility),
             Method::Commit { height } => self.block_commit(height),
             Method::Validators { height, page } => self.validators(height, &page),
             Method::ConsensusParams { height } => {
@@ -65,9 +80,11 @@ impl Actor {
                 let first = self.block_at(Number(Some(1)))?;
                 Ok(render::genesis(&first, &self.parts.genesis))
             }
-            Method::UnconfirmedTxs { limit } => Ok(self.unconfirmed(page_size(limit))),
-            Method::NumUnconfirmedTxs {} => Ok(self.unconfirmed(0)),
-            other => self.call_dev_method(other),
+            Method::UnconfirmedTxs { limit } if visibility.reads_all() => {
+                Ok(self.unconfirmed(page_size(limit)))
+            }
+            Method::UnconfirmedTxs { .. } | Method::NumUnconfirmedTxs {} => Ok(self.unconfirmed(0)),
+            other => Err(answered_elsewhere(&other)),
         }
     }
 
@@ -99,10 +116,7 @@ impl Actor {
                 self.load(Path::new(&path))?;
                 self.position()
             }
-            other => {
-                let detail = format!("{other:?} is answered elsewhere");
-                Err(RpcError::invalid_request(detail))
-            }
+            other => Err(answered_elsewhere(&other)),
         }
     }
 
@@ -160,7 +174,7 @@ impl Actor {
         }))
     }
 
-    fn abci_query(&mut self, path: &str, data: &[u8], height: Number) -> Value {
+    fn abci_query(&mut self, reader: &ChainReader, query: (&str, &[u8]), height: Number) -> Value {
         let latest = self.ledger.height();
         let result = match height.0 {
             Some(asked) if asked < 0 => {
@@ -178,7 +192,7 @@ impl Actor {
                 );
                 Err(AbciError::new(Kind::InvalidRequest, detail))
             }
-            _ => query::answer(&mut self.parts.machine, &self.ledger, path, data),
+            _ => query::restricted::answer(&mut self.parts.machine, &self.ledger, reader, query),
         };
         render::query(latest, &[], &result)
     }
@@ -197,7 +211,7 @@ impl Actor {
         Ok(render::validators(height))
     }
 
-    fn tx(&self, hash: &[u8]) -> Result<Value, RpcError> {
+    fn tx(&self, hash: &[u8], visibility: &Visibility<'_>) -> Result<Value, RpcError> {
         if hash.is_empty() {
             return Err(RpcError::internal("transaction hash cannot be empty"));
         }
@@ -205,7 +219,7 @@ impl Actor {
             .ok()
             .and_then(|hash| self.ledger.tx(&hash));
         match found {
-            Some(record) => Ok(render::tx(&record)),
+            Some(record) => Ok(render::tx(&visibility.record(record))),
             None => {
                 let detail = format!("tx ({}) not found", render::hash(hash));
                 Err(RpcError::internal(detail))
@@ -213,7 +227,12 @@ impl Actor {
         }
     }
 
-    fn blockchain(&self, min: Number, max: Number) -> Result<Value, RpcError> {
+    fn blockchain(
+        &self,
+        min: Number,
+        max: Number,
+        visibility: &Visibility<'_>,
+    ) -> Result<Value, RpcError> {
         let top = self.ledger.height();
         let bound = |asked: Number| {
             let asked = u64::try_from(asked.0.unwrap_or_default());
@@ -229,7 +248,9 @@ impl Actor {
         let blocks = (min..=max)
             .rev()
             .filter_map(|height| self.ledger.block(height));
-        let metas: Value = blocks.map(|block| render::meta(&block)).collect();
+        let metas: Value = blocks
+            .map(|block| render::meta(&visibility.block(&block)))
+            .collect();
         Ok(json!({"last_height": top.to_string(), "block_metas": metas}))
     }
 

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use super::database::Database;
-use crate::chain::block::{Block, Executed, Hash, TxRecord};
+use crate::chain::block::{Block, Executed, Hash, TxRecord, results_hash};
 
 /// The most idle blocks in one row. Reading one of them hashes all of them.
 const MAX_IDLE: usize = 127;
@@ -245,14 +245,17 @@ impl Ledger {
             let read = |row: &Row<'_>| {
                 let height = row.get::<_, i64>("height")?.unsigned_abs();
                 let header: Header = decode(row, "header")?;
+                let txs = txs(db, Position::bounds(&(height..=height)))?;
+                let results_hash = results_hash(txs.iter().map(|tx| &tx.result));
                 let block = Arc::new(Block {
                     chain_id: self.chain_id.clone(),
                     height,
                     nanos: header.nanos,
-                    txs: txs(db, Position::bounds(&(height..=height)))?,
+                    txs,
                     last_hash: header.last_hash,
                     last_app_hash: header.last_app_hash,
                     last_results_hash: header.last_results_hash,
+                    results_hash,
                     app_hash: header.app_hash,
                     hash: row.get("hash")?,
                 });

@@ -11,7 +11,8 @@ use tokio::sync::broadcast;
 use super::chain_file::Grant;
 use super::checkpoint::{self, Checkpoint, Versions, state_hash};
 use super::database::{Database, FileError};
-use super::export::{ExportedTx, FORMAT, Line, Start};
+use super::export::{FORMAT, Line, ListedTx, PARTIAL_FORMAT, Start};
+use super::hash_check;
 use crate::chain::actor::Actor;
 use crate::chain::actor::outbox::Outbox;
 use crate::chain::actor::start::{self, STACK_SIZE};
@@ -54,8 +55,11 @@ pub struct Replay {
     pub operators: Vec<String>,
     /// The height of the last block.
     pub height: u64,
-    /// How many transactions were executed.
+    /// How many transactions the blocks have.
     pub transactions: u64,
+    /// Set for a partial export, to the number of transactions that it has only as hashes. Nothing was executed then: only
+    /// the block hashes were computed.
+    pub hidden_transactions: Option<u64>,
     /// The requested blocks, as the replay computed them.
     pub blocks: BTreeMap<u64, ReplayedBlock>,
     /// The contracts' versions at genesis, by name.
@@ -69,13 +73,27 @@ pub struct Replay {
 pub struct ReplayedBlock {
     /// Covers this block and all before it.
     pub hash: Hash,
-    /// The events of all its transactions.
+    /// The events of all its transactions. Empty for a partial export.
     pub events: Vec<Event>,
+    /// In a partial export, the calls in the successful transactions that it shows.
+    pub calls: Vec<Call>,
+    /// In a partial export, the hashes of the other transactions.
+    pub hidden: Vec<Hash>,
+}
+
+/// A transaction's message to a contract.
+#[derive(Debug, Clone)]
+pub struct Call {
+    /// The contract's address.
+    pub contract: String,
+    /// JSON, as it was sent.
+    pub message: Vec<u8>,
 }
 
 /// Executes every transaction of an export again, and returns the blocks at `heights`.
 ///
 /// Each block runs with the contracts of the release that made it. The state is compared at every upgrade and at the end.
+/// A partial export can't be executed: see [`Replay::hidden_transactions`].
 pub fn replay(
     export: impl Read + Send,
     releases: &[Vec<NativeCode>],
@@ -110,7 +128,7 @@ fn has_versions(codes: &[NativeCode], versions: &Versions) -> bool {
     })
 }
 
-fn malformed(reason: impl ToString) -> ReplayError {
+pub(super) fn malformed(reason: impl ToString) -> ReplayError {
     ReplayError::Malformed(reason.to_string())
 }
 
@@ -128,6 +146,9 @@ fn run(
     let Line::Start(start) = next()? else {
         return Err(malformed("its first line is not a header"));
     };
+    if start.format == PARTIAL_FORMAT {
+        return hash_check::check(start, next, heights);
+    }
     let mut replayer = Replayer::new(start, releases, heights)?;
     loop {
         match next()? {
@@ -227,7 +248,7 @@ impl<'a> Replayer<'a> {
         })
     }
 
-    fn block(&mut self, nanos: u64, txs: Vec<ExportedTx>) -> Result<(), ReplayError> {
+    fn block(&mut self, nanos: u64, txs: Vec<ListedTx>) -> Result<(), ReplayError> {
         let height = self.found.height + 1;
         let diverged = |reason: String| ReplayError::Diverged { height, reason };
         if self.last.as_ref().is_some_and(|last| nanos < last.nanos) {
@@ -246,10 +267,13 @@ impl<'a> Replayer<'a> {
         let block = Block::after(self.last.as_ref(), &self.found.chain_id, nanos, executed);
         if self.heights.contains(&height) {
             let events = block.txs.iter().flat_map(|tx| tx.result.events.clone());
-            let (hash, events) = (block.hash, events.collect());
-            self.found
-                .blocks
-                .insert(height, ReplayedBlock { hash, events });
+            let replayed = ReplayedBlock {
+                hash: block.hash,
+                events: events.collect(),
+                calls: Vec::new(),
+                hidden: Vec::new(),
+            };
+            self.found.blocks.insert(height, replayed);
         }
         self.last = Some(block);
         while let Some(checkpoint) = self.upgrades.pop_front_if(|next| next.height == height) {
@@ -288,7 +312,10 @@ impl<'a> Replayer<'a> {
         Ok(())
     }
 
-    fn execute(&mut self, index: u32, claimed: ExportedTx) -> Result<Executed, String> {
+    fn execute(&mut self, index: u32, claimed: ListedTx) -> Result<Executed, String> {
+        let ListedTx::Whole(claimed) = claimed else {
+            return Err(format!("transaction {index} is only a hash"));
+        };
         let refused = |error| format!("transaction {index} is invalid: {error}");
         let tx = tx::decode(claimed.bytes.into(), &self.found.prefix).map_err(refused)?;
         let machine = &mut self.actor.parts.machine;

@@ -6,6 +6,7 @@ mod feegrant;
 mod grpc;
 mod node;
 mod pagination;
+pub mod restricted;
 mod tx;
 mod wasm;
 

@@ -1,5 +1,7 @@
 //! The `cosmos.tx` service: simulation, and lookup by hash.
 
+use std::sync::Arc;
+
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::abci::v1beta1::{GasInfo, Result as SdkResult, TxResponse};
 use cosmos_sdk_proto::cosmos::tx::v1beta1::{
@@ -16,7 +18,8 @@ use crate::chain::error::{AbciError, Kind};
 use crate::chain::gas::MAX_TX;
 use crate::chain::machine::{Machine, TxResult};
 use crate::chain::persistence::ledger::Ledger;
-use crate::chain::{render, tx};
+use crate::chain::render;
+use crate::chain::tx::{self, DecodedTx};
 use crate::rpc::Hex;
 
 pub fn answer(
@@ -26,27 +29,34 @@ pub fn answer(
     data: &[u8],
 ) -> Result<Vec<u8>, AbciError> {
     match name {
-        "Simulate" => simulate(machine, request(data)?),
-        "GetTx" => by_hash(ledger, &request(data)?),
+        "Simulate" => {
+            let decoded = decode(machine, request(data)?)?;
+            respond(&run(machine, &decoded)?)
+        }
+        "GetTx" => by_hash(ledger, &request(data)?, |record| record),
         _ => Err(unknown()),
     }
 }
 
-fn simulate(machine: &mut Machine, req: SimulateRequest) -> Result<Vec<u8>, AbciError> {
+fn failed(log: &str, gas: u64) -> AbciError {
+    let detail = format!("{log} with gas used: '{gas}'");
+    status("Unknown", Kind::UnknownRequest, detail)
+}
+
+pub(super) fn decode(machine: &Machine, req: SimulateRequest) -> Result<DecodedTx, AbciError> {
     let bytes = simulated_bytes(req);
     if bytes.is_empty() {
         let detail = "empty txBytes is not allowed";
         return Err(status("InvalidArgument", Kind::InvalidRequest, detail));
     }
-    let failed = |log: &str, gas: u64| {
-        let detail = format!("{log} with gas used: '{gas}'");
-        status("Unknown", Kind::UnknownRequest, detail)
-    };
-    let decoded =
-        tx::decode(bytes, &machine.params.prefix).map_err(|error| failed(error.log(), 0))?;
-    let result = machine
-        .simulate(&decoded)
-        .map_err(|error| failed(error.log(), 0))?;
+    tx::decode(bytes, &machine.params.prefix).map_err(|error| failed(error.log(), 0))
+}
+
+pub(super) fn run(machine: &mut Machine, tx: &DecodedTx) -> Result<TxResult, AbciError> {
+    machine.simulate(tx).map_err(|error| failed(error.log(), 0))
+}
+
+pub(super) fn respond(result: &TxResult) -> Result<Vec<u8>, AbciError> {
     if result.code != 0 {
         return Err(failed(&result.log, result.gas_used));
     }
@@ -55,7 +65,7 @@ fn simulate(machine: &mut Machine, req: SimulateRequest) -> Result<Vec<u8>, Abci
             gas_wanted: MAX_TX,
             gas_used: result.gas_used,
         }),
-        result: Some(sdk_result(&result)),
+        result: Some(sdk_result(result)),
     }
     .encode_to_vec())
 }
@@ -108,7 +118,12 @@ fn convert_all<T: Message + Default>(events: &[ProtoEvent]) -> Vec<T> {
     each.collect()
 }
 
-fn by_hash(ledger: &Ledger, req: &GetTxRequest) -> Result<Vec<u8>, AbciError> {
+/// `shown` returns the transaction as the caller may see it.
+pub(super) fn by_hash(
+    ledger: &Ledger,
+    req: &GetTxRequest,
+    shown: impl FnOnce(Arc<TxRecord>) -> Arc<TxRecord>,
+) -> Result<Vec<u8>, AbciError> {
     if req.hash.is_empty() {
         let detail = "tx hash cannot be empty";
         return Err(status("InvalidArgument", Kind::InvalidRequest, detail));
@@ -116,7 +131,7 @@ fn by_hash(ledger: &Ledger, req: &GetTxRequest) -> Result<Vec<u8>, AbciError> {
     let bytes = Hex::try_from(Value::from(req.hash.as_str()))
         .map_err(|error| AbciError::new(Kind::InvalidRequest, error))?;
     let found = bytes.0.try_into().ok().and_then(|hash| ledger.tx(&hash));
-    let Some(record) = found else {
+    let Some(record) = found.map(shown) else {
         let detail = format!("tx not found: {}", req.hash);
         return Err(status("NotFound", Kind::KeyNotFound, detail));
     };

@@ -66,11 +66,20 @@ pub fn tx(record: &TxRecord) -> Value {
     with_field(fields, "tx_result", tx_result(&record.result))
 }
 
+/// A client can't compute the hash of a hidden transaction, which has no bytes.
+fn result_in_block(record: &TxRecord) -> Value {
+    let result = tx_result(&record.result);
+    if record.bytes.is_empty() {
+        return with_field(result, "hidden_tx", hash(&record.hash).into());
+    }
+    result
+}
+
 /// The result of `block_results`.
 pub fn block_results(block: &Block) -> Value {
     let results = match block.txs.as_slice() {
         [] => Value::Null,
-        txs => txs.iter().map(|tx| tx_result(&tx.result)).collect(),
+        txs => txs.iter().map(|tx| result_in_block(tx)).collect(),
     };
     let fields = json!({
         "height": block.height.to_string(),

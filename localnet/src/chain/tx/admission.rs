@@ -39,6 +39,10 @@ impl Admission {
         }
     }
 
+    pub fn is_operator(&self, address: &str) -> bool {
+        self.operators.iter().any(|operator| operator == address)
+    }
+
     pub fn check(&self, tx: &DecodedTx, now: i64) -> Result<(), AbciError> {
         let Some(sender) = self.limited_sender(tx) else {
             return Ok(());
@@ -91,7 +95,7 @@ impl Admission {
     /// The first signer who is not an operator.
     fn limited_sender<'t>(&self, tx: &'t DecodedTx) -> Option<&'t str> {
         let mut signers = tx.signers.iter();
-        let limited = signers.find(|signer| !self.operators.contains(signer));
+        let limited = signers.find(|signer| !self.is_operator(signer));
         limited.map(String::as_str)
     }
 }

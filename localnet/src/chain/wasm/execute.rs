@@ -35,6 +35,9 @@ impl Keeper {
                 funds,
             } => {
                 let to = self.parse_address("contract", &contract_addr)?;
+                if let Some(called) = self.called.borrow_mut().as_mut() {
+                    called.push(to.to_string());
+                }
                 self.execute(ctx, storage, (sender, &to), msg, funds, &mut events)?
             }
             WasmMsg::Migrate {

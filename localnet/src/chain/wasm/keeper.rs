@@ -33,6 +33,8 @@ pub(crate) struct Keeper {
     pub(super) depth: Cell<u32>,
     pub(super) query_depth: Cell<u32>,
     pub(super) last_query_error: RefCell<Option<AbciError>>,
+    /// While it is set, it collects the contracts that are executed.
+    pub(crate) called: RefCell<Option<Vec<String>>>,
 }
 
 impl Keeper {
@@ -51,6 +53,7 @@ impl Keeper {
             depth: Cell::new(0),
             query_depth: Cell::new(0),
             last_query_error: RefCell::new(None),
+            called: RefCell::new(None),
         }
     }
 

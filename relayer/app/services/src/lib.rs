@@ -25,10 +25,10 @@ mod sites;
 pub use base::context::{Caller, Context};
 pub use base::error::Error;
 pub use base::{
-    addresses, api_tokens, backups, caches, committees, database, devices, file_store, group_names,
-    health, last_refresh, mail, member_names, membership, paging, paths, permissions,
-    proposal_content, query, register, restore_code, restores, restrictions, secret, sessions,
-    site_names,
+    addresses, api_tokens, backups, caches, chain_access, committees, database, devices,
+    file_store, group_names, health, last_refresh, mail, member_names, membership, paging, paths,
+    permissions, proposal_content, query, register, restore_code, restores, restrictions, secret,
+    sessions, site_names,
 };
 pub use books::account_lines::dues_cache;
 pub use books::history::cache as ledger_cache;

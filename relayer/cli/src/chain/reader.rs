@@ -212,6 +212,12 @@ impl<'a> Reader<'a> {
     }
 }
 
+/// Whether a site has a contract at the address, and doesn't let the user read it. It then withholds the label too.
+pub async fn is_hidden(client: &Client, address: &str) -> bool {
+    let info = client.contract_info(address).await;
+    info.is_ok_and(|info| info.is_some_and(|info| info.label.is_empty()))
+}
+
 /// Whether a proposal can still change. A mirror can until its result is rolled up or it is superseded.
 fn is_live(view: &ProposalView) -> bool {
     match view.origin {

@@ -282,7 +282,7 @@ async fn claim(
     let on_site = ActingArgs::through(page.to_owned(), sign);
     let session = if from.is_none() && wallet.is_none() {
         match Session::acting(&on_site).await {
-            // A closed chain answers only once the key has joined.
+            // The link is enough for a newcomer who has named no node.
             Err(CliError::Chain(ChainError::NoNode { .. })) if !sign.dry_run => {
                 return claim_without_node(page, &key, published, &on_site).await;
             }

@@ -5,7 +5,7 @@ use folkmoot_api::action::Action;
 use folkmoot_rules::Seconds;
 
 use crate::args::ActingArgs;
-use crate::chain::reader::Reader;
+use crate::chain::reader::{Reader, is_hidden};
 use crate::chain::session::Session;
 use crate::commands::propose;
 use crate::{CliError, Output, display, parse};
@@ -34,10 +34,15 @@ pub struct JoinArgs {
 
 pub async fn run(args: JoinArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
-    let parent = Reader::new(&session.client, &args.parent).group().await?;
+    let name = match Reader::new(&session.client, &args.parent).group().await {
+        Ok(parent) => parent.name,
+        // A members-only group shows its name only to the groups that it has invited.
+        Err(_) if is_hidden(&session.client, &args.parent).await => args.parent.clone(),
+        Err(error) => return Err(error),
+    };
     let title = args
         .title
-        .unwrap_or_else(|| format!("Join {}", display::line(&parent.name)));
+        .unwrap_or_else(|| format!("Join {}", display::line(&name)));
     let join = Action::Join {
         group: args.parent,
         lead_time: args.lead_time,

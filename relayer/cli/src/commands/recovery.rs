@@ -263,6 +263,7 @@ async fn new_code(own: OwnSeat) -> Result<Status, CliError> {
 
 async fn enter_code(args: EnterCode) -> Result<Status, CliError> {
     let code = printed_code::read(args.code_file.as_deref())?;
+    crate::signing::site_token::use_code(&code);
     let (session, group) = (Session::acting(&args.own.sign).await?, &args.own.group);
     let (seat, sent) =
         printed_code::recover(&session, group, &code, args.seat, args.wallet).await?;

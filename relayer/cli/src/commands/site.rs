@@ -2,7 +2,6 @@
 
 mod address;
 mod clock;
-mod close_chain;
 mod founder;
 pub(super) mod founder_link;
 mod genesis;
@@ -50,9 +49,6 @@ enum Command {
     Group(group::GroupArgs),
     Links(links::LinksArgs),
     Mail(mail::MailArgs),
-    /// Let only members and the host read the chain, on every interface. Public groups are then hidden from strangers too
-    #[command(after_help = "Example:\n  folkmoot site close-chain")]
-    CloseChain(HomeArgs),
     /// Issue coins to a group's treasury. Members can see that they came from the operator
     #[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
     Issue {
@@ -70,7 +66,7 @@ enum Command {
         #[command(flatten)]
         home: HomeArgs,
     },
-    /// Export the chain for `folkmoot verify`. Members can download the same file at /chain/export
+    /// Export the whole chain for `folkmoot verify`. Members can download their part of it at /chain/export
     #[command(after_help = "Example:\n  folkmoot site export chain.jsonl.gz")]
     Export {
         /// The file to create
@@ -92,7 +88,6 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
         Command::FounderLink(args) => founder_link::run(args, output).await,
         Command::Founder(args) => founder::run(args, output).await,
         Command::Group(args) => group::run(args, output).await,
-        Command::CloseChain(home) => close_chain::run(&home, output).await,
         Command::Links(args) => links::run(args, output).await,
         Command::Mail(args) => mail::run(args, output).await,
         Command::Issue {

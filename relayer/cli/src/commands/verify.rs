@@ -37,7 +37,7 @@ pub struct VerifyArgs {
     /// The files to check
     #[arg(required_unless_present_any = ["chain", "group"], value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// Replay this export of a site's chain, and check receipts against it
+    /// Check this export of a site's chain, and receipts against it. It is replayed unless it leaves out some groups
     #[arg(long, value_name = "FILE")]
     chain: Option<PathBuf>,
     /// The group account that must have signed each record, result and audit trail

@@ -19,6 +19,7 @@ const PREFIX_BYTES: usize = 5;
 /// A passkey's signature must name an origin, but the contract accepts any.
 const ORIGIN: &str = "folkmoot:recovery-code";
 
+#[derive(Clone)]
 pub struct RecoveryCode(SigningKey);
 
 impl RecoveryCode {
@@ -80,10 +81,14 @@ impl RecoveryCode {
 
     /// Signs a text as a passkey would.
     pub fn sign(&self, text: &str) -> Result<WalletSignature, CliError> {
-        let assertion = Assertion::new(ORIGIN, text);
-        let answer = assertion.answer(&self.0.sign(&assertion.message()));
-        normalize_text_signature(&self.wallet(), &answer, text)
+        normalize_text_signature(&self.wallet(), &self.answer(ORIGIN, text), text)
             .map_err(|error| CliError::other("the recovery code can't sign", error))
+    }
+
+    /// Returns the response of a passkey that signs a text at `origin`.
+    pub fn answer(&self, origin: &str, text: &str) -> serde_json::Value {
+        let assertion = Assertion::new(origin, text);
+        assertion.answer(&self.0.sign(&assertion.message()))
     }
 
     fn public_key(&self) -> Vec<u8> {

@@ -6,6 +6,7 @@ use std::time::Duration;
 use folkmoot_site::OPERATOR_KEY;
 use tokio::runtime::Runtime;
 
+use super::recovery_code::RecoveryCode;
 use super::web_app::{WebApp, script_token};
 use crate::CliError;
 use crate::args::{HomeArgs, KeyCache, KeystoreArgs, SignerArgs};
@@ -29,6 +30,7 @@ enum Credential {
         signer: Box<SignerArgs>,
         prefix: String,
     },
+    RecoveryCode(Box<RecoveryCode>),
     /// The command line names a viewer who isn't one of the user's keys.
     Nobody,
 }
@@ -80,6 +82,10 @@ impl SiteLogin {
         }
     }
 
+    pub fn use_code(&mut self, code: &RecoveryCode) {
+        self.credential = Credential::RecoveryCode(Box::new(code.clone()));
+    }
+
     pub const fn has_token(&self) -> bool {
         matches!(self.credential, Credential::Token(_))
     }
@@ -105,6 +111,7 @@ impl SiteLogin {
         match &self.credential {
             Credential::Token(token) => WebApp::with_token(address, token.clone()),
             Credential::Key { signer, prefix } => WebApp::sign_in(address, signer, prefix).await,
+            Credential::RecoveryCode(code) => WebApp::sign_in_with_code(address, code).await,
             Credential::Nobody => Err(CliError::refused(
                 "to sign in, --as must name one of your keys",
             )),

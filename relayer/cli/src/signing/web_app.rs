@@ -9,6 +9,7 @@ use folkmoot_protocol::site_api::{Done, Route, RouteInfo};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use super::recovery_code::RecoveryCode;
 use super::site_client::SiteClient;
 use super::text_signer::TextSigner;
 use crate::args::{ActingArgs, ChainArgs, SignerArgs};
@@ -157,6 +158,25 @@ impl WebApp {
             site,
             key: Some(key),
             credential,
+        })
+    }
+
+    /// Signs in as a recovery code, which may read the seat that it belongs to.
+    pub async fn sign_in_with_code(address: &str, code: &RecoveryCode) -> Result<Self, CliError> {
+        let site = SiteClient::new(address)?;
+        let wallet = code.wallet().key().to_owned();
+        let request = ChallengeRequest { wallet };
+        let form = site.call(None, &CHALLENGE, &[], &request).await?;
+        check_challenge(&form.text, Some(&site.origin))?;
+        let signed = SignedChallenge {
+            signature: code.answer(&site.origin, &form.text),
+            challenge: form.challenge,
+        };
+        let session = site.call(None, &SIGN_IN, &[], &signed).await?;
+        Ok(Self {
+            site,
+            key: None,
+            credential: Credential::Session(session.token),
         })
     }
 

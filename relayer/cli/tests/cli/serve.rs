@@ -2,7 +2,6 @@
 
 pub mod address;
 mod clock;
-mod closed_chain;
 pub mod computer;
 mod crashes;
 mod founders;
@@ -13,6 +12,7 @@ mod mail;
 mod new_server;
 mod offsite;
 mod outages;
+mod readers;
 mod separate_relayer;
 pub mod site;
 #[cfg(all(target_os = "linux", target_env = "gnu"))]

@@ -248,7 +248,7 @@ impl ChainError {
                 " (if this is a Folkmoot site, its node is at its address followed by /rpc)"
             }
             StatusCode::UNAUTHORIZED => {
-                " (if this is a Folkmoot site with a closed chain, write a member's current token as the URL's password)"
+                " (if this is a Folkmoot site, a members-only group needs a member's current token as the URL's password)"
             }
             _ => "",
         };

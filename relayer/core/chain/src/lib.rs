@@ -16,6 +16,7 @@ pub mod in_process;
 pub mod keystore;
 mod node;
 mod node_url;
+pub mod read_rule;
 mod rpc;
 mod signer;
 mod text;

@@ -71,7 +71,7 @@ impl Context {
 
     /// Whether a group is followed. That begins as soon as an account signs for it, although the status shows it only
     /// after the scheduler's next round.
-    pub(crate) fn follows(&self, group: &str) -> bool {
+    pub fn follows(&self, group: &str) -> bool {
         if self.pulse.follows(group) {
             return true;
         }

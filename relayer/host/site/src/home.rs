@@ -27,7 +27,7 @@ pub struct Running {
     pub api: String,
     /// Health checks and metrics.
     pub admin: String,
-    /// The chain's RPC on loopback, which has no rate limit. For a closed chain, it includes a password.
+    /// The chain's RPC on loopback, which has no rate limit. It includes a password.
     pub node: String,
     /// The account that submits votes for the site's groups.
     pub relayer_account: String,

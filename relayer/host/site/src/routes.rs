@@ -7,10 +7,11 @@ use std::time::Duration;
 
 use axum::Router;
 use axum::body::Body;
-use axum::extract::State;
+use axum::extract::{Extension, State};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
+use folkmoot_chain::read_rule::ChainReader;
 use folkmoot_localnet::{Caller, ChainFile};
 use tokio::runtime::Handle;
 use tokio::sync::{Semaphore, mpsc};
@@ -30,7 +31,10 @@ pub(crate) fn routes(chain: &Caller, chain_file: PathBuf) -> Router {
         .nest_service("/rpc", chain.public_routes())
 }
 
-async fn export(State((path, exports)): State<(PathBuf, Arc<Semaphore>)>) -> Response {
+async fn export(
+    State((path, exports)): State<(PathBuf, Arc<Semaphore>)>,
+    Extension(reader): Extension<ChainReader>,
+) -> Response {
     let Ok(permit) = exports.try_acquire_owned() else {
         let busy = "Somebody else is downloading the chain. Try again in a minute.\n";
         let retry = [(header::RETRY_AFTER, "60")];
@@ -43,7 +47,7 @@ async fn export(State((path, exports)): State<(PathBuf, Arc<Semaphore>)>) -> Res
     };
     tokio::task::spawn_blocking(move || {
         let writer = BufWriter::with_capacity(CHUNK_BYTES, download);
-        let exported = ChainFile::open(&path).and_then(|file| file.export(writer));
+        let exported = ChainFile::open(&path).and_then(|file| file.export_for(&reader, writer));
         drop(permit);
         if let Err(error) = exported {
             tracing::warn!(%error, "a download of the chain was not completed");

@@ -59,12 +59,6 @@ impl SiteHost {
             return false;
         };
 
-        // Opening a closed chain takes a restart.
-        if saved.is_chain_closed() && !current.is_chain_closed() {
-            current.closed_chain = Some(true);
-            self.changed.notify_one();
-        }
-
         // An address that was mistyped by hand must not stop the running site.
         let is_usable = saved
             .public_url

@@ -107,8 +107,6 @@ struct Parts {
     /// The groups that the running relayer works for or leaves alone.
     known_groups: BTreeSet<String>,
     chain: Handle,
-    /// Protects the loopback node while the chain is closed.
-    node_password: String,
     _lock: File,
 }
 
@@ -136,7 +134,7 @@ impl Site {
         }
         crate::reserve::adjust(&layout);
         Box::pin(check_before_start(&layout)).await?;
-        let settings = options.settings(&home)?;
+        let mut settings = options.settings(&home)?;
         let config = settings.relayer_config(&home, NO_NODE_YET)?;
         let daily_backups = config.pages.as_ref().map_or(0, |pages| pages.daily_backups);
         let keys = Keys::open(&home, &config)?;
@@ -148,6 +146,8 @@ impl Site {
         .await?;
         let clock = options.clock(&home, clock);
         let chain = start_chain(&home, &settings, &keys, contracts, &clock).await?;
+        let client = Client::connect(&chain.rpc_url()).await?;
+        settings.convert_closed_chain(&client).await?;
         settings.write(&home)?;
 
         let chain_file = home.chain_file();
@@ -168,7 +168,7 @@ impl Site {
             host,
             backups: BackupService::new(layout.clone(), daily_backups, keys.passphrase.clone()),
             keys,
-            client: Client::connect(&chain.rpc_url()).await?,
+            client,
             listen,
             admin_listen: match options.admin_listen {
                 Some(address) => address,
@@ -178,7 +178,6 @@ impl Site {
             },
             known_groups: BTreeSet::new(),
             chain,
-            node_password: crate::random_hex(24),
             _lock: lock,
         };
         let checks = parts.hosting.checks().clone();
@@ -259,12 +258,6 @@ impl Site {
 impl Parts {
     async fn start_relayer(&mut self) -> Result<(Relay, Running, Option<SetupLink>), SiteError> {
         let (home, settings) = (self.host.home.clone(), self.host.settings().clone());
-        if settings.is_chain_closed() {
-            // Other users of this computer, and pages in its browsers, can reach the loopback port too.
-            self.chain.require_password(&self.node_password);
-            self.chain.serve_in_process();
-            self.client = Client::connect(&self.chain.rpc_url()).await?;
-        }
         let config = Config {
             listen: self.listen,
             admin_listen: self.admin_listen,
@@ -352,6 +345,8 @@ pub(crate) fn chain_setup(
 ) -> folkmoot_localnet::Config {
     folkmoot_localnet::Config {
         chain_id: settings.chain_id.clone(),
+        // Other users of this computer, and pages in its browsers, can reach the loopback port too.
+        password: Some(crate::random_hex(24)),
         accounts: 0,
         codes: vec![contracts.group.clone()],
         state: Some(home.chain_file()),

@@ -1,5 +1,6 @@
 //! What a site remembers about itself, and the relayer configuration that follows from it.
 
+use folkmoot_chain::Client;
 use folkmoot_daemon::config::Config;
 use folkmoot_input::document::{self, Format};
 use folkmoot_localnet::{ChainFile, FileError};
@@ -50,9 +51,10 @@ pub struct Settings {
     pub commons: Option<String>,
     /// How many daily backups to keep. It overrides the relayer's setting.
     pub daily_backups: Option<usize>,
-    /// Whether the chain's data needs a member's or the host's credential. Only `Some(false)` opens a closed
-    /// chain, so that an older copy of the file doesn't.
-    pub closed_chain: Option<bool>,
+    /// Releases up to 0.1.4 could close the whole chain to strangers. The next start replaces this with `closed_groups`.
+    pub(crate) closed_chain: Option<bool>,
+    /// The groups of a chain that was closed. They are members-only, even with a database from before that.
+    pub(crate) closed_groups: Option<Vec<String>>,
     /// The first block of the network that the site has moved to. While it is set, the site does not start.
     pub moved_at_height: Option<u64>,
 }
@@ -65,8 +67,15 @@ impl Settings {
         parse_toml(&text).map_err(SiteError::file(&path))
     }
 
-    pub(crate) fn is_chain_closed(&self) -> bool {
-        self.closed_chain == Some(true)
+    /// Replaces `closed_chain` with the groups that it hides.
+    pub(crate) async fn convert_closed_chain(&mut self, chain: &Client) -> Result<(), SiteError> {
+        match self.closed_chain.take() {
+            Some(true) => self.closed_groups = Some(folkmoot_founding::all_groups(chain).await?),
+            // The inspection of the files takes a missing key for a copy from before the chain was closed.
+            Some(false) if self.closed_groups.is_none() => self.closed_groups = Some(Vec::new()),
+            Some(false) | None => {}
+        }
+        Ok(())
     }
 
     /// Reads the settings of a site that still runs its own chain.

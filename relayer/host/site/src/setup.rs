@@ -148,16 +148,8 @@ impl Host for SiteHost {
         self.operators.iter().any(|operator| operator == address)
     }
 
-    fn is_chain_closed(&self) -> bool {
-        self.settings().is_chain_closed()
-    }
-
-    /// The public interfaces close at once. The relayer then restarts, with a password for the loopback node.
-    fn close_chain(&self) -> Result<(), String> {
-        self.restart_with(|settings| {
-            settings.closed_chain = Some(true);
-            Ok(())
-        })
+    fn closed_groups(&self) -> Vec<String> {
+        self.settings().closed_groups.clone().unwrap_or_default()
     }
 
     fn filter_submissions(

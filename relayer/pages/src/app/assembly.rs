@@ -9,7 +9,7 @@ use folkmoot_mail::{Mail, Mailer, Outbox, health};
 use folkmoot_services::caches::Caches;
 use folkmoot_services::health::Checks;
 use folkmoot_services::invitations::forget_unclaimed;
-use folkmoot_services::migrations::GroupMigrations;
+use folkmoot_services::migrations::{GroupMigrations, close_groups};
 use folkmoot_services::register::{AllowanceReasons, Registers, unsigned};
 use folkmoot_services::remote::{Copies, Exchange};
 use folkmoot_services::sessions::MemberCredentials;
@@ -121,6 +121,19 @@ impl Pages {
     pub async fn migrations(&self) -> Result<GroupMigrations, DatabaseError> {
         let loaded = GroupMigrations::load(&self.0.db, &self.0.registers).await;
         loaded.map_err(DatabaseError::at(self.0.db.source()))
+    }
+
+    /// Makes the groups of a chain that an earlier release had closed members-only.
+    ///
+    /// # Errors
+    /// The database can't be written.
+    pub async fn close_groups(&self, groups: &[String]) -> Result<(), DatabaseError> {
+        let db = &self.0.db;
+        let closed = async {
+            close_groups(db, groups).await?;
+            self.0.registers.refresh(db).await
+        };
+        closed.await.map_err(DatabaseError::at(db.source()))
     }
 
     /// Returns when the site's own chain was last restored from a backup, in Unix seconds.

@@ -280,7 +280,6 @@ fn host_routes() -> Router<Pages> {
     use crate::host_page;
     Router::new()
         .route(paths::HOST, page!(host_page::show, await))
-        .route("/host/close-chain", page!(host_page::close_chain, await))
         .route(
             host_page::federation::PATH,
             page!(host_page::federation::show, await),

@@ -5,7 +5,7 @@ use folkmoot_api::ballot_box::Request;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
 use folkmoot_journal::{Group, Model, Step};
-use folkmoot_protocol::intake::{Receipt, ReceiptState};
+use folkmoot_protocol::intake::{Problem, Receipt, ReceiptState};
 use folkmoot_rules::SeatId;
 use folkmoot_services::deciding::choices::rule_of;
 use folkmoot_services::deciding::own_vote;
@@ -45,11 +45,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let (words, id) = (&req.words, req.segment("id"));
     hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
     let receipt = req.site.intake.service().receipt(id).await;
-    // Somebody who knows a proposal can compute a ballot's id for each choice.
-    if req.is_shut_out() && !receipt.as_ref().is_ok_and(|one| one.proposal.is_none()) {
-        return Err(Refusal::members_only());
-    }
-    let receipt = receipt?;
+    let receipt = readable(req, receipt)?;
     let chain = req.site.model_at(receipt.height.unwrap_or_default()).await;
     let model = req.view_of(&chain);
     let group = chain.group(&receipt.group);
@@ -106,6 +102,20 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     };
     let carried = request.as_ref().filter(|_| state == State::Counted);
     show(req, screen, &model, carried)
+}
+
+/// A hidden receipt gets the same answer as an unknown one, because its existence shows a member's choice.
+fn readable(req: &RequestContext, found: Result<Receipt, Problem>) -> Result<Receipt, Refusal> {
+    let access = req.chain_access();
+    match found {
+        found if req.is_chain_public() => Ok(found?),
+        Ok(receipt) if access.reads_receipt(&receipt) => Ok(receipt),
+        Err(problem) if problem.status >= 500 => Err(problem.into()),
+        _ if access.is_signed_in() || access.reads_every_group() => {
+            Err(Refusal::missing("receipt-unknown"))
+        }
+        _ => Err(Refusal::members_only()),
+    }
 }
 
 /// `carried` is the request behind an order that has been carried out.

@@ -3,7 +3,6 @@
 mod access;
 mod address;
 mod backups;
-mod chain;
 pub(crate) mod federation;
 mod founders;
 mod groups;
@@ -15,7 +14,6 @@ mod restore_code;
 pub(crate) mod setup;
 
 pub(crate) use access::use_link;
-pub(crate) use chain::close as close_chain;
 pub(crate) use groups::manage as manage_group;
 pub(crate) use mail::show as mail_settings;
 pub(crate) use overview::show;

@@ -38,18 +38,8 @@ pub(crate) async fn address(req: &RequestContext) -> Reply {
         url.ok_or_else(|| say!(words, "fault-public-url"))
     });
     let mail = super::mail_settings::read(&mut form).await;
-    let closing = (!host.is_chain_closed())
-        .then(|| ((), "close".to_owned(), req.t("submit-close-chain"), false));
-    let closes_chain = !form.checkboxes("chain", closing).is_empty();
     if let Some(url) = form.submitted(url) {
-        let saved = host.configure(&url, mail).and_then(|()| {
-            if closes_chain {
-                host.close_chain()
-            } else {
-                Ok(())
-            }
-        });
-        match saved {
+        match host.configure(&url, mail) {
             Ok(()) => {
                 // Show a link instead of redirecting, because the address may need a proxy that isn't set up yet.
                 let next = format!("{url}/setup/{}/founder", req.segment("token"));

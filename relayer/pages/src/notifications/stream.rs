@@ -21,7 +21,11 @@ pub(crate) async fn stream(
     from: Option<Extension<ClientAddr>>,
     head: Parts,
 ) -> Response {
-    if pages.is_earlier_address(&head.headers) || pages.admit_to_chain(&head).await.is_err() {
+    if pages.is_earlier_address(&head.headers) {
+        return StatusCode::NO_CONTENT.into_response();
+    }
+    let access = pages.chain_access(&head).await;
+    if !access.is_ok_and(|access| access.reads(&group) || !access.knows(&group)) {
         return StatusCode::NO_CONTENT.into_response();
     }
     let Pages(site) = pages;

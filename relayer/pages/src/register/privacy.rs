@@ -19,7 +19,8 @@ const TABLE: &str = "register";
 struct Screen<'a> {
     req: &'a RequestContext,
     privacy: Privacy,
-    is_chain_closed: bool,
+    /// Whether strangers can't read the group's part of the chain.
+    is_record_private: bool,
     is_member: bool,
     has_partners: bool,
     keeps_register: bool,
@@ -53,10 +54,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.offer_export(TABLE);
     }
     crate::invitations::order::warn(&mut page, group).await?;
+    let privacy = req.profile(group).privacy;
     page.screen(&Screen {
         req,
-        privacy: req.profile(group).privacy,
-        is_chain_closed: req.site.is_chain_closed(),
+        privacy,
+        is_record_private: privacy == Privacy::Members && !req.is_chain_public(),
         is_member,
         has_partners: has_partners(group),
         keeps_register,

@@ -96,11 +96,7 @@ impl RequestContext {
             .or_else(|| Language::among(accepted?))
             .unwrap_or(Language::English);
         site.registers.find_missing(&chain);
-        let model = if site.is_chain_closed() {
-            without_groups(&chain)
-        } else {
-            site.registers.view(&chain, &Readable::new(), language)
-        };
+        let model = site.registers.view(&chain, &Readable::new(), language);
         let words = Words {
             language,
             zone: chosen("zone")
@@ -259,9 +255,6 @@ impl RequestContext {
 
     /// Returns what the visitor may see of a model, such as a later one than this request began with.
     pub(crate) fn view_of(&self, chain: &Arc<Model>) -> Arc<Model> {
-        if self.is_shut_out() {
-            return without_groups(chain);
-        }
         let model = (self.site.registers).view(chain, &self.readable, self.words.language);
         match &self.grant {
             Some(grant) => grant.narrow_model(chain, model),
@@ -448,13 +441,6 @@ impl RequestContext {
             .map(Wallet::key)
             .filter(|key| *key == proven)
     }
-}
-
-/// Returns what a stranger may see of a closed chain.
-fn without_groups(chain: &Model) -> Arc<Model> {
-    let mut model = chain.clone();
-    model.groups.clear();
-    Arc::new(model)
 }
 
 /// A nested router sees only the end of the path.

@@ -31,14 +31,9 @@ pub trait Host: Send + Sync {
     /// Whether an address is one of the site's own accounts, which issue its coins.
     fn is_operator(&self, address: &str) -> bool;
 
-    /// Whether the chain's data needs a member's or the host's credential.
-    fn is_chain_closed(&self) -> bool {
-        false
-    }
-
-    /// Closes the chain to strangers. The pages then restart.
-    fn close_chain(&self) -> Result<(), String> {
-        Err("this server has no chain of its own".to_owned())
+    /// Returns the groups that existed when the site stopped closing its whole chain to strangers.
+    fn closed_groups(&self) -> Vec<String> {
+        Vec::new()
     }
 
     /// Makes the chain refuse members' transactions to every group that `_is_suspended` accepts, and those with private

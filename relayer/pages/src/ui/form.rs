@@ -380,10 +380,11 @@ impl<'v> Form<'v> {
         }
     }
 
-    /// Warns that the chain gets the last field as it is, with the message `note`, if the group is members-only.
+    /// Warns that a public chain gets the last field as it is, with the message `note`, if the group is members-only.
     pub(crate) fn mark_public(&mut self, note: &str) {
-        if let Some(field) = self.fields.last_mut().filter(|_| self.req.hides_texts()) {
-            field.hint = format!("{} {}", self.req.about_public(note), field.hint);
+        let is_surprising = self.req.hides_texts() && self.req.is_chain_public();
+        if let Some(field) = self.fields.last_mut().filter(|_| is_surprising) {
+            field.hint = format!("{} {}", self.req.t(note), field.hint);
         }
     }
 

@@ -17,6 +17,9 @@ pub trait Relayer: Send + Sync {
     /// Whether the site's host has suspended a group, whose members then record nothing.
     fn is_suspended(&self, group: &str) -> bool;
 
+    /// Whether a wallet may read a group's proposals and votes. On a chain that the relayer doesn't run, anybody may.
+    fn may_read(&self, wallet: &str, group: &str) -> bool;
+
     /// Returns the service that takes signed ballots and orders.
     fn service(&self) -> Box<dyn Service + '_>;
 

@@ -57,7 +57,7 @@ const PARTS: &[&str] = &[
     "site",
     "request",
     "assets",
-    "closed_chain",
+    "chain_access",
     // Components
     "ui",
     "describe",

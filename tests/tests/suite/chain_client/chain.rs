@@ -406,11 +406,14 @@ async fn a_chain_in_process_wakes_a_reader_whose_clock_stands_still() {
 
 #[tokio::test]
 async fn a_chain_in_process_needs_its_password_and_ends_with_its_handle() {
-    let mut chain = Chain::start().await;
+    let mut chain = Chain::with(Config {
+        password: Some("secret".to_owned()),
+        ..Config::default()
+    })
+    .await;
     chain.handle.serve_in_process();
-    chain.handle.require_password("secret");
-    chain.handle.serve_in_process();
-    let refusal = chain.client.status().await.unwrap_err();
+    let without_password = chain.handle.rpc_url().replace("host:secret@", "");
+    let refusal = Client::connect(&without_password).await.unwrap_err();
     assert!(refusal.to_string().contains("401"), "{refusal}");
 
     let with_password = Client::connect(&chain.handle.rpc_url()).await.unwrap();

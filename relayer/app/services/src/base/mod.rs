@@ -5,6 +5,7 @@ pub(crate) mod admin;
 pub mod api_tokens;
 pub mod backups;
 pub mod caches;
+pub mod chain_access;
 pub mod committees;
 pub(crate) mod context;
 pub mod database;

@@ -3,6 +3,7 @@
 //! | When | What |
 //! |---|---|
 //! | [`convert_database`], before the database is used | The conversions that need no chain |
+//! | [`close_groups`], before the site answers | The groups of a chain that was closed to strangers |
 //! | [`GroupMigrations`], once the journal has caught up | Those that need a group's state |
 //! | The import of an archive | Both, for that group |
 //!
@@ -11,6 +12,7 @@
 
 mod account_lines;
 mod approvals;
+mod closed_groups;
 mod dues;
 mod feed_links;
 mod meetings;
@@ -25,6 +27,7 @@ use folkmoot_words::Words;
 use sqlx::AnyConnection;
 use tokio::sync::Mutex;
 
+pub use self::closed_groups::close_groups;
 use crate::base::caches::Caches;
 use crate::base::context::{Caller, Context};
 use crate::base::database::Database;

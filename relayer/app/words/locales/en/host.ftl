@@ -3,8 +3,6 @@
 ## Access
 
 page-host = Your site
-field-chain = Strangers
-hint-chain = Decisions are kept in a record called the chain. Anybody can check it, and can see amounts and how each member number voted, but no private names or texts. If you close it, only you and the members of this site's groups can.
 page-other-sites = Other sites
 host-federation-on = Groups here can work with groups on other sites.
 host-federation-off = Work with other sites is switched off.
@@ -29,11 +27,6 @@ submit-block-site = Block
 host-blocked-sites = Blocked sites
 host-unblock = Unblock
 problem-set-in-file = The site's settings file decides this, so it can't be changed here.
-page-close-chain = Close the chain to strangers
-submit-close-chain = Close the chain to strangers
-close-chain-effects = Public groups will also be hidden from strangers. Whatever somebody has already downloaded stays known. You can undo this only on the server.
-host-chain-open = Anybody can read the chain, with its amounts and its votes by member number.
-host-chain-closed = The chain is closed to strangers. Only you and the members of this site's groups can read it.
 page-become-host = Become this site's host
 submit-become-host = Become the host
 host-link-sign-in = Sign in with the passkey that you want to use as the host, or create one.

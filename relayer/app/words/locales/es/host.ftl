@@ -3,8 +3,6 @@
 ## Access
 
 page-host = Tu sitio
-field-chain = Personas ajenas
-hint-chain = Las decisiones se guardan en un registro llamado cadena. Cualquiera puede comprobarla, y ver los importes y cómo votó cada número de miembro, pero no los nombres ni los textos privados. Si la cierras, solo podréis hacerlo tú y los miembros de los grupos de este sitio.
 page-other-sites = Otros sitios
 host-federation-on = Los grupos de aquí pueden colaborar con grupos de otros sitios.
 host-federation-off = La colaboración con otros sitios está desactivada.
@@ -29,11 +27,6 @@ submit-block-site = Bloquear
 host-blocked-sites = Sitios bloqueados
 host-unblock = Desbloquear
 problem-set-in-file = Esto lo decide el archivo de configuración del sitio, así que no se puede cambiar aquí.
-page-close-chain = Cerrar la cadena a personas ajenas
-submit-close-chain = Cerrar la cadena a personas ajenas
-close-chain-effects = Los grupos públicos también quedarán ocultos a las personas ajenas. Lo que alguien ya haya descargado seguirá siendo conocido. Solo puedes deshacerlo en el servidor.
-host-chain-open = Cualquiera puede leer la cadena, con sus importes y sus votos por número de miembro.
-host-chain-closed = La cadena está cerrada a personas ajenas. Solo podéis leerla tú y los miembros de los grupos de este sitio.
 page-become-host = Administrar este sitio
 submit-become-host = Pasar a administrarlo
 host-link-sign-in = Inicia sesión con la llave de acceso que quieras usar para administrar el sitio, o crea una.

@@ -228,11 +228,6 @@ impl RestoreReport {
                 "To open the host's page again, run `folkmoot site host-link`. Suspensions, founders and their links are as of {from}."
             ));
         }
-        if self.restored.chain_rolled_back {
-            lines.push(warn(
-                "If you have closed the chain to strangers since then, run `folkmoot site close-chain` before you start the site.",
-            ));
-        }
         lines
     }
 }

@@ -61,6 +61,7 @@ async fn who(reader: &Reader<'_>, address: &str) -> Result<(String, Option<Strin
                 let aside = "a group that is not a member".to_owned();
                 (format!("the group {}", group.name), Some(aside))
             }
+            Err(_) if contract.label.is_empty() => ("a members-only group".to_owned(), None),
             Err(_) => (format!("a contract, '{}'", contract.label), None),
         });
     }

@@ -49,7 +49,7 @@ pub fn download(site: &str, args: &PartnerArgs, height: u64) -> Result<Replay, F
             });
         }
         StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN => format!(
-            "the chain of {site} is closed. Ask one of its members for the export, and add it with --chain"
+            "{site} gives its chain only to members. Ask one of them for the export, and add it with --chain"
         ),
         StatusCode::NOT_FOUND => {
             format!(
@@ -89,6 +89,13 @@ pub fn events_at<'a>(
             "the export is of chain {}, not of {chain_id}. Add the partner's own export with --chain",
             replay.chain_id
         )));
+    }
+    if replay.hidden_transactions.is_some() {
+        return Err(Failure::NotChecked(
+            "its site has members-only groups, so this export can't be replayed. Ask somebody who may read every group \
+             there for the export, and add it with --chain"
+                .to_owned(),
+        ));
     }
     if replay.height < height {
         return Err(Failure::Invalid(format!(

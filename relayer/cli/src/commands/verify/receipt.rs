@@ -5,18 +5,24 @@ use std::io::Read;
 use std::path::Path;
 
 use cosmwasm_std::Event;
+use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
 use folkmoot_engine::intake::SignedReceipt;
-use folkmoot_localnet::{Checkpoint, Replay, ReplayError};
+use folkmoot_localnet::{Call, Checkpoint, Replay, ReplayError};
 use serde::Serialize;
+use serde_json::Value;
 
 use crate::CliError;
 
-/// What `verify` reports about an export that replays.
+/// What `verify` reports about a valid export.
 #[derive(Debug, Serialize)]
 pub struct Replayed {
     chain_id: String,
     height: u64,
     transactions: u64,
+    /// False if only the block hashes were checked, because the export is partial.
+    replayed: bool,
+    /// How many transactions the export has only as hashes.
+    hidden_transactions: u64,
     /// The contracts' versions at the first block.
     first_versions: BTreeMap<String, String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -29,6 +35,8 @@ impl Replayed {
             chain_id: replay.chain_id.clone(),
             height: replay.height,
             transactions: replay.transactions,
+            replayed: replay.hidden_transactions.is_none(),
+            hidden_transactions: replay.hidden_transactions.unwrap_or(0),
             first_versions: replay.first_versions.clone(),
             checkpoints: replay.checkpoints.clone(),
         }
@@ -39,8 +47,16 @@ impl Replayed {
             chain_id,
             height,
             transactions,
+            hidden_transactions,
             ..
         } = self;
+        if !self.replayed {
+            return format!(
+                "Checked the block hashes of chain {chain_id}: {height} blocks with {transactions} transactions. It was \
+                 not replayed, because {hidden_transactions} of them are only hashes in this export. A replay needs the \
+                 export of somebody who may read every group on the site."
+            );
+        }
         let mut lines = vec![format!(
             "Replayed chain {chain_id}: {height} blocks with {transactions} transactions, each validly signed and \
              with the recorded result. They lead to the state that the export reports."
@@ -74,8 +90,7 @@ pub fn is_export(path: &Path) -> bool {
 
 /// Reads a receipt as the REST API answers it, or inside a command's JSON output. Returns `None` for any other file.
 pub fn read_receipt(path: &Path) -> Option<Result<SignedReceipt, String>> {
-    let mut file: serde_json::Value =
-        serde_json::from_str(&folkmoot_input::read_file(path).ok()?).ok()?;
+    let mut file: Value = serde_json::from_str(&folkmoot_input::read_file(path).ok()?).ok()?;
     if file.pointer("/receipt/receipt").is_some() {
         file = file.get_mut("receipt")?.take();
     }
@@ -165,10 +180,39 @@ pub fn check(receipt: &SignedReceipt, chain: Option<&Replay>) -> Result<String, 
             hex::encode_upper(block.hash)
         ));
     }
-    if !block.events.iter().any(|event| records(event, receipt)) {
-        return Err(format!("{claim}, but that block does not contain it"));
+    if block.events.iter().any(|event| records(event, receipt))
+        || block.calls.iter().any(|call| submits(call, receipt))
+    {
+        return Ok(format!("{claim}, and it is."));
     }
-    Ok(format!("{claim}, and it is."))
+    let is_named = |hash: &[u8; 32]| Some(hex::encode_upper(hash)) == receipt.tx;
+    if block.hidden.iter().any(is_named) {
+        return Ok(format!(
+            "{claim}. That block is unchanged, and has the receipt's transaction. The export has only the hash of that \
+             transaction, because it touches a group that you may not read."
+        ));
+    }
+    Err(format!("{claim}, but that block does not contain it"))
+}
+
+/// Whether a call has the receipt's signed ballot or order.
+fn submits(call: &Call, receipt: &SignedReceipt) -> bool {
+    let is_signer = |signed: &WalletSignature| {
+        let mut signers = receipt.wallet.split(',');
+        signers.any(|signer| signer.eq_ignore_ascii_case(signed.wallet.key()))
+    };
+    let message: Value = serde_json::from_slice(&call.message).unwrap_or_default();
+    let is_submitted = match receipt.proposal {
+        Some(id) => matches!(
+            serde_json::from_value(message),
+            Ok(ExecuteMsg::CastBallots { proposal, ballots })
+                if proposal.0 == id && ballots.iter().flat_map(|ballot| &ballot.signatures).any(is_signer)
+        ),
+        // An order can have an action that `ExecuteMsg` lacks.
+        None => (message["carry_orders"]["orders"].as_array())
+            .is_some_and(|orders| orders.iter().any(|order| order["seat"] == receipt.seat)),
+    };
+    is_submitted && call.contract == receipt.group
 }
 
 fn records(event: &Event, receipt: &SignedReceipt) -> bool {

@@ -26,6 +26,23 @@ impl Voter {
     pub fn address(&self) -> String {
         self.0.address()
     }
+
+    /// Returns the signature in hexadecimal.
+    pub fn sign_text(&self, text: &str) -> String {
+        let signed = folkmoot_wallets::sign_eip191(&self.0, text).unwrap();
+        hex::encode(signed.signature.as_slice())
+    }
+
+    /// Signs the response of `ballot-form`.
+    pub fn ballot(&self, form: &Value, choice: &str) -> Value {
+        let digest = form["digest"].as_str().unwrap().trim_start_matches("0x");
+        let digest = hex::decode(digest).unwrap().try_into().unwrap();
+        let signature = self.0.sign_digest(&digest).unwrap();
+        json!({
+            "wallet": self.address(), "signature": format!("0x{}", hex::encode(signature)),
+            "choice": choice, "revision": form["revision"], "expires": form["expires"],
+        })
+    }
 }
 
 pub struct Site {
@@ -234,12 +251,7 @@ impl Site {
     pub fn sign(&self, group: &str, proposal: u64, voter: &Voter) -> Option<Value> {
         let path = format!("/api/v1/groups/{group}/proposals/{proposal}/ballot-form");
         let form = self.post(&path, &json!({"wallet": voter.address(), "choice": "yes"}))?;
-        let digest = hex::decode(form["digest"].as_str()?.trim_start_matches("0x")).unwrap();
-        let signature = voter.0.sign_digest(&digest.try_into().unwrap()).unwrap();
-        Some(json!({
-            "wallet": voter.address(), "signature": format!("0x{}", hex::encode(signature)),
-            "choice": "yes", "revision": form["revision"], "expires": form["expires"],
-        }))
+        Some(voter.ballot(&form, "yes"))
     }
 
     /// Sends a signed ballot and returns its receipt's id.

@@ -193,6 +193,8 @@ pub(super) struct Execution {
     #[serde(deserialize_with = "or_default")]
     events: Vec<EmittedEvent>,
     data: Bytes,
+    /// A site names a transaction by its hash if the caller may not read it. The block then has no bytes for it.
+    hidden_tx: Option<TxHash>,
 }
 
 impl Execution {
@@ -312,7 +314,10 @@ impl BlockResponse {
             )));
         }
         let txs = txs.iter().zip(executions);
-        let txs = txs.map(|(tx, execution)| execution.into_result(TxHash::of(&tx.0), height));
+        let txs = txs.map(|(tx, execution)| {
+            let hidden = execution.hidden_tx.filter(|_| tx.0.is_empty());
+            execution.into_result(hidden.unwrap_or_else(|| TxHash::of(&tx.0)), height)
+        });
         let lists = [
             results.begin_block_events,
             results.end_block_events,

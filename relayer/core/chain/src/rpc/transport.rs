@@ -5,7 +5,9 @@ use std::num::NonZeroU32;
 use std::sync::{Arc, Mutex, Once, PoisonError};
 use std::time::Duration;
 
-use reqwest::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, RETRY_AFTER};
+use reqwest::header::{
+    ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, RETRY_AFTER, WWW_AUTHENTICATE,
+};
 use reqwest::{StatusCode, Url};
 use secrecy::{ExposeSecret, SecretString};
 use tendermint_rpc::Method;
@@ -72,6 +74,8 @@ struct Response {
     status: StatusCode,
     /// `Duration::MAX` stands for a date.
     retry_after: Duration,
+    /// Whether the node would show more to a caller with a token.
+    invites_token: bool,
     body: Vec<u8>,
 }
 
@@ -215,12 +219,18 @@ impl Transport {
         }
     }
 
-    /// Sends the request again with a token if the node demands one. Credentials in the URL are sent as basic
+    /// Sends the request again with a token if the node demands or invites one. Credentials in the URL are sent as basic
     /// authentication.
     async fn exchange(&self, json: &str) -> Result<Response, ChainError> {
         let had_token = self.token.initialized();
         let response = self.send(json).await?;
-        if response.status == StatusCode::UNAUTHORIZED && !had_token && self.fetch_token().await? {
+        let has_new_token = match response.status {
+            _ if had_token => false,
+            StatusCode::UNAUTHORIZED => self.fetch_token().await?,
+            // The partial answer is the right one for somebody who can't sign in.
+            _ => response.invites_token && self.fetch_token().await.unwrap_or(false),
+        };
+        if has_new_token {
             return self.send(json).await;
         }
         Ok(response)
@@ -241,6 +251,7 @@ impl Transport {
         }
         let response = request.send().await.map_err(unreachable)?;
         let (status, retry_after) = (response.status(), retry_after(&response));
+        let invites_token = response.headers().contains_key(WWW_AUTHENTICATE);
         let encoding = response.headers().get(CONTENT_ENCODING);
         let is_gzip = encoding.is_some_and(|name| name.as_bytes().eq_ignore_ascii_case(b"gzip"));
         let mut body: Vec<u8> = response.bytes().await.map_err(unreachable)?.into();
@@ -250,6 +261,7 @@ impl Transport {
         Ok(Response {
             status,
             retry_after,
+            invites_token,
             body,
         })
     }

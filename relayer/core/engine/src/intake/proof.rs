@@ -19,6 +19,12 @@ pub struct SignedReceipt {
     pub proposal: Option<u64>,
     pub seat: u64,
     pub height: u64,
+    /// The signers' keys, separated by commas. The proof doesn't cover them.
+    #[serde(default)]
+    pub wallet: String,
+    /// The hash of the transaction. The proof covers it only through the block's hash.
+    #[serde(default)]
+    pub tx: Option<String>,
     pub proof: ReceiptProof,
 }
 

@@ -64,6 +64,7 @@ struct Settings {
     chain_id: String,
     commons: Option<String>,
     closed_chain: Option<bool>,
+    closed_groups: Option<Vec<String>>,
 }
 
 fn read_settings(layout: &Layout) -> Result<Settings, Fault> {
@@ -144,14 +145,14 @@ async fn examine(
     }
 }
 
-/// A copy from before the chain was closed must not open it again.
+/// If a release up to 0.1.4 had closed the chain, a copy from before that must not open its public groups at the upgrade.
 fn examine_settings(layout: &Layout, earlier: Option<&Seen>) -> Result<Seen, Fault> {
     let settings = read_settings(layout)?;
     let was_closed = earlier.is_some_and(|earlier| {
         earlier.is_chain_closed && earlier.chain_id.as_ref() == Some(&settings.chain_id)
     });
-    if was_closed && settings.closed_chain.is_none() {
-        let detail = "the chain was closed to strangers: add `closed_chain = true`, or `closed_chain = false` to open it";
+    if was_closed && settings.closed_chain.is_none() && settings.closed_groups.is_none() {
+        let detail = "the chain was closed to strangers: add `closed_chain = true`";
         return Err(Fault::Damaged(detail.to_owned()));
     }
     Ok(Seen {

@@ -30,7 +30,7 @@ pub(super) struct Seen {
     pub is_in_postgres: bool,
     /// Whether damage was found, which a quick inspection might miss.
     pub is_suspect: bool,
-    /// Whether the settings close the chain to strangers.
+    /// Whether the settings have the `closed_chain` of a release up to 0.1.4, which no start has converted yet.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_chain_closed: bool,
 }

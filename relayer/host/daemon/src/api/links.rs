@@ -1,4 +1,4 @@
-//! The routes that other sites call. Each request carries its own signatures, so a closed chain admits them too.
+//! The routes that other sites call. Each request carries its own signatures, so it needs no sign-in.
 
 use axum::body::Bytes;
 use axum::extract::rejection::PathRejection;

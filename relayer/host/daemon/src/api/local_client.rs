@@ -263,6 +263,11 @@ impl folkmoot_hub::Relayer for LocalClient {
         self.state.intake.is_suspended(group)
     }
 
+    fn may_read(&self, wallet: &str, group: &str) -> bool {
+        let check = self.state.read_check.get();
+        self.state.hosting.is_none() || check.is_some_and(|may_read| may_read(wallet, group))
+    }
+
     fn signer(&self, group: &str) -> Option<Arc<dyn folkmoot_chain::Signer>> {
         self.state.context.accounts.signer(group)
     }

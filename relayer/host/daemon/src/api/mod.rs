@@ -6,7 +6,7 @@
 mod arrivals;
 mod ballot_boxes;
 mod ballots;
-mod closed_chain;
+mod followed_site;
 mod former_address;
 mod group_code;
 mod links;
@@ -18,6 +18,7 @@ mod orders;
 mod probes;
 mod problem;
 mod proposals;
+mod read_access;
 mod receipts;
 mod routes;
 mod state;

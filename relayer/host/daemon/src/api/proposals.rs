@@ -36,15 +36,15 @@ pub(super) async fn allow_any_origin(request: Request, next: Next) -> Response {
     response
 }
 
-/// Answers from the chain if there is an `intake`, which a relayer passes unless it has the web app.
+/// Answers from the chain, on a relayer without the web app.
 pub(super) async fn list_without_site(
-    State(intake): State<Option<Intake>>,
+    State(intake): State<Intake>,
     request: Request,
     next: Next,
 ) -> Response {
-    let Some(intake) = intake.filter(|_| is_listing(&request)) else {
+    if !is_listing(&request) {
         return next.run(request).await;
-    };
+    }
     let listed = list(&intake, request).await;
     ([(header::CACHE_CONTROL, "no-store")], listed).into_response()
 }

@@ -24,8 +24,8 @@ use utoipa_axum::routes;
 use super::openapi::document;
 use super::proposals::{allow_any_origin, list_without_site};
 use super::{
-    AppState, MAX_BODY, arrivals, ballots, closed_chain, former_address, links, metrics,
-    middleware, orders, probes, problem, receipts,
+    AppState, MAX_BODY, arrivals, ballots, followed_site, former_address, links, metrics,
+    middleware, orders, probes, problem, read_access, receipts,
 };
 
 /// The largest request to a site's chain, in bytes: the longest proposal, written in hexadecimal.
@@ -80,16 +80,20 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
     let host = state.hosting.clone().map(|hosting| hosting.host);
     let chain = state.hosting.clone().map(|hosting| {
         let limit = from_fn_with_state(limiter.clone(), middleware::limit_chain_requests);
-        let admit = from_fn_with_state(pages.clone(), closed_chain::admit);
-        limited(hosting.routes.layer(admit).layer(limit), MAX_CHAIN_BODY)
+        let identify = from_fn_with_state(pages.clone(), read_access::identify_for_chain);
+        limited(hosting.routes.layer(identify).layer(limit), MAX_CHAIN_BODY)
     });
     let links = limited(links::routes(state.links.clone()), MAX_ENVELOPE_BYTES);
     let without_site = pages.is_none().then(|| state.intake.clone());
+    let follower = from_fn_with_state(state.clone(), followed_site::guard);
+    let guard = pages.clone().filter(|_| state.hosting.is_some());
+    let guard = guard.map(|pages| read_access::Guard {
+        pages,
+        context: state.context.clone(),
+    });
     let api = Router::from(member_api())
-        .route_layer(from_fn_with_state(
-            pages.clone(),
-            closed_chain::admit_to_intake,
-        ))
+        .route_layer(from_fn_with_state(guard, read_access::guard_intake))
+        .route_layer(follower.clone())
         .merge(probes::public())
         .route("/api/{*rest}", any(problem::no_such_path))
         .method_not_allowed_fallback(problem::no_such_method);
@@ -101,8 +105,13 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
         .layer(TraceLayer::new_for_http().on_failure(log_failure));
     let private = folkmoot_pages::site_api_routes(pages.clone(), |routes| {
         let routes = routes.method_not_allowed_fallback(problem::no_such_method);
-        let listing = from_fn_with_state(without_site, list_without_site);
-        guarded(routes.route_layer(listing)).route_layer(from_fn(allow_any_origin))
+        let routes = match without_site {
+            Some(intake) => routes
+                .route_layer(from_fn_with_state(intake, list_without_site))
+                .route_layer(follower),
+            None => routes,
+        };
+        guarded(routes).route_layer(from_fn(allow_any_origin))
     });
     let redirect = from_fn_with_state(pages.clone(), former_address::redirect);
     // Private data and the web app get no other CORS headers, and their URLs aren't logged.

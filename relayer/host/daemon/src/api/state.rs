@@ -5,9 +5,10 @@ use std::sync::{Arc, OnceLock};
 use folkmoot_engine::intake::{BatchWriterTask, Intake, IntakeSettings};
 use folkmoot_engine::links::Transport;
 use folkmoot_engine::{Context, Handle};
-use folkmoot_pages::FormSealer;
+use folkmoot_pages::{FormSealer, ReadCheck};
 use folkmoot_services::health::Checks;
 
+use super::followed_site::FollowedSite;
 use super::middleware::Limiter;
 use crate::config::Config;
 use crate::relay::{Hosting, JournalProgress};
@@ -24,6 +25,10 @@ pub(crate) struct AppState {
     pub hosting: Option<Hosting>,
     /// Set once the web app is open, for every clone.
     pub sealer: Arc<OnceLock<FormSealer>>,
+    /// Set on a site with its own chain, once the web app is open.
+    pub read_check: Arc<OnceLock<ReadCheck>>,
+    /// Set if the node is another server's site, which shows this relayer more than it shows strangers.
+    pub followed_site: Option<Arc<FollowedSite>>,
     /// The web app's list, once that is open.
     pub checks: Checks,
     /// Set once the web app is open.
@@ -54,6 +59,8 @@ impl AppState {
             hub: None,
             sealer: Arc::default(),
             hosting,
+            followed_site: FollowedSite::among(&config.nodes),
+            read_check: Arc::default(),
             checks: Checks::default(),
             journal: None,
         };

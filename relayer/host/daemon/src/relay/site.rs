@@ -79,6 +79,8 @@ pub(super) async fn open(
     if let Some(hosting) = &state.hosting {
         let existing = folkmoot_founding::all_groups(&context.client).await?;
         pages.default_to_members(&existing).await?;
+        pages.close_groups(&hosting.host.closed_groups()).await?;
+        state.read_check.get_or_init(|| pages.read_check());
         pages.set_host(Arc::clone(&hosting.host));
         pages.checks().include(hosting.checks());
     }

@@ -92,7 +92,7 @@ async fn pay_in(req: &RequestContext, group: &Group) -> Reply {
     let intro = [
         req.t("funding-about-pay-in"),
         when_it_counts(req, group, &denom, "funding-about-counting"),
-        req.about_public("funding-about-public"),
+        req.t("funding-about-public"),
     ];
     let account = bank_account::pay_to(req.services(), group).await?;
     let pay_to = account.is_known.then(|| {

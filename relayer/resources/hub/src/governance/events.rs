@@ -1,6 +1,6 @@
 //! Reads governance events from the journal, for every interface and for the topics.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use folkmoot_commons::wire::{
@@ -15,6 +15,7 @@ use super::proposals::proposal_id;
 use crate::chain::ChainReader;
 use crate::database::DatabaseError;
 use crate::event_store::Entry;
+use crate::relayer::Relayer;
 use crate::time::utc;
 
 /// Journal entries that are read at once.
@@ -22,23 +23,31 @@ const BATCH: u32 = 500;
 /// The most batches that one request searches. The journal has no index by type.
 const MAX_BATCHES: usize = 20;
 
+const OUTCOMES: [&str; 2] = ["consensus_reached", "proposal_rejected"];
+
 pub(crate) struct GovernanceLog {
     chain: Arc<ChainReader>,
     journal: Arc<dyn Store>,
+    relayer: Arc<dyn Relayer>,
 }
 
 impl GovernanceLog {
-    pub fn new(chain: &Arc<ChainReader>, journal: &Arc<dyn Store>) -> Self {
+    pub fn new(
+        chain: &Arc<ChainReader>,
+        journal: &Arc<dyn Store>,
+        relayer: &Arc<dyn Relayer>,
+    ) -> Self {
         Self {
             chain: Arc::clone(chain),
             journal: Arc::clone(journal),
+            relayer: Arc::clone(relayer),
         }
     }
 
     /// Returns a page of the governance events of the network's groups.
     ///
-    /// `aggregate_id` selects a proposal, or all proposals about an aggregate. Like the proposals on chain, these
-    /// events are public to everyone who has signed in.
+    /// `aggregate_id` selects a proposal, or all proposals about an aggregate. Of a group that the caller may not
+    /// read, they get only the outcomes of the proposals about the aggregate that they name.
     pub async fn events(
         &self,
         caller: &Caller,
@@ -71,6 +80,14 @@ impl GovernanceLog {
         let (model, limit) = (self.chain.model_with_network()?, page_size(query.limit));
         let (mut items, mut after) = (Vec::new(), query.after.unwrap_or(0));
         let mut omitted = BTreeSet::new();
+        let mut readable = BTreeMap::new();
+        let mut is_shown = |event: &GovernanceEvent| {
+            let may_read = || self.relayer.may_read(&caller.wallet, &event.group);
+            let is_named =
+                query.aggregate_id.is_some() && query.aggregate_id == event.related_aggregate_id;
+            *readable.entry(event.group.clone()).or_insert_with(may_read)
+                || (is_named && OUTCOMES.contains(&event.event_type.as_str()))
+        };
         for _ in 0..MAX_BATCHES {
             if items.len() > limit || after >= model.position {
                 break;
@@ -78,7 +95,7 @@ impl GovernanceLog {
             let (batch, end) = self.read_batch(&model, after).await?;
             for one in batch.into_iter().filter(|one| matches(&one.event)) {
                 if self.chain.is_in_network(&one.event.group) {
-                    items.push(one);
+                    items.extend(is_shown(&one.event).then_some(one));
                 } else {
                     omitted.insert(one.event.group);
                 }

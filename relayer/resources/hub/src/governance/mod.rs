@@ -50,11 +50,11 @@ impl Governance {
     ) -> Self {
         let indexes = Arc::new(GroupCache::default());
         let motions = Arc::new(Motions::new(origin, chain, store, &indexes));
-        let proposals = Arc::new(Proposals::new(chain, accounts, store, &indexes));
+        let proposals = Arc::new(Proposals::new(chain, accounts, store, &indexes, relayer));
         Self {
             proofs: Arc::new(Proofs::new(chain, store, &motions)),
             voting: Voting::new(store, &motions, &proposals, relayer),
-            log: GovernanceLog::new(chain, journal),
+            log: GovernanceLog::new(chain, journal, relayer),
             motions,
             proposals,
         }

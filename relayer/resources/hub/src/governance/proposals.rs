@@ -15,8 +15,10 @@ use uuid::Uuid;
 
 use super::content::{adopted_motion, cited};
 use super::proposal_index::ProposalIndex;
+use super::settlement::SettledCost;
 use crate::chain::{ChainReader, GroupAccounts, Tenure};
 use crate::event_store::EventStore;
+use crate::relayer::Relayer;
 use crate::time::utc;
 
 /// The bits of an id that hold the proposal's number. The others are a hash of its group.
@@ -39,6 +41,7 @@ pub(crate) struct Proposals {
     accounts: Arc<GroupAccounts>,
     store: Arc<EventStore>,
     indexes: Arc<GroupCache<ProposalIndex>>,
+    relayer: Arc<dyn Relayer>,
 }
 
 impl Proposals {
@@ -47,12 +50,14 @@ impl Proposals {
         accounts: &Arc<GroupAccounts>,
         store: &Arc<EventStore>,
         indexes: &Arc<GroupCache<ProposalIndex>>,
+        relayer: &Arc<dyn Relayer>,
     ) -> Self {
         Self {
             chain: Arc::clone(chain),
             accounts: Arc::clone(accounts),
             store: Arc::clone(store),
             indexes: Arc::clone(indexes),
+            relayer: Arc::clone(relayer),
         }
     }
 
@@ -64,9 +69,39 @@ impl Proposals {
             .groups
             .values()
             .find(|group| proposal_id(group.address(), number) == id);
-        let found = group
-            .and_then(|group| Some(self.results_of(group, group.proposal(ProposalId(number))?)));
+        let found = group.and_then(|group| {
+            let proposal = group.proposal(ProposalId(number))?;
+            (self.may_read(caller, group.address()) || self.concerns(caller, proposal))
+                .then(|| self.results_for(caller, group, proposal))
+        });
         found.ok_or_else(|| Rule::Unknown.because(format!("there is no proposal {id}")))
+    }
+
+    pub(crate) fn may_read(&self, caller: &Caller, group: &str) -> bool {
+        self.relayer.may_read(&caller.wallet, group)
+    }
+
+    /// Whether a proposal is about a record that the caller may read.
+    fn concerns(&self, caller: &Caller, proposal: &Proposal) -> bool {
+        let costs = SettledCost::all_in(&proposal.content).into_iter();
+        let about = cited(&proposal.content).map(|(id, _)| id);
+        let mut records = costs.map(|cost| cost.id).chain(about);
+        records.any(|id| self.store.aggregate(caller, id).is_ok())
+    }
+
+    /// Of a group that the caller may not read, they get the outcome without its texts and ballots.
+    fn results_for(&self, caller: &Caller, group: &Group, proposal: &Proposal) -> Results {
+        let results = self.results_of(group, proposal);
+        if self.may_read(caller, group.address()) {
+            return results;
+        }
+        Results {
+            title: String::new(),
+            description: None,
+            initiator_id: None,
+            votes: Vec::new(),
+            ..results
+        }
     }
 
     /// Like [`Self::results`], but waits for the journal if only the chain has the proposal yet.
@@ -84,7 +119,7 @@ impl Proposals {
         let Some(group) = model
             .groups
             .keys()
-            .find(|group| proposal_id(group, number.0) == id)
+            .find(|group| proposal_id(group, number.0) == id && self.may_read(caller, group))
         else {
             return Err(unknown);
         };
@@ -123,7 +158,7 @@ impl Proposals {
         });
         Ok(all
             .take(limit)
-            .map(|(group, one)| self.results_of(group, one))
+            .map(|(group, one)| self.results_for(caller, group, one))
             .collect())
     }
 
@@ -143,7 +178,7 @@ impl Proposals {
             found.extend(
                 about
                     .take(MAX_LISTED)
-                    .map(|one| self.results_of(group, one)),
+                    .map(|one| self.results_for(caller, group, one)),
             );
         }
         found.sort_by_key(|one| (one.created_at, one.proposal));

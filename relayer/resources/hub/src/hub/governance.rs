@@ -107,6 +107,10 @@ impl Hub {
     /// See [`Hub::results`].
     pub async fn signed_results(&self, caller: &Caller, id: Uuid) -> Result<Value, Refusal> {
         let results = self.results(caller, id).await?;
+        // Nobody signs results from which its ballots are left out.
+        if !self.governance.proposals.may_read(caller, &results.group) {
+            return Ok(json!(results));
+        }
         let (file, group) = (json!(results), Some(results.group));
         Ok(self
             .downloads

@@ -88,6 +88,10 @@ impl Relayer for WithoutAccounts {
         false
     }
 
+    fn may_read(&self, _: &str, _: &str) -> bool {
+        true
+    }
+
     fn service(&self) -> Box<dyn folkmoot_protocol::intake::Service + '_> {
         unreachable!("publishing events submits no vote")
     }

@@ -55,6 +55,12 @@ impl Readable {
         self.current.get(group).or_else(|| self.former.get(group))
     }
 
+    fn admits(&self, group: &str, privacy: Privacy, is_suspended: bool) -> bool {
+        let is_current = self.current.contains_key(group);
+        let has_history = self.with_history.contains(group);
+        privacy.admits(is_suspended, is_current, has_history)
+    }
+
     /// Drops the current registers of all other groups.
     pub(crate) fn keep_only(&mut self, groups: &BTreeSet<&str>) {
         self.current
@@ -327,6 +333,23 @@ impl Registers {
         Ok(readable)
     }
 
+    /// Whether [`Self::view`] would have the group. Call [`Self::find_missing`] first.
+    pub(crate) fn shows(&self, group: &str, readable: &Readable) -> bool {
+        let privacy = self.profiles().get(group).map(|profile| profile.privacy);
+        let is_suspended = self.restrictions.is_suspended(group);
+        readable.admits(group, privacy.unwrap_or_default(), is_suspended)
+    }
+
+    /// Whether a signed-in wallet may read a group. Unlike [`Self::readable_by`], it loads no register.
+    pub fn shows_to_wallet(&self, chain: &Arc<Model>, group: &str, wallet: &str) -> bool {
+        self.find_missing(chain);
+        let access = Access::of(chain, wallet);
+        let is_current = access.current.contains(group);
+        let has_history = is_current || access.former.contains_key(group);
+        let is_suspended = self.restrictions.is_suspended(group);
+        (self.profile(group).privacy).admits(is_suspended, is_current, has_history)
+    }
+
     /// Returns the model without the groups that the reader may not see, and with references resolved.
     pub fn view(&self, chain: &Arc<Model>, readable: &Readable, language: Language) -> Arc<Model> {
         self.find_missing(chain);
@@ -359,12 +382,8 @@ impl Registers {
         let capacity = CAPACITY + chain.groups.len() * Language::ALL.len();
         let mut model = Model::clone(chain);
         model.groups.retain(|address, group| {
-            let own = privacy(address);
-            if own == Privacy::Members && !readable.contains_key(address) {
-                return false;
-            }
             let is_suspended = has_suspensions && self.restrictions.is_suspended(address);
-            if is_suspended && !readable.with_history.contains(address) {
+            if !readable.admits(address, privacy(address), is_suspended) {
                 return false;
             }
             let mut quoted = quoted_by(chain, group);

@@ -23,6 +23,12 @@ impl Privacy {
         }
     }
 
+    /// The one rule for who may read a group, on its pages and on the chain. A reader has history with a group that they
+    /// may read now, or that one of their groups has left.
+    pub(super) fn admits(self, is_suspended: bool, is_current: bool, has_history: bool) -> bool {
+        (self != Self::Members || is_current) && (!is_suspended || has_history)
+    }
+
     pub fn hides_names(self) -> bool {
         self != Self::Public
     }

@@ -109,7 +109,7 @@ pub async fn partner_vote(
     })
 }
 
-/// Returns the whole record of a group's own vote or veto on another site. A closed chain's partner has only its hash.
+/// Returns the whole record of a group's own vote or veto on another site. A members-only group's partner has only its hash.
 pub async fn own_record(
     cx: Context<'_>,
     group: &Group,

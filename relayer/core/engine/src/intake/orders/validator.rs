@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::limits::MAX_PERIOD_SECONDS;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, KeysView, Order, OrderPlace, SeatView, Subject};
+use folkmoot_api::msg::{
+    ExecuteMsg, GroupMsg, KeysView, LinkState, Order, OrderPlace, SeatView, Subject,
+};
 use folkmoot_api::wallet::Holder;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_protocol::reader::Feature;
@@ -138,6 +140,7 @@ impl<'a> OrderValidator<'a> {
             Subject::Above(group, id) => {
                 // Only followed groups, so that clients can't make this relayer query arbitrary addresses.
                 let roster = lookup::followed(self.intake, group).await?;
+                self.check_uplink(group, id).await?;
                 if id > roster.newest && lookup::is_proxy(self.intake, group).await? {
                     let opened = lookup::proposal_by_handle(self.intake, group, id).await?;
                     return Ok((opened.title, Some(opened.content_hash)));
@@ -147,6 +150,19 @@ impl<'a> OrderValidator<'a> {
             }
             Subject::Notice(group, id) => self.notice(group, id).await?,
         })
+    }
+
+    /// A member must not learn the title or the hash of a proposal in a group that theirs hasn't joined.
+    async fn check_uplink(&self, joint: &str, proposal: ProposalId) -> Result<(), Problem> {
+        let contract = self.intake.context.contract(self.group);
+        let cache_key = format!("uplinks {}", self.group);
+        let links = self.intake.cached(cache_key, contract.uplinks()).await?;
+        let mut links = links.iter();
+        if links.any(|link| link.group == joint && link.state == LinkState::Linked) {
+            return Ok(());
+        }
+        let detail = format!("group {} is not a member of group {joint}", self.group);
+        Err(Problem::new(Code::ProposalUnknown, detail).with("proposal", proposal.0))
     }
 
     async fn notice(

@@ -1,0 +1,111 @@
+//! Finds out what the caller of a request may read of the site's own chain.
+
+use std::sync::Arc;
+
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, HeaderValue, header};
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use folkmoot_protocol::intake::Problem;
+use folkmoot_services::chain_access::ChainAccess;
+
+use crate::error::Refusal;
+use crate::request::RequestContext;
+use crate::site::Pages;
+
+pub type ReadCheck = Box<dyn Fn(&str, &str) -> bool + Send + Sync>;
+
+impl Pages {
+    /// Returns what anybody may read. It makes no query.
+    pub fn public_chain_access(&self) -> ChainAccess {
+        ChainAccess::of_stranger(&self.0.registers, &self.0.model_for(""))
+    }
+
+    /// Returns a function that says whether a wallet may read a group, in that order.
+    pub fn read_check(&self) -> ReadCheck {
+        let (registers, model) = (Arc::clone(&self.0.registers), self.0.model.clone());
+        Box::new(move |wallet, group| {
+            let chain = Arc::clone(&model.borrow());
+            chain.group(group).is_some() && registers.shows_to_wallet(&chain, group, wallet)
+        })
+    }
+
+    /// Returns what the request's session or token allows.
+    ///
+    /// # Errors
+    /// The database can't say who the caller is.
+    pub async fn chain_access(&self, head: &Parts) -> Result<ChainAccess, Problem> {
+        Ok(Box::pin(self.identify(head)).await?.chain_access())
+    }
+
+    /// Like [`Self::chain_access`], once the journal has the latest block, in which a member may have joined or left.
+    ///
+    /// # Errors
+    /// The database can't say who the caller is.
+    pub async fn latest_chain_access(&self, head: &Parts) -> Result<ChainAccess, Problem> {
+        self.0.catch_up().await;
+        let req = Box::pin(self.identify(head)).await?;
+        let is_host = req.services().is_host().await.map_err(Refusal::from)?;
+        let access = req.chain_access();
+        let host = self.0.host.get().filter(|_| req.grant.is_none());
+        let wallet = host.zip(req.signed_in());
+        if is_host || wallet.is_some_and(|(host, wallet)| host.is_operator(wallet)) {
+            return Ok(access.for_host());
+        }
+        Ok(access)
+    }
+
+    /// A cookie counts too, so that a member can download the chain. Other sites' pages can't read the response.
+    async fn identify(&self, head: &Parts) -> Result<RequestContext, Refusal> {
+        let mut head = head.clone();
+        if !head.headers.contains_key(header::AUTHORIZATION) {
+            let mut req = RequestContext::new(self, &head);
+            req.load_session().await;
+            if req.is_session_unknown {
+                return Err(Refusal::try_later());
+            }
+            return Ok(req);
+        }
+        if let Some(bearer) = password_as_bearer(&head.headers) {
+            head.headers.insert(header::AUTHORIZATION, bearer);
+        }
+        RequestContext::of_bearer(self, &mut head).await
+    }
+}
+
+impl RequestContext {
+    /// Whether the groups are on a chain that the site doesn't run, and so can't guard.
+    pub(crate) fn is_chain_public(&self) -> bool {
+        self.site.host.get().is_none()
+    }
+
+    /// Returns what a founder should know about fees and about the chain.
+    pub(crate) fn who_pays(&self) -> String {
+        if self.is_chain_public() {
+            format!("{} {}", self.t("who-pays"), self.t("chain-is-public"))
+        } else {
+            self.t("who-pays")
+        }
+    }
+
+    pub(crate) fn chain_access(&self) -> ChainAccess {
+        let access = ChainAccess::of_stranger(&self.site.registers, &self.chain);
+        match (&self.grant, self.signed_in()) {
+            (Some(grant), _) => access.for_token(grant, self.readable.clone()),
+            (None, Some(wallet)) => access.for_wallet(wallet, self.readable.clone()),
+            (None, None) => access,
+        }
+    }
+}
+
+/// Clients of a node take no token, but most send a URL's password as basic authentication.
+fn password_as_bearer(headers: &HeaderMap) -> Option<HeaderValue> {
+    let value = headers.get(header::AUTHORIZATION)?.to_str().ok()?;
+    let (scheme, encoded) = value.split_once(' ')?;
+    if !scheme.eq_ignore_ascii_case("basic") {
+        return None;
+    }
+    let credentials = String::from_utf8(BASE64_STANDARD.decode(encoded.trim()).ok()?).ok()?;
+    let (_, password) = credentials.split_once(':')?;
+    HeaderValue::from_str(&format!("Bearer {password}")).ok()
+}

@@ -35,7 +35,9 @@ impl Groups {
 
     fn create(&self, name: &str, more: &[&str]) -> String {
         let ann = format!("Ann={}", self.ann);
-        let create = ["group", "create", "--name", name, "--member", &ann];
+        let create = [
+            "group", "create", "--public", "--name", name, "--member", &ann,
+        ];
         text(&self.site.json(&[&create[..], more].concat())["address"])
     }
 

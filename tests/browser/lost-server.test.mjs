@@ -84,7 +84,7 @@ step('the mailed file and the code bring both clubs back, still private', async 
   for (const { members, path, proposal } of clubs) {
     const [founder] = members;
     await founder.signsIn();
-    await founder.opens(`${site}${path}/members`);
+    await founder.opens(`${site}${path}/seats`);
     await founder.sees(...members.map(({ name }) => name));
     await founder.follows(/^Home/);
     await founder.person.answers(proposal, 'yes');

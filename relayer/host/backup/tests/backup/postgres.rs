@@ -4,6 +4,7 @@ use std::fs;
 
 use folkmoot_backup::{Reason, RestoreOptions};
 use folkmoot_hub::Location;
+use folkmoot_services::backups::Backups as _;
 use folkmoot_services::backups::Contents;
 use folkmoot_services::restore_code::RestoreCode;
 use sqlx::{AssertSqlSafe, Connection, PgConnection};

@@ -3,12 +3,15 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use folkmoot_services::hosting::offsite;
 use folkmoot_site::genesis::{self, LeftOut, Moved};
 
+use super::local_site::{LocalSite, refused};
 use crate::args::HomeArgs;
+use crate::commands::relay::ConfigArgs;
 use crate::commands::serve::contracts;
 use crate::display::{count, instant};
-use crate::output::{Report, bold};
+use crate::output::{Report, bold, print_stderr};
 use crate::{CliError, Output, site_discovery};
 
 /// Move a stopped site to a wasmd network with one validator for each cooperative
@@ -50,7 +53,20 @@ pub async fn run(args: GenesisArgs, output: &mut Output) -> Result<(), CliError>
         &args.file,
     )
     .await;
-    output.print(&moved.map_err(|error| CliError::refused(error.to_string()))?)
+    let moved = moved.map_err(|error| CliError::refused(error.to_string()))?;
+    if let Err(error) = forget_copies(args.home).await {
+        print_stderr(&format!(
+            "warning: download a new copy from the host's page once the relayer runs: {}",
+            error.chain()
+        ));
+    }
+    output.print(&moved)
+}
+
+/// An off-site copy from before the move would start a second chain with the network's ID.
+async fn forget_copies(home: HomeArgs) -> Result<(), CliError> {
+    let site = LocalSite::open(&ConfigArgs { config: None, home }).await?;
+    offsite::forget_copies(&site.db).await.map_err(refused)
 }
 
 impl Report for Moved {

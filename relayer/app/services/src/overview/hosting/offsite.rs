@@ -181,6 +181,15 @@ pub async fn record_complete_copy(
     Ok(())
 }
 
+/// Makes a new copy due at once, because the earlier ones must no longer be restored.
+pub async fn forget_copies(db: &Database) -> Result<(), Error> {
+    let update = sqlx::query(
+        "UPDATE offsite_copies SET next_mail_at = 0, mailed_fingerprint = '', complete_at = 0, complete_fingerprint = ''",
+    );
+    update.execute(db.writer()).await?;
+    Ok(())
+}
+
 /// Uses the code that a command has printed, unless a later one has replaced it.
 pub async fn adopt_printed_key(db: &Database, key: &RestoreKey) -> Result<(), Error> {
     let stored = Offsite::load(db).await?;

@@ -66,7 +66,7 @@ submit-back-up-now = Back up now
 
 ## Off-site copies
 
-offsite-about = If this server is lost, a copy and your restore code bring the site back on another one. A copy is encrypted, so you can keep it anywhere. Keep your two newest copies and delete the rest, because they still have data that members have erased.
+offsite-about = If this server is lost, a copy and your restore code bring the site back on another one. A copy is encrypted, so you can keep it anywhere. Keep your two newest copies, and the newest complete one. Delete the rest, because they still have data that members have erased.
 offsite-go = Go to copies
 offsite-not-ready = The copy is still being made. Wait a few minutes, and choose “Download a complete copy” again.
 submit-download-copy = Download a complete copy
@@ -77,7 +77,7 @@ offsite-mail-incomplete = { $count ->
    *[other] The copy was too large, so it leaves out { $count } attached files. Download a complete copy from the host's page.
 }
 offsite-mail-code = It opens with the restore code that was saved on { $day }, which ends in { $ending }. To restore the site, install Folkmoot on a new server and run:
-offsite-mail-delete = Keep your two newest copies and delete the rest, because they still have data that members have erased.
+offsite-mail-delete = Keep your two newest copies, and the newest complete one. Delete the rest, because they still have data that members have erased.
 problem-file-gone = This file is no longer on the site. It may have been lost when the site was restored, so ask its author for it.
 page-restore-code = Restore code
 restore-code-about = If this server is lost, you need this code and a copy of the site to bring everything back. The site emails you an encrypted copy each week, or asks you to download one.

@@ -66,7 +66,7 @@ submit-back-up-now = Hacer una copia ahora
 
 ## Off-site copies
 
-offsite-about = Si se pierde este servidor, una copia y tu código de restauración recuperan el sitio en otro. Las copias están cifradas, así que puedes guardarlas en cualquier lugar. Conserva las dos más recientes y elimina las demás, porque aún contienen datos que los miembros han borrado.
+offsite-about = Si se pierde este servidor, una copia y tu código de restauración recuperan el sitio en otro. Las copias están cifradas, así que puedes guardarlas en cualquier lugar. Conserva las dos más recientes y la última completa. Elimina las demás, porque aún contienen datos que los miembros han borrado.
 offsite-go = Ir a las copias
 offsite-not-ready = La copia aún se está creando. Espera unos minutos y elige de nuevo «Descargar una copia completa».
 submit-download-copy = Descargar una copia completa
@@ -77,7 +77,7 @@ offsite-mail-incomplete = { $count ->
    *[other] La copia ocupaba demasiado, así que le faltan { $count } archivos adjuntos. Descarga una copia completa de la página de tu sitio.
 }
 offsite-mail-code = Se abre con el código de restauración que se guardó el { $day } y que termina en { $ending }. Para restaurar el sitio, instala Folkmoot en un servidor nuevo y ejecuta:
-offsite-mail-delete = Conserva las dos copias más recientes y elimina las demás, porque aún contienen datos que los miembros han borrado.
+offsite-mail-delete = Conserva las dos copias más recientes y la última completa. Elimina las demás, porque aún contienen datos que los miembros han borrado.
 problem-file-gone = Este archivo ya no está en el sitio. Puede que se perdiera al restaurar el sitio, así que pídeselo a quien lo subió.
 page-restore-code = Código de restauración
 restore-code-about = Si se pierde este servidor, necesitas este código y una copia del sitio para recuperarlo todo. El sitio te envía por correo una copia cifrada cada semana, o te pide que descargues una.

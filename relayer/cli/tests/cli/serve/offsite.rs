@@ -110,7 +110,7 @@ fn a_copy_is_mailed_weekly_after_a_change_and_without_files_if_the_server_refuse
     hosted
         .host
         .waits_for("/host", "Nothing has changed since then");
-    assert!(!hosted.host.open("/").html.contains(TASK));
+    hosted.host.open("/").shows(200, "Choir").lacks(TASK);
 
     let documents = format!("/groups/{}/documents", hosted.group);
     block_on(
@@ -129,7 +129,7 @@ fn a_copy_is_mailed_weekly_after_a_change_and_without_files_if_the_server_refuse
     assert_has(&hosted.receive_copy(), &["leaves out 1 attached file"]);
     hosted.host.waits_for("/", TASK);
     block_on(hosted.host.open("/host").download("download-copy"));
-    assert!(!hosted.host.open("/").html.contains(TASK));
+    hosted.host.open("/").shows(200, "Choir").lacks(TASK);
 
     let restored = restore(&mut hosted.site, &hosted.code).text();
     assert_has(&restored, &["lacks 1 attached file", "Choir: minutes.txt"]);

@@ -92,15 +92,11 @@ pub async fn restore(
         planned_move::check(file, manifest, &unpacked.keys, now)?;
     }
     let (mut revoked_calendars, mut unlinked_accounts, mut loaded) = (0, 0, None);
-    let has_code = manifest.has(Part::Passphrase);
+    let (runs_chain, has_code) = (unpacked.runs_chain, manifest.has(Part::Passphrase));
     if manifest.has(Part::Pages) && !is_move {
-        revoked_calendars = folkmoot_pages::record_restore(
-            &folder.join(PAGES),
-            manifest.created_at..now,
-            unpacked.runs_chain,
-        )
-        .await?;
-        sqlite::execute(&folder.join(PAGES), note_restore_code(has_code))?;
+        let (pages, lost) = (folder.join(PAGES), manifest.created_at..now);
+        revoked_calendars = folkmoot_pages::record_restore(&pages, lost, runs_chain).await?;
+        sqlite::execute(&pages, note_restore_code(has_code))?;
     }
     if manifest.has(Part::Commons) && !is_move {
         unlinked_accounts += sqlite::revoke_credentials(&folder.join(COMMONS))? as u64;
@@ -120,9 +116,7 @@ pub async fn restore(
         }
         if saved.pages_version.is_some() && !is_move {
             let lost = manifest.created_at..now;
-            revoked_calendars += rows
-                .record_restore(lost, unpacked.runs_chain, has_code)
-                .await?;
+            revoked_calendars += rows.record_restore(lost, runs_chain, has_code).await?;
         }
         loaded = Some(rows);
     }

@@ -63,13 +63,7 @@ pub(super) async fn open(
     .await?;
     indexer.migrations = Some(Arc::new(pages.migrations().await?));
     pages.set_dropped(config.dropped(), indexer.model_with_dropped());
-    state.intake.enforce_suspensions(pages.suspension_check());
-    state.intake.check_orders_with(pages.order_check());
-    let texts = pages.text_check();
-    state.intake.check_texts_with(Box::new(move |group, act| {
-        let texts = texts.clone();
-        Box::pin(async move { texts.message(&group, act).await })
-    }));
+    guard_intake(state, &pages);
     if state.hub.is_none() {
         let client = LocalClient::new(state.clone(), None);
         pages.set_on_demand(
@@ -88,6 +82,17 @@ pub(super) async fn open(
     state.checks = pages.checks().clone();
     state.journal = Some(Arc::clone(&indexer.progress));
     Ok(Some((pages, indexer)))
+}
+
+/// Has the web app check what members submit.
+fn guard_intake(state: &AppState, pages: &Pages) {
+    state.intake.enforce_suspensions(pages.suspension_check());
+    state.intake.check_orders_with(pages.order_check());
+    let texts = pages.text_check();
+    state.intake.check_texts_with(Box::new(move |group, act| {
+        let texts = texts.clone();
+        Box::pin(async move { texts.message(&group, act).await })
+    }));
 }
 
 /// Starts the tasks that index the chain, send email, and serve the groups created in the web app.

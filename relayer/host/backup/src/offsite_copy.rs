@@ -43,6 +43,7 @@ pub(crate) async fn make(
         name,
         file: File::open(&path).map_err(BackupError::io(&path))?,
         bytes: saved.bytes,
+        key: key.clone(),
         fingerprint,
     })
 }

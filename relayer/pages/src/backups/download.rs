@@ -25,11 +25,6 @@ const PATIENCE: Duration = Duration::from_secs(20);
 const LIFETIME: Duration = Duration::from_secs(3_600);
 const CHUNK_BYTES: u64 = 256 * 1024;
 
-pub(crate) struct CopyDownload {
-    copy: OffsiteCopy,
-    key: RestoreKey,
-}
-
 struct Preparation {
     key: RestoreKey,
     started_at: Instant,
@@ -44,7 +39,7 @@ pub(crate) async fn prepare(
     site: &Site,
     backups: &Arc<dyn Backups>,
     key: RestoreKey,
-) -> Result<Option<CopyDownload>, Error> {
+) -> Result<Option<OffsiteCopy>, Error> {
     let Pending(pending) = site.caches.get();
     let mut pending = pending.lock().await;
     pending.take_if(|earlier| earlier.key != key);
@@ -62,7 +57,7 @@ pub(crate) async fn prepare(
     };
     *pending = None;
     let copy = made.map_err(|error| Error::try_later().because(error))??;
-    Ok(Some(CopyDownload { copy, key }))
+    Ok(Some(copy))
 }
 
 pub(super) fn discard_unclaimed(site: &Site) {
@@ -73,8 +68,7 @@ pub(super) fn discard_unclaimed(site: &Site) {
 }
 
 /// The copy counts as having left only if the browser stays until its last part.
-pub(crate) fn send(req: &RequestContext, download: CopyDownload) -> Response {
-    let CopyDownload { copy, key } = download;
+pub(crate) fn send(req: &RequestContext, copy: OffsiteCopy) -> Response {
     let disposition = format!("attachment; filename=\"{}\"", copy.name);
     let headers = [
         (header::CONTENT_TYPE, "application/octet-stream".to_owned()),
@@ -82,7 +76,7 @@ pub(crate) fn send(req: &RequestContext, download: CopyDownload) -> Response {
         (header::CONTENT_DISPOSITION, disposition),
     ];
     let site = Arc::clone(&req.site);
-    let chunks = try_unfold((copy, key, site), |(copy, key, site)| async move {
+    let chunks = try_unfold((copy, site), |(copy, site)| async move {
         if copy.bytes == 0 {
             return Ok(None);
         }
@@ -90,10 +84,10 @@ pub(crate) fn send(req: &RequestContext, download: CopyDownload) -> Response {
         if copy.bytes == 0 {
             let now = site.outbox.now();
             // If this fails, the host is asked for another download.
-            drop(offsite::record_complete_copy(&site.db, &key, &copy.fingerprint, now).await);
+            drop(offsite::record_complete_copy(&site.db, &copy.key, &copy.fingerprint, now).await);
             site.check_offsite().await;
         }
-        io::Result::Ok(Some((chunk, (copy, key, site))))
+        io::Result::Ok(Some((chunk, (copy, site))))
     });
     let progress = req.transfer_progress.clone();
     let body = Body::from_stream(chunks.inspect_ok(move |_| progress.note()));

@@ -2,10 +2,10 @@
 
 use axum::http::StatusCode;
 use folkmoot_services::archive::ArchiveDownload;
+use folkmoot_services::backups::OffsiteCopy;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::backups::download::CopyDownload;
 use crate::error::Refusal;
 
 /// The result of a page handler.
@@ -22,7 +22,7 @@ pub(crate) enum Answer {
     /// A group's archive, which is read while it is sent.
     Archive(Box<ArchiveDownload>),
     /// A complete copy of the site, which is read while it is sent.
-    OffsiteCopy(Box<CopyDownload>),
+    OffsiteCopy(Box<OffsiteCopy>),
     /// A file that a member uploaded, with the name that they gave it.
     Download(String, Vec<u8>),
     /// A media type and an image that never changes.

@@ -58,6 +58,7 @@ const PARTS: &[&str] = &[
     "request",
     "assets",
     "chain_access",
+    "backups",
     // Components
     "ui",
     "describe",

@@ -41,6 +41,8 @@ pub struct OffsiteCopy {
     /// Open for reading. It has no path, so it disappears when it is closed.
     pub file: File,
     pub bytes: u64,
+    /// The key that it is encrypted to.
+    pub key: RestoreKey,
     /// [`Backups::fingerprint`] from just before the copy was made.
     pub fingerprint: String,
 }

@@ -11,8 +11,8 @@ use super::{RpcResult, Services, id};
 #[tonic::async_trait]
 impl Outcomes for Services {
     async fn get_receipt(&self, request: Request<ReceiptRef>) -> RpcResult<ReceiptStatus> {
-        let read = |_, message: ReceiptRef| async move {
-            let receipt = self.0.receipt(&message.receipt).await?;
+        let read = |caller, message: ReceiptRef| async move {
+            let receipt = self.0.receipt(&caller, &message.receipt).await?;
             Ok::<_, Refusal>(ReceiptStatus {
                 state: receipt.state.as_str().to_owned(),
                 reason: receipt.reason.unwrap_or_default(),

@@ -134,15 +134,20 @@ impl Voting {
             .await
     }
 
-    /// Returns the receipt of a proposal or vote.
-    pub async fn receipt(&self, receipt: &str) -> Result<Receipt, Refusal> {
+    /// Returns the receipt of a proposal or vote. A hidden one counts as unknown, because its existence shows a choice.
+    pub async fn receipt(&self, caller: &Caller, receipt: &str) -> Result<Receipt, Refusal> {
         ensure!(
             receipt.bytes().all(|byte| byte.is_ascii_alphanumeric()),
             Unknown,
             "there is no receipt {receipt:?}"
         );
         let service = self.relayer.service();
-        service.receipt(receipt).await.map_err(to_refusal)
+        let unknown = || Rule::Unknown.because(format!("there is no receipt {receipt:?}"));
+        match service.receipt(receipt).await {
+            Ok(found) if self.proposals.may_read(caller, &found.group) => Ok(found),
+            Err(problem) if problem.status >= 500 => Err(to_refusal(problem)),
+            Ok(_) | Err(_) => Err(unknown()),
+        }
     }
 
     /// Returns the message to sign, and submits `unsigned` if the caller has signed that message.

@@ -141,15 +141,15 @@ impl Hub {
     /// Returns the receipt of a proposal or vote.
     ///
     /// # Errors
-    /// There is no such receipt.
-    pub async fn receipt(&self, receipt: &str) -> Result<Receipt, Refusal> {
-        self.governance.voting.receipt(receipt).await
+    /// There is no such receipt in a group that the caller may read.
+    pub async fn receipt(&self, caller: &Caller, receipt: &str) -> Result<Receipt, Refusal> {
+        self.governance.voting.receipt(caller, receipt).await
     }
 
     /// Returns a page of the governance events of the network's groups.
     ///
-    /// `aggregate_id` selects a proposal, or all proposals about an aggregate. Like the proposals on chain, these
-    /// events are public to everyone who has signed in.
+    /// `aggregate_id` selects a proposal, or all proposals about an aggregate. Of a group that the caller may not
+    /// read, they get only the outcomes of the proposals about the aggregate that they name.
     ///
     /// # Errors
     /// The caller may not read, there is no such type, or the server is not ready.

@@ -142,7 +142,7 @@ step('requests to join are listed, declined and approved', async () => {
 });
 
 step('none of the private texts has reached the chain', async () => {
-  const chain = gunzipSync(await (await fetch(`${host.site}/chain/export`)).arrayBuffer());
+  const chain = gunzipSync(await (await secretary.context.request.get(`${host.site}/chain/export`)).body());
   const texts = [GROUP, 'Flour for the open day', 'Membership share', 'Millstone', BANK, ...[ANN, BEN, CLEO, DANI].flatMap(Object.values)];
   assert.deepEqual(texts.filter((text) => encodings(text).some((one) => chain.includes(one))), [GROUP]);
 });

@@ -286,7 +286,7 @@ step('a member leaves and erases her data, and the decision that she voted on st
 });
 
 step("the chain's data has no name and no email address", async () => {
-  const exported = gunzipSync(await (await fetch(`${site}/chain/export`)).arrayBuffer());
+  const exported = gunzipSync(await (await secretary.context.request.get(`${site}/chain/export`)).body());
   await host.stop();
   const files = (prefix) => readdirSync(host.folder).filter((name) => name.startsWith(prefix));
   const read = (prefix) => Buffer.concat(files(prefix).map((name) => readFileSync(join(host.folder, name))));

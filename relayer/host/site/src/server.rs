@@ -138,12 +138,8 @@ impl Site {
         let config = settings.relayer_config(&home, NO_NODE_YET)?;
         let daily_backups = config.pages.as_ref().map_or(0, |pages| pages.daily_backups);
         let keys = Keys::open(&home, &config)?;
-        Box::pin(backup_before_start(
-            &layout,
-            daily_backups,
-            SystemClock.now(),
-        ))
-        .await?;
+        let now = SystemClock.now();
+        Box::pin(backup_before_start(&layout, daily_backups, now)).await?;
         let clock = options.clock(&home, clock);
         let chain = start_chain(&home, &settings, &keys, contracts, &clock).await?;
         let client = Client::connect(&chain.rpc_url()).await?;

@@ -128,6 +128,13 @@ fn found(site: &Site, name: &str, key: &str, voters: &[&Voter], flags: &[&str]) 
     group
 }
 
+fn wait_until_executed(site: &Site, group: &str, proposal: u64) {
+    eventually("the proposal is executed", || {
+        let shown = site.json(&["group", "show", group, "--proposal", &proposal.to_string()]);
+        (shown["proposal"]["status"] == "executed").then_some(())
+    });
+}
+
 /// A members-only club with money, a vote on a payment, and an expelled member. The site has another club too.
 struct Tenants {
     site: Site,
@@ -138,6 +145,8 @@ struct Tenants {
     receipts: [Value; 2],
     other_group: String,
     neighbour: Voter,
+    /// The other club has adopted it.
+    ballot_box: String,
 }
 
 impl Tenants {
@@ -145,7 +154,7 @@ impl Tenants {
         let site = Site::start_with(&[("FOLKMOOT_MAX_REQUESTS_PER_MINUTE", "100000")]);
         let (voters, neighbour) = ([1, 2, 3].map(Voter::new), Voter::new(9));
         let group = found(&site, "Tenants", "ann", &voters.each_ref(), &[]);
-        let other_group = found(&site, "Rowers", "rita", &[&neighbour], &[]);
+        let other_group = found(&site, "Rowers", "rita", &[&neighbour], &["--bylaws"]);
         site.text(&["site", "issue", &group, &format!("{BALANCE}ustake")]);
         let propose = ["propose", &group, "--key", "ann", "--title"];
         let payment = format!("{other_group}:{PAYMENT}ustake");
@@ -158,12 +167,11 @@ impl Tenants {
             .map(|(index, choice)| callers[index].vote(&voters[index], &group, 1, choice));
         site.json(&["vote", &group, "2", "yes", "--key", "ann"]);
         callers[0].vote(&voters[0], &group, 2, "yes");
-        eventually("member 4 is expelled", || {
-            let shown = site.text(&["group", "show", &group, "--proposal", "2"]);
-            shown.contains("executed").then_some(())
-        });
+        wait_until_executed(&site, &group, 2);
         drop(callers);
+        let bylaws = site.json(&["bylaws", "show", &other_group]);
         Self {
+            ballot_box: text(&bylaws["bylaws"]["ballot_box"]),
             site,
             group,
             voters,
@@ -171,6 +179,43 @@ impl Tenants {
             other_group,
             neighbour,
         }
+    }
+
+    /// Appoints tellers in proposal 4, and returns what the first of them then stores in the ballot box.
+    fn start_key_ceremony(&self) -> String {
+        let (site, group) = (&self.site, self.group.as_str());
+        let as_ann = |line: &[&str]| site.json(&[line, &["--key", "ann"]].concat());
+        let tellers = [
+            "teller",
+            "appoint",
+            group,
+            "1",
+            "2",
+            "3",
+            "--threshold",
+            "2",
+        ];
+        for (number, proposal) in [(3, &["bylaws", "propose", group][..]), (4, &tellers)] {
+            as_ann(proposal);
+            for voter in &self.voters[..2] {
+                Caller::signed_in(site, voter).vote(voter, group, number, "yes");
+            }
+            wait_until_executed(site, group, number);
+        }
+        let code = text(&site.json(&["teller", "new-code"])["code"]);
+        std::fs::write(site.folder.path().join("code"), code).unwrap();
+        as_ann(&["teller", "step", group, "--code-file", "code", "--yes"]);
+        let query = BASE64_STANDARD.encode(self.ceremony_query());
+        let path = format!(
+            "/rpc/cosmwasm/wasm/v1/contract/{}/smart/{query}",
+            self.ballot_box
+        );
+        let (_, ceremony) = Caller::signed_in(site, &self.voters[0]).get(&path);
+        text(&serde_json::from_str::<Value>(&ceremony).unwrap()["data"]["steps"][0][0])
+    }
+
+    fn ceremony_query(&self) -> String {
+        json!({"ceremony": {"group": self.group, "proposal": 4}}).to_string()
     }
 
     /// Returns the texts that only the group's readers may see.
@@ -183,7 +228,11 @@ impl Tenants {
             .to_vec();
         secrets.extend(["cast_ballots", "ballot_cast", "\"choice\":"].map(str::to_owned));
         secrets.extend(self.voters[..2].iter().map(Voter::address));
-        secrets.push(text(&self.site.json(&["keys", "show", "ann"])["address"]));
+        let keys = self.site.json(&["keys", "list"]);
+        let mut keys = keys["keys"].as_array().unwrap().iter();
+        secrets.push(text(
+            &keys.find(|key| key["name"] == "ann").unwrap()["address"],
+        ));
         secrets.push(text(&shown["proposal"]["content_hash"]));
         secrets
     }
@@ -230,7 +279,8 @@ fn chain_answers(tenants: &Tenants, caller: &Caller<'_>) -> BTreeMap<String, Str
 #[test]
 fn no_route_or_method_shows_a_members_only_group_to_outsiders() {
     let tenants = Tenants::start();
-    let (site, secrets) = (&tenants.site, tenants.secrets());
+    let (site, mut secrets) = (&tenants.site, tenants.secrets());
+    secrets.push(tenants.start_key_ceremony());
     let script = [
         "token",
         "create",

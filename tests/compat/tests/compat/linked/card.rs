@@ -36,20 +36,27 @@ fn sign(key: &SigningKey, challenge: &Value, origin: &str) -> Value {
 }
 
 pub fn vote_yes(site: &Hosted, code: &str, group: &str, proposal: u64) {
-    let post = |route: &str, body: &Value| -> Value {
-        let path = format!(
-            "/api/v1/groups/{}/proposals/{proposal}/{route}",
-            site.group(group)
-        );
-        let answer = fetch(site.request(Method::POST, &path).json(body));
-        serde_json::from_str(&answer.unwrap()).unwrap()
+    let post = |path: &str, token: &str, body: &Value| -> Value {
+        let request = site.request(Method::POST, path).bearer_auth(token);
+        serde_json::from_str(&fetch(request.json(body)).unwrap()).unwrap()
     };
     let key = key_of(code);
     let wallet = hex::encode(key.verifying_key().to_encoded_point(true));
+    let origin = &site.addresses().url;
+
+    let form = post("/api/v1/sign-in-form", "", &json!({ "wallet": wallet }));
+    let hash = cosmwasm_std::to_base64(Sha256::digest(form["text"].as_str().unwrap()));
+    let challenge = hash.replace('+', "-").replace('/', "_").replace('=', "");
+    let signature = sign(&key, &json!(challenge), origin);
+    let signed = json!({ "challenge": form["challenge"], "signature": signature });
+    let session = post("/api/v1/sign-in", "", &signed);
+    let token = session["token"].as_str().unwrap();
+
+    let path = format!("/api/v1/groups/{}/proposals/{proposal}", site.group(group));
     let mut ballot = json!({ "wallet": wallet, "choice": "yes" });
-    let form = post("ballot-form", &ballot);
+    let form = post(&format!("{path}/ballot-form"), token, &ballot);
     ballot["revision"] = form["revision"].clone();
     ballot["expires"] = form["expires"].clone();
-    ballot["signature"] = sign(&key, &form["challenge"], &site.addresses().url);
-    post("ballots", &ballot);
+    ballot["signature"] = sign(&key, &form["challenge"], origin);
+    post(&format!("{path}/ballots"), token, &ballot);
 }

@@ -115,7 +115,10 @@ const RULES: [(&str, &[&str]); 7] = [
             "/api/v1/federation/*",
         ],
     ),
-    ("it is for the host", &["/host*", "/api/v1/host/*"]),
+    (
+        "it is for the host",
+        &["/host*", "/api/v1/host/*", "/api/v1/registers"],
+    ),
     (
         "a client needs it before it can sign in or be invited",
         &["/logos/{id}", "/api/v1/groups/{group}/privacy"],

@@ -74,6 +74,7 @@ fn unsigned(message: Any, fee: u128) -> Vec<u8> {
 /// What an outsider knows or can guess.
 struct Guesses<'a> {
     group: &'a str,
+    tenants: &'a Tenants,
     receipt: &'a Value,
     last_height: u64,
     /// Their errors or events would show the group's balance and its payment.
@@ -89,6 +90,7 @@ impl<'a> Guesses<'a> {
         let perform = json!({"perform_actions": {"proposal": 1}});
         Self {
             group,
+            tenants,
             receipt: &tenants.receipts[0],
             last_height: height.parse().unwrap(),
             transactions: vec![
@@ -124,6 +126,7 @@ impl<'a> Guesses<'a> {
 
     fn abci_requests(&self, name: &str) -> Vec<Vec<u8>> {
         let group = self.group.as_bytes();
+        let ballot_box = self.tenants.ballot_box.as_bytes();
         match name {
             "Params" | "Config" | "Accounts" | "TotalSupply" | "DenomsMetadata" | "Codes"
             | "PinnedCodes" | "BuildAddress" => vec![Vec::new()],
@@ -139,7 +142,11 @@ impl<'a> Guesses<'a> {
             | "ContractHistory"
             | "ContractsByCreator" => {
                 let capitals = self.group.to_uppercase();
-                vec![fields(&[group]), fields(&[capitals.as_bytes()])]
+                vec![
+                    fields(&[group]),
+                    fields(&[capitals.as_bytes()]),
+                    fields(&[ballot_box]),
+                ]
             }
             "Balance" => vec![fields(&[group, b"ustake"])],
             "SupplyOf" | "DenomMetadata" => vec![fields(&[b"ustake"])],
@@ -147,6 +154,10 @@ impl<'a> Guesses<'a> {
             "RawContractState" => vec![fields(&[group, b"contract_info"]), fields(&[group, b"g"])],
             "SmartContractState" => (Self::smart_queries().iter())
                 .map(|query| fields(&[group, query.as_bytes()]))
+                .chain([fields(&[
+                    ballot_box,
+                    self.tenants.ceremony_query().as_bytes(),
+                ])])
                 .collect(),
             "Simulate" => self
                 .transactions

@@ -57,6 +57,15 @@ impl ServeOptions {
         self.settings(home)?.relayer_config(home, NO_NODE_YET)
     }
 
+    fn admin_address(&self, listen: SocketAddr, config: &Config) -> SocketAddr {
+        match self.admin_listen {
+            Some(address) => address,
+            // Somebody who asks for any free port runs several sites side by side.
+            None if listen.port() == 0 => (Ipv4Addr::LOCALHOST, 0).into(),
+            None => config.admin_listen,
+        }
+    }
+
     fn clock(&self, home: &SiteHome, wall: Option<Arc<dyn Clock>>) -> Arc<SiteClock> {
         let since_boot = self.since_boot.clone();
         let sources = Sources { wall, since_boot };
@@ -166,12 +175,7 @@ impl Site {
             keys,
             client,
             listen,
-            admin_listen: match options.admin_listen {
-                Some(address) => address,
-                // somebody who asks for any free port runs several sites side by side
-                None if listen.port() == 0 => (Ipv4Addr::LOCALHOST, 0).into(),
-                None => config.admin_listen,
-            },
+            admin_listen: options.admin_address(listen, &config),
             known_groups: BTreeSet::new(),
             chain,
             _lock: lock,

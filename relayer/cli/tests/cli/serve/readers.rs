@@ -166,7 +166,9 @@ impl Tenants {
         let receipts = [(0, "no"), (2, "yes")]
             .map(|(index, choice)| callers[index].vote(&voters[index], &group, 1, choice));
         site.json(&["vote", &group, "2", "yes", "--key", "ann"]);
-        callers[0].vote(&voters[0], &group, 2, "yes");
+        for (caller, voter) in callers.iter().zip(&voters).take(2) {
+            caller.vote(voter, &group, 2, "yes");
+        }
         wait_until_executed(&site, &group, 2);
         drop(callers);
         let bylaws = site.json(&["bylaws", "show", &other_group]);

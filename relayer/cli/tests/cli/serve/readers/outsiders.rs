@@ -22,14 +22,18 @@ fn members_a_second_relayer_and_people_with_business_get_their_part() {
     assert!(!run("phone", "group list").text().contains("Hikers"));
     assert_has(&run("phone", "seat list CLUB").error(), &["is private"]);
 
-    // A recovery code finds its own seat, and the new wallet then follows the recovery.
+    // A recovery code finds its own seat, although a new code has to wait.
     let code = text(&club.json_as(1, "recovery new-code CLUB")["recovery_code"]);
     std::fs::write(terminal.folder.path().join("code"), code).unwrap();
-    run(
-        "phone",
-        &format!("recovery enter-code CLUB {phone} --code-file code"),
-    )
-    .text();
+    let enter = format!("recovery enter-code CLUB {phone} --code-file code");
+    assert_has(&run("phone", &enter).error(), &["doesn't work until"]);
+
+    // A new wallet follows the recovery of its seat, and of no other.
+    club.json(&format!("recovery propose CLUB 2 {phone}"));
+    for member in [2, 0] {
+        club.json_as(member, "vote CLUB 1 yes");
+    }
+    club.executed(group, &1.into());
     assert_has(&run("phone", "recovery show CLUB 2").text(), &[&phone]);
     assert_has(
         &run("phone", "recovery show CLUB 1").error(),
@@ -64,7 +68,7 @@ fn members_a_second_relayer_and_people_with_business_get_their_part() {
     let second = text(&started["api"]);
     club.json("propose CLUB --title Boots");
     eventually("the second relayer submits a vote", || {
-        let voted = run("hana", &format!("vote CLUB 1 yes --relayer {second}"));
+        let voted = run("hana", &format!("vote CLUB 2 yes --relayer {second}"));
         (voted.code == 0).then(|| assert_has(&voted.stdout, &["Submitted"]))
     });
     let listed = harness::http::get(&format!("{second}/api/v1/groups/{group}/proposals"));

@@ -24,12 +24,13 @@ const TOP_LEVEL: [&str; 5] = [
 ];
 
 /// The paths that the source names by a constant.
-const CONSTANTS: [(&str, &str); 8] = [
+const CONSTANTS: [(&str, &str); 9] = [
     ("&format!(", "/assets/app.css"),
     ("account::CALLBACK", "/callback"),
     ("paths::NEW_ADDRESS", "/new-address"),
     ("paths::DEVICES", "/account/devices"),
     ("paths::HOST", "/host"),
+    ("crate::backups::RESTORE_CODE_PATH", "/host/restore-code"),
     ("paths::NEW_OVERSIGHT", "/oversight/new"),
     ("host_page::federation::PATH", "/host/other-sites"),
     ("other_site::PASTE_PATH", "/ventures/answer"),

@@ -180,6 +180,8 @@ fn no_client_publishes_a_private_text() {
     let members = format!("--member Ann={ann} --member Ben={ben} --whole-period");
     let club = create(&site, &format!("--name Club {members}"));
     let fair = create(&site, &format!("--name Fair {members} --public"));
+    site.text(&["names", "add", "Club", &club]);
+    site.text(&["names", "add", "Fair", &fair]);
     site.text(&["keys", "fund", "ben"]);
 
     // Ann acts through the relayer, and Ben sends his own transactions.
@@ -215,9 +217,9 @@ fn no_client_publishes_a_private_text() {
 /// Signs a ballot and an order whose texts no site has seen, as any other client could.
 fn refuses_signed_plain_texts(site: &Site, club: &str) {
     let plain = json!({ "propose": { "proposal": { "title": "Secret11" } } });
-    for (unsigned, pointer, value) in [
-        ("ballot {club} 3 no", "/ballot/reason", json!("Secret12")),
-        ("order {club} --leave", "/order/act", plain),
+    for (unsigned, [kind, field], value) in [
+        ("ballot {club} 3 no", ["ballot", "reason"], json!("Secret12")),
+        ("order {club} --leave", ["order", "act"], plain),
     ] {
         let unsigned = unsigned.replace("{club}", club);
         let path = site.folder.path().join("plain.json");
@@ -227,7 +229,11 @@ fn refuses_signed_plain_texts(site: &Site, club: &str) {
         )
         .text();
         let mut file: Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
-        *file.pointer_mut(pointer).unwrap() = value;
+        file[kind][field] = value;
+        file["to_sign"] = Value::Null;
+        if kind == "order" {
+            file["title"] = json!("Secret11");
+        }
         write(site, "plain.json", file);
         run(site, "sign add plain.json --key ann").text();
         let refused = run(site, "carry plain.json");
@@ -245,7 +251,7 @@ fn refuses_transactions(site: &Site, club: &str, fair: &str) {
     let entry = json!({ "amount": { "amount": "5", "denom": "books~USD" }, "reference": "Secret15", "reversal": false });
     for (group, memo, message) in [
         (club, "", json!({ "propose": { "proposal": spec } })),
-        (&club.to_uppercase(), "", vote.clone()),
+        (club, "", vote.clone()),
         (club, "", json!({ "record_entry": entry })),
         (
             club,

@@ -218,7 +218,11 @@ fn no_client_publishes_a_private_text() {
 fn refuses_signed_plain_texts(site: &Site, club: &str) {
     let plain = json!({ "propose": { "proposal": { "title": "Secret11" } } });
     for (unsigned, [kind, field], value) in [
-        ("ballot {club} 3 no", ["ballot", "reason"], json!("Secret12")),
+        (
+            "ballot {club} 3 no",
+            ["ballot", "reason"],
+            json!("Secret12"),
+        ),
         ("order {club} --leave", ["order", "act"], plain),
     ] {
         let unsigned = unsigned.replace("{club}", club);

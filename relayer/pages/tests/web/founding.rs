@@ -20,6 +20,7 @@ async fn an_authorised_user_founds_a_group_once_and_it_survives_a_lost_disk() {
         [
             ("stage", "money"),
             ("name", "Elm House"),
+            ("privacy", "public"),
             ("preset", "housing-cooperative"),
             ("quorum", "60"),
             ("members", members),
@@ -46,14 +47,6 @@ async fn an_authorised_user_founds_a_group_once_and_it_survives_a_lost_disk() {
     }
     // Two transactions store and instantiate the ballot box, and one creates the group.
     assert_eq!(club.world.transactions("carrier").await, 3);
-    let mut stranger = Browser::of(&club.relay, "Fay").await;
-    stranger.open(&eve.path).await.shows(403, "Only members");
-    stranger
-        .open("/groups")
-        .await
-        .lacks("Bread")
-        .lacks("Mill")
-        .lacks("Farm");
 
     club.config.database.set_file_name("new disk.db");
     club = club.restarted_for(&[]).await;
@@ -114,6 +107,17 @@ async fn a_venture_and_its_new_groups_share_a_plan_with_no_heir_by_default() {
     club.while_polling(eve.send("plan", &answers("found")))
         .await
         .shows(200, "Invitation for Mill");
+    let mut stranger = Browser::of(&club.relay, "Fay").await;
+    stranger
+        .open(&eve.path)
+        .await
+        .shows(403, "For members only");
+    stranger
+        .open("/groups")
+        .await
+        .lacks("Bread")
+        .lacks("Mill")
+        .lacks("Farm");
     assert_eq!(club.world.transactions("carrier").await, 3);
     eve.open(&format!("/wallet?back={}", club.at("invitations")))
         .await
@@ -152,6 +156,7 @@ async fn a_stranger_added_to_a_group_must_opt_in_to_its_mail_and_calendar() {
         let answers = [
             ("stage", "money"),
             ("name", "Spam"),
+            ("privacy", "public"),
             ("preset", "association"),
             ("members", &members),
             ("heir", &club.group),
@@ -236,6 +241,7 @@ async fn an_operator_drops_a_group_that_was_founded_on_the_pages_and_can_take_it
     );
     let answers = |name| {
         [
+            ("privacy", "public"),
             ("stage", "money"),
             ("name", name),
             ("preset", "association"),

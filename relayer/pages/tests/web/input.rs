@@ -15,6 +15,7 @@ async fn a_pasted_list_keeps_email_addresses_out_of_the_plan() {
             ("stage", "money"),
             ("name", "Elm"),
             ("preset", "association"),
+            ("privacy", "public"),
             ("members", members),
         ]
     };

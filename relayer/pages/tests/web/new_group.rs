@@ -307,6 +307,7 @@ async fn members_need_real_names_and_the_founder_need_not_be_one() {
         let fields = [
             ("stage", "money"),
             ("name", "Elm"),
+            ("privacy", "public"),
             ("preset", "association"),
             ("own-name", own_name),
             ("members", &members),

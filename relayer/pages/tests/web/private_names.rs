@@ -45,7 +45,7 @@ async fn a_new_partner_is_members_only_by_default_even_if_its_founder_is_no_memb
     let seats = format!("/groups/{mill}/seats");
     eve.open(&seats)
         .await
-        .shows(403, "Only members")
+        .shows(403, "For members only")
         .lacks("Quill");
     ada.open(&seats).await.shows(200, "Ada Quill");
 }

@@ -7,10 +7,11 @@ use axum::http::{HeaderMap, HeaderValue, header};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use folkmoot_protocol::intake::Problem;
+use folkmoot_services::api_tokens;
 use folkmoot_services::chain_access::ChainAccess;
 
 use crate::error::Refusal;
-use crate::request::RequestContext;
+use crate::request::{RequestContext, bearer_of};
 use crate::site::Pages;
 
 pub type ReadCheck = Box<dyn Fn(&str, &str) -> bool + Send + Sync>;
@@ -26,7 +27,8 @@ impl Pages {
         let (registers, model) = (Arc::clone(&self.0.registers), self.0.model.clone());
         Box::new(move |wallet, group| {
             let chain = Arc::clone(&model.borrow());
-            chain.group(group).is_some() && registers.shows_to_wallet(&chain, group, wallet)
+            let access = ChainAccess::of_stranger(&registers, &chain);
+            access.for_wallet(wallet).reads(group)
         })
     }
 
@@ -35,7 +37,25 @@ impl Pages {
     /// # Errors
     /// The database can't say who the caller is.
     pub async fn chain_access(&self, head: &Parts) -> Result<ChainAccess, Problem> {
+        if let Some(access) = self.access_of_session(bearer_of(&head.headers)).await? {
+            return Ok(access);
+        }
         Ok(Box::pin(self.identify(head)).await?.chain_access())
+    }
+
+    /// A wallet app sends its session with each step of a vote, so this loads no register and builds no view.
+    async fn access_of_session(&self, bearer: &str) -> Result<Option<ChainAccess>, Refusal> {
+        if bearer.is_empty() || api_tokens::is_token(bearer) {
+            return Ok(None);
+        }
+        let (site, chain) = (&self.0, self.0.model_for(""));
+        let found = site.tokens.session(bearer, &chain, site.intake.now());
+        let Some((session, sum_of_versions)) = found.await? else {
+            return Ok(None);
+        };
+        site.registers.refresh_to(&site.db, sum_of_versions).await?;
+        let access = ChainAccess::of_stranger(&site.registers, &chain);
+        Ok(session.wallet().map(|wallet| access.for_wallet(wallet)))
     }
 
     /// Like [`Self::chain_access`], once the journal has the latest block, in which a member may have joined or left.
@@ -91,8 +111,8 @@ impl RequestContext {
     pub(crate) fn chain_access(&self) -> ChainAccess {
         let access = ChainAccess::of_stranger(&self.site.registers, &self.chain);
         match (&self.grant, self.signed_in()) {
-            (Some(grant), _) => access.for_token(grant, self.readable.clone()),
-            (None, Some(wallet)) => access.for_wallet(wallet, self.readable.clone()),
+            (Some(grant), _) => access.for_token(grant),
+            (None, Some(wallet)) => access.for_wallet(wallet),
             (None, None) => access,
         }
     }

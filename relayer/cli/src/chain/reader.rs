@@ -36,6 +36,10 @@ impl QueryError for CliError {
                 client.chain_id(),
                 client.node_host()
             )),
+            // A site withholds the label of a group that the user may not read.
+            Ok(Some(info)) if info.label.is_empty() => Self::refused(format!(
+                "group {group} is private: sign in as a member of this group, with --key or FOLKMOOT_KEY"
+            )),
             _ => Self::refused(format!("group {group}: {reason}")),
         }
     }

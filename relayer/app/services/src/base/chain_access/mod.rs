@@ -24,7 +24,7 @@ use serde::Deserialize;
 
 use self::own_part::OwnPart;
 use super::api_tokens::Grant;
-use super::register::{Readable, Registers, quoted_by};
+use super::register::{ReadableGroups, Registers, quoted_by};
 
 const BALLOT_BOX: &str = "folkmoot-ballot-box";
 const PROXY: &str = "folkmoot-proxy";
@@ -33,7 +33,7 @@ const PROXY: &str = "folkmoot-proxy";
 pub struct ChainAccess {
     registers: Arc<Registers>,
     chain: Arc<Model>,
-    readable: Readable,
+    readable: ReadableGroups,
     identity: Identity,
 }
 
@@ -52,15 +52,15 @@ impl ChainAccess {
         Self {
             registers: Arc::clone(registers),
             chain: Arc::clone(chain),
-            readable: Readable::new(),
+            readable: ReadableGroups::default(),
             identity: Identity::Stranger,
         }
     }
 
     #[must_use]
-    pub fn for_wallet(self, wallet: &str, readable: Readable) -> Self {
+    pub fn for_wallet(self, wallet: &str) -> Self {
         Self {
-            readable,
+            readable: ReadableGroups::of(&self.chain, wallet),
             identity: Identity::Wallet(wallet.to_owned()),
             ..self
         }
@@ -68,7 +68,8 @@ impl ChainAccess {
 
     /// A token covers its group, and the groups whose proposals that group votes on.
     #[must_use]
-    pub fn for_token(self, grant: &Grant, mut readable: Readable) -> Self {
+    pub fn for_token(self, grant: &Grant) -> Self {
+        let mut readable = ReadableGroups::of(&self.chain, &grant.wallet);
         let group = self.chain.group(&grant.group);
         let covered = group.map(|group| quoted_by(&self.chain, group));
         readable.keep_only(&covered.unwrap_or_default());

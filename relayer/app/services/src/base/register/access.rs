@@ -8,6 +8,28 @@ use folkmoot_journal::{Group, Model};
 use crate::base::committees;
 use crate::base::membership::{all_memberships, has_joined, joint_groups_of, stayed_to_the_end};
 
+/// The groups that a [`Readable`](super::Readable) has, for a caller who needs none of their texts.
+#[derive(Default)]
+pub(crate) struct ReadableGroups {
+    pub(super) current: BTreeSet<String>,
+    pub(super) former: BTreeSet<String>,
+}
+
+impl ReadableGroups {
+    pub(crate) fn of(chain: &Model, wallet: &str) -> Self {
+        let access = Access::of(chain, wallet);
+        Self {
+            current: access.current.into_iter().map(str::to_owned).collect(),
+            former: access.former.into_keys().map(str::to_owned).collect(),
+        }
+    }
+
+    pub(crate) fn keep_only(&mut self, groups: &BTreeSet<&str>) {
+        self.current.retain(|group| groups.contains(group.as_str()));
+        self.former.clear();
+    }
+}
+
 #[derive(Default)]
 pub(super) struct Access<'m> {
     pub(super) current: BTreeSet<&'m str>,

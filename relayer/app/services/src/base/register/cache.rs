@@ -11,7 +11,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::{Language, Words, say};
 use hashlink::LinkedHashMap;
 
-use super::access::{Access, quoted_by};
+use super::access::{Access, ReadableGroups, quoted_by};
 use super::author::Reader;
 use super::members::cache::ListCache;
 use super::members::stored::StoredList;
@@ -334,20 +334,12 @@ impl Registers {
     }
 
     /// Whether [`Self::view`] would have the group. Call [`Self::find_missing`] first.
-    pub(crate) fn shows(&self, group: &str, readable: &Readable) -> bool {
+    pub(crate) fn shows(&self, group: &str, readable: &ReadableGroups) -> bool {
         let privacy = self.profiles().get(group).map(|profile| profile.privacy);
         let is_suspended = self.restrictions.is_suspended(group);
-        readable.admits(group, privacy.unwrap_or_default(), is_suspended)
-    }
-
-    /// Whether a signed-in wallet may read a group. Unlike [`Self::readable_by`], it loads no register.
-    pub fn shows_to_wallet(&self, chain: &Arc<Model>, group: &str, wallet: &str) -> bool {
-        self.find_missing(chain);
-        let access = Access::of(chain, wallet);
-        let is_current = access.current.contains(group);
-        let has_history = is_current || access.former.contains_key(group);
-        let is_suspended = self.restrictions.is_suspended(group);
-        (self.profile(group).privacy).admits(is_suspended, is_current, has_history)
+        let is_current = readable.current.contains(group);
+        let has_history = is_current || readable.former.contains(group);
+        (privacy.unwrap_or_default()).admits(is_suspended, is_current, has_history)
     }
 
     /// Returns the model without the groups that the reader may not see, and with references resolved.

@@ -27,7 +27,7 @@ mod store;
 mod subgroups;
 pub mod unsigned;
 
-pub(crate) use access::quoted_by;
+pub(crate) use access::{ReadableGroups, quoted_by};
 pub use allowances::AllowanceReasons;
 pub use cache::{Readable, Registers};
 pub(crate) use drafts::Withdrawal;

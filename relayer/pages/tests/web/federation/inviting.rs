@@ -49,7 +49,7 @@ async fn a_founder_keeps_her_coops_row_and_is_invited_as_its_delegate() {
         let mail = mails.iter().find(|mail| mail.contains(recipient)).unwrap();
         let link = link_in(mail);
         let (page, _) = link.split_once('#').unwrap();
-        visitor.open(page).await.shows(200, "form-claim");
+        (harness::club::open_invitation(&mut visitor, &link).await).shows(200, "form-claim");
         for text in [mail, &visitor.html] {
             assert_eq!(
                 text.contains("the delegate of Bakery"),

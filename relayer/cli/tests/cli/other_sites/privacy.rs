@@ -49,6 +49,13 @@ fn no_private_text_reaches_either_sites_chain_or_log() {
         comments.contains("Pumpkins").then_some(())
     });
 
+    // A proxy has the readers of its local group. The query is `{"link":{}}`.
+    let link = format!("/rpc/cosmwasm/wasm/v1/contract/{proxy}/smart/eyJsaW5rIjp7fX0=");
+    assert_eq!(sites[1].get(&link).0, 401);
+    let token = text(&farm.json("token create CLUB Audit")["secret"]);
+    let signed_in = url(&sites[1]).replace("://", &format!("://member:{token}@"));
+    assert_eq!(harness::http::get(&format!("{signed_in}{link}")).0, 200);
+
     for mut site in sites {
         site.stop();
         let log = site.log();

@@ -1,6 +1,7 @@
 //! A group's data on a site's chain has the same readers as its pages.
 
 mod outsiders;
+mod partners;
 mod routes;
 mod rpc;
 mod upgrade;

@@ -11,7 +11,8 @@ use folkmoot_api::limits::STAKE_NOTICE_SECONDS;
 use folkmoot_api::msg::{AskView, BallotView, BooksStep, Cast, ExecuteMsg, ProposalView};
 use folkmoot_chain::clock::Uptime;
 use folkmoot_rules::{
-    Fallback, Later, Outcome, Phase, Review, Rounds, Seconds, Signal, reached, stand,
+    Fallback, Later, Outcome, Phase, Review, Rounds, Seconds, Signal, Tally, UNITS_PER_WEIGHT,
+    reached, stand,
 };
 
 /// A shorter outage, such as a restart, matters only to a period that is itself very short.
@@ -125,6 +126,19 @@ impl<'a> Decision<'a> {
         }
     }
 
+    /// Counts these groups as yet to vote. One that wasn't asked, or missed its quorum, is already in the tally.
+    fn reopen(&self, tally: &mut Tally, unheard: &[&AskView]) {
+        tally.weight.not_cast = 0;
+        tally.seats.not_cast = 0;
+        for ask in unheard {
+            if let Some((ballot, Signal::Abstain)) = self.signal_of(ask) {
+                let units = u128::from(ballot.weight) * UNITS_PER_WEIGHT;
+                tally.weight.abstain = tally.weight.abstain.saturating_sub(units);
+                tally.seats.abstain = tally.seats.abstain.saturating_sub(1);
+            }
+        }
+    }
+
     /// Whether this may be a removal of silent partners. They are outside its electorate, but any ballot of theirs
     /// stops it, so its result is never certain before the deadline.
     fn may_remove_silent_groups(&self) -> bool {
@@ -145,15 +159,9 @@ impl<'a> Decision<'a> {
             resolved_at: None,
             ..self.view.rounds
         };
-        // A group that missed its quorum has sent a result, but with its whole time it might have voted.
-        for (ballot, signal) in unheard.into_iter().filter_map(|ask| self.signal_of(ask)) {
+        if !unheard.is_empty() {
             for tally in [&mut rounds.tally, &mut rounds.fallback] {
-                let (weight, seats) = match signal {
-                    Signal::Abstain => (&mut tally.weight.abstain, &mut tally.seats.abstain),
-                    _ => (&mut tally.weight.not_cast, &mut tally.seats.not_cast),
-                };
-                *weight = weight.saturating_sub(ballot.weight.into());
-                *seats = seats.saturating_sub(1);
+                self.reopen(tally, &unheard);
             }
         }
         let translation = self.view.translation.as_ref();

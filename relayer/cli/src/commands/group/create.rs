@@ -39,7 +39,6 @@ const MAX_DRY_RUN_BYTES: usize = 1_000_000;
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot group create --name 'Swim Buddies' --members-file club.csv --me ann@example.org --currency USD\n\n\
-                  On a site, only its members can read the group, unless you add --public. Without a site, every group is public.\n\
                   `folkmoot charter show --help` lists further options for the rules, which work here too.",
     mut_args = hide_detailed_rules
 )]
@@ -65,7 +64,7 @@ pub struct CreateArgs {
     /// Start with the default bylaws for notice, elections and secret ballots, as a cooperative does in the web app
     #[arg(long)]
     bylaws: bool,
-    /// Let anybody read the group, and put its members' names and its texts on the chain permanently
+    /// Let anybody read the group, with its names and texts, permanently [default: members only on a site, and otherwise public]
     #[arg(long)]
     public: bool,
     #[command(flatten)]

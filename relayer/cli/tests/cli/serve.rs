@@ -124,6 +124,12 @@ fn two_clubs_decide_together_through_a_crash_and_a_restore() {
         })
     };
     let (in_north, in_south) = (mirror(&site, &north), mirror(&site, &south));
+    // Each block has one transaction, and no transaction touches both clubs.
+    let heights = [&north, &south].map(|club| {
+        let open = site.json(&["group", "show", club, "--proposals"]);
+        open["proposals"][0]["opened_height"].as_u64().unwrap()
+    });
+    assert_ne!(heights[0], heights[1]);
     let first = site.vote(&north, in_north, &members[0][0]).unwrap();
     let first = site.counted(&first);
     site.vote(&south, in_south, &members[1][0]).unwrap();
@@ -227,7 +233,7 @@ fn the_public_rpc_steers_nothing_founds_nothing_and_is_rate_limited() {
     let founding = program(elsewhere.path())
         .env("FOLKMOOT_MNEMONIC", &mnemonic.mnemonic)
         .args(["group", "create", "--name", "Mine", "--member", &member])
-        .args(["--node", &text(&site.started["rpc"])])
+        .args(["--node", &format!("{}/rpc", text(&site.started["url"]))])
         .output();
     let refusal = CommandOutput::of(&founding.unwrap()).error();
     assert_has(&refusal, &["permission to create groups"]);
@@ -293,7 +299,7 @@ fn a_deploy_file_needs_no_flags_and_a_deadline_passes_by_the_clock() {
     assert_has(&site.text(&["relay", "plan"]), &["1 group"]);
     assert_eq!(site.json(&["relay", "status"])["running"], true);
     let as_operator = site.run(&["propose", &group, "--title", "Mine"]).error();
-    assert_has(&as_operator, &["name a member's key with --key"]);
+    assert_has(&as_operator, &["choose a member's key with --key"]);
     let euros = site.run(&["site", "issue", &group, "50EUR"]).error();
     assert_has(&euros, &["the site's coin is ustake"]);
     let without_rpc = site.run(&["group", "list", "--node", &text(&site.started["url"])]);

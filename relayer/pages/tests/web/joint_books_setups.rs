@@ -11,7 +11,8 @@ use super::{Browser, ethereum};
 /// Gives a group without a currency its books, as a program would: with a first entry of $1,000.
 async fn open_books(site: &Venture, group: &str, [recorder, confirmer]: [&str; 2]) {
     let club = &site.club;
-    let entry = json!({ "amount": { "denom": "books~USD", "amount": "100000" }, "reference": "Start", "reversal": false });
+    let reference = format!("private:{}", "07".repeat(32));
+    let entry = json!({ "amount": { "denom": "books~USD", "amount": "100000" }, "reference": reference, "reversal": false });
     for (name, message) in [(recorder, "record_entry"), (confirmer, "confirm_entry")] {
         let wallet = ethereum(name);
         let wanted = json!({ "wallet": wallet.address(), "act": { message: entry } });

@@ -247,8 +247,7 @@ fn the_chain_takes_no_transaction_for_a_dropped_group() {
     let group = club(&site, "North", &["nia"], &[]);
     site.text(&["keys", "fund", "nia", "1ustake"]);
     drop_group(&mut site, &group);
-    let rpc = text(&site.started["rpc"]);
-    let propose = format!("propose {group} --title Spam --key nia --node {rpc}");
+    let propose = format!("propose {group} --title Spam --key nia");
     assert_has(&run(&site, &propose).error(), &["has suspended"]);
 }
 

@@ -187,11 +187,15 @@ pub async fn download(cx: Context<'_>, id: i64) -> Result<Download, Error> {
     })
 }
 
-/// A file from another site has no content if its link's storage was full.
+/// A file from another site has no content if its link's storage was full. Any other file that hasn't been deleted
+/// has none if the site was restored from a copy that left it out.
 pub(crate) async fn content_of(cx: Context<'_>, file: &Post) -> Result<Vec<u8>, Error> {
     let is_received = file.kind == Kind::File && file.remote_author().is_some();
     match Posts(cx.db).content(file.id).await {
         Err(error) if error.status == 404 && is_received => Err(Error::missing("file-not-arrived")),
+        Err(error) if error.status == 404 && file.kind == Kind::File && !file.text.is_empty() => {
+            Err(Error::missing("file-gone"))
+        }
         found => found,
     }
 }

@@ -194,7 +194,7 @@ impl Posts<'_> {
 
     pub async fn content(self, file: i64) -> Result<Vec<u8>, Error> {
         let found = file_store::of_post(self.0.readers(), file).await?;
-        found.ok_or_else(|| Error::missing("file-gone"))
+        found.ok_or_else(|| Error::missing("no-such-path"))
     }
 
     /// Stores a seat's answer, replacing any earlier one. Does nothing if the poll has been deleted.

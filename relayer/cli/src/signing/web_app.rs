@@ -169,7 +169,7 @@ impl WebApp {
         let form = site.call(None, &CHALLENGE, &[], &request).await?;
         check_challenge(&form.text, Some(&site.origin))?;
         let signed = SignedChallenge {
-            signature: code.answer(&site.origin, &form.text),
+            signature: code.answer(origin_in(&form.text).unwrap_or_default(), &form.text),
             challenge: form.challenge,
         };
         let session = site.call(None, &SIGN_IN, &[], &signed).await?;
@@ -267,19 +267,27 @@ async fn sign_challenge(
     Ok(hex::encode(key.sign(text).await?.signature.as_slice()))
 }
 
+fn origin_in(challenge: &str) -> Option<&str> {
+    let mut lines = challenge.lines();
+    lines.find_map(|line| line.strip_prefix("URI: "))
+}
+
 /// Refuses anything but a sign-in message for this origin. A site could otherwise obtain a vote, or a session elsewhere.
 pub fn check_challenge(text: &str, origin: Option<&str>) -> Result<(), CliError> {
     let is_sign_in = text.split_once(' ').is_some_and(|(host, rest)| {
         !host.contains('\n') && rest.starts_with("wants you to sign in with your ")
     });
-    let named = text.lines().find_map(|line| line.strip_prefix("URI: "));
-    match (named.filter(|_| is_sign_in), origin) {
+    // A site without a public address calls itself localhost, and reports its node at 127.0.0.1.
+    let by_name = |origin: &str| origin.replacen("://127.0.0.1:", "://localhost:", 1);
+    match (origin_in(text).filter(|_| is_sign_in), origin) {
         (None, _) => Err(CliError::refused(
             "the site asked you to sign something other than a sign-in message",
         )),
-        (Some(named), Some(origin)) if named != origin => Err(CliError::refused(format!(
-            "{origin} asked you to sign in to {named:?}: if that is your site, pass that address to --relayer"
-        ))),
+        (Some(named), Some(origin)) if by_name(named) != by_name(origin) => {
+            Err(CliError::refused(format!(
+                "{origin} asked you to sign in to {named:?}: if that is your site, pass that address to --relayer"
+            )))
+        }
         _ => Ok(()),
     }
 }

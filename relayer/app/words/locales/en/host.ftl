@@ -75,7 +75,7 @@ offsite-mail-about = The attached file is an encrypted copy of { $site }. Keep i
 offsite-mail-incomplete = { $count ->
     [one] The copy was too large, so it leaves out 1 attached file. Download a complete copy from the host's page.
    *[other] The copy was too large, so it leaves out { $count } attached files. Download a complete copy from the host's page.
-}
+    }
 offsite-mail-code = It opens with the restore code that was saved on { $day }, which ends in { $ending }. To restore the site, install Folkmoot on a new server and run:
 offsite-mail-delete = Keep your two newest copies, and the newest complete one. Delete the rest, because they still have data that members have erased.
 problem-file-gone = This file is no longer on the site. It may have been lost when the site was restored, so ask its author for it.

@@ -730,6 +730,7 @@ why-unsigned-files = your unsigned files would take { $bytes } bytes, and the li
 why-unsigned-texts = your unsigned texts would take { $bytes } bytes, and the limit is { $most }
 why-archive-over-limit = the archive has at least { $bytes } bytes, and the limit is { $most }
 why-group-has-no-proposal = group { $group } has no proposal { $proposal }
+why-group-is-not-in-joint-group = group { $group } is not a member of group { $joint }
 
 ## Order validation
 
@@ -767,6 +768,7 @@ why-site-catching-up = the site is catching up after it was down; try again soon
 why-relayer-still-reading-its-groups = the relayer is still reading its groups; try again soon
 why-this-relayer-cant-read-group = this relayer can't read group { $group } at the moment, so it might fail to submit a ballot; try again soon
 why-relayers-node-does-not-answer = the relayer's node is not responding; try again soon
+why-groups-site-does-not-answer = the group's site is not responding; try again soon
 why-nothing-at = there is nothing at { $path }
 why-does-not-take = { $path } does not take { $method }
 

@@ -75,7 +75,7 @@ offsite-mail-about = El archivo adjunto es una copia cifrada de { $site }. Guár
 offsite-mail-incomplete = { $count ->
     [one] La copia ocupaba demasiado, así que le falta 1 archivo adjunto. Descarga una copia completa de la página de tu sitio.
    *[other] La copia ocupaba demasiado, así que le faltan { $count } archivos adjuntos. Descarga una copia completa de la página de tu sitio.
-}
+    }
 offsite-mail-code = Se abre con el código de restauración que se guardó el { $day } y que termina en { $ending }. Para restaurar el sitio, instala Folkmoot en un servidor nuevo y ejecuta:
 offsite-mail-delete = Conserva las dos copias más recientes y la última completa. Elimina las demás, porque aún contienen datos que los miembros han borrado.
 problem-file-gone = Este archivo ya no está en el sitio. Puede que se perdiera al restaurar el sitio, así que pídeselo a quien lo subió.

@@ -730,6 +730,7 @@ why-unsigned-files = tus archivos sin firmar ocuparían { $bytes } bytes, y el l
 why-unsigned-texts = tus textos sin firmar ocuparían { $bytes } bytes, y el límite es { $most }
 why-archive-over-limit = el archivo ocupa al menos { $bytes } bytes, y el límite es { $most }
 why-group-has-no-proposal = el grupo { $group } no tiene la propuesta { $proposal }
+why-group-is-not-in-joint-group = el grupo { $group } no es miembro del grupo { $joint }
 
 ## Order validation
 
@@ -767,6 +768,7 @@ why-site-catching-up = el sitio se está poniendo al día tras haber estado fuer
 why-relayer-still-reading-its-groups = el retransmisor aún está leyendo sus grupos; vuelve a intentarlo en un momento
 why-this-relayer-cant-read-group = este retransmisor no puede leer ahora el grupo { $group }, y sigue intentándolo; un voto podría quedar sin entregar
 why-relayers-node-does-not-answer = el nodo del retransmisor no responde; vuelve a intentarlo en un momento
+why-groups-site-does-not-answer = el sitio del grupo no responde; vuelve a intentarlo en un momento
 why-nothing-at = no hay nada en { $path }
 why-does-not-take = { $path } no admite { $method }
 

@@ -53,6 +53,7 @@ const EXCEPTIONS: [(&str, &[&str]); 5] = [
             "/v1/groups",
             "/complete-groups",
             "/founder-check",
+            "/v1/registers",
             "/archive/import",
         ],
     ),

@@ -21,7 +21,7 @@ use folkmoot_protocol::seats::{OfSeat, SeatMap, chunk_number};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use super::seats_row::SeatsRow;
+use super::seats_row::{FullRow, SeatsRow};
 use crate::error::JournalError;
 use crate::model::seats::{SeatSet, Seats};
 use crate::model::state::{About, Books, Proposal, State};
@@ -229,7 +229,7 @@ pub(crate) fn state(rows: Vec<Row>, mut shrink: impl FnMut(&mut Arc<Proposal>)) 
         shrink(&mut proposal);
         proposals.insert(proposal.view.proposal, proposal);
     }
-    let mut row: SeatsRow = parts.take(SEATS)?;
+    let mut row = parts.take::<SeatsRow>(SEATS)?.into_full();
     let state = State {
         about: Arc::new(parts.about()?),
         seats: Arc::new(parts.seats(&mut row)?),
@@ -295,7 +295,7 @@ impl Parts {
         Some(about)
     }
 
-    fn seats(&mut self, row: &mut SeatsRow) -> Option<Seats> {
+    fn seats(&mut self, row: &mut FullRow) -> Option<Seats> {
         let mut seats = Seats {
             departures: take(&mut row.departures),
             batches: take(&mut row.batches),

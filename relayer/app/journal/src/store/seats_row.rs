@@ -5,6 +5,7 @@ use std::sync::Arc;
 use folkmoot_api::accounts::Accounts;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::joint_books::JointBooks;
+use folkmoot_api::msg::{KeysView, SeatView};
 use folkmoot_api::silence::Silence;
 use serde::{Deserialize, Serialize};
 
@@ -13,31 +14,41 @@ use crate::model::funding::Funding;
 use crate::model::seats::Departure;
 use crate::model::state::{Governance, State};
 
-/// An empty row may also be stored as `[]`, which the defaults accept.
+/// It is an empty list while it has nothing to hold. `journal check` compares this JSON with the stored row.
+#[derive(PartialEq, Eq, Serialize, Deserialize)]
+#[serde(untagged)]
+pub(super) enum SeatsRow {
+    Plain(Vec<SeatView>),
+    Full(Box<FullRow>),
+}
+
 #[derive(Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-pub(super) struct SeatsRow {
+pub(super) struct FullRow {
+    pub(super) all: Vec<SeatView>,
+    pub(super) keys: Vec<KeysView>,
     pub(super) departures: Vec<Departure>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) batches: Vec<Batch>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) silent: Vec<Silence>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) bylaws: Option<Arc<GroupBylaws>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) joint_books: Option<JointBooks>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) accounts: Option<Accounts>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) funding: Option<Funding>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) governance: Option<Arc<Governance>>,
 }
 
 impl SeatsRow {
     /// Leaves out the seats and their keys, which have rows of their own.
     pub(super) fn of(state: &State) -> Self {
-        Self {
+        let row = FullRow {
+            all: Vec::new(),
+            keys: Vec::new(),
             departures: state.seats.departures.clone(),
             batches: state.seats.batches.clone(),
             silent: state.seats.silent.clone(),
@@ -46,6 +57,21 @@ impl SeatsRow {
             accounts: state.books.accounts.clone(),
             funding: state.books.funding.clone(),
             governance: state.governance.clone(),
+        };
+        if row == FullRow::default() {
+            Self::Plain(Vec::new())
+        } else {
+            Self::Full(Box::new(row))
+        }
+    }
+
+    pub(super) fn into_full(self) -> FullRow {
+        match self {
+            Self::Plain(all) => FullRow {
+                all,
+                ..FullRow::default()
+            },
+            Self::Full(row) => *row,
         }
     }
 }

@@ -219,6 +219,9 @@ fn each_form_about_coins_prepares_one_text_to_sign() {
 fn a_debt_from_before_an_upgrade_is_confirmed_once() {
     play(&["confirm-debt"], async {
         let (site, mut hikers, mut swimmers) = Venture::funded().await;
+        // With a later time, everything in this test is from before the upgrade.
+        let upgrade = "INSERT INTO books_settings VALUES ('', 'balances-since', '4000000000')";
+        site.club.writes(upgrade).await;
         site.leave(&site.swimmers, &mut swimmers, "$200").await;
         pay(&mut hikers[0], "Pay $200").await;
         site.act(
@@ -243,8 +246,6 @@ fn a_debt_from_before_an_upgrade_is_confirmed_once() {
         .await;
         let later = site.club.world.now().await + 30 * DAY;
         site.club.waits_until(later).await;
-        let upgrade = "INSERT INTO books_settings VALUES ('', 'balances-since', '4000000000')";
-        site.club.writes(upgrade).await;
 
         let page = format!("books/balances/{}", site.venture);
         for (treasurer, club) in [

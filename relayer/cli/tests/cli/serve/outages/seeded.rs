@@ -38,8 +38,8 @@ fn open_payments(groups: &Groups, dice: &Dice) -> Vec<Payment> {
         payer: payer.to_owned(),
         number,
         silent: silent.to_owned(),
-        // A member group's vote ends three days before the joint vote.
-        days: if payer == joint { WEEK - 3 } else { WEEK },
+        // A member group's vote ends four days before the joint vote.
+        days: if payer == joint { WEEK - 4 } else { WEEK },
         can_wait: payer == careful,
         suspension: some_days(dice),
     };

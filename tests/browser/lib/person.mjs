@@ -70,7 +70,21 @@ export class Person {
 
   async open(path) {
     this.steps += 1;
-    return this.page.goto(path);
+    return this.load(path);
+  }
+
+  /**
+   * Goes to an address. An invitation's page loads a second time, once its script has checked the link's secret.
+   * @param {string} path
+   */
+  async load(path) {
+    const response = await this.page.goto(path);
+    if (path.includes('/join/')) {
+      await this.page.waitForFunction(
+        () => document.readyState === 'complete' && !(document.querySelector('#join[hidden]') && document.querySelector('#join-problem[hidden]')),
+      );
+    }
+    return response;
   }
 
   /** Moves the focus to the first visible match. If there is none, opens the folds around the first match. */

@@ -58,7 +58,7 @@ export class Visitor {
 
   /** Opens a link that somebody sent. */
   async opens(link) {
-    await this.#use('a link that was sent', () => this.page.goto(link));
+    await this.#use('a link that was sent', () => this.person.load(link));
     await this.#read();
   }
 

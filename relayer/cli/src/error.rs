@@ -49,7 +49,7 @@ pub enum CliError {
     },
     /// The node was unreachable, or rejected a query.
     #[error(transparent)]
-    Chain(#[from] ChainError),
+    Chain(ChainError),
     /// A transaction was rejected, failed or wasn't confirmed.
     #[error(transparent)]
     Write(#[from] WriteError),
@@ -145,6 +145,19 @@ impl From<folkmoot_audit::AuditError> for CliError {
             folkmoot_audit::AuditError::Chain(error) => Self::Chain(error),
             other => Self::refused(other.to_string()),
         }
+    }
+}
+
+pub(crate) const MEMBERS_ONLY: &str =
+    "only its current members can read this. Choose a member's key with --key or FOLKMOOT_KEY";
+
+impl From<ChainError> for CliError {
+    fn from(error: ChainError) -> Self {
+        // A site's node says this for any query about a group that the user may not read.
+        if error.to_string().contains(" is private: sign in") {
+            return Self::refused(format!("the group is private: {MEMBERS_ONLY}"));
+        }
+        Self::Chain(error)
     }
 }
 

@@ -47,12 +47,14 @@ pub struct Receipt {
     pub signed: Option<Signed>,
 }
 
-/// A site's proof, and the fields of a receipt that it covers.
+/// A site's proof, and the fields of a receipt that `verify` needs with it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Signed {
     group: String,
     proposal: Option<ProposalId>,
     seat: u64,
+    /// A partial export shows ballots by their signers.
+    wallet: String,
     proof: Box<ReceiptProof>,
 }
 
@@ -62,6 +64,7 @@ impl From<intake::Receipt> for Receipt {
             group: full.group,
             proposal: full.proposal,
             seat,
+            wallet: full.wallet,
             proof: Box::new(proof),
         });
         Self {

@@ -16,6 +16,7 @@ use serde::Deserialize;
 
 use super::errors;
 use crate::CliError;
+use crate::error::MEMBERS_ONLY;
 
 /// The most denominations to list that arrived only by plain transfer. It is limited because anyone can send a new one.
 const MAX_TRANSFERRED: usize = 100;
@@ -37,9 +38,9 @@ impl QueryError for CliError {
                 client.node_host()
             )),
             // A site withholds the label of a group that the user may not read.
-            Ok(Some(info)) if info.label.is_empty() => Self::refused(format!(
-                "group {group} is private: sign in as a member of this group, with --key or FOLKMOOT_KEY"
-            )),
+            Ok(Some(info)) if info.label.is_empty() => {
+                Self::refused(format!("group {group} is private: {MEMBERS_ONLY}"))
+            }
             _ => Self::refused(format!("group {group}: {reason}")),
         }
     }

@@ -5,7 +5,7 @@ use std::io::Read;
 use std::path::Path;
 
 use cosmwasm_std::Event;
-use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
+use folkmoot_api::msg::{ExecuteMsg, SignedBallot};
 use folkmoot_engine::intake::SignedReceipt;
 use folkmoot_localnet::{Call, Checkpoint, Replay, ReplayError};
 use serde::Serialize;
@@ -180,10 +180,31 @@ pub fn check(receipt: &SignedReceipt, chain: Option<&Replay>) -> Result<String, 
             hex::encode_upper(block.hash)
         ));
     }
-    if block.events.iter().any(|event| records(event, receipt))
-        || block.calls.iter().any(|call| submits(call, receipt))
+    if let Some(event) = block.events.iter().find(|event| records(event, receipt)) {
+        let mut attributes = event.attributes.iter();
+        let choice = attributes.find(|attribute| attribute.key == "choice");
+        return Ok(found(&claim, choice.map(|choice| choice.value.as_str())));
+    }
+    let ballots: Vec<_> = block
+        .calls
+        .iter()
+        .flat_map(|call| ballots_in(call, receipt))
+        .collect();
+    if let Some(ballot) = ballots
+        .iter()
+        .find(|ballot| is_signed_by(ballot, &receipt.wallet))
     {
-        return Ok(format!("{claim}, and it is."));
+        return Ok(found(&claim, Some(ballot.choice.as_str())));
+    }
+    if block.calls.iter().any(|call| has_order(call, receipt)) {
+        return Ok(found(&claim, None));
+    }
+    if receipt.wallet.is_empty() && !ballots.is_empty() {
+        return Ok(format!(
+            "{claim}. That block is unchanged, and has a ballot on that proposal. To check that it is this member's, \
+             save the receipt again from /api/v1/receipts/{}, because this file doesn't name its wallet.",
+            receipt.receipt
+        ));
     }
     let is_named = |hash: &[u8; 32]| Some(hex::encode_upper(hash)) == receipt.tx;
     if block.hidden.iter().any(is_named) {
@@ -195,24 +216,46 @@ pub fn check(receipt: &SignedReceipt, chain: Option<&Replay>) -> Result<String, 
     Err(format!("{claim}, but that block does not contain it"))
 }
 
-/// Whether a call has the receipt's signed ballot or order.
-fn submits(call: &Call, receipt: &SignedReceipt) -> bool {
-    let is_signer = |signed: &WalletSignature| {
-        let mut signers = receipt.wallet.split(',');
-        signers.any(|signer| signer.eq_ignore_ascii_case(signed.wallet.key()))
-    };
+/// A receipt doesn't say how its member voted, so the choice comes from the chain.
+fn found(claim: &str, choice: Option<&str>) -> String {
+    match choice {
+        Some(choice) => format!("{claim}, and it is.\nThe chain records the choice `{choice}`."),
+        None => format!("{claim}, and it is."),
+    }
+}
+
+/// Returns a call's ballots on the receipt's proposal.
+fn ballots_in(call: &Call, receipt: &SignedReceipt) -> Vec<SignedBallot> {
+    match serde_json::from_slice(&call.message) {
+        Ok(ExecuteMsg::CastBallots { proposal, ballots })
+            if call.contract == receipt.group && Some(proposal.0) == receipt.proposal =>
+        {
+            ballots
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// `wallets` are separated by commas.
+fn is_signed_by(ballot: &SignedBallot, wallets: &str) -> bool {
+    let mut signers = ballot.signatures.iter().map(|signed| signed.wallet.key());
+    signers.any(|signer| {
+        wallets
+            .split(',')
+            .any(|wallet| wallet.eq_ignore_ascii_case(signer))
+    })
+}
+
+/// Reads plain JSON, because an order can have an action that `ExecuteMsg` lacks.
+fn has_order(call: &Call, receipt: &SignedReceipt) -> bool {
     let message: Value = serde_json::from_slice(&call.message).unwrap_or_default();
-    let is_submitted = match receipt.proposal {
-        Some(id) => matches!(
-            serde_json::from_value(message),
-            Ok(ExecuteMsg::CastBallots { proposal, ballots })
-                if proposal.0 == id && ballots.iter().flat_map(|ballot| &ballot.signatures).any(is_signer)
-        ),
-        // An order can have an action that `ExecuteMsg` lacks.
-        None => (message["carry_orders"]["orders"].as_array())
-            .is_some_and(|orders| orders.iter().any(|order| order["seat"] == receipt.seat)),
-    };
-    is_submitted && call.contract == receipt.group
+    let mut orders = message["carry_orders"]["orders"]
+        .as_array()
+        .into_iter()
+        .flatten();
+    receipt.proposal.is_none()
+        && call.contract == receipt.group
+        && orders.any(|order| order["seat"] == receipt.seat)
 }
 
 fn records(event: &Event, receipt: &SignedReceipt) -> bool {

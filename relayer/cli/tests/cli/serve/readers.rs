@@ -166,7 +166,8 @@ impl Tenants {
             .map(|voter| Caller::signed_in(&site, voter));
         let receipts = [(0, "no"), (2, "yes")]
             .map(|(index, choice)| callers[index].vote(&voters[index], &group, 1, choice));
-        site.json(&["vote", &group, "2", "yes", "--key", "ann"]);
+        let voted = site.text(&["vote", &group, "2", "yes", "--key", "ann", "--json"]);
+        std::fs::write(site.folder.path().join("ann.json"), voted).unwrap();
         for (caller, voter) in callers.iter().zip(&voters).take(2) {
             caller.vote(voter, &group, 2, "yes");
         }
@@ -367,6 +368,9 @@ fn a_receipt_is_proved_by_a_partial_export_and_replayed_by_a_whole_one() {
             "and it is.",
         ],
     );
+
+    let said = site.text(&["verify", "member.gz", "ann.json"]);
+    assert_has(&said, &["and it is.", "the choice `yes`"]);
 
     // A host who changes one hidden transaction changes every later block's hash.
     let (before, after) = partial.split_once("{\"hash\":\"").unwrap();

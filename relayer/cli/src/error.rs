@@ -148,8 +148,7 @@ impl From<folkmoot_audit::AuditError> for CliError {
     }
 }
 
-pub(crate) const MEMBERS_ONLY: &str =
-    "only its current members can read this. Choose a member's key with --key or FOLKMOOT_KEY";
+pub(crate) const MEMBERS_ONLY: &str = "former members and other groups' members can't read this. Sign in as a member of this group, with --key or FOLKMOOT_KEY";
 
 impl From<ChainError> for CliError {
     fn from(error: ChainError) -> Self {

@@ -7,7 +7,7 @@ use std::path::Path;
 use cosmwasm_std::Event;
 use folkmoot_api::msg::{ExecuteMsg, SignedBallot};
 use folkmoot_engine::intake::SignedReceipt;
-use folkmoot_localnet::{Call, Checkpoint, Replay, ReplayError};
+use folkmoot_localnet::{Call, Checkpoint, Replay, ReplayError, ReplayedBlock};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -180,10 +180,15 @@ pub fn check(receipt: &SignedReceipt, chain: Option<&Replay>) -> Result<String, 
             hex::encode_upper(block.hash)
         ));
     }
+    find_in(block, receipt, &claim)
+}
+
+/// Continues [`check`] in a block that is known to be unchanged.
+fn find_in(block: &ReplayedBlock, receipt: &SignedReceipt, claim: &str) -> Result<String, String> {
     if let Some(event) = block.events.iter().find(|event| records(event, receipt)) {
         let mut attributes = event.attributes.iter();
         let choice = attributes.find(|attribute| attribute.key == "choice");
-        return Ok(found(&claim, choice.map(|choice| choice.value.as_str())));
+        return Ok(found(claim, choice.map(|choice| choice.value.as_str())));
     }
     let ballots: Vec<_> = block
         .calls
@@ -194,10 +199,10 @@ pub fn check(receipt: &SignedReceipt, chain: Option<&Replay>) -> Result<String, 
         .iter()
         .find(|ballot| is_signed_by(ballot, &receipt.wallet))
     {
-        return Ok(found(&claim, Some(ballot.choice.as_str())));
+        return Ok(found(claim, Some(ballot.choice.as_str())));
     }
     if block.calls.iter().any(|call| has_order(call, receipt)) {
-        return Ok(found(&claim, None));
+        return Ok(found(claim, None));
     }
     if receipt.wallet.is_empty() && !ballots.is_empty() {
         return Ok(format!(

@@ -110,7 +110,9 @@ impl Groups {
         let show = ["charter", "show", "--preset", "cell", "--house", &asked];
         let mut rules = self.site.json(&show);
         // A site makes the usual 1,000 blocks in 83 minutes.
-        rules["charter"]["procedures"][0]["stages"][1]["refer"]["min_height_delta"] = json!(1);
+        let review = &mut rules["charter"]["procedures"][0]["stages"][1]["refer"];
+        review["min_height_delta"] = json!(1);
+        review["window"] = json!(7 * 86_400);
         let file = self.site.folder.path().join("rules.json");
         std::fs::write(file, rules.to_string()).unwrap();
         let amend = [&in_team[..], &["--amend-charter", "rules.json"]].concat();

@@ -75,6 +75,11 @@ impl Pages {
         Ok(access)
     }
 
+    /// Waits a few seconds for the journal to read a new group, whose readers are unknown until then.
+    pub async fn wait_for_group(&self, group: &str) {
+        self.0.model_with(group).await;
+    }
+
     /// A cookie counts too, so that a member can download the chain. Other sites' pages can't read the response.
     async fn identify(&self, head: &Parts) -> Result<RequestContext, Refusal> {
         let mut head = head.clone();

@@ -102,6 +102,7 @@ impl Guard {
     async fn for_readers(&self, head: Parts, body: Body, next: Next) -> Result<Response, ApiError> {
         let body = to_bytes(body, MAX_BODY).await.unwrap_or_default();
         let group = group_in(&head);
+        self.wait_for(group).await;
         let is_outside_signer = |access: &ChainAccess| {
             let form: Value = serde_json::from_slice(&body).unwrap_or_default();
             let wallet = form["wallet"].as_str().unwrap_or_default();
@@ -124,6 +125,7 @@ impl Guard {
             return Ok(response);
         }
         let group = group_in(&head);
+        self.wait_for(group).await;
         Ok(
             match self.lacking(&head, |access| access.reads(group)).await? {
                 Some(access) => {
@@ -142,6 +144,9 @@ impl Guard {
         }
         let (parts, body) = buffer(response).await;
         let receipt = serde_json::from_slice::<Receipt>(&body).ok();
+        if let Some(receipt) = &receipt {
+            self.wait_for(&receipt.group).await;
+        }
         let is_enough = |access: &ChainAccess| match &receipt {
             Some(receipt) => access.reads_receipt(receipt),
             None => false,
@@ -153,6 +158,13 @@ impl Guard {
                 Err(Problem::new(Code::ReceiptUnknown, detail).into())
             }
             Some(access) => Ok(respond(denial(&access, ADVICE))),
+        }
+    }
+
+    /// The relayer takes a new group's orders a moment before the journal has read the group.
+    async fn wait_for(&self, group: &str) {
+        if self.context.follows(group) {
+            self.pages.wait_for_group(group).await;
         }
     }
 

@@ -125,6 +125,7 @@ impl<'a> Deployment<'a> {
             state = FoundingState::DryRun;
         } else if state != FoundingState::Before {
             transactions = self.send(group, &founding, done).await?;
+            register::wait_until_served(self.session, &address).await;
         }
         for line in &mut self.manifest.groups {
             line.founded |= line.name == group.name && state != FoundingState::DryRun;

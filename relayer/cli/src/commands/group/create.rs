@@ -290,8 +290,10 @@ async fn found(
             }]
         }
     };
+    let transactions = send(session, &founding, batches).await?;
+    register::wait_until_served(session, &address).await;
     Ok(Created {
-        transactions: send(session, &founding, batches).await?,
+        transactions,
         named: NameCache::groups_in(&reader, &founding.group.charter).await,
         address,
         name: founding.group.name,

@@ -1,14 +1,23 @@
 //! Tells a site about a group that its operator is about to create by transaction.
 
+use std::time::Duration;
+
+use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_founding::Founding;
 use folkmoot_protocol::site_api::founding::{NewRegister, PREPARE_REGISTER};
+use folkmoot_services::preflight::routes::PRIVACY;
 use folkmoot_services::secret::id_of;
+use reqwest::StatusCode;
 use serde_json::json;
 
 use crate::CliError;
 use crate::chain::session::Session;
+use crate::relayer_api::RelayerApi;
 use crate::signing::sealing::is_sealed_copy;
 use crate::signing::web_app::WebApp;
+
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
+const MAX_POLLS: usize = 200;
 
 /// Stores the group's level on the session's site, and replaces the names that the site keeps with references. Without a
 /// site, the group is public and nothing changes.
@@ -43,4 +52,22 @@ pub async fn prepare(
     }
     founding.group.seats = sealed;
     Ok(())
+}
+
+/// Waits until the session's site has read a new group, so that the next command can use it. The group exists by now, so
+/// a site that doesn't answer is no error.
+pub async fn wait_until_served(session: &Session, group: &str) {
+    let site = session.sources().site.filter(|_| !session.dry_run);
+    let Some(Ok(api)) = site.map(|site| RelayerApi::at(site.address())) else {
+        return;
+    };
+    for _ in 0..MAX_POLLS {
+        match api.get(&PRIVACY, &[group]).await {
+            Err(CliError::RelayerRefused {
+                status: StatusCode::NOT_FOUND,
+                ..
+            }) => SystemClock.sleep(POLL_INTERVAL).await,
+            _ => return,
+        }
+    }
 }

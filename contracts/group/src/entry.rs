@@ -9,8 +9,8 @@ use crate::contract::dispatch;
 use crate::error::ContractError;
 use crate::json::Json;
 use crate::msg::{AnyQuery, GroupMsg};
-use crate::permission::authorise;
 use crate::query::{dispatch_added_query, dispatch_query};
+use crate::state::permission::authorise;
 
 /// Executes a message if the sender is allowed to send it.
 ///

@@ -15,15 +15,22 @@
 //! A **mirror** is a group's internal proposal on another group's proposal. It has no actions. Its outcome becomes the group's
 //! upstream vote in a joint group, or its answer to a request for ratification.
 //!
-//! [`contract`] routes every message to its handler, after [`permission`] has checked the sender. Messages and queries have
+//! The folders form four layers, and each imports only those before it:
+//!
+//! 1. `state` has the stored records and their invariants.
+//! 2. The topics, such as the four above, have the handlers.
+//! 3. `actions` proposes, validates and executes, and so knows every topic.
+//! 4. The entry points are [`contract`], `query`, `replies` and `migrations`.
+//!
+//! [`contract`] checks the sender of every message, and routes it to its handler. Messages and queries have
 //! older words for some things: `house` is an overseer, `notice` a review request, and `signal` an upstream vote.
 
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 
+mod actions;
 mod ballots;
 mod bylaws;
 pub mod charter;
-mod checks;
 pub mod contract;
 mod documents;
 #[doc(hidden)]
@@ -32,22 +39,17 @@ mod joint_books;
 mod joint_voting;
 mod lifecycle;
 mod links;
-pub mod migrations;
+mod migrations;
 mod optimistic_approval;
 mod orders;
-pub mod permission;
 mod proposals;
-mod querier;
 mod query;
 mod recovery;
 mod replies;
 mod roles;
 mod seats;
-mod special_rules;
-mod storage;
-mod table;
+mod state;
 mod treasury;
-mod undo;
 
 pub use folkmoot_api::{
     ContractError, GroupClient, action, books, client, document, error, events, invitation, json,

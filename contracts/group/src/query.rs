@@ -2,20 +2,27 @@
 //!
 //! Lists are bare arrays, so the length of a page is the only sign that more follows. A page has the requested length
 //! (30 by default, 100 at most), and only the last page is shorter. A filtered list therefore keeps reading until its
-//! page is full (see [`walk`](crate::storage::collect_filtered_page)). The only entries that any list skips are seats
+//! page is full (see [`walk`](crate::state::storage::collect_filtered_page)). The only entries that any list skips are seats
 //! and ballots.
 
 use cosmwasm_std::{Binary, Deps, Env, StdError};
 
+use crate::ballots;
+use crate::bylaws;
+use crate::documents;
 use crate::error::ContractError;
+use crate::joint_voting;
 use crate::json::binary;
+use crate::lifecycle;
 use crate::msg::cw3::VoterListResponse;
 use crate::msg::cw4::{HooksResponse, MemberListResponse};
 use crate::msg::{GroupQuery, QueryMsg};
-use crate::{
-    ballots, bylaws, documents, joint_voting, lifecycle, optimistic_approval, proposals, roles,
-    seats, special_rules, treasury,
-};
+use crate::optimistic_approval;
+use crate::proposals;
+use crate::roles;
+use crate::seats;
+use crate::state::{self, special_rules};
+use crate::treasury;
 
 /// Like [`dispatch_query`], for the queries that were added later.
 pub(crate) fn dispatch_added_query(
@@ -31,11 +38,12 @@ pub(crate) fn dispatch_added_query(
         GroupQuery::HasBallots { proposal } => binary(
             &joint_voting::silence::has_ballots_from_any_person(deps, env, proposal)?,
         ),
-        GroupQuery::Accounts {} => {
-            binary(&crate::joint_books::venture::accounts(deps.storage, env)?)
-        }
+        GroupQuery::Accounts {} => binary(&crate::state::joint_books::venture::accounts(
+            deps.storage,
+            env,
+        )?),
         GroupQuery::CycleBudget { committee } => binary(
-            &treasury::budgets::outstanding_budget_from_cycle(deps.storage, &committee)?,
+            &state::treasury::budgets::outstanding_budget_from_cycle(deps.storage, &committee)?,
         ),
         GroupQuery::SpecialRules {} => binary(&special_rules::rules_store::load(deps.storage)?),
         GroupQuery::Offices {} => binary(&special_rules::limits::office_views(
@@ -43,7 +51,7 @@ pub(crate) fn dispatch_added_query(
             env.block.time.seconds(),
         )?),
         GroupQuery::AppliedRule { proposal } => binary(
-            &proposals::special::applied::applied_rule_view(deps.storage, env, proposal)?,
+            &state::proposals::special::applied::applied_rule_view(deps.storage, env, proposal)?,
         ),
         _ => return Err(StdError::msg("unknown query").into()),
     })
@@ -103,33 +111,39 @@ pub(crate) fn dispatch_query(
         QueryMsg::Keys { start_after, limit } => binary(
             &seats::queries::keys_pending_and_recovery_views(deps, env, start_after, limit)?,
         ),
-        QueryMsg::Invitations { start_after, limit } => binary(&seats::batches::list(
+        QueryMsg::Invitations { start_after, limit } => binary(&state::seats::batches::list(
             deps.storage,
             env.block.time.seconds(),
             start_after,
             limit,
         )?),
-        QueryMsg::PendingEntries {} => binary(&treasury::books::pending_entries(deps.storage)?),
+        QueryMsg::PendingEntries {} => {
+            binary(&state::treasury::books::pending_entries(deps.storage)?)
+        }
         QueryMsg::PendingStakes { start_after, limit } => binary(&treasury::pending_stakes::page(
             deps.storage,
             start_after,
             limit,
         )?),
-        QueryMsg::Budget {} => binary(&treasury::budgets::own_budget(deps.storage)?),
+        QueryMsg::Budget {} => binary(&state::treasury::budgets::own_budget(deps.storage)?),
         QueryMsg::NextBooksStep {} => binary(&treasury::next_step::next_books_step(deps, env)?),
-        QueryMsg::JointBooks {} => {
-            binary(&crate::joint_books::books_store::may_load(deps.storage)?)
-        }
-        QueryMsg::Bylaws {} => binary(&bylaws::settings::load(deps.storage)?),
-        QueryMsg::Formalities { proposal } => binary(
-            &proposals::voting_start::load_with_current_settings(deps.storage, env, proposal)?
-                .formalities(),
-        ),
-        QueryMsg::Seating { proposal } => binary(&bylaws::seating::load(deps.storage, proposal)?),
-        QueryMsg::Meetings {} => binary(&proposals::motions::records::load_meeting_settings(
+        QueryMsg::JointBooks {} => binary(&crate::state::joint_books::books_store::may_load(
             deps.storage,
         )?),
-        QueryMsg::Motion { proposal } => binary(&proposals::motions::records::load_motion(
+        QueryMsg::Bylaws {} => binary(&state::bylaws::settings::load(deps.storage)?),
+        QueryMsg::Formalities { proposal } => binary(
+            &state::proposals::voting_start::load_with_current_settings(
+                deps.storage,
+                env,
+                proposal,
+            )?
+            .formalities(),
+        ),
+        QueryMsg::Seating { proposal } => binary(&bylaws::seating::load(deps.storage, proposal)?),
+        QueryMsg::Meetings {} => binary(
+            &state::proposals::motions::records::load_meeting_settings(deps.storage)?,
+        ),
+        QueryMsg::Motion { proposal } => binary(&state::proposals::motions::records::load_motion(
             deps.storage,
             proposal,
         )?),

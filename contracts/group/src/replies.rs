@@ -3,6 +3,7 @@
 use cosmwasm_std::{DepsMut, Env, MsgResponse, Reply, Response, StdError, SubMsgResult};
 use folkmoot_wire::Decode;
 
+use crate::actions::execution;
 use crate::bylaws::forwarding;
 use crate::error::{ContractError, LinkError};
 use crate::events::Event;
@@ -14,7 +15,6 @@ use crate::msg::{Awaited, SignalAnswer};
 use crate::optimistic_approval::outgoing_requests;
 use crate::orders::cancelling;
 use crate::orders::replay::OrderId;
-use crate::proposals::execution;
 
 pub(crate) fn dispatch(deps: DepsMut, env: Env, reply: Reply) -> Result<Response, ContractError> {
     let awaited: Awaited = parse(&reply.payload)?;

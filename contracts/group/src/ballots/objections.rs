@@ -5,8 +5,8 @@ use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
 use crate::msg::{ObjectionRef, ProposalId, Resolution, SeatId};
-use crate::storage::{bound_after, page_size};
-use crate::table::Table;
+use crate::state::storage::{bound_after, page_size};
+use crate::state::table::Table;
 
 /// Keyed by proposal, then by version and seat packed into one number, so that entries sort in that order.
 const OBJECTIONS: Table<(u64, u64), StoredObjection> = Table::new("o");

@@ -7,9 +7,9 @@ use crate::ballots::objections;
 use crate::ballots::objections::StoredObjection;
 use crate::error::ContractError;
 use crate::msg::{ObjectionRef, ObjectionState, ObjectionView, ProposalId, VersionView};
-use crate::proposals::status::assess;
-use crate::proposals::versions::PastVersion;
-use crate::proposals::{proposal_store, versions};
+use crate::state::proposals::status::assess;
+use crate::state::proposals::versions::PastVersion;
+use crate::state::proposals::{proposal_store, versions};
 
 pub(crate) fn objections(
     deps: Deps,

@@ -5,8 +5,8 @@ use folkmoot_rules::{Curves, Proof, ProofError, Signer, check_proof};
 
 use crate::error::{BallotError, ContractError};
 use crate::msg::{SeatId, WalletSignature};
-use crate::seats::registry::find_seat;
-use crate::seats::seat::{Seat, no_wallets_error};
+use crate::state::seats::registry::find_seat;
+use crate::state::seats::seat::{Seat, no_wallets_error};
 use crate::wallet::{compact, signer};
 
 /// The distinct wallets that claim to have signed for one seat. They are enough to act for it, but their signatures are

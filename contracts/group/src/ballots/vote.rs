@@ -15,16 +15,16 @@ use crate::ballots::signatures::Signers;
 use crate::error::{BallotError, BylawsError, ContractError, ProposalError};
 use crate::events::Event;
 use crate::json::binary;
-use crate::lifecycle::group::Group;
 use crate::limits::{MAX_BATCH, MAX_REASON};
 use crate::msg::{BallotResult, Cast, Height, ProposalId, Resolution, SeatId, SignedBallot};
-use crate::permission::Caller;
-use crate::proposals::proposal::{Proposal, StoredBallot};
-use crate::proposals::status::assess_ballot_phase;
-use crate::proposals::{proposal_store, voting_start};
-use crate::recovery::freeze;
-use crate::roles::roster::Roster;
-use crate::seats::seat::Seat;
+use crate::state::lifecycle::group::Group;
+use crate::state::permission::Caller;
+use crate::state::proposals::proposal::{Proposal, StoredBallot};
+use crate::state::proposals::status::assess_ballot_phase;
+use crate::state::proposals::{proposal_store, voting_start};
+use crate::state::recovery::freeze;
+use crate::state::roles::roster::Roster;
+use crate::state::seats::seat::Seat;
 use crate::wallet::compact;
 
 /// Message: casts the sender's ballot.

@@ -3,13 +3,13 @@
 use cosmwasm_std::Storage;
 use folkmoot_api::bylaws::{Election, Method};
 
-use crate::bylaws::settings::{check_distinct_personal_seats, check_range};
 use crate::error::{BylawsError, ContractError};
 use crate::limits::MAX_CANDIDATES;
 use crate::msg::{Height, SeatId};
-use crate::roles::appointments;
-use crate::roles::roster::Roster;
-use crate::treasury::stakes::changed_holder_since;
+use crate::state::bylaws::settings::{check_distinct_personal_seats, check_range};
+use crate::state::roles::appointments;
+use crate::state::roles::roster::Roster;
+use crate::state::treasury::stakes::changed_holder_since;
 
 /// Checks that the role has room for the winners once the outgoing holders have left. A role that was made smaller
 /// can have more outgoing holders than places.

@@ -10,18 +10,20 @@ use folkmoot_api::ballot_box::{Answer, BoxMsg, Forwarded, Request};
 use folkmoot_api::bylaws::Formalities;
 
 use crate::ballots::vote::OpenProposal;
-use crate::bylaws::{elections, secrecy, settings};
+use crate::bylaws::elections;
 use crate::error::{BallotError, BylawsError, ContractError, ProposalError};
 use crate::events::{BylawsEvent, Event};
 use crate::json::binary;
 use crate::msg::{Awaited, AwaitedRequest, ProposalId, SeatId};
 use crate::orders::replay;
 use crate::orders::replay::OrderId;
-use crate::proposals::motions::records;
-use crate::proposals::status::block_moment;
-use crate::proposals::{formalities, voting_start};
-use crate::seats::active::load_active;
-use crate::seats::seat::Seat;
+use crate::proposals::formalities;
+use crate::state::bylaws::{secrecy, settings};
+use crate::state::proposals::motions::records;
+use crate::state::proposals::status::block_moment;
+use crate::state::proposals::voting_start;
+use crate::state::seats::active::load_active;
+use crate::state::seats::seat::Seat;
 
 /// The reply ID of a call that may contain a waiting vote's first ballot. Other replies needn't read the proposal.
 const MAY_START_VOTE: u64 = 1;

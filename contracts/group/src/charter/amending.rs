@@ -4,19 +4,20 @@ use cosmwasm_std::{DepsMut, Env, Response, Storage};
 use folkmoot_rules::HouseWord;
 
 use crate::action::Action;
-use crate::bylaws::{secrecy, settings};
-use crate::charter::agreed::{agreed_or_offered_periods, agreed_periods, check_version};
-use crate::charter::charter_store::{charter_in_force, save_next_version};
-use crate::charter::{Charter, CharterSpec, LaterStage, Refer};
+use crate::charter::{CharterSpec, LaterStage, Refer};
 use crate::error::{ContractError, HouseError, SeatError};
 use crate::events::Event;
-use crate::lifecycle::group::Group;
 use crate::msg::{Height, ProposalId};
-use crate::proposals::proposal_store;
-use crate::proposals::status::load_terms;
-use crate::roles::appointments;
-use crate::seats::registry::find_seat;
 use crate::seats::weights;
+use crate::state::bylaws::{secrecy, settings};
+use crate::state::charter::Charter;
+use crate::state::charter::agreed::{agreed_or_offered_periods, agreed_periods, check_version};
+use crate::state::charter::charter_store::{charter_in_force, save_next_version};
+use crate::state::lifecycle::group::Group;
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::load_terms;
+use crate::state::roles::appointments;
+use crate::state::seats::registry::find_seat;
 
 /// Checks that a change to the rules or the code has passed every overseer that currently guards them, in a review at
 /// least as strict as the current one. A guard also applies to proposals that opened before it was added.

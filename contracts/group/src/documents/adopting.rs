@@ -3,12 +3,12 @@
 use cosmwasm_std::{DepsMut, Env, Response, Storage};
 
 use crate::document::{Answer, DocumentSpec};
-use crate::documents::document_store;
 use crate::error::{ContractError, DocumentError, whose};
 use crate::events::Event;
 use crate::msg::{Height, ProposalId, SeatId};
-use crate::proposals::proposal_store;
-use crate::seats::registry;
+use crate::state::documents::document_store;
+use crate::state::proposals::proposal_store;
+use crate::state::seats::registry;
 
 /// Checks that the adopters may replace the current version of a document.
 ///

@@ -1,7 +1,6 @@
 //! Versioned documents that a group adopts.
 //!
-//! [`document_store`] stores them, [`adopting`] has the action, and [`queries`] answers queries.
+//! [`document_store`](crate::state::documents::document_store) stores them, [`adopting`] has the action, and [`queries`] answers queries.
 
 pub(crate) mod adopting;
-pub(crate) mod document_store;
 pub(crate) mod queries;

@@ -3,11 +3,11 @@
 use cosmwasm_std::Deps;
 
 use crate::document::{Answer, DocumentKind};
-use crate::documents::document_store;
-use crate::documents::document_store::Document;
 use crate::error::{ContractError, DocumentError};
 use crate::msg::DocumentView;
-use crate::storage::page_size;
+use crate::state::documents::document_store;
+use crate::state::documents::document_store::Document;
+use crate::state::storage::page_size;
 
 pub(crate) fn documents(
     deps: Deps,

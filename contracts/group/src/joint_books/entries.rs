@@ -7,11 +7,12 @@ use folkmoot_api::joint_books::{EntryStep, JointBooks, ShareDue, units};
 
 use crate::error::{BooksError, ContractError, VentureError};
 use crate::events::{BooksEvent, VentureEvent};
-use crate::joint_books::venture::Venture;
-use crate::joint_books::{books_store, partner, payments};
+use crate::joint_books::partner;
 use crate::msg::SeatId;
-use crate::seats::registry;
-use crate::treasury::books;
+use crate::state::joint_books::venture::Venture;
+use crate::state::joint_books::{books_store, payments};
+use crate::state::seats::registry;
+use crate::state::treasury::books;
 
 /// Message from a partner: takes a step in these books, or passes it on to the first group of `path`.
 #[inline(never)]

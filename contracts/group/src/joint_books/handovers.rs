@@ -8,10 +8,10 @@ use folkmoot_api::joint_books::{
 
 use crate::error::{BooksError, ContractError, VentureError};
 use crate::events::VentureEvent;
-use crate::joint_books::books_store;
-use crate::joint_books::venture::Venture;
 use crate::joint_voting::silence::{Presence, presence_of};
-use crate::treasury::{books, ledger};
+use crate::state::joint_books::books_store;
+use crate::state::joint_books::venture::Venture;
+use crate::state::treasury::{books, ledger};
 
 /// Checks that new terms for running books change only the account holder, and that it can take over now.
 pub(super) fn check_account_holder_change(

@@ -7,13 +7,14 @@ use folkmoot_api::joint_books::{EntryStep, payment_reference};
 use crate::client::GroupClient;
 use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
-use crate::joint_books::books_store;
-use crate::links::trust::{check_trusted, has_parent_or_review_link};
 use crate::msg::{ExecuteMsg, ProposalId};
-use crate::permission::Caller;
-use crate::querier;
-use crate::table::Table;
-use crate::treasury::{books, budgets, funds, ledger};
+use crate::state::joint_books::books_store;
+use crate::state::links::trust::{check_trusted, has_parent_or_review_link};
+use crate::state::permission::Caller;
+use crate::state::querier;
+use crate::state::table::Table;
+use crate::state::treasury::{books, budgets, ledger};
+use crate::treasury::funds;
 
 /// The shares that this group has paid, by joint group and reference. A joint group can return only these, each once.
 const PAID_SHARES: Table<(&str, &str), Coin> = Table::new("5");

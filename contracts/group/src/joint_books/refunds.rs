@@ -8,11 +8,11 @@ use folkmoot_api::joint_books::{ShareDue, payment_reference};
 use crate::client::GroupClient;
 use crate::error::ContractError;
 use crate::events::{Event, VentureEvent};
-use crate::joint_books::books_store;
-use crate::joint_books::venture::Venture;
 use crate::limits::NEIGHBOUR_GAS;
 use crate::msg::{Awaited, ExecuteMsg};
-use crate::treasury::{books, ledger};
+use crate::state::joint_books::books_store;
+use crate::state::joint_books::venture::Venture;
+use crate::state::treasury::{books, ledger};
 
 impl Venture {
     #[inline(never)]

@@ -7,22 +7,26 @@ use folkmoot_api::books::currency;
 use folkmoot_api::joint_books::{JointBooks, VentureStage};
 
 use crate::action::Action;
-use crate::bylaws::settings::check_range;
 use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
-use crate::joint_books::venture::{Venture, ensure_accounts_exist};
-use crate::joint_books::{books_store, payments, refunds};
+use crate::joint_books::refunds;
 use crate::json::binary;
-use crate::lifecycle::ended::has_ended;
-use crate::lifecycle::group::Group;
 use crate::limits::MAX_PARTNERS_AT_ONCE;
-use crate::links::{unlink, uplinks};
+use crate::links::unlink;
 use crate::msg::{BooksStep, ExecuteMsg, ProposalId, SeatId};
-use crate::proposals::proposal_store;
 use crate::proposals::rescind::{check_rescindable, rescind};
-use crate::querier;
-use crate::seats::{membership, registry};
-use crate::treasury::{books, staking};
+use crate::seats::membership;
+use crate::state::bylaws::settings::check_range;
+use crate::state::joint_books::venture::{Venture, ensure_accounts_exist};
+use crate::state::joint_books::{books_store, payments};
+use crate::state::lifecycle::ended::has_ended;
+use crate::state::lifecycle::group::Group;
+use crate::state::links::uplinks;
+use crate::state::proposals::proposal_store;
+use crate::state::querier;
+use crate::state::seats::registry;
+use crate::state::treasury::books;
+use crate::treasury::staking;
 
 /// Ends the period if the partners have changed or the group has ended, and settles whatever is due. `exit` says how any
 /// seats ended. Call it after ending a group seat, and after a decision's payments.

@@ -9,17 +9,18 @@ use folkmoot_api::joint_books::{
 };
 
 use crate::action::ActionError;
-use crate::bylaws::settings::check_range;
 use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
-use crate::joint_books::venture::{Venture, ensure_accounts_exist};
-use crate::joint_books::{books_store, handovers, settlement};
-use crate::lifecycle::group::Group;
+use crate::joint_books::{handovers, settlement};
 use crate::limits::MAX_WAIT_SECONDS;
 use crate::msg::ProposalId;
 use crate::proposals::outdated;
-use crate::seats::registry;
-use crate::treasury::{books, budgets, ledger};
+use crate::state::bylaws::settings::check_range;
+use crate::state::joint_books::books_store;
+use crate::state::joint_books::venture::{Venture, ensure_accounts_exist};
+use crate::state::lifecycle::group::Group;
+use crate::state::seats::registry;
+use crate::state::treasury::{books, budgets, ledger};
 
 /// Sets the terms of a venture that is being founded. It starts once every partner has agreed to them.
 pub(crate) fn create_forming_books(

@@ -5,7 +5,7 @@ use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
 use crate::msg::{ProposalId, SeatId};
-use crate::table::Table;
+use crate::state::table::Table;
 
 const ASKS: Table<u64, AskResults> = Table::new("k");
 

@@ -3,23 +3,24 @@
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage, SubMsg};
 use folkmoot_rules::{Ended, Phase};
 
-use crate::checks::check_title;
 use crate::client::GroupClient;
 use crate::error::{ContractError, LinkError, ProposalError};
 use crate::events::{About, Attention, Event};
 use crate::joint_voting::ask_results::{AskResult, AskResults};
 use crate::joint_voting::silence;
 use crate::limits::{MAX_ASKED_A_CALL, MAX_DEPTH, MAX_GROUP_SEATS, NEIGHBOUR_GAS};
-use crate::links::uplinks;
 use crate::msg::{Awaited, ExecuteMsg, Height, MirrorSpec, ProposalId, SeatId};
-use crate::proposals::content_hash::ContentHash;
+use crate::proposals::mirrors;
 use crate::proposals::mirrors::MirrorRequest;
-use crate::proposals::proposal::{Proposal, StoredOrigin};
-use crate::proposals::status::{Assessment, assess};
-use crate::proposals::{mirrors, proposal_store};
-use crate::seats::seat::Seat;
-use crate::seats::{active, registry};
-use crate::storage::shorten_error_text;
+use crate::state::checks::check_title;
+use crate::state::links::uplinks;
+use crate::state::proposals::content_hash::ContentHash;
+use crate::state::proposals::proposal::{Proposal, StoredOrigin};
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::{Assessment, assess};
+use crate::state::seats::seat::Seat;
+use crate::state::seats::{active, registry};
+use crate::state::storage::shorten_error_text;
 use crate::wallet::compact;
 
 /// Message: asks group seats to vote on an open proposal. It is allowed during the first half of the relay buffer. One

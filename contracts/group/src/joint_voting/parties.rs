@@ -10,10 +10,10 @@ use crate::document::DocumentKind;
 use crate::error::{ContractError, PartyError, SeatError, whose};
 use crate::limits::MAX_PARTIES;
 use crate::msg::{Height, SeatId};
-use crate::proposals::proposal_store;
 use crate::proposals::proposer::Electors;
-use crate::seats::active::load_active;
-use crate::seats::registry;
+use crate::state::proposals::proposal_store;
+use crate::state::seats::active::load_active;
+use crate::state::seats::registry;
 
 /// Returns the electorate of a proposal between parties, which is the parties alone. `parties` must be sorted.
 ///

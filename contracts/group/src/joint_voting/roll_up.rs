@@ -14,18 +14,18 @@ use crate::error::{ContractError, LinkError, ProposalError};
 use crate::events::{About, Attention, Event};
 use crate::joint_voting::ask_results::AskResults;
 use crate::joint_voting::silence;
-use crate::links::uplinks;
 use crate::msg::{
     Awaited, CarriedVote, Cast, ExecuteMsg, Height, HouseSays, ProposalId, SeatId, SignalSpec,
     Verdict,
 };
-use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::ReviewRequest;
 use crate::proposals::mirrors::with_verdict;
-use crate::proposals::proposal::{Proposal, RollUp, StoredBallot, StoredOrigin};
-use crate::proposals::proposal_store;
-use crate::proposals::status::{Assessment, assess};
-use crate::seats::registry::{find_seat, is_former_group};
+use crate::state::links::uplinks;
+use crate::state::optimistic_approval::review_store;
+use crate::state::optimistic_approval::review_store::ReviewRequest;
+use crate::state::proposals::proposal::{Proposal, RollUp, StoredBallot, StoredOrigin};
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::{Assessment, assess};
+use crate::state::seats::registry::{find_seat, is_former_group};
 use crate::wallet::{compact, written};
 
 /// Message: casts the group's vote in the parent group. Once the vote is cast, further calls change nothing. If the

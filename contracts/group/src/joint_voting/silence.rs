@@ -8,12 +8,12 @@ use folkmoot_wire::{Decode, Encode};
 use crate::error::ContractError;
 use crate::events::VentureEvent;
 use crate::msg::{Cast, ProposalId, SeatId, SignalSpec};
-use crate::proposals::proposal::{Proposal, StoredOrigin};
-use crate::proposals::proposal_store;
-use crate::proposals::status::{assess, ended_before_decision};
-use crate::querier;
-use crate::seats::registry;
-use crate::table::Table;
+use crate::state::proposals::proposal::{Proposal, StoredOrigin};
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::{assess, ended_before_decision};
+use crate::state::querier;
+use crate::state::seats::registry;
+use crate::state::table::Table;
 use crate::wallet::written;
 
 const ABSENCES: Table<u32, Absence> = Table::new("~");

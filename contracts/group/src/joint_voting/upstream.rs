@@ -3,14 +3,14 @@
 use cosmwasm_std::{Deps, DepsMut, ReplyOn, Response, SubMsg, WasmMsg};
 use folkmoot_rules::Status;
 
-use crate::checks::check_title;
 use crate::client::GroupClient;
 use crate::error::{ContractError, LinkError, SpecialRuleError};
 use crate::joint_voting::upstream_proposals;
 use crate::json::binary;
-use crate::links::uplinks;
 use crate::msg::{Awaited, ExecuteMsg, GroupMsg, ProposalId, ProposalSpec, ProposeUnder};
-use crate::querier;
+use crate::state::checks::check_title;
+use crate::state::links::uplinks;
+use crate::state::querier;
 
 /// Message from a representative: opens a proposal in a parent group.
 ///

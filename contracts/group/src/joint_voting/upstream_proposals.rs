@@ -9,7 +9,7 @@ use cw_storage_plus::Map;
 
 use crate::error::{ContractError, LinkError};
 use crate::msg::ProposalId;
-use crate::querier;
+use crate::state::querier;
 
 const DECIDED: Map<(&str, u64), ()> = Map::new("E");
 

@@ -3,14 +3,14 @@
 use cosmwasm_std::{Binary, DepsMut, Env, Response, StdError, WasmMsg, instantiate2_address};
 
 use crate::charter::{AgreedFigures, CharterSpec};
-use crate::checks::{ValidationContext, check_core_limit, check_name, check_weight};
 use crate::error::{ContractError, FoundingError, SeatError, SubgroupError};
 use crate::events::Event;
 use crate::json::binary;
-use crate::lifecycle::subgroups;
 use crate::limits::MAX_SEATS_A_MESSAGE;
 use crate::msg::{Height, InstantiateMsg, ProposalId, SeatId, SubgroupSpec};
-use crate::querier;
+use crate::state::checks::{ValidationContext, check_core_limit, check_name, check_weight};
+use crate::state::lifecycle::subgroups;
+use crate::state::querier;
 use crate::treasury::funds;
 use crate::wallet::Holder;
 

@@ -5,19 +5,21 @@ use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::joint_books::BooksTerms;
 
-use crate::bylaws::settings;
-use crate::charter::Charter;
-use crate::charter::agreed::agreed_periods;
-use crate::charter::charter_store::{mark_first_charter_in_force, save_first_charter};
-use crate::checks::check_name;
 use crate::error::{ContractError, FoundingError};
 use crate::events::Event;
-use crate::joint_books::{books_store, shares};
-use crate::lifecycle::group::Group;
+use crate::joint_books::shares;
 use crate::limits::MAX_SEATS_A_MESSAGE;
 use crate::msg::{Height, InstantiateMsg, SeatSpec};
 use crate::roles::founding::give_offices_to_sole_founder;
-use crate::seats::{invitations, membership, registry};
+use crate::seats::{invitations, membership};
+use crate::state::bylaws::settings;
+use crate::state::charter::Charter;
+use crate::state::charter::agreed::agreed_periods;
+use crate::state::charter::charter_store::{mark_first_charter_in_force, save_first_charter};
+use crate::state::checks::check_name;
+use crate::state::joint_books::books_store;
+use crate::state::lifecycle::group::Group;
+use crate::state::seats::registry;
 
 /// Starts founding a group, and completes the founding if the message asks for that.
 ///

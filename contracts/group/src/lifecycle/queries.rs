@@ -2,19 +2,19 @@
 
 use cosmwasm_std::{Deps, Env};
 
-use crate::charter::agreed::agreed_periods;
-use crate::charter::charter_store::{charter_in_force, charter_version};
 use crate::error::ContractError;
-use crate::lifecycle::group::Group;
-use crate::lifecycle::subgroups;
-use crate::lifecycle::subgroups::Subgroup;
-use crate::links::uplinks;
-use crate::links::uplinks::Uplink;
-use crate::migrations::stored_version;
 use crate::msg::{CharterView, GroupView, LinkState, SubgroupView, UplinkView};
-use crate::proposals::proposal_store;
-use crate::querier;
-use crate::seats::registry;
+use crate::state::charter::agreed::agreed_periods;
+use crate::state::charter::charter_store::{charter_in_force, charter_version};
+use crate::state::lifecycle::group::Group;
+use crate::state::lifecycle::subgroups;
+use crate::state::lifecycle::subgroups::Subgroup;
+use crate::state::lifecycle::version::stored_version;
+use crate::state::links::uplinks;
+use crate::state::links::uplinks::Uplink;
+use crate::state::proposals::proposal_store;
+use crate::state::querier;
+use crate::state::seats::registry;
 
 pub(crate) fn group(deps: Deps, env: &Env) -> Result<GroupView, ContractError> {
     let group = Group::load(deps.storage)?;

@@ -4,15 +4,16 @@ use cosmwasm_std::{DepsMut, Env, Response};
 use folkmoot_api::founding::SetUp;
 use folkmoot_api::reserved;
 
-use crate::bylaws::settings::check_range;
 use crate::document::DocumentKind;
 use crate::documents::adopting::adopt_at_founding;
 use crate::error::{ContractError, InvitationError};
 use crate::lifecycle::founding::load_if_still_founding;
 use crate::limits::MAX_INVITATIONS;
-use crate::proposals::motions::records;
-use crate::roles::{founding, reservations};
-use crate::special_rules::rules_store;
+use crate::roles::founding;
+use crate::state::bylaws::settings::check_range;
+use crate::state::proposals::motions::records;
+use crate::state::roles::reservations;
+use crate::state::special_rules::rules_store;
 
 /// Message from the founder: sets the rules that aren't in the charter, and reserves the first offices.
 ///

@@ -3,15 +3,15 @@
 use cosmwasm_std::{DepsMut, Env, Response, Storage, Uint256};
 use folkmoot_api::accounts::Exit;
 
-use crate::charter::charter_store::charter_in_force;
 use crate::error::{ContractError, WindingError};
 use crate::joint_books::settlement;
-use crate::lifecycle::ended::check_ended_or_never_started;
 use crate::limits::MAX_DENOMS;
 use crate::msg::Claimant;
-use crate::proposals::unfinished::unfinished_proposals;
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::lifecycle::ended::check_ended_or_never_started;
+use crate::state::proposals::unfinished::unfinished_proposals;
+use crate::state::treasury::{budgets, ledger};
 use crate::treasury::funds::{assign_common_fund_to_heir, return_budget};
-use crate::treasury::{budgets, ledger};
 
 /// Message: turns the common fund of an ended group into a claim of the heir. Call it again if more money arrives.
 /// The money in joint books goes to the last partners instead, and a committee's budget to its parent. A budget

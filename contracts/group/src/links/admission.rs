@@ -2,11 +2,11 @@
 
 use cosmwasm_std::{Deps, Env};
 
-use crate::charter::charter_store::charter_in_force;
 use crate::error::ContractError;
-use crate::links::trust::check_trusted;
 use crate::msg::{AdmissionView, Condition, ConditionView};
-use crate::querier;
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::links::trust::check_trusted;
+use crate::state::querier;
 
 pub(crate) fn admission_conditions_met_by(
     deps: Deps,

@@ -7,15 +7,16 @@ use folkmoot_api::accounts::Exit;
 use crate::error::{ContractError, LinkError};
 use crate::events::Event;
 use crate::joint_books::settlement;
-use crate::lifecycle::ended::has_ended;
-use crate::lifecycle::group::Group;
+use crate::links::unlink;
 use crate::links::unlink::unlink_msg;
-use crate::links::{unlink, uplinks};
 use crate::msg::LinkSide;
-use crate::optimistic_approval::review_store;
-use crate::proposals::proposal_store;
 use crate::seats::membership;
-use crate::seats::registry::find_seat;
+use crate::state::lifecycle::ended::has_ended;
+use crate::state::lifecycle::group::Group;
+use crate::state::links::uplinks;
+use crate::state::optimistic_approval::review_store;
+use crate::state::proposals::proposal_store;
+use crate::state::seats::registry::find_seat;
 
 /// Message from anybody: retries undelivered unlink messages to a group. If this group has ended, it also gives up its seat
 /// in that group, ends that group's seat here, and stops reviewing it.

@@ -5,9 +5,9 @@ use folkmoot_rules::Seconds;
 
 use crate::client::GroupClient;
 use crate::error::{ContractError, LinkError};
-use crate::links::trust::check_trusted;
 use crate::msg::{Awaited, ExecuteMsg, Handshake, LinkSide, SeatId};
-use crate::seats::registry;
+use crate::state::links::trust::check_trusted;
+use crate::state::seats::registry;
 
 /// Offers a newly admitted group its seat, which completes the link if that group has decided to join.
 pub(crate) fn offer_seat_to_group(

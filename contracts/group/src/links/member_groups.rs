@@ -4,22 +4,25 @@ use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Response};
 use folkmoot_api::accounts::Exit;
 use folkmoot_rules::Seconds;
 
-use crate::charter::agreed;
-use crate::charter::charter_store::charter_in_force;
-use crate::checks::check_lead_time;
 use crate::error::{ContractError, LinkError};
 use crate::events::Event;
-use crate::joint_books::{settlement, shares, venture};
+use crate::joint_books::{settlement, shares};
 use crate::json::binary;
-use crate::lifecycle::group::Group;
 use crate::limits::MAX_UPLINKS;
 use crate::links::handshake::{check_same_period, handshake_msg, own_handshake};
-use crate::links::trust::check_trusted;
-use crate::links::uplinks::Uplink;
-use crate::links::{overseers, uplinks};
+use crate::links::overseers;
 use crate::msg::{Awaited, Handshake, HandshakeAnswer, Height, LinkSide, SeatId};
-use crate::seats::registry::find_seat;
-use crate::seats::{active, coop_delegates, membership, registry, weights};
+use crate::seats::{coop_delegates, membership, weights};
+use crate::state::charter::agreed;
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::checks::check_lead_time;
+use crate::state::joint_books::venture;
+use crate::state::lifecycle::group::Group;
+use crate::state::links::trust::check_trusted;
+use crate::state::links::uplinks;
+use crate::state::links::uplinks::Uplink;
+use crate::state::seats::registry::find_seat;
+use crate::state::seats::{active, registry};
 
 /// Action: offers to join a parent group. This completes the link if that group has already admitted this one.
 pub(crate) fn offer_to_join_parent(

@@ -3,21 +3,21 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage};
 use folkmoot_rules::Seconds;
 
-use crate::charter::agreed::agreed_periods;
-use crate::charter::charter_store::charter_in_force;
-use crate::checks::check_response_time;
 use crate::client::GroupClient;
 use crate::error::{ContractError, HouseError, LinkError, SeatError};
 use crate::events::Event;
-use crate::lifecycle::group::Group;
 use crate::limits::{MAX_HOUSES, MAX_REVIEWED};
 use crate::links::handshake::{check_same_period, handshake_msg, own_handshake};
-use crate::links::trust::check_trusted;
 use crate::links::unlink::unlink_msg;
 use crate::msg::{Awaited, ExecuteMsg, Handshake, HandshakeAnswer, Height, LinkSide};
-use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::{OverseerLink, ReviewedGroup};
-use crate::seats::registry;
+use crate::state::charter::agreed::agreed_periods;
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::checks::check_response_time;
+use crate::state::lifecycle::group::Group;
+use crate::state::links::trust::check_trusted;
+use crate::state::optimistic_approval::review_store;
+use crate::state::optimistic_approval::review_store::{OverseerLink, ReviewedGroup};
+use crate::state::seats::registry;
 
 /// Action: asks a group to be this group's overseer. This completes the link if that group has already agreed.
 pub(crate) fn ask_group_to_be_overseer(

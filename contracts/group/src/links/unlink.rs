@@ -6,9 +6,9 @@ use crate::client::GroupClient;
 use crate::error::ContractError;
 use crate::events::{About, Attention, Event};
 use crate::limits::NEIGHBOUR_GAS;
-use crate::links::uplinks;
 use crate::msg::{Awaited, ExecuteMsg, LinkSide};
-use crate::table::Table;
+use crate::state::links::uplinks;
+use crate::state::table::Table;
 
 const UNDELIVERED: Table<&str, Vec<LinkSide>> = Table::new("F");
 

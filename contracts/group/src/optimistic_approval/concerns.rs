@@ -4,18 +4,18 @@
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
 use folkmoot_rules::ReviewMode;
 
-use crate::charter::charter_store::charter_in_force;
-use crate::checks::check_concern_text;
 use crate::client::GroupClient;
 use crate::error::{ContractError, HouseError, LinkError};
 use crate::events::HouseEvent;
 use crate::limits::MAX_CONCERNS;
 use crate::msg::{ExecuteMsg, HouseSays, ProposalId, SeatId};
 use crate::optimistic_approval::incoming_requests::{check_window_open, require_request};
-use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::{Concern, ReviewRequest};
-use crate::permission::Caller;
-use crate::seats::registry;
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::checks::check_concern_text;
+use crate::state::optimistic_approval::review_store;
+use crate::state::optimistic_approval::review_store::{Concern, ReviewRequest};
+use crate::state::permission::Caller;
+use crate::state::seats::registry;
 
 /// Message: raises a concern for the sender's seat.
 ///

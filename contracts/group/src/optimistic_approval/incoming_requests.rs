@@ -3,19 +3,19 @@
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::{Moment, ReviewMode};
 
-use crate::checks::check_title;
 use crate::error::{ContractError, HouseError, LinkError};
 use crate::events::{Event, HouseEvent};
 use crate::json::binary;
 use crate::limits::MAX_OPEN_NOTICES;
 use crate::msg::{Height, NoticeAnswer, NoticeSpec, ProposalId};
-use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::{ReviewRequest, ReviewedGroup};
-use crate::proposals::content_hash::ContentHash;
 use crate::proposals::mirrors;
 use crate::proposals::mirrors::MirrorRequest;
-use crate::proposals::proposal::StoredOrigin;
-use crate::proposals::status::block_moment;
+use crate::state::checks::check_title;
+use crate::state::optimistic_approval::review_store;
+use crate::state::optimistic_approval::review_store::{ReviewRequest, ReviewedGroup};
+use crate::state::proposals::content_hash::ContentHash;
+use crate::state::proposals::proposal::StoredOrigin;
+use crate::state::proposals::status::block_moment;
 use crate::wallet::compact;
 
 /// Message from a reviewed group: accepts the review request of a decision, and opens a mirror if it needs ratifying. A

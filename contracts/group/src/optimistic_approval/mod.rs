@@ -19,7 +19,7 @@
 //!   It ends only when both its time and its number of blocks have passed.
 //! - A review request has a gas limit and its errors are caught, so a broken overseer can't make `refer` fail for a person.
 //!
-//! [`review_store`] holds the records of both sides, and [`queries`] answers queries. [`crate::links::overseers`] links
+//! [`review_store`](crate::state::optimistic_approval::review_store) holds the records of both sides, and [`queries`] answers queries. [`crate::links::overseers`] links
 //! the groups.
 
 pub(crate) mod concerns;
@@ -27,5 +27,4 @@ pub(crate) mod incoming_requests;
 pub(crate) mod outgoing_requests;
 pub(crate) mod queries;
 pub(crate) mod responses;
-pub(crate) mod review_store;
 pub(crate) mod veto;

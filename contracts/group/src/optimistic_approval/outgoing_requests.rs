@@ -10,14 +10,16 @@ use crate::error::{ContractError, HouseError, ProposalError};
 use crate::events::{About, Attention, Event, HouseEvent};
 use crate::limits::NEIGHBOUR_GAS;
 use crate::msg::{Awaited, ExecuteMsg, NoticeAnswer, NoticeSpec, ProposalId};
-use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::{MissedRatifications, OverseerLink};
 use crate::proposals::early_finish::record_early_outcome;
-use crate::proposals::proposal::Proposal;
-use crate::proposals::proposal_store;
-use crate::proposals::status::{Assessment, assess, assess_with_terms, block_moment, load_terms};
-use crate::querier;
-use crate::storage::shorten_error_text;
+use crate::state::optimistic_approval::review_store;
+use crate::state::optimistic_approval::review_store::{MissedRatifications, OverseerLink};
+use crate::state::proposals::proposal::Proposal;
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::{
+    Assessment, assess, assess_with_terms, block_moment, load_terms,
+};
+use crate::state::querier;
+use crate::state::storage::shorten_error_text;
 
 /// The end of a hold that only `release` lifts: late in the year 9999, in Unix seconds, which clients can still
 /// show as a date.

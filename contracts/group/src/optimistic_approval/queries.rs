@@ -3,9 +3,9 @@
 use cosmwasm_std::{Deps, Env, StdResult};
 
 use crate::msg::{ConcernView, HouseView, LinkState, NoticeView, ProposalId, SeatId};
-use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::{OverseerLink, ReviewRequest};
-use crate::proposals::status::block_moment;
+use crate::state::optimistic_approval::review_store;
+use crate::state::optimistic_approval::review_store::{OverseerLink, ReviewRequest};
+use crate::state::proposals::status::block_moment;
 
 pub(crate) fn houses(deps: Deps) -> StdResult<Vec<HouseView>> {
     let links = review_store::all_overseers(deps.storage)?;

@@ -6,11 +6,11 @@ use crate::msg::{Height, HouseSays, ProposalId, Verdict};
 use crate::optimistic_approval::outgoing_requests::{
     ReviewStage, count_missed_ratification, not_referred_error, review_stages,
 };
-use crate::optimistic_approval::review_store;
 use crate::proposals::mirrors::with_verdict;
-use crate::proposals::proposal::Proposal;
-use crate::proposals::proposal_store;
-use crate::proposals::status::{assess, block_moment};
+use crate::state::optimistic_approval::review_store;
+use crate::state::proposals::proposal::Proposal;
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::{assess, block_moment};
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
 use folkmoot_rules::{HouseWord, Signal, Status};
 

@@ -5,17 +5,17 @@ use cosmwasm_std::{DepsMut, Env, Response, Storage};
 use folkmoot_rules::ReviewMode;
 
 use crate::action::{Action, Ground};
-use crate::charter::charter_store::charter_with_current_accounts_and_sunset;
 use crate::client::GroupClient;
 use crate::error::{ContractError, HouseError, LinkError};
 use crate::events::HouseEvent;
 use crate::msg::{ExecuteMsg, HouseSays, ProposalId};
 use crate::optimistic_approval::incoming_requests::{check_window_open, require_request};
-use crate::optimistic_approval::review_store;
-use crate::optimistic_approval::review_store::ReviewRequest;
-use crate::proposals::proposal::Proposal;
-use crate::proposals::proposal_store;
-use crate::proposals::status::assess;
+use crate::state::charter::charter_store::charter_with_current_accounts_and_sunset;
+use crate::state::optimistic_approval::review_store;
+use crate::state::optimistic_approval::review_store::ReviewRequest;
+use crate::state::proposals::proposal::Proposal;
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::assess;
 
 /// Whether one of this group's proposals is a veto.
 pub(crate) fn is_veto(storage: &dyn Storage, id: ProposalId) -> Result<bool, ContractError> {

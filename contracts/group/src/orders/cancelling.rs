@@ -5,7 +5,7 @@ use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage};
 use crate::error::ContractError;
 use crate::events::Event;
 use crate::orders::replay::{self, OrderId};
-use crate::permission::Caller;
+use crate::state::permission::Caller;
 
 /// Message: cancels an order of the sender's seat.
 ///

@@ -17,19 +17,20 @@ use crate::error::{ContractError, OrderError, SeatError};
 use crate::events::Event;
 use crate::joint_voting::upstream::require_parent;
 use crate::json::binary;
-use crate::lifecycle::group::Group;
 use crate::limits::MAX_BATCH;
 use crate::msg::{Awaited, ExecuteMsg, GroupMsg, Order, OrderPlace, Subject};
 use crate::optimistic_approval::incoming_requests;
 use crate::orders::cancelling::cancel_if_unused;
 use crate::orders::replay;
 use crate::orders::replay::OrderId;
-use crate::permission::{Caller, check_seat_may_send};
-use crate::proposals::content_hash::ContentHash;
-use crate::proposals::proposal_store;
-use crate::querier;
-use crate::seats::{active, wallets};
-use crate::undo::Undoable;
+use crate::seats::wallets;
+use crate::state::lifecycle::group::Group;
+use crate::state::permission::{Caller, check_seat_may_send};
+use crate::state::proposals::content_hash::ContentHash;
+use crate::state::proposals::proposal_store;
+use crate::state::querier;
+use crate::state::seats::active;
+use crate::state::undo::Undoable;
 
 /// The function that routes an authorised message to its handler.
 pub(crate) type Dispatch =

@@ -3,10 +3,10 @@
 use folkmoot_api::changes::ChangeError;
 
 use crate::action::{Action, ActionError};
-use crate::checks::ValidationContext;
 use crate::error::{BylawsError, ContractError, LinkError, TreasuryError};
 use crate::limits::MAX_CYCLE_SECONDS;
 use crate::optimistic_approval::veto;
+use crate::state::checks::ValidationContext;
 use crate::wallet::Holder;
 
 /// Validates a holder and normalises its wallets. A group can't hold a seat in itself.

@@ -6,13 +6,13 @@ use crate::action::ActionError;
 use crate::client::GroupClient;
 use crate::error::ContractError;
 use crate::json::binary;
-use crate::links::trust::forbidden_call_reason;
 use crate::msg::{ExecuteMsg, MigrateMsg};
+use crate::state::links::trust::forbidden_call_reason;
 use crate::treasury::funds;
 
 /// Migrates the group to other code, then sends it a group message as a check. Code that accepts the migration but
 /// isn't a group rejects the message, which reverts the upgrade.
-pub(super) fn upgrade_code(
+pub(crate) fn upgrade_code(
     env: &Env,
     response: Response,
     code_id: u64,
@@ -29,7 +29,7 @@ pub(super) fn upgrade_code(
 }
 
 /// Calls a contract other than this group or a linked group. Those have dedicated actions.
-pub(super) fn call_contract(
+pub(crate) fn call_contract(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,

@@ -7,7 +7,6 @@ use folkmoot_rules::{
 };
 
 use crate::action::Action;
-use crate::charter::charter_store::charter_in_force;
 use crate::error::ContractError;
 use crate::json::binary;
 use crate::msg::cw3::{
@@ -15,13 +14,14 @@ use crate::msg::cw3::{
     ThresholdResponse, VoteInfo, VoteListResponse, VoteResponse, WasmMessage,
 };
 use crate::msg::{Cast, ExecuteMsg, ProposalId, SeatId};
-use crate::proposals::proposal::{Proposal, StoredBallot, StoredOrigin, StoredText};
-use crate::proposals::proposal_store;
-use crate::proposals::status::{Assessment, assess, load_terms};
 use crate::seats::cw4::not_a_member_error;
-use crate::seats::registry;
-use crate::seats::registry::find_seat;
-use crate::storage::{collect_filtered_page, page_size};
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::proposals::proposal::{Proposal, StoredBallot, StoredOrigin, StoredText};
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::{Assessment, assess, load_terms};
+use crate::state::seats::registry;
+use crate::state::seats::registry::find_seat;
+use crate::state::storage::{collect_filtered_page, page_size};
 use crate::wallet::{compact, written};
 
 /// The precision of cw3, which rounds weights to billionths before it rounds up.

@@ -8,10 +8,10 @@ use crate::events::Event;
 use crate::joint_voting::ask_results::AskResults;
 use crate::limits::MAX_ASKED_A_CALL;
 use crate::msg::{Cast, Height, ProposalId, SeatId};
-use crate::proposals::proposal::{Proposal, StoredBallot};
-use crate::proposals::status::{Assessment, assess};
-use crate::proposals::{proposal_store, voting_start};
-use crate::seats::registry;
+use crate::state::proposals::proposal::{Proposal, StoredBallot};
+use crate::state::proposals::status::{Assessment, assess};
+use crate::state::proposals::{proposal_store, voting_start};
+use crate::state::seats::registry;
 
 /// Message: advances a decided proposal to its next stage. A mirror is rolled up instead.
 ///

@@ -9,16 +9,16 @@ use folkmoot_api::meetings::MAX_AHEAD;
 use folkmoot_rules::{Moved, outcome};
 
 use crate::action::{Action, ActionKind};
-use crate::bylaws::settings::check_range;
 use crate::bylaws::support::Office;
-use crate::bylaws::{secrecy, settings};
 use crate::error::{BylawsError, ContractError};
 use crate::events::Event;
 use crate::limits::{MAX_DELEGATORS, MAX_STV_VOTERS, MIN_SECRET_BALLOTS};
 use crate::msg::{Height, ProposalId};
-use crate::proposals::proposal::{Proposal, StoredOrigin};
-use crate::proposals::status::load_terms;
-use crate::proposals::{equal_votes, proposal_store, recusal, voting_start};
+use crate::state::bylaws::settings::check_range;
+use crate::state::bylaws::{secrecy, settings};
+use crate::state::proposals::proposal::{Proposal, StoredOrigin};
+use crate::state::proposals::status::load_terms;
+use crate::state::proposals::{equal_votes, proposal_store, recusal, voting_start};
 
 /// With fewer voters, a minority could demand secrecy and then stay away, leaving too few ballots to count.
 const MIN_VOTERS_TO_DEMAND: u32 = 2 * MIN_SECRET_BALLOTS - 1;
@@ -26,7 +26,7 @@ const MIN_VOTERS_TO_DEMAND: u32 = 2 * MIN_SECRET_BALLOTS - 1;
 /// Sets the formalities of a proposal that is about to open, and adjusts its deadline and electorate. For a motion,
 /// `opens_at` is when its meeting starts voting, in Unix seconds.
 #[inline(never)]
-pub(super) fn set_formalities_and_voting_times(
+pub(crate) fn set_formalities_and_voting_times(
     storage: &dyn Storage,
     proposal: &mut Proposal,
     actions: &[Action],
@@ -177,7 +177,7 @@ fn includes_any_kind(kinds: &[ActionKind], actions: &[Action]) -> bool {
 }
 
 /// A new version keeps the proposal's formalities, so it must not need others.
-pub(super) fn check_amendment_keeps_formalities(
+pub(crate) fn check_amendment_keeps_formalities(
     storage: &dyn Storage,
     id: ProposalId,
     proposal: &Proposal,

@@ -7,8 +7,8 @@ use cosmwasm_std::{StdResult, Storage};
 use crate::action::Action;
 use crate::error::ContractError;
 use crate::msg::{ProposalId, SeatId};
-use crate::proposals::proposal_store;
-use crate::seats::registry;
+use crate::state::proposals::proposal_store;
+use crate::state::seats::registry;
 
 /// Returns the next seat id if the proposal admits a seat and has other actions.
 pub(crate) fn first_expected_seat_id(

@@ -5,13 +5,14 @@ use folkmoot_api::special_rules::{AppliedRule, SpecialRules};
 use folkmoot_rules::Seconds;
 
 use crate::action::Action;
-use crate::charter::charter_store::Version;
-use crate::charter::{Charter, LaterStage, Procedure, Round};
+use crate::charter::{LaterStage, Procedure, Round};
 use crate::error::ContractError;
-use crate::permission::Caller;
 use crate::proposals::proposer::{Proposer, authorise_proposer};
-use crate::proposals::status::drop_unused_escalation;
-use crate::special_rules;
+use crate::state::charter::Charter;
+use crate::state::charter::charter_store::Version;
+use crate::state::permission::Caller;
+use crate::state::proposals::status::drop_unused_escalation;
+use crate::state::special_rules;
 
 /// A procedure, with the charter that contains it.
 pub(crate) struct SelectedProcedure {
@@ -40,7 +41,7 @@ pub(crate) struct SelectedProcedure {
 }
 
 impl SelectedProcedure {
-    pub(super) fn load(
+    pub(crate) fn load(
         storage: &dyn Storage,
         version: Version,
         index: u32,
@@ -91,7 +92,7 @@ impl SelectedProcedure {
     }
 
     /// Checks that the sender may propose under every procedure that applies, and returns in what capacity.
-    pub(super) fn authorise_proposer(
+    pub(crate) fn authorise_proposer(
         &self,
         storage: &dyn Storage,
         env: &Env,

@@ -8,11 +8,11 @@ use crate::charter::{ElectorateKind, Procedure, Proposers};
 use crate::error::{ContractError, PermissionError, ProposalError};
 use crate::events::coin_list;
 use crate::msg::{Height, SeatId, Standing};
-use crate::permission::{Caller, not_a_member_error};
-use crate::proposals::proposal::{Proposal, StoredOrigin};
-use crate::proposals::status::block_moment;
-use crate::roles::roster::Roster;
-use crate::seats::registry;
+use crate::state::permission::{Caller, not_a_member_error};
+use crate::state::proposals::proposal::{Proposal, StoredOrigin};
+use crate::state::proposals::status::block_moment;
+use crate::state::roles::roster::Roster;
+use crate::state::seats::registry;
 use crate::wallet::compact;
 
 /// The author of a new proposal.

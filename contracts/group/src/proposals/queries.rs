@@ -12,11 +12,11 @@ use crate::msg::{
     AskState, AskView, BallotView, CarriedSeat, ConsentView, ContentView, Origin, ProposalId,
     ProposalView, Receipt, RollUpView, SeatId, SeatVoteView, StageView, TextView, WeightView,
 };
-use crate::proposals::proposal::{Proposal, StoredBallot, StoredOrigin, StoredText};
-use crate::proposals::status::{assess, ended_before_decision};
-use crate::proposals::{proposal_store, voting_start};
-use crate::seats::registry;
-use crate::storage::{collect_filtered_page, page_size};
+use crate::state::proposals::proposal::{Proposal, StoredBallot, StoredOrigin, StoredText};
+use crate::state::proposals::status::{assess, ended_before_decision};
+use crate::state::proposals::{proposal_store, voting_start};
+use crate::state::seats::registry;
+use crate::state::storage::{collect_filtered_page, page_size};
 use crate::wallet::written;
 
 pub(crate) fn proposal_view_by_id(

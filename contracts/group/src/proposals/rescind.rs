@@ -9,10 +9,10 @@ use crate::error::{BylawsError, ContractError};
 use crate::events::Event;
 use crate::msg::{Height, ProposalId};
 use crate::optimistic_approval::outgoing_requests;
-use crate::proposals::motions::{records, schedule};
-use crate::proposals::proposal::Proposal;
-use crate::proposals::proposal_store;
-use crate::proposals::status::assess;
+use crate::state::proposals::motions::{records, schedule};
+use crate::state::proposals::proposal::Proposal;
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::assess;
 
 /// The kind of proposal that a rescission would cancel.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -4,17 +4,17 @@ use cosmwasm_std::{Env, Response, Storage};
 use folkmoot_api::bylaws::{Election, Method};
 
 use crate::action::Action;
-use crate::bylaws::{secrecy, settings};
 use crate::error::ContractError;
 use crate::events::Event;
-use crate::lifecycle::group::Group;
 use crate::msg::ProposalId;
-use crate::proposals::content::hash_content;
-use crate::proposals::motions::records;
-use crate::proposals::proposal::Proposal;
-use crate::proposals::proposal_store;
-use crate::proposals::special::applied;
-use crate::proposals::status::load_terms;
+use crate::state::bylaws::{secrecy, settings};
+use crate::state::lifecycle::group::Group;
+use crate::state::proposals::content::hash_content;
+use crate::state::proposals::motions::records;
+use crate::state::proposals::proposal::Proposal;
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::special::applied;
+use crate::state::proposals::status::load_terms;
 
 /// Repeats an election for its remaining places. The run-off has the same voters, rules and periods, but no
 /// notice. It inherits `opened_height`, which fixes the electorate. A secret run-off uses the current tellers, and

@@ -10,15 +10,15 @@ use crate::error::{ContractError, VentureError};
 use crate::joint_voting::fan_out::open_mirror_msg;
 use crate::joint_voting::silence::is_silent_past_limit;
 use crate::msg::ProposalId;
-use crate::proposals::proposal::Proposal;
-use crate::proposals::proposal_store;
-use crate::proposals::status::assess;
-use crate::querier;
-use crate::seats::registry;
+use crate::state::proposals::proposal::Proposal;
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::assess;
+use crate::state::querier;
+use crate::state::seats::registry;
 
 /// Takes the silent seats out of a new proposal's electorate, unless it has any other action. One voter always stays.
 #[inline(never)]
-pub(super) fn exclude_from_electorate(
+pub(crate) fn exclude_from_electorate(
     deps: Deps,
     env: &Env,
     proposal: &mut Proposal,
@@ -52,7 +52,7 @@ pub(super) fn exclude_from_electorate(
 
 /// Opens a mirror in each excluded group. They have no weight, so the fan-out asks them only if this fails.
 #[inline(never)]
-pub(super) fn open_mirrors_in_silent_groups(
+pub(crate) fn open_mirrors_in_silent_groups(
     storage: &dyn Storage,
     env: &Env,
     mut response: Response,
@@ -70,7 +70,7 @@ pub(super) fn open_mirrors_in_silent_groups(
 
 /// Checks, before execution, that every excluded group is still silent.
 #[inline(never)]
-pub(super) fn check_groups_are_still_silent(
+pub(crate) fn check_groups_are_still_silent(
     deps: Deps,
     env: &Env,
     id: ProposalId,

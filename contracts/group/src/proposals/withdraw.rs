@@ -4,12 +4,12 @@ use crate::error::{BylawsError, ContractError, HouseError, ProposalError, Specia
 use crate::events::Event;
 use crate::msg::{Height, ProposalId};
 use crate::optimistic_approval::veto;
-use crate::permission::Caller;
-use crate::proposals::motions::{amendment_round, schedule};
-use crate::proposals::proposal_store;
 use crate::proposals::proposer::check_is_proposer;
-use crate::proposals::special::appeals;
-use crate::proposals::status::assess;
+use crate::state::permission::Caller;
+use crate::state::proposals::motions::{amendment_round, schedule};
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::special::appeals;
+use crate::state::proposals::status::assess;
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
 use folkmoot_rules::{Ended, Outcome, Status};
 

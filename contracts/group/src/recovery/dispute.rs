@@ -4,8 +4,8 @@
 //! messages gives no advantage.
 
 use crate::msg::{Initiator, Recovery};
-use crate::seats::keys::{Dispute, KeyChanges};
-use crate::seats::seat::Seat;
+use crate::state::seats::keys::{Dispute, KeyChanges};
+use crate::state::seats::seat::Seat;
 use crate::wallet::Wallet;
 
 impl Dispute {

@@ -5,13 +5,13 @@ use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use crate::error::{ContractError, RecoveryError};
 use crate::events::RecoveryEvent;
 use crate::msg::{Height, Initiator, ProposalId, Recovery, RecoveryState, SeatId};
-use crate::permission::Caller;
-use crate::proposals::cutoff::Cutoff;
-use crate::proposals::proposal_store;
 use crate::recovery::start::check_new_wallet;
-use crate::seats::active::{may_load_active, report_seat_gone};
-use crate::seats::keys::{KeyChanges, mark_recovered};
 use crate::seats::membership;
+use crate::state::permission::Caller;
+use crate::state::proposals::cutoff::Cutoff;
+use crate::state::proposals::proposal_store;
+use crate::state::seats::active::{may_load_active, report_seat_gone};
+use crate::state::seats::keys::{KeyChanges, mark_recovered};
 use crate::wallet::Wallet;
 
 /// Loads a seat's record and takes the recovery out of it.

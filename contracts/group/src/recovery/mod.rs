@@ -4,11 +4,10 @@
 //! group. An announcement that nobody contests during its notice succeeds. After a contest, two of the three must agree.
 //! For a member without a plan, the group decides alone.
 //!
-//! Stored in [`crate::seats::keys`]. Messages and actions: [`plan`], [`start`], [`finish`]. [`freeze`] protects the
+//! Stored in [`crate::state::seats::keys`]. Messages and actions: [`plan`], [`start`], [`finish`]. [`freeze`](crate::state::recovery::freeze) protects the
 //! stake in between.
 
 mod dispute;
 pub(crate) mod finish;
-pub(crate) mod freeze;
 pub(crate) mod plan;
 pub(crate) mod start;

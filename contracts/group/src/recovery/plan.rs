@@ -2,15 +2,15 @@
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 
-use crate::charter::charter_store::charter_in_force;
 use crate::error::{ContractError, RecoveryError, SeatError};
 use crate::events::{About, Attention, Event, RecoveryEvent};
 use crate::limits::{MAX_GUARDIANS, MIN_RECOVERY_NOTICE_SECONDS};
 use crate::msg::{Height, RecoveryPlan, SeatId};
-use crate::permission::Caller;
-use crate::seats::active::load_active;
-use crate::seats::keys::{DatedPlan, KeyChange, KeyChanges};
 use crate::seats::pending_changes;
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::permission::Caller;
+use crate::state::seats::active::load_active;
+use crate::state::seats::keys::{DatedPlan, KeyChange, KeyChanges};
 
 /// Returns the end of a notice that begins now: the charter's key notice, but at least `least` seconds.
 pub(super) fn end_of_waiting_period(

@@ -9,16 +9,17 @@ use crate::limits::{
     ALL_OTHERS_NOTICE_SECONDS, MAX_GUARDIANS, MIN_RECOVERY_NOTICE_SECONDS, OFFER_SECONDS,
 };
 use crate::msg::{Approval, Height, Initiator, ProposalId, Recovery, RecoveryState, SeatId};
-use crate::permission::Caller;
-use crate::proposals::cutoff::Cutoff;
-use crate::proposals::proposal_store;
 use crate::recovery::plan::end_of_waiting_period;
-use crate::roles::roster::Roster;
-use crate::seats::active::{load_active, may_load_active, report_seat_gone};
-use crate::seats::keys::KeyChanges;
-use crate::seats::seat::no_wallets_error;
-use crate::seats::{membership, registry};
-use crate::treasury::stakes::changed_holder_since;
+use crate::seats::membership;
+use crate::state::permission::Caller;
+use crate::state::proposals::cutoff::Cutoff;
+use crate::state::proposals::proposal_store;
+use crate::state::roles::roster::Roster;
+use crate::state::seats::active::{load_active, may_load_active, report_seat_gone};
+use crate::state::seats::keys::KeyChanges;
+use crate::state::seats::registry;
+use crate::state::seats::seat::no_wallets_error;
+use crate::state::treasury::stakes::changed_holder_since;
 use crate::wallet::Wallet;
 
 /// Checks that the seat has wallets, and that the new wallet is well formed and acts for no other seat.

@@ -8,15 +8,15 @@ use folkmoot_api::founding::{
 use folkmoot_api::special_rules::is_unlimited_role;
 
 use crate::charter::Filling;
-use crate::charter::charter_store::charter_in_force;
 use crate::error::{ContractError, InvitationError, RoleError, SeatError};
 use crate::events::FoundingEvent;
-use crate::lifecycle::group::Group;
 use crate::msg::SeatId;
-use crate::permission::Caller;
-use crate::roles::roster::Roster;
-use crate::roles::{appointments, reservations};
-use crate::seats::{batches, registry};
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::lifecycle::group::Group;
+use crate::state::permission::Caller;
+use crate::state::roles::roster::Roster;
+use crate::state::roles::{appointments, reservations};
+use crate::state::seats::{batches, registry};
 
 /// Reserves the offices. The caller must check that the group isn't founded yet.
 pub(crate) fn reserve_offices(

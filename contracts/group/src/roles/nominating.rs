@@ -6,14 +6,14 @@ use folkmoot_rules::check_lines;
 use crate::charter::{Filling, Role};
 use crate::error::{ContractError, RoleError};
 use crate::events::RoleEvent;
-use crate::lifecycle::group::Group;
 use crate::limits::{MAX_NOMINATIONS, MAX_REASON};
 use crate::msg::SeatId;
-use crate::permission::Caller;
-use crate::roles::appointments::{
+use crate::state::lifecycle::group::Group;
+use crate::state::permission::Caller;
+use crate::state::roles::appointments::{
     check_active_personal_seat, check_free_place, install_holder_for_one_term, load_role,
 };
-use crate::roles::roster::{Nomination, RoleActivity, Roster, find_open_nomination};
+use crate::state::roles::roster::{Nomination, RoleActivity, Roster, find_open_nomination};
 
 /// Returns the role's objection window. Fails if the role is not filled by acclamation.
 fn objection_window(role: &Role) -> Result<folkmoot_rules::Seconds, RoleError> {

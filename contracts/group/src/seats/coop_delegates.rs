@@ -5,16 +5,17 @@
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 
-use crate::documents::document_store;
 use crate::error::{ContractError, SeatError};
 use crate::events::{Event, VentureEvent};
-use crate::lifecycle::group::Group;
 use crate::msg::{SeatId, SeatSpec};
-use crate::permission::Caller;
-use crate::seats::active::load_active;
-use crate::seats::seat::Seat;
-use crate::seats::{membership, offers, registry};
-use crate::treasury::books;
+use crate::seats::{membership, offers};
+use crate::state::documents::document_store;
+use crate::state::lifecycle::group::Group;
+use crate::state::permission::Caller;
+use crate::state::seats::active::load_active;
+use crate::state::seats::registry;
+use crate::state::seats::seat::Seat;
+use crate::state::treasury::books;
 
 fn cannot_offer_error(seat: SeatId) -> ContractError {
     let why = "only a voting delegate in a federation can offer its seat, and only to a group";

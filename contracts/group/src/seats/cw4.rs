@@ -5,10 +5,10 @@ use cosmwasm_std::{Deps, Env};
 use crate::error::{ContractError, PermissionError};
 use crate::msg::cw4::{AdminResponse, Member, MemberResponse};
 use crate::msg::{Height, MemberPage, SeatId};
-use crate::seats::registry;
-use crate::seats::registry::find_seat;
-use crate::seats::seat::Seat;
-use crate::storage::{collect_filtered_page, page_size};
+use crate::state::seats::registry;
+use crate::state::seats::registry::find_seat;
+use crate::state::seats::seat::Seat;
+use crate::state::storage::{collect_filtered_page, page_size};
 
 pub(crate) fn admin(env: &Env) -> AdminResponse {
     AdminResponse {

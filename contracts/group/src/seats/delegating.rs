@@ -7,21 +7,22 @@ use folkmoot_api::charter::OWN_PROCEDURES;
 use folkmoot_rules::{BallotOptions, Choice, Counted, Phase, next_revision};
 
 use crate::ballots::vote::OpenProposal;
-use crate::bylaws::settings;
-use crate::charter::charter_store::charter_in_force;
 use crate::charter::{CharterSpec, Delegating, UPSTREAM};
 use crate::error::{ContractError, DelegationError};
 use crate::events::Event;
 use crate::limits::{MAX_DELEGATORS, MAX_PERIOD_SECONDS};
 use crate::msg::{Cast, SeatId};
-use crate::permission::Caller;
-use crate::proposals::proposal::StoredBallot;
-use crate::proposals::status::{block_moment, load_terms};
-use crate::proposals::{proposal_store, voting_start};
-use crate::seats::active::load_active;
-use crate::seats::delegations::Delegation;
-use crate::seats::keys::KeyChange;
-use crate::seats::{delegations, pending_changes, registry};
+use crate::seats::pending_changes;
+use crate::state::bylaws::settings;
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::permission::Caller;
+use crate::state::proposals::proposal::StoredBallot;
+use crate::state::proposals::status::{block_moment, load_terms};
+use crate::state::proposals::{proposal_store, voting_start};
+use crate::state::seats::active::load_active;
+use crate::state::seats::delegations::Delegation;
+use crate::state::seats::keys::KeyChange;
+use crate::state::seats::{delegations, registry};
 
 /// Message: delegates the sender's vote, replacing any earlier delegation, or ends the delegation.
 ///

@@ -3,7 +3,7 @@
 use cosmwasm_std::{StdResult, Storage};
 
 use crate::msg::SeatId;
-use crate::table::Table;
+use crate::state::table::Table;
 
 /// Has an entry in each direction. The delegate's seat is the older one, and so has the lower number.
 const COUNTERPARTS: Table<u32, SeatId> = Table::new("}");

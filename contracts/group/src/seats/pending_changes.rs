@@ -8,13 +8,13 @@ use cosmwasm_std::{Coin, Env, MessageInfo, Response, StdResult, Storage};
 use crate::error::{ContractError, RecoveryError};
 use crate::events::{Event, TreasuryEvent};
 use crate::msg::SeatId;
-use crate::proposals::status::block_moment;
-use crate::seats::delegations;
-use crate::seats::keys::{ChangeOrigin, KeyChange, KeyChanges};
-use crate::seats::own_wallets::OwnWallets;
-use crate::seats::seat::Seat;
-use crate::treasury::cycle_time::cycle_time;
-use crate::treasury::{payouts, stakes};
+use crate::state::proposals::status::block_moment;
+use crate::state::seats::delegations;
+use crate::state::seats::keys::{ChangeOrigin, KeyChange, KeyChanges};
+use crate::state::seats::own_wallets::OwnWallets;
+use crate::state::seats::seat::Seat;
+use crate::state::treasury::cycle_time::cycle_time;
+use crate::state::treasury::{payouts, stakes};
 
 /// Records that the sender begins a change.
 ///

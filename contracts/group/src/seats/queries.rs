@@ -6,13 +6,14 @@ use crate::error::ContractError;
 use crate::msg::{
     DelegationView, DroppingWallet, KeysView, LinkState, PendingChange, SeatId, SeatView,
 };
-use crate::roles::roster::Roster;
-use crate::seats::delegations::Delegation;
-use crate::seats::keys::KeyChanges;
-use crate::seats::registry::find_seat;
-use crate::seats::seat::{OccupantFields, Seat};
-use crate::seats::{delegations, pending_changes, registry};
-use crate::treasury::payouts;
+use crate::seats::pending_changes;
+use crate::state::roles::roster::Roster;
+use crate::state::seats::delegations::Delegation;
+use crate::state::seats::keys::KeyChanges;
+use crate::state::seats::registry::find_seat;
+use crate::state::seats::seat::{OccupantFields, Seat};
+use crate::state::seats::{delegations, registry};
+use crate::state::treasury::payouts;
 
 pub(crate) fn seat(deps: Deps, env: &Env, id: SeatId) -> Result<SeatView, ContractError> {
     let seat = registry::load(deps.storage, id)?;

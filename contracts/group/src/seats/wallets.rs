@@ -4,21 +4,22 @@
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_api::books::currency;
 
-use crate::charter::charter_store::charter_in_force;
 use crate::error::{ContractError, SeatError};
 use crate::events::{About, Attention, Event};
 use crate::msg::SeatId;
-use crate::permission::Caller;
-use crate::proposals::status::block_moment;
-use crate::seats::active::load_active;
-use crate::seats::keys::KeyChange;
 use crate::seats::membership::has_stakes_or_claims;
-use crate::seats::own_wallets::OwnWallets;
-use crate::seats::registry::find_seat;
-use crate::seats::seat::Seat;
+use crate::seats::pending_changes;
 use crate::seats::weights::save_seat_with_new_weight;
-use crate::seats::{pending_changes, registry};
-use crate::treasury::payouts;
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::permission::Caller;
+use crate::state::proposals::status::block_moment;
+use crate::state::seats::active::load_active;
+use crate::state::seats::keys::KeyChange;
+use crate::state::seats::own_wallets::OwnWallets;
+use crate::state::seats::registry;
+use crate::state::seats::registry::find_seat;
+use crate::state::seats::seat::Seat;
+use crate::state::treasury::payouts;
 use crate::wallet::Wallet;
 
 /// Message: offers a wallet a place in the sender's seat. If the wallet is already in the seat and its removal is

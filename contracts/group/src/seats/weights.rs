@@ -6,18 +6,18 @@ use folkmoot_api::silence::updated_proxy_key;
 use folkmoot_rules::contribution_weight;
 
 use crate::charter::CharterSpec;
-use crate::charter::charter_store::charter_in_force;
-use crate::checks::check_core_limit;
 use crate::error::{ContractError, PermissionError, SeatError};
 use crate::events::{About, Attention, Event};
 use crate::limits::MAX_REWEIGHED_SEATS;
-use crate::links::trust;
 use crate::msg::{AnnouncedWeight, Height, SeatId};
-use crate::querier;
-use crate::seats::active::load_active;
-use crate::seats::registry;
-use crate::seats::seat::{Link, Members, Occupant, Seat};
-use crate::treasury::{ledger, stakes};
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::checks::check_core_limit;
+use crate::state::links::trust;
+use crate::state::querier;
+use crate::state::seats::active::load_active;
+use crate::state::seats::registry;
+use crate::state::seats::seat::{Link, Members, Occupant, Seat};
+use crate::state::treasury::{ledger, stakes};
 
 /// Message: updates a group seat's weight from that group's current size. A decrease applies immediately, and an
 /// increase after the charter's notice.

@@ -6,11 +6,11 @@ use folkmoot_api::reserved::PAYMENT_LIMIT;
 use crate::charter::Allowance;
 use crate::error::{ContractError, RoleError};
 use crate::events::RoleEvent;
-use crate::lifecycle::group::Group;
-use crate::permission::{Caller, check_holds_role};
-use crate::roles::appointments::load_role;
 use crate::roles::nominating::check_reason;
-use crate::roles::roster::{AllowanceSpend, AllowanceUse, RoleActivity, save_spend};
+use crate::state::lifecycle::group::Group;
+use crate::state::permission::{Caller, check_holds_role};
+use crate::state::roles::appointments::load_role;
+use crate::state::roles::roster::{AllowanceSpend, AllowanceUse, RoleActivity, save_spend};
 use crate::treasury::{funds, payment_limit};
 
 /// The payment that a role's holder asks for.

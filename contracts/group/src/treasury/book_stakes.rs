@@ -5,18 +5,19 @@ use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
 use folkmoot_api::books::TREASURER_ROLE;
 use folkmoot_api::funding::{PendingStake, StakeEntry, StakeStage};
 
-use crate::charter::charter_store::charter_in_force;
 use crate::error::{BooksError, ContractError, PermissionError, TreasuryError};
 use crate::events::{FundingEvent, TreasuryEvent};
-use crate::lifecycle::group::Group;
 use crate::limits::{MAX_STAKED_DENOMS, STAKE_NOTICE_SECONDS};
 use crate::msg::{Height, ProposalId, SeatId};
-use crate::permission::{Caller, check_holds_role};
-use crate::proposals::proposal_store;
-use crate::seats::active::load_active;
-use crate::seats::registry;
-use crate::treasury::cycle_time::cycle_time;
-use crate::treasury::{books, ledger, pending_stakes, stakes};
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::lifecycle::group::Group;
+use crate::state::permission::{Caller, check_holds_role};
+use crate::state::proposals::proposal_store;
+use crate::state::seats::active::load_active;
+use crate::state::seats::registry;
+use crate::state::treasury::cycle_time::cycle_time;
+use crate::state::treasury::{books, ledger, stakes};
+use crate::treasury::pending_stakes;
 
 /// Message: records a stake. A treasurer's record of another member's stake is also its confirmation.
 #[inline(never)]

@@ -6,8 +6,8 @@ use folkmoot_api::books::Cancellation;
 use crate::error::{BooksError, ContractError};
 use crate::events::FundingEvent;
 use crate::limits::MAX_TITLE;
-use crate::table::Table;
-use crate::treasury::{books, ledger, stakes};
+use crate::state::table::Table;
+use crate::state::treasury::{books, ledger, stakes};
 
 /// The amounts of the cancelled payments, so that two decisions about one payment return its money once.
 const CANCELLED: Table<&str, Coin> = Table::new("!");

@@ -6,10 +6,10 @@ use cosmwasm_std::{Addr, Coin, DepsMut, Env, Response, Storage};
 use crate::error::{ContractError, ProposalError};
 use crate::events::RoleEvent;
 use crate::msg::{Claimant, ProposalId};
-use crate::proposals::proposal::StoredOrigin;
-use crate::proposals::proposal_store;
-use crate::proposals::status::assess;
-use crate::treasury::ledger;
+use crate::state::proposals::proposal::StoredOrigin;
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::assess;
+use crate::state::treasury::ledger;
 use crate::wallet::written;
 
 /// Reserves the deposit that came with a proposal.

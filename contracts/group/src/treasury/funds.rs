@@ -8,21 +8,21 @@ use folkmoot_api::books::{currency, is_booked};
 use folkmoot_api::funding::{NEW_SUBGROUP, payee};
 
 use crate::action::Action;
-use crate::charter::charter_store::charter_in_force;
 use crate::client::GroupClient;
 use crate::error::{ContractError, TreasuryError, WindingError};
 use crate::events::{Event, TreasuryEvent};
-use crate::joint_books::payments;
-use crate::lifecycle::group::Group;
-use crate::lifecycle::subgroups;
-use crate::links::trust::{check_trusted, has_parent_or_review_link};
 use crate::msg::{Claimant, ExecuteMsg, SeatId};
-use crate::recovery::freeze;
-use crate::seats::registry;
-use crate::seats::registry::find_seat;
-use crate::seats::seat::Seat;
-use crate::treasury::cycle_time::cycle_time;
-use crate::treasury::{books, budgets, ledger, payouts, stakes};
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::joint_books::payments;
+use crate::state::lifecycle::group::Group;
+use crate::state::lifecycle::subgroups;
+use crate::state::links::trust::{check_trusted, has_parent_or_review_link};
+use crate::state::recovery::freeze;
+use crate::state::seats::registry;
+use crate::state::seats::registry::find_seat;
+use crate::state::seats::seat::Seat;
+use crate::state::treasury::cycle_time::cycle_time;
+use crate::state::treasury::{books, budgets, ledger, payouts, stakes};
 
 /// Message: accepts a gift to the common fund.
 ///

@@ -4,15 +4,16 @@ use cosmwasm_std::{Deps, Env, Storage};
 use folkmoot_api::books::currency;
 use folkmoot_api::funding::StakeStage;
 
-use crate::charter::charter_store::charter_in_force;
 use crate::error::ContractError;
 use crate::joint_books::settlement;
-use crate::lifecycle::ended::has_ended;
-use crate::lifecycle::group::Group;
 use crate::msg::{BooksStep, Claimant, ExecuteMsg};
-use crate::querier;
-use crate::recovery::freeze;
-use crate::treasury::{books, budgets, ledger, pending_stakes, stakes};
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::lifecycle::ended::has_ended;
+use crate::state::lifecycle::group::Group;
+use crate::state::querier;
+use crate::state::recovery::freeze;
+use crate::state::treasury::{books, budgets, ledger, stakes};
+use crate::treasury::pending_stakes;
 
 /// The earliest of the steps that have been offered.
 struct EarliestStep(Option<BooksStep>);

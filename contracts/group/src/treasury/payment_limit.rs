@@ -4,17 +4,17 @@ use cosmwasm_std::{DepsMut, Env, Storage};
 use folkmoot_api::reserved::{PAYMENT_LIMIT, payment_limit};
 
 use crate::charter::Allowance;
-use crate::charter::charter_store::charter_in_force;
 use crate::document::DocumentKind;
-use crate::documents::document_store;
 use crate::error::{ContractError, VentureError};
-use crate::links::uplinks;
 use crate::msg::SeatId;
 use crate::proposals::outdated;
-use crate::querier;
-use crate::seats::seat::Seat;
-use crate::table::Table;
-use crate::treasury::books;
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::documents::document_store;
+use crate::state::links::uplinks;
+use crate::state::querier;
+use crate::state::seats::seat::Seat;
+use crate::state::table::Table;
+use crate::state::treasury::books;
 
 /// The version of the limit under which each cost was paid, by the payment's reason.
 const PAID: Table<&str, u32> = Table::new("$");

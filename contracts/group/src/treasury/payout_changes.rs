@@ -2,13 +2,13 @@
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
 
-use crate::charter::charter_store::charter_in_force;
 use crate::error::{ContractError, TreasuryError};
 use crate::events::{About, Attention, Event, TreasuryEvent};
-use crate::permission::Caller;
-use crate::seats::keys::KeyChange;
 use crate::seats::pending_changes;
-use crate::treasury::payouts;
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::permission::Caller;
+use crate::state::seats::keys::KeyChange;
+use crate::state::treasury::payouts;
 
 /// Message: announces a pay-out address for the sender's seat, effective after the key notice. It replaces any
 /// announced address.

@@ -5,9 +5,9 @@ use folkmoot_api::funding::{PendingStake, StakeEntry};
 
 use crate::error::{BooksError, ContractError};
 use crate::msg::SeatId;
-use crate::storage;
-use crate::storage::bound_after;
-use crate::table::Table;
+use crate::state::storage;
+use crate::state::storage::bound_after;
+use crate::state::table::Table;
 
 const PENDING_STAKES: Table<u32, PendingStake> = Table::new("0");
 /// Who contested a seat's stake. It outlasts the stake until a decision, so that recording it again is no way round.

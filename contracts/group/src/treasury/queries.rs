@@ -5,18 +5,19 @@ use folkmoot_api::books::currency;
 use folkmoot_api::funding::payee;
 use folkmoot_rules::share;
 
-use crate::charter::charter_store::charter_in_force;
 use crate::error::ContractError;
 use crate::msg::{
     ClaimKey, ClaimView, Claimant, CommittedView, CycleView, PayOutView, SeatId, StakeView,
     TreasurySum, TreasuryView,
 };
-use crate::seats::registry;
-use crate::storage::page_size;
-use crate::treasury::cycle_time::cycle_time;
-use crate::treasury::ledger::TreasurySums;
-use crate::treasury::stakes::{Committed, Cycle, Stake};
-use crate::treasury::{funds, ledger, payouts, stakes};
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::seats::registry;
+use crate::state::storage::page_size;
+use crate::state::treasury::cycle_time::cycle_time;
+use crate::state::treasury::ledger::TreasurySums;
+use crate::state::treasury::stakes::{Committed, Cycle, Stake};
+use crate::state::treasury::{ledger, payouts, stakes};
+use crate::treasury::funds;
 use crate::wallet::written;
 
 pub(crate) fn treasury(deps: Deps, env: &Env) -> Result<TreasuryView, ContractError> {

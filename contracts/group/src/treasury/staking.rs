@@ -2,25 +2,27 @@
 
 use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Storage};
 
-use crate::charter::charter_store::charter_in_force;
 use crate::client::GroupClient;
 use crate::error::{ContractError, TreasuryError};
 use crate::events::{Event, TreasuryEvent};
 use crate::joint_voting::upstream::{parent_msg, require_parent};
-use crate::lifecycle::ended::{check_ended_or_never_started, has_ended};
-use crate::lifecycle::group::Group;
 use crate::limits::{MAX_CYCLE_SECONDS, MAX_DENOMS_BY_OTHERS, MAX_STAKED_DENOMS};
-use crate::links::trust::check_trusted;
 use crate::msg::{ExecuteMsg, ProposalId, SeatId};
-use crate::permission::Caller;
-use crate::proposals::proposal_store;
-use crate::proposals::status::block_moment;
-use crate::seats::active::load_active;
-use crate::seats::keys::KeyChange;
-use crate::seats::seat::Seat;
-use crate::seats::{pending_changes, registry, weights};
-use crate::treasury::cycle_time::cycle_time;
-use crate::treasury::{funds, ledger, payouts, stakes};
+use crate::seats::{pending_changes, weights};
+use crate::state::charter::charter_store::charter_in_force;
+use crate::state::lifecycle::ended::{check_ended_or_never_started, has_ended};
+use crate::state::lifecycle::group::Group;
+use crate::state::links::trust::check_trusted;
+use crate::state::permission::Caller;
+use crate::state::proposals::proposal_store;
+use crate::state::proposals::status::block_moment;
+use crate::state::seats::active::load_active;
+use crate::state::seats::keys::KeyChange;
+use crate::state::seats::registry;
+use crate::state::seats::seat::Seat;
+use crate::state::treasury::cycle_time::cycle_time;
+use crate::state::treasury::{ledger, payouts, stakes};
+use crate::treasury::funds;
 
 /// Message: adds the attached coins to the stake of the sender's seat.
 ///

@@ -27,7 +27,7 @@ fn storage_keys_are_unique_and_all_documented() {
     let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let mut found = Vec::new();
     keys(&source, &mut found);
-    let table = fs::read_to_string(source.join("storage.rs")).unwrap();
+    let table = fs::read_to_string(source.join("state/storage.rs")).unwrap();
     let rows: String = table
         .lines()
         .filter(|line| line.starts_with("//! |"))

@@ -1,5 +1,5 @@
-//! Checks that the parts of the web app, the layers of the services and the folders of the books import each other in
-//! one direction only.
+//! Checks that the layers of the group contract and of the services, the parts of the web app and the folders of the
+//! books import each other in one direction only.
 
 use std::path::Path;
 
@@ -9,6 +9,16 @@ use super::imports::local_imports;
 
 const WEB_APP: &str = "relayer/pages/src";
 const SERVICES: &str = "relayer/app/services/src";
+const CONTRACT: &str = "contracts/group/src";
+
+/// The layers of the group contract, from the lowest. Modules in one layer may import each other.
+const CONTRACT_LAYERS: &[&str] = &[
+    "state",
+    "ballots bylaws charter documents joint_books joint_voting lifecycle links optimistic_approval orders proposals \
+     recovery roles seats treasury",
+    "actions",
+    "contract entry migrations query replies",
+];
 
 /// The layers of the services, from the lowest.
 const LAYERS: &[&str] = &[
@@ -99,6 +109,7 @@ const PARTS: &[&str] = &[
 
 pub fn check(root: &Path, problems: &mut Vec<String>) -> Result<()> {
     for (folder, parent, order) in [
+        (CONTRACT, None, CONTRACT_LAYERS),
         (WEB_APP, None, PARTS),
         (SERVICES, None, LAYERS),
         (SERVICES, Some("books"), BOOKS),
@@ -116,7 +127,10 @@ fn misplaced(src: &Path, parent: Option<&str>, parts: &[&str]) -> Result<Vec<Str
     let depth = usize::from(parent.is_some());
     let is_inside =
         |path: &[String]| path.len() > depth && parent.is_none_or(|parent| path[0] == parent);
-    let rank = |path: &[String]| parts.iter().position(|part| *part == path[depth]);
+    let rank = |path: &[String]| {
+        let has_module = |part: &&str| part.split(' ').any(|module| module == path[depth]);
+        parts.iter().position(has_module)
+    };
     let mut problems = Vec::new();
     for (module, imports) in local_imports(src)? {
         if !is_inside(&module) {
@@ -191,6 +205,11 @@ mod tests {
                 "books::low imports books::high::Other from a later part"
             ]
         );
+    }
+
+    #[test]
+    fn modules_of_one_layer_import_each_other() {
+        assert!(problems("use crate::high::High;", &["low high"]).is_empty());
     }
 
     #[test]

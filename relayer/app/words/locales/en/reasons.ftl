@@ -583,7 +583,7 @@ why-founding-of-at-has-seats = the founding of { $name } at { $address } has { $
 why-groups-name = group's name
 why-seats-name = seat's name
 
-## contracts/group/src/charter/agreed.rs
+## contracts/group/src/state/charter/agreed.rs
 
 why-charter-version = charter version
 
@@ -597,27 +597,27 @@ why-house = the house
 why-groups-above = groups above
 why-lead-time-plain = lead time
 
-## contracts/group/src/links/trust.rs
+## contracts/group/src/state/links/trust.rs
 
 why-which-this-group = which is this group
 why-which-linked-with-this-group = which is linked with this group
 why-in-words-that-only-groups = in words that only a group's own code says
 
-## contracts/group/src/proposals/content.rs
+## contracts/group/src/state/proposals/content.rs
 
 why-list-of-actions = list of actions
 
-## contracts/group/src/proposals/content_hash.rs
+## contracts/group/src/state/proposals/content_hash.rs
 
 why-content-hash-has-32-bytes = a content hash has 32 bytes
 
-## contracts/group/src/proposals/status.rs
+## contracts/group/src/state/proposals/status.rs
 
 why-past-its-deadline = past its deadline
 why-word-ended = ended
 why-word-decided = decided
 
-## contracts/group/src/proposals/preflight.rs
+## contracts/group/src/actions/preflight.rs
 
 why-pool-of-cycle = the pool of cycle { $number }
 why-common-fund = the common fund
@@ -625,7 +625,7 @@ why-this-groups-already = is this group's already
 why-cant-be-this-groups-which = can't be this group's, which nobody can change
 why-not-on-this-chain = is not on this chain
 
-## contracts/group/src/proposals/preflight/seats.rs
+## contracts/group/src/actions/preflight/seats.rs
 
 why-only-voting-delegate-in-federation = only a voting delegate in a federation can offer its seat, and only to a group
 why-group-joins-leaves-by-its = a group joins and leaves by its link: remove the seat and admit another
@@ -653,7 +653,7 @@ why-window-shorter-than = the window is shorter than { $response_time }
 why-groups-vote-its-own-decision = a group's vote is its own decision
 why-same = it is the same
 
-## contracts/group/src/seats/active.rs
+## contracts/group/src/state/seats/active.rs
 
 why-decision-about-seat-that-none = a decision is about a seat that is none any more
 
@@ -661,7 +661,7 @@ why-decision-about-seat-that-none = a decision is about a seat that is none any 
 
 why-group-seats = group seats
 
-## contracts/group/src/seats/seat.rs
+## contracts/group/src/state/seats/seat.rs
 
 why-only-seat-of-keys-has = only a seat of keys has wallets and a pay-out address
 
@@ -670,7 +670,7 @@ why-only-seat-of-keys-has = only a seat of keys has wallets and a pay-out addres
 why-its-removal-has-not-been = its removal has not been announced
 why-has-stakes-or-claims-nowhere = it has stakes or claims and nowhere to be paid: name a pay-out address first
 
-## contracts/group/src/treasury/stakes.rs
+## contracts/group/src/state/treasury/stakes.rs
 
 why-free-stake-of-seat = the free stake of seat { $seat }
 

@@ -583,7 +583,7 @@ why-founding-of-at-has-seats = la fundación de { $name } en { $address } ya tie
 why-groups-name = el nombre del grupo
 why-seats-name = el nombre del puesto
 
-## contracts/group/src/charter/agreed.rs
+## contracts/group/src/state/charter/agreed.rs
 
 why-charter-version = la versión de las reglas
 
@@ -597,27 +597,27 @@ why-house = la cámara
 why-groups-above = grupos superiores
 why-lead-time-plain = el plazo de decisión
 
-## contracts/group/src/links/trust.rs
+## contracts/group/src/state/links/trust.rs
 
 why-which-this-group = que es este grupo
 why-which-linked-with-this-group = que está vinculado con este grupo
 why-in-words-that-only-groups = con un mensaje que solo envía el propio código de un grupo
 
-## contracts/group/src/proposals/content.rs
+## contracts/group/src/state/proposals/content.rs
 
 why-list-of-actions = la lista de acciones
 
-## contracts/group/src/proposals/content_hash.rs
+## contracts/group/src/state/proposals/content_hash.rs
 
 why-content-hash-has-32-bytes = una huella de contenido tiene 32 bytes
 
-## contracts/group/src/proposals/status.rs
+## contracts/group/src/state/proposals/status.rs
 
 why-past-its-deadline = fuera de plazo
 why-word-ended = terminada
 why-word-decided = decidida
 
-## contracts/group/src/proposals/preflight.rs
+## contracts/group/src/actions/preflight.rs
 
 why-pool-of-cycle = la bolsa del ciclo { $number }
 why-common-fund = el dinero del grupo
@@ -625,7 +625,7 @@ why-this-groups-already = ya es el de este grupo
 why-cant-be-this-groups-which = no puede ser el de este grupo, que nadie puede cambiar
 why-not-on-this-chain = no está en esta cadena
 
-## contracts/group/src/proposals/preflight/seats.rs
+## contracts/group/src/actions/preflight/seats.rs
 
 why-only-voting-delegate-in-federation = solo un delegado con voto en una federación puede ofrecer su puesto, y solo a un grupo
 why-group-joins-leaves-by-its = un grupo entra y sale por su vínculo: suprime el puesto y admite otro
@@ -653,7 +653,7 @@ why-window-shorter-than = el plazo es menor que { $response_time }
 why-groups-vote-its-own-decision = el voto de un grupo es su propia decisión
 why-same = es el mismo
 
-## contracts/group/src/seats/active.rs
+## contracts/group/src/state/seats/active.rs
 
 why-decision-about-seat-that-none = una decisión se refiere a un puesto que ya no existe
 
@@ -661,7 +661,7 @@ why-decision-about-seat-that-none = una decisión se refiere a un puesto que ya 
 
 why-group-seats = puestos de grupos
 
-## contracts/group/src/seats/seat.rs
+## contracts/group/src/state/seats/seat.rs
 
 why-only-seat-of-keys-has = solo el puesto de una persona tiene carteras y dirección de cobro
 
@@ -670,7 +670,7 @@ why-only-seat-of-keys-has = solo el puesto de una persona tiene carteras y direc
 why-its-removal-has-not-been = no se ha anunciado su retirada
 why-has-stakes-or-claims-nowhere = tiene aportaciones o cobros pendientes y no tiene dónde cobrar: indica primero una dirección de cobro
 
-## contracts/group/src/treasury/stakes.rs
+## contracts/group/src/state/treasury/stakes.rs
 
 why-free-stake-of-seat = la aportación libre del puesto { $seat }
 

@@ -1,0 +1,3 @@
+//! The versions of adopted documents.
+
+pub(crate) mod document_store;

@@ -1,0 +1,3 @@
+//! The records of both sides of a review.
+
+pub(crate) mod review_store;

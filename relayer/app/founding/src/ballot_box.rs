@@ -22,9 +22,10 @@ const EARLIER: [&str; 2] = [
     "85fb386946f5f2c0fa289be3e4a20d9ba55f0562a774981d85472e57966febff",
 ];
 /// The checksums of released boxes that behave like this release's, so that no group needs to replace them.
-const EQUIVALENT: [&str; 2] = [
+const EQUIVALENT: [&str; 3] = [
     "ad948b4f79ab126066dbcb2be7097162a994e03083110c263af64cd0b8ba9f44",
     "b2a1ed63d50dc50fea8ff25663a674c2c3a396eb2454b0d2749511d0686a6737",
+    "5d69ffe5f003cf2ce02aaf86cf40de481112c04cc133ac1d39f20d601bc5cf18",
 ];
 
 /// The ballot box that this release ships. The boxes of earlier releases count as standard too.

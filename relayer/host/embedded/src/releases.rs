@@ -58,6 +58,15 @@ pub fn earlier_releases() -> Vec<Vec<NativeCode>> {
             ),
             released!("folkmoot-proxy", "0.1.3", "0.4.3/folkmoot_proxy.wasm"),
         ],
+        vec![
+            released!("folkmoot-group", "0.4.4", "0.4.4/folkmoot_group.wasm"),
+            released!(
+                "folkmoot-ballot-box",
+                "0.1.4",
+                "0.4.4/folkmoot_ballot_box.wasm"
+            ),
+            released!("folkmoot-proxy", "0.1.4", "0.4.4/folkmoot_proxy.wasm"),
+        ],
     ]
 }
 
@@ -66,4 +75,5 @@ pub static EARLIER_PROXIES: &[&[u8]] = &[
     include_bytes!("../releases/0.4.1/folkmoot_proxy.wasm"),
     include_bytes!("../releases/0.4.2/folkmoot_proxy.wasm"),
     include_bytes!("../releases/0.4.3/folkmoot_proxy.wasm"),
+    include_bytes!("../releases/0.4.4/folkmoot_proxy.wasm"),
 ];

@@ -8,7 +8,7 @@ use serde_json::Value;
 /// The name and version of this release's contract. They are repeated here, and checked by a test, so that this crate
 /// doesn't depend on the contract's code.
 const CONTRACT_NAME: &str = "folkmoot-group";
-const CONTRACT_VERSION: &str = "0.4.4";
+const CONTRACT_VERSION: &str = "0.5.0";
 
 /// Two releases call their contract 0.2.0. Only the later one, which is the oldest that can be read, has this field in its
 /// answer to the `group` query.

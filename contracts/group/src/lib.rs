@@ -30,7 +30,6 @@
 mod actions;
 mod ballots;
 mod bylaws;
-pub mod charter;
 pub mod contract;
 mod documents;
 #[doc(hidden)]
@@ -52,8 +51,8 @@ mod state;
 mod treasury;
 
 pub use folkmoot_api::{
-    ContractError, GroupClient, action, books, client, document, error, events, invitation, json,
-    limits, msg, wallet,
+    ContractError, GroupClient, action, books, charter, client, document, error, events,
+    invitation, json, limits, msg, wallet,
 };
 
 #[cfg(all(feature = "bump-allocator", target_arch = "wasm32"))]

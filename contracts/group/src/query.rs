@@ -38,10 +38,9 @@ pub(crate) fn dispatch_added_query(
         GroupQuery::HasBallots { proposal } => binary(
             &joint_voting::silence::has_ballots_from_any_person(deps, env, proposal)?,
         ),
-        GroupQuery::Accounts {} => binary(&crate::state::joint_books::venture::accounts(
-            deps.storage,
-            env,
-        )?),
+        GroupQuery::Accounts {} => {
+            binary(&state::joint_books::venture::accounts(deps.storage, env)?)
+        }
         GroupQuery::CycleBudget { committee } => binary(
             &state::treasury::budgets::outstanding_budget_from_cycle(deps.storage, &committee)?,
         ),
@@ -127,9 +126,9 @@ pub(crate) fn dispatch_query(
         )?),
         QueryMsg::Budget {} => binary(&state::treasury::budgets::own_budget(deps.storage)?),
         QueryMsg::NextBooksStep {} => binary(&treasury::next_step::next_books_step(deps, env)?),
-        QueryMsg::JointBooks {} => binary(&crate::state::joint_books::books_store::may_load(
-            deps.storage,
-        )?),
+        QueryMsg::JointBooks {} => {
+            binary(&state::joint_books::books_store::may_load(deps.storage)?)
+        }
         QueryMsg::Bylaws {} => binary(&state::bylaws::settings::load(deps.storage)?),
         QueryMsg::Formalities { proposal } => binary(
             &state::proposals::voting_start::load_with_current_settings(

@@ -3,11 +3,11 @@
 use cosmwasm_std::{Deps, DepsMut, Env, Response};
 
 use crate::action::Action;
+use crate::actions::amend_charter;
 use crate::actions::motion_amendments;
 use crate::actions::preflight::{Obstacle, Preflight, PreflightResult, permanent_obstacle};
 use crate::actions::validation::check_action;
 use crate::bylaws::seating;
-use crate::charter::amending;
 use crate::documents::adopting;
 use crate::error::ContractError;
 use crate::joint_books;
@@ -242,7 +242,7 @@ pub(crate) fn execute_action(
         }
         Action::Leave { group } => crate::links::unlink::leave_parent(deps, response, &group),
         Action::AmendCharter { version, charter } => {
-            amending::amend_charter(deps, env, response, version, *charter)
+            amend_charter::amend_charter(deps, env, response, version, *charter)
         }
         Action::Appoint {
             seat,

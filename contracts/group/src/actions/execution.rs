@@ -5,9 +5,9 @@ use folkmoot_api::books::is_booked;
 use folkmoot_rules::{Ended, Outcome, Status};
 
 use crate::action::Action;
+use crate::actions::amend_charter;
 use crate::actions::apply;
 use crate::actions::apply::execute_action;
-use crate::charter::amending;
 use crate::client::GroupClient;
 use crate::error::{ContractError, HouseError, ProposalError, SpecialRuleError};
 use crate::events::{About, Attention, Event};
@@ -210,7 +210,7 @@ pub fn perform_actions(
     }
     outdated::check_not_outdated(deps.as_ref(), env, id, &actions)?;
     outdated::check_and_record_replaced_settings(deps.storage, env, id, &actions)?;
-    amending::check_overseers_reviewed_change(deps.storage, id, &actions)?;
+    amend_charter::check_overseers_reviewed_change(deps.storage, id, &actions)?;
     let denoms = funds::denoms_needing_final_check(deps.storage, &actions)?;
     let mut newcomers = Newcomers::for_execution(deps.storage, id, &actions)?;
     let exit = settlement::exit_if_settlement_needed(&actions);

@@ -5,6 +5,7 @@
 
 pub(crate) mod action_list;
 pub(crate) mod amend;
+pub(crate) mod amend_charter;
 pub(crate) mod apply;
 pub(crate) mod execution;
 pub(crate) mod motion_amendments;

@@ -38,19 +38,6 @@ impl Caller {
 
 /// Checks that the sender may send the message. Only `contribute`, `stake`, `stake_for` and `propose` (for a deposit)
 /// accept coins.
-///
-/// # Errors
-/// The sender is not authorised, or the attached coins are unexpected or missing.
-pub fn admit(
-    deps: Deps,
-    env: &Env,
-    info: &MessageInfo,
-    msg: &ExecuteMsg,
-) -> Result<Caller, ContractError> {
-    authorise(deps, env, info, &msg.clone().into())
-}
-
-/// Like [`admit`], for any message.
 pub(crate) fn authorise(
     deps: Deps,
     env: &Env,

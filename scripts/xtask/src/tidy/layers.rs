@@ -14,7 +14,7 @@ const CONTRACT: &str = "contracts/group/src";
 /// The layers of the group contract, from the lowest. Modules in one layer may import each other.
 const CONTRACT_LAYERS: &[&str] = &[
     "state",
-    "ballots bylaws charter documents joint_books joint_voting lifecycle links optimistic_approval orders proposals \
+    "ballots bylaws documents joint_books joint_voting lifecycle links optimistic_approval orders proposals \
      recovery roles seats treasury",
     "actions",
     "contract entry migrations query replies",

@@ -1,4 +1,4 @@
-//! A bump allocator for the group contract's wasm. This crate is internal, and any release may change it.
+//! The unsafe code of the group contract's wasm: a bump allocator, and [`abort`]. This crate is internal, and any release may change it.
 //!
 //! A chain gives every call fresh memory, so nothing has to be freed. An empty `dealloc` lets the compiler delete most
 //! cleanup code. In return, all that a call ever allocates must fit in the chain's limit of 32 MiB.
@@ -7,7 +7,7 @@
 #![cfg(all(target_arch = "wasm32", not(target_feature = "atomics")))]
 
 use core::alloc::{GlobalAlloc, Layout};
-use core::arch::wasm32::{memory_grow, memory_size};
+use core::arch::wasm32::{memory_grow, memory_size, unreachable};
 use core::ptr;
 use core::sync::atomic::AtomicUsize;
 use core::sync::atomic::Ordering::Relaxed;
@@ -72,4 +72,30 @@ unsafe impl GlobalAlloc for BumpAllocator {
         unsafe { ptr::copy_nonoverlapping(block, larger, layout.size()) };
         larger
     }
+}
+
+/// How CosmWasm's virtual machine takes bytes from a contract's memory.
+#[repr(C)]
+struct Region {
+    offset: *const u8,
+    capacity: usize,
+    length: usize,
+}
+
+#[link(wasm_import_module = "env")]
+unsafe extern "C" {
+    #[link_name = "abort"]
+    fn abort_call(message: *const Region);
+}
+
+/// Ends the call, and has the chain report `message` as its error.
+pub fn abort(message: &str) -> ! {
+    let region = Region {
+        offset: message.as_ptr(),
+        capacity: message.len(),
+        length: message.len(),
+    };
+    // SAFETY: the virtual machine only reads the region and its bytes, which both outlive the call.
+    unsafe { abort_call(&raw const region) };
+    unreachable()
 }

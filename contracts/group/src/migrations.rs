@@ -9,7 +9,6 @@ use crate::state::lifecycle::group::Group;
 use crate::state::lifecycle::version::{StoredVersion, stored_version, write_version};
 use crate::state::proposals::{proposal_store, voting_start};
 use crate::state::seats::registry;
-use crate::state::storage::TABLES;
 use crate::state::table;
 
 /// The first version whose records this code reads. Two releases with different records call themselves 0.2.0, so the
@@ -24,7 +23,7 @@ pub(crate) fn migrate(
     _msg: MigrateMsg,
 ) -> Result<Response, ContractError> {
     let (stored, code) = (
-        stored_version(deps.storage)?,
+        stored_version(deps.storage),
         StoredVersion::of_running_code(),
     );
     let readable = matches!((stored.parse_semver(), code.parse_semver()), (Some(old), Some(new)) if OLDEST <= old && old <= new);
@@ -35,29 +34,26 @@ pub(crate) fn migrate(
         }
         .into());
     }
-    check_state_is_readable(deps.storage).map_err(|error| {
+    table::check_versions(deps.storage).map_err(|error| {
         let (from, to) = (&stored.version, &code.version);
         StdError::msg(format!("can't migrate {from} to {to}: {error}"))
     })?;
+    read_essential_records(deps.storage);
     if matches!(stored.parse_semver(), Some([0, 4, 0 | 1])) {
-        voting_start::record_upgrade_time_for_box_votes(deps.storage, env)?;
+        voting_start::record_upgrade_time_for_box_votes(deps.storage, env);
     }
-    write_version(deps.storage)?;
+    write_version(deps.storage);
     Ok(Response::new()
         .add_attribute("from", stored.version)
         .add_attribute("to", code.version))
 }
 
-/// Reads the records that every decision needs, and checks the versions at both ends of each table. The work does not
-/// depend on the group's size.
-fn check_state_is_readable(storage: &dyn Storage) -> Result<(), ContractError> {
-    Group::load(storage)?;
-    charter_in_force(storage)?;
-    registry::totals(storage)?;
-    registry::list(storage, None, Some(1))?;
-    proposal_store::list(storage, None, Some(1), true)?;
-    for namespace in TABLES {
-        table::check_first_and_last_version(storage, *namespace)?;
-    }
-    Ok(())
+/// Reads the records that every decision needs, which aborts the migration if one is corrupt. The work does not depend on
+/// the group's size.
+fn read_essential_records(storage: &dyn Storage) {
+    Group::load(storage);
+    charter_in_force(storage);
+    registry::totals(storage);
+    registry::list(storage, None, Some(1));
+    proposal_store::list(storage, None, Some(1), true);
 }

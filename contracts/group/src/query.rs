@@ -32,7 +32,7 @@ pub(crate) fn dispatch_added_query(
 ) -> Result<Binary, ContractError> {
     Ok(match msg {
         GroupQuery::SilentGroups {} => {
-            binary(&joint_voting::silence::list_silent_groups(deps.storage)?)
+            binary(&joint_voting::silence::list_silent_groups(deps.storage))
         }
         GroupQuery::Founding {} => binary(&roles::queries::founding_progress(deps, env)?),
         GroupQuery::HasBallots { proposal } => binary(
@@ -63,13 +63,13 @@ pub(crate) fn dispatch_query(
     msg: QueryMsg,
 ) -> Result<Binary, ContractError> {
     Ok(match msg {
-        QueryMsg::Group {} => binary(&lifecycle::queries::group(deps, env)?),
+        QueryMsg::Group {} => binary(&lifecycle::queries::group(deps, env)),
         QueryMsg::Charter { version } => binary(&lifecycle::queries::charter(deps, version)?),
         QueryMsg::Uplinks { start_after, limit } => binary(&lifecycle::queries::uplinks(
             deps,
             start_after.as_deref(),
             limit,
-        )?),
+        )),
         QueryMsg::Treasury {} => binary(&treasury::queries::treasury(deps, env)?),
         QueryMsg::Sums { start_after, limit } => binary(&treasury::queries::sums_of_known_denoms(
             deps,
@@ -94,7 +94,7 @@ pub(crate) fn dispatch_query(
             &denom,
             start_after,
             limit,
-        )?),
+        )),
         QueryMsg::Claims { start_after, limit } => binary(&treasury::queries::claims(
             deps,
             env,
@@ -104,9 +104,9 @@ pub(crate) fn dispatch_query(
         QueryMsg::PayOut { seat } => binary(&treasury::queries::pay_out_address(deps, env, seat)?),
         QueryMsg::Seat { seat } => binary(&seats::queries::seat(deps, env, seat)?),
         QueryMsg::Seats { start_after, limit } => {
-            binary(&seats::queries::seats(deps, env, start_after, limit)?)
+            binary(&seats::queries::seats(deps, env, start_after, limit))
         }
-        QueryMsg::SeatOf { holder } => binary(&seats::queries::seat_of(deps, env, &holder)?),
+        QueryMsg::SeatOf { holder } => binary(&seats::queries::seat_of(deps, env, &holder)),
         QueryMsg::Keys { start_after, limit } => binary(
             &seats::queries::keys_pending_and_recovery_views(deps, env, start_after, limit)?,
         ),
@@ -117,19 +117,17 @@ pub(crate) fn dispatch_query(
             limit,
         )?),
         QueryMsg::PendingEntries {} => {
-            binary(&state::treasury::books::pending_entries(deps.storage)?)
+            binary(&state::treasury::books::pending_entries(deps.storage))
         }
         QueryMsg::PendingStakes { start_after, limit } => binary(&treasury::pending_stakes::page(
             deps.storage,
             start_after,
             limit,
-        )?),
-        QueryMsg::Budget {} => binary(&state::treasury::budgets::own_budget(deps.storage)?),
+        )),
+        QueryMsg::Budget {} => binary(&state::treasury::budgets::own_budget(deps.storage)),
         QueryMsg::NextBooksStep {} => binary(&treasury::next_step::next_books_step(deps, env)?),
-        QueryMsg::JointBooks {} => {
-            binary(&state::joint_books::books_store::may_load(deps.storage)?)
-        }
-        QueryMsg::Bylaws {} => binary(&state::bylaws::settings::load(deps.storage)?),
+        QueryMsg::JointBooks {} => binary(&state::joint_books::books_store::may_load(deps.storage)),
+        QueryMsg::Bylaws {} => binary(&state::bylaws::settings::load(deps.storage)),
         QueryMsg::Formalities { proposal } => binary(
             &state::proposals::voting_start::load_with_current_settings(
                 deps.storage,
@@ -138,14 +136,14 @@ pub(crate) fn dispatch_query(
             )?
             .formalities(),
         ),
-        QueryMsg::Seating { proposal } => binary(&bylaws::seating::load(deps.storage, proposal)?),
+        QueryMsg::Seating { proposal } => binary(&bylaws::seating::load(deps.storage, proposal)),
         QueryMsg::Meetings {} => binary(
-            &state::proposals::motions::records::load_meeting_settings(deps.storage)?,
+            &state::proposals::motions::records::load_meeting_settings(deps.storage),
         ),
         QueryMsg::Motion { proposal } => binary(&state::proposals::motions::records::load_motion(
             deps.storage,
             proposal,
-        )?),
+        )),
         QueryMsg::Roles {} => binary(&roles::queries::roles(deps, env)?),
         QueryMsg::AllowanceSpends {
             role,
@@ -156,9 +154,9 @@ pub(crate) fn dispatch_query(
             &role,
             start_after,
             limit,
-        )?),
+        )),
         QueryMsg::Delegations { start_after, limit } => {
-            binary(&seats::queries::delegations(deps, start_after, limit)?)
+            binary(&seats::queries::delegations(deps, start_after, limit))
         }
         QueryMsg::Representatives {} => binary(&seats::queries::representatives(deps, env)?),
         QueryMsg::ProposalView { proposal } => binary(&proposals::queries::proposal_view_by_id(
@@ -222,13 +220,13 @@ pub(crate) fn dispatch_query(
         QueryMsg::MirrorOf { group, proposal } => {
             binary(&proposals::queries::mirror_of(deps, env, &group, proposal)?)
         }
-        QueryMsg::Houses {} => binary(&optimistic_approval::queries::houses(deps)?),
+        QueryMsg::Houses {} => binary(&optimistic_approval::queries::houses(deps)),
         QueryMsg::Reviewed { start_after, limit } => binary(
-            &optimistic_approval::queries::reviewed(deps, start_after.as_deref(), limit)?,
+            &optimistic_approval::queries::reviewed(deps, start_after.as_deref(), limit),
         ),
         QueryMsg::Notice { group, proposal } => binary(&optimistic_approval::queries::notice(
             deps, env, &group, proposal,
-        )?),
+        )),
         QueryMsg::Notices {
             group,
             start_after,
@@ -239,7 +237,7 @@ pub(crate) fn dispatch_query(
             &group,
             start_after,
             limit,
-        )?),
+        )),
         QueryMsg::Concerns {
             group,
             proposal,
@@ -251,7 +249,7 @@ pub(crate) fn dispatch_query(
             proposal,
             start_after,
             limit,
-        )?),
+        )),
         QueryMsg::Receipt { proposal } => {
             binary(&proposals::queries::receipt(deps, env, proposal)?)
         }
@@ -274,18 +272,18 @@ pub(crate) fn dispatch_query(
             limit,
         )?),
         QueryMsg::Subgroups { start_after, limit } => {
-            binary(&lifecycle::queries::subgroups(deps, start_after, limit)?)
+            binary(&lifecycle::queries::subgroups(deps, start_after, limit))
         }
         QueryMsg::Admission { group } => binary(
             &crate::links::admission::admission_conditions_met_by(deps, env, group)?,
         ),
         QueryMsg::Admin(_) => binary(&seats::cw4::admin(env)),
-        QueryMsg::TotalWeight { at_height } => binary(&seats::cw4::total_weight(deps, at_height)?),
+        QueryMsg::TotalWeight { at_height } => binary(&seats::cw4::total_weight(deps, at_height)),
         QueryMsg::ListMembers(page) => binary(&MemberListResponse {
             members: seats::cw4::members(deps, &page)?,
         }),
         QueryMsg::Member { addr, at_height } => {
-            binary(&seats::cw4::member(deps, env, &addr, at_height)?)
+            binary(&seats::cw4::member(deps, env, &addr, at_height))
         }
         QueryMsg::Hooks(_) => binary(&HooksResponse { hooks: vec![] }),
         QueryMsg::Threshold(_) => binary(&proposals::cw3::threshold(deps)?),
@@ -322,7 +320,7 @@ pub(crate) fn dispatch_query(
             start_after.as_deref(),
             limit,
         )?),
-        QueryMsg::Voter { address } => binary(&seats::cw4::member(deps, env, &address, None)?),
+        QueryMsg::Voter { address } => binary(&seats::cw4::member(deps, env, &address, None)),
         QueryMsg::ListVoters(page) => binary(&VoterListResponse {
             voters: seats::cw4::members(deps, &page)?,
         }),

@@ -60,7 +60,9 @@ pub(crate) fn dispatch(deps: DepsMut, env: Env, reply: Reply) -> Result<Response
                 expires,
                 number,
             };
-            cancelling::on_payment_order_failed(deps, &env, index, order_id, &reason)
+            Ok(cancelling::on_payment_order_failed(
+                deps, &env, index, order_id, &reason,
+            ))
         }
         (Awaited::BallotBox(requests), SubMsgResult::Ok(answer)) => {
             let answers: Vec<_> = parse(reply_bytes(&answer.msg_responses).unwrap_or_default())?;
@@ -70,7 +72,7 @@ pub(crate) fn dispatch(deps: DepsMut, env: Env, reply: Reply) -> Result<Response
             Ok(Response::new())
         }
         (Awaited::Farewell { group, side }, SubMsgResult::Err(_)) => {
-            unlink::on_unlink_failed(deps, &group, side)
+            Ok(unlink::on_unlink_failed(deps, &group, side))
         }
         (Awaited::RollUp(vote), SubMsgResult::Ok(answer)) => {
             let SignalAnswer { verdict } = decode_reply_data(&vote.group, &answer.msg_responses)?;

@@ -1,6 +1,6 @@
 //! Amends a blocked proposal. The new version replaces it, and has the same procedure and electorate.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::{Rule, Status, Tally};
 
 use crate::action::{Action, Bill};
@@ -83,9 +83,9 @@ pub fn amend_and_restart_vote(
     check_may_amend(storage, env, &caller, &selected.procedure, actions)?;
     check_not_a_veto(storage, id, actions)?;
     formalities::check_amendment_keeps_formalities(storage, id, &proposal, actions)?;
-    let path = stages_after_amendment(storage, &selected, actions, &bill)?;
+    let path = stages_after_amendment(storage, &selected, actions, &bill);
     proposal.path = selected.stages_with_adjusted_delays(path, actions);
-    archive_current_version(storage, id, &proposal, &assessment)?;
+    archive_current_version(storage, id, &proposal, &assessment);
     let text = to_stored_text(spec.text)?;
     proposal.title = spec.title;
     let rule = &assessment.terms.round.rule;
@@ -111,7 +111,7 @@ fn check_not_a_veto(
     id: ProposalId,
     new_actions: &[Action],
 ) -> Result<(), ContractError> {
-    if veto::is_veto(storage, id)? || veto::contains_veto(new_actions) {
+    if veto::is_veto(storage, id) || veto::contains_veto(new_actions) {
         return Err(HouseError::VetoStands { proposal: id }.into());
     }
     Ok(())
@@ -129,7 +129,7 @@ fn advance_version(
     proposal.content_hash = hash_content(proposal.version, &proposal.title, text, actions)?;
     proposal.concerned = seats_with_binding_block(rule, actions);
     proposal.acts = !actions.is_empty();
-    proposal.newcomers_from = newcomers::first_expected_seat_id(storage, actions)?;
+    proposal.newcomers_from = newcomers::first_expected_seat_id(storage, actions);
     Ok(())
 }
 
@@ -180,7 +180,7 @@ fn check_resolving_not_motion_amendment(
         }
         .into());
     }
-    if motion_amendments::contains_amendment(&proposal_store::actions(storage, id)?) {
+    if motion_amendments::contains_amendment(&proposal_store::actions(storage, id)) {
         return Err(BylawsError::AmendmentAlone.into());
     }
     Ok(())
@@ -209,7 +209,7 @@ fn check_opens_no_new_cycle(
     proposal: ProposalId,
     actions: &[Action],
 ) -> Result<(), ContractError> {
-    let before = proposal_store::actions(storage, proposal)?;
+    let before = proposal_store::actions(storage, proposal);
     for action in actions {
         let Action::OpenCycle { denom, .. } = action else {
             continue;
@@ -228,7 +228,7 @@ fn archive_current_version(
     id: ProposalId,
     proposal: &Proposal,
     assessment: &Assessment,
-) -> StdResult<()> {
+) {
     let seats = &assessment.tally.seats;
     let count = |seats: u128| u32::try_from(seats).unwrap_or(u32::MAX);
     let past = PastVersion {
@@ -245,7 +245,6 @@ fn archive_current_version(
         ],
     };
     versions::save(storage, id, proposal.version, &past);
-    Ok(())
 }
 
 /// Restarts the round with a full period, no ballots and no groups asked.

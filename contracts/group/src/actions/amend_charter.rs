@@ -29,13 +29,13 @@ pub(crate) fn check_overseers_reviewed_change(
     if !actions.iter().any(Action::touches_rules) {
         return Ok(());
     }
-    let (current, charter) = charter_in_force(storage)?;
+    let (current, charter) = charter_in_force(storage);
     for action in actions {
         if let Action::AmendCharter { version, .. } = action {
             check_version(*version, current)?;
         }
     }
-    let guards = charter.spec().guards_of(actions, &agreed_periods(storage)?);
+    let guards = charter.spec().guards_of(actions, &agreed_periods(storage));
     if guards.is_empty() {
         return Ok(());
     }
@@ -73,19 +73,19 @@ pub(crate) fn amend_charter(
     version: u32,
     spec: CharterSpec,
 ) -> Result<Response, ContractError> {
-    let (current, before) = charter_in_force(deps.storage)?;
+    let (current, before) = charter_in_force(deps.storage);
     check_version(version, current)?;
-    let after = Charter::validate(spec, deps.api, &agreed_or_offered_periods(deps.storage)?)?;
+    let after = Charter::validate(spec, deps.api, &agreed_or_offered_periods(deps.storage))?;
     after
         .spec()
         .can_begin(env.block.time.seconds(), env.contract.address.as_str())?;
-    let mut group = Group::load(deps.storage)?;
+    let mut group = Group::load(deps.storage);
     if group.sunset != after.spec().sunset {
         group.sunset = after.spec().sunset;
         group.save(deps.storage);
     }
     for account in &after.spec().group_accounts {
-        let held = find_seat(deps.storage, account)?;
+        let held = find_seat(deps.storage, account);
         if held.is_some_and(|(_, seat)| seat.acts(account, env.block.time.seconds())) {
             return Err(SeatError::GroupAccount {
                 account: account.clone(),
@@ -94,10 +94,10 @@ pub(crate) fn amend_charter(
         }
     }
     let (old, new) = (before.spec(), after.spec());
-    let bylaws = settings::load(deps.storage)?.bylaws;
+    let bylaws = settings::load(deps.storage).bylaws;
     let could_vote =
         secrecy::check_secrecy_under_charter(deps.storage, old, bylaws.as_ref()).is_ok();
-    appointments::update_roles_after_charter_change(deps.storage, env, old, new)?;
+    appointments::update_roles_after_charter_change(deps.storage, env, old, new);
     if weights::changes_weighting(old, new) {
         weights::recompute_all_weights(deps.storage, env, new)?;
     }
@@ -105,6 +105,6 @@ pub(crate) fn amend_charter(
     if could_vote {
         secrecy::check_secrecy_under_charter(deps.storage, new, bylaws.as_ref())?;
     }
-    let version = save_next_version(deps.storage, Height(env.block.height), after)?;
+    let version = save_next_version(deps.storage, Height(env.block.height), after);
     Ok(response.add_event(Event::CharterAmended { version }))
 }

@@ -290,7 +290,9 @@ pub(crate) fn execute_action(
         Action::AmendMotion { motion, .. } => {
             motion_amendments::adopt_best_if_motion_is_waiting(deps.storage, env, response, motion)
         }
-        Action::SetMeetingRules(rules) => records::set_meeting_rules(deps.storage, response, rules),
+        Action::SetMeetingRules(rules) => {
+            Ok(records::set_meeting_rules(deps.storage, response, rules))
+        }
         Action::Rescind { proposal } => rescind(deps, env, response, proposal),
         Action::Stake { group, amount } => {
             staking::stake_in_parent(deps, env, response, &group, amount)

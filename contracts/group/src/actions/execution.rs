@@ -60,7 +60,7 @@ pub fn execute(
     if !proposal.acts && !has_limits {
         return Ok(response);
     }
-    let actions = proposal_store::actions(deps.storage, id)?;
+    let actions = proposal_store::actions(deps.storage, id);
     if !has_limits
         && let Some((payment, paid)) = pay_directly_if_single_spend(&mut deps, env, id, &actions)
     {
@@ -172,7 +172,7 @@ pub(crate) fn on_execution_failed(
     reason: String,
 ) -> Result<Response, ContractError> {
     let mut proposal = proposal_store::load(deps.storage, id)?;
-    let actions = proposal_store::actions(deps.storage, id)?;
+    let actions = proposal_store::actions(deps.storage, id);
     let checked = powers::recheck_office_decision(deps.storage, env, id, &proposal, &actions)
         .and_then(|_| outdated::check_not_outdated(deps.as_ref(), env, id, &actions));
     let explanation = match checked {
@@ -183,7 +183,7 @@ pub(crate) fn on_execution_failed(
     proposal.progress.ended = None;
     proposal.progress.failed_attempts = proposal.progress.failed_attempts.saturating_add(1);
     proposal_store::save_state(deps.storage, id, &proposal);
-    proposal_store::save_failure(deps.storage, id, &reason)?;
+    proposal_store::save_failure(deps.storage, id, &reason);
     Ok(Response::new().add_event(Event::AttentionNeeded {
         what: Attention::ExecutionFailed,
         subject: About::Proposal(id),
@@ -201,12 +201,12 @@ pub fn perform_actions(
     env: &Env,
     id: ProposalId,
 ) -> Result<Response, ContractError> {
-    let actions = proposal_store::actions(deps.storage, id)?;
+    let actions = proposal_store::actions(deps.storage, id);
     let now = env.block.time.seconds();
     let proposal = proposal_store::load_without_tally(deps.storage, id)?;
     if let Some(rule) = powers::recheck_office_decision(deps.storage, env, id, &proposal, &actions)?
     {
-        limits::record_usage(deps.storage, now, &rule, &actions)?;
+        limits::record_usage(deps.storage, now, &rule, &actions);
     }
     outdated::check_not_outdated(deps.as_ref(), env, id, &actions)?;
     outdated::check_and_record_replaced_settings(deps.storage, env, id, &actions)?;
@@ -216,7 +216,7 @@ pub fn perform_actions(
     let exit = settlement::exit_if_settlement_needed(&actions);
     let mut response = Response::new();
     for (index, mut action) in (0..).zip(actions) {
-        newcomers.resolve_seat_ids(deps.storage, &mut action)?;
+        newcomers.resolve_seat_ids(deps.storage, &mut action);
         // A holder who leaves in a handover isn't recalled.
         let retires = proposal.is_handover && matches!(action, Action::Release { .. });
         if proposal.deciding_office().is_none() && !retires {

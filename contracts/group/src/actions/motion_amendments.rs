@@ -60,7 +60,7 @@ pub(crate) fn open_amendment(
         deps.storage,
         seat,
         &member,
-    )? == 0
+    ) == 0
     {
         return Err(BallotError::NotInElectorate { seat, proposal: id }.into());
     }
@@ -89,7 +89,7 @@ pub(crate) fn open_amendment(
     let text = to_stored_text(spec.text)?;
     amendment.content_hash = hash_content(1, &spec.title, text.as_ref(), &spec.actions)?;
     amendment.title = spec.title;
-    let opened = proposal_store::insert(deps.storage, &amendment)?;
+    let opened = proposal_store::insert(deps.storage, &amendment);
     proposal_store::save_content(deps.storage, opened, text.as_ref(), &spec.actions);
     motion.amendments.push(opened);
     records::save_motion(deps.storage, id, &motion);
@@ -134,7 +134,7 @@ fn check_wording_is_within_motion(
     check_title(&wording.title)?;
     check_submitted_text(&wording.text)?;
     Bill::of(&wording.actions)?;
-    let actions = proposal_store::actions(storage, id)?;
+    let actions = proposal_store::actions(storage, id);
     // Leaving out one new member would change whom the other actions refer to. Leaving out a successor would turn a
     // handover into a recall.
     let has_fixed_actions = proposal.newcomers_from.is_some() || proposal.is_handover;
@@ -181,7 +181,7 @@ pub(crate) fn adopt_best_if_motion_is_waiting(
     id: ProposalId,
 ) -> Result<Response, ContractError> {
     let mut proposal = proposal_store::load(storage, id)?;
-    if voting_start::earliest_start_if_waiting(storage, env.block.time.seconds(), id, &proposal)?
+    if voting_start::earliest_start_if_waiting(storage, env.block.time.seconds(), id, &proposal)
         .is_some()
     {
         adoption::adopt_best_amendment(storage, env, &mut response, id, &mut proposal)?;

@@ -89,9 +89,9 @@ impl Preflight<'_> {
         self.env.block.time.seconds()
     }
 
-    pub(crate) fn current_charter(&self) -> Result<Charter, Obstacle> {
-        let (_, charter) = charter_in_force(self.deps.storage).map_err(permanent_obstacle)?;
-        Ok(charter)
+    pub(crate) fn current_charter(&self) -> Charter {
+        let (_, charter) = charter_in_force(self.deps.storage);
+        charter
     }
 
     /// Returns the actions before the one at `index`.
@@ -129,7 +129,7 @@ impl Preflight<'_> {
         let Some(number) = cycle else {
             return Ok(());
         };
-        let now = cycle_time(self.deps.storage, self.env).map_err(permanent_obstacle)?;
+        let now = cycle_time(self.deps.storage, self.env);
         for coin in amount {
             let cycle = stakes::load_cycle(self.deps.storage, &coin.denom, number)
                 .map_err(to_temporary_obstacle(Hindrance::Cycle))?;
@@ -213,10 +213,7 @@ impl Preflight<'_> {
         spec.can_begin(self.now(), self.own_address())
             .map_err(permanent_obstacle)?;
         for account in &spec.group_accounts {
-            if find_seat(self.deps.storage, account)
-                .map_err(permanent_obstacle)?
-                .is_some()
-            {
+            if find_seat(self.deps.storage, account).is_some() {
                 return Err(to_temporary_obstacle(Hindrance::Rules)(
                     SeatError::GroupAccount {
                         account: account.clone(),
@@ -224,8 +221,8 @@ impl Preflight<'_> {
                 ));
             }
         }
-        let totals = registry::totals(self.deps.storage).map_err(permanent_obstacle)?;
-        let before = self.current_charter()?;
+        let totals = registry::totals(self.deps.storage);
+        let before = self.current_charter();
         if weights::changes_weighting(before.spec(), spec) {
             weights::check_few_enough_to_reweigh(totals.held)
                 .map_err(to_temporary_obstacle(Hindrance::Full))?;
@@ -253,7 +250,7 @@ impl Preflight<'_> {
         }
         let can_open = stakes::check_cycle_can_open(self.deps.storage, now, denom);
         if matches!(can_open, Err(TreasuryError::NoPledges { .. }))
-            && self.earlier_action_accepts_pledge(index, denom)?
+            && self.earlier_action_accepts_pledge(index, denom)
         {
             return Ok(());
         }
@@ -291,9 +288,7 @@ impl Preflight<'_> {
     }
 
     pub(crate) fn check_contract_call(&self, contract: &str, msg: &[u8]) -> PreflightResult {
-        let Some(why) = forbidden_call_reason(self.deps, self.env, contract, msg)
-            .map_err(permanent_obstacle)?
-        else {
+        let Some(why) = forbidden_call_reason(self.deps, self.env, contract, msg) else {
             let available = crate::state::links::trust::check_contract_exists(self.deps, contract);
             return available.map_err(to_temporary_obstacle(Hindrance::Contract));
         };

@@ -92,12 +92,12 @@ pub fn propose(
     let storage = &mut *deps.storage;
     let mut proposal = build_proposal(
         storage, env, heading, &proposer, &selected, electors, actions,
-    )?;
+    );
     proposal.parties = parties;
     let motion =
         schedule_vote_or_motion(storage, &group, &mut proposal, &selected, actions, meeting)?;
     silent_removal::exclude_from_electorate(deps.as_ref(), env, &mut proposal, actions)?;
-    let id = proposal_store::insert(deps.storage, &proposal)?;
+    let id = proposal_store::insert(deps.storage, &proposal);
     let response = veto::hold_target_decision_if_veto(&mut deps, env, id, &proposal, actions)?;
     proposal_store::save_content(deps.storage, id, text.as_ref(), actions);
     payments::index_if_joint_payment(deps.storage, env, id, actions)?;
@@ -124,7 +124,7 @@ fn link_appeal_motion_and_mirrors(
     motion: Option<Motion>,
 ) -> Result<Response, ContractError> {
     response = appeals::hold_decision_during_appeal(storage, env, response, id, proposal)?;
-    response = schedule::save_new_motion(storage, response, id, proposal, motion)?;
+    response = schedule::save_new_motion(storage, response, id, proposal, motion);
     silent_removal::open_mirrors_in_silent_groups(storage, env, response, id, proposal)
 }
 
@@ -150,7 +150,7 @@ pub(crate) fn propose_and_vote(
     let proposer = Caller::Seat(seat, Box::new(holder));
     let opened = propose(deps.branch(), env, info, proposer, spec, meeting, rule)?;
     let voter = Caller::Seat(seat, Box::new(registry::load(deps.storage, seat)?));
-    let id = proposal_store::last_id(deps.storage)?;
+    let id = proposal_store::last_id(deps.storage);
     let voted = vote::vote(deps, env, info, voter, id, Choice::Yes, None)?;
     Ok(opened.add_events(voted.events))
 }
@@ -255,10 +255,10 @@ fn build_proposal(
     selected: &SelectedProcedure,
     electors: Electors,
     actions: &[Action],
-) -> Result<Proposal, ContractError> {
+) -> Proposal {
     let (index, round) = (selected.index, &selected.round);
     let now = env.block.time.seconds();
-    Ok(Proposal {
+    Proposal {
         title,
         version: 1,
         content_hash,
@@ -285,11 +285,11 @@ fn build_proposal(
         ballot_options: round.rule.ballot_options(),
         concerned: seats_with_binding_block(&round.rule, actions),
         path: selected.stages_with_adjusted_delays(
-            stages_if_reviews_differ(storage, selected, actions)?,
+            stages_if_reviews_differ(storage, selected, actions),
             actions,
         ),
         voters: electors.voters,
-        newcomers_from: newcomers::first_expected_seat_id(storage, actions)?,
+        newcomers_from: newcomers::first_expected_seat_id(storage, actions),
         formalities: None,
         combined_with: selected.combined_with.clone(),
         special: selected.applied.clone(),
@@ -297,7 +297,7 @@ fn build_proposal(
         progress: Progress::default(),
         tally: Tally::default(),
         contested: Contested::default(),
-    })
+    }
 }
 
 impl Proposal {
@@ -332,21 +332,19 @@ fn stages_if_reviews_differ(
         charter, procedure, ..
     }: &SelectedProcedure,
     actions: &[Action],
-) -> Result<Option<Vec<LaterStage>>, ContractError> {
+) -> Option<Vec<LaterStage>> {
     if let [Action::Rescind { .. }] = actions {
-        if procedure.refers().next().is_none() {
-            return Ok(None);
-        }
+        procedure.refers().next()?;
         let mut path = procedure.later();
         path.retain(|stage| !matches!(stage, LaterStage::Refer(_)));
-        return Ok(Some(path));
+        return Some(path);
     }
     if charter.spec().has_houses() {
-        return Ok(charter
+        return charter
             .spec()
-            .guarded_path(procedure, actions, &agreed_periods(storage)?));
+            .guarded_path(procedure, actions, &agreed_periods(storage));
     }
-    Ok(None)
+    None
 }
 
 /// Returns the stages after the deciding round of an amended proposal. These are the stages under its original charter,
@@ -356,21 +354,21 @@ pub(crate) fn stages_after_amendment(
     selected: &SelectedProcedure,
     actions: &[Action],
     bill: &Bill,
-) -> Result<Option<Vec<LaterStage>>, ContractError> {
-    let path = stages_if_reviews_differ(storage, selected, actions)?;
-    let (current, charter) = charter_in_force(storage)?;
+) -> Option<Vec<LaterStage>> {
+    let path = stages_if_reviews_differ(storage, selected, actions);
+    let (current, charter) = charter_in_force(storage);
     let is_rescission = matches!(actions, [Action::Rescind { .. }]);
     if is_rescission || current == selected.version || !charter.spec().has_houses() {
-        return Ok(path);
+        return path;
     }
     let reviews = charter
         .spec()
-        .reviews_of(actions, bill, &agreed_periods(storage)?);
+        .reviews_of(actions, bill, &agreed_periods(storage));
     if reviews.is_empty() {
-        return Ok(path);
+        return path;
     }
     let path = path.unwrap_or_else(|| selected.procedure.later());
-    Ok(Some(reviewed_by(path, reviews)))
+    Some(reviewed_by(path, reviews))
 }
 
 /// Finds the procedure that decides all the actions. The charter version defaults to the one in force at the start of
@@ -403,7 +401,7 @@ pub(crate) fn select_procedure(
 /// Returns the charter that was in force at the start of this block. Fails if the group wasn't founded by then.
 fn charter_at_block_start(storage: &dyn Storage, env: &Env) -> Result<Version, ContractError> {
     let height = Height(env.block.height);
-    match charter_at(storage, height)? {
+    match charter_at(storage, height) {
         Some((version, _)) => Ok(version),
         None => Err(ProposalError::EmptyElectorate { height }.into()),
     }

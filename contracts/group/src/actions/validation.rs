@@ -66,14 +66,14 @@ fn check_action_against_state(
     }
     match action {
         Action::AmendCharter { version, charter } => {
-            let (current, before) = charter_in_force(deps.storage)?;
+            let (current, before) = charter_in_force(deps.storage);
             check_version(*version, current)?;
             charter.check(
                 deps.api,
-                &agreed_periods_after_actions(deps.storage, all)?,
+                &agreed_periods_after_actions(deps.storage, all),
                 None,
             )?;
-            let bylaws = settings::load(deps.storage)?.bylaws;
+            let bylaws = settings::load(deps.storage).bylaws;
             let can_vote = |charter: &CharterSpec| {
                 secrecy::check_secrecy_under_charter(deps.storage, charter, bylaws.as_ref())
             };
@@ -294,11 +294,11 @@ fn check_link_exists(
     group: &str,
 ) -> Result<(), ContractError> {
     let exists = match action {
-        Action::Leave { .. } => uplinks::load(storage, group)?.is_some(),
-        Action::DismissHouse { .. } => review_store::load_overseer(storage, group)?.is_some(),
-        Action::EndReview { .. } => review_store::load_reviewed(storage, group)?.is_some(),
+        Action::Leave { .. } => uplinks::load(storage, group).is_some(),
+        Action::DismissHouse { .. } => review_store::load_overseer(storage, group).is_some(),
+        Action::EndReview { .. } => review_store::load_reviewed(storage, group).is_some(),
         Action::AnswerConcern { .. } => {
-            review_store::load_agreed_overseer(storage, group)?.is_some()
+            review_store::load_agreed_overseer(storage, group).is_some()
         }
         _ => true,
     };

@@ -1,6 +1,6 @@
 //! Storage for objections: the reason for each block and how it ended, by proposal version and seat.
 
-use cosmwasm_std::{StdResult, Storage};
+use cosmwasm_std::Storage;
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
@@ -50,15 +50,11 @@ pub(crate) fn mark_resolved(
     seat: SeatId,
     how: Resolution,
     now: u64,
-) -> StdResult<()> {
+) {
     let key = (id.0, pack_version_and_seat(version, seat));
-    match OBJECTIONS.may_load(storage, key)? {
-        Some(mut objection) => {
-            objection.ended = Some((how, now));
-            OBJECTIONS.save(storage, key, &objection);
-            Ok(())
-        }
-        None => Ok(()),
+    if let Some(mut objection) = OBJECTIONS.may_load(storage, key) {
+        objection.ended = Some((how, now));
+        OBJECTIONS.save(storage, key, &objection);
     }
 }
 
@@ -67,19 +63,18 @@ pub(crate) fn list(
     id: ProposalId,
     start_after: Option<ObjectionRef>,
     limit: Option<u32>,
-) -> StdResult<Vec<(ObjectionRef, StoredObjection)>> {
+) -> Vec<(ObjectionRef, StoredObjection)> {
     let behind = start_after.map(|last| pack_version_and_seat(last.version, last.seat));
     OBJECTIONS
         .range_with_key_prefix::<u64>(storage, id.0, bound_after(behind))
         .take(page_size(limit))
-        .map(|entry| {
-            let (key, objection) = entry?;
+        .map(|(key, objection)| {
             let half = |bits: u64| u32::try_from(bits & u64::from(u32::MAX)).unwrap_or_default();
             let reference = ObjectionRef {
                 version: half(key.wrapping_shr(32)),
                 seat: SeatId(half(key)),
             };
-            Ok((reference, objection))
+            (reference, objection)
         })
         .collect()
 }

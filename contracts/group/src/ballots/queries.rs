@@ -40,7 +40,7 @@ pub(crate) fn objections(
         },
         ended_at: stored.ended.map(|(_, at)| at),
     };
-    let page = objections::list(deps.storage, id, start_after, limit)?;
+    let page = objections::list(deps.storage, id, start_after, limit);
     Ok(page.into_iter().map(view).collect())
 }
 
@@ -61,6 +61,6 @@ pub(crate) fn versions(deps: Deps, id: ProposalId) -> Result<Vec<VersionView>, C
             not_cast,
         }
     };
-    let earlier_versions = versions::all(deps.storage, id)?;
+    let earlier_versions = versions::all(deps.storage, id);
     Ok(earlier_versions.into_iter().map(view).collect())
 }

@@ -38,7 +38,7 @@ impl Signers {
                 let wallet = signature.wallet.to_string();
                 return Err(BallotError::SignedTwice { wallet, what }.into());
             }
-            let (id, seat) = seat_of_active_key(storage, &key, now)?.ok_or_else(not_its_wallet)?;
+            let (id, seat) = seat_of_active_key(storage, &key, now).ok_or_else(not_its_wallet)?;
             if found.as_ref().is_some_and(|(first, _)| *first != id) {
                 return Err(not_its_wallet().into());
             }
@@ -153,12 +153,8 @@ fn proof_error(wallet: &str, why: ProofError) -> BallotError {
     }
 }
 
-fn seat_of_active_key(
-    storage: &dyn Storage,
-    key: &str,
-    now: u64,
-) -> StdResult<Option<(SeatId, Seat)>> {
-    Ok(find_seat(storage, key)?.filter(|(_, seat)| seat.acts(key, now)))
+fn seat_of_active_key(storage: &dyn Storage, key: &str, now: u64) -> Option<(SeatId, Seat)> {
+    find_seat(storage, key).filter(|(_, seat)| seat.acts(key, now))
 }
 
 /// Elliptic curve operations provided by the chain.

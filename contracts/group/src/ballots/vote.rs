@@ -4,7 +4,7 @@
 //! these grows with the proposal's text or the number of members or votes. [`crate::seats::delegating`] decides which
 //! other seats a delegate's ballot counts for.
 
-use cosmwasm_std::{Api, DepsMut, Env, MessageInfo, Response, StdResult, Storage};
+use cosmwasm_std::{Api, DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::{
     BallotFields, Choice, Counted, Moment, Phase, Tally, check_lines, next_revision,
 };
@@ -233,7 +233,7 @@ impl OpenProposal {
         let weight = self.require_weight(storage, seat_id, seat)?;
         freeze::check_frozen_officer_only_opposes(storage, env, proposal, seat_id, ballot.choice)?;
         let round_number = proposal.round_number(self.phase);
-        let before = proposal_store::ballot(storage, id, seat_id)?;
+        let before = proposal_store::ballot(storage, id, seat_id);
         let lapsed = before
             .as_ref()
             .is_none_or(|ballot| ballot.turn != round_number);
@@ -248,10 +248,10 @@ impl OpenProposal {
         let revision = self.checked_next_revision(seat_id, has_voted, next, ballot.revision)?;
         self.check_choice(seat_id, chosen.map(|chosen| chosen.choice), &ballot)?;
         let choice = ballot.choice;
-        voting_start::freeze_settings_on_first_ballot(storage, self.moment(), id, &self.proposal)?;
+        voting_start::freeze_settings_on_first_ballot(storage, self.moment(), id, &self.proposal);
         self.update_tally(seat_id, chosen, Counted::own(choice, weight))?;
         let before = own.map(|own| own.choice);
-        let objection = self.raise_or_resolve_objection(storage, seat_id, before, &ballot)?;
+        let objection = self.raise_or_resolve_objection(storage, seat_id, before, &ballot);
         let stored = StoredBallot {
             cast: Cast::Choice(choice),
             reason: ballot.reason,
@@ -292,8 +292,8 @@ impl OpenProposal {
         seat_id: SeatId,
         seat: &Seat,
     ) -> Result<u64, ContractError> {
-        let weight = self.proposal.weight_of(storage, seat_id, seat)?;
-        if weight == 0 || self.has_left_office(storage, seat_id)? {
+        let weight = self.proposal.weight_of(storage, seat_id, seat);
+        if weight == 0 || self.has_left_office(storage, seat_id) {
             return Err(BallotError::NotInElectorate {
                 seat: seat_id,
                 proposal: self.id,
@@ -304,9 +304,9 @@ impl OpenProposal {
     }
 
     /// A recalled director must not go on to cast the group's vote in a joint group.
-    fn has_left_office(&self, storage: &dyn Storage, seat: SeatId) -> StdResult<bool> {
+    fn has_left_office(&self, storage: &dyn Storage, seat: SeatId) -> bool {
         let office = self.proposal.deciding_office();
-        Ok(office.is_some() && !Roster::load(storage, office)?.is_held_by(seat, self.now))
+        office.is_some() && !Roster::load(storage, office).is_held_by(seat, self.now)
     }
 
     fn check_no_ballot_box_or_notice(&self) -> Result<(), ContractError> {
@@ -401,7 +401,7 @@ impl OpenProposal {
         seat: SeatId,
         before: Option<Choice>,
         ballot: &Ballot,
-    ) -> StdResult<Option<Event<'static>>> {
+    ) -> Option<Event<'static>> {
         let (proposal, version) = (self.id, self.proposal.version());
         if ballot.choice == Choice::Block {
             let objection = StoredObjection {
@@ -411,26 +411,26 @@ impl OpenProposal {
                 ended: None,
             };
             objections::raise(storage, proposal, version, seat, &objection);
-            return Ok(Some(Event::ObjectionRaised {
+            return Some(Event::ObjectionRaised {
                 proposal,
                 version,
                 seat,
-            }));
+            });
         }
         if before != Some(Choice::Block) {
-            return Ok(None);
+            return None;
         }
         let resolution = match ballot.choice {
             Choice::Yes => Resolution::Integrated,
             _ => Resolution::Withdrawn,
         };
-        objections::mark_resolved(storage, proposal, version, seat, resolution, self.now)?;
-        Ok(Some(Event::ObjectionEnded {
+        objections::mark_resolved(storage, proposal, version, seat, resolution, self.now);
+        Some(Event::ObjectionEnded {
             proposal,
             version,
             seat,
             resolution,
-        }))
+        })
     }
 
     fn cast_signed(
@@ -461,7 +461,7 @@ impl OpenProposal {
             revision: signed.revision,
             expires: signed.expires,
         };
-        let text = || Ok(fields.text(&Group::load(storage)?.name));
+        let text = || Ok(fields.text(&Group::load(storage).name));
         signers.verify(api, &signed.signatures, || fields.eip712_digest(), text)?;
         let ((seat_id, seat), by) = signers.into_keys();
         let ballot = Ballot {

@@ -20,7 +20,7 @@ pub(crate) fn check_election(
 ) -> Result<(), ContractError> {
     let role = appointments::load_role(storage, &election.role)?;
     check_distinct_personal_seats(storage, &election.outgoing)?;
-    let roster = Roster::load(storage, Some(&election.role))?;
+    let roster = Roster::load(storage, Some(&election.role));
     if let Some(seat) = election
         .outgoing
         .iter()
@@ -57,10 +57,10 @@ pub(crate) fn check_candidate(
     opened: Height,
     seat: SeatId,
 ) -> Result<(), ContractError> {
-    if changed_holder_since(storage, seat, opened)? {
+    if changed_holder_since(storage, seat, opened) {
         return Err(BylawsError::NewHolder.into());
     }
-    let roster = Roster::load(storage, Some(&election.role))?;
+    let roster = Roster::load(storage, Some(&election.role));
     let keeps_place =
         roster.is_held_by(seat, now) && !roster.must_yield_to_members_choice(seat, opened);
     if keeps_place && !election.outgoing.contains(&seat) {

@@ -67,7 +67,7 @@ impl Outbox {
                     expires,
                     number,
                 },
-            )?;
+            );
         }
         self.awaited.push(AwaitedRequest {
             proposal: request.proposal,
@@ -149,7 +149,7 @@ fn authorise_request(
     check_no_ballot_before_meeting(storage, open_proposal, &forwarded.request)?;
     let no_vote = |seat| Err(BallotError::NotInElectorate { seat, proposal }.into());
     let check_voter = |seat: SeatId, record: &Seat| -> Result<(), ContractError> {
-        match open_proposal.proposal.weight_of(storage, seat, record)? {
+        match open_proposal.proposal.weight_of(storage, seat, record) {
             0 => no_vote(seat),
             _ => Ok(()),
         }
@@ -185,7 +185,7 @@ fn ballot_box_for_key_ceremony(
     storage: &dyn Storage,
     proposal: ProposalId,
 ) -> Result<String, ContractError> {
-    let state = settings::load(storage)?;
+    let state = settings::load(storage);
     match &state.bylaws {
         Some(bylaws) if state.appointed_by == proposal => Ok(bylaws.ballot_box.clone()),
         Some(_) => Err(BylawsError::NotInBox.into()),
@@ -199,7 +199,7 @@ fn check_secret_vote_is_countable(
     open_proposal: &OpenProposal,
     formalities: &Formalities,
 ) -> Result<(), ContractError> {
-    let state = settings::load(storage)?;
+    let state = settings::load(storage);
     if formalities.tellers != Some(state.appointed_by)
         || !secrecy::has_enough_tellers(storage, &state)?
     {
@@ -224,7 +224,7 @@ fn check_no_ballot_before_meeting(
     let is_ballot = matches!(request, Request::Vote { .. } | Request::SecretVote { .. });
     if is_ballot
         && open_proposal.proposal.is_in_notice(open_proposal.now)
-        && records::load_motion(storage, open_proposal.id)?.is_some()
+        && records::load_motion(storage, open_proposal.id).is_some()
     {
         let (proposal, status) = (open_proposal.id, "in its notice period");
         return Err(ProposalError::NotOpen { proposal, status }.into());
@@ -259,7 +259,7 @@ pub(crate) fn on_ballot_box_reply(
         {
             let current = voting_start::load_with_current_settings(storage, env, proposal)?;
             let now = block_moment(env);
-            voting_start::freeze_settings_on_first_ballot(storage, now, proposal, &current)?;
+            voting_start::freeze_settings_on_first_ballot(storage, now, proposal, &current);
             last_started = Some(proposal);
         }
         match answer {
@@ -283,7 +283,7 @@ pub(crate) fn on_ballot_box_reply(
             Answer::Refused(reason) => return Err(BylawsError::Refused(reason.clone()).into()),
             Answer::Accepted => {}
             Answer::KeyReady => {
-                response = settings::mark_tellers_key_ready(storage, response, proposal)?
+                response = settings::mark_tellers_key_ready(storage, response, proposal)
             }
             Answer::SecrecyDemanded => formalities::make_secret(storage, proposal)?,
             Answer::Counted(yes, no, abstain) => {
@@ -295,7 +295,7 @@ pub(crate) fn on_ballot_box_reply(
         }
         response = response.add_event(BylawsEvent::BallotBoxUsed { proposal, seat });
         if is_order {
-            replay::prune_after_box_accepts(storage, env.block.time.seconds(), seat)?;
+            replay::prune_after_box_accepts(storage, env.block.time.seconds(), seat);
             response = response.add_event(Event::OrderCarried { seat, number });
         }
     }

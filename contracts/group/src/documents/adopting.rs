@@ -25,7 +25,7 @@ pub(crate) fn check_may_replace(
     parties: &[SeatId],
     since_height: Height,
 ) -> Result<(), ContractError> {
-    let Some(latest) = document_store::latest_version(storage, kind)? else {
+    let Some(latest) = document_store::latest_version(storage, kind) else {
         return Ok(());
     };
     let latest = document_store::load(storage, kind, latest)?;
@@ -60,7 +60,14 @@ pub(crate) fn adopt(
     let decision = proposal_store::load(deps.storage, proposal)?;
     let parties = decision.parties().to_vec();
     check_may_replace(deps.storage, &kind, &parties, decision.opened_height())?;
-    save_new_version(deps.storage, env, response, proposal, parties, spec)
+    Ok(save_new_version(
+        deps.storage,
+        env,
+        response,
+        proposal,
+        parties,
+        spec,
+    ))
 }
 
 /// Adopts a document of the founder, under proposal 0.
@@ -71,7 +78,14 @@ pub(crate) fn adopt_at_founding(
     spec: DocumentSpec,
 ) -> Result<Response, ContractError> {
     spec.check()?;
-    save_new_version(storage, env, response, ProposalId(0), Vec::new(), spec)
+    Ok(save_new_version(
+        storage,
+        env,
+        response,
+        ProposalId(0),
+        Vec::new(),
+        spec,
+    ))
 }
 
 #[inline(never)]
@@ -82,7 +96,7 @@ fn save_new_version(
     proposal: ProposalId,
     parties: Vec<SeatId>,
     spec: DocumentSpec,
-) -> Result<Response, ContractError> {
+) -> Response {
     let kind = spec.kind.key();
     let sha256 = spec.sha256.to_hex();
     let pair = |answer: Answer| (answer.requirement, answer.agreement);
@@ -96,11 +110,11 @@ fn save_new_version(
         height: Height(env.block.height),
         parties,
     };
-    let version = document_store::save_next_version(storage, &kind, &document)?;
-    Ok(response.add_event(Event::DocumentAdopted {
+    let version = document_store::save_next_version(storage, &kind, &document);
+    response.add_event(Event::DocumentAdopted {
         kind: &kind,
         version,
         sha256: &sha256,
         proposal,
-    }))
+    })
 }

@@ -15,7 +15,7 @@ pub(crate) fn documents(
     limit: Option<u32>,
 ) -> Result<Vec<DocumentView>, ContractError> {
     let behind = start_after.map(DocumentKind::key);
-    document_store::list_kinds(deps.storage, behind.as_deref(), limit)?
+    document_store::list_kinds(deps.storage, behind.as_deref(), limit)
         .into_iter()
         .map(|(key, version)| document_view(deps, &key, version))
         .collect()
@@ -29,7 +29,7 @@ pub(crate) fn document(
     let key = kind.key();
     let version = match version {
         Some(version) => Some(version),
-        None => document_store::latest_version(deps.storage, &key)?,
+        None => document_store::latest_version(deps.storage, &key),
     };
     match version {
         Some(version) => document_view(deps, &key, version),
@@ -45,7 +45,7 @@ pub(crate) fn versions(
 ) -> Result<Vec<DocumentView>, ContractError> {
     let key = kind.key();
     let first = start_after.unwrap_or_default().saturating_add(1);
-    let latest = document_store::latest_version(deps.storage, &key)?.unwrap_or_default();
+    let latest = document_store::latest_version(deps.storage, &key).unwrap_or_default();
     (first..=latest)
         .take(page_size(limit))
         .map(|version| document_view(deps, &key, version))

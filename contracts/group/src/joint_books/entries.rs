@@ -92,7 +92,7 @@ pub(crate) fn check_decision_may_confirm(
             }
         }
     }
-    if !books::is_pending(storage, entry)? {
+    if !books::is_pending(storage, entry) {
         return Err(BooksError::NotPending.into());
     }
     Ok(joint)
@@ -144,7 +144,7 @@ impl Venture {
         }
         let period = &mut self.accounts.current;
         if period.shared_out.is_some() {
-            if entry.reversal && books_store::find_or_restore_share(storage, &entry)?.is_some() {
+            if entry.reversal && books_store::find_or_restore_share(storage, &entry).is_some() {
                 return Err(VentureError::Ended.into());
             }
             if period.entries.is_empty() {
@@ -191,7 +191,7 @@ impl Venture {
         }
         let mut counted = entry.clone();
         let total = &mut self.accounts.period_mut(index).total;
-        match books_store::find_or_restore_share(storage, entry)? {
+        match books_store::find_or_restore_share(storage, entry) {
             Some(share) => {
                 counted.amount.amount = self.apply_entry_to_share_due(share, index, entry)?.into()
             }
@@ -213,14 +213,12 @@ impl Venture {
         &self,
         storage: &mut dyn Storage,
         entry: &Entry,
-    ) -> Result<bool, ContractError> {
-        Ok(
-            books_store::find_or_restore_share(storage, entry)?.is_none()
-                && units(&entry.amount) <= self.accounts.oldest().total
-                && self
-                    .check_unreserved_money_covers(storage, 0, entry)
-                    .is_ok(),
-        )
+    ) -> bool {
+        books_store::find_or_restore_share(storage, entry).is_none()
+            && units(&entry.amount) <= self.accounts.oldest().total
+            && self
+                .check_unreserved_money_covers(storage, 0, entry)
+                .is_ok()
     }
 
     /// A reversal can't defeat a passed payment, or take an earlier period's money.
@@ -231,10 +229,10 @@ impl Venture {
         entry: &Entry,
     ) -> Result<(), ContractError> {
         books::check_common_fund_covers(storage, &entry.amount)?;
-        let mut there = self.balance_received_by_holder(storage)?;
+        let mut there = self.balance_received_by_holder(storage);
         take(
             &mut there,
-            self.reserved_for_earlier_periods(storage, index)?,
+            self.reserved_for_earlier_periods(storage, index),
         );
         payments::check_amount_covers(there, &entry.amount)?;
         if index == 0 {

@@ -31,7 +31,7 @@ pub(super) fn check_account_holder_change(
         return Err(VentureError::SilentHolder.into());
     }
     // Their money is in the former holder's bank account, but the handover would leave it out.
-    if !books::pending_entries(deps.storage)?.is_empty() {
+    if !books::pending_entries(deps.storage).is_empty() {
         return Err(VentureError::HolderHasEntries.into());
     }
     Ok(joint)
@@ -45,7 +45,7 @@ pub(super) fn change_account_holder(
     successor: &str,
 ) -> Result<Response, ContractError> {
     let mut venture = Venture::load_for_update(storage, env, response)?;
-    venture.replace_holder_and_record_debt(storage, env, successor)?;
+    venture.replace_holder_and_record_debt(storage, env, successor);
     venture.save(storage);
     Ok(venture.take_response())
 }
@@ -77,10 +77,10 @@ impl Venture {
         storage: &dyn Storage,
         env: &Env,
         successor: &str,
-    ) -> Result<(), ContractError> {
+    ) {
         let amount = self
             .books
-            .coin(self.balance_received_by_holder(storage)?.u128());
+            .coin(self.balance_received_by_holder(storage).u128());
         let former = std::mem::replace(&mut self.books.account_holder, successor.into());
         self.add_event(VentureEvent::AccountHolderChanged {
             from: &former,
@@ -101,7 +101,6 @@ impl Venture {
             .handovers
             .push(Handover::new(former, successor.into(), entry));
         self.books.drop_paid_debts();
-        Ok(())
     }
 
     /// Notes that all or some of a handover has reached the sender's bank account.

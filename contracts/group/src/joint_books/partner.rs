@@ -63,7 +63,7 @@ pub(crate) fn return_share_to_own_books(
     reference: &str,
 ) -> Result<Response, ContractError> {
     let group = info.sender.as_str();
-    let paid = PAID_SHARES.may_load(deps.storage, (group, reference))?;
+    let paid = PAID_SHARES.may_load(deps.storage, (group, reference));
     let amount = &paid.ok_or(VentureError::NoShare)?;
     PAID_SHARES.remove(deps.storage, (group, reference));
     ledger::reverse_payment(deps.storage, amount)?;
@@ -100,7 +100,7 @@ pub(super) fn send_step_to_joint_group(
     entry: Entry,
 ) -> Result<Response, ContractError> {
     let (group, rest) = path.split_first().ok_or(VentureError::NoPath)?;
-    if !has_parent_or_review_link(deps.storage, group)? {
+    if !has_parent_or_review_link(deps.storage, group) {
         check_trusted(deps, env, group)?;
     }
     let path = rest.to_vec();

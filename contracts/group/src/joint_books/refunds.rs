@@ -40,7 +40,7 @@ impl Venture {
                 is_share,
             }) => {
                 if *is_share {
-                    if let Some(share) = books_store::load_share(storage, reference)?
+                    if let Some(share) = books_store::load_share(storage, reference)
                         && debtor == group
                         && share.entry.amount == *amount
                     {

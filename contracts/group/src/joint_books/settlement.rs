@@ -37,7 +37,7 @@ pub(crate) fn settle_or_cancel_venture(
     response: Response,
     exit: Exit,
 ) -> Result<Response, ContractError> {
-    let Some(joint) = books_store::may_load(deps.storage)? else {
+    let Some(joint) = books_store::may_load(deps.storage) else {
         return Ok(response);
     };
     match joint.stage {
@@ -88,13 +88,13 @@ pub(crate) fn next_settle_or_unlink_step(
     env: &Env,
 ) -> Result<Option<BooksStep>, ContractError> {
     let Some(venture) = Venture::load_refreshed_if_started(storage, env)? else {
-        return next_unlink_step(storage);
+        return Ok(next_unlink_step(storage));
     };
     let ends_at = if venture.is_closed() {
         // An earlier contract stayed in its federations.
-        (has_ended(storage, env)? && !uplinks::all(storage)?.is_empty()).then_some(0)
+        (has_ended(storage, env) && !uplinks::all(storage).is_empty()).then_some(0)
     } else {
-        Group::load(storage)?.sunset
+        Group::load(storage).sunset
     };
     let at = ends_at
         .into_iter()
@@ -109,17 +109,15 @@ pub(crate) fn next_settle_or_unlink_step(
 
 /// Returns when a group without joint books must give up its next seat: at once if it has no voter left, or at a joint
 /// group's end date.
-fn next_unlink_step(storage: &dyn Storage) -> Result<Option<BooksStep>, ContractError> {
-    let Some((group, _)) = uplinks::all(storage)?.pop() else {
-        return Ok(None);
-    };
-    let totals = registry::totals(storage)?;
+fn next_unlink_step(storage: &dyn Storage) -> Option<BooksStep> {
+    let (group, _) = uplinks::all(storage).pop()?;
+    let totals = registry::totals(storage);
     let at = match (totals.all.seats, totals.groups.seats) {
         (0, _) => Some(0),
         (_, 0) => None,
-        _ => Group::load(storage)?.sunset,
+        _ => Group::load(storage).sunset,
     };
-    Ok(at.map(|at| BooksStep::new(at, ExecuteMsg::LetGo { group })))
+    at.map(|at| BooksStep::new(at, ExecuteMsg::LetGo { group }))
 }
 
 /// Gives up an ended joint group's seats in other groups, where it could never vote again.
@@ -128,8 +126,8 @@ pub(crate) fn leave_parents_if_ended(
     env: &Env,
     mut response: Response,
 ) -> Result<Response, ContractError> {
-    if has_ended(deps.storage, env)? {
-        for (federation, _) in uplinks::all(deps.storage)? {
+    if has_ended(deps.storage, env) {
+        for (federation, _) in uplinks::all(deps.storage) {
             response = unlink::leave_parent(deps, response, &federation)?;
         }
     }
@@ -149,8 +147,8 @@ impl Venture {
             return Ok(());
         }
         let now = env.block.time.seconds();
-        let is_over = Group::load(storage)?.is_past_sunset(env);
-        books_store::add_new_partners(storage, &mut self.books)?;
+        let is_over = Group::load(storage).is_past_sunset(env);
+        books_store::add_new_partners(storage, &mut self.books);
         let mut leavers = Vec::new();
         for account in &self.accounts.current.accounts {
             if account.stays() && (is_over || registry::load(storage, account.seat)?.has_left()) {
@@ -290,7 +288,7 @@ impl Venture {
                 self.response = rescind(deps, env, self.take_response(), id)?;
             }
         }
-        for pending in books::pending_entries(deps.storage)? {
+        for pending in books::pending_entries(deps.storage) {
             let entry = &pending.entry;
             if self.period_index_of_entry(&entry.reference) > 0 {
                 continue;
@@ -299,7 +297,7 @@ impl Venture {
             books::take_pending_entry(deps.storage, entry)?;
             let may_count = !entry.reversal
                 || self.is_ended_by_sole_partner()
-                    && self.is_cost_oldest_period_can_pay(deps.storage, entry)?;
+                    && self.is_cost_oldest_period_can_pay(deps.storage, entry);
             if may_count && recorder.group() == Some(&self.books.account_holder) {
                 self.confirm_entry(deps.storage, pending.seat, entry)?;
             } else {
@@ -325,7 +323,10 @@ impl Venture {
             return Ok(());
         }
         if let Some(successor) = self.next_account_holder(deps.as_ref(), env) {
-            return self.replace_holder_and_record_debt(deps.storage, env, &successor);
+            return {
+                self.replace_holder_and_record_debt(deps.storage, env, &successor);
+                Ok(())
+            };
         }
         self.response = remove_partners(deps, env, self.take_response())?;
         self.end_period_if_partners_changed(deps.storage, env, Exit::Left)
@@ -335,7 +336,7 @@ impl Venture {
 /// Checks that the venture can close now.
 pub(crate) fn check_can_close(storage: &dyn Storage) -> Result<JointBooks, ContractError> {
     let mut joint = books_store::load_running(storage)?;
-    books_store::add_new_partners(storage, &mut joint)?;
+    books_store::add_new_partners(storage, &mut joint);
     check_partner_count(&joint)?;
     Ok(joint)
 }
@@ -356,7 +357,7 @@ fn remove_partners(
     env: &Env,
     mut response: Response,
 ) -> Result<Response, ContractError> {
-    for (seat, _) in registry::group_seats(deps.storage, None, usize::MAX)? {
+    for (seat, _) in registry::group_seats(deps.storage, None, usize::MAX) {
         response = membership::remove(deps, env, response, seat)?;
     }
     Ok(response)

@@ -42,7 +42,7 @@ pub(crate) fn checked_new_or_existing_books(
     env: &Env,
     terms: &BooksTerms,
 ) -> Result<JointBooks, ContractError> {
-    if books_store::may_load(deps.storage)?.is_some() {
+    if books_store::may_load(deps.storage).is_some() {
         return handovers::check_account_holder_change(deps, env, terms);
     }
     books_store::linked_seat(deps.storage, &terms.account_holder)?;
@@ -73,10 +73,10 @@ fn new_books(
 ) -> Result<JointBooks, ContractError> {
     books::check_denom(&terms.denom)?;
     // The account holder would otherwise owe money that it has never confirmed.
-    let has_books = books_store::may_load(storage)?.is_some()
-        || !ledger::books_balance(storage, &terms.denom)?.is_zero()
-        || !books::pending_entries(storage)?.is_empty()
-        || budgets::own_budget(storage)?.is_some();
+    let has_books = books_store::may_load(storage).is_some()
+        || !ledger::books_balance(storage, &terms.denom).is_zero()
+        || !books::pending_entries(storage).is_empty()
+        || budgets::own_budget(storage).is_some();
     if has_books {
         return Err(VentureError::HasBooks.into());
     }
@@ -103,7 +103,7 @@ fn set_requested_shares(
     joint: &mut JointBooks,
     shares: &[ShareRequest],
 ) -> Result<(), ContractError> {
-    books_store::add_new_partners(storage, joint)?;
+    books_store::add_new_partners(storage, joint);
     for partner in &mut joint.partners {
         partner.requested = Uint128::zero();
     }
@@ -149,7 +149,7 @@ pub(crate) fn request_shares(
     let names_established =
         shares.is_empty() || shares.iter().any(|share| is_established(&share.group));
     let replaces_established =
-        names_established && outdated::record_replacement_unless_superseded(storage, "shares", id)?;
+        names_established && outdated::record_replacement_unless_superseded(storage, "shares", id);
     let mut has_effect = false;
     for partner in &mut joint.partners {
         let is_replaced = if is_established(&partner.group) {
@@ -158,7 +158,7 @@ pub(crate) fn request_shares(
             shares.is_empty() || shares.iter().any(|share| share.group == partner.group)
         };
         if is_replaced
-            && outdated::record_replacement_unless_superseded(storage, &partner.group, id)?
+            && outdated::record_replacement_unless_superseded(storage, &partner.group, id)
         {
             has_effect = true;
         } else if let Ok(earlier) = books_store::partner_mut(&mut before.books, &partner.group) {
@@ -227,7 +227,7 @@ pub(crate) fn open_account_or_start_venture(
     env: &Env,
     response: Response,
 ) -> Result<Response, ContractError> {
-    let Some(mut joint) = books_store::may_load(deps.storage)? else {
+    let Some(mut joint) = books_store::may_load(deps.storage) else {
         return Ok(response);
     };
     let VentureStage::Forming { agree_by } = joint.stage else {

@@ -1,6 +1,6 @@
 //! Storage for which group seats were asked to vote, and with what result.
 
-use cosmwasm_std::{StdResult, Storage};
+use cosmwasm_std::Storage;
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
@@ -30,15 +30,11 @@ pub struct AskResults(Vec<(SeatId, AskResult)>, u32);
 
 impl AskResults {
     /// Loads the asks of a round. Asks stored for an earlier round are ignored.
-    pub(crate) fn load(
-        storage: &dyn Storage,
-        id: ProposalId,
-        round_number: u32,
-    ) -> StdResult<Self> {
+    pub(crate) fn load(storage: &dyn Storage, id: ProposalId, round_number: u32) -> Self {
         let stored = ASKS
-            .may_load(storage, id.0)?
+            .may_load(storage, id.0)
             .filter(|asks| asks.1 == round_number);
-        Ok(stored.unwrap_or_else(|| Self(Vec::new(), round_number)))
+        stored.unwrap_or_else(|| Self(Vec::new(), round_number))
     }
 
     pub(crate) fn save(&self, storage: &mut dyn Storage, id: ProposalId) {

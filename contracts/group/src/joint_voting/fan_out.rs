@@ -38,7 +38,7 @@ pub fn fan_out(
     let mut proposal = proposal_store::load(deps.storage, id)?;
     let assessment = check_groups_can_still_be_asked(deps.storage, env, id, &proposal)?;
     let mut response = Response::new();
-    let mut asks = AskResults::load(deps.storage, id, proposal.round_number(assessment.phase))?;
+    let mut asks = AskResults::load(deps.storage, id, proposal.round_number(assessment.phase));
     for (seat_id, seat, weight) in seats_to_ask(deps.storage, id, &proposal, &asks, named)? {
         if weight > 0 {
             proposal.add_asked_group(assessment.phase, weight);
@@ -104,13 +104,13 @@ fn seats_to_ask(
         }
         None => {
             let all = usize::try_from(MAX_GROUP_SEATS).unwrap_or_default();
-            registry::group_seats(storage, None, all)?
+            registry::group_seats(storage, None, all)
         }
     };
     let mut chosen = Vec::new();
     for (seat_id, seat) in candidates {
         let was_asked = asks.was_asked(seat_id);
-        let weight = proposal.weight_of(storage, seat_id, &seat)?;
+        let weight = proposal.weight_of(storage, seat_id, &seat);
         let is_retry = asks.result_for(seat_id).is_some()
             && proposal.groups_excluded_for_silence().contains(&seat_id);
         if seat.is_group()
@@ -169,7 +169,7 @@ pub(crate) fn on_ask_failed(
     let reason = shorten_error_text(&reason);
     let mut proposal = proposal_store::load(deps.storage, id)?;
     let seat = registry::load(deps.storage, seat_id)?;
-    let weight = proposal.weight_of(deps.storage, seat_id, &seat)?;
+    let weight = proposal.weight_of(deps.storage, seat_id, &seat);
     let phase = if fallback {
         Phase::Fallback
     } else {
@@ -182,10 +182,10 @@ pub(crate) fn on_ask_failed(
     let failed = AskResult::Failed {
         reason: reason.clone(),
     };
-    let mut asks = AskResults::load(deps.storage, id, proposal.round_number(phase))?;
+    let mut asks = AskResults::load(deps.storage, id, proposal.round_number(phase));
     asks.set_result(seat_id, failed);
     asks.save(deps.storage, id);
-    let response = silence::start_or_end_silence(deps.storage, seat_id, &proposal, false)?;
+    let response = silence::start_or_end_silence(deps.storage, seat_id, &proposal, false);
     Ok(response.add_event(Event::AttentionNeeded {
         what: Attention::AskFailed,
         subject: About::Proposal(id),
@@ -209,7 +209,7 @@ pub fn open_mirror(
     check_mirror_request(deps.storage, env, info, &spec)?;
     let mut response = Response::new();
     let joint = spec.proposal;
-    if let Some(before) = proposal_store::mirror_of(deps.storage, info.sender.as_str(), joint)? {
+    if let Some(before) = proposal_store::mirror_of(deps.storage, info.sender.as_str(), joint) {
         if !supersede_older_mirror(deps.storage, env, before, spec.version, spec.fallback)? {
             return Ok(response);
         }
@@ -234,7 +234,7 @@ pub fn open_mirror(
         before: spec.deadline,
     };
     let (id, deadline) = mirrors::open(deps.storage, env, request)?;
-    proposal_store::save_mirror_id(deps.storage, info.sender.as_str(), joint, id)?;
+    proposal_store::save_mirror_id(deps.storage, info.sender.as_str(), joint, id);
     Ok(response.add_event(Event::MirrorOpened {
         mirror: id,
         group: info.sender.as_str(),
@@ -275,7 +275,7 @@ fn check_mirror_request(
     info: &MessageInfo,
     spec: &MirrorSpec,
 ) -> Result<(), ContractError> {
-    let link = uplinks::load(storage, info.sender.as_str())?;
+    let link = uplinks::load(storage, info.sender.as_str());
     let Some(since) = link.and_then(|uplink| uplink.since_height) else {
         return Err(LinkError::None {
             group: info.sender.to_string(),

@@ -38,7 +38,7 @@ pub(crate) fn electors(
     let mut all = Electorate::default();
     for id in parties {
         let seat = load_active(storage, *id)?;
-        let weight = registry::weight_at(storage, *id, &seat, height)?;
+        let weight = registry::weight_at(storage, *id, &seat, height);
         if !seat.is_group() || weight == 0 {
             return Err(PartyError::NoParty { seat: *id }.into());
         }

@@ -1,7 +1,7 @@
 //! Roll-up: a mirror's outcome becomes the group's single vote in the parent group. Anybody may trigger it, so a
 //! relayer can't withhold a vote. The contract computes the vote, so a relayer can't forge one.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage, SubMsg};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage, SubMsg};
 use folkmoot_rules::{
     Choice, Moved, Outcome, Phase, Signal, UpstreamBallot, outcome, upstream_ballot,
 };
@@ -69,7 +69,7 @@ pub fn roll_up_mirror_vote(
         ballot: upstream_vote_of(&mirror, &assessment)?,
         by_group_account: assessment.terms.is_group_account(&info.sender),
     };
-    let known_verdict = verdict_if_late_or_unlinked(deps.storage, env, &mirror, &vote.group)?;
+    let known_verdict = verdict_if_late_or_unlinked(deps.storage, env, &mirror, &vote.group);
     close_mirror(
         deps.storage,
         env,
@@ -77,7 +77,7 @@ pub fn roll_up_mirror_vote(
         &assessment,
         &vote,
         known_verdict,
-    )?;
+    );
     if let Some(verdict) = known_verdict {
         // The vote is late, or the link has ended, so nothing is sent.
         return Ok(rolled_up_response(&vote, verdict));
@@ -126,21 +126,21 @@ fn verdict_if_late_or_unlinked(
     env: &Env,
     mirror: &Proposal,
     group: &str,
-) -> StdResult<Option<Verdict>> {
+) -> Option<Verdict> {
     let StoredOrigin::Mirror { deadline, .. } = mirror.origin() else {
-        let linked = review_store::load_agreed_reviewed(storage, group)?.is_some();
-        return Ok((!linked).then_some(Verdict::Moot));
+        let linked = review_store::load_agreed_reviewed(storage, group).is_some();
+        return (!linked).then_some(Verdict::Moot);
     };
-    let linked = uplinks::load(storage, group)?
+    let linked = uplinks::load(storage, group)
         .and_then(|uplink| uplink.since_height)
         .is_some_and(|since| since < mirror.electorate_height());
-    Ok(if !linked {
+    if !linked {
         Some(Verdict::Moot)
     } else if env.block.time.seconds() >= *deadline {
         Some(Verdict::Late)
     } else {
         None
-    })
+    }
 }
 
 /// Closes the mirror and fixes its outcome. The vote is recorded as counted unless the verdict is known to differ.
@@ -151,7 +151,7 @@ fn close_mirror(
     assessment: &Assessment,
     vote: &CarriedVote,
     known_verdict: Option<Verdict>,
-) -> StdResult<()> {
+) {
     let now = env.block.time.seconds();
     let moved = Moved {
         at: now.min(assessment.ends),
@@ -164,7 +164,7 @@ fn close_mirror(
         at: now,
     });
     if let StoredOrigin::Review { proposal, .. } = mirror.origin()
-        && let Some(notice) = review_store::load_request(storage, &vote.group, *proposal)?
+        && let Some(notice) = review_store::load_request(storage, &vote.group, *proposal)
     {
         let closed = ReviewRequest {
             closed: true,
@@ -173,7 +173,6 @@ fn close_mirror(
         review_store::save_request(storage, &vote.group, *proposal, &closed);
     }
     proposal_store::save_state(storage, vote.mirror, mirror);
-    Ok(())
 }
 
 /// Builds the message to the parent group. Errors are not caught, so a failure reverts the whole roll-up.
@@ -273,32 +272,32 @@ pub fn count_signal(
 ) -> Result<Response, ContractError> {
     let sender = info.sender.as_str();
     let seat =
-        find_seat(deps.storage, sender)?.filter(|(_, seat)| seat.is_group() && seat.has_joined());
+        find_seat(deps.storage, sender).filter(|(_, seat)| seat.is_group() && seat.has_joined());
     let Some((seat_id, seat)) = seat else {
         return answer_unlinked_sender(deps.storage, sender);
     };
     let mut proposal = proposal_store::load(deps.storage, spec.proposal)?;
-    let weight = proposal.weight_of(deps.storage, seat_id, &seat)?;
+    let weight = proposal.weight_of(deps.storage, seat_id, &seat);
     let asked_in = if spec.fallback {
         Phase::Fallback
     } else {
         Phase::Deciding
     };
     let round_number = proposal.round_number(asked_in);
-    let before = proposal_store::ballot(deps.storage, spec.proposal, seat_id)?;
+    let before = proposal_store::ballot(deps.storage, spec.proposal, seat_id);
     let has_voted = before
         .as_ref()
         .is_some_and(|ballot| ballot.turn == round_number);
     let mut response = silence::update_silence_after_vote(
         &mut deps, env, sender, seat_id, &proposal, spec, has_voted,
-    )?;
+    );
     let member = Sender {
         seat: seat_id,
         weight,
         has_voted,
     };
     if let Some(verdict) =
-        verdict_without_counting(deps.storage, env, spec, &proposal, &member, asked_in)?
+        verdict_without_counting(deps.storage, env, spec, &proposal, &member, asked_in)
     {
         return Ok(with_verdict(response, verdict));
     }
@@ -307,7 +306,7 @@ pub fn count_signal(
     add_to_tally(&mut proposal, asked_in, &member, spec.ballot)?;
     proposal_store::save_state(deps.storage, spec.proposal, &proposal);
     if spec.ballot.choice_on(ballot_options) == Some(Choice::Block) {
-        let objection = raise_objection(deps.storage, env, &proposal, seat_id, spec)?;
+        let objection = raise_objection(deps.storage, env, &proposal, seat_id, spec);
         response = response.add_event(objection);
     }
     let ballot = StoredBallot {
@@ -351,7 +350,7 @@ fn add_to_tally(
 
 /// Answers a sender that holds no group seat: with a verdict if it used to hold one, and otherwise with an error.
 fn answer_unlinked_sender(storage: &dyn Storage, sender: &str) -> Result<Response, ContractError> {
-    if !is_former_group(storage, sender)? {
+    if !is_former_group(storage, sender) {
         return Err(LinkError::None {
             group: sender.into(),
         }
@@ -376,24 +375,24 @@ fn verdict_without_counting(
     proposal: &Proposal,
     sender: &Sender,
     asked_in: Phase,
-) -> Result<Option<Verdict>, ContractError> {
+) -> Option<Verdict> {
     // An unasked seat counts as not cast once the time for asking is over, so it must not be counted again.
     let asked = proposal.version() != spec.version
         || proposal.has_asked_all_groups(asked_in)
-        || AskResults::load(storage, spec.proposal, proposal.round_number(asked_in))?
+        || AskResults::load(storage, spec.proposal, proposal.round_number(asked_in))
             .was_asked(sender.seat);
     if sender.weight == 0 || spec.version > proposal.version() || !asked {
-        return Ok(Some(Verdict::Moot));
+        return Some(Verdict::Moot);
     }
     if spec.version < proposal.version() {
-        return Ok(Some(Verdict::Superseded));
+        return Some(Verdict::Superseded);
     }
     if sender.has_voted {
-        return Ok(Some(Verdict::Counted));
+        return Some(Verdict::Counted);
     }
     let takes_ballots = phase_for_ballots(storage, env, spec.proposal, proposal);
     let takes_ballots = takes_ballots.is_ok_and(|phase| phase == asked_in);
-    Ok((!takes_ballots).then_some(Verdict::Superseded))
+    (!takes_ballots).then_some(Verdict::Superseded)
 }
 
 /// Records an objection for a group's no under a rule that treats it as a block. The mirror serves as the reason.
@@ -403,7 +402,7 @@ fn raise_objection(
     proposal: &Proposal,
     seat: SeatId,
     spec: &SignalSpec,
-) -> StdResult<cosmwasm_std::Event> {
+) -> cosmwasm_std::Event {
     let objection = StoredObjection {
         reason: String::new(),
         at: env.block.time.seconds(),
@@ -411,10 +410,10 @@ fn raise_objection(
         ended: None,
     };
     objections::raise(storage, spec.proposal, proposal.version(), seat, &objection);
-    Ok(Event::ObjectionRaised {
+    Event::ObjectionRaised {
         proposal: spec.proposal,
         version: proposal.version(),
         seat,
     }
-    .into())
+    .into()
 }

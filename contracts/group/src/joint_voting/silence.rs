@@ -1,6 +1,6 @@
 //! Tracks the member groups that ignore joint votes, or whose site has stopped answering.
 
-use cosmwasm_std::{Deps, DepsMut, Env, Response, StdResult, Storage};
+use cosmwasm_std::{Deps, DepsMut, Env, Response, Storage};
 use folkmoot_api::silence::{SILENCE, Silence};
 use folkmoot_rules::{Outcome, Signal, UpstreamBallot};
 use folkmoot_wire::{Decode, Encode};
@@ -31,9 +31,9 @@ struct Absence {
 }
 
 #[inline(never)]
-fn ignoring_since(storage: &dyn Storage, seat: SeatId) -> StdResult<Option<u64>> {
-    let absence = ABSENCES.may_load(storage, seat.0)?.unwrap_or_default();
-    Ok((absence.ignored > 0).then_some(absence.ignored))
+fn ignoring_since(storage: &dyn Storage, seat: SeatId) -> Option<u64> {
+    let absence = ABSENCES.may_load(storage, seat.0).unwrap_or_default();
+    (absence.ignored > 0).then_some(absence.ignored)
 }
 
 /// How sure the joint group can be that a member group still exists, from least to most.
@@ -56,27 +56,27 @@ pub(crate) fn update_silence_after_vote(
     proposal: &Proposal,
     vote: &SignalSpec,
     is_repeat: bool,
-) -> StdResult<Response> {
+) -> Response {
     let has_ballots = mirror_had_voters(deps.as_ref(), group, &vote.ballot, vote.mirror);
     let changes_nothing = if is_repeat {
         // A proxy repeats a vote that wasn't cast once it learns that somebody took part.
         !has_ballots || vote.ballot.signal() != Signal::NotCast
     } else {
-        !has_ballots && has_voted_after(deps.as_ref(), group, seat, proposal.opened_at())?
+        !has_ballots && has_voted_after(deps.as_ref(), group, seat, proposal.opened_at())
     };
     if changes_nothing {
-        return Ok(Response::new());
+        return Response::new();
     }
     if !has_ballots
         && !ended_before_decision(proposal)
         && was_decided_early(deps.as_ref(), env, proposal)
     {
         let latest = proposal.opened_at();
-        let mut absence = ABSENCES.may_load(deps.storage, seat.0)?.unwrap_or_default();
+        let mut absence = ABSENCES.may_load(deps.storage, seat.0).unwrap_or_default();
         let first = absence.skipped.map_or(latest, |(first, _)| first);
         absence.skipped = Some((first, latest));
         ABSENCES.save(deps.storage, seat.0, &absence);
-        return Ok(Response::new());
+        return Response::new();
     }
     start_or_end_silence(deps.storage, seat, proposal, has_ballots)
 }
@@ -111,18 +111,18 @@ fn mirror_had_voters(deps: Deps, group: &str, ballot: &UpstreamBallot, mirror: P
 }
 
 /// A group that skips one of several open votes isn't silent. Searching for that here saves a write for every vote.
-fn has_voted_after(deps: Deps, group: &str, seat: SeatId, time: u64) -> StdResult<bool> {
-    let last = proposal_store::last_id(deps.storage)?.0;
+fn has_voted_after(deps: Deps, group: &str, seat: SeatId, time: u64) -> bool {
+    let last = proposal_store::last_id(deps.storage).0;
     for id in (1..=last).rev().take(SEARCHED_PROPOSALS) {
-        if let Some(stored) = proposal_store::ballot(deps.storage, ProposalId(id), seat)?
+        if let Some(stored) = proposal_store::ballot(deps.storage, ProposalId(id), seat)
             && let Cast::Upstream { ballot, mirror, .. } = &stored.cast
             && stored.at > time
             && mirror_had_voters(deps, group, ballot, *mirror)
         {
-            return Ok(true);
+            return true;
         }
     }
-    Ok(false)
+    false
 }
 
 /// Returns a response with an event if the silence has started or ended.
@@ -132,8 +132,8 @@ pub(crate) fn start_or_end_silence(
     seat: SeatId,
     proposal: &Proposal,
     has_ballots: bool,
-) -> StdResult<Response> {
-    let mut absence = ABSENCES.may_load(storage, seat.0)?.unwrap_or_default();
+) -> Response {
+    let mut absence = ABSENCES.may_load(storage, seat.0).unwrap_or_default();
     let was_ignoring = absence.ignored > 0;
     if has_ballots && (was_ignoring || absence.skipped.is_some()) {
         ABSENCES.remove(storage, seat.0);
@@ -145,23 +145,24 @@ pub(crate) fn start_or_end_silence(
     }
     let ends = has_ballots && was_ignoring;
     if !starts && !ends {
-        return Ok(Response::new());
+        return Response::new();
     }
-    Ok(Response::new().add_event(VentureEvent::SilenceChanged { seat }))
+    Response::new().add_event(VentureEvent::SilenceChanged { seat })
 }
 
 /// Whether a seat belongs to a group that has ignored joint votes for 90 days, or whose site has been silent as long.
 #[inline(never)]
 pub(crate) fn is_silent_past_limit(deps: Deps, env: &Env, seat: SeatId) -> bool {
-    let is_long_ago = |since: StdResult<Option<u64>>| matches!(since, Ok(Some(since)) if env.block.time.seconds() >= SILENCE.after(since));
+    let is_long_ago = |since: u64| env.block.time.seconds() >= SILENCE.after(since);
     let Ok(holder) = registry::load(deps.storage, seat) else {
         return false;
     };
     let Some(group) = holder.group() else {
         return false;
     };
-    is_long_ago(ignoring_since(deps.storage, seat))
-        || is_long_ago(querier::proxy_unanswered_since(&deps.querier, group))
+    ignoring_since(deps.storage, seat).is_some_and(is_long_ago)
+        || querier::proxy_unanswered_since(&deps.querier, group)
+            .is_ok_and(|since| since.is_some_and(is_long_ago))
 }
 
 #[inline(never)]
@@ -169,7 +170,7 @@ pub(crate) fn presence_of(deps: Deps, env: &Env, seat: SeatId) -> Presence {
     if is_silent_past_limit(deps, env, seat) {
         return Presence::Vanished;
     }
-    let absence = ABSENCES.may_load(deps.storage, seat.0).unwrap_or_default();
+    let absence = ABSENCES.may_load(deps.storage, seat.0);
     match absence.and_then(|absence| absence.skipped) {
         Some((first, latest)) if latest >= SILENCE.after(first) => Presence::Vanished,
         Some((first, _)) if env.block.time.seconds() >= SILENCE.after(first) => Presence::Doubtful,
@@ -177,14 +178,14 @@ pub(crate) fn presence_of(deps: Deps, env: &Env, seat: SeatId) -> Presence {
     }
 }
 
-pub(crate) fn list_silent_groups(storage: &dyn Storage) -> StdResult<Vec<Silence>> {
+pub(crate) fn list_silent_groups(storage: &dyn Storage) -> Vec<Silence> {
     let mut all = Vec::new();
-    for (seat, _) in registry::group_seats(storage, None, usize::MAX)? {
-        if let Some(since) = ignoring_since(storage, seat)? {
+    for (seat, _) in registry::group_seats(storage, None, usize::MAX) {
+        if let Some(since) = ignoring_since(storage, seat) {
             all.push(Silence::new(seat, since));
         }
     }
-    Ok(all)
+    all
 }
 
 pub(crate) fn has_ballots_from_any_person(
@@ -203,9 +204,9 @@ pub(crate) fn has_ballots_from_any_person(
             querier::query_ballot_box(&deps.querier, &formalities.ballot_box, "vote", own, id)?;
         return Ok(vote.field::<u32>("turnout").is_ok_and(|count| count > 0));
     }
-    for (seat, _) in registry::group_seats(deps.storage, None, usize::MAX)? {
-        let has_answered = proposal_store::ballot(deps.storage, id, seat)?.is_some();
-        if has_answered && ABSENCES.may_load(deps.storage, seat.0)?.is_none() {
+    for (seat, _) in registry::group_seats(deps.storage, None, usize::MAX) {
+        let has_answered = proposal_store::ballot(deps.storage, id, seat).is_some();
+        if has_answered && ABSENCES.may_load(deps.storage, seat.0).is_none() {
             return Ok(true);
         }
     }

@@ -117,7 +117,7 @@ pub(crate) fn parent_msg(
 
 pub(crate) fn require_parent(deps: Deps, group: &str) -> Result<String, ContractError> {
     let group = deps.api.addr_validate(group)?;
-    let linked = uplinks::load(deps.storage, group.as_str())?
+    let linked = uplinks::load(deps.storage, group.as_str())
         .is_some_and(|uplink| uplink.since_height.is_some());
     if linked {
         return Ok(group.into());

@@ -9,6 +9,7 @@ use cw_storage_plus::Map;
 
 use crate::error::{ContractError, LinkError};
 use crate::msg::ProposalId;
+use crate::state::abort::OrAbort;
 use crate::state::querier;
 
 const DECIDED: Map<(&str, u64), ()> = Map::new("E");
@@ -17,7 +18,9 @@ const DECIDED: Map<(&str, u64), ()> = Map::new("E");
 /// proposal, because a reply runs before any other call.
 pub(crate) fn on_opened_in_parent(deps: DepsMut, group: &str) -> Result<Response, ContractError> {
     let proposal = querier::proposal_count(&deps.querier, group)?;
-    DECIDED.save(deps.storage, (group, proposal.0), &())?;
+    DECIDED
+        .save(deps.storage, (group, proposal.0), &())
+        .or_abort();
     Ok(Response::new())
 }
 

@@ -122,7 +122,7 @@ pub(crate) fn create_subgroup(
         at: env.block.time.seconds(),
         height: Height(env.block.height),
     };
-    subgroups::append(deps.storage, &subgroup)?;
+    subgroups::append(deps.storage, &subgroup);
     let response = response
         .add_event(Event::SubgroupFounded {
             group: &address,

@@ -33,7 +33,7 @@ pub fn instantiate(
     msg: InstantiateMsg,
 ) -> Result<Response, ContractError> {
     check_name("group's name", &msg.name)?;
-    let rules = Charter::validate(msg.charter, deps.api, &agreed_periods(deps.storage)?)?;
+    let rules = Charter::validate(msg.charter, deps.api, &agreed_periods(deps.storage))?;
     let now = env.block.time.seconds();
     rules.spec().can_begin(now, env.contract.address.as_str())?;
     let sunset = rules.spec().sunset;
@@ -51,7 +51,7 @@ pub fn instantiate(
     };
     let response = admit_founding_seats(&mut deps, env, msg.seats)?;
     if msg.founded {
-        return Ok(response.add_event(complete_founding(&mut deps, env, group)?));
+        return Ok(response.add_event(complete_founding(&mut deps, env, group)));
     }
     group.save(deps.storage);
     Ok(response)
@@ -118,12 +118,12 @@ pub fn set_venture_terms(
 #[inline(never)]
 pub fn found(mut deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
     let group = load_if_still_founding(&deps)?;
-    let founded = complete_founding(&mut deps, env, group)?;
+    let founded = complete_founding(&mut deps, env, group);
     Ok(give_offices_to_sole_founder(deps.storage, env)?.add_event(founded))
 }
 
 pub(super) fn load_if_still_founding(deps: &DepsMut) -> Result<Group, ContractError> {
-    let group = Group::load(deps.storage)?;
+    let group = Group::load(deps.storage);
     match group.founded_at {
         None => Ok(group),
         Some(_) => Err(FoundingError::AlreadyFounded { name: group.name }.into()),
@@ -142,26 +142,22 @@ fn admit_founding_seats(
         }
         .into());
     }
-    let mut admission = membership::Admission::start(deps.storage, env)?;
+    let mut admission = membership::Admission::start(deps.storage, env);
     for spec in specs {
         admission.admit(deps, env, spec)?;
     }
-    admission.save_totals(deps.storage)?;
+    admission.save_totals(deps.storage);
     Ok(Response::new())
 }
 
-fn complete_founding(
-    deps: &mut DepsMut,
-    env: &Env,
-    mut group: Group,
-) -> Result<cosmwasm_std::Event, ContractError> {
+fn complete_founding(deps: &mut DepsMut, env: &Env, mut group: Group) -> cosmwasm_std::Event {
     group.founded_at = Some(env.block.time.seconds());
-    mark_first_charter_in_force(deps.storage, Height(env.block.height))?;
+    mark_first_charter_in_force(deps.storage, Height(env.block.height));
     group.save(deps.storage);
-    let seats = registry::totals(deps.storage)?.ever;
-    Ok(Event::GroupFounded {
+    let seats = registry::totals(deps.storage).ever;
+    Event::GroupFounded {
         name: &group.name,
         seats,
     }
-    .into())
+    .into()
 }

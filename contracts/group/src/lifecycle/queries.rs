@@ -16,12 +16,12 @@ use crate::state::proposals::proposal_store;
 use crate::state::querier;
 use crate::state::seats::registry;
 
-pub(crate) fn group(deps: Deps, env: &Env) -> Result<GroupView, ContractError> {
-    let group = Group::load(deps.storage)?;
-    let totals = registry::totals(deps.storage)?;
-    let contract = stored_version(deps.storage)?;
-    let (charter_version, charter) = charter_in_force(deps.storage)?;
-    Ok(GroupView {
+pub(crate) fn group(deps: Deps, env: &Env) -> GroupView {
+    let group = Group::load(deps.storage);
+    let totals = registry::totals(deps.storage);
+    let contract = stored_version(deps.storage);
+    let (charter_version, charter) = charter_in_force(deps.storage);
+    GroupView {
         name: group.name,
         address: env.contract.address.to_string(),
         chain_id: env.block.chain_id.clone(),
@@ -32,11 +32,11 @@ pub(crate) fn group(deps: Deps, env: &Env) -> Result<GroupView, ContractError> {
         electorate: totals.all,
         group_electorate: totals.groups,
         core_seats: totals.core,
-        max_lead_time: agreed_periods(deps.storage)?.max_lead_time_below,
+        max_lead_time: agreed_periods(deps.storage).max_lead_time_below,
         lead_time: charter.spec().lead_time(),
-        proposals: proposal_store::last_id(deps.storage)?.0,
+        proposals: proposal_store::last_id(deps.storage).0,
         contract: format!("{} {}", contract.contract, contract.version),
-    })
+    }
 }
 
 /// Asks the chain whether the group is sealed. The record caches the answer only once the group first acts.
@@ -59,8 +59,8 @@ pub(crate) fn uplinks(
     deps: Deps,
     start_after: Option<&str>,
     limit: Option<u32>,
-) -> Result<Vec<UplinkView>, ContractError> {
-    let links = uplinks::list(deps.storage, start_after, limit)?;
+) -> Vec<UplinkView> {
+    let links = uplinks::list(deps.storage, start_after, limit);
     let view = |(group, uplink): (String, Uplink)| UplinkView {
         group,
         lead_time: uplink.lead_time,
@@ -70,14 +70,14 @@ pub(crate) fn uplinks(
         },
         since_height: uplink.since_height,
     };
-    Ok(links.into_iter().map(view).collect())
+    links.into_iter().map(view).collect()
 }
 
 pub(crate) fn subgroups(
     deps: Deps,
     start_after: Option<u32>,
     limit: Option<u32>,
-) -> Result<Vec<SubgroupView>, ContractError> {
+) -> Vec<SubgroupView> {
     let view = |(number, subgroup): (u32, Subgroup)| SubgroupView {
         number,
         group: subgroup.address,
@@ -86,6 +86,6 @@ pub(crate) fn subgroups(
         at: subgroup.at,
         height: subgroup.height,
     };
-    let page = subgroups::list(deps.storage, start_after, limit)?;
-    Ok(page.into_iter().map(view).collect())
+    let page = subgroups::list(deps.storage, start_after, limit);
+    page.into_iter().map(view).collect()
 }

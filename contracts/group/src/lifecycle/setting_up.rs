@@ -36,7 +36,7 @@ pub(crate) fn set_up_rules_and_first_offices(
     let mut response = Response::new();
     if let Some(rules) = msg.meetings {
         records::check_meeting_rules(&rules)?;
-        response = records::set_meeting_rules(storage, response, Some(rules))?;
+        response = records::set_meeting_rules(storage, response, Some(rules));
     }
     if let Some(rules) = msg.special_rules {
         response = rules_store::check_and_save_with_holdover(storage, env, response, &rules)?;

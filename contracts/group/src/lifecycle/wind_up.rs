@@ -29,7 +29,7 @@ pub fn wind_up_or_return_due_budget(
     let ended = check_ended_or_never_started(&deps, env)
         .and_then(|group| check_no_unfinished_proposal(deps.storage, env).map(|()| group));
     if ended.is_err()
-        && let Some(expired) = budgets::budget_due_back(deps.as_ref(), env)?
+        && let Some(expired) = budgets::budget_due_back(deps.as_ref(), env)
     {
         let returned = return_budget(&mut deps, env, Response::new(), expired.amount.amount)?;
         if !returned.events.is_empty() {
@@ -37,7 +37,7 @@ pub fn wind_up_or_return_due_budget(
         }
     }
     let group = ended?;
-    let (_, charter) = charter_in_force(deps.storage)?;
+    let (_, charter) = charter_in_force(deps.storage);
     // The default heir is the founder, which for a subgroup is the group that founded it.
     let heir = charter.spec().heir.clone();
     let heir = Claimant::Address(heir.unwrap_or_else(|| group.founder.into_string()));
@@ -70,8 +70,8 @@ fn denoms_or_default(
         .into());
     }
     if denoms.is_empty() {
-        let (_, charter) = charter_in_force(storage)?;
-        (denoms, _) = ledger::first_denoms(storage, charter.spec().denoms())?;
+        let (_, charter) = charter_in_force(storage);
+        (denoms, _) = ledger::first_denoms(storage, charter.spec().denoms());
     }
     denoms.sort_unstable();
     denoms.dedup();

@@ -14,7 +14,7 @@ pub(crate) fn admission_conditions_met_by(
     group: String,
 ) -> Result<AdmissionView, ContractError> {
     deps.api.addr_validate(&group)?;
-    let (_, charter) = charter_in_force(deps.storage)?;
+    let (_, charter) = charter_in_force(deps.storage);
     let required = charter.spec().admission.clone().unwrap_or_default();
     let trust_error = check_trusted(deps, env, &group).err();
     // An untrusted contract could answer anything, so don't query it.

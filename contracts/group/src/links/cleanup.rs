@@ -1,7 +1,7 @@
 //! Cleans up links. Anybody may retry an undelivered unlink message. Anybody may also end the links of a group that has
 //! ended, because that group can no longer decide to.
 
-use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage};
+use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage};
 use folkmoot_api::accounts::Exit;
 
 use crate::error::{ContractError, LinkError};
@@ -31,15 +31,15 @@ pub fn let_go_or_retry_unlinks(
 ) -> Result<Response, ContractError> {
     let group = deps.api.addr_validate(group)?;
     let mut sides = Vec::new();
-    for own_side in unlink::take_undelivered(deps.storage, group.as_str())? {
+    for own_side in unlink::take_undelivered(deps.storage, group.as_str()) {
         // Drop the unlink message if the groups have linked again.
-        if !has_link_or_offer(deps.storage, own_side, &group)? {
+        if !has_link_or_offer(deps.storage, own_side, &group) {
             sides.push(own_side);
         }
     }
     let retry_count = sides.len();
     let mut response = Response::new();
-    if has_ended(deps.storage, env)? {
+    if has_ended(deps.storage, env) {
         for own_side in [LinkSide::Below, LinkSide::Above, LinkSide::House] {
             if end_link(deps.storage, env, own_side, &group)? {
                 let group = group.as_str();
@@ -70,14 +70,14 @@ pub fn let_go_or_retry_unlinks(
 }
 
 /// Whether a link or an offer exists in which this group is `own_side`.
-fn has_link_or_offer(storage: &dyn Storage, own_side: LinkSide, group: &Addr) -> StdResult<bool> {
+fn has_link_or_offer(storage: &dyn Storage, own_side: LinkSide, group: &Addr) -> bool {
     let group = group.as_str();
-    Ok(match own_side {
-        LinkSide::Below => uplinks::load(storage, group)?.is_some(),
-        LinkSide::Above => find_seat(storage, group)?.is_some_and(|(_, seat)| seat.is_group()),
-        LinkSide::House => review_store::load_reviewed(storage, group)?.is_some(),
-        LinkSide::Reviewed => review_store::load_overseer(storage, group)?.is_some(),
-    })
+    match own_side {
+        LinkSide::Below => uplinks::load(storage, group).is_some(),
+        LinkSide::Above => find_seat(storage, group).is_some_and(|(_, seat)| seat.is_group()),
+        LinkSide::House => review_store::load_reviewed(storage, group).is_some(),
+        LinkSide::Reviewed => review_store::load_overseer(storage, group).is_some(),
+    }
 }
 
 /// Ends the link in which this group is `own_side`. Returns whether a link was ended.
@@ -87,7 +87,7 @@ fn end_link(
     own_side: LinkSide,
     group: &Addr,
 ) -> Result<bool, ContractError> {
-    if !has_link_or_offer(storage, own_side, group)? {
+    if !has_link_or_offer(storage, own_side, group) {
         return Ok(false);
     }
     match own_side {
@@ -104,8 +104,8 @@ fn end_link(
         LinkSide::House => review_store::remove_reviewed(storage, group.as_str()),
         LinkSide::Reviewed => review_store::remove_overseer(storage, group.as_str()),
         LinkSide::Above => {
-            let is_past_sunset = Group::load(storage)?.is_past_sunset(env);
-            match find_seat(storage, group.as_str())? {
+            let is_past_sunset = Group::load(storage).is_past_sunset(env);
+            match find_seat(storage, group.as_str()) {
                 // Until the sunset, a group that was offered a seat may still join and make decisions.
                 Some((id, seat)) if is_past_sunset || seat.has_joined() => {
                     membership::end_seat_and_release_holdings(storage, env, id, seat)?

@@ -19,17 +19,17 @@ pub(crate) fn offer_seat_to_group(
     lead_time: Seconds,
 ) -> Result<Response, ContractError> {
     check_trusted(deps.as_ref(), env, group)?;
-    let handshake = own_handshake(deps.as_ref(), LinkSide::Above, lead_time)?;
+    let handshake = own_handshake(deps.as_ref(), LinkSide::Above, lead_time);
     let awaited = Awaited::AdmitAnswer { seat };
     Ok(response.add_submessage(handshake_msg(group, handshake, &awaited)?))
 }
 
-pub(crate) fn own_handshake(deps: Deps, sender: LinkSide, period: Seconds) -> StdResult<Handshake> {
-    Ok(Handshake {
+pub(crate) fn own_handshake(deps: Deps, sender: LinkSide, period: Seconds) -> Handshake {
+    Handshake {
         sender,
         period,
-        members: registry::totals(deps.storage)?.core,
-    })
+        members: registry::totals(deps.storage).core,
+    }
 }
 
 pub(crate) fn handshake_msg(

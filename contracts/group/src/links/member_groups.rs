@@ -36,18 +36,18 @@ pub(crate) fn offer_to_join_parent(
     if group == env.contract.address {
         return Err(LinkError::Itself.into());
     }
-    if uplinks::load(deps.storage, group.as_str())?.is_some() {
+    if uplinks::load(deps.storage, group.as_str()).is_some() {
         return Err(LinkError::Exists {
             group: group.into(),
         }
         .into());
     }
     check_lead_time(lead_time)?;
-    let needed = charter_in_force(deps.storage)?.1.spec().lead_time();
+    let needed = charter_in_force(deps.storage).1.spec().lead_time();
     if lead_time < needed {
         return Err(LinkError::LeadTime { lead_time, needed }.into());
     }
-    if uplinks::all(deps.storage)?.len() >= MAX_UPLINKS {
+    if uplinks::all(deps.storage).len() >= MAX_UPLINKS {
         return Err(crate::error::SeatError::TooMany {
             limit: MAX_UPLINKS,
             what: "groups above",
@@ -60,7 +60,7 @@ pub(crate) fn offer_to_join_parent(
         since_height: None,
     };
     uplinks::save(deps.storage, &group, &offer);
-    let handshake = own_handshake(deps.as_ref(), LinkSide::Below, lead_time)?;
+    let handshake = own_handshake(deps.as_ref(), LinkSide::Below, lead_time);
     let awaited = Awaited::JoinAnswer {
         group: group.to_string(),
     };
@@ -90,7 +90,7 @@ pub fn link_on_handshake(
         return Ok(Response::new().set_data(binary(&HandshakeAnswer::Waiting {})));
     }
     let answer = HandshakeAnswer::Linked {
-        members: registry::totals(deps.storage)?.core,
+        members: registry::totals(deps.storage).core,
     };
     let group = info.sender.as_str();
     let mut response = Response::new()
@@ -109,7 +109,7 @@ fn accept_member_handshake(
     sender: &Addr,
     handshake: &Handshake,
 ) -> Result<bool, ContractError> {
-    let Some((seat_id, seat)) = find_seat(deps.storage, sender.as_str())? else {
+    let Some((seat_id, seat)) = find_seat(deps.storage, sender.as_str()) else {
         return Ok(false);
     };
     let Some(lead_time) = seat.lead_time() else {
@@ -134,7 +134,7 @@ fn accept_parent_handshake(
     sender: &Addr,
     handshake: &Handshake,
 ) -> Result<bool, ContractError> {
-    let Some(mut uplink) = uplinks::load(deps.storage, sender.as_str())? else {
+    let Some(mut uplink) = uplinks::load(deps.storage, sender.as_str()) else {
         return Ok(false);
     };
     if uplink.since_height.is_some() {
@@ -145,10 +145,10 @@ fn accept_parent_handshake(
     }
     check_same_period(sender, "lead time", handshake.period, uplink.lead_time)?;
     check_trusted(deps.as_ref(), env, sender.as_str())?;
-    charter_in_force(deps.storage)?
+    charter_in_force(deps.storage)
         .1
         .spec()
-        .fits(&agreed::agreed_periods(deps.storage)?)?;
+        .fits(&agreed::agreed_periods(deps.storage))?;
     uplink.since_height = Some(Height(env.block.height));
     uplinks::save(deps.storage, sender, &uplink);
     Ok(true)
@@ -161,10 +161,10 @@ fn activate_group_seat(
     id: SeatId,
     members: u64,
 ) -> Result<(), ContractError> {
-    charter_in_force(deps.storage)?
+    charter_in_force(deps.storage)
         .1
         .spec()
-        .fits(&agreed::agreed_periods(deps.storage)?)?;
+        .fits(&agreed::agreed_periods(deps.storage))?;
     venture::ensure_accounts_exist(deps.storage, env)?;
     let mut seat = active::load_active(deps.storage, id)?;
     seat.mark_linked(members);
@@ -183,16 +183,16 @@ pub(crate) fn on_join_answer(
         return Ok(Response::new());
     }
     let group = Addr::unchecked(group);
-    let Some(mut uplink) = uplinks::load(deps.storage, group.as_str())? else {
+    let Some(mut uplink) = uplinks::load(deps.storage, group.as_str()) else {
         return Err(LinkError::None {
             group: group.into(),
         }
         .into());
     };
-    charter_in_force(deps.storage)?
+    charter_in_force(deps.storage)
         .1
         .spec()
-        .fits(&agreed::agreed_periods(deps.storage)?)?;
+        .fits(&agreed::agreed_periods(deps.storage))?;
     uplink.since_height = Some(Height(env.block.height));
     uplinks::save(deps.storage, &group, &uplink);
     Ok(Response::new().add_event(Event::GroupsLinked {
@@ -231,11 +231,11 @@ pub fn unlink(
     sender: LinkSide,
 ) -> Result<Response, ContractError> {
     // Fail if this contract isn't a group, so that the sender doesn't treat the unlink message as delivered.
-    Group::load(deps.storage)?;
+    Group::load(deps.storage);
     let group = info.sender.as_str();
     let ended = Event::LinkEnded { group };
     match sender {
-        LinkSide::Above if uplinks::load(deps.storage, group)?.is_some() => {
+        LinkSide::Above if uplinks::load(deps.storage, group).is_some() => {
             uplinks::remove(deps.storage, &info.sender);
             Ok(Response::new().add_event(ended))
         }
@@ -243,7 +243,7 @@ pub fn unlink(
         LinkSide::House | LinkSide::Reviewed => {
             overseers::unlink_overseer_or_reviewed(deps, env, &info.sender, sender)
         }
-        LinkSide::Below => match find_seat(deps.storage, group)? {
+        LinkSide::Below => match find_seat(deps.storage, group) {
             Some((id, seat)) if seat.is_group() => {
                 membership::end_seat_and_release_holdings(deps.storage, env, id, seat)?;
                 let response = Response::new().add_event(ended).add_event(Event::SeatLeft {

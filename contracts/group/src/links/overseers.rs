@@ -1,6 +1,6 @@
 //! Creates and ends links with overseers. A review begins only when both groups agree, and only the overseer can end it.
 
-use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage};
+use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage};
 use folkmoot_rules::Seconds;
 
 use crate::client::GroupClient;
@@ -72,7 +72,7 @@ fn check_new_link(
         return Err(LinkError::OwnHouse.into());
     }
     check_response_time(response_time)?;
-    if load_link(deps.storage, other_side, &group)?.is_some() {
+    if load_link(deps.storage, other_side, &group).is_some() {
         return Err(LinkError::Exists {
             group: group.into(),
         }
@@ -89,12 +89,12 @@ pub(crate) fn check_room_for_link(
 ) -> Result<(), ContractError> {
     let (count, limit, what) = match other_side {
         LinkSide::House => (
-            review_store::all_overseers(storage)?.len(),
+            review_store::all_overseers(storage).len(),
             MAX_HOUSES,
             "houses",
         ),
         _ => (
-            review_store::all_reviewed(storage)?.len(),
+            review_store::all_reviewed(storage).len(),
             MAX_REVIEWED,
             "reviewed groups",
         ),
@@ -106,8 +106,8 @@ pub(crate) fn check_room_for_link(
 }
 
 fn check_charter_fits_agreed_periods(storage: &dyn Storage) -> Result<(), ContractError> {
-    let periods = agreed_periods(storage)?;
-    Ok(charter_in_force(storage)?.1.spec().fits(&periods)?)
+    let periods = agreed_periods(storage);
+    Ok(charter_in_force(storage).1.spec().fits(&periods)?)
 }
 
 /// Checks that the current charter fits a link in which the other group would be `other_side`. An offer is as binding as an
@@ -118,7 +118,7 @@ pub(crate) fn check_charter_fits_link(
     group: &str,
     response_time: Seconds,
 ) -> Result<(), ContractError> {
-    let mut periods = agreed_periods(storage)?;
+    let mut periods = agreed_periods(storage);
     match other_side {
         LinkSide::House => periods.houses.push((group.into(), response_time)),
         _ => {
@@ -126,7 +126,7 @@ pub(crate) fn check_charter_fits_link(
             periods.shortest_response = Some(shortest.min(response_time));
         }
     }
-    Ok(charter_in_force(storage)?.1.spec().fits(&periods)?)
+    Ok(charter_in_force(storage).1.spec().fits(&periods)?)
 }
 
 /// Sends the handshake for an offer to the other group.
@@ -141,7 +141,7 @@ fn send_offer(
         LinkSide::House => LinkSide::Reviewed,
         _ => LinkSide::House,
     };
-    let handshake = own_handshake(deps.as_ref(), own_side, response_time)?;
+    let handshake = own_handshake(deps.as_ref(), own_side, response_time);
     let awaited = Awaited::HouseAnswer {
         group: group.to_string(),
         side: other_side,
@@ -150,16 +150,10 @@ fn send_offer(
 }
 
 /// Loads the link or offer in which the other group is `other_side`.
-fn load_link(
-    storage: &dyn Storage,
-    other_side: LinkSide,
-    group: &Addr,
-) -> StdResult<Option<OverseerLink>> {
+fn load_link(storage: &dyn Storage, other_side: LinkSide, group: &Addr) -> Option<OverseerLink> {
     match other_side {
         LinkSide::House => review_store::load_overseer(storage, group.as_str()),
-        _ => {
-            Ok(review_store::load_reviewed(storage, group.as_str())?.map(|reviewed| reviewed.link))
-        }
+        _ => review_store::load_reviewed(storage, group.as_str()).map(|reviewed| reviewed.link),
     }
 }
 
@@ -191,7 +185,7 @@ pub(crate) fn accept_handshake(
     sender: &Addr,
     handshake: &Handshake,
 ) -> Result<bool, ContractError> {
-    let Some(link) = load_link(deps.storage, handshake.sender, sender)? else {
+    let Some(link) = load_link(deps.storage, handshake.sender, sender) else {
         return Ok(false);
     };
     if link.since_height.is_some() {
@@ -223,7 +217,7 @@ pub(crate) fn on_offer_answer(
         return Ok(Response::new());
     }
     let address = Addr::unchecked(group);
-    let Some(link) = load_link(deps.storage, other_side, &address)? else {
+    let Some(link) = load_link(deps.storage, other_side, &address) else {
         return Err(LinkError::None {
             group: group.into(),
         }
@@ -241,7 +235,7 @@ pub(crate) fn withdraw_offer_or_request_release(
     group: &str,
 ) -> Result<Response, ContractError> {
     let group = deps.api.addr_validate(group)?;
-    let Some(link) = review_store::load_overseer(deps.storage, group.as_str())? else {
+    let Some(link) = review_store::load_overseer(deps.storage, group.as_str()) else {
         return Ok(response);
     };
     review_store::remove_overseer(deps.storage, group.as_str());
@@ -265,7 +259,7 @@ pub(crate) fn end_review_link(
     group: &str,
 ) -> Result<Response, ContractError> {
     let group = deps.api.addr_validate(group)?;
-    if review_store::load_reviewed(deps.storage, group.as_str())?.is_none() {
+    if review_store::load_reviewed(deps.storage, group.as_str()).is_none() {
         return Ok(response);
     }
     review_store::remove_reviewed(deps.storage, group.as_str());
@@ -283,14 +277,14 @@ pub(crate) fn unlink_overseer_or_reviewed(
     sender: &Addr,
     other_side: LinkSide,
 ) -> Result<Response, ContractError> {
-    let Some(link) = load_link(deps.storage, other_side, sender)? else {
+    let Some(link) = load_link(deps.storage, other_side, sender) else {
         return Ok(Response::new());
     };
     match other_side {
         LinkSide::House => review_store::remove_overseer(deps.storage, sender.as_str()),
         _ => {
-            let seats = registry::totals(deps.storage)?.all.seats;
-            let decides = seats > 0 && !Group::load(deps.storage)?.is_past_sunset(env);
+            let seats = registry::totals(deps.storage).all.seats;
+            let decides = seats > 0 && !Group::load(deps.storage).is_past_sunset(env);
             if link.since_height.is_some() && decides {
                 return Err(HouseError::StillSits { seats }.into());
             }

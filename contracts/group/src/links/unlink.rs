@@ -13,24 +13,19 @@ use crate::state::table::Table;
 const UNDELIVERED: Table<&str, Vec<LinkSide>> = Table::new("F");
 
 /// Records an undelivered unlink message for the link in which this group was `own_side`.
-pub(crate) fn save_undelivered(
-    storage: &mut dyn Storage,
-    group: &str,
-    own_side: LinkSide,
-) -> StdResult<()> {
-    let mut sides = UNDELIVERED.may_load(storage, group)?.unwrap_or_default();
+pub(crate) fn save_undelivered(storage: &mut dyn Storage, group: &str, own_side: LinkSide) {
+    let mut sides = UNDELIVERED.may_load(storage, group).unwrap_or_default();
     if !sides.contains(&own_side) {
         sides.push(own_side);
     }
     UNDELIVERED.save(storage, group, &sides);
-    Ok(())
 }
 
 /// Removes and returns the undelivered unlink messages to a group.
-pub(crate) fn take_undelivered(storage: &mut dyn Storage, group: &str) -> StdResult<Vec<LinkSide>> {
-    let sides = UNDELIVERED.may_load(storage, group)?.unwrap_or_default();
+pub(crate) fn take_undelivered(storage: &mut dyn Storage, group: &str) -> Vec<LinkSide> {
+    let sides = UNDELIVERED.may_load(storage, group).unwrap_or_default();
     UNDELIVERED.remove(storage, group);
-    Ok(sides)
+    sides
 }
 
 /// Builds the message that ends the link in which this group was `sender`. If it fails, the link still ends here, and
@@ -47,17 +42,13 @@ pub(crate) fn unlink_msg(group: &str, sender: LinkSide) -> StdResult<SubMsg> {
 }
 
 /// Reply: stores an unlink message that the other group did not accept, so that it can be retried.
-pub(crate) fn on_unlink_failed(
-    deps: DepsMut,
-    group: &str,
-    own_side: LinkSide,
-) -> Result<Response, ContractError> {
-    save_undelivered(deps.storage, group, own_side)?;
-    Ok(Response::new().add_event(Event::AttentionNeeded {
+pub(crate) fn on_unlink_failed(deps: DepsMut, group: &str, own_side: LinkSide) -> Response {
+    save_undelivered(deps.storage, group, own_side);
+    Response::new().add_event(Event::AttentionNeeded {
         what: Attention::FarewellFailed,
         subject: About::Neighbour,
         reason: group,
-    }))
+    })
 }
 
 /// Action: gives up the seat in a parent group, or withdraws the offer to join. Does nothing if the parent ended the
@@ -68,7 +59,7 @@ pub(crate) fn leave_parent(
     group: &str,
 ) -> Result<Response, ContractError> {
     let group = deps.api.addr_validate(group)?;
-    if uplinks::load(deps.storage, group.as_str())?.is_none() {
+    if uplinks::load(deps.storage, group.as_str()).is_none() {
         return Ok(response);
     }
     uplinks::remove(deps.storage, &group);

@@ -35,7 +35,7 @@ pub fn raise_concern_and_maybe_extend(
     let mut request = require_request(deps.storage, group, proposal)?;
     check_window_open(&request, env, group, proposal)?;
     check_concern_text(&text)?;
-    let before = review_store::load_concern(deps.storage, group, proposal, seat)?;
+    let before = review_store::load_concern(deps.storage, group, proposal, seat);
     match before {
         Some(before) if !before.withdrawn => {
             return Err(HouseError::AlreadyRaised { seat, proposal }.into());
@@ -81,14 +81,14 @@ fn extend_window_if_enough_concerns(
     group: &str,
     request: &mut ReviewRequest,
 ) -> Result<bool, ContractError> {
-    let charter_count = charter_in_force(deps.storage)?.1.spec().concerns_to_extend;
+    let charter_count = charter_in_force(deps.storage).1.spec().concerns_to_extend;
     // If the charter asks for more concerns than there are seats, one from every seat is enough.
-    let needed = charter_count.min(registry::totals(deps.storage)?.all.seats);
+    let needed = charter_count.min(registry::totals(deps.storage).all.seats);
     let is_optimistic = request.mode == ReviewMode::Optimistic;
     if !is_optimistic || request.extended || request.open < needed {
         return Ok(false);
     }
-    let Some(reviewed) = review_store::load_agreed_reviewed(deps.storage, group)? else {
+    let Some(reviewed) = review_store::load_agreed_reviewed(deps.storage, group) else {
         return Err(LinkError::None {
             group: group.into(),
         }
@@ -113,7 +113,7 @@ pub fn withdraw(
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
     let mut request = require_request(deps.storage, group, proposal)?;
-    let stored = review_store::load_concern(deps.storage, group, proposal, seat)?;
+    let stored = review_store::load_concern(deps.storage, group, proposal, seat);
     let Some(mut concern) = stored.filter(|concern| !concern.withdrawn) else {
         return Err(HouseError::NoConcern { seat, proposal }.into());
     };
@@ -137,7 +137,7 @@ pub(crate) fn send_answer(
     seat: SeatId,
     text: String,
 ) -> Result<Response, ContractError> {
-    if review_store::load_agreed_overseer(deps.storage, house)?.is_none() {
+    if review_store::load_agreed_overseer(deps.storage, house).is_none() {
         // The overseer has stopped reviewing this group, so its concerns no longer need an answer.
         return Ok(response);
     }
@@ -162,14 +162,14 @@ pub fn take_answer(
     text: String,
 ) -> Result<Response, ContractError> {
     let group = info.sender.as_str();
-    if review_store::load_agreed_reviewed(deps.storage, group)?.is_none() {
+    if review_store::load_agreed_reviewed(deps.storage, group).is_none() {
         return Err(LinkError::None {
             group: group.into(),
         }
         .into());
     }
     check_concern_text(&text)?;
-    let Some(mut concern) = review_store::load_concern(deps.storage, group, proposal, seat)? else {
+    let Some(mut concern) = review_store::load_concern(deps.storage, group, proposal, seat) else {
         return Err(HouseError::NoConcern { seat, proposal }.into());
     };
     concern.answer = Some(text);

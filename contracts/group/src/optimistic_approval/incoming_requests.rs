@@ -32,19 +32,19 @@ pub fn take_notice_or_refuse_review(
     spec: NoticeSpec,
 ) -> Result<Response, ContractError> {
     let group = info.sender.as_str();
-    let Some(mut reviewed) = review_store::load_agreed_reviewed(deps.storage, group)? else {
+    let Some(mut reviewed) = review_store::load_agreed_reviewed(deps.storage, group) else {
         return Err(LinkError::None {
             group: group.into(),
         }
         .into());
     };
-    if review_store::load_request(deps.storage, group, spec.proposal)?.is_some() {
+    if review_store::load_request(deps.storage, group, spec.proposal).is_some() {
         return Ok(with_answer(Response::new(), NoticeAnswer::Taken {}));
     }
     let now = block_moment(env);
     check_title(&spec.title)?;
     let content_hash = ContentHash::parse(&spec.content_hash)?;
-    reviewed.prune_expired(deps.storage, group, now)?;
+    reviewed.prune_expired(deps.storage, group, now);
     if let Some(why) = reason_to_refuse(&reviewed, &spec, &content_hash.bytes(), now) {
         return Ok(with_answer(Response::new(), NoticeAnswer::Refused { why }));
     }
@@ -103,13 +103,13 @@ pub fn drop_notice(
     proposal: ProposalId,
 ) -> Result<Response, ContractError> {
     let group = info.sender.as_str();
-    if review_store::load_agreed_reviewed(deps.storage, group)?.is_none() {
+    if review_store::load_agreed_reviewed(deps.storage, group).is_none() {
         return Err(LinkError::None {
             group: group.into(),
         }
         .into());
     }
-    if let Some(mut request) = review_store::load_request(deps.storage, group, proposal)? {
+    if let Some(mut request) = review_store::load_request(deps.storage, group, proposal) {
         request.closed = true;
         review_store::save_request(deps.storage, group, proposal, &request);
     }
@@ -172,7 +172,7 @@ pub(crate) fn require_request(
     group: &str,
     proposal: ProposalId,
 ) -> Result<ReviewRequest, ContractError> {
-    let request = review_store::load_request(storage, group, proposal)?;
+    let request = review_store::load_request(storage, group, proposal);
     request.ok_or_else(|| {
         HouseError::NoNotice {
             group: group.into(),

@@ -103,7 +103,7 @@ pub fn refer_or_notify_overseer(
         return Err(not_referred_error(id, assessment.status).into());
     };
     let house = stage.refer.house.as_str();
-    if review_store::load_agreed_overseer(deps.storage, house)?.is_none() {
+    if review_store::load_agreed_overseer(deps.storage, house).is_none() {
         let at = env.block.time.seconds();
         // An overseer on another site may have stopped the decision with a message that never arrived.
         let (result, answer) = match stage.review.facts.held_until {
@@ -193,7 +193,7 @@ fn review_request_msg(
         storage,
         &refer.house,
         &proposal.content_hash().bytes(),
-    )?
+    )
     .is_some_and(|missed| missed.count >= SILENCES);
     review.facts.asleep = has_missed_too_many && review.mode == ReviewMode::Ratify;
     let now = env.block.time.seconds();
@@ -276,7 +276,7 @@ pub(crate) fn on_request_reply(
             let unanswered = unanswered_response(id, house);
             let now = block_moment(env);
             let storage = deps.storage;
-            if !review_store::record_miss_and_report_if_repeat(storage, id, review, now.height)? {
+            if !review_store::record_miss_and_report_if_repeat(storage, id, review, now.height) {
                 return Ok(unanswered);
             }
             let is_optimistic = asleep || stage.refer.mode == ReviewMode::Optimistic;
@@ -286,7 +286,7 @@ pub(crate) fn on_request_reply(
             }
             if !is_optimistic {
                 let refer = &stage.refer;
-                count_missed_ratification(storage, refer, id, &content_hash, now.at, now.at)?;
+                count_missed_ratification(storage, refer, id, &content_hash, now.at, now.at);
             }
             proposal_store::save_state(storage, id, &proposal);
             Ok(unanswered)
@@ -327,19 +327,19 @@ pub(super) fn count_missed_ratification(
     content_hash: &[u8],
     asked_at: u64,
     now: u64,
-) -> Result<(), ContractError> {
+) {
     if *mode == ReviewMode::Escalate {
-        return Ok(());
+        return;
     }
     let Some(OverseerLink { response_time, .. }) =
-        review_store::load_agreed_overseer(storage, house)?
+        review_store::load_agreed_overseer(storage, house)
     else {
-        return Ok(());
+        return;
     };
-    let before = review_store::load_missed_ratifications(storage, house, content_hash)?;
+    let before = review_store::load_missed_ratifications(storage, house, content_hash);
     let count = match before {
-        Some(before) if before.last == id => return Ok(()),
-        Some(before) if asked_at < response_time.after(before.last_at) => return Ok(()),
+        Some(before) if before.last == id => return,
+        Some(before) if asked_at < response_time.after(before.last_at) => return,
         Some(before) => before.count.saturating_add(1),
         None => 1,
     };
@@ -349,5 +349,4 @@ pub(super) fn count_missed_ratification(
         last: id,
     };
     review_store::save_missed_ratifications(storage, house, content_hash, missed);
-    Ok(())
 }

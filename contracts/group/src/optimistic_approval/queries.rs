@@ -1,30 +1,30 @@
 //! Queries for overseers, reviewed groups, review requests and concerns.
 
-use cosmwasm_std::{Deps, Env, StdResult};
+use cosmwasm_std::{Deps, Env};
 
 use crate::msg::{ConcernView, HouseView, LinkState, NoticeView, ProposalId, SeatId};
 use crate::state::optimistic_approval::review_store;
 use crate::state::optimistic_approval::review_store::{OverseerLink, ReviewRequest};
 use crate::state::proposals::status::block_moment;
 
-pub(crate) fn houses(deps: Deps) -> StdResult<Vec<HouseView>> {
-    let links = review_store::all_overseers(deps.storage)?;
-    Ok(links
+pub(crate) fn houses(deps: Deps) -> Vec<HouseView> {
+    let links = review_store::all_overseers(deps.storage);
+    links
         .into_iter()
         .map(|(group, link)| review_link_view(group, link))
-        .collect())
+        .collect()
 }
 
 pub(crate) fn reviewed(
     deps: Deps,
     start_after: Option<&str>,
     limit: Option<u32>,
-) -> StdResult<Vec<HouseView>> {
-    let page = review_store::list_reviewed(deps.storage, start_after, limit)?;
+) -> Vec<HouseView> {
+    let page = review_store::list_reviewed(deps.storage, start_after, limit);
     let views = page
         .into_iter()
         .map(|(group, record)| review_link_view(group, record.link));
-    Ok(views.collect())
+    views.collect()
 }
 
 fn review_link_view(group: String, link: OverseerLink) -> HouseView {
@@ -44,9 +44,9 @@ pub(crate) fn notice(
     env: &Env,
     group: &str,
     proposal: ProposalId,
-) -> StdResult<Option<NoticeView>> {
-    let stored = review_store::load_request(deps.storage, group, proposal)?;
-    Ok(stored.map(|request| notice_view(env, group, proposal, request)))
+) -> Option<NoticeView> {
+    let stored = review_store::load_request(deps.storage, group, proposal);
+    stored.map(|request| notice_view(env, group, proposal, request))
 }
 
 pub(crate) fn notices(
@@ -55,10 +55,10 @@ pub(crate) fn notices(
     group: &str,
     start_after: Option<ProposalId>,
     limit: Option<u32>,
-) -> StdResult<Vec<NoticeView>> {
-    let page = review_store::list_requests(deps.storage, group, start_after, limit)?;
+) -> Vec<NoticeView> {
+    let page = review_store::list_requests(deps.storage, group, start_after, limit);
     let view = |(proposal, request)| notice_view(env, group, proposal, request);
-    Ok(page.into_iter().map(view).collect())
+    page.into_iter().map(view).collect()
 }
 
 fn notice_view(env: &Env, group: &str, proposal: ProposalId, request: ReviewRequest) -> NoticeView {
@@ -87,8 +87,8 @@ pub(crate) fn concerns(
     proposal: ProposalId,
     start_after: Option<SeatId>,
     limit: Option<u32>,
-) -> StdResult<Vec<ConcernView>> {
-    let page = review_store::list_concerns(deps.storage, group, proposal, start_after, limit)?;
+) -> Vec<ConcernView> {
+    let page = review_store::list_concerns(deps.storage, group, proposal, start_after, limit);
     let view = |(seat, concern): (SeatId, review_store::Concern)| ConcernView {
         seat,
         text: concern.text,
@@ -96,5 +96,5 @@ pub(crate) fn concerns(
         answer: concern.answer,
         withdrawn: concern.withdrawn,
     };
-    Ok(page.into_iter().map(view).collect())
+    page.into_iter().map(view).collect()
 }

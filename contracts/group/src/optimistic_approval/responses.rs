@@ -28,7 +28,7 @@ pub fn hear_house_and_update_review(
     says: HouseSays,
 ) -> Result<Response, ContractError> {
     let house = info.sender.as_str();
-    let Some(link) = review_store::load_agreed_overseer(deps.storage, house)? else {
+    let Some(link) = review_store::load_agreed_overseer(deps.storage, house) else {
         return Err(LinkError::None {
             group: house.into(),
         }
@@ -48,7 +48,9 @@ pub fn hear_house_and_update_review(
             // Nobody votes on a rescinded decision, so this doesn't count as silence.
             return Ok(with_verdict(Response::new(), Verdict::Superseded));
         }
-        return record_ratification_or_silence(deps, env, id, proposal, &stage, signal);
+        return Ok(record_ratification_or_silence(
+            deps, env, id, proposal, &stage, signal,
+        ));
     }
     if !accepts_response(&stage, env, says) {
         return match says {
@@ -105,12 +107,12 @@ fn record_ratification_or_silence(
     mut proposal: Proposal,
     stage: &ReviewStage,
     signal: Signal,
-) -> Result<Response, ContractError> {
+) -> Response {
     let facts = stage.review.facts;
     let house = stage.refer.house.as_str();
     let is_waited_for = !stage.review.by_notice() && facts.word.is_none();
     let Some(asked) = facts.asked.filter(|_| is_waited_for) else {
-        return Ok(with_verdict(Response::new(), Verdict::Moot));
+        return with_verdict(Response::new(), Verdict::Moot);
     };
     let now = env.block.time.seconds();
     let result = match signal {
@@ -127,19 +129,19 @@ fn record_ratification_or_silence(
             content_hash.as_slice(),
             asked.at,
             now,
-        )?;
+        );
     } else {
         review_store::clear_missed_ratifications(deps.storage, house, &content_hash);
     }
     if !stage.is_current {
-        return Ok(with_verdict(Response::new(), Verdict::Superseded));
+        return with_verdict(Response::new(), Verdict::Superseded);
     }
     proposal.record_review_result(stage.index, result, Height(env.block.height));
     proposal_store::save_state(deps.storage, id, &proposal);
-    Ok(with_verdict(
+    with_verdict(
         house_spoke_response(id, house, signal.as_str()),
         Verdict::Counted,
-    ))
+    )
 }
 
 fn house_spoke_response(proposal: ProposalId, house: &str, says: &str) -> Response {

@@ -18,11 +18,11 @@ use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::assess;
 
 /// Whether one of this group's proposals is a veto.
-pub(crate) fn is_veto(storage: &dyn Storage, id: ProposalId) -> Result<bool, ContractError> {
-    Ok(matches!(
-        proposal_store::actions(storage, id)?.as_slice(),
+pub(crate) fn is_veto(storage: &dyn Storage, id: ProposalId) -> bool {
+    matches!(
+        proposal_store::actions(storage, id).as_slice(),
         [Action::Veto { .. }]
-    ))
+    )
 }
 
 /// Whether any of the actions is a veto.
@@ -86,7 +86,7 @@ fn is_unfinished(storage: &dyn Storage, env: &Env, id: ProposalId) -> Result<boo
 }
 
 fn check_reviews_group(storage: &dyn Storage, group: &str) -> Result<(), ContractError> {
-    if review_store::load_agreed_reviewed(storage, group)?.is_some() {
+    if review_store::load_agreed_reviewed(storage, group).is_some() {
         return Ok(());
     }
     Err(LinkError::None {
@@ -114,7 +114,7 @@ pub(crate) fn send_veto_and_bar_content(
     proposal: ProposalId,
     ground: Ground,
 ) -> Result<Response, ContractError> {
-    let Some(mut reviewed) = review_store::load_agreed_reviewed(deps.storage, group)? else {
+    let Some(mut reviewed) = review_store::load_agreed_reviewed(deps.storage, group) else {
         return Err(LinkError::None {
             group: group.into(),
         }
@@ -151,7 +151,7 @@ pub fn report_failed_veto(
     id: ProposalId,
 ) -> Result<Response, ContractError> {
     let veto = proposal_store::load(deps.storage, id)?;
-    let actions = proposal_store::actions(deps.storage, id)?;
+    let actions = proposal_store::actions(deps.storage, id);
     let [
         Action::Veto {
             group, proposal, ..

@@ -1,6 +1,6 @@
 //! Cancels signed orders. A submitted order is public, so anybody could otherwise submit it again until it expires.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 
 use crate::error::ContractError;
 use crate::events::Event;
@@ -27,7 +27,7 @@ pub fn cancel_order(
         number,
     };
     replay::check_unused_and_unexpired(deps.storage, env.block.time.seconds(), order)?;
-    Ok(cancel_if_unused(deps.storage, env, Response::new(), order)?)
+    Ok(cancel_if_unused(deps.storage, env, Response::new(), order))
 }
 
 /// Reply: cancels a payment order that has failed, because its signer will probably sign another. `index` is its position
@@ -38,14 +38,14 @@ pub(crate) fn on_payment_order_failed(
     index: u32,
     order: OrderId,
     reason: &str,
-) -> Result<Response, ContractError> {
-    let response = cancel_if_unused(deps.storage, env, Response::new(), order)?;
-    Ok(response.add_event(Event::OrderRefused {
+) -> Response {
+    let response = cancel_if_unused(deps.storage, env, Response::new(), order);
+    response.add_event(Event::OrderRefused {
         index,
         seat: order.seat,
         number: order.number,
         reason,
-    }))
+    })
 }
 
 /// Cancels an order whose signatures are valid, unless a copy of it has been executed.
@@ -54,12 +54,12 @@ pub(crate) fn cancel_if_unused(
     env: &Env,
     response: Response,
     order: OrderId,
-) -> StdResult<Response> {
+) -> Response {
     let now = env.block.time.seconds();
     let OrderId { seat, number, .. } = order;
     if replay::check_unused_and_unexpired(storage, now, order).is_err() {
-        return Ok(response);
+        return response;
     }
-    replay::mark_cancelled(storage, now, order)?;
-    Ok(response.add_event(Event::OrderCancelled { seat, number }))
+    replay::mark_cancelled(storage, now, order);
+    response.add_event(Event::OrderCancelled { seat, number })
 }

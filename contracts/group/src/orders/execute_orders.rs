@@ -54,7 +54,7 @@ pub fn execute_batch(
         }
         .into());
     }
-    execute_batch_from_index(deps, env, 0, orders, dispatch)
+    Ok(execute_batch_from_index(deps, env, 0, orders, dispatch))
 }
 
 /// Message from the contract itself: retries an order that failed its checks while earlier orders in the batch were
@@ -69,7 +69,7 @@ pub fn retry_order(
     index: u32,
     order: Order,
     dispatch: Dispatch,
-) -> Result<Response, ContractError> {
+) -> Response {
     execute_batch_from_index(deps, env, index, vec![order], dispatch)
 }
 
@@ -79,8 +79,8 @@ fn execute_batch_from_index(
     first: u32,
     orders: Vec<Order>,
     dispatch: Dispatch,
-) -> Result<Response, ContractError> {
-    let group = Group::load(deps.storage)?;
+) -> Response {
+    let group = Group::load(deps.storage);
     let (mut response, mut outbox) = (Response::new(), Outbox::default());
     for (index, order) in (first..).zip(orders) {
         let (seat, expires, number) = (order.seat, order.expires, order.number);
@@ -112,7 +112,7 @@ fn execute_batch_from_index(
                         expires,
                         number,
                     };
-                    response = cancel_if_unused(deps.storage, env, response, order_id)?;
+                    response = cancel_if_unused(deps.storage, env, response, order_id);
                 }
                 result
             }
@@ -139,7 +139,7 @@ fn execute_batch_from_index(
         };
     }
     outbox.add_ballot_box_call_if_queued(&mut response);
-    Ok(response)
+    response
 }
 
 const fn id_of(order: &Order) -> OrderId {
@@ -263,7 +263,7 @@ fn run_action_and_mark_used(
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
     let OrderId { seat, number, .. } = order_id;
-    replay::mark_used(deps.storage, env.block.time.seconds(), order_id)?;
+    replay::mark_used(deps.storage, env.block.time.seconds(), order_id);
     // The submitter controls the order of the signatures, so a wallet that signs its own removal counts as the sender
     // wherever its signature appears.
     let sender = match act.base() {

@@ -1,11 +1,12 @@
 //! Replay protection: remembers executed and cancelled orders until they expire, so that each runs at most once.
 
-use cosmwasm_std::{Order, StdResult, Storage};
+use cosmwasm_std::{Order, Storage};
 use cw_storage_plus::{Bound, Map};
 
 use crate::error::OrderError;
 use crate::limits::MAX_PERIOD_SECONDS;
 use crate::msg::SeatId;
+use crate::state::abort::OrAbort;
 
 /// Identifies a signed order.
 #[derive(Clone, Copy)]
@@ -53,7 +54,7 @@ pub(crate) fn check_unused_and_unexpired(
 }
 
 /// Marks an order as used, and removes some of the seat's expired orders.
-pub(crate) fn mark_used(storage: &mut dyn Storage, now: u64, order: OrderId) -> StdResult<()> {
+pub(crate) fn mark_used(storage: &mut dyn Storage, now: u64, order: OrderId) {
     prune_and_insert(&USED, storage, now, order)
 }
 
@@ -65,16 +66,13 @@ pub(crate) fn mark_used_until_box_answers(
         expires,
         number,
     }: OrderId,
-) -> StdResult<()> {
+) {
     USED.save(storage, (seat.0, expires, number), &())
+        .or_abort()
 }
 
 /// Keeps a seat's reserved order, and removes some of its expired orders.
-pub(crate) fn prune_after_box_accepts(
-    storage: &mut dyn Storage,
-    now: u64,
-    seat: SeatId,
-) -> StdResult<()> {
+pub(crate) fn prune_after_box_accepts(storage: &mut dyn Storage, now: u64, seat: SeatId) {
     prune_expired(&USED, storage, now, seat)
 }
 
@@ -91,8 +89,8 @@ pub(crate) fn mark_unused(
 }
 
 /// Marks an order as cancelled, so that it can never be executed.
-pub(crate) fn mark_cancelled(storage: &mut dyn Storage, now: u64, order: OrderId) -> StdResult<()> {
-    prune_and_insert(&USED, storage, now, order)?;
+pub(crate) fn mark_cancelled(storage: &mut dyn Storage, now: u64, order: OrderId) {
+    prune_and_insert(&USED, storage, now, order);
     prune_and_insert(&CANCELLED, storage, now, order)
 }
 
@@ -105,9 +103,11 @@ fn prune_and_insert(
         expires,
         number,
     }: OrderId,
-) -> StdResult<()> {
-    prune_expired(orders, storage, now, seat)?;
-    orders.save(storage, (seat.0, expires, number), &())
+) {
+    prune_expired(orders, storage, now, seat);
+    orders
+        .save(storage, (seat.0, expires, number), &())
+        .or_abort();
 }
 
 fn prune_expired(
@@ -115,15 +115,15 @@ fn prune_expired(
     storage: &mut dyn Storage,
     now: u64,
     seat: SeatId,
-) -> StdResult<()> {
+) {
     let end = Some(Bound::exclusive((now.saturating_add(1), 0)));
     let expired: Vec<(u64, u64)> = orders
         .sub_prefix(seat.0)
         .keys(storage, None, end, Order::Ascending)
         .take(FORGOTTEN_AT_ONCE)
-        .collect::<StdResult<_>>()?;
+        .map(OrAbort::or_abort)
+        .collect();
     for (expires, number) in expired {
         orders.remove(storage, (seat.0, expires, number));
     }
-    Ok(())
 }

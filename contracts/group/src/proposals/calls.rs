@@ -38,7 +38,7 @@ pub(crate) fn call_contract(
     funds: Vec<Coin>,
 ) -> Result<Response, ContractError> {
     let contract = deps.api.addr_validate(contract)?;
-    if let Some(why) = forbidden_call_reason(deps.as_ref(), env, contract.as_str(), &msg)? {
+    if let Some(why) = forbidden_call_reason(deps.as_ref(), env, contract.as_str(), &msg) {
         return Err(ActionError::CallTarget {
             contract: contract.into(),
             why,

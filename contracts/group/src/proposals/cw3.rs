@@ -28,9 +28,9 @@ use crate::wallet::{compact, written};
 const BILLIONTH: u128 = 1_000_000_000;
 
 pub(crate) fn threshold(deps: Deps) -> Result<ThresholdResponse, ContractError> {
-    let (_, charter) = charter_in_force(deps.storage)?;
+    let (_, charter) = charter_in_force(deps.storage);
     let (last, round) = charter.last_procedure()?;
-    let electorate = registry::totals(deps.storage)?.electorate(&last.electorate);
+    let electorate = registry::totals(deps.storage).electorate(&last.electorate);
     Ok(to_cw3_threshold(&round.rule, electorate))
 }
 
@@ -115,7 +115,7 @@ pub(crate) fn proposals(
     limit: Option<u32>,
     newest_first: bool,
 ) -> Result<ProposalListResponse, ContractError> {
-    let proposals = proposal_store::list(deps.storage, start, limit, newest_first)?
+    let proposals = proposal_store::list(deps.storage, start, limit, newest_first)
         .into_iter()
         .map(|(id, proposal)| to_cw3_proposal(deps, env, id, proposal))
         .collect::<Result<_, _>>()?;
@@ -132,11 +132,11 @@ fn to_cw3_proposal(
     let is_rolled_up = proposal.progress.roll_up.is_some();
     let (description, proposer) = match &proposal.origin {
         StoredOrigin::Own { seat, .. } => (
-            description_of(proposal_store::text(deps.storage, id)?),
+            description_of(proposal_store::text(deps.storage, id)),
             registry::load(deps.storage, *seat)?.address().into(),
         ),
         StoredOrigin::Outside { by, .. } => (
-            description_of(proposal_store::text(deps.storage, id)?),
+            description_of(proposal_store::text(deps.storage, id)),
             written(by, deps.api)?,
         ),
         StoredOrigin::Mirror {
@@ -153,7 +153,7 @@ fn to_cw3_proposal(
         id,
         title: proposal.title,
         description,
-        msgs: to_cw3_messages(env, id, proposal_store::actions(deps.storage, id)?),
+        msgs: to_cw3_messages(env, id, proposal_store::actions(deps.storage, id)),
         status: to_cw3_status(&assessment, is_rolled_up),
         expires: Expiration::AtTime(Timestamp::from_seconds(assessment.ends)),
         threshold: to_cw3_threshold(&assessment.rule, proposal.electorate),
@@ -238,9 +238,9 @@ const fn to_cw3_status(assessment: &Assessment, is_rolled_up: bool) -> Status {
 pub(crate) fn vote(deps: Deps, id: ProposalId, voter: &str) -> Result<VoteResponse, ContractError> {
     let method = counting_method(deps, id)?;
     let key = voter.to_ascii_lowercase();
-    let cast = match find_seat(deps.storage, &key)? {
+    let cast = match find_seat(deps.storage, &key) {
         Some((seat, _)) => {
-            proposal_store::ballot(deps.storage, id, seat)?.map(|ballot| (seat, ballot))
+            proposal_store::ballot(deps.storage, id, seat).map(|ballot| (seat, ballot))
         }
         None => find_ballot_cast_by(deps, id, &key)?,
     };
@@ -263,7 +263,7 @@ pub(crate) fn votes(
     let votes = collect_filtered_page(
         cursor,
         page_size(limit),
-        |cursor| Ok(proposal_store::ballots(deps.storage, id, cursor, None)?),
+        |cursor| Ok(proposal_store::ballots(deps.storage, id, cursor, None)),
         |_, ballot| Ok(to_cw3_vote(deps.api, id, method, ballot)),
     )?;
     Ok(VoteListResponse { votes })
@@ -272,9 +272,9 @@ pub(crate) fn votes(
 /// Finds the seat at which the previous page ended. An unknown voter is an error, because the list would otherwise
 /// restart.
 fn seat_of_page_cursor(deps: Deps, id: ProposalId, voter: &str) -> Result<SeatId, ContractError> {
-    let holds = find_seat(deps.storage, voter)?.map(|(seat, _)| seat);
+    let holds = find_seat(deps.storage, voter).map(|(seat, _)| seat);
     if let Some(seat) = holds
-        && proposal_store::ballot(deps.storage, id, seat)?
+        && proposal_store::ballot(deps.storage, id, seat)
             .is_some_and(|ballot| was_cast_by(&ballot, voter))
     {
         return Ok(seat);
@@ -292,7 +292,7 @@ fn find_ballot_cast_by(
     let matching = collect_filtered_page(
         None,
         1,
-        |cursor| Ok(proposal_store::ballots(deps.storage, id, cursor, None)?),
+        |cursor| Ok(proposal_store::ballots(deps.storage, id, cursor, None)),
         |seat, ballot| Ok(was_cast_by(&ballot, voter).then_some((seat, ballot))),
     )?;
     Ok(matching.into_iter().next())

@@ -135,7 +135,7 @@ fn count_departed_seat(
 ) -> Result<StoredBallot, ContractError> {
     let round_number = proposal.round_number(assessment.phase);
     let seat = registry::load(storage, seat_id)?;
-    let before = proposal_store::ballot(storage, id, seat_id)?;
+    let before = proposal_store::ballot(storage, id, seat_id);
     let revision = before.as_ref().map_or(0, |ballot| ballot.revision);
     let current_ballot = before.filter(|ballot| ballot.turn == round_number);
     let delegated = current_ballot
@@ -143,9 +143,9 @@ fn count_departed_seat(
         .and_then(StoredBallot::counted_choice);
     let delegated = delegated.filter(|chosen| chosen.carried);
     let was_asked =
-        !seat.is_group() || AskResults::load(storage, id, round_number)?.was_asked(seat_id);
+        !seat.is_group() || AskResults::load(storage, id, round_number).was_asked(seat_id);
     let place = Place {
-        weight: proposal.weight_of(storage, seat_id, &seat)?,
+        weight: proposal.weight_of(storage, seat_id, &seat),
         has_left: seat.has_left(),
         heard: current_ballot
             .as_ref()

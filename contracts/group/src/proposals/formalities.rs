@@ -37,7 +37,7 @@ pub(crate) fn set_formalities_and_voting_times(
     if proposal.deciding_office().is_some() {
         return Ok(());
     }
-    let state = settings::load(storage)?;
+    let state = settings::load(storage);
     let wait = opens_at.map(|at| at.saturating_sub(proposal.opened_at));
     let mut formalities = Box::<Formalities>::default();
     let needed = match (&state.bylaws, actions) {
@@ -183,12 +183,12 @@ pub(crate) fn check_amendment_keeps_formalities(
     proposal: &Proposal,
     actions: &[Action],
 ) -> Result<(), ContractError> {
-    let is_allowed = match (actions, &settings::load(storage)?.bylaws) {
+    let is_allowed = match (actions, &settings::load(storage).bylaws) {
         ([Action::Elect(_)], _) => return Err(BylawsError::ElectionAlone.into()),
         (_, None) => true,
         _ if proposal.deciding_office().is_some() => true,
         (_, Some(bylaws)) => {
-            let before = proposal_store::actions(storage, id)?;
+            let before = proposal_store::actions(storage, id);
             let had_notice = includes_any_kind(&bylaws.notice_for, &before)
                 || !includes_any_kind(&bylaws.notice_for, actions);
             let has_recusal = proposal

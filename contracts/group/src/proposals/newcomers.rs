@@ -2,7 +2,7 @@
 //! opened. Other admissions may take those ids before it executes, so they are mapped, in order, to the seats that it
 //! admits.
 
-use cosmwasm_std::{StdResult, Storage};
+use cosmwasm_std::Storage;
 
 use crate::action::Action;
 use crate::error::ContractError;
@@ -11,15 +11,12 @@ use crate::state::proposals::proposal_store;
 use crate::state::seats::registry;
 
 /// Returns the next seat id if the proposal admits a seat and has other actions.
-pub(crate) fn first_expected_seat_id(
-    storage: &dyn Storage,
-    actions: &[Action],
-) -> StdResult<Option<SeatId>> {
-    Ok(if admits_and_has_other_actions(actions) {
-        Some(registry::totals(storage)?.next_seat())
+pub(crate) fn first_expected_seat_id(storage: &dyn Storage, actions: &[Action]) -> Option<SeatId> {
+    if admits_and_has_other_actions(actions) {
+        Some(registry::totals(storage).next_seat())
     } else {
         None
-    })
+    }
 }
 
 fn admits_and_has_other_actions(actions: &[Action]) -> bool {
@@ -53,17 +50,13 @@ impl Newcomers {
 
     /// Prepares the next action. An admission records its seat's id, and any other action has an expected id replaced
     /// by the actual one.
-    pub(crate) fn resolve_seat_ids(
-        &mut self,
-        storage: &dyn Storage,
-        action: &mut Action,
-    ) -> StdResult<()> {
+    pub(crate) fn resolve_seat_ids(&mut self, storage: &dyn Storage, action: &mut Action) {
         let Some(first) = self.numbered_from else {
-            return Ok(());
+            return;
         };
         if let Action::AdmitSeat { .. } = action {
-            self.admitted.push(registry::totals(storage)?.next_seat());
-            return Ok(());
+            self.admitted.push(registry::totals(storage).next_seat());
+            return;
         }
         if let Some(seat) = action.seat_mut()
             && let Some(Ok(index)) = seat.0.checked_sub(first.0).map(usize::try_from)
@@ -71,6 +64,5 @@ impl Newcomers {
         {
             *seat = *admitted;
         }
-        Ok(())
     }
 }

@@ -52,7 +52,7 @@ impl SelectedProcedure {
             procedure,
             round,
             combined_with,
-            special_rules: special_rules::rules_store::load_for_charter_version(storage, &version)?,
+            special_rules: special_rules::rules_store::load_for_charter_version(storage, &version),
             version: version.number,
             charter: version.charter,
             index,

@@ -97,8 +97,8 @@ fn check_may_propose(
     let is_allowed = match &procedure.proposers {
         Proposers::CoreSeats | Proposers::Anybody { .. } => is_core,
         Proposers::Standing(farthest) => standing_rank(standing) <= standing_rank(*farthest),
-        Proposers::Representatives => Roster::load(storage, None)?.is_held_by(id, now),
-        Proposers::Role(name) => Roster::load(storage, Some(name))?.is_held_by(id, now),
+        Proposers::Representatives => Roster::load(storage, None).is_held_by(id, now),
+        Proposers::Role(name) => Roster::load(storage, Some(name)).is_held_by(id, now),
     };
     if is_allowed || (is_core && any_core_seat_may_propose(actions)) {
         return Ok(());
@@ -205,10 +205,10 @@ pub(crate) fn procedure_electors(
         ElectorateKind::CoreSeats | ElectorateKind::GroupSeats => None,
     };
     if let Some(role) = office {
-        let roster = Roster::load(storage, role)?;
+        let roster = Roster::load(storage, role);
         return office_electors(&procedure.electorate, &roster, env);
     }
-    let totals = registry::totals_at(storage, height)?;
+    let totals = registry::totals_at(storage, height);
     let mut kind = procedure.electorate.clone();
     if totals.electorate(&kind).seats == 0 && any_core_seat_may_propose(actions) {
         kind = ElectorateKind::CoreSeats;

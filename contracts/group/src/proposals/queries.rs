@@ -35,7 +35,7 @@ pub(crate) fn list(
     limit: Option<u32>,
     newest_first: bool,
 ) -> Result<Vec<ProposalView>, ContractError> {
-    proposal_store::list(deps.storage, start_after, limit, newest_first)?
+    proposal_store::list(deps.storage, start_after, limit, newest_first)
         .into_iter()
         .map(|(id, proposal)| proposal_view(deps, env, id, proposal))
         .collect()
@@ -91,7 +91,7 @@ fn proposal_view(
         tally: assessment.tally,
         roll_up,
         by_group_account: proposal.progress.by_group_account,
-        failure: proposal_store::execution_failure_reason(deps.storage, id)?,
+        failure: proposal_store::execution_failure_reason(deps.storage, id),
         parties: proposal.parties,
         ballot_options,
         consent,
@@ -176,7 +176,7 @@ fn roll_up_view(mirror: &Proposal) -> Option<RollUpView> {
 
 pub(crate) fn content(deps: Deps, id: ProposalId) -> Result<ContentView, ContractError> {
     proposal_store::load(deps.storage, id)?;
-    let text = match proposal_store::text(deps.storage, id)? {
+    let text = match proposal_store::text(deps.storage, id) {
         None => TextView::None {},
         Some(StoredText::Stored(text)) => TextView::Stored { text },
         Some(StoredText::Carried(sha256)) => TextView::Carried {
@@ -189,7 +189,7 @@ pub(crate) fn content(deps: Deps, id: ProposalId) -> Result<ContentView, Contrac
     };
     Ok(ContentView {
         text,
-        actions: proposal_store::actions(deps.storage, id)?,
+        actions: proposal_store::actions(deps.storage, id),
     })
 }
 
@@ -200,7 +200,7 @@ pub(crate) fn ballot(
     seat: SeatId,
 ) -> Result<Option<BallotView>, ContractError> {
     let round_number = current_round_number(deps, env, id)?;
-    let stored = proposal_store::ballot(deps.storage, id, seat)?;
+    let stored = proposal_store::ballot(deps.storage, id, seat);
     stored
         .map(|ballot| ballot_view(deps.api, seat, ballot, round_number))
         .transpose()
@@ -223,7 +223,7 @@ pub(crate) fn ballots(
     limit: Option<u32>,
 ) -> Result<Vec<BallotView>, ContractError> {
     let round_number = current_round_number(deps, env, id)?;
-    let page = proposal_store::ballots(deps.storage, id, start_after, limit)?;
+    let page = proposal_store::ballots(deps.storage, id, start_after, limit);
     page.into_iter()
         .map(|(seat, ballot)| ballot_view(deps.api, seat, ballot, round_number))
         .collect()
@@ -265,7 +265,7 @@ pub(crate) fn own_and_delegated_weight(
 ) -> Result<WeightView, ContractError> {
     let proposal = voting_start::load_with_current_settings(deps.storage, env, id)?;
     let holder = registry::load(deps.storage, seat)?;
-    let weight = proposal.weight_of(deps.storage, seat, &holder)?;
+    let weight = proposal.weight_of(deps.storage, seat, &holder);
     let carries = if holder.is_delegate() && weight > 0 {
         OpenProposal::load(deps.storage, env, id)
             .and_then(|open| open.delegated_seats(deps.storage, seat))
@@ -303,9 +303,9 @@ pub(crate) fn seat_votes(
     let mut votes = Vec::new();
     for &seat in seats {
         let holder = registry::load(deps.storage, seat)?;
-        let ballot = proposal_store::ballot(deps.storage, id, seat)?;
+        let ballot = proposal_store::ballot(deps.storage, id, seat);
         votes.push(SeatVoteView {
-            weight: proposal.weight_of(deps.storage, seat, &holder)?,
+            weight: proposal.weight_of(deps.storage, seat, &holder),
             ballot: ballot
                 .map(|ballot| ballot_view(deps.api, seat, ballot, round_number))
                 .transpose()?,
@@ -324,14 +324,14 @@ pub(crate) fn asks_state_per_group_seat(
     let proposal = proposal_store::load(deps.storage, id)?;
     let assessment = assess(deps.storage, env, &proposal)?;
     let is_asking_over = env.block.time.seconds() >= assessment.ask_until;
-    let asks = AskResults::load(deps.storage, id, proposal.round_number(assessment.phase))?;
+    let asks = AskResults::load(deps.storage, id, proposal.round_number(assessment.phase));
     let wanted = page_size(limit);
     collect_filtered_page(
         start_after,
         wanted,
-        |cursor| Ok(registry::group_seats(deps.storage, cursor, wanted)?),
+        |cursor| Ok(registry::group_seats(deps.storage, cursor, wanted)),
         |seat_id, seat| {
-            let votes = proposal.weight_of(deps.storage, seat_id, &seat)? > 0;
+            let votes = proposal.weight_of(deps.storage, seat_id, &seat) > 0;
             Ok(votes.then(|| AskView {
                 seat: seat_id,
                 group: seat.keys().concat(),
@@ -361,7 +361,7 @@ pub(crate) fn mirror_of(
     group: &str,
     proposal: ProposalId,
 ) -> Result<Option<ProposalView>, ContractError> {
-    match proposal_store::mirror_of(deps.storage, group, proposal)? {
+    match proposal_store::mirror_of(deps.storage, group, proposal) {
         Some(mirror) => proposal_view_by_id(deps, env, mirror).map(Some),
         None => Ok(None),
     }

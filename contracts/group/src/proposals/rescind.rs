@@ -37,9 +37,9 @@ pub(crate) fn check_rescindable(
         | Status::Referred { .. }
         | Status::ExecutionFailed => Ok(Target::Decision),
         Status::Open | Status::Resolving { .. }
-            if is_in_time && records::load_motion(storage, id)?.is_some() =>
+            if is_in_time && records::load_motion(storage, id).is_some() =>
         {
-            if is_recall_or_election(&proposal_store::actions(storage, id)?) {
+            if is_recall_or_election(&proposal_store::actions(storage, id)) {
                 Err(BylawsError::Unrescindable.into())
             } else {
                 Ok(Target::Motion)

@@ -35,13 +35,13 @@ pub(crate) fn open_if_feasible(
         Method::ScottishStv => Method::ScottishStv,
     };
     // The meeting is over, so the run-off of a motion gets the procedure's whole period.
-    let least_period = match records::load_motion(storage, tied)? {
+    let least_period = match records::load_motion(storage, tied) {
         Some(_) => load_terms(storage, &proposal)?.round.period.0,
         None => 0,
     };
     if let Some(formalities) = &mut proposal.formalities {
         if formalities.secret {
-            let state = settings::load(storage)?;
+            let state = settings::load(storage);
             let is_same_box = matches!(&state.bylaws, Some(bylaws) if bylaws.ballot_box == formalities.ballot_box);
             let has_key =
                 formalities.tellers == Some(state.appointed_by) || (is_same_box && state.key_ready);
@@ -60,7 +60,7 @@ pub(crate) fn open_if_feasible(
         formalities.election = Some((*election).clone());
         formalities.runoff_of = Some(tied);
     }
-    let sunset = Group::load(storage)?.sunset;
+    let sunset = Group::load(storage).sunset;
     if sunset.is_some_and(|sunset| sunset <= proposal.deadline) {
         return Ok(response);
     }
@@ -68,7 +68,7 @@ pub(crate) fn open_if_feasible(
     proposal.content_hash = hash_content(1, &proposal.title, None, &actions)?;
     proposal.opened_at = now;
     // This stores only the fixed record, so the run-off starts without a tally or progress.
-    let id = proposal_store::insert(storage, &proposal)?;
+    let id = proposal_store::insert(storage, &proposal);
     proposal_store::save_content(storage, id, None, &actions);
     applied::track_affected_seats_and_roles(storage, env, id, &proposal, &actions)?;
     Ok(response.add_event(Event::ProposalOpened {

@@ -37,7 +37,7 @@ pub(crate) fn exclude_from_electorate(
         }
     }
     for &id in &silent {
-        let weight = proposal.weight_of(deps.storage, id, &registry::load(deps.storage, id)?)?;
+        let weight = proposal.weight_of(deps.storage, id, &registry::load(deps.storage, id)?);
         if weight == 0 || proposal.electorate.seats == 1 {
             continue;
         }

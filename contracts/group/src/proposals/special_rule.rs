@@ -100,7 +100,7 @@ impl RuleSelection<'_> {
         let places =
             powers::check_office_may_decide(self.storage, self.env, self.id, rule, actions)?;
         let office = rule.office.clone().unwrap_or_default();
-        let roster = Roster::load(self.storage, Some(&office))?;
+        let roster = Roster::load(self.storage, Some(&office));
         if let Some(seat) = self.proposer_seat()
             && roster.is_held_by(seat, self.now())
         {
@@ -146,7 +146,7 @@ impl RuleSelection<'_> {
         }
         let mut holders = Vec::new();
         for seat in actions.iter().filter_map(history::seat_taken_from_holder) {
-            if has_rules && !history::roles_held_by(self.storage, self.now(), seat)?.is_empty() {
+            if has_rules && !history::roles_held_by(self.storage, self.now(), seat).is_empty() {
                 holders.push(seat);
             }
         }
@@ -157,12 +157,12 @@ impl RuleSelection<'_> {
         }
         if let [Action::Rescind { proposal }] = actions {
             self.select_vote_on_rescission(selected, rules, &mut applied, *proposal)?;
-        } else if chosen.is_none() && self.only_recalls_officers_on_probation()? {
+        } else if chosen.is_none() && self.only_recalls_officers_on_probation() {
             applied = AppliedRule::new(probation(&applied.round));
         } else if !has_rules {
             return Ok(applied);
         }
-        let totals = registry::totals_at(self.storage, self.height)?;
+        let totals = registry::totals_at(self.storage, self.height);
         let voters = totals.electorate(&selected.procedure.electorate);
         rules.cap_quorum(&mut applied.round, &voters);
         if totals.groups.seats > 0 && applied.round != selected.round {
@@ -195,22 +195,22 @@ impl RuleSelection<'_> {
         selected.is_immediate = true;
         // A member who has already been suspended can still appeal against an expulsion.
         if let Some(seat) = self.proposer_seat()
-            && history::load_seat_history(self.storage, seat)?.removal == Some(id)
+            && history::load_seat_history(self.storage, seat).removal == Some(id)
         {
             selected.procedure.proposers = Proposers::Standing(Standing::Observer);
         }
         Ok(())
     }
 
-    fn only_recalls_officers_on_probation(&self) -> Result<bool, ContractError> {
+    fn only_recalls_officers_on_probation(&self) -> bool {
         for action in &self.spec.actions {
             let Action::Release { seat, role } = action else {
-                return Ok(false);
+                return false;
             };
-            if !Roster::load(self.storage, role.as_deref())?.is_on_probation(*seat, self.now()) {
-                return Ok(false);
+            if !Roster::load(self.storage, role.as_deref()).is_on_probation(*seat, self.now()) {
+                return false;
             }
         }
-        Ok(!self.spec.actions.is_empty())
+        !self.spec.actions.is_empty()
     }
 }

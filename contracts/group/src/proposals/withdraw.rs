@@ -50,7 +50,7 @@ pub fn withdraw(
     {
         return Err(BylawsError::VotingStarted.into());
     }
-    if veto::is_veto(deps.storage, id)? {
+    if veto::is_veto(deps.storage, id) {
         return Err(HouseError::VetoStands { proposal: id }.into());
     }
     if proposal.appeal_of().is_some() {

@@ -20,7 +20,7 @@ fn load_and_detach_recovery(
     env: &Env,
     seat: SeatId,
 ) -> Result<(KeyChanges, Recovery), ContractError> {
-    let mut keys = KeyChanges::load_as_of(storage, env.block.time.seconds(), seat)?;
+    let mut keys = KeyChanges::load_as_of(storage, env.block.time.seconds(), seat);
     let recovery = keys.recovery.take();
     Ok((keys, recovery.ok_or(RecoveryError::NotAnnounced { seat })?))
 }
@@ -101,7 +101,7 @@ pub fn complete_recovery(
         return Err(RecoveryError::TooEarly { from, now }.into());
     }
     membership::replace_wallets_and_reset_settings(&mut deps, env, seat, recovery.wallet)?;
-    let completed = Cutoff::now(deps.storage, env)?;
+    let completed = Cutoff::now(deps.storage, env);
     mark_recovered(deps.storage, seat, completed);
     Ok(Response::new().add_event(RecoveryEvent::SeatRecovered { seat, wallet }))
 }

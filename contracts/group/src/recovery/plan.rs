@@ -13,13 +13,9 @@ use crate::state::seats::active::load_active;
 use crate::state::seats::keys::{DatedPlan, KeyChange, KeyChanges};
 
 /// Returns the end of a notice that begins now: the charter's key notice, but at least `least` seconds.
-pub(super) fn end_of_waiting_period(
-    storage: &dyn Storage,
-    env: &Env,
-    least: u64,
-) -> Result<u64, ContractError> {
-    let notice = charter_in_force(storage)?.1.spec().key_notice.0.max(least);
-    Ok(env.block.time.seconds().saturating_add(notice))
+pub(super) fn end_of_waiting_period(storage: &dyn Storage, env: &Env, least: u64) -> u64 {
+    let notice = charter_in_force(storage).1.spec().key_notice.0.max(least);
+    env.block.time.seconds().saturating_add(notice)
 }
 
 /// Message: announces a new plan for the sender's seat. It replaces a plan that is only announced.
@@ -52,9 +48,9 @@ pub fn set_recovery_plan_after_notice(
         &seat,
         KeyChange::Plan,
     )?;
-    let from = end_of_waiting_period(deps.storage, env, MIN_RECOVERY_NOTICE_SECONDS)?;
+    let from = end_of_waiting_period(deps.storage, env, MIN_RECOVERY_NOTICE_SECONDS);
     let named = Height(env.block.height);
-    let mut keys = KeyChanges::load_as_of(deps.storage, env.block.time.seconds(), id)?;
+    let mut keys = KeyChanges::load_as_of(deps.storage, env.block.time.seconds(), id);
     keys.next_plan = Some(DatedPlan { plan, named, from });
     keys.save(deps.storage, id);
     Ok(Response::new()
@@ -96,7 +92,7 @@ pub fn cancel_announced_plan(
     caller: Caller,
 ) -> Result<Response, ContractError> {
     let (seat, _) = caller.seat(info)?;
-    let mut keys = KeyChanges::load_as_of(deps.storage, env.block.time.seconds(), seat)?;
+    let mut keys = KeyChanges::load_as_of(deps.storage, env.block.time.seconds(), seat);
     if keys.next_plan.take().is_none() {
         return Err(RecoveryError::NoPlanChange { seat }.into());
     }

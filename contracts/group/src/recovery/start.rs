@@ -33,7 +33,7 @@ pub(crate) fn check_new_wallet(
         return Err(no_wallets_error(seat).into());
     }
     let wallet = wallet.checked(deps.api)?;
-    match registry::seat_holding_key(deps.storage, wallet.key(), env.block.time.seconds())? {
+    match registry::seat_holding_key(deps.storage, wallet.key(), env.block.time.seconds()) {
         Some(other) if other != seat => Err(SeatError::Taken {
             holder: wallet.key().into(),
             seat: other,
@@ -56,7 +56,7 @@ pub(crate) fn start_by_decision(
         return Ok(report_seat_gone(response, seat));
     }
     let opened = proposal_store::load(deps.storage, decision)?.opened_height();
-    if changed_holder_since(deps.storage, seat, opened)? {
+    if changed_holder_since(deps.storage, seat, opened) {
         return Err(RecoveryError::OtherHolder { seat }.into());
     }
     let wallet = check_new_wallet(deps.as_ref(), env, seat, wallet)?;
@@ -82,7 +82,7 @@ pub fn start_by_code(
     seat: SeatId,
     wallet: Wallet,
 ) -> Result<Response, ContractError> {
-    let plan = KeyChanges::load_as_of(deps.storage, env.block.time.seconds(), seat)?.plan;
+    let plan = KeyChanges::load_as_of(deps.storage, env.block.time.seconds(), seat).plan;
     let (code, key) = (plan.and_then(|dated| dated.plan.code), info.sender.as_str());
     if code.is_none_or(|code| code.key() != key) {
         let key = key.into();
@@ -115,9 +115,9 @@ pub fn approve_recovery_and_start_if_enough(
     let (by, approver) = caller.seat(info)?;
     let now = env.block.time.seconds();
     let wallet = check_new_wallet(deps.as_ref(), env, seat, wallet)?;
-    let mut keys = KeyChanges::load_as_of(deps.storage, now, seat)?;
-    let guardians = Guardians::load(deps.storage, now, seat, &keys)?;
-    let others = count_other_core_seats_if_few(deps.storage, seat)?;
+    let mut keys = KeyChanges::load_as_of(deps.storage, now, seat);
+    let guardians = Guardians::load(deps.storage, now, seat, &keys);
+    let others = count_other_core_seats_if_few(deps.storage, seat);
     let is_one_of_few = approver.is_core() && others.is_some();
     if by == seat || !(guardians.seats.contains(&by) || is_one_of_few) {
         return Err(RecoveryError::NotGuardian { by, seat }.into());
@@ -169,25 +169,20 @@ struct Guardians {
 }
 
 impl Guardians {
-    fn load(
-        storage: &dyn Storage,
-        now: u64,
-        seat: SeatId,
-        keys: &KeyChanges,
-    ) -> Result<Self, ContractError> {
+    fn load(storage: &dyn Storage, now: u64, seat: SeatId, keys: &KeyChanges) -> Guardians {
         let mut seats = Vec::new();
         let (named, initiator) = match &keys.plan {
             Some(own) if !own.plan.guardians.is_empty() => {
                 for &guardian in &own.plan.guardians {
                     // Otherwise a majority could hand the guardians' seats to itself.
-                    if !changed_holder_since(storage, guardian, own.named)? {
+                    if !changed_holder_since(storage, guardian, own.named) {
                         seats.push(guardian);
                     }
                 }
                 (own.plan.guardians.len(), Initiator::OwnGuardians)
             }
             _ => {
-                for holder in Roster::load(storage, Some(GUARDIAN_ROLE))?.holders(now) {
+                for holder in Roster::load(storage, Some(GUARDIAN_ROLE)).holders(now) {
                     if holder.seat != seat {
                         seats.push(holder.seat);
                     }
@@ -195,22 +190,19 @@ impl Guardians {
                 (seats.len(), Initiator::CharterGuardians)
             }
         };
-        Ok(Self {
+        Self {
             seats,
             needed: (named / 2).saturating_add(1).max(2),
             initiator,
-        })
+        }
     }
 }
 
 /// Counts the core seats other than this one, if there are few enough to recover it together.
-fn count_other_core_seats_if_few(
-    storage: &dyn Storage,
-    seat: SeatId,
-) -> Result<Option<usize>, ContractError> {
-    let own = u64::from(registry::is_core_seat(storage, seat)?);
-    let others = usize::try_from(registry::totals(storage)?.core.saturating_sub(own)).ok();
-    Ok(others.filter(|others| (1..=MAX_GUARDIANS).contains(others)))
+fn count_other_core_seats_if_few(storage: &dyn Storage, seat: SeatId) -> Option<usize> {
+    let own = u64::from(registry::is_core_seat(storage, seat));
+    let others = usize::try_from(registry::totals(storage).core.saturating_sub(own)).ok();
+    others.filter(|others| (1..=MAX_GUARDIANS).contains(others))
 }
 
 /// A suspended party can take a side in a recovery that has frozen the seat, but can't cause a freeze.
@@ -230,7 +222,7 @@ fn start_contest_or_end_recovery(
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
     let holder = load_active(storage, seat)?;
-    let mut keys = KeyChanges::load_as_of(storage, now, seat)?;
+    let mut keys = KeyChanges::load_as_of(storage, now, seat);
     if is_party_suspended(&keys, party) {
         return Err(RecoveryError::Suspended { seat }.into());
     }
@@ -244,7 +236,7 @@ fn start_contest_or_end_recovery(
             return Err(RecoveryError::OnlyWallet { seat }.into());
         }
         keys.end_recovery();
-        keys.dispute.since = Cutoff::now(storage, env)?;
+        keys.dispute.since = Cutoff::now(storage, env);
         keys.dispute.record_choice(party, &wallet);
         return start_waiting_period(storage, env, response, seat, keys, wallet, party);
     };
@@ -253,7 +245,7 @@ fn start_contest_or_end_recovery(
     }
     // The member may be reporting a theft, of which the voters on an earlier proposal knew nothing.
     if party.is_own() && recovery.endorsed.is_none() {
-        keys.dispute.since = Cutoff::now(storage, env)?;
+        keys.dispute.since = Cutoff::now(storage, env);
     }
     keys.dispute.record_choice(party, &wallet);
     if recovery.wallet != wallet && !recovery.is_contested() {
@@ -302,7 +294,7 @@ fn start_waiting_period(
         endorsed: initiator.is_own().then(|| wallet.clone()),
         wallet,
         initiator,
-        from: end_of_waiting_period(storage, env, least)?,
+        from: end_of_waiting_period(storage, env, least),
         state: RecoveryState::Announced,
         contested_by_seat: false,
     });

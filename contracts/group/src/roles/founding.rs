@@ -31,7 +31,7 @@ pub(crate) fn reserve_offices(
         }
         .into());
     }
-    let (_, charter) = charter_in_force(storage)?;
+    let (_, charter) = charter_in_force(storage);
     let mut reserved: Vec<Reservation> = Vec::new();
     for officer in officers {
         let role = officer.role.clone();
@@ -66,9 +66,7 @@ pub(crate) fn reserve_offices(
                 appointments::check_active_personal_seat(storage, seat)?;
                 Some(seat)
             }
-            Person::Invited(index)
-                if batches::is_unclaimed_founding_invitation(storage, index)? =>
-            {
+            Person::Invited(index) if batches::is_unclaimed_founding_invitation(storage, index) => {
                 None
             }
             _ => return Err(InvitationError::Officer { role }.into()),
@@ -88,20 +86,16 @@ pub(super) fn expects_members_until(group: &Group) -> u64 {
 }
 
 /// Returns how many other people must confirm an officer. Member groups can't, so they don't count.
-pub(super) fn confirmations_needed(
-    storage: &dyn Storage,
-    group: &Group,
-    now: u64,
-) -> Result<u32, ContractError> {
-    let groups = registry::group_seats(storage, None, usize::MAX)?.len();
+pub(super) fn confirmations_needed(storage: &dyn Storage, group: &Group, now: u64) -> u32 {
+    let groups = registry::group_seats(storage, None, usize::MAX).len();
     let groups = u32::try_from(groups).unwrap_or_default();
-    let mut people = registry::totals(storage)?.held.saturating_sub(groups);
+    let mut people = registry::totals(storage).held.saturating_sub(groups);
     if now < expects_members_until(group)
-        && let Some(batch) = batches::first_batch(storage)?
+        && let Some(batch) = batches::first_batch(storage)
     {
         people = people.saturating_add(batch.spec.count.saturating_sub(batch.claimed));
     }
-    Ok(people.saturating_sub(1).min(CONFIRMATIONS))
+    people.saturating_sub(1).min(CONFIRMATIONS)
 }
 
 /// Message from a person's seat: confirms founding officers. An officer with enough confirmations takes office.
@@ -118,7 +112,7 @@ pub(crate) fn confirm_officers_and_install(
 ) -> Result<Response, ContractError> {
     let group = Group::require_active_with_founding_voters(&mut deps, env)?;
     let (by, _) = caller.seat(info)?;
-    let needed = confirmations_needed(deps.storage, &group, env.block.time.seconds())?;
+    let needed = confirmations_needed(deps.storage, &group, env.block.time.seconds());
     let response = confirm_and_install_officers(deps.storage, env, by, &msg.seats, needed)?;
     if response.events.is_empty() {
         return Err(InvitationError::NothingToConfirm.into());
@@ -132,8 +126,8 @@ pub(crate) fn give_offices_to_sole_founder(
     env: &Env,
 ) -> Result<Response, ContractError> {
     let is_alone = reservations::founder_has_set_up(storage)
-        && registry::totals(storage)?.ever == 1
-        && batches::first_batch(storage)?.is_none();
+        && registry::totals(storage).ever == 1
+        && batches::first_batch(storage).is_none();
     if is_alone {
         confirm_and_install_officers(storage, env, SeatId(1), &[SeatId(1)], 0)
     } else {
@@ -190,7 +184,7 @@ fn take_office(
     let now = env.block.time.seconds();
     let role = appointments::load_role(storage, &officer.role)?;
     let until = officer.until.or(role.term.map(|term| term.after(now)));
-    let roster = Roster::load(storage, Some(&role.name))?;
+    let roster = Roster::load(storage, Some(&role.name));
     let tenure = appointments::Tenure {
         seat,
         until,
@@ -199,7 +193,7 @@ fn take_office(
     let response = appointments::install_holder_replacing_overdue(
         storage, env, response, &role, roster, tenure,
     )?;
-    let mut roster = Roster::load(storage, Some(&role.name))?;
+    let mut roster = Roster::load(storage, Some(&role.name));
     roster.founders.push(seat);
     if role.filling == Filling::Rotation {
         roster.last = Some(seat);

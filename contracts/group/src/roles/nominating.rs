@@ -47,7 +47,7 @@ pub fn nominate(
     let window = objection_window(&role)?;
     check_active_personal_seat(deps.storage, id)?;
     let now = env.block.time.seconds();
-    let mut activity = RoleActivity::load(deps.storage, name)?;
+    let mut activity = RoleActivity::load(deps.storage, name);
     activity
         .nominations
         .retain(|nomination| now < nomination.lapses);
@@ -143,7 +143,7 @@ pub fn object_nomination(
     check_reason(&reason)?;
     let window = objection_window(&load_role(deps.storage, name)?)?;
     let now = env.block.time.seconds();
-    let mut activity = RoleActivity::load(deps.storage, name)?;
+    let mut activity = RoleActivity::load(deps.storage, name);
     let stopped = find_open_nomination(&mut activity, name, id, now)?;
     if now >= stopped.until {
         return Err(RoleError::WindowOver {
@@ -192,12 +192,12 @@ pub fn acclaim_unopposed_nominee(
     objection_window(&role)?;
     check_active_personal_seat(deps.storage, id)?;
     let now = env.block.time.seconds();
-    let mut activity = RoleActivity::load(deps.storage, name)?;
+    let mut activity = RoleActivity::load(deps.storage, name);
     let until = find_open_nomination(&mut activity, name, id, now)?.until;
     if now < until {
         return Err(RoleError::WindowOpen { until, now }.into());
     }
-    let roster = Roster::load(deps.storage, Some(name))?;
+    let roster = Roster::load(deps.storage, Some(name));
     check_free_place(&roster, &role, Some(id), now)?;
     activity
         .nominations

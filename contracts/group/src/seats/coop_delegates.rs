@@ -52,7 +52,7 @@ pub fn offer_seat(
     spec.standing = own.standing;
     spec.weight = Some(own.fixed);
     let response = membership::remove_seat_offered_by(&mut deps, env, Response::new(), delegate)?;
-    let seat = registry::totals(deps.storage)?.next_seat();
+    let seat = registry::totals(deps.storage).next_seat();
     offers::save(deps.storage, delegate, seat, key.into());
     let response = response.add_event(VentureEvent::SeatOffered { seat, delegate });
     membership::admit(&mut deps, env, response, spec)
@@ -66,10 +66,10 @@ pub(crate) fn end_replaced_delegate(
     response: Response,
     group: &str,
 ) -> Result<Response, ContractError> {
-    let Some((joined, _)) = registry::find_seat(storage, group)? else {
+    let Some((joined, _)) = registry::find_seat(storage, group) else {
         return Ok(response);
     };
-    let Some((seat, key)) = offers::offering_delegate(storage, joined)? else {
+    let Some((seat, key)) = offers::offering_delegate(storage, joined) else {
         return Ok(response);
     };
     let delegate = load_active(storage, seat)?;

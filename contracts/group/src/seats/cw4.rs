@@ -16,17 +16,14 @@ pub(crate) fn admin(env: &Env) -> AdminResponse {
     }
 }
 
-pub(crate) fn total_weight(
-    deps: Deps,
-    at_height: Option<Height>,
-) -> Result<MemberResponse, ContractError> {
+pub(crate) fn total_weight(deps: Deps, at_height: Option<Height>) -> MemberResponse {
     let totals = match at_height {
-        Some(height) => registry::totals_at(deps.storage, height)?,
-        None => registry::totals(deps.storage)?,
+        Some(height) => registry::totals_at(deps.storage, height),
+        None => registry::totals(deps.storage),
     };
-    Ok(MemberResponse {
+    MemberResponse {
         weight: Some(totals.all.weight),
-    })
+    }
 }
 
 pub(crate) fn member(
@@ -34,11 +31,11 @@ pub(crate) fn member(
     env: &Env,
     addr: &str,
     at_height: Option<Height>,
-) -> Result<MemberResponse, ContractError> {
+) -> MemberResponse {
     let key = addr.to_ascii_lowercase();
     let now = env.block.time.seconds();
     let seat =
-        find_seat(deps.storage, &key)?.filter(|(_, seat)| is_member(seat) && seat.acts(&key, now));
+        find_seat(deps.storage, &key).filter(|(_, seat)| is_member(seat) && seat.acts(&key, now));
     let weight = match (seat, at_height) {
         (None, _) => None,
         (Some((_, seat)), None) => Some(seat.weight),
@@ -51,10 +48,10 @@ pub(crate) fn member(
             None
         }
         (Some((id, seat)), Some(height)) => {
-            Some(registry::weight_at(deps.storage, id, &seat, height)?)
+            Some(registry::weight_at(deps.storage, id, &seat, height))
         }
     };
-    Ok(MemberResponse { weight })
+    MemberResponse { weight }
 }
 
 pub(crate) fn members(deps: Deps, asked: &MemberPage) -> Result<Vec<Member>, ContractError> {
@@ -65,7 +62,7 @@ pub(crate) fn members(deps: Deps, asked: &MemberPage) -> Result<Vec<Member>, Con
     collect_filtered_page(
         start,
         page_size(asked.limit),
-        |cursor| Ok(registry::list(deps.storage, cursor, None)?),
+        |cursor| Ok(registry::list(deps.storage, cursor, None)),
         |_, seat| {
             Ok(is_member(&seat).then(|| Member {
                 addr: seat.address().into(),
@@ -83,13 +80,13 @@ const fn is_member(seat: &Seat) -> bool {
 /// Finds the seat of an address. Seats that have ended are searched too, so that pagination can continue after them.
 fn seat_of_address(deps: Deps, addr: &str) -> Result<SeatId, ContractError> {
     let key = addr.to_ascii_lowercase();
-    if let Some((id, _)) = find_seat(deps.storage, &key)? {
+    if let Some((id, _)) = find_seat(deps.storage, &key) {
         return Ok(id);
     }
     collect_filtered_page(
         None,
         1,
-        |cursor| Ok(registry::list(deps.storage, cursor, None)?),
+        |cursor| Ok(registry::list(deps.storage, cursor, None)),
         |id, seat| Ok(seat.keys().contains(&key.as_str()).then_some(id)),
     )?
     .pop()

@@ -62,7 +62,7 @@ pub fn delegate_or_end_delegation(
                 KeyChange::Delegation,
             )?;
         }
-        None if delegations::end(deps.storage, now, seat)? => {}
+        None if delegations::end(deps.storage, now, seat) => {}
         None => return Err(DelegationError::Nobody { seat }.into()),
     }
     Ok(Response::new().add_event(Event::DelegationChanged { seat, to, until }))
@@ -75,7 +75,7 @@ fn validate_and_save(
     mut given: Delegation,
 ) -> Result<(), ContractError> {
     let (to, until) = (given.to, given.until);
-    let (_, charter) = charter_in_force(storage)?;
+    let (_, charter) = charter_in_force(storage);
     dedup_and_check_procedures(charter.spec(), &mut given.procedures)?;
     let limit = now.saturating_add(MAX_PERIOD_SECONDS);
     if until <= now || until > limit {
@@ -95,11 +95,11 @@ fn validate_and_save(
         }
         .into());
     }
-    let limit = match &settings::load(storage)?.bylaws {
+    let limit = match &settings::load(storage).bylaws {
         Some(bylaws) => bylaws.max_proxies as usize,
         None => MAX_DELEGATORS,
     };
-    if !delegations::end_and_replace_if_room(storage, now, seat, &given, limit)? {
+    if !delegations::end_and_replace_if_room(storage, now, seat, &given, limit) {
         return Err(DelegationError::Full { seat: to, limit }.into());
     }
     registry::mark_as_delegate(storage, to, &mut delegate);
@@ -184,10 +184,10 @@ impl OpenProposal {
             Delegating::InVotes | Delegating::Everywhere => {}
         }
         let as_of =
-            voting_start::moment_that_fixes_proxies(storage, self.now, self.id, &self.proposal)?;
+            voting_start::moment_that_fixes_proxies(storage, self.now, self.id, &self.proposal);
         let mut given = Vec::new();
-        for (seat, _) in delegations::delegators(storage, delegate)? {
-            let delegation = delegations::load_at_height(storage, seat, as_of.height)?;
+        for (seat, _) in delegations::delegators(storage, delegate) {
+            let delegation = delegations::load_at_height(storage, seat, as_of.height);
             if delegation.is_some_and(|stored| stored.covers(delegate, &terms.name, as_of.at)) {
                 given.push(seat);
             }
@@ -203,10 +203,10 @@ impl OpenProposal {
                 break;
             }
             let seat = registry::load(storage, id)?;
-            let weight = self.proposal.weight_of(storage, id, &seat)?;
+            let weight = self.proposal.weight_of(storage, id, &seat);
             if weight > 0 && !seat.has_left() {
                 proxies_left = proxies_left.saturating_sub(1);
-                seats.extend(self.delegated_seat_unless_it_voted(storage, id, weight)?);
+                seats.extend(self.delegated_seat_unless_it_voted(storage, id, weight));
             }
         }
         Ok(seats)
@@ -218,23 +218,23 @@ impl OpenProposal {
         storage: &dyn Storage,
         id: SeatId,
         weight: u64,
-    ) -> Result<Option<DelegatedSeat>, ContractError> {
+    ) -> Option<DelegatedSeat> {
         let round_number = self.proposal.round_number(self.phase);
-        let last = proposal_store::ballot(storage, self.id, id)?;
+        let last = proposal_store::ballot(storage, self.id, id);
         let revision = last.as_ref().map_or(0, |ballot| ballot.revision);
         let current_ballot = last.filter(|ballot| ballot.turn == round_number);
         let before = current_ballot
             .as_ref()
             .and_then(StoredBallot::counted_choice);
         if current_ballot.is_some() && !before.is_some_and(|before| before.carried) {
-            return Ok(None);
+            return None;
         }
         let enters_fallback = current_ballot.is_none() && self.phase == Phase::Fallback;
-        Ok(Some(DelegatedSeat {
+        Some(DelegatedSeat {
             seat: id,
             weight,
             before,
             next: next_revision(revision, enters_fallback),
-        }))
+        })
     }
 }

@@ -64,7 +64,7 @@ pub(crate) fn create_approved_batch(
         return Ok(report_seat_gone(response, spec.inviter));
     }
     let batch = Batch {
-        batch: batches::next_number(storage)?,
+        batch: batches::next_number(storage),
         spec,
         officer,
         until: batch_expiry(env),
@@ -94,7 +94,7 @@ pub(crate) fn approve_founders(
     wait_until: u64,
 ) -> Result<Response, ContractError> {
     let latest = batch_expiry(env);
-    if wait_until > latest || batches::next_number(storage)? != batches::FIRST {
+    if wait_until > latest || batches::next_number(storage) != batches::FIRST {
         return Err(InvitationError::Founders { latest }.into());
     }
     create_approved_batch(
@@ -121,7 +121,7 @@ pub fn approve_as_officer(
     Group::require_active_and_seal(&mut deps, env)?;
     let seat = seat_unless_key_is_being_removed(env, info, caller)?;
     check_membership_officer(deps.storage, env, seat)?;
-    let number = batches::next_number(deps.storage)?;
+    let number = batches::next_number(deps.storage);
     batches::save_approver(deps.storage, number, info.sender.to_string());
     create_approved_batch(
         deps.storage,
@@ -236,7 +236,7 @@ pub fn claim_invitation_and_admit(
     let now = env.block.time.seconds();
     let mut batch = batches::load_with_effective_expiry(deps.storage, now, claim.batch)?;
     let (invitation, index) = (&claim.invitation, claim.invitation.index);
-    if let Some(seat) = batches::claimed_by(deps.storage, claim.batch, index)? {
+    if let Some(seat) = batches::claimed_by(deps.storage, claim.batch, index) {
         return Err(InvitationError::Used { seat }.into());
     }
     let inviter = load_active(deps.storage, batch.spec.inviter)?;
@@ -249,7 +249,7 @@ pub fn claim_invitation_and_admit(
         index < batch.spec.count && (batch.spec.voting || !invitation.standing.is_core());
     let is_issued = batch.root == claim.root() && inviter.stays(&batch.issuer, now);
     // A newcomer must not revive a group whose money is already due to its heir.
-    if !is_approved || !is_issued || has_ended(deps.storage, env)? {
+    if !is_approved || !is_issued || has_ended(deps.storage, env) {
         return Err(InvitationError::NotIssued.into());
     }
     check_not_expired(env, batch.until.min(invitation.expires))?;
@@ -260,10 +260,10 @@ pub fn claim_invitation_and_admit(
     if !verdict.unwrap_or(false) {
         return Err(InvitationError::Signature.into());
     }
-    let seat = registry::totals(deps.storage)?.next_seat();
+    let seat = registry::totals(deps.storage).next_seat();
     batches::mark_claimed(deps.storage, claim.batch, index, seat);
     if claim.batch == batches::FIRST {
-        reservations::record_claimed_seat(deps.storage, index, seat)?;
+        reservations::record_claimed_seat(deps.storage, index, seat);
     }
     batch.claimed = batch.claimed.saturating_add(1);
     batches::save(deps.storage, &batch);

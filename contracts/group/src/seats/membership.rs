@@ -41,22 +41,21 @@ pub(crate) struct Admission {
 }
 
 impl Admission {
-    pub(crate) fn start(storage: &mut dyn Storage, env: &Env) -> Result<Self, ContractError> {
-        let (_, charter) = charter_in_force(storage)?;
-        let totals = registry::snapshot_and_load_totals(storage, Height(env.block.height))?;
+    pub(crate) fn start(storage: &mut dyn Storage, env: &Env) -> Self {
+        let (_, charter) = charter_in_force(storage);
+        let totals = registry::snapshot_and_load_totals(storage, Height(env.block.height));
         let first = (totals.ever == 0).then(Vec::new);
-        let contributed = weights::contribution_weight_of_new_seat(storage, charter.spec())?;
-        Ok(Self {
+        let contributed = weights::contribution_weight_of_new_seat(storage, charter.spec());
+        Self {
             charter,
             totals,
             contributed,
             first,
-        })
+        }
     }
 
-    pub(crate) fn save_totals(self, storage: &mut dyn Storage) -> Result<(), ContractError> {
+    pub(crate) fn save_totals(self, storage: &mut dyn Storage) {
         registry::save_totals(storage, &self.totals);
-        Ok(())
     }
 
     /// Checks that no other seat holds the key.
@@ -159,11 +158,11 @@ pub(crate) fn check_holder_is_eligible(
         Holder::Group { address, lead_time } => {
             checks::check_lead_time(*lead_time)?;
             trust::check_contract_exists(deps, address)?;
-            let count = registry::group_seats(deps.storage, None, usize::MAX)?.len();
+            let count = registry::group_seats(deps.storage, None, usize::MAX).len();
             if count >= usize::try_from(MAX_GROUP_SEATS).unwrap_or_default() {
                 return Err(too_many_error(MAX_GROUP_SEATS, "group seats"));
             }
-            let mut figures = agreed::agreed_periods(deps.storage)?;
+            let mut figures = agreed::agreed_periods(deps.storage);
             figures.max_lead_time_below = figures.max_lead_time_below.max(Some(*lead_time));
             Ok(charter.spec().fits(&figures)?)
         }
@@ -186,9 +185,9 @@ pub(crate) fn admit(
     spec: SeatSpec,
 ) -> Result<Response, ContractError> {
     let name = spec.name.clone();
-    let mut admission = Admission::start(deps.storage, env)?;
+    let mut admission = Admission::start(deps.storage, env);
     let seat = admission.admit(deps, env, spec)?;
-    admission.save_totals(deps.storage)?;
+    admission.save_totals(deps.storage);
     let response = response.add_event(Event::SeatAdmitted { seat, name: &name });
     match registry::load(deps.storage, seat)?.occupant {
         Occupant::Group {
@@ -205,7 +204,7 @@ pub(super) fn remove_seat_offered_by(
     response: Response,
     delegate: SeatId,
 ) -> Result<Response, ContractError> {
-    match offers::offered_by(deps.storage, delegate)? {
+    match offers::offered_by(deps.storage, delegate) {
         Some(offered) => remove(deps, env, response, offered),
         None => Ok(response),
     }
@@ -243,13 +242,13 @@ pub(crate) fn end_seat_and_release_holdings(
 ) -> Result<(), ContractError> {
     let now = env.block.time.seconds();
     seat.end(now);
-    let cycles_at = cycle_time(storage, env)?;
+    let cycles_at = cycle_time(storage, env);
     stakes::release_all_as_claims(storage, cycles_at, id)?;
-    payouts::cancel_change_or_clear_address(storage, now, id, false)?;
+    payouts::cancel_change_or_clear_address(storage, now, id, false);
     KeyChanges::remove(storage, id);
-    delegations::end_all_from_and_to(storage, Height(env.block.height), id)?;
-    let (_, charter) = charter_in_force(storage)?;
-    appointments::vacate_all_offices(storage, env, charter.spec(), id)?;
+    delegations::end_all_from_and_to(storage, Height(env.block.height), id);
+    let (_, charter) = charter_in_force(storage);
+    appointments::vacate_all_offices(storage, env, charter.spec(), id);
     save_seat_with_new_weight(storage, env, id, seat)?;
     Ok(())
 }
@@ -271,7 +270,7 @@ fn change_or_remove_offered_seat(
     response: Response,
     decided: &Change,
 ) -> Result<Response, ContractError> {
-    let Some(offered) = offers::offered_by(deps.storage, decided.seat)? else {
+    let Some(offered) = offers::offered_by(deps.storage, decided.seat) else {
         return Ok(response);
     };
     let Some(seat) = may_load_active(deps.storage, offered)? else {
@@ -324,13 +323,13 @@ pub(crate) fn change(
     if let Some(holder) = change.holder {
         let holder = check_new_holder_and_free_keys(deps, env, id, &seat, holder)?;
         former = move_assets_to_former_seat(deps.storage, env, id, &seat)?;
-        let (_, charter) = charter_in_force(deps.storage)?;
-        appointments::remove_nominations(deps.storage, charter.spec(), id)?;
-        payouts::cancel_change_or_clear_address(deps.storage, env.block.time.seconds(), id, true)?;
+        let (_, charter) = charter_in_force(deps.storage);
+        appointments::remove_nominations(deps.storage, charter.spec(), id);
+        payouts::cancel_change_or_clear_address(deps.storage, env.block.time.seconds(), id, true);
         KeyChanges::remove(deps.storage, id);
         let height = Height(env.block.height);
-        delegations::end_all_from_and_to(deps.storage, height, id)?;
-        stakes::record_holder_change(deps.storage, height, id)?;
+        delegations::end_all_from_and_to(deps.storage, height, id);
+        stakes::record_holder_change(deps.storage, height, id);
         seat.delegate = false;
         // The new holder doesn't inherit the previous holder's contribution, and has weight only from the next cycle
         // on.
@@ -361,7 +360,7 @@ pub(crate) fn cancel_wallet_and_payout_changes(
     let now = env.block.time.seconds();
     let mut seat = load_active(storage, id)?;
     seat.wallets_mut(id)?.cancel_pending_changes(now);
-    payouts::cancel_change_or_clear_address(storage, now, id, false)?;
+    payouts::cancel_change_or_clear_address(storage, now, id, false);
     save_seat_with_new_weight(storage, env, id, seat)?;
     Ok(())
 }
@@ -377,7 +376,7 @@ pub(crate) fn replace_wallets_and_reset_settings(
     let mut seat = load_active(deps.storage, id)?;
     seat.occupant =
         check_new_holder_and_free_keys(deps, env, id, &seat, Holder::person(vec![wallet]))?.into();
-    payouts::cancel_change_or_clear_address(deps.storage, env.block.time.seconds(), id, true)?;
+    payouts::cancel_change_or_clear_address(deps.storage, env.block.time.seconds(), id, true);
     KeyChanges::remove(deps.storage, id);
     save_seat_with_new_weight(deps.storage, env, id, seat)?;
     Ok(())
@@ -388,12 +387,12 @@ pub(crate) fn has_stakes_or_claims(
     storage: &dyn Storage,
     id: SeatId,
     counts: fn(&str) -> bool,
-) -> Result<bool, ContractError> {
-    let staked = stakes::stakes_of_seat(storage, id)?;
-    Ok(staked
+) -> bool {
+    let staked = stakes::stakes_of_seat(storage, id);
+    staked
         .iter()
         .any(|(denom, stake)| stake.has_money_left() && counts(denom))
-        || ledger::has_claim(storage, &Claimant::Seat(id), counts))
+        || ledger::has_claim(storage, &Claimant::Seat(id), counts)
 }
 
 /// Moves the outgoing holder's stakes and claims to a new, already ended seat, because the money belongs to the holder.
@@ -404,21 +403,21 @@ fn move_assets_to_former_seat(
     id: SeatId,
     seat: &Seat,
 ) -> Result<Option<SeatId>, ContractError> {
-    if !has_stakes_or_claims(storage, id, |_| true)?
-        && pending_stakes::may_load(storage, id)?.is_none()
+    if !has_stakes_or_claims(storage, id, |_| true)
+        && pending_stakes::may_load(storage, id).is_none()
     {
         return Ok(None);
     }
     let now = env.block.time.seconds();
     let mut former = seat.clone();
     former.end(now);
-    let former = registry::save_former_holder(storage, Height(env.block.height), former)?;
+    let former = registry::save_former_holder(storage, Height(env.block.height), former);
     let (from, to) = (Claimant::Seat(id), Claimant::Seat(former));
-    stakes::transfer_to_former_seat(storage, id, former)?;
-    pending_stakes::transfer_to_former_seat(storage, id, former)?;
-    ledger::transfer_claims(storage, &from, &to)?;
-    payouts::transfer_to_former_seat(storage, now, id, former)?;
-    let cycles_at = cycle_time(storage, env)?;
+    stakes::transfer_to_former_seat(storage, id, former);
+    pending_stakes::transfer_to_former_seat(storage, id, former);
+    ledger::transfer_claims(storage, &from, &to);
+    payouts::transfer_to_former_seat(storage, now, id, former);
+    let cycles_at = cycle_time(storage, env);
     stakes::release_all_as_claims(storage, cycles_at, former)?;
     Ok(Some(former))
 }
@@ -438,7 +437,7 @@ fn check_new_holder_and_free_keys(
         .into());
     }
     let holder = holder.checked(deps.api)?;
-    let (_, charter) = charter_in_force(deps.storage)?;
+    let (_, charter) = charter_in_force(deps.storage);
     check_holder_is_eligible(&charter, deps.as_ref(), env, &holder)?;
     for key in holder.keys() {
         if !seat.keys().contains(&key) {

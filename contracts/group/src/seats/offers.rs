@@ -1,6 +1,6 @@
 //! Storage for the seats that delegates have offered to their co-ops' groups.
 
-use cosmwasm_std::{StdResult, Storage};
+use cosmwasm_std::Storage;
 
 use crate::msg::SeatId;
 use crate::state::table::Table;
@@ -17,16 +17,16 @@ pub(super) fn save(storage: &mut dyn Storage, delegate: SeatId, offered: SeatId,
 }
 
 /// Returns the seat that a delegate offered last, whether or not its group has joined.
-pub(super) fn offered_by(storage: &dyn Storage, delegate: SeatId) -> StdResult<Option<SeatId>> {
-    let counterpart = COUNTERPARTS.may_load(storage, delegate.0)?;
-    Ok(counterpart.filter(|offered| *offered > delegate))
+pub(super) fn offered_by(storage: &dyn Storage, delegate: SeatId) -> Option<SeatId> {
+    let counterpart = COUNTERPARTS.may_load(storage, delegate.0);
+    counterpart.filter(|offered| *offered > delegate)
 }
 
 /// Returns the delegate who offered a seat, and the key that signed the offer.
 pub(super) fn offering_delegate(
     storage: &dyn Storage,
     offered: SeatId,
-) -> StdResult<Option<(SeatId, String)>> {
-    let delegate = COUNTERPARTS.may_load(storage, offered.0)?;
-    Ok(delegate.zip(SIGNERS.may_load(storage, offered.0)?))
+) -> Option<(SeatId, String)> {
+    let delegate = COUNTERPARTS.may_load(storage, offered.0);
+    delegate.zip(SIGNERS.may_load(storage, offered.0))
 }

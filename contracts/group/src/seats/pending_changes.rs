@@ -3,7 +3,7 @@
 //! A wallet's changes end as soon as its removal is announced, and it can begin no new ones. Nothing therefore has to
 //! happen when the removal takes effect.
 
-use cosmwasm_std::{Coin, Env, MessageInfo, Response, StdResult, Storage};
+use cosmwasm_std::{Coin, Env, MessageInfo, Response, Storage};
 
 use crate::error::{ContractError, RecoveryError};
 use crate::events::{Event, TreasuryEvent};
@@ -40,12 +40,12 @@ pub(crate) fn check_sender_and_record_change(
         return Err(RecoveryError::Dropping { key: by.into() }.into());
     }
     let (at, by) = (env.block.time.seconds(), by.into());
-    let mut keys = KeyChanges::load_as_of(storage, at, id)?;
+    let mut keys = KeyChanges::load_as_of(storage, at, id);
     keys.begun.retain(|begun| {
         let is_pending = match &begun.change {
             KeyChange::Offer(key) => own.offered(key).is_some(),
             KeyChange::Removal(key) => own.is_removal_announced(key),
-            KeyChange::Pledge(denom) => stakes::has_pledge(storage, id, denom).unwrap_or(true),
+            KeyChange::Pledge(denom) => stakes::has_pledge(storage, id, denom),
             _ => true,
         };
         is_pending && begun.change != change
@@ -64,18 +64,18 @@ pub(super) fn cancel_changes_begun_by(
     key: &str,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
-    let mut keys = KeyChanges::load_as_of(storage, now, id)?;
+    let mut keys = KeyChanges::load_as_of(storage, now, id);
     let began = |change: KeyChange| keys.origin_of(&change).map(|begun| begun.by == key);
     own.offered
         .retain(|wallet| began(KeyChange::Offer(wallet.key().into())) == Some(false));
     own.dropping
         .retain(|(wallet, _)| began(KeyChange::Removal(wallet.key().into())) != Some(true));
     if began(KeyChange::PayOut) != Some(false) {
-        payouts::cancel_change_or_clear_address(storage, now, id, false)?;
+        payouts::cancel_change_or_clear_address(storage, now, id, false);
     }
     let mut response = Response::new();
     if began(KeyChange::Delegation) == Some(true)
-        && delegations::end(storage, block_moment(env), id)?
+        && delegations::end(storage, block_moment(env), id)
     {
         response = response.add_event(Event::DelegationChanged {
             seat: id,
@@ -86,9 +86,9 @@ pub(super) fn cancel_changes_begun_by(
     for begun in &keys.begun {
         if let KeyChange::Pledge(denom) = &begun.change
             && begun.by == key
-            && stakes::has_pledge(storage, id, denom)?
+            && stakes::has_pledge(storage, id, denom)
         {
-            let now = cycle_time(storage, env)?;
+            let now = cycle_time(storage, env);
             response = response.add_event(TreasuryEvent::StakePledged {
                 seat: id,
                 cycle: stakes::pledge(storage, now, id, denom, 0)?,
@@ -104,18 +104,12 @@ pub(super) fn cancel_changes_begun_by(
 }
 
 /// Removes expired offers from a seat that was loaded. The caller saves the seat.
-pub(crate) fn remove_expired_offers(
-    storage: &dyn Storage,
-    now: u64,
-    id: SeatId,
-    seat: &mut Seat,
-) -> StdResult<()> {
+pub(crate) fn remove_expired_offers(storage: &dyn Storage, now: u64, id: SeatId, seat: &mut Seat) {
     if let Ok(own) = seat.wallets_mut(id)
         && !own.offered.is_empty()
     {
-        let keys = KeyChanges::load_as_of(storage, now, id)?;
+        let keys = KeyChanges::load_as_of(storage, now, id);
         let is_valid = |key: &str| keys.offer_expiry(key).is_none_or(|until| now < until);
         own.offered.retain(|wallet| is_valid(wallet.key()));
     }
-    Ok(())
 }

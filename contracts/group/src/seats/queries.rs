@@ -17,7 +17,7 @@ use crate::state::treasury::payouts;
 
 pub(crate) fn seat(deps: Deps, env: &Env, id: SeatId) -> Result<SeatView, ContractError> {
     let seat = registry::load(deps.storage, id)?;
-    seat_view(deps, env, id, seat)
+    Ok(seat_view(deps, env, id, seat))
 }
 
 pub(crate) fn seats(
@@ -25,29 +25,23 @@ pub(crate) fn seats(
     env: &Env,
     start_after: Option<SeatId>,
     limit: Option<u32>,
-) -> Result<Vec<SeatView>, ContractError> {
-    let seats = registry::list(deps.storage, start_after, limit)?;
+) -> Vec<SeatView> {
+    let seats = registry::list(deps.storage, start_after, limit);
     seats
         .into_iter()
         .map(|(id, seat)| seat_view(deps, env, id, seat))
         .collect()
 }
 
-pub(crate) fn seat_of(
-    deps: Deps,
-    env: &Env,
-    holder: &str,
-) -> Result<Option<SeatView>, ContractError> {
+pub(crate) fn seat_of(deps: Deps, env: &Env, holder: &str) -> Option<SeatView> {
     let key = holder.to_ascii_lowercase();
-    let acting = find_seat(deps.storage, &key)?
-        .filter(|(_, seat)| seat.acts(&key, env.block.time.seconds()));
-    acting
-        .map(|(id, seat)| seat_view(deps, env, id, seat))
-        .transpose()
+    let acting =
+        find_seat(deps.storage, &key).filter(|(_, seat)| seat.acts(&key, env.block.time.seconds()));
+    acting.map(|(id, seat)| seat_view(deps, env, id, seat))
 }
 
 pub(crate) fn representatives(deps: Deps, env: &Env) -> Result<Vec<SeatView>, ContractError> {
-    let roster = Roster::load(deps.storage, None)?;
+    let roster = Roster::load(deps.storage, None);
     let holders = roster.holders(env.block.time.seconds());
     let mut seats: Vec<SeatId> = holders.map(|holding| holding.seat).collect();
     seats.sort_unstable();
@@ -58,15 +52,15 @@ pub(crate) fn delegations(
     deps: Deps,
     start_after: Option<SeatId>,
     limit: Option<u32>,
-) -> Result<Vec<DelegationView>, ContractError> {
-    let given = delegations::list(deps.storage, start_after, limit)?;
+) -> Vec<DelegationView> {
+    let given = delegations::list(deps.storage, start_after, limit);
     let view = |(seat, given): (SeatId, Delegation)| DelegationView {
         seat,
         to: given.to,
         procedures: given.procedures,
         until: given.until,
     };
-    Ok(given.into_iter().map(view).collect())
+    given.into_iter().map(view).collect()
 }
 
 pub(crate) fn keys_pending_and_recovery_views(
@@ -77,14 +71,14 @@ pub(crate) fn keys_pending_and_recovery_views(
 ) -> Result<Vec<KeysView>, ContractError> {
     let now = env.block.time.seconds();
     let mut views = Vec::new();
-    for (id, keys) in KeyChanges::list(deps.storage, now, start_after, limit)? {
+    for (id, keys) in KeyChanges::list(deps.storage, now, start_after, limit) {
         let mut pending = Vec::new();
         for wallet in seat(deps, env, id)?.offered {
             if let Some(until) = keys.offer_expiry(wallet.key()) {
                 pending.push(PendingChange::Offer { wallet, until });
             }
         }
-        if let Some((address, from)) = payouts::load(deps.storage, now, id)?.next {
+        if let Some((address, from)) = payouts::load(deps.storage, now, id).next {
             pending.push(PendingChange::PayOut { address, from });
         }
         if let Some(next) = keys.next_plan {
@@ -105,9 +99,9 @@ pub(crate) fn keys_pending_and_recovery_views(
     Ok(views)
 }
 
-fn seat_view(deps: Deps, env: &Env, id: SeatId, mut seat: Seat) -> Result<SeatView, ContractError> {
+fn seat_view(deps: Deps, env: &Env, id: SeatId, mut seat: Seat) -> SeatView {
     let now = env.block.time.seconds();
-    pending_changes::remove_expired_offers(deps.storage, now, id, &mut seat)?;
+    pending_changes::remove_expired_offers(deps.storage, now, id, &mut seat);
     if let Ok(own) = seat.wallets_mut(id) {
         own.delete_removed_wallets(now);
     }
@@ -121,7 +115,7 @@ fn seat_view(deps: Deps, env: &Env, id: SeatId, mut seat: Seat) -> Result<SeatVi
         Some(_) => LinkState::Linked,
         None => LinkState::Offered,
     });
-    Ok(SeatView {
+    SeatView {
         seat: id,
         name: seat.name,
         holder,
@@ -137,5 +131,5 @@ fn seat_view(deps: Deps, env: &Env, id: SeatId, mut seat: Seat) -> Result<SeatVi
             .collect(),
         left_at: seat.left_at,
         offered,
-    })
+    }
 }

@@ -38,7 +38,7 @@ pub fn add_wallet_offer_or_cancel_removal(
     let (id, mut seat) = caller.seat(info)?;
     let wallet = wallet.checked(deps.api)?;
     let now = env.block.time.seconds();
-    pending_changes::remove_expired_offers(deps.storage, now, id, &mut seat)?;
+    pending_changes::remove_expired_offers(deps.storage, now, id, &mut seat);
     let own = seat.wallets_mut(id)?;
     own.delete_removed_wallets(now);
     let key = wallet.key();
@@ -69,7 +69,7 @@ pub fn add_wallet_offer_or_cancel_removal(
 
 /// Checks that a wallet is not a group account and doesn't act for any seat.
 fn check_wallet_is_free(storage: &dyn Storage, now: u64, key: &str) -> Result<(), ContractError> {
-    let (_, charter) = charter_in_force(storage)?;
+    let (_, charter) = charter_in_force(storage);
     let mut accounts = charter.spec().group_accounts.iter();
     if accounts.any(|account| account == key) {
         return Err(SeatError::GroupAccount {
@@ -77,7 +77,7 @@ fn check_wallet_is_free(storage: &dyn Storage, now: u64, key: &str) -> Result<()
         }
         .into());
     }
-    match find_seat(storage, key)? {
+    match find_seat(storage, key) {
         Some((seat, holder)) if holder.acts(key, now) => Err(SeatError::Taken {
             holder: key.into(),
             seat,
@@ -114,7 +114,7 @@ pub(crate) fn add_confirmed_wallet(
 ) -> Result<Response, ContractError> {
     let mut seat = load_active(storage, id)?;
     let (now, key) = (block_moment(env), wallet.key());
-    pending_changes::remove_expired_offers(storage, now.at, id, &mut seat)?;
+    pending_changes::remove_expired_offers(storage, now.at, id, &mut seat);
     let offers = |own: &OwnWallets| own.offered.contains(wallet);
     if !seat.wallets().is_some_and(offers) {
         return Err(SeatError::NotOffered {
@@ -163,7 +163,7 @@ pub fn drop_wallet_now_or_after_notice(
     own.check_enough_remain(id, &wallet)?;
     check_payable_without_wallet(deps.storage, now, id, &seat, &wallet)?;
     let its_own = wallet.key() == info.sender.as_str();
-    let notice = charter_in_force(deps.storage)?.1.spec().key_notice;
+    let notice = charter_in_force(deps.storage).1.spec().key_notice;
     let from = if its_own { now } else { notice.after(now) };
     let key = wallet.key();
     if !its_own {
@@ -235,8 +235,8 @@ fn check_payable_without_wallet(
     seat: &Seat,
     wallet: &Wallet,
 ) -> Result<(), ContractError> {
-    let paid_to = payouts::payout_address_after_removals(storage, now, id, seat, Some(wallet))?;
-    if paid_to.is_none() && has_stakes_or_claims(storage, id, |denom| currency(denom).is_none())? {
+    let paid_to = payouts::payout_address_after_removals(storage, now, id, seat, Some(wallet));
+    if paid_to.is_none() && has_stakes_or_claims(storage, id, |denom| currency(denom).is_none()) {
         return Err(SeatError::Change {
             seat: id,
             why: "it has stakes or claims and nowhere to be paid: name a pay-out address first",

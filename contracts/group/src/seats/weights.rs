@@ -46,7 +46,7 @@ pub fn refresh_weight_from_group_size(
         trust::check_trusted(deps.as_ref(), env, address)?;
     }
     let member_count = member_count?;
-    let notice = charter_in_force(deps.storage)?.1.spec().weight_notice;
+    let notice = charter_in_force(deps.storage).1.spec().weight_notice;
     let now = env.block.time.seconds();
     let after = updated_member_count(*members, member_count, notice.after(now), now);
     if after == *members {
@@ -105,16 +105,16 @@ pub(crate) fn recompute_all_weights(
     env: &Env,
     charter: &CharterSpec,
 ) -> Result<(), ContractError> {
-    check_few_enough_to_reweigh(registry::totals(storage)?.held)?;
+    check_few_enough_to_reweigh(registry::totals(storage).held)?;
     let mut seats = Vec::new();
-    for id in registry::all_ids(storage)? {
+    for id in registry::all_ids(storage) {
         let seat = registry::load(storage, id)?;
         if !seat.has_left() {
             seats.push((id, seat));
         }
     }
     if let Some(denom) = charter.weighs_by() {
-        set_contribution_weights(storage, denom, &mut seats)?;
+        set_contribution_weights(storage, denom, &mut seats);
     }
     let height = Height(env.block.height);
     for (id, seat) in seats {
@@ -145,15 +145,11 @@ pub(crate) fn check_few_enough_to_reweigh(seats: u32) -> Result<(), SeatError> {
 
 /// Sets each seat's contribution weight from the last cycle. A cycle that doesn't affect weights leaves the proportions
 /// as they were. If no core seat contributed, all seats weigh equally, so that the group can still decide.
-fn set_contribution_weights(
-    storage: &mut dyn Storage,
-    denom: &str,
-    seats: &mut [(SeatId, Seat)],
-) -> Result<(), ContractError> {
-    let cycle = ledger::load_reserved(storage, denom)?.cycles;
+fn set_contribution_weights(storage: &mut dyn Storage, denom: &str, seats: &mut [(SeatId, Seat)]) {
+    let cycle = ledger::load_reserved(storage, denom).cycles;
     let mut committed = Vec::with_capacity(seats.len());
     for (id, seat) in seats.iter() {
-        let weighing = stakes::contribution_for_weight(storage, *id, denom, cycle)?;
+        let weighing = stakes::contribution_for_weight(storage, *id, denom, cycle);
         committed.push(weighing.unwrap_or_else(|| seat.contributed.unwrap_or_default().into()));
     }
     let all = committed
@@ -168,8 +164,7 @@ fn set_contribution_weights(
     }
     ledger::update_pledge_and_cycle_data(storage, denom, |reserved| {
         reserved.weighs = has_contributor
-    })?;
-    Ok(())
+    });
 }
 
 /// Falls back to equal weights until the next cycle if seats are weighted by contribution and every contributor has
@@ -182,7 +177,7 @@ pub(crate) fn fall_back_to_equal_weights(
     if charter.weighs_by().is_none() {
         return Ok(false);
     }
-    let totals = registry::totals(storage)?;
+    let totals = registry::totals(storage);
     let nobody = totals.core > 0 && totals.all.seats == 0;
     if nobody {
         recompute_all_weights(storage, env, charter)?;
@@ -194,10 +189,10 @@ pub(crate) fn fall_back_to_equal_weights(
 pub(crate) fn contribution_weight_of_new_seat(
     storage: &dyn Storage,
     charter: &CharterSpec,
-) -> Result<Option<u64>, ContractError> {
+) -> Option<u64> {
     match charter.weighs_by() {
-        None => Ok(None),
-        Some(denom) => Ok(ledger::load_reserved(storage, denom)?.weighs.then_some(0)),
+        None => None,
+        Some(denom) => ledger::load_reserved(storage, denom).weighs.then_some(0),
     }
 }
 
@@ -208,13 +203,13 @@ pub(crate) fn save_seat_with_new_weight(
     id: SeatId,
     seat: Seat,
 ) -> Result<Seat, ContractError> {
-    let (_, charter) = charter_in_force(storage)?;
+    let (_, charter) = charter_in_force(storage);
     let spec = charter.spec();
     if let Some(limit) = spec.core_limit
         && seat.is_core()
         && !registry::load(storage, id)?.is_core()
     {
-        check_core_limit(limit, registry::totals(storage)?.core)?;
+        check_core_limit(limit, registry::totals(storage).core)?;
     }
     let seat =
         registry::save_changed_seat(storage, Height(env.block.height), id, seat, spec.weighting)?;

@@ -3,6 +3,7 @@
 //! [`storage`] lists every key, and [`table`] encodes the records. [`permission`] finds a sender's seat, and [`querier`] asks
 //! other contracts.
 
+pub(crate) mod abort;
 pub(crate) mod bylaws;
 pub(crate) mod charter;
 pub(crate) mod checks;

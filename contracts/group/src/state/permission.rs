@@ -49,7 +49,7 @@ pub(crate) fn authorise(
     match permission {
         Permission::Anybody | Permission::OtherGroup => Ok(Caller::Anybody),
         Permission::Founder => {
-            let founder = Group::load(deps.storage)?.founder;
+            let founder = Group::load(deps.storage).founder;
             if founder == info.sender {
                 return Ok(Caller::Anybody);
             }
@@ -127,7 +127,7 @@ fn require_single_signer_seat(
     info: &MessageInfo,
 ) -> Result<(SeatId, Seat), ContractError> {
     let sender = info.sender.as_str();
-    let (id, seat) = find_seat(deps.storage, sender)?
+    let (id, seat) = find_seat(deps.storage, sender)
         .filter(|(_, seat)| seat.acts(sender, env.block.time.seconds()))
         .ok_or_else(|| not_a_member_error(info))?;
     match seat.wallets().map(OwnWallets::signatures) {
@@ -166,7 +166,7 @@ pub(crate) fn check_seat_may_send(
             return Err(no_wallets_error(seat_id).into());
         }
         Permission::Representative
-            if !Roster::load(deps.storage, None)?.is_held_by(seat_id, env.block.time.seconds()) =>
+            if !Roster::load(deps.storage, None).is_held_by(seat_id, env.block.time.seconds()) =>
         {
             PermissionError::NotRepresentative { seat: seat_id }
         }
@@ -189,7 +189,7 @@ fn is_officer_reviewing_entry(
     if !is_review || !is_federation(storage)? {
         return Ok(false);
     }
-    let (_, charter) = charter_in_force(storage)?;
+    let (_, charter) = charter_in_force(storage);
     let mut roles = charter.spec().roles.iter();
     Ok(roles.any(|role| check_holds_role(storage, env, &role.name, seat).is_ok()))
 }
@@ -201,7 +201,7 @@ pub(crate) fn check_holds_role(
     role: &str,
     seat: SeatId,
 ) -> Result<(), ContractError> {
-    if Roster::load(storage, Some(role))?.is_held_by(seat, env.block.time.seconds()) {
+    if Roster::load(storage, Some(role)).is_held_by(seat, env.block.time.seconds()) {
         return Ok(());
     }
     let role = role.into();

@@ -52,6 +52,9 @@ use crate::error::ContractError;
 use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
+/// The keys of all [`Single`](crate::state::table::Single) records.
+pub(crate) const SINGLES: &[u8] = b"&()2347=cit";
+
 /// The namespaces of all [`Table`](crate::state::table::Table)s. The other namespaces hold JSON, which has no version.
 pub(crate) const TABLES: &[u8] = b"!$%*+-015689;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[]^abdklnopqsuvxy{|}~";
 

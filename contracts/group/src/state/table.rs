@@ -1,6 +1,9 @@
 //! Typed storage, with cw-storage-plus keys and postcard-encoded values. Writing a byte costs 30 gas and reading one
 //! costs 3, so records contain no field names or decimal digits.
+//!
+//! Reads return plain values. Only this contract writes its storage, so a missing or corrupt record aborts the call.
 
+use std::fmt::Display;
 use std::marker::PhantomData;
 
 use cosmwasm_std::{Binary, Order, StdError, StdResult, Storage};
@@ -8,6 +11,9 @@ use cw_storage_plus::{
     Bound, Bounder, Item, Key, KeyDeserialize, Map, Prefixer, PrimaryKey, range_with_prefix,
 };
 use folkmoot_wire::{Decode, Encode, Version, from_record, to_record};
+
+use crate::state::abort::{OrAbort, abort};
+use crate::state::storage::{SINGLES, TABLES};
 
 /// The first byte of each record: the version of its layout. A new field names the version that added it
 /// (`#[wire(since = 3)]`). Old records are upgraded as they are read, because a migration could not visit all of them in
@@ -29,13 +35,13 @@ impl<T: Encode + Decode> Single<T> {
     }
 
     /// Loads the record if it exists.
-    pub fn may_load(&self, storage: &dyn Storage) -> StdResult<Option<T>> {
+    pub fn may_load(&self, storage: &dyn Storage) -> Option<T> {
         read_record(storage, self.0.as_slice())
     }
 
-    /// Loads the record, and fails if it doesn't exist.
-    pub fn load(&self, storage: &dyn Storage) -> StdResult<T> {
-        require_record(read_record(storage, self.0.as_slice())?, self.0.as_slice())
+    /// Loads the record, and aborts if it doesn't exist.
+    pub fn load(&self, storage: &dyn Storage) -> T {
+        require_record(read_record(storage, self.0.as_slice()), self.0.as_slice())
     }
 
     pub fn save(&self, storage: &mut dyn Storage, value: &T) {
@@ -69,14 +75,14 @@ impl<'a, K: PrimaryKey<'a>, T: Encode + Decode> Table<K, T> {
     }
 
     /// Loads a record if it exists.
-    pub fn may_load(&self, storage: &dyn Storage, key: K) -> StdResult<Option<T>> {
+    pub fn may_load(&self, storage: &dyn Storage, key: K) -> Option<T> {
         read_record(storage, &self.keys.key(key))
     }
 
-    /// Loads a record, and fails if it doesn't exist.
-    pub fn load(&self, storage: &dyn Storage, key: K) -> StdResult<T> {
+    /// Loads a record, and aborts if it doesn't exist.
+    pub fn load(&self, storage: &dyn Storage, key: K) -> T {
         let key = self.keys.key(key);
-        require_record(read_record(storage, &key)?, &key)
+        require_record(read_record(storage, &key), &key)
     }
 
     pub fn save(&self, storage: &mut dyn Storage, key: K, value: &T) {
@@ -101,23 +107,25 @@ where
         min: Option<Bound<'a, K>>,
         max: Option<Bound<'a, K>>,
         order: Order,
-    ) -> impl Iterator<Item = StdResult<(I, T)>> + use<'c, 'a, I, K, T> {
+    ) -> impl Iterator<Item = (I, T)> + use<'c, 'a, I, K, T> {
         let all = key_prefix(self.namespace, &[]);
         range::<I, K, T>(storage, &all, min, max, order)
     }
 
     /// Returns the highest key.
-    pub fn last_key(&self, storage: &dyn Storage) -> StdResult<Option<K::Output>> {
+    pub fn last_key(&self, storage: &dyn Storage) -> Option<K::Output> {
         let mut keys = self.keys.keys(storage, None, None, Order::Descending);
-        keys.next().transpose()
+        keys.next().map(OrAbort::or_abort)
     }
 
     /// Iterates over all keys in ascending order.
     pub fn keys<'c>(
         &self,
         storage: &'c dyn Storage,
-    ) -> impl Iterator<Item = StdResult<K::Output>> + 'c {
-        self.keys.keys(storage, None, None, Order::Ascending)
+    ) -> impl Iterator<Item = K::Output> + use<'c, 'a, K, T> {
+        self.keys
+            .keys(storage, None, None, Order::Ascending)
+            .map(OrAbort::or_abort)
     }
 }
 
@@ -134,7 +142,7 @@ where
         storage: &'c dyn Storage,
         prefix: K::Prefix,
         after: Option<Bound<'a, K::Suffix>>,
-    ) -> impl Iterator<Item = StdResult<(I, T)>> + use<'c, 'a, I, K, T> {
+    ) -> impl Iterator<Item = (I, T)> + use<'c, 'a, I, K, T> {
         let prefix = key_prefix(self.namespace, &prefix.prefix());
         range::<I, K::Suffix, T>(storage, &prefix, after, None, Order::Ascending)
     }
@@ -146,7 +154,7 @@ fn range<'a, 'c, I, K, T>(
     min: Option<Bound<'a, K>>,
     max: Option<Bound<'a, K>>,
     order: Order,
-) -> impl Iterator<Item = StdResult<(I, T)>> + use<'c, 'a, I, K, T>
+) -> impl Iterator<Item = (I, T)> + use<'c, 'a, I, K, T>
 where
     I: From<K::Output>,
     K: KeyDeserialize + Bounder<'a>,
@@ -156,7 +164,7 @@ where
     let min = min.map(|bound| bound.to_raw_bound());
     let max = max.map(|bound| bound.to_raw_bound());
     range_with_prefix(storage, prefix, min, max, order)
-        .map(|(key, value)| Ok((K::from_vec(key)?.into(), decode_record(&value)?)))
+        .map(|(key, value)| (K::from_vec(key).or_abort().into(), decode_record(&value)))
 }
 
 /// Encodes a key prefix: the namespace and each part, each preceded by its length.
@@ -171,16 +179,13 @@ fn key_prefix(namespace: &str, parts: &[Key]) -> Vec<u8> {
     bytes
 }
 
-fn read_record<T: Decode>(storage: &dyn Storage, key: &[u8]) -> StdResult<Option<T>> {
-    storage
-        .get(key)
-        .map(|bytes| decode_record(&bytes))
-        .transpose()
+fn read_record<T: Decode>(storage: &dyn Storage, key: &[u8]) -> Option<T> {
+    storage.get(key).map(|bytes| decode_record(&bytes))
 }
 
-fn decode_record<T: Decode>(bytes: &[u8]) -> StdResult<T> {
-    let (version, rest) = split_version(bytes)?;
-    from_record(rest, version).map_err(|error| unreadable_error(&error.to_string(), bytes))
+fn decode_record<T: Decode>(bytes: &[u8]) -> T {
+    let (version, fields) = split_version(bytes).or_abort();
+    from_record(fields, version).unwrap_or_else(|error| abort_at(&error, bytes))
 }
 
 /// Splits a record into its version, which this code must know, and its fields.
@@ -190,19 +195,28 @@ fn split_version(bytes: &[u8]) -> StdResult<(Version, &[u8])> {
             "the group's records are of version 2 (release 26a1be1) and must be converted by folkmoot-upgrade first",
         )),
         Some((version @ &(1..=VERSION), rest)) => Ok((*version, rest)),
-        _ => Err(unreadable_error(
-            "of a version that this code doesn't know",
-            bytes,
-        )),
+        _ => Err(StdError::msg(format!(
+            "there is a record of a version that this code doesn't know: {}",
+            Binary::from(bytes)
+        ))),
     }
 }
 
-/// Checks the version of the first and the last record of the table with a one-letter namespace.
-pub(crate) fn check_first_and_last_version(storage: &dyn Storage, namespace: u8) -> StdResult<()> {
-    let (start, end) = ([0, 1, namespace], [0, 1, namespace.saturating_add(1)]);
-    for order in [Order::Ascending, Order::Descending] {
-        if let Some((_, record)) = storage.range(Some(&start), Some(&end), order).next() {
+/// Checks the version of each single record, and of the first and the last record of each table. A migration calls this
+/// before it reads anything, so that it refuses another layout with an error.
+pub(crate) fn check_versions(storage: &dyn Storage) -> StdResult<()> {
+    for key in SINGLES {
+        if let Some(record) = storage.get(&[*key]) {
             split_version(&record)?;
+        }
+    }
+    for namespace in TABLES {
+        let start = [0, 1, *namespace];
+        let end = [0, 1, namespace.saturating_add(1)];
+        for order in [Order::Ascending, Order::Descending] {
+            if let Some((_, record)) = storage.range(Some(&start), Some(&end), order).next() {
+                split_version(&record)?;
+            }
         }
     }
     Ok(())
@@ -212,10 +226,10 @@ fn write_record<T: Encode>(storage: &mut dyn Storage, key: &[u8], value: &T) {
     storage.set(key, &to_record(value, vec![VERSION]));
 }
 
-fn require_record<T>(record: Option<T>, key: &[u8]) -> StdResult<T> {
-    record.ok_or_else(|| unreadable_error("no record", key))
+fn require_record<T>(record: Option<T>, key: &[u8]) -> T {
+    record.unwrap_or_else(|| abort_at(&"no record has this key", key))
 }
 
-fn unreadable_error(what: &str, bytes: &[u8]) -> StdError {
-    StdError::msg(format!("there is {what}: {}", Binary::from(bytes)))
+fn abort_at(problem: &dyn Display, bytes: &[u8]) -> ! {
+    abort(&format_args!("{problem}: {}", Binary::from(bytes)))
 }

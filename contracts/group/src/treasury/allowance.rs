@@ -50,7 +50,7 @@ pub fn spend_allowance_or_pay_partner(
                 .ok_or(RoleError::NoAllowance { role: role.name })?
         }
     };
-    let mut activity = RoleActivity::load(deps.storage, name)?;
+    let mut activity = RoleActivity::load(deps.storage, name);
     let mut used = usage_in_current_period(activity.used, &allowance, now);
     let left = allowance.amount.amount.saturating_sub(used.spent);
     if amount.denom != allowance.amount.denom || amount.amount.is_zero() || amount.amount > left {

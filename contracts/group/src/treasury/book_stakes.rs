@@ -45,7 +45,7 @@ pub(crate) fn record_stake_and_maybe_confirm(
         amount: &stake.amount,
     });
     let mut pending = PendingStake::new(stake, by, env.block.time.seconds());
-    if let Some(by) = pending_stakes::contested_by(storage, seat)? {
+    if let Some(by) = pending_stakes::contested_by(storage, seat) {
         pending.stage = StakeStage::Contested { by };
     } else if by != seat && check_needs_no_decision(storage, &pending.stake).is_ok() {
         response = start_waiting_period(env, response, &mut pending, by);
@@ -74,18 +74,18 @@ fn check_new_stake(
     if stake.pledge.u128() > pledgeable {
         return Err(BooksError::StakePledge.into());
     }
-    if pending_stakes::may_load(storage, seat)?.is_some() {
+    if pending_stakes::may_load(storage, seat).is_some() {
         return Err(BooksError::StakeWaiting.into());
     }
     let limit = MAX_STAKED_DENOMS;
-    if stakes::stakes_of_seat(storage, seat)?.len() >= limit {
+    if stakes::stakes_of_seat(storage, seat).len() >= limit {
         return Err(TreasuryError::TooManyDenoms { limit }.into());
     }
     Ok(())
 }
 
 fn check_needs_no_decision(storage: &dyn Storage, stake: &StakeEntry) -> Result<(), ContractError> {
-    let (_, charter) = charter_in_force(storage)?;
+    let (_, charter) = charter_in_force(storage);
     if charter.spec().stake_needs_decision(&stake.amount) {
         return Err(BooksError::StakeNeedsDecision.into());
     }
@@ -236,7 +236,7 @@ fn credit_stake_and_pledge(
     let seat = stake.seat;
     let denom = stake.amount.denom.as_str();
     let amount = ledger::nonzero_amount_of(&stake.amount)?;
-    let now = cycle_time(storage, env)?;
+    let now = cycle_time(storage, env);
     pending_stakes::remove(storage, seat);
     ledger::record_income(storage, &stake.amount, false)?;
     stakes::add_to_stake(storage, now, seat, denom, amount, true, usize::MAX)?;
@@ -251,7 +251,7 @@ fn credit_stake_and_pledge(
     if stake.pledge.is_zero() {
         return Ok(response);
     }
-    let earlier = stakes::load(storage, seat, denom)?.pledge;
+    let earlier = stakes::load(storage, seat, denom).pledge;
     let total = earlier
         .map_or(0, |pledge| pledge.amount)
         .saturating_add(stake.pledge.u128());

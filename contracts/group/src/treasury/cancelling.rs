@@ -32,7 +32,7 @@ pub(crate) fn check_cancellable(
     cancellation: &Cancellation,
 ) -> Result<(), ContractError> {
     let amount = &cancellation.amount;
-    let sums = ledger::sums_of(storage, &amount.denom)?;
+    let sums = ledger::sums_of(storage, &amount.denom);
     let latest = sums.reserved.unwrap_or_default().cycles;
     let mut paid = sums.paid;
     if let Some(number) = cancellation.cycle {
@@ -44,7 +44,7 @@ pub(crate) fn check_cancellable(
             paid = paid.saturating_sub(cycle.pledges.saturating_sub(cycle.pool).into());
         }
     }
-    let earlier = CANCELLED.may_load(storage, &cancellation.payment)?;
+    let earlier = CANCELLED.may_load(storage, &cancellation.payment);
     if earlier.is_none() && amount.amount <= paid {
         return Ok(());
     }

@@ -37,7 +37,7 @@ pub(crate) fn reserve_deposit(
 #[inline(never)]
 pub fn return_deposit(deps: DepsMut, env: &Env, id: ProposalId) -> Result<Response, ContractError> {
     let proposal = proposal_store::load(deps.storage, id)?;
-    let deposit = proposal_store::deposit(deps.storage, id)?;
+    let deposit = proposal_store::deposit(deps.storage, id);
     let (StoredOrigin::Outside { by, .. }, Some(deposit)) = (proposal.origin(), deposit) else {
         return Err(ProposalError::NoDeposit { proposal: id }.into());
     };

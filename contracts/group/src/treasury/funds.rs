@@ -36,8 +36,8 @@ pub fn contribute(
 ) -> Result<Response, ContractError> {
     let group = Group::require_active_and_seal(&mut deps, env)?;
     for coin in &info.funds {
-        let is_from_outsider = !ledger::is_known(deps.storage, &coin.denom)?
-            && is_outsider(deps.storage, &group, info.sender.as_str())?;
+        let is_from_outsider = !ledger::is_known(deps.storage, &coin.denom)
+            && is_outsider(deps.storage, &group, info.sender.as_str());
         ledger::record_income(deps.storage, coin, is_from_outsider)?;
     }
     Ok(Response::new().add_event(Event::ContributionReceived {
@@ -47,17 +47,17 @@ pub fn contribute(
 }
 
 /// Whether the giver is not the founder, a seat holder, a linked group or a group account.
-fn is_outsider(storage: &dyn Storage, group: &Group, giver: &str) -> Result<bool, ContractError> {
+fn is_outsider(storage: &dyn Storage, group: &Group, giver: &str) -> bool {
     let is_known_giver = group.founder.as_str() == giver
-        || find_seat(storage, giver)?.is_some()
-        || has_parent_or_review_link(storage, giver)?
-        || charter_in_force(storage)?
+        || find_seat(storage, giver).is_some()
+        || has_parent_or_review_link(storage, giver)
+        || charter_in_force(storage)
             .1
             .spec()
             .group_accounts
             .iter()
             .any(|account| account == giver);
-    Ok(!is_known_giver)
+    !is_known_giver
 }
 
 /// Debits a decision's outgoing coins from the common fund, or from the pool of the named cycle. [`check_funds_cover_reserves`]
@@ -84,7 +84,7 @@ pub(crate) fn debit_fund_or_pool(
         })?;
         if let Some(cycle) = cycle {
             let (now, amount) = (
-                cycle_time(deps.storage, env)?,
+                cycle_time(deps.storage, env),
                 ledger::nonzero_amount_of(coin)?,
             );
             stakes::debit_pool(deps.storage, now.at, &coin.denom, cycle, amount)?;
@@ -130,7 +130,7 @@ pub(crate) fn common_fund_balance(
 /// Returns the group's whole balance in a denomination, in its books or in coins.
 pub(crate) fn total_balance(deps: Deps, env: &Env, denom: &str) -> Result<Uint256, ContractError> {
     match currency(denom) {
-        Some(_) => Ok(ledger::books_balance(deps.storage, denom)?),
+        Some(_) => Ok(ledger::books_balance(deps.storage, denom)),
         None => bank_balance(deps.querier, env, denom),
     }
 }
@@ -268,7 +268,7 @@ pub(crate) fn contribute_to_group(
     cycle: Option<u32>,
 ) -> Result<Response, ContractError> {
     if group == NEW_SUBGROUP {
-        let subgroup = subgroups::newest_address(deps.storage)?;
+        let subgroup = subgroups::newest_address(deps.storage);
         return pay_into_group(deps, env, response, &subgroup, amount, cycle);
     }
     let group = deps.api.addr_validate(group)?;
@@ -291,7 +291,7 @@ pub(crate) fn pay_into_group(
         to: group,
         coins: &amount,
     });
-    budgets::open_committee_budget(deps.storage, group, &amount)?;
+    budgets::open_committee_budget(deps.storage, group, &amount);
     let response =
         budgets::forward_to_committee_or_parent(deps, env, response, group, &amount, cycle)?;
     amount.retain(|coin| !is_booked(coin));
@@ -313,7 +313,7 @@ pub(super) fn repayment_address(
     if currency(denom).is_some() {
         return Ok(payee(id));
     }
-    let to = payouts::payout_address(storage, env.block.time.seconds(), id, seat)?;
+    let to = payouts::payout_address(storage, env.block.time.seconds(), id, seat);
     Ok(to.ok_or(TreasuryError::NoPayOut { seat: id })?)
 }
 
@@ -342,11 +342,11 @@ pub(crate) fn return_budget(
     response: Response,
     limit: Uint256,
 ) -> Result<Response, ContractError> {
-    let Some(budget) = budgets::own_budget(deps.storage)? else {
+    let Some(budget) = budgets::own_budget(deps.storage) else {
         return Ok(response);
     };
     let mut rest = budget.received;
-    rest.amount = ledger::books_balance(deps.storage, &rest.denom)?.min(limit);
+    rest.amount = ledger::books_balance(deps.storage, &rest.denom).min(limit);
     if rest.amount.is_zero() {
         return Ok(response);
     }

@@ -30,29 +30,28 @@ impl EarliestStep {
 pub(crate) fn next_books_step(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractError> {
     let storage = deps.storage;
     let mut earliest = EarliestStep(settlement::next_settle_or_unlink_step(storage, env)?);
-    for entry in ledger::books_denoms(storage) {
-        let (denom, sums) = entry?;
+    for (denom, sums) in ledger::books_denoms(storage) {
         let reserved = sums.reserved.unwrap_or_default();
         if reserved.claims > 0 {
-            consider_first_claim(storage, env, &mut earliest)?;
+            consider_first_claim(storage, env, &mut earliest);
         }
         if reserved.pools > 0 {
             for unsettled in stakes::unsettled_shares(storage, &denom, reserved.cycles) {
-                let (seat, cycle) = unsettled?;
+                let (seat, cycle) = unsettled;
                 let at = stakes::load_cycle(storage, &denom, cycle)?.ends_at;
                 let denom = denom.clone();
                 earliest.keep_if_earlier(at, ExecuteMsg::Settle { seat, denom });
             }
         }
     }
-    consider_pending_stakes(storage, &mut earliest)?;
-    if let Some(budget) = budgets::own_budget(storage)?
-        && !ledger::books_balance(storage, &budget.received.denom)?.is_zero()
+    consider_pending_stakes(storage, &mut earliest);
+    if let Some(budget) = budgets::own_budget(storage)
+        && !ledger::books_balance(storage, &budget.received.denom).is_zero()
     {
-        let end = if has_ended(storage, env)? {
+        let end = if has_ended(storage, env) {
             Some(0)
         } else {
-            Group::load(storage)?.sunset
+            Group::load(storage).sunset
         };
         let from_cycle = querier::cycle_budget(&deps.querier, &budget.parent, env);
         for at in [end, from_cycle.map(|part| part.returns_at)]
@@ -67,18 +66,14 @@ pub(crate) fn next_books_step(deps: Deps, env: &Env) -> Result<Option<BooksStep>
 }
 
 /// Offers the stakes that will count without a decision. The charter is large, so all of them share one copy.
-fn consider_pending_stakes(
-    storage: &dyn Storage,
-    earliest: &mut EarliestStep,
-) -> Result<(), ContractError> {
+fn consider_pending_stakes(storage: &dyn Storage, earliest: &mut EarliestStep) {
     if pending_stakes::list(storage, None).next().is_none()
         || books::check_has_own_bank_account(storage).is_err()
     {
-        return Ok(());
+        return;
     }
-    let (_, charter) = charter_in_force(storage)?;
+    let (_, charter) = charter_in_force(storage);
     for pending in pending_stakes::list(storage, None) {
-        let pending = pending?;
         if let StakeStage::Confirmed { counts_at } = pending.stage
             && !charter.spec().stake_needs_decision(&pending.stake.amount)
         {
@@ -86,17 +81,12 @@ fn consider_pending_stakes(
             earliest.keep_if_earlier(counts_at, ExecuteMsg::CountStake { seat });
         }
     }
-    Ok(())
 }
 
 /// Offers the first claim in the books that can be paid now.
-fn consider_first_claim(
-    storage: &dyn Storage,
-    env: &Env,
-    earliest: &mut EarliestStep,
-) -> Result<(), ContractError> {
+fn consider_first_claim(storage: &dyn Storage, env: &Env, earliest: &mut EarliestStep) {
     for claim in ledger::all_claims(storage) {
-        let ((key, denom), _) = claim?;
+        let ((key, denom), _) = claim;
         if let Some(seat) = ledger::claimant_seat(&key)
             && currency(&denom).is_some()
             && freeze::check_not_frozen(storage, env, seat).is_ok()
@@ -106,5 +96,4 @@ fn consider_first_claim(
             break;
         }
     }
-    Ok(())
 }

@@ -31,13 +31,13 @@ pub(super) fn authorise_partner_payment(
     books::check_has_own_bank_account(deps.storage)?;
     books::check_may_act_as_treasurer(deps.storage, env, seat, member)?;
     let (version, limit) = limit_in_force(deps.storage)?;
-    let is_partner = uplinks::all(deps.storage)?.iter().any(|(joint, link)| {
+    let is_partner = uplinks::all(deps.storage).iter().any(|(joint, link)| {
         link.since_height.is_some() && querier::is_partner(&deps.querier, joint, to)
     });
     if !is_partner {
         return Err(VentureError::PayeeNoPartner.into());
     }
-    if PAID.may_load(deps.storage, reason)?.is_some() {
+    if PAID.may_load(deps.storage, reason).is_some() {
         return Err(VentureError::CostPaid.into());
     }
     PAID.save(deps.storage, reason, &version);
@@ -47,10 +47,10 @@ pub(super) fn authorise_partner_payment(
 /// An overseen group has no limit, because its payments would bypass their review.
 fn limit_in_force(storage: &dyn Storage) -> Result<(u32, Allowance), ContractError> {
     let kind = DocumentKind::Other(PAYMENT_LIMIT.into()).key();
-    let (_, charter) = charter_in_force(storage)?;
-    if let Some(version) = document_store::latest_version(storage, &kind)?
+    let (_, charter) = charter_in_force(storage);
+    if let Some(version) = document_store::latest_version(storage, &kind)
         && !charter.spec().has_houses()
-        && outdated::setting_was_set_by_decision(storage, PAYMENT_LIMIT)?
+        && outdated::setting_was_set_by_decision(storage, PAYMENT_LIMIT)
         && let Some(limit) = payment_limit(&document_store::load(storage, &kind, version)?.uri)
     {
         return Ok((version, limit));

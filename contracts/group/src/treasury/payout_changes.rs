@@ -37,12 +37,12 @@ pub fn name_pay_out_after_notice(
         KeyChange::PayOut,
     )?;
     let now = env.block.time.seconds();
-    let from = charter_in_force(deps.storage)?
+    let from = charter_in_force(deps.storage)
         .1
         .spec()
         .key_notice
         .after(now);
-    let mut pay_out = payouts::load(deps.storage, now, id)?;
+    let mut pay_out = payouts::load(deps.storage, now, id);
     pay_out.next = Some((address.to_string(), from));
     payouts::save(deps.storage, id, &pay_out);
     Ok(Response::new()
@@ -70,7 +70,7 @@ pub fn keep_pay_out_and_cancel_change(
     caller: Caller,
 ) -> Result<Response, ContractError> {
     let (id, _) = caller.seat(info)?;
-    let mut pay_out = payouts::load(deps.storage, env.block.time.seconds(), id)?;
+    let mut pay_out = payouts::load(deps.storage, env.block.time.seconds(), id);
     if pay_out.next.take().is_none() {
         return Err(TreasuryError::NoNotice { seat: id }.into());
     }

@@ -1,6 +1,6 @@
 //! Storage for the stakes in the books that don't count yet.
 
-use cosmwasm_std::{Order, StdResult, Storage};
+use cosmwasm_std::{Order, Storage};
 use folkmoot_api::funding::{PendingStake, StakeEntry};
 
 use crate::error::{BooksError, ContractError};
@@ -13,12 +13,12 @@ const PENDING_STAKES: Table<u32, PendingStake> = Table::new("0");
 /// Who contested a seat's stake. It outlasts the stake until a decision, so that recording it again is no way round.
 const CONTESTED: Table<u32, SeatId> = Table::new("+");
 
-pub(crate) fn may_load(storage: &dyn Storage, seat: SeatId) -> StdResult<Option<PendingStake>> {
+pub(crate) fn may_load(storage: &dyn Storage, seat: SeatId) -> Option<PendingStake> {
     PENDING_STAKES.may_load(storage, seat.0)
 }
 
 pub(super) fn load(storage: &dyn Storage, seat: SeatId) -> Result<PendingStake, ContractError> {
-    Ok(may_load(storage, seat)?.ok_or(BooksError::NotPending)?)
+    Ok(may_load(storage, seat).ok_or(BooksError::NotPending)?)
 }
 
 /// Fails unless exactly this stake is waiting.
@@ -26,7 +26,7 @@ pub(crate) fn load_exact(
     storage: &dyn Storage,
     stake: &StakeEntry,
 ) -> Result<PendingStake, ContractError> {
-    let matching = may_load(storage, stake.seat)?.filter(|pending| pending.stake == *stake);
+    let matching = may_load(storage, stake.seat).filter(|pending| pending.stake == *stake);
     Ok(matching.ok_or(BooksError::NotPending)?)
 }
 
@@ -41,24 +41,24 @@ pub(super) fn remove(storage: &mut dyn Storage, seat: SeatId) {
 pub(super) fn list(
     storage: &dyn Storage,
     start_after: Option<SeatId>,
-) -> impl Iterator<Item = StdResult<PendingStake>> {
+) -> impl Iterator<Item = PendingStake> {
     let start = bound_after(start_after.map(|seat| seat.0));
     PENDING_STAKES
         .range::<u32>(storage, start, None, Order::Ascending)
-        .map(|entry| entry.map(|(_, pending)| pending))
+        .map(|(_, pending)| pending)
 }
 
 pub(crate) fn page(
     storage: &dyn Storage,
     start_after: Option<SeatId>,
     limit: Option<u32>,
-) -> StdResult<Vec<PendingStake>> {
+) -> Vec<PendingStake> {
     list(storage, start_after)
         .take(storage::page_size(limit))
         .collect()
 }
 
-pub(super) fn contested_by(storage: &dyn Storage, seat: SeatId) -> StdResult<Option<SeatId>> {
+pub(super) fn contested_by(storage: &dyn Storage, seat: SeatId) -> Option<SeatId> {
     CONTESTED.may_load(storage, seat.0)
 }
 
@@ -71,12 +71,8 @@ pub(super) fn clear_contested(storage: &mut dyn Storage, seat: SeatId) {
 }
 
 /// Moves a waiting stake to the seat that records its former holder.
-pub(crate) fn transfer_to_former_seat(
-    storage: &mut dyn Storage,
-    from: SeatId,
-    to: SeatId,
-) -> StdResult<()> {
-    if let Some(mut pending) = may_load(storage, from)? {
+pub(crate) fn transfer_to_former_seat(storage: &mut dyn Storage, from: SeatId, to: SeatId) {
+    if let Some(mut pending) = may_load(storage, from) {
         remove(storage, from);
         pending.stake.seat = to;
         if pending.recorded_by == from {
@@ -84,5 +80,4 @@ pub(crate) fn transfer_to_former_seat(
         }
         save(storage, &pending);
     }
-    Ok(())
 }

@@ -1,6 +1,6 @@
 //! Queries for the treasury's totals, stakes, cycles and claims.
 
-use cosmwasm_std::{Coin, Deps, Env, StdResult, Uint256};
+use cosmwasm_std::{Coin, Deps, Env, Uint256};
 use folkmoot_api::books::currency;
 use folkmoot_api::funding::payee;
 use folkmoot_rules::share;
@@ -21,9 +21,9 @@ use crate::treasury::funds;
 use crate::wallet::written;
 
 pub(crate) fn treasury(deps: Deps, env: &Env) -> Result<TreasuryView, ContractError> {
-    let (_, charter) = charter_in_force(deps.storage)?;
-    let (denoms, more) = ledger::first_denoms(deps.storage, charter.spec().denoms())?;
-    let mut sums = sum_views(deps, env, denoms.into_iter().map(Ok))?;
+    let (_, charter) = charter_in_force(deps.storage);
+    let (denoms, more) = ledger::first_denoms(deps.storage, charter.spec().denoms());
+    let mut sums = sum_views(deps, env, denoms.into_iter())?;
     // The charter may name a denomination that the group has never held.
     sums.retain(|sum| {
         let all = [&sum.balance, &sum.given, &sum.paid];
@@ -39,7 +39,7 @@ pub(crate) fn sums_of_known_denoms(
     start_after: Option<&str>,
     limit: Option<u32>,
 ) -> Result<Vec<TreasurySum>, ContractError> {
-    let known = ledger::known_denoms(deps.storage, start_after).map(|entry| Ok(entry?.0));
+    let known = ledger::known_denoms(deps.storage, start_after).map(|(denom, _)| denom);
     sum_views(deps, env, known.take(page_size(limit)))
 }
 
@@ -50,18 +50,17 @@ pub(crate) fn shelved_gift_totals(
     start_after: Option<&str>,
     limit: Option<u32>,
 ) -> Result<Vec<TreasurySum>, ContractError> {
-    let shelf = ledger::shelved_denoms(deps.storage, start_after)?;
+    let shelf = ledger::shelved_denoms(deps.storage, start_after);
     sum_views(deps, env, shelf.take(page_size(limit)))
 }
 
 fn sum_views(
     deps: Deps,
     env: &Env,
-    denoms: impl Iterator<Item = StdResult<String>>,
+    denoms: impl Iterator<Item = String>,
 ) -> Result<Vec<TreasurySum>, ContractError> {
     let sums = denoms.map(|denom| {
-        let denom = denom?;
-        let sums = ledger::sums_of(deps.storage, &denom)?;
+        let sums = ledger::sums_of(deps.storage, &denom);
         sum_view(deps, env, &denom, &sums)
     });
     sums.collect()
@@ -96,7 +95,7 @@ fn sum_view(
 }
 
 pub(crate) fn stakes(deps: Deps, seat: SeatId) -> Result<Vec<StakeView>, ContractError> {
-    stakes::stakes_of_seat(deps.storage, seat)?
+    stakes::stakes_of_seat(deps.storage, seat)
         .into_iter()
         .map(|(denom, stake)| stake_view(deps, denom, &stake))
         .collect()
@@ -104,7 +103,7 @@ pub(crate) fn stakes(deps: Deps, seat: SeatId) -> Result<Vec<StakeView>, Contrac
 
 /// Describes a stake's current state, even if its record predates the opening of its cycle.
 fn stake_view(deps: Deps, denom: String, stake: &Stake) -> Result<StakeView, ContractError> {
-    let last = ledger::load_reserved(deps.storage, &denom)?.cycles;
+    let last = ledger::load_reserved(deps.storage, &denom).cycles;
     let (waiting, opened) = match stake.pledge {
         Some(pledge) if pledge.cycle <= last => (0, Some((pledge.cycle, pledge.amount))),
         Some(pledge) => (pledge.amount, None),
@@ -138,8 +137,8 @@ pub(crate) fn cycles(
     denom: &str,
     start_after: Option<u32>,
     limit: Option<u32>,
-) -> Result<Vec<CycleView>, ContractError> {
-    let now = cycle_time(deps.storage, env)?;
+) -> Vec<CycleView> {
+    let now = cycle_time(deps.storage, env);
     let view = |(number, cycle): (u32, Cycle)| CycleView {
         cycle: number,
         opened_at: cycle.opened_at,
@@ -149,8 +148,8 @@ pub(crate) fn cycles(
         pool: Coin::new(cycle.pool, denom),
         unsettled: Coin::new(cycle.unsettled, denom),
     };
-    let page = stakes::list_cycles(deps.storage, denom, start_after, limit)?;
-    Ok(page.into_iter().map(view).collect())
+    let page = stakes::list_cycles(deps.storage, denom, start_after, limit);
+    page.into_iter().map(view).collect()
 }
 
 pub(crate) fn claims(
@@ -160,7 +159,7 @@ pub(crate) fn claims(
     limit: Option<u32>,
 ) -> Result<Vec<ClaimView>, ContractError> {
     let start = start_after.map(|key| (&key.claimant, key.denom.as_str()));
-    ledger::list_claims(deps.storage, start, limit)?
+    ledger::list_claims(deps.storage, start, limit)
         .into_iter()
         .map(|((key, denom), due)| {
             let claimant = claimant_from_key(deps, &key)?;
@@ -192,7 +191,7 @@ pub(crate) fn money_due_on_leaving(deps: Deps, seat: SeatId) -> Result<Vec<Coin>
         add(stake.free.saturating_add(share).into(), stake.denom);
     }
     let own = Claimant::Seat(seat);
-    for ((key, denom), due) in ledger::list_claims(deps.storage, Some((&own, "")), None)? {
+    for ((key, denom), due) in ledger::list_claims(deps.storage, Some((&own, "")), None) {
         if claimant_from_key(deps, &key)? == own {
             add(due.into(), denom);
         }
@@ -214,9 +213,9 @@ pub(crate) fn pay_out_address(
 ) -> Result<PayOutView, ContractError> {
     let seat = registry::load(deps.storage, id)?;
     let now = env.block.time.seconds();
-    let (next, from) = payouts::load(deps.storage, now, id)?.next.unzip();
+    let (next, from) = payouts::load(deps.storage, now, id).next.unzip();
     Ok(PayOutView {
-        address: payouts::payout_address(deps.storage, now, id, &seat)?,
+        address: payouts::payout_address(deps.storage, now, id, &seat),
         next,
         from,
     })

@@ -50,13 +50,13 @@ fn stake_attached_coins(
 ) -> Result<Response, ContractError> {
     // Without a pay-out address, the stake could never be withdrawn.
     let now = env.block.time.seconds();
-    if payouts::payout_address_after_removals(deps.storage, now, id, seat, None)?.is_none() {
+    if payouts::payout_address_after_removals(deps.storage, now, id, seat, None).is_none() {
         return Err(TreasuryError::NoPayOut { seat: id }.into());
     }
-    let now = cycle_time(deps.storage, env)?;
+    let now = cycle_time(deps.storage, env);
     for coin in &info.funds {
         let amount = ledger::nonzero_amount_of(coin)?;
-        let max_denoms = if is_own_payment || is_known_denom(deps.storage, &coin.denom)? {
+        let max_denoms = if is_own_payment || is_known_denom(deps.storage, &coin.denom) {
             MAX_STAKED_DENOMS
         } else {
             MAX_DENOMS_BY_OTHERS
@@ -78,10 +78,10 @@ fn stake_attached_coins(
 }
 
 /// Whether the denomination is known to the ledger or named in the charter.
-fn is_known_denom(storage: &dyn Storage, denom: &str) -> Result<bool, ContractError> {
-    let (_, charter) = charter_in_force(storage)?;
+fn is_known_denom(storage: &dyn Storage, denom: &str) -> bool {
+    let (_, charter) = charter_in_force(storage);
     let named = charter.spec().denoms().iter().any(|listed| listed == denom);
-    Ok(named || ledger::is_known(storage, denom)?)
+    named || ledger::is_known(storage, denom)
 }
 
 /// Message from anybody: adds the attached coins to a seat's stake.
@@ -115,7 +115,7 @@ pub fn take_stake(
 ) -> Result<Response, ContractError> {
     let (id, seat) = caller.seat(info)?;
     let taken = ledger::nonzero_amount_of(&amount)?;
-    let cycles_at = cycle_time(deps.storage, env)?;
+    let cycles_at = cycle_time(deps.storage, env);
     stakes::withdraw_and_cap_pledge(deps.storage, cycles_at, id, &amount.denom, taken)?;
     let to = funds::repayment_address(deps.storage, env, id, &seat, &amount.denom)?;
     let response = Response::new().add_event(TreasuryEvent::StakeReturned {
@@ -144,7 +144,7 @@ pub fn pledge(
     } else {
         ledger::nonzero_amount_of(amount)?
     };
-    let now = cycle_time(deps.storage, env)?;
+    let now = cycle_time(deps.storage, env);
     let cycle = stakes::pledge(deps.storage, now, id, &amount.denom, pledged)?;
     if pledged > 0 {
         let change = KeyChange::Pledge(amount.denom.clone());
@@ -187,15 +187,15 @@ pub(crate) fn open_cycle_and_reweigh_seats(
         }
         .into());
     }
-    let ends_at = Group::load(deps.storage)?.cap_at_sunset(ends_at);
+    let ends_at = Group::load(deps.storage).cap_at_sunset(ends_at);
     let decision = proposal_store::load(deps.storage, decision)?;
     let proposed_height =
         (!decision.electorate_kind().is_office()).then_some(decision.opened_height());
-    let (_, charter) = charter_in_force(deps.storage)?;
+    let (_, charter) = charter_in_force(deps.storage);
     let weighs = charter.spec().weighs_by() == Some(denom);
     if weighs && let Some(height) = proposed_height {
-        weights::check_few_enough_to_reweigh(registry::totals(deps.storage)?.held)?;
-        let seats = registry::all_ids(deps.storage)?;
+        weights::check_few_enough_to_reweigh(registry::totals(deps.storage).held)?;
+        let seats = registry::all_ids(deps.storage);
         stakes::cap_pledges_at_height(deps.storage, block_moment(env), denom, &seats, height)?;
     }
     let (cycle, pool) = stakes::open_cycle(deps.storage, now, denom, ends_at, proposed_height)?;
@@ -221,8 +221,8 @@ pub fn claim_share_of_ended_cycle(
     seat: SeatId,
     denom: &str,
 ) -> Result<Response, ContractError> {
-    let now = cycle_time(deps.storage, env)?;
-    let due = if has_ended(deps.storage, env)? {
+    let now = cycle_time(deps.storage, env);
+    let due = if has_ended(deps.storage, env) {
         stakes::release_as_claim(deps.storage, now, seat, denom)?
     } else {
         stakes::settle_ended_cycle_shares(deps.storage, now, seat, denom)?

@@ -5,7 +5,7 @@ use folkmoot_api::books::{Cancellation, is_booked};
 use folkmoot_api::funding::StakeEntry;
 
 use crate::action::{Action, ActionKind, Bill};
-use crate::actions::preflight::{Obstacle, Preflight, PreflightResult, permanent_obstacle};
+use crate::actions::preflight::{Preflight, PreflightResult, permanent_obstacle};
 use crate::error::BooksError;
 use crate::state::querier;
 use crate::treasury::{cancelling, pending_stakes};
@@ -13,7 +13,7 @@ use crate::treasury::{cancelling, pending_stakes};
 impl Preflight<'_> {
     /// Fails if an office would decide the action. It adds money to the books, which one person must not be able to do.
     fn check_members_decide(&self, otherwise: BooksError) -> PreflightResult {
-        let charter = self.current_charter()?;
+        let charter = self.current_charter();
         let deciding = charter
             .spec()
             .procedure_for(Some(ActionKind::Cycles), &Bill::default());
@@ -40,14 +40,10 @@ impl Preflight<'_> {
     }
 
     /// Whether an earlier action brings a pledge for the cycle. In a currency that gives weight, that pledge comes too late.
-    pub(super) fn earlier_action_accepts_pledge(
-        &self,
-        index: usize,
-        denom: &str,
-    ) -> Result<bool, Obstacle> {
+    pub(super) fn earlier_action_accepts_pledge(&self, index: usize, denom: &str) -> bool {
         let pledges = |action: &Action| matches!(action, Action::AcceptStake(stake) if stake.amount.denom == denom && !stake.pledge.is_zero());
-        let weighs = self.current_charter()?.spec().weighs_by() == Some(denom);
-        Ok(!weighs && self.actions_before(index).any(pledges))
+        let weighs = self.current_charter().spec().weighs_by() == Some(denom);
+        !weighs && self.actions_before(index).any(pledges)
     }
 
     /// Checks that money in the books is given only to a group that this one founded.

@@ -16,7 +16,7 @@ impl Preflight<'_> {
     /// Checks that this group is linked to the parent group. An offer only warns, because it may be accepted before
     /// execution.
     pub(crate) fn check_linked_to_parent(&self, group: &str) -> PreflightResult {
-        let link = uplinks::load(self.deps.storage, group).map_err(permanent_obstacle)?;
+        let link = uplinks::load(self.deps.storage, group);
         let link = link.ok_or_else(|| permanent_obstacle(no_link_error(group)))?;
         match link.since_height {
             Some(_) => Ok(()),
@@ -35,12 +35,12 @@ impl Preflight<'_> {
         let leaves =
             |action: &Action| matches!(action, Action::Leave { group: left } if left == group);
         let joins = |action: &Action| matches!(action, Action::Join { group: joined, .. } if joined == group);
-        let linked = uplinks::load(self.deps.storage, group).map_err(permanent_obstacle)?;
+        let linked = uplinks::load(self.deps.storage, group);
         let linked = linked.is_some() || self.actions_before(index).any(joins);
         if linked && !self.actions_before(index).any(leaves) {
             return Err(link_exists_obstacle(group));
         }
-        let needed = self.current_charter()?.spec().lead_time();
+        let needed = self.current_charter().spec().lead_time();
         if lead_time < needed && !self.amends_charter() {
             return Err(to_temporary_obstacle(Hindrance::Rules)(
                 LinkError::LeadTime { lead_time, needed },
@@ -57,7 +57,7 @@ impl Preflight<'_> {
         action: &Action,
     ) -> PreflightResult {
         let twice = self.actions_before(index).any(|other| other == action);
-        if twice || self.has_review_link(group, action)? {
+        if twice || self.has_review_link(group, action) {
             return Err(link_exists_obstacle(group));
         }
         self.check_group_is_trusted(group)?;
@@ -75,15 +75,14 @@ impl Preflight<'_> {
             .map_err(to_temporary_obstacle(Hindrance::Rules))
     }
 
-    fn has_review_link(&self, group: &str, action: &Action) -> Result<bool, Obstacle> {
+    fn has_review_link(&self, group: &str, action: &Action) -> bool {
         let storage = self.deps.storage;
         let is_overseer = matches!(action, Action::BecomeHouse { .. });
-        let exists = if is_overseer {
-            review_store::load_reviewed(storage, group).map(|link| link.is_some())
+        if is_overseer {
+            review_store::load_reviewed(storage, group).is_some()
         } else {
-            review_store::load_overseer(storage, group).map(|link| link.is_some())
-        };
-        exists.map_err(permanent_obstacle)
+            review_store::load_overseer(storage, group).is_some()
+        }
     }
 }
 

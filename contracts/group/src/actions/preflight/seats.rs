@@ -33,9 +33,7 @@ impl Preflight<'_> {
         id: SeatId,
     ) -> Result<Option<Seat>, Obstacle> {
         let storage = self.deps.storage;
-        let next = registry::totals(storage)
-            .map_err(permanent_obstacle)?
-            .next_seat();
+        let next = registry::totals(storage).next_seat();
         let admitted = self
             .actions_before(index)
             .filter(|action| matches!(action, Action::AdmitSeat { .. }));
@@ -75,9 +73,8 @@ impl Preflight<'_> {
             })
         };
         for key in checked.keys() {
-            let taken = registry::seat_holding_key(self.deps.storage, key, self.now())
-                .map_err(permanent_obstacle)?;
-            for holding_seat in [taken, self.seat_admitted_earlier_with_key(index, key)?] {
+            let taken = registry::seat_holding_key(self.deps.storage, key, self.now());
+            for holding_seat in [taken, self.seat_admitted_earlier_with_key(index, key)] {
                 if let Some(seat) = holding_seat.filter(|id| Some(*id) != own && !freed(*id)) {
                     let holder = key.into();
                     return Err(permanent_obstacle(SeatError::Taken { holder, seat }));
@@ -95,32 +92,28 @@ impl Preflight<'_> {
         if self.amends_charter() {
             return Ok(());
         }
-        check_holder_is_eligible(&self.current_charter()?, self.deps, self.env, &checked)
+        check_holder_is_eligible(&self.current_charter(), self.deps, self.env, &checked)
             .map_err(to_temporary_obstacle(Hindrance::Rules))
     }
 
     /// Returns the id that an earlier action would give to a new seat with this key.
-    fn seat_admitted_earlier_with_key(
-        &self,
-        index: usize,
-        key: &str,
-    ) -> Result<Option<SeatId>, Obstacle> {
-        let totals = registry::totals(self.deps.storage).map_err(permanent_obstacle)?;
+    fn seat_admitted_earlier_with_key(&self, index: usize, key: &str) -> Option<SeatId> {
+        let totals = registry::totals(self.deps.storage);
         let mut seat = totals.next_seat();
         for action in self.actions_before(index) {
             if let Action::AdmitSeat { seat: spec } = action {
                 if spec.brings(key) {
-                    return Ok(Some(seat));
+                    return Some(seat);
                 }
                 seat = seat.next();
             }
         }
-        Ok(None)
+        None
     }
 
     /// Checks that there is room for one more core seat.
     fn check_room_for_core_seat(&self, index: usize) -> PreflightResult {
-        let Some(limit) = self.current_charter()?.spec().core_limit else {
+        let Some(limit) = self.current_charter().spec().core_limit else {
             return Ok(());
         };
         let may_free_room = |action: &Action| {
@@ -135,9 +128,7 @@ impl Preflight<'_> {
         if self.actions_before(index).any(may_free_room) {
             return Ok(());
         }
-        let core = registry::totals(self.deps.storage)
-            .map_err(permanent_obstacle)?
-            .core;
+        let core = registry::totals(self.deps.storage).core;
         let adds_core_seat = |action: &&Action| matches!(action, Action::AdmitSeat { seat } if counts_as_core_at_once(seat));
         let before = u64::try_from(self.actions_before(index).filter(adds_core_seat).count())
             .unwrap_or(u64::MAX);
@@ -205,8 +196,7 @@ impl Preflight<'_> {
         }
         match role {
             Some(name)
-                if !self.amends_charter()
-                    && self.current_charter()?.spec().role(name).is_none() =>
+                if !self.amends_charter() && self.current_charter().spec().role(name).is_none() =>
             {
                 Err(permanent_obstacle(RoleError::Unknown { role: name.into() }))
             }
@@ -226,7 +216,7 @@ impl Preflight<'_> {
             return Ok(());
         }
         let now = self.now();
-        let mut roster = Roster::load(self.deps.storage, role).map_err(permanent_obstacle)?;
+        let mut roster = Roster::load(self.deps.storage, role);
         for action in self.actions_before(index) {
             match action {
                 Action::Appoint { role: other, .. } if other.as_deref() != role => {}
@@ -243,7 +233,7 @@ impl Preflight<'_> {
             return check_representative_limit(&roster, id, now)
                 .map_err(to_temporary_obstacle(Hindrance::Full));
         };
-        let charter = self.current_charter()?;
+        let charter = self.current_charter();
         let Some(role) = charter.spec().role(name) else {
             return Ok(());
         };

@@ -48,9 +48,9 @@ pub(crate) fn few_proxy_holders_have_majority(
     let terms = load_terms(storage, proposal)?;
     let mut proxies: u32 = 0;
     // One page bounds the work, and has enough proxies to decide this for 200 voters.
-    for (seat, delegation) in delegations::list(storage, None, Some(u32::MAX))? {
+    for (seat, delegation) in delegations::list(storage, None, Some(u32::MAX)) {
         if delegation.covers(delegation.to, &terms.name, at)
-            && proposal.weight_of(storage, seat, &registry::load(storage, seat)?)? > 0
+            && proposal.weight_of(storage, seat, &registry::load(storage, seat)?) > 0
         {
             proxies = proxies.saturating_add(1);
         }
@@ -70,7 +70,7 @@ pub(crate) fn has_enough_tellers(
     let mut missing = tellers.threshold;
     for seat in &tellers.seats {
         let is_gone = registry::load(storage, *seat)?.has_left()
-            || changed_holder_since(storage, *seat, appointed)?;
+            || changed_holder_since(storage, *seat, appointed);
         missing = missing.saturating_sub((!is_gone).into());
         if missing == 0 {
             return Ok(true);
@@ -86,7 +86,7 @@ pub(crate) fn check_new_secrecy_is_feasible(
     state: &BylawsView,
     next: &Bylaws,
 ) -> Result<(), ContractError> {
-    let (_, charter) = charter_in_force(storage)?;
+    let (_, charter) = charter_in_force(storage);
     let before = state.bylaws.as_ref();
     check_secrecy_under_procedures(storage, charter.spec(), before, next)?;
     // The group's own proposals can wait for tellers, but a joint decision doesn't. The first bylaws are exempt,
@@ -119,7 +119,7 @@ fn check_secrecy_under_procedures(
     before: Option<&Bylaws>,
     next: &Bylaws,
 ) -> Result<(), ContractError> {
-    let totals = registry::totals(storage)?;
+    let totals = registry::totals(storage);
     let check = |round: &Round, electorate: &ElectorateKind| {
         let is_equal = totals.groups.seats == 0 && totals.all.weight == u64::from(totals.all.seats);
         if !is_equal && !electorate.is_office() {

@@ -1,6 +1,6 @@
 //! Validates and stores the bylaws and the tellers.
 
-use cosmwasm_std::{Deps, DepsMut, Response, StdResult, Storage};
+use cosmwasm_std::{Deps, DepsMut, Response, Storage};
 use folkmoot_api::bylaws::{Bylaws, BylawsView, Tellers};
 
 use crate::error::{BylawsError, ContractError};
@@ -18,8 +18,8 @@ const BYLAWS: Single<BylawsView> = Single::new("3");
 /// The longest notice or counting period: 90 days.
 pub(crate) const MAX_SECONDS: u64 = 90 * 24 * 60 * 60;
 
-pub(crate) fn load(storage: &dyn Storage) -> StdResult<BylawsView> {
-    Ok(BYLAWS.may_load(storage)?.unwrap_or_default())
+pub(crate) fn load(storage: &dyn Storage) -> BylawsView {
+    BYLAWS.may_load(storage).unwrap_or_default()
 }
 
 fn save_and_add_changed_event(
@@ -83,8 +83,8 @@ pub(crate) fn check_bylaws(deps: Deps, bylaws: &Bylaws) -> Result<(), ContractEr
     let kinds = bylaws.notice_for.len().max(bylaws.secret_for.len());
     check_range("the number of kinds", kinds as u64, 0, MAX_KINDS as u64)?;
     // A group that is being founded doesn't have its members yet.
-    if Group::load(deps.storage)?.founded_at.is_some() {
-        secrecy::check_new_secrecy_is_feasible(deps.storage, &load(deps.storage)?, bylaws)?;
+    if Group::load(deps.storage).founded_at.is_some() {
+        secrecy::check_new_secrecy_is_feasible(deps.storage, &load(deps.storage), bylaws)?;
     }
     deps.api.addr_validate(&bylaws.ballot_box)?;
     match contract_info(deps, &bylaws.ballot_box)?.admin {
@@ -100,7 +100,7 @@ pub(crate) fn adopt_bylaws(
     bylaws: Box<Bylaws>,
 ) -> Result<Response, ContractError> {
     check_bylaws(deps.as_ref(), &bylaws)?;
-    let mut state = load(deps.storage)?;
+    let mut state = load(deps.storage);
     state.key_ready &= matches!(&state.bylaws, Some(old) if old.ballot_box == bylaws.ballot_box);
     state.bylaws = Some(*bylaws);
     Ok(save_and_add_changed_event(
@@ -133,7 +133,7 @@ pub(crate) fn appoint_tellers(
     tellers: Tellers,
 ) -> Result<Response, ContractError> {
     check_tellers(storage, &tellers)?;
-    let mut state = load(storage)?;
+    let mut state = load(storage);
     state.tellers = Some(tellers);
     state.appointed_by = proposal;
     state.key_ready = false;
@@ -147,8 +147,8 @@ pub(crate) fn mark_tellers_key_ready(
     storage: &mut dyn Storage,
     response: Response,
     proposal: ProposalId,
-) -> Result<Response, ContractError> {
-    let mut state = load(storage)?;
+) -> Response {
+    let mut state = load(storage);
     state.key_ready |= state.appointed_by == proposal;
-    Ok(save_and_add_changed_event(storage, response, state, "key"))
+    save_and_add_changed_event(storage, response, state, "key")
 }

@@ -1,6 +1,6 @@
 //! Storage for charters. Every version is kept, so that an open proposal keeps the rules it opened under.
 
-use cosmwasm_std::{StdError, StdResult, Storage};
+use cosmwasm_std::Storage;
 use folkmoot_wire::{Decode, Encode};
 
 use crate::charter::CharterError;
@@ -43,25 +43,20 @@ pub fn save_first_charter(storage: &mut dyn Storage, height: Height, charter: Ch
 ///
 /// # Errors
 /// Fails only if storage is corrupt.
-pub fn mark_first_charter_in_force(storage: &mut dyn Storage, height: Height) -> StdResult<()> {
-    let mut first = IN_FORCE.load(storage)?;
+pub fn mark_first_charter_in_force(storage: &mut dyn Storage, height: Height) {
+    let mut first = IN_FORCE.load(storage);
     if first.since_height != height {
         first.since_height = height;
         IN_FORCE.save(storage, &first);
     }
-    Ok(())
 }
 
 /// Stores the next charter, which is in force immediately, and returns its version.
 ///
 /// # Errors
 /// Fails only if storage is corrupt.
-pub fn save_next_version(
-    storage: &mut dyn Storage,
-    height: Height,
-    charter: Charter,
-) -> StdResult<u32> {
-    let replaced = IN_FORCE.load(storage)?;
+pub fn save_next_version(storage: &mut dyn Storage, height: Height, charter: Charter) -> u32 {
+    let replaced = IN_FORCE.load(storage);
     REPLACED.save(storage, replaced.number, &replaced);
     let number = replaced.number.saturating_add(1);
     let next = Version {
@@ -71,24 +66,24 @@ pub fn save_next_version(
         special_rules: replaced.special_rules,
     };
     IN_FORCE.save(storage, &next);
-    Ok(number)
+    number
 }
 
 /// Records that the current version has special rules of its own, and returns that version.
-pub(crate) fn mark_version_has_special_rules(storage: &mut dyn Storage) -> StdResult<Version> {
-    let mut in_force = IN_FORCE.load(storage)?;
+pub(crate) fn mark_version_has_special_rules(storage: &mut dyn Storage) -> Version {
+    let mut in_force = IN_FORCE.load(storage);
     in_force.special_rules = Some(in_force.number);
     IN_FORCE.save(storage, &in_force);
-    Ok(in_force)
+    in_force
 }
 
 /// Returns the current charter and its version.
 ///
 /// # Errors
 /// Fails only if storage is corrupt.
-pub fn charter_in_force(storage: &dyn Storage) -> StdResult<(u32, Charter)> {
-    let version = IN_FORCE.load(storage)?;
-    Ok((version.number, version.charter))
+pub fn charter_in_force(storage: &dyn Storage) -> (u32, Charter) {
+    let version = IN_FORCE.load(storage);
+    (version.number, version.charter)
 }
 
 /// Returns the given version of the charter, or the current one by default.
@@ -99,7 +94,7 @@ pub fn charter_version(
     storage: &dyn Storage,
     number: Option<u32>,
 ) -> Result<Version, ContractError> {
-    let in_force = IN_FORCE.load(storage)?;
+    let in_force = IN_FORCE.load(storage);
     match number {
         Some(number) if number != in_force.number => load_replaced_version(storage, number),
         _ => Ok(in_force),
@@ -114,7 +109,7 @@ pub fn charter_with_current_accounts_and_sunset(
     storage: &dyn Storage,
     number: u32,
 ) -> Result<(Charter, Vec<String>, Option<u64>), ContractError> {
-    let in_force = IN_FORCE.load(storage)?;
+    let in_force = IN_FORCE.load(storage);
     let spec = in_force.charter.spec();
     let (accounts, sunset) = (spec.group_accounts.clone(), spec.sunset);
     let charter = if in_force.number == number {
@@ -130,7 +125,7 @@ pub(crate) fn load_replaced_version(
     storage: &dyn Storage,
     number: u32,
 ) -> Result<Version, ContractError> {
-    let stored = REPLACED.may_load(storage, number)?;
+    let stored = REPLACED.may_load(storage, number);
     stored.ok_or_else(|| CharterError::UnknownVersion { version: number }.into())
 }
 
@@ -139,19 +134,12 @@ pub(crate) fn load_replaced_version(
 ///
 /// # Errors
 /// Fails only if storage is corrupt.
-pub fn charter_at(
-    storage: &dyn Storage,
-    height: Height,
-) -> StdResult<Option<(Version, Option<u64>)>> {
-    let mut version = IN_FORCE.load(storage)?;
+pub fn charter_at(storage: &dyn Storage, height: Height) -> Option<(Version, Option<u64>)> {
+    let mut version = IN_FORCE.load(storage);
     let sunset = version.charter.spec().sunset;
     while version.since_height >= height {
-        let Some(before) = version.number.checked_sub(1).filter(|number| *number > 0) else {
-            return Ok(None);
-        };
-        version = REPLACED
-            .may_load(storage, before)?
-            .ok_or_else(|| StdError::msg(format!("there is no charter {before}")))?;
+        let before = version.number.checked_sub(1).filter(|number| *number > 0)?;
+        version = REPLACED.load(storage, before);
     }
-    Ok(Some((version, sunset)))
+    Some((version, sunset))
 }

@@ -18,15 +18,13 @@ pub(crate) fn merge_changes_into_full_action(
     Ok(match action {
         Action::ChangeRules { version, changes } => {
             let base = charter_version(storage, Some(*version))?.charter;
-            let (version, current) = charter_in_force(storage)?;
+            let (version, current) = charter_in_force(storage);
             let merged = merge_rules(base.into_spec(), current.into_spec(), changes);
             let charter = Box::new(merged.map_err(ActionError::Change)?);
             Some(Action::AmendCharter { version, charter })
         }
         Action::ChangeBylaws(changes) => {
-            let current = settings::load(storage)?
-                .bylaws
-                .ok_or(BylawsError::Missing)?;
+            let current = settings::load(storage).bylaws.ok_or(BylawsError::Missing)?;
             let merged = merge_bylaws(current, changes).map_err(ActionError::Change)?;
             Some(Action::AdoptBylaws(Box::new(merged)))
         }

@@ -1,6 +1,6 @@
 //! Storage for adopted documents. Every version is kept.
 
-use cosmwasm_std::{Binary, Order, StdResult, Storage};
+use cosmwasm_std::{Binary, Order, Storage};
 use folkmoot_api::reserved::{FEDERATION, FEDERATION_LINK};
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
@@ -34,20 +34,16 @@ pub struct Document {
 }
 
 /// Returns the latest version number of a kind of document.
-pub(crate) fn latest_version(storage: &dyn Storage, kind: &str) -> StdResult<Option<u32>> {
+pub(crate) fn latest_version(storage: &dyn Storage, kind: &str) -> Option<u32> {
     LATEST.may_load(storage, kind)
 }
 
 /// Stores the next version and returns its number.
-pub(crate) fn save_next_version(
-    storage: &mut dyn Storage,
-    kind: &str,
-    document: &Document,
-) -> StdResult<u32> {
-    let version = latest_version(storage, kind)?.map_or(1, |latest| latest.saturating_add(1));
+pub(crate) fn save_next_version(storage: &mut dyn Storage, kind: &str, document: &Document) -> u32 {
+    let version = latest_version(storage, kind).map_or(1, |latest| latest.saturating_add(1));
     DOCUMENTS.save(storage, (kind, version), document);
     LATEST.save(storage, kind, &version);
-    Ok(version)
+    version
 }
 
 /// Loads one version of a document.
@@ -59,7 +55,7 @@ pub(crate) fn load(
     kind: &str,
     version: u32,
 ) -> Result<Document, crate::ContractError> {
-    let document = DOCUMENTS.may_load(storage, (kind, version))?;
+    let document = DOCUMENTS.may_load(storage, (kind, version));
     document.ok_or_else(|| {
         DocumentError::Unknown {
             kind: kind.into(),
@@ -72,7 +68,7 @@ pub(crate) fn load(
 /// Whether the group has adopted the reserved document that makes it a federation.
 pub(crate) fn is_federation(storage: &dyn Storage) -> Result<bool, crate::ContractError> {
     let kind = DocumentKind::Other(FEDERATION.into()).key();
-    let Some(version) = latest_version(storage, &kind)? else {
+    let Some(version) = latest_version(storage, &kind) else {
         return Ok(false);
     };
     let document = load(storage, &kind, version)?;
@@ -84,7 +80,7 @@ pub(crate) fn list_kinds(
     storage: &dyn Storage,
     start_after: Option<&str>,
     limit: Option<u32>,
-) -> StdResult<Vec<(String, u32)>> {
+) -> Vec<(String, u32)> {
     LATEST
         .range(storage, bound_after(start_after), None, Order::Ascending)
         .take(page_size(limit))

@@ -1,6 +1,6 @@
 //! Storage for a joint group's books, and the checks that only read them.
 
-use cosmwasm_std::{Coin, StdResult, Storage, Uint128};
+use cosmwasm_std::{Coin, Storage, Uint128};
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::{JointBooks, PartnerShare, ShareDue, VentureStage};
 
@@ -14,12 +14,12 @@ const JOINT_BOOKS: Single<JointBooks> = Single::new("4");
 /// Every share as it was approved, by reference, so that a late or bounced transfer is never taken for income or a cost.
 const SHARES: Table<&str, ShareDue> = Table::new("%");
 
-pub(crate) fn may_load(storage: &dyn Storage) -> StdResult<Option<JointBooks>> {
+pub(crate) fn may_load(storage: &dyn Storage) -> Option<JointBooks> {
     JOINT_BOOKS.may_load(storage)
 }
 
 pub(crate) fn load(storage: &dyn Storage) -> Result<JointBooks, ContractError> {
-    Ok(may_load(storage)?.ok_or(VentureError::NoBooks)?)
+    Ok(may_load(storage).ok_or(VentureError::NoBooks)?)
 }
 
 pub(crate) fn save(storage: &mut dyn Storage, books: &JointBooks) {
@@ -30,7 +30,7 @@ pub(crate) fn remove(storage: &mut dyn Storage) {
     JOINT_BOOKS.remove(storage);
 }
 
-pub(crate) fn load_share(storage: &dyn Storage, reference: &str) -> StdResult<Option<ShareDue>> {
+pub(crate) fn load_share(storage: &dyn Storage, reference: &str) -> Option<ShareDue> {
     SHARES.may_load(storage, reference)
 }
 
@@ -58,22 +58,19 @@ pub(crate) fn save_shares_of_books_without_accounts(storage: &mut dyn Storage, b
 
 /// Finds the share that an entry pays or reverses. A forgotten share is recognised by the payer's address, with which its
 /// reference starts, and is stored from then on.
-pub(crate) fn find_or_restore_share(
-    storage: &mut dyn Storage,
-    entry: &Entry,
-) -> StdResult<Option<ShareDue>> {
-    let mut share = load_share(storage, &entry.reference)?;
+pub(crate) fn find_or_restore_share(storage: &mut dyn Storage, entry: &Entry) -> Option<ShareDue> {
+    let mut share = load_share(storage, &entry.reference);
     if share.is_none()
         && entry.reversal
         && let Some((payer, _)) = entry.reference.split_once('/')
     {
-        share = load_share(storage, payer)?;
+        share = load_share(storage, payer);
         if let Some(forgotten) = &mut share {
             forgotten.entry.reference.clone_from(&entry.reference);
             save_share(storage, forgotten);
         }
     }
-    Ok(share)
+    share
 }
 
 /// Loads the books of a joint group that has started and hasn't ended.
@@ -94,21 +91,20 @@ pub(crate) fn not_running_error(stage: VentureStage) -> ContractError {
 
 /// Fails until all partners have agreed. Otherwise the first to join could change the terms while the others vote.
 pub(crate) fn check_not_forming(storage: &dyn Storage) -> Result<(), ContractError> {
-    match may_load(storage)?.map(|books| books.stage) {
+    match may_load(storage).map(|books| books.stage) {
         Some(VentureStage::Forming { .. }) => Err(VentureError::Forming.into()),
         _ => Ok(()),
     }
 }
 
 /// Adds the member groups that were admitted since the record was last written.
-pub(crate) fn add_new_partners(storage: &dyn Storage, books: &mut JointBooks) -> StdResult<()> {
-    for (id, seat) in registry::group_seats(storage, None, usize::MAX)? {
+pub(crate) fn add_new_partners(storage: &dyn Storage, books: &mut JointBooks) {
+    for (id, seat) in registry::group_seats(storage, None, usize::MAX) {
         if !books.partners.iter().any(|partner| partner.seat == id) {
             let group = seat.group().unwrap_or_default();
             books.partners.push(PartnerShare::new(id, group.into()));
         }
     }
-    Ok(())
 }
 
 /// Removes the groups that were only invited.
@@ -139,7 +135,7 @@ pub(crate) fn partner_mut<'a>(
 
 /// Returns the seat of a member group whose link is complete.
 pub(crate) fn linked_seat(storage: &dyn Storage, group: &str) -> Result<SeatId, ContractError> {
-    match find_seat(storage, group)? {
+    match find_seat(storage, group) {
         Some((id, seat)) if seat.is_group() && seat.has_joined() => Ok(id),
         _ => Err(VentureError::NotAPartner {
             group: group.into(),
@@ -153,7 +149,7 @@ pub(crate) fn current_or_former_seat(
     storage: &dyn Storage,
     group: &str,
 ) -> Result<SeatId, ContractError> {
-    linked_seat(storage, group).or_else(|error| registry::former_seat(storage, group)?.ok_or(error))
+    linked_seat(storage, group).or_else(|error| registry::former_seat(storage, group).ok_or(error))
 }
 
 pub(crate) fn check_denom(books: &JointBooks, denom: &str) -> Result<(), VentureError> {

@@ -25,7 +25,7 @@ pub(crate) fn add_if_within_limits(
         return Ok(());
     }
     // Each partner has its own share of the places, so that none can keep the others from proposing.
-    let voters = u64::from(registry::totals(storage)?.all.seats);
+    let voters = u64::from(registry::totals(storage).all.seats);
     let sharing = usize::try_from(voters.clamp(2, MAX_PARTNERS_AT_ONCE)).unwrap_or_default();
     let share = MAX_UNFINISHED_PAYMENTS
         .checked_div(sharing)
@@ -80,7 +80,7 @@ pub(crate) fn unfinished_payments(
     storage: &dyn Storage,
     env: &Env,
 ) -> Result<Vec<(ProposalId, Outcome)>, ContractError> {
-    let Some(index) = INDEX.may_load(storage)? else {
+    let Some(index) = INDEX.may_load(storage) else {
         return unfinished_proposals(storage, env);
     };
     let mut proposals = Vec::new();

@@ -30,7 +30,7 @@ pub(crate) fn index_if_joint_payment(
     id: ProposalId,
     actions: &[Action],
 ) -> Result<(), ContractError> {
-    if !pays_from_books(actions) || books_store::may_load(storage)?.is_none() {
+    if !pays_from_books(actions) || books_store::may_load(storage).is_none() {
         return Ok(());
     }
     ensure_accounts_exist(storage, env)?;
@@ -50,7 +50,7 @@ pub(crate) fn check_joint_books_can_pay(
     let Some(venture) = Venture::load_refreshed_if_started(storage, env)? else {
         return Ok(());
     };
-    let mut there = venture.balance_received_by_holder(storage)?;
+    let mut there = venture.balance_received_by_holder(storage);
     if !venture.pays_for_ended_period {
         // An earlier contract kept only the money of passed payments in closed books.
         if venture.is_closed() && has_accounts(storage) {
@@ -61,7 +61,7 @@ pub(crate) fn check_joint_books_can_pay(
         }
         take(
             &mut there,
-            venture.reserved_for_earlier_periods(storage, venture.accounts.waiting.len())?,
+            venture.reserved_for_earlier_periods(storage, venture.accounts.waiting.len()),
         );
     }
     check_amount_covers(there, coin)
@@ -102,11 +102,11 @@ impl Venture {
     ) -> Result<(), ContractError> {
         for &(id, outcome) in &payment_index::unfinished_payments(storage, env)? {
             if outcome == Outcome::Undecided
-                && let Some(stored) = proposal_store::ballot(storage, id, leaver)?
+                && let Some(stored) = proposal_store::ballot(storage, id, leaver)
                 && let Cast::Upstream { ballot, .. } = &stored.cast
                 && (ballot.signal() == Signal::Yes
                     || ballot.shares().is_some_and(|shares| shares.yes > 0))
-                && pays_from_books(&proposal_store::actions(storage, id)?)
+                && pays_from_books(&proposal_store::actions(storage, id))
             {
                 let mut proposal = proposal_store::load(storage, id)?;
                 // A ballot on an earlier version has lapsed.
@@ -133,7 +133,7 @@ impl Venture {
         let mut passed = Vec::new();
         for (proposal, outcome) in payment_index::unfinished_payments(storage, env)? {
             if outcome == Outcome::Passed {
-                let cost = books::common_fund_cost_of(storage, proposal, &self.books.denom)?;
+                let cost = books::common_fund_cost_of(storage, proposal, &self.books.denom);
                 let amount = Uint128::try_from(cost).unwrap_or(Uint128::MAX);
                 passed.push(PassedPayment { proposal, amount });
             }
@@ -150,7 +150,7 @@ impl Venture {
                     matching.amount = Uint128::zero();
                     period.payments.push(payment);
                 } else if is_executed(storage, payment.proposal)?
-                    && books::common_fund_cost_of(storage, payment.proposal, &self.books.denom)?
+                    && books::common_fund_cost_of(storage, payment.proposal, &self.books.denom)
                         == Uint256::from(payment.amount)
                 {
                     self.pays_for_ended_period = true;
@@ -160,13 +160,13 @@ impl Venture {
             }
         }
         self.accounts.carry_forward();
-        let mut left = self.balance(storage)?;
+        let mut left = self.balance(storage);
         for due in &self.books.due {
             add(&mut left, units(&due.entry.amount));
         }
         take(
             &mut left,
-            self.reserved_for_earlier_periods(storage, current)?,
+            self.reserved_for_earlier_periods(storage, current),
         );
         for payment in passed {
             if is_open && !payment.amount.is_zero() && payment.amount <= left {

@@ -47,7 +47,7 @@ pub(crate) fn ensure_accounts_exist(
     storage: &mut dyn Storage,
     env: &Env,
 ) -> Result<(), ContractError> {
-    if has_accounts(storage) || books_store::may_load(storage)?.is_none() {
+    if has_accounts(storage) || books_store::may_load(storage).is_none() {
         return Ok(());
     }
     payment_index::prune_and_list_unfinished(storage, env)?;
@@ -71,10 +71,10 @@ impl Venture {
                 VentureStage::Running {} | VentureStage::Closed {}
             )
         };
-        let Some(books) = books_store::may_load(storage)?.filter(has_started) else {
+        let Some(books) = books_store::may_load(storage).filter(has_started) else {
             return Ok(None);
         };
-        let stored = ACCOUNTS.may_load(storage)?;
+        let stored = ACCOUNTS.may_load(storage);
         let was_closed_earlier = stored.is_none() && books.stage == VentureStage::Closed {};
         let accounts = match stored {
             Some(accounts) => accounts,
@@ -153,19 +153,15 @@ impl Venture {
                 .is_none()
     }
 
-    pub fn balance(&self, storage: &dyn Storage) -> Result<Uint128, ContractError> {
-        let balance = ledger::books_balance(storage, &self.books.denom)?;
-        Ok(Uint128::try_from(balance).unwrap_or(Uint128::MAX))
+    pub fn balance(&self, storage: &dyn Storage) -> Uint128 {
+        let balance = ledger::books_balance(storage, &self.books.denom);
+        Uint128::try_from(balance).unwrap_or(Uint128::MAX)
     }
 
     /// Returns the part of the balance that the account holder has received.
-    pub fn balance_received_by_holder(
-        &self,
-        storage: &dyn Storage,
-    ) -> Result<Uint128, ContractError> {
-        Ok(self
-            .balance(storage)?
-            .saturating_sub(unaccepted(&self.books)))
+    pub fn balance_received_by_holder(&self, storage: &dyn Storage) -> Uint128 {
+        self.balance(storage)
+            .saturating_sub(unaccepted(&self.books))
     }
 
     /// Returns the position of the period in which a waiting entry was recorded.
@@ -177,23 +173,19 @@ impl Venture {
     }
 
     /// Returns the money that the period at this position must leave for refunds, and for earlier payments and charges.
-    pub fn reserved_for_earlier_periods(
-        &self,
-        storage: &dyn Storage,
-        index: usize,
-    ) -> Result<Uint128, ContractError> {
+    pub fn reserved_for_earlier_periods(&self, storage: &dyn Storage, index: usize) -> Uint128 {
         if index == 0 {
-            return Ok(Uint128::zero());
+            return Uint128::zero();
         }
         let mut sum = self.accounts.reserved(&self.books);
-        for pending in books::pending_entries(storage)? {
+        for pending in books::pending_entries(storage) {
             if pending.entry.reversal
                 && self.period_index_of_entry(&pending.entry.reference) < index
             {
                 add(&mut sum, units(&pending.entry.amount));
             }
         }
-        Ok(sum)
+        sum
     }
 
     /// Brings the accounts up to date with the balance, the waiting entries and the proposals.
@@ -204,14 +196,14 @@ impl Venture {
         env: &Env,
     ) -> Result<(), ContractError> {
         self.accounts.current.entries.clear();
-        for pending in books::pending_entries(storage)? {
+        for pending in books::pending_entries(storage) {
             if self.period_index_of_entry(&pending.entry.reference) == self.accounts.waiting.len() {
                 self.accounts.current.entries.push(pending.entry.reference);
             }
         }
         self.assign_passed_payments_to_periods(storage, env)?;
 
-        let mut total = self.balance(storage)?;
+        let mut total = self.balance(storage);
         add(
             &mut total,
             self.accounts.current.shared_out.unwrap_or_default(),
@@ -227,7 +219,7 @@ impl Venture {
         }
         self.accounts.current.total = total;
         if !self.is_closed() {
-            self.accounts.heir = heir_of_reserves(storage, env)?;
+            self.accounts.heir = heir_of_reserves(storage, env);
         }
         Ok(())
     }
@@ -237,7 +229,7 @@ impl Venture {
 fn initial_accounts(storage: &dyn Storage, env: &Env) -> Result<Accounts, ContractError> {
     let mut joint = books_store::load(storage)?;
     if joint.stage == (VentureStage::Running {}) {
-        books_store::add_new_partners(storage, &mut joint)?;
+        books_store::add_new_partners(storage, &mut joint);
     }
     books_store::remove_partners_not_joined(storage, &mut joint)?;
     // Earlier contracts kept a former partner's share due while its entry waited. That partner is settled with again.
@@ -261,21 +253,21 @@ fn initial_accounts(storage: &dyn Storage, env: &Env) -> Result<Accounts, Contra
 /// Returns who gets the reserves, if people or an oversight group have a say in them. A partner can't be that heir,
 /// because it would get them without a review.
 #[inline(never)]
-fn heir_of_reserves(storage: &dyn Storage, env: &Env) -> Result<Option<String>, ContractError> {
-    let totals = registry::totals(storage)?;
+fn heir_of_reserves(storage: &dyn Storage, env: &Env) -> Option<String> {
+    let totals = registry::totals(storage);
     let has_people = totals.all.seats > totals.groups.seats;
-    if has_people && !Group::load(storage)?.is_past_sunset(env) {
-        return Ok(Some(env.contract.address.to_string()));
+    if has_people && !Group::load(storage).is_past_sunset(env) {
+        return Some(env.contract.address.to_string());
     }
-    let mut houses = review_store::all_overseers(storage)?.into_iter();
+    let mut houses = review_store::all_overseers(storage).into_iter();
     let overseers = houses.find_map(|(house, link)| link.since_height.and(Some(house)));
     if overseers.is_none() && !has_people {
-        return Ok(None);
+        return None;
     }
-    let named = charter_in_force(storage)?.1.spec().heir.clone();
-    Ok(named
+    let named = charter_in_force(storage).1.spec().heir.clone();
+    named
         .filter(|heir| {
             overseers.is_none() || books_store::current_or_former_seat(storage, heir).is_err()
         })
-        .or(overseers))
+        .or(overseers)
 }

@@ -15,8 +15,8 @@ pub(crate) fn check_ended_or_never_started(
     deps: &DepsMut,
     env: &Env,
 ) -> Result<Group, ContractError> {
-    let group = Group::load(deps.storage)?;
-    if has_ended(deps.storage, env)? {
+    let group = Group::load(deps.storage);
+    if has_ended(deps.storage, env) {
         return Ok(group);
     }
     let until = deadline_for_first_voter(&group);
@@ -24,7 +24,7 @@ pub(crate) fn check_ended_or_never_started(
     if unsealed && until <= env.block.time.seconds() {
         return Ok(group);
     }
-    let seats = registry::totals(deps.storage)?.all.seats;
+    let seats = registry::totals(deps.storage).all.seats;
     if unsealed || group.founded_at.is_none() || seats == 0 {
         return Err(WindingError::Waits { seats, until }.into());
     }
@@ -36,17 +36,17 @@ pub(crate) fn check_ended_or_never_started(
 }
 
 /// Whether the sunset has passed, the last voting seat has left, or the wait for a first voting seat has expired.
-pub(crate) fn has_ended(storage: &dyn Storage, env: &Env) -> Result<bool, ContractError> {
-    let group = Group::load(storage)?;
+pub(crate) fn has_ended(storage: &dyn Storage, env: &Env) -> bool {
+    let group = Group::load(storage);
     if group.is_past_sunset(env) {
-        return Ok(true);
+        return true;
     }
-    let totals = registry::totals(storage)?;
-    Ok(match group.founded_at {
+    let totals = registry::totals(storage);
+    match group.founded_at {
         Some(_) if totals.all.seats > 0 => false,
         Some(_) if totals.voted => true,
         _ => deadline_for_first_voter(&group) <= env.block.time.seconds(),
-    })
+    }
 }
 
 /// Returns the deadline for the group to get its first voting seat, in Unix seconds.

@@ -1,6 +1,6 @@
 //! The group's own record, and the checks for whether the group may act.
 
-use cosmwasm_std::{Addr, Deps, DepsMut, Env, StdResult, Storage};
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, Storage};
 use folkmoot_api::founding::VOTERS_WAIT;
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
@@ -46,7 +46,7 @@ impl Group {
     ///
     /// # Errors
     /// Fails only if storage is corrupt.
-    pub fn load(storage: &dyn Storage) -> StdResult<Self> {
+    pub fn load(storage: &dyn Storage) -> Self {
         GROUP.load(storage)
     }
 
@@ -88,7 +88,7 @@ impl Group {
     /// # Errors
     /// The group is not founded, has an outside admin, is waiting for its founding members, or is past its sunset.
     pub fn require_active_and_seal(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
-        let mut group = Self::load(deps.storage)?;
+        let mut group = Self::load(deps.storage);
         if group.founded_at.is_none() {
             return Err(FoundingError::NotFounded { name: group.name }.into());
         }
@@ -113,7 +113,7 @@ impl Group {
             && !group.has_voters
         {
             // A member who joined in this block can't vote on a proposal that opens in it.
-            let claimed = registry::totals_at(deps.storage, Height(env.block.height))?
+            let claimed = registry::totals_at(deps.storage, Height(env.block.height))
                 .all
                 .seats;
             if let Some(until) = group.end_of_wait_for_voters(claimed, env.block.time.seconds()) {

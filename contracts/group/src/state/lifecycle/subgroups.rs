@@ -1,6 +1,6 @@
 //! Storage for the groups that this group has founded.
 
-use cosmwasm_std::{Order, StdResult, Storage};
+use cosmwasm_std::{Order, Storage};
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
@@ -25,16 +25,15 @@ pub struct Subgroup {
 }
 
 /// Appends a subgroup to the list.
-pub(crate) fn append(storage: &mut dyn Storage, subgroup: &Subgroup) -> StdResult<()> {
-    let number = SUBGROUPS.last_key(storage)?.unwrap_or_default();
+pub(crate) fn append(storage: &mut dyn Storage, subgroup: &Subgroup) {
+    let number = SUBGROUPS.last_key(storage).unwrap_or_default();
     SUBGROUPS.save(storage, number.saturating_add(1), subgroup);
-    Ok(())
 }
 
 /// Returns the address of the subgroup that was founded last.
-pub(crate) fn newest_address(storage: &dyn Storage) -> StdResult<String> {
-    let number = SUBGROUPS.last_key(storage)?.unwrap_or_default();
-    Ok(SUBGROUPS.load(storage, number)?.address)
+pub(crate) fn newest_address(storage: &dyn Storage) -> String {
+    let number = SUBGROUPS.last_key(storage).unwrap_or_default();
+    SUBGROUPS.load(storage, number).address
 }
 
 /// Returns a page of subgroups, in founding order.
@@ -42,7 +41,7 @@ pub(crate) fn list(
     storage: &dyn Storage,
     start_after: Option<u32>,
     limit: Option<u32>,
-) -> StdResult<Vec<(u32, Subgroup)>> {
+) -> Vec<(u32, Subgroup)> {
     SUBGROUPS
         .range(storage, bound_after(start_after), None, Order::Ascending)
         .take(page_size(limit))

@@ -1,11 +1,12 @@
 //! The name and version of the contract that wrote the state.
 
-use cosmwasm_std::{StdResult, Storage};
+use cosmwasm_std::Storage;
 use cw_storage_plus::Item;
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
 use crate::json::Json;
+use crate::state::abort::OrAbort;
 
 /// The contract's name in its stored state.
 pub const CONTRACT_NAME: &str = "folkmoot-group";
@@ -38,12 +39,14 @@ impl StoredVersion {
     }
 }
 
-pub(crate) fn write_version(storage: &mut dyn Storage) -> StdResult<()> {
-    VERSION.save(storage, &Json(StoredVersion::of_running_code()))
+pub(crate) fn write_version(storage: &mut dyn Storage) {
+    VERSION
+        .save(storage, &Json(StoredVersion::of_running_code()))
+        .or_abort()
 }
 
-pub(crate) fn stored_version(storage: &dyn Storage) -> StdResult<StoredVersion> {
-    VERSION.load(storage).map(|Json(version)| version)
+pub(crate) fn stored_version(storage: &dyn Storage) -> StoredVersion {
+    VERSION.load(storage).or_abort().0
 }
 
 #[cfg(test)]

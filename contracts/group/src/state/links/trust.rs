@@ -1,6 +1,6 @@
 //! Decides which contracts this group may link with or call.
 
-use cosmwasm_std::{Deps, Env, StdResult, Storage};
+use cosmwasm_std::{Deps, Env, Storage};
 use folkmoot_wire::{Tree, from_json};
 
 use crate::error::{ContractError, LinkError};
@@ -29,7 +29,7 @@ pub(crate) fn check_trusted(deps: Deps, env: &Env, address: &str) -> Result<(), 
     }
     let checksum = querier::code_checksum(&deps.querier, info.code_id)?;
     let own_checksum = querier::code_checksum(&deps.querier, own.code_id)?;
-    let (_, charter) = charter_in_force(deps.storage)?;
+    let (_, charter) = charter_in_force(deps.storage);
     let trusted = &charter.spec().trusted_code;
     if checksum == own_checksum || trusted.contains(&checksum) {
         return Ok(());
@@ -55,10 +55,10 @@ pub(crate) fn contract_info(deps: Deps, address: &str) -> Result<ContractInfo, L
 }
 
 /// Whether the group is a parent, an overseer or a reviewed group of this one. Offers count too.
-pub(crate) fn has_parent_or_review_link(storage: &dyn Storage, group: &str) -> StdResult<bool> {
-    Ok(uplinks::load(storage, group)?.is_some()
-        || review_store::load_overseer(storage, group)?.is_some()
-        || review_store::load_reviewed(storage, group)?.is_some())
+pub(crate) fn has_parent_or_review_link(storage: &dyn Storage, group: &str) -> bool {
+    uplinks::load(storage, group).is_some()
+        || review_store::load_overseer(storage, group).is_some()
+        || review_store::load_reviewed(storage, group).is_some()
 }
 
 /// Returns the reason why a call action may not send this message to this contract, if there is one. Groups can trust
@@ -68,13 +68,13 @@ pub(crate) fn forbidden_call_reason(
     env: &Env,
     contract: &str,
     msg: &[u8],
-) -> Result<Option<&'static str>, ContractError> {
+) -> Option<&'static str> {
     let group_msg = from_json::<GroupMsg>(msg);
-    let seat = find_seat(deps.storage, contract)?;
+    let seat = find_seat(deps.storage, contract);
     let is_member_group = seat.is_some_and(|(_, seat)| seat.is_group());
-    Ok(if contract == env.contract.address.as_str() {
+    if contract == env.contract.address.as_str() {
         Some("which is this group")
-    } else if is_member_group || has_parent_or_review_link(deps.storage, contract)? {
+    } else if is_member_group || has_parent_or_review_link(deps.storage, contract) {
         Some("which is linked with this group")
     } else if is_ballot_box_message(msg)
         || group_msg.is_ok_and(|group_msg| group_msg.permission() == Permission::OtherGroup)
@@ -82,7 +82,7 @@ pub(crate) fn forbidden_call_reason(
         Some("in words that only a group's own code says")
     } else {
         None
-    })
+    }
 }
 
 /// A ballot box believes what the group forwards, so a decision that could send this message could forge ballots.

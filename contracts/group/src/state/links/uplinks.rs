@@ -1,6 +1,6 @@
 //! Storage for links to parent groups. Links to member groups are stored as group seats.
 
-use cosmwasm_std::{Addr, Order, StdResult, Storage};
+use cosmwasm_std::{Addr, Order, Storage};
 use folkmoot_rules::{Height, Seconds};
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
@@ -19,7 +19,7 @@ pub struct Uplink {
     pub since_height: Option<Height>,
 }
 
-pub(crate) fn load(storage: &dyn Storage, group: &str) -> StdResult<Option<Uplink>> {
+pub(crate) fn load(storage: &dyn Storage, group: &str) -> Option<Uplink> {
     UPLINKS.may_load(storage, group)
 }
 
@@ -32,7 +32,7 @@ pub(crate) fn remove(storage: &mut dyn Storage, group: &Addr) {
 }
 
 /// Returns all links and offers. Their number is bounded.
-pub(crate) fn all(storage: &dyn Storage) -> StdResult<Vec<(String, Uplink)>> {
+pub(crate) fn all(storage: &dyn Storage) -> Vec<(String, Uplink)> {
     UPLINKS
         .range(storage, None, None, Order::Ascending)
         .collect()
@@ -42,7 +42,7 @@ pub(crate) fn list(
     storage: &dyn Storage,
     start_after: Option<&str>,
     limit: Option<u32>,
-) -> StdResult<Vec<(String, Uplink)>> {
+) -> Vec<(String, Uplink)> {
     UPLINKS
         .range(storage, bound_after(start_after), None, Order::Ascending)
         .take(page_size(limit))

@@ -1,6 +1,6 @@
 //! Storage for reviews: this group's overseers, and the records that this group keeps as an overseer of other groups.
 
-use cosmwasm_std::{Order, StdResult, Storage};
+use cosmwasm_std::{Order, Storage};
 use folkmoot_rules::{Height, Moment, ReviewMode, Seconds};
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
@@ -92,16 +92,13 @@ pub struct MissedRatifications {
     pub last: ProposalId,
 }
 
-pub(crate) fn load_overseer(storage: &dyn Storage, group: &str) -> StdResult<Option<OverseerLink>> {
+pub(crate) fn load_overseer(storage: &dyn Storage, group: &str) -> Option<OverseerLink> {
     OVERSEERS.may_load(storage, group)
 }
 
 /// Loads the link with an overseer, ignoring offers.
-pub(crate) fn load_agreed_overseer(
-    storage: &dyn Storage,
-    group: &str,
-) -> StdResult<Option<OverseerLink>> {
-    Ok(load_overseer(storage, group)?.filter(|link| link.since_height.is_some()))
+pub(crate) fn load_agreed_overseer(storage: &dyn Storage, group: &str) -> Option<OverseerLink> {
+    load_overseer(storage, group).filter(|link| link.since_height.is_some())
 }
 
 pub(crate) fn save_overseer(storage: &mut dyn Storage, group: &str, link: OverseerLink) {
@@ -113,25 +110,19 @@ pub(crate) fn remove_overseer(storage: &mut dyn Storage, group: &str) {
 }
 
 /// Returns all overseers and offers. Their number is bounded.
-pub(crate) fn all_overseers(storage: &dyn Storage) -> StdResult<Vec<(String, OverseerLink)>> {
+pub(crate) fn all_overseers(storage: &dyn Storage) -> Vec<(String, OverseerLink)> {
     OVERSEERS
         .range(storage, None, None, Order::Ascending)
         .collect()
 }
 
-pub(crate) fn load_reviewed(
-    storage: &dyn Storage,
-    group: &str,
-) -> StdResult<Option<ReviewedGroup>> {
+pub(crate) fn load_reviewed(storage: &dyn Storage, group: &str) -> Option<ReviewedGroup> {
     REVIEWED.may_load(storage, group)
 }
 
 /// Loads a reviewed group, ignoring offers.
-pub(crate) fn load_agreed_reviewed(
-    storage: &dyn Storage,
-    group: &str,
-) -> StdResult<Option<ReviewedGroup>> {
-    Ok(load_reviewed(storage, group)?.filter(|reviewed| reviewed.link.since_height.is_some()))
+pub(crate) fn load_agreed_reviewed(storage: &dyn Storage, group: &str) -> Option<ReviewedGroup> {
+    load_reviewed(storage, group).filter(|reviewed| reviewed.link.since_height.is_some())
 }
 
 pub(crate) fn save_reviewed(storage: &mut dyn Storage, group: &str, reviewed: &ReviewedGroup) {
@@ -143,7 +134,7 @@ pub(crate) fn remove_reviewed(storage: &mut dyn Storage, group: &str) {
 }
 
 /// Returns all reviewed groups and offers. Their number is bounded.
-pub(crate) fn all_reviewed(storage: &dyn Storage) -> StdResult<Vec<(String, ReviewedGroup)>> {
+pub(crate) fn all_reviewed(storage: &dyn Storage) -> Vec<(String, ReviewedGroup)> {
     REVIEWED
         .range(storage, None, None, Order::Ascending)
         .collect()
@@ -153,7 +144,7 @@ pub(crate) fn list_reviewed(
     storage: &dyn Storage,
     start_after: Option<&str>,
     limit: Option<u32>,
-) -> StdResult<Vec<(String, ReviewedGroup)>> {
+) -> Vec<(String, ReviewedGroup)> {
     REVIEWED
         .range(storage, bound_after(start_after), None, Order::Ascending)
         .take(page_size(limit))
@@ -174,22 +165,16 @@ impl ReviewedGroup {
     }
 
     /// Removes ended review requests and expired bars. Both lists are short.
-    pub(crate) fn prune_expired(
-        &mut self,
-        storage: &dyn Storage,
-        group: &str,
-        now: Moment,
-    ) -> StdResult<()> {
+    pub(crate) fn prune_expired(&mut self, storage: &dyn Storage, group: &str, now: Moment) {
         let mut open = Vec::with_capacity(self.open.len());
         for id in &self.open {
-            if load_request(storage, group, *id)?.is_some_and(|request| request.is_window_open(now))
+            if load_request(storage, group, *id).is_some_and(|request| request.is_window_open(now))
             {
                 open.push(*id);
             }
         }
         self.open = open;
         self.barred.retain(|(_, until)| now.at < *until);
-        Ok(())
     }
 
     /// Whether the limit on open review requests is reached.
@@ -221,7 +206,7 @@ pub(crate) fn load_request(
     storage: &dyn Storage,
     group: &str,
     proposal: ProposalId,
-) -> StdResult<Option<ReviewRequest>> {
+) -> Option<ReviewRequest> {
     REQUESTS.may_load(storage, (&compact(group), proposal.0))
 }
 
@@ -239,7 +224,7 @@ pub(crate) fn list_requests(
     group: &str,
     start_after: Option<ProposalId>,
     limit: Option<u32>,
-) -> StdResult<Vec<(ProposalId, ReviewRequest)>> {
+) -> Vec<(ProposalId, ReviewRequest)> {
     let group = compact(group);
     REQUESTS
         .range_with_key_prefix(storage, &group, bound_after(start_after))
@@ -252,7 +237,7 @@ pub(crate) fn load_concern(
     group: &str,
     proposal: ProposalId,
     seat: SeatId,
-) -> StdResult<Option<Concern>> {
+) -> Option<Concern> {
     CONCERNS.may_load(storage, (&compact(group), proposal.0, seat.0))
 }
 
@@ -272,7 +257,7 @@ pub(crate) fn list_concerns(
     proposal: ProposalId,
     start_after: Option<SeatId>,
     limit: Option<u32>,
-) -> StdResult<Vec<(SeatId, Concern)>> {
+) -> Vec<(SeatId, Concern)> {
     let group = compact(group);
     CONCERNS
         .range_with_key_prefix(storage, (&group, proposal.0), bound_after(start_after))
@@ -287,20 +272,20 @@ pub(crate) fn record_miss_and_report_if_repeat(
     proposal: ProposalId,
     review: u32,
     height: Height,
-) -> StdResult<bool> {
+) -> bool {
     let key = (proposal.0, review);
-    let first = MISSED_REQUESTS.may_load(storage, key)?;
+    let first = MISSED_REQUESTS.may_load(storage, key);
     if first.is_none() {
         MISSED_REQUESTS.save(storage, key, &height);
     }
-    Ok(first.is_some_and(|first| first < height))
+    first.is_some_and(|first| first < height)
 }
 
 pub(crate) fn load_missed_ratifications(
     storage: &dyn Storage,
     house: &str,
     content_hash: &[u8],
-) -> StdResult<Option<MissedRatifications>> {
+) -> Option<MissedRatifications> {
     MISSED_RATIFICATIONS.may_load(storage, (&compact(house), content_hash))
 }
 

@@ -1,6 +1,6 @@
 //! Tells whether a proposal was written before an event, so that an old decision can't act on a newer state.
 
-use cosmwasm_std::{Env, StdResult, Storage};
+use cosmwasm_std::{Env, Storage};
 use folkmoot_wire::{Decode, Encode};
 
 use crate::error::ContractError;
@@ -17,11 +17,11 @@ pub(crate) struct Cutoff {
 }
 
 impl Cutoff {
-    pub(crate) fn now(storage: &dyn Storage, env: &Env) -> StdResult<Self> {
-        Ok(Self {
-            last_proposal: proposal_store::last_id(storage)?,
+    pub(crate) fn now(storage: &dyn Storage, env: &Env) -> Self {
+        Self {
+            last_proposal: proposal_store::last_id(storage),
             at: env.block.time.seconds(),
-        })
+        }
     }
 
     /// Whether the proposal's current version is older than the event.

@@ -1,6 +1,6 @@
 //! The proposal type and the records stored with it.
 
-use cosmwasm_std::{Binary, StdResult, Storage};
+use cosmwasm_std::{Binary, Storage};
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::special_rules::AppliedRule;
 use folkmoot_rules::{
@@ -265,18 +265,18 @@ impl Proposal {
     ///
     /// # Errors
     /// Fails only if storage is corrupt.
-    pub fn weight_of(&self, storage: &dyn Storage, id: SeatId, seat: &Seat) -> StdResult<u64> {
+    pub fn weight_of(&self, storage: &dyn Storage, id: SeatId, seat: &Seat) -> u64 {
         let is_recused =
             matches!(&self.formalities, Some(formalities) if formalities.recused == Some(id));
         if is_recused || (!self.parties.is_empty() && !self.parties.contains(&id)) {
-            return Ok(0);
+            return 0;
         }
         match &self.kind {
             ElectorateKind::Representatives | ElectorateKind::Role(_) => {
-                Ok(u64::from(self.office_holders().contains(&id)))
+                u64::from(self.office_holders().contains(&id))
             }
-            _ if self.groups_excluded_for_silence().contains(&id) => Ok(0),
-            ElectorateKind::GroupSeats if !seat.is_group() => Ok(0),
+            _ if self.groups_excluded_for_silence().contains(&id) => 0,
+            ElectorateKind::GroupSeats if !seat.is_group() => 0,
             ElectorateKind::CoreSeats | ElectorateKind::GroupSeats => {
                 registry::weight_at(storage, id, seat, self.electorate_height())
             }

@@ -1,12 +1,13 @@
 //! Storage for proposals. A proposal is split into four parts, so that a ballot never reads or rewrites its text and
 //! actions: the fixed record, the changing state, the content and the ballots.
 
-use cosmwasm_std::{Coin, Order, StdResult, Storage};
+use cosmwasm_std::{Coin, Order, Storage};
 use cw_storage_plus::Map;
 
 use crate::action::Action;
 use crate::error::ProposalError;
 use crate::msg::{ProposalId, SeatId};
+use crate::state::abort::OrAbort;
 use crate::state::proposals::proposal::{Proposal, StoredBallot, StoredOrigin, StoredText};
 use crate::state::proposals::state::ProposalState;
 use crate::state::storage::{bound_after, page_size};
@@ -23,10 +24,10 @@ const FAILURES: Map<u64, String> = Map::new("e");
 const DEPOSITS: Table<u64, Coin> = Table::new("T");
 
 /// Stores a new proposal and returns its id.
-pub(crate) fn insert(storage: &mut dyn Storage, proposal: &Proposal) -> StdResult<ProposalId> {
-    let id = last_id(storage)?.next();
+pub(crate) fn insert(storage: &mut dyn Storage, proposal: &Proposal) -> ProposalId {
+    let id = last_id(storage).next();
     PROPOSALS.save(storage, id.0, proposal);
-    Ok(id)
+    id
 }
 
 /// Rewrites the fixed record, which changes only with a new version or a demand for a secret ballot.
@@ -61,8 +62,8 @@ pub(crate) fn save_content(
     }
 }
 
-pub(crate) fn last_id(storage: &dyn Storage) -> StdResult<ProposalId> {
-    Ok(ProposalId(PROPOSALS.last_key(storage)?.unwrap_or_default()))
+pub(crate) fn last_id(storage: &dyn Storage) -> ProposalId {
+    ProposalId(PROPOSALS.last_key(storage).unwrap_or_default())
 }
 
 pub(crate) fn load(storage: &dyn Storage, id: ProposalId) -> Result<Proposal, ProposalError> {
@@ -70,7 +71,7 @@ pub(crate) fn load(storage: &dyn Storage, id: ProposalId) -> Result<Proposal, Pr
         storage,
         id,
         load_without_tally(storage, id)?,
-    )?)
+    ))
 }
 
 /// Loads only the fixed record, with an empty tally and no progress.
@@ -78,20 +79,16 @@ pub(crate) fn load_without_tally(
     storage: &dyn Storage,
     id: ProposalId,
 ) -> Result<Proposal, ProposalError> {
-    let record = PROPOSALS.may_load(storage, id.0)?;
+    let record = PROPOSALS.may_load(storage, id.0);
     record.ok_or(ProposalError::Unknown { proposal: id })
 }
 
 /// Merges the proposal's stored state into its fixed record.
-fn merge_stored_state(
-    storage: &dyn Storage,
-    id: ProposalId,
-    mut record: Proposal,
-) -> StdResult<Proposal> {
-    if let Some(state) = STATES.may_load(storage, id.0)? {
+fn merge_stored_state(storage: &dyn Storage, id: ProposalId, mut record: Proposal) -> Proposal {
+    if let Some(state) = STATES.may_load(storage, id.0) {
         state.apply_to(&mut record);
     }
-    Ok(record)
+    record
 }
 
 /// Stores a proposal's changing state.
@@ -99,19 +96,15 @@ pub(crate) fn save_state(storage: &mut dyn Storage, id: ProposalId, proposal: &P
     STATES.save(storage, id.0, &ProposalState::from_proposal(proposal));
 }
 
-pub(crate) fn text(storage: &dyn Storage, id: ProposalId) -> StdResult<Option<StoredText>> {
+pub(crate) fn text(storage: &dyn Storage, id: ProposalId) -> Option<StoredText> {
     TEXTS.may_load(storage, id.0)
 }
 
-pub(crate) fn actions(storage: &dyn Storage, id: ProposalId) -> StdResult<Vec<Action>> {
-    Ok(ACTIONS.may_load(storage, id.0)?.unwrap_or_default())
+pub(crate) fn actions(storage: &dyn Storage, id: ProposalId) -> Vec<Action> {
+    ACTIONS.may_load(storage, id.0).unwrap_or_default()
 }
 
-pub(crate) fn ballot(
-    storage: &dyn Storage,
-    id: ProposalId,
-    seat: SeatId,
-) -> StdResult<Option<StoredBallot>> {
+pub(crate) fn ballot(storage: &dyn Storage, id: ProposalId, seat: SeatId) -> Option<StoredBallot> {
     BALLOTS.may_load(storage, (id.0, seat.0))
 }
 
@@ -129,7 +122,7 @@ pub(crate) fn ballots(
     id: ProposalId,
     start_after: Option<SeatId>,
     limit: Option<u32>,
-) -> StdResult<Vec<(SeatId, StoredBallot)>> {
+) -> Vec<(SeatId, StoredBallot)> {
     BALLOTS
         .range_with_key_prefix(storage, id.0, bound_after(start_after))
         .take(page_size(limit))
@@ -140,8 +133,10 @@ pub(crate) fn mirror_of(
     storage: &dyn Storage,
     group: &str,
     proposal: ProposalId,
-) -> StdResult<Option<ProposalId>> {
-    MIRRORS.may_load(storage, (&compact(group), proposal.0))
+) -> Option<ProposalId> {
+    MIRRORS
+        .may_load(storage, (&compact(group), proposal.0))
+        .or_abort()
 }
 
 /// Finds a mirror whose vote the parent group may still count, among the latest 100 mirrors of that group's proposals.
@@ -154,7 +149,7 @@ pub(crate) fn mirror_awaiting_roll_up(
     let mirrors = MIRRORS.prefix(&group);
     let latest = mirrors.range(storage, None, None, Order::Descending);
     for entry in latest.take(page_size(Some(u32::MAX))) {
-        let (_, id) = entry?;
+        let (_, id) = entry.or_abort();
         let mirror = load(storage, id)?;
         let waits = mirror.progress.roll_up.is_none() && mirror.progress.ended.is_none();
         if waits && matches!(mirror.origin, StoredOrigin::Mirror { deadline, .. } if now < deadline)
@@ -170,23 +165,18 @@ pub(crate) fn save_mirror_id(
     group: &str,
     proposal: ProposalId,
     mirror: ProposalId,
-) -> StdResult<()> {
-    MIRRORS.save(storage, (&compact(group), proposal.0), &mirror)
+) {
+    MIRRORS
+        .save(storage, (&compact(group), proposal.0), &mirror)
+        .or_abort()
 }
 
-pub(crate) fn execution_failure_reason(
-    storage: &dyn Storage,
-    id: ProposalId,
-) -> StdResult<Option<String>> {
-    FAILURES.may_load(storage, id.0)
+pub(crate) fn execution_failure_reason(storage: &dyn Storage, id: ProposalId) -> Option<String> {
+    FAILURES.may_load(storage, id.0).or_abort()
 }
 
-pub(crate) fn save_failure(
-    storage: &mut dyn Storage,
-    id: ProposalId,
-    reason: &String,
-) -> StdResult<()> {
-    FAILURES.save(storage, id.0, reason)
+pub(crate) fn save_failure(storage: &mut dyn Storage, id: ProposalId, reason: &String) {
+    FAILURES.save(storage, id.0, reason).or_abort()
 }
 
 /// Stores a proposal's deposit until it is returned.
@@ -195,7 +185,7 @@ pub(crate) fn save_deposit(storage: &mut dyn Storage, id: ProposalId, deposit: &
 }
 
 /// Returns a proposal's deposit, unless it has been returned.
-pub(crate) fn deposit(storage: &dyn Storage, id: ProposalId) -> StdResult<Option<Coin>> {
+pub(crate) fn deposit(storage: &dyn Storage, id: ProposalId) -> Option<Coin> {
     DEPOSITS.may_load(storage, id.0)
 }
 
@@ -209,7 +199,7 @@ pub(crate) fn list(
     start_after: Option<ProposalId>,
     limit: Option<u32>,
     newest_first: bool,
-) -> StdResult<Vec<(ProposalId, Proposal)>> {
+) -> Vec<(ProposalId, Proposal)> {
     let edge = bound_after(start_after);
     let (low, high, order) = if newest_first {
         (None, edge, Order::Descending)
@@ -219,8 +209,6 @@ pub(crate) fn list(
     PROPOSALS
         .range(storage, low, high, order)
         .take(page_size(limit))
-        .map(|entry| {
-            entry.and_then(|(id, record)| Ok((id, merge_stored_state(storage, id, record)?)))
-        })
+        .map(|(id, record)| (id, merge_stored_state(storage, id, record)))
         .collect()
 }

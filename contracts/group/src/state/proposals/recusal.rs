@@ -37,9 +37,9 @@ pub(crate) fn recuse_subject_if_safe(
         return Ok(None);
     };
     let seat = registry::load(storage, id)?;
-    let weight = proposal.weight_of(storage, id, &seat)?;
+    let weight = proposal.weight_of(storage, id, &seat);
     // A delegation that ended in this block still counts for the proposal.
-    let delegators = delegations::delegators(storage, id)?;
+    let delegators = delegations::delegators(storage, id);
     let holds_proxies = delegators
         .iter()
         .any(|(_, until)| *until >= proposal.opened_at);
@@ -60,10 +60,10 @@ pub(crate) fn lift_if_subject_holds_proxies(
     storage: &dyn Storage,
     at: u64,
     proposal: &mut Proposal,
-) -> Result<(), ContractError> {
+) {
     if let Some(formalities) = &mut proposal.formalities
         && let Some(subject) = formalities.recused
-        && delegations::delegators(storage, subject)?
+        && delegations::delegators(storage, subject)
             .iter()
             .any(|(_, until)| *until > at)
     {
@@ -73,7 +73,6 @@ pub(crate) fn lift_if_subject_holds_proxies(
         all.weight = all.weight.saturating_add(1);
         all.seats = all.seats.saturating_add(1);
     }
-    Ok(())
 }
 
 /// Tightens the rule while a proposal would pass only because of a recusal: it then needs a Yes from more than half of

@@ -18,7 +18,7 @@ pub(crate) fn unfinished_proposals(
     unfinished_among(
         storage,
         env,
-        proposal_store::list(storage, None, Some(u32::MAX), true)?,
+        proposal_store::list(storage, None, Some(u32::MAX), true),
     )
 }
 

@@ -1,6 +1,6 @@
 //! Storage for the earlier versions of amended proposals.
 
-use cosmwasm_std::{StdResult, Storage};
+use cosmwasm_std::Storage;
 use folkmoot_wire::{Decode, Encode};
 
 use crate::msg::ProposalId;
@@ -27,7 +27,7 @@ pub(crate) fn save(storage: &mut dyn Storage, id: ProposalId, version: u32, past
 }
 
 /// Returns all earlier versions. Their number is bounded.
-pub(crate) fn all(storage: &dyn Storage, id: ProposalId) -> StdResult<Vec<(u32, PastVersion)>> {
+pub(crate) fn all(storage: &dyn Storage, id: ProposalId) -> Vec<(u32, PastVersion)> {
     VERSIONS
         .range_with_key_prefix(storage, id.0, None)
         .collect()

@@ -4,7 +4,7 @@
 //! step depends on a relayer. Until then, queries forecast all but the wording. Nobody who joins later gets a
 //! member's vote.
 
-use cosmwasm_std::{Env, Response, StdResult, Storage};
+use cosmwasm_std::{Env, Response, Storage};
 use folkmoot_rules::{Electorate, Moment, Ratio, Tally};
 use folkmoot_wire::{Decode, Encode};
 
@@ -34,8 +34,8 @@ struct VotingStart {
     is_secret_on_demand: bool,
 }
 
-fn load(storage: &dyn Storage, id: ProposalId) -> StdResult<VotingStart> {
-    Ok(VOTING_STARTS.may_load(storage, id.0)?.unwrap_or_default())
+fn load(storage: &dyn Storage, id: ProposalId) -> VotingStart {
+    VOTING_STARTS.may_load(storage, id.0).unwrap_or_default()
 }
 
 fn record_first_ballot(storage: &mut dyn Storage, now: Moment, id: ProposalId) {
@@ -55,14 +55,10 @@ pub(crate) fn record_secrecy_demand(storage: &mut dyn Storage, id: ProposalId) {
 }
 
 /// Votes that are open in the ballot box during an upgrade may have ballots that the group doesn't know about.
-pub(crate) fn record_upgrade_time_for_box_votes(
-    storage: &mut dyn Storage,
-    env: &Env,
-) -> StdResult<()> {
-    if settings::load(storage)?.bylaws.is_some() {
+pub(crate) fn record_upgrade_time_for_box_votes(storage: &mut dyn Storage, env: &Env) {
+    if settings::load(storage).bylaws.is_some() {
         record_first_ballot(storage, block_moment(env), UPGRADE);
     }
-    Ok(())
 }
 
 /// If a vote had notice or is a run-off, and has no ballot yet, returns the earliest time for one, in Unix seconds.
@@ -73,23 +69,21 @@ pub(crate) fn earliest_start_if_waiting(
     now: u64,
     id: ProposalId,
     proposal: &Proposal,
-) -> StdResult<Option<u64>> {
-    let Some(formalities) = proposal.formalities() else {
-        return Ok(None);
-    };
+) -> Option<u64> {
+    let formalities = proposal.formalities()?;
     let opens_at = formalities.opens_at;
     let is_waiting = (opens_at > proposal.opened_at || formalities.runoff_of.is_some())
         && proposal.tally.seats.present() == 0
         && proposal.phase_from_record_alone(now).is_some()
-        && load(storage, id)?.started.is_none();
+        && load(storage, id).started.is_none();
     if is_waiting
         && formalities.uses_box()
-        && let Some(upgrade) = load(storage, UPGRADE)?.started
+        && let Some(upgrade) = load(storage, UPGRADE).started
         && opens_at <= upgrade.at
     {
-        return Ok(None);
+        return None;
     }
-    Ok(is_waiting.then_some(now.max(opens_at)))
+    is_waiting.then_some(now.max(opens_at))
 }
 
 /// Returns the moment whose proxies count: those from before its block that hadn't expired at its time.
@@ -98,22 +92,22 @@ pub(crate) fn moment_that_fixes_proxies(
     now: u64,
     id: ProposalId,
     proposal: &Proposal,
-) -> StdResult<Moment> {
-    if let Some(at) = earliest_start_if_waiting(storage, now, id, proposal)? {
+) -> Moment {
+    if let Some(at) = earliest_start_if_waiting(storage, now, id, proposal) {
         let height = Height(u64::MAX);
-        return Ok(Moment { at, height });
+        return Moment { at, height };
     }
     if let Some(formalities) = proposal.formalities()
         && (formalities.opens_at != proposal.opened_at || formalities.runoff_of.is_some())
-        && let Some(mut started) = load(storage, id)?.started
+        && let Some(mut started) = load(storage, id).started
     {
         started.at = started.at.max(proposal.opened_at);
-        return Ok(started);
+        return started;
     }
-    Ok(Moment {
+    Moment {
         at: proposal.opened_at,
         height: proposal.electorate_height(),
-    })
+    }
 }
 
 /// Loads a proposal, and applies the [`refresh_settings_if_vote_not_started`].
@@ -136,19 +130,19 @@ pub(crate) fn refresh_settings_if_vote_not_started(
     id: ProposalId,
     proposal: &mut Proposal,
 ) -> Result<(), ContractError> {
-    let Some(at) = earliest_start_if_waiting(storage, env.block.time.seconds(), id, proposal)?
+    let Some(at) = earliest_start_if_waiting(storage, env.block.time.seconds(), id, proposal)
     else {
         return Ok(());
     };
-    update_office_electorate(storage, at, proposal)?;
-    recusal::lift_if_subject_holds_proxies(storage, at, proposal)?;
+    update_office_electorate(storage, at, proposal);
+    recusal::lift_if_subject_holds_proxies(storage, at, proposal);
     update_tellers_and_secrecy(storage, at, id, proposal)?;
     match (proposal.path.as_deref(), &mut proposal.formalities) {
         // Contract 0.4.1 didn't mark amendments, which all have an empty path.
         (Some([]), Some(formalities))
             if formalities.min_support.is_some()
                 || matches!(
-                    proposal_store::actions(storage, id)?.as_slice(),
+                    proposal_store::actions(storage, id).as_slice(),
                     [Action::AmendMotion { .. } | Action::Rescind { .. }]
                 ) =>
         {
@@ -170,7 +164,7 @@ pub(crate) fn finalise_wording_before_first_ballot(
     proposal: &mut Proposal,
 ) -> Result<bool, ContractError> {
     let now = env.block.time.seconds();
-    let start = earliest_start_if_waiting(storage, now, id, proposal)?;
+    let start = earliest_start_if_waiting(storage, now, id, proposal);
     if start == Some(now) {
         // The ballot may yet be refused, so the forecast must not be stored with the wording.
         let mut stored = proposal_store::load(storage, id)?;
@@ -187,26 +181,21 @@ pub(crate) fn freeze_settings_on_first_ballot(
     now: Moment,
     id: ProposalId,
     proposal: &Proposal,
-) -> StdResult<()> {
-    if earliest_start_if_waiting(storage, now.at, id, proposal)? == Some(now.at) {
+) {
+    if earliest_start_if_waiting(storage, now.at, id, proposal) == Some(now.at) {
         proposal_store::save_fixed_record(storage, id, proposal);
         record_first_ballot(storage, now, id);
     }
-    Ok(())
 }
 
-fn update_office_electorate(
-    storage: &dyn Storage,
-    at: u64,
-    proposal: &mut Proposal,
-) -> Result<(), ContractError> {
+fn update_office_electorate(storage: &dyn Storage, at: u64, proposal: &mut Proposal) {
     let role = match &proposal.kind {
         ElectorateKind::Representatives => None,
         ElectorateKind::Role(name) => Some(name.as_str()),
-        ElectorateKind::CoreSeats | ElectorateKind::GroupSeats => return Ok(()),
+        ElectorateKind::CoreSeats | ElectorateKind::GroupSeats => return,
     };
     let mut holders = Vec::new();
-    for holder in Roster::load(storage, role)?.holders(at) {
+    for holder in Roster::load(storage, role).holders(at) {
         holders.push(holder.seat);
     }
     // A vacant office counts as one missing voter, because clients rely on an electorate that isn't empty.
@@ -217,7 +206,6 @@ fn update_office_electorate(
         seats,
     };
     proposal.tally = Tally::default();
-    Ok(())
 }
 
 /// The former tellers remain until their successors have a key, so that one late teller can't stop an election.
@@ -227,13 +215,13 @@ fn update_tellers_and_secrecy(
     id: ProposalId,
     proposal: &mut Proposal,
 ) -> Result<(), ContractError> {
-    let has_lapsed = load(storage, id)?.is_secret_on_demand
+    let has_lapsed = load(storage, id).is_secret_on_demand
         && secrecy::few_proxy_holders_have_majority(storage, at, proposal)?;
     let formalities = proposal.formalities.as_mut();
     let Some(formalities) = formalities.filter(|required| required.tellers.is_some()) else {
         return Ok(());
     };
-    let state = settings::load(storage)?;
+    let state = settings::load(storage);
     let is_same_box =
         matches!(&state.bylaws, Some(bylaws) if bylaws.ballot_box == formalities.ballot_box);
     if formalities.tellers != Some(state.appointed_by)
@@ -259,15 +247,15 @@ fn add_reviews_of_current_charter(
     id: ProposalId,
     proposal: &mut Proposal,
 ) -> Result<(), ContractError> {
-    let agreed = agreed_periods(storage)?;
+    let agreed = agreed_periods(storage);
     if agreed.houses.is_empty() {
         return Ok(());
     }
-    let (version, charter) = charter_in_force(storage)?;
+    let (version, charter) = charter_in_force(storage);
     if version == proposal.charter {
         return Ok(());
     }
-    let actions = proposal_store::actions(storage, id)?;
+    let actions = proposal_store::actions(storage, id);
     let bill = Bill::of(&actions)?;
     let reviews = charter.spec().reviews_of(&actions, &bill, &agreed);
     if !reviews.is_empty() {

@@ -57,10 +57,10 @@ pub(crate) fn check_not_frozen(
     env: &Env,
     seat: SeatId,
 ) -> Result<(), ContractError> {
-    match KeyChanges::load_as_of(storage, env.block.time.seconds(), seat)?.recovery {
+    match KeyChanges::load_as_of(storage, env.block.time.seconds(), seat).recovery {
         None => Ok(()),
         Some(recovery) if recovery.initiator == Initiator::AllOthers => Ok(()),
-        Some(recovery) if recovery.is_contested() && has_ended(storage, env)? => Ok(()),
+        Some(recovery) if recovery.is_contested() && has_ended(storage, env) => Ok(()),
         Some(_) => Err(RecoveryError::Frozen { seat }.into()),
     }
 }

@@ -21,7 +21,7 @@ use crate::state::seats::seat::Seat;
 
 /// Looks up a role in the current charter.
 pub(crate) fn load_role(storage: &dyn Storage, name: &str) -> Result<Role, ContractError> {
-    let (_, charter) = charter_in_force(storage)?;
+    let (_, charter) = charter_in_force(storage);
     let unknown = || RoleError::Unknown { role: name.into() };
     Ok(charter.spec().role(name).cloned().ok_or_else(unknown)?)
 }
@@ -151,14 +151,14 @@ pub(crate) fn install_holder_replacing_overdue(
         roster.vacate(predecessor, block_moment(env));
         response = add_left_office_event(response, name, predecessor);
     }
-    reservations::end_matching(storage, name, Some(seat))?;
+    reservations::end_matching(storage, name, Some(seat));
     let free = places.saturating_sub(roster.holders_in_term(now).count());
     if called && reservations::count_for_role(storage, &role.name, now)? > free {
         let role = role.name.clone();
         return Err(InvitationError::Reserved { role }.into());
     }
     if free == 0 {
-        reservations::end_matching(storage, name, None)?;
+        reservations::end_matching(storage, name, None);
     }
     if role.filling == Filling::Rotation {
         roster.offered_at = now;
@@ -187,7 +187,7 @@ pub(crate) fn appoint(
         None => return Ok(report_seat_gone(response, id)),
     }
     let now = env.block.time.seconds();
-    let mut roster = Roster::load(deps.storage, name)?;
+    let mut roster = Roster::load(deps.storage, name);
     let Some(name) = name else {
         check_representative_limit(&roster, id, now)?;
         roster.add_or_renew_holder(id, block_moment(env), None, false);
@@ -259,7 +259,7 @@ pub(crate) fn release(
     if may_load_active(deps.storage, id)?.is_none() {
         return Ok(report_seat_gone(response, id));
     }
-    let mut roster = Roster::load(deps.storage, name)?;
+    let mut roster = Roster::load(deps.storage, name);
     let left = roster.vacate(id, block_moment(env));
     roster.save(deps.storage, name);
     Ok(if left || name.is_none() {
@@ -276,7 +276,7 @@ pub(crate) fn check_is_holder_or_apprentice(
     id: SeatId,
     name: &str,
 ) -> Result<(), ContractError> {
-    let roster = Roster::load(storage, Some(name))?;
+    let roster = Roster::load(storage, Some(name));
     if roster.is_held_by(id, now) || roster.apprentices.contains(&id) {
         return Ok(());
     }
@@ -306,26 +306,22 @@ pub(crate) fn vacate_all_offices(
     env: &Env,
     charter: &CharterSpec,
     seat: SeatId,
-) -> Result<(), ContractError> {
+) {
     let roles = charter.roles.iter().map(|role| Some(role.name.as_str()));
     for name in roles.chain([None]) {
-        let mut roster = Roster::load(storage, name)?;
+        let mut roster = Roster::load(storage, name);
         if roster.vacate(seat, block_moment(env)) {
             roster.save(storage, name);
         }
     }
-    reservations::end_matching(storage, None, Some(seat))?;
-    remove_nominations(storage, charter, seat)
+    reservations::end_matching(storage, None, Some(seat));
+    remove_nominations(storage, charter, seat);
 }
 
 /// Removes a seat's nominations. A nomination is personal, so it ends when the seat ends or changes holder.
-pub(crate) fn remove_nominations(
-    storage: &mut dyn Storage,
-    charter: &CharterSpec,
-    seat: SeatId,
-) -> Result<(), ContractError> {
+pub(crate) fn remove_nominations(storage: &mut dyn Storage, charter: &CharterSpec, seat: SeatId) {
     for role in &charter.roles {
-        let mut activity = RoleActivity::load(storage, &role.name)?;
+        let mut activity = RoleActivity::load(storage, &role.name);
         let before = activity.nominations.len();
         activity
             .nominations
@@ -334,7 +330,6 @@ pub(crate) fn remove_nominations(
             activity.save(storage, &role.name);
         }
     }
-    Ok(())
 }
 
 /// Ends the roles that an amendment removed from the charter, and the reservations that no longer fit it. Offers the
@@ -344,27 +339,26 @@ pub(crate) fn update_roles_after_charter_change(
     env: &Env,
     before: &CharterSpec,
     after: &CharterSpec,
-) -> Result<(), ContractError> {
+) {
     for role in &before.roles {
         let amended = after.role(&role.name);
         if amended.is_none() {
-            end_role(storage, &role.name, block_moment(env))?;
+            end_role(storage, &role.name, block_moment(env));
         }
         if amended.is_none_or(|amended| amended.places < role.places)
             || is_unlimited_role(after, &role.name)
         {
-            reservations::end_matching(storage, Some(&role.name), None)?;
+            reservations::end_matching(storage, Some(&role.name), None);
         }
     }
     let rotates = |role: &Role| role.filling == Filling::Rotation;
     for role in &after.roles {
         if rotates(role) && !before.role(&role.name).is_some_and(rotates) {
-            let mut roster = Roster::load(storage, Some(&role.name))?;
+            let mut roster = Roster::load(storage, Some(&role.name));
             roster.offered_at = env.block.time.seconds();
             roster.save(storage, Some(&role.name));
         }
     }
-    Ok(())
 }
 
 fn check_role_rotates(role: &Role) -> Result<(), RoleError> {
@@ -392,7 +386,7 @@ pub fn rotate_next_seat_into_role(
     let role = load_role(deps.storage, name)?;
     check_role_rotates(&role)?;
     let now = env.block.time.seconds();
-    let mut roster = Roster::load(deps.storage, Some(name))?;
+    let mut roster = Roster::load(deps.storage, Some(name));
     check_free_place(&roster, &role, None, now)?;
     match next_turn(deps.storage, name, now)? {
         Turn::Of(seat) => {
@@ -432,7 +426,7 @@ pub fn resign_decline_or_pass_turn(
 ) -> Result<Response, ContractError> {
     let (id, seat) = caller.seat(info)?;
     let now = env.block.time.seconds();
-    let mut roster = Roster::load(deps.storage, name)?;
+    let mut roster = Roster::load(deps.storage, name);
     if roster.vacate(id, block_moment(env)) {
         roster.save(deps.storage, name);
         return Ok(add_left_office_event(Response::new(), name, id));
@@ -440,13 +434,13 @@ pub fn resign_decline_or_pass_turn(
     let Some(name) = name else {
         return Err(not_held_error(id, name).into());
     };
-    if reservations::end_matching(deps.storage, Some(name), Some(id))? {
+    if reservations::end_matching(deps.storage, Some(name), Some(id)) {
         return Ok(Response::new().add_event(FoundingEvent::OfficeDeclined {
             role: name,
             seat: id,
         }));
     }
-    let mut activity = RoleActivity::load(deps.storage, name)?;
+    let mut activity = RoleActivity::load(deps.storage, name);
     if find_open_nomination(&mut activity, name, id, now).is_ok() {
         activity
             .nominations

@@ -1,6 +1,6 @@
 //! Storage for the offices that the founder has reserved. A reservation gives no power.
 
-use cosmwasm_std::{StdResult, Storage};
+use cosmwasm_std::Storage;
 use folkmoot_api::founding::{Person, Reservation};
 
 use crate::error::ContractError;
@@ -20,8 +20,8 @@ pub(crate) fn save(storage: &mut dyn Storage, all: Vec<Reservation>) {
 }
 
 #[inline(never)]
-fn load(storage: &dyn Storage) -> StdResult<Vec<Reservation>> {
-    Ok(RESERVATIONS.may_load(storage)?.unwrap_or_default())
+fn load(storage: &dyn Storage) -> Vec<Reservation> {
+    RESERVATIONS.may_load(storage).unwrap_or_default()
 }
 
 /// Returns the reservations that haven't lapsed. An office waits for an invited person only while that person can join.
@@ -29,11 +29,11 @@ pub(crate) fn load_unexpired(
     storage: &dyn Storage,
     now: u64,
 ) -> Result<Vec<Reservation>, ContractError> {
-    let mut all = load(storage)?;
+    let mut all = load(storage);
     if all.is_empty() {
         return Ok(all);
     }
-    let join_by = match batches::first_batch(storage)? {
+    let join_by = match batches::first_batch(storage) {
         Some(batch) if !registry::load(storage, batch.spec.inviter)?.has_left() => batch.until,
         _ => now,
     };
@@ -60,12 +60,8 @@ pub(crate) fn count_for_role(
 }
 
 /// Records the seat that a founding invitation has created.
-pub(crate) fn record_claimed_seat(
-    storage: &mut dyn Storage,
-    index: u32,
-    seat: SeatId,
-) -> StdResult<()> {
-    let mut all = load(storage)?;
+pub(crate) fn record_claimed_seat(storage: &mut dyn Storage, index: u32, seat: SeatId) {
+    let mut all = load(storage);
     let mut is_officer = false;
     for reservation in &mut all {
         if reservation.officer.person == Person::Invited(index) {
@@ -76,7 +72,6 @@ pub(crate) fn record_claimed_seat(
     if is_officer {
         save(storage, all);
     }
-    Ok(())
 }
 
 /// Ends the reservations of a role and a seat, where `None` matches all. Returns whether there were any.
@@ -85,8 +80,8 @@ pub(crate) fn end_matching(
     storage: &mut dyn Storage,
     role: Option<&str>,
     seat: Option<SeatId>,
-) -> StdResult<bool> {
-    let mut all = load(storage)?;
+) -> bool {
+    let mut all = load(storage);
     let before = all.len();
     remove_where(&mut all, &|reservation| {
         role.is_none_or(|role| reservation.officer.role == role)
@@ -96,7 +91,7 @@ pub(crate) fn end_matching(
     if has_changed {
         save(storage, all);
     }
-    Ok(has_changed)
+    has_changed
 }
 
 /// Takes a trait object, so that the wasm has one copy of the loop.

@@ -3,7 +3,7 @@
 //!
 //! A proposal copies the office holders when it opens, so the only history kept here is that of the current block.
 
-use cosmwasm_std::{Coin, StdResult, Storage, Uint256};
+use cosmwasm_std::{Coin, Storage, Uint256};
 use folkmoot_api::founding::PROBATION;
 use folkmoot_rules::{Height, Moment};
 use folkmoot_wire::{Decode, Encode};
@@ -80,10 +80,10 @@ impl Roster {
     ///
     /// # Errors
     /// Fails only if storage is corrupt.
-    pub fn load(storage: &dyn Storage, role: Option<&str>) -> StdResult<Self> {
-        Ok(ROSTERS
-            .may_load(storage, storage_key(role))?
-            .unwrap_or_default())
+    pub fn load(storage: &dyn Storage, role: Option<&str>) -> Self {
+        ROSTERS
+            .may_load(storage, storage_key(role))
+            .unwrap_or_default()
     }
 
     pub fn save(&self, storage: &mut dyn Storage, role: Option<&str>) {
@@ -353,8 +353,8 @@ impl RoleActivity {
     ///
     /// # Errors
     /// Fails only if storage is corrupt.
-    pub fn load(storage: &dyn Storage, role: &str) -> StdResult<Self> {
-        Ok(ACTIVITIES.may_load(storage, role)?.unwrap_or_default())
+    pub fn load(storage: &dyn Storage, role: &str) -> Self {
+        ACTIVITIES.may_load(storage, role).unwrap_or_default()
     }
 
     /// Returns the nominations that nobody has objected to.
@@ -383,8 +383,8 @@ impl RoleActivity {
 
 /// Ends a role that was removed from the charter, along with its nominations. Its allowance payments are kept. Its
 /// holders at the start of this block are remembered until the block ends, because they vote on proposals opened in it.
-pub(crate) fn end_role(storage: &mut dyn Storage, role: &str, now: Moment) -> StdResult<()> {
-    let lost = Roster::load(storage, Some(role))?.holders_at_block_start(now);
+pub(crate) fn end_role(storage: &mut dyn Storage, role: &str, now: Moment) {
+    let lost = Roster::load(storage, Some(role)).holders_at_block_start(now);
     if lost.is_empty() {
         ROSTERS.remove(storage, role);
     } else {
@@ -394,11 +394,10 @@ pub(crate) fn end_role(storage: &mut dyn Storage, role: &str, now: Moment) -> St
         };
         ended.save(storage, Some(role));
     }
-    if let Some(mut activity) = ACTIVITIES.may_load(storage, role)? {
+    if let Some(mut activity) = ACTIVITIES.may_load(storage, role) {
         activity.nominations.clear();
         activity.save(storage, role);
     }
-    Ok(())
 }
 
 pub(crate) fn save_spend(
@@ -416,7 +415,7 @@ pub(crate) fn list_spends(
     role: &str,
     start_after: Option<u64>,
     limit: Option<u32>,
-) -> StdResult<Vec<(u64, AllowanceSpend)>> {
+) -> Vec<(u64, AllowanceSpend)> {
     SPENDS
         .range_with_key_prefix(storage, role, bound_after(start_after))
         .take(page_size(limit))

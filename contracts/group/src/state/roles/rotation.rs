@@ -36,7 +36,7 @@ pub(crate) fn next_turn(
     name: &str,
     now: u64,
 ) -> Result<Turn, ContractError> {
-    let (_, charter) = charter_in_force(storage)?;
+    let (_, charter) = charter_in_force(storage);
     let roles = &charter.spec().roles;
     let mut all = roles.iter().zip(next_turns(storage, roles, now)?);
     let matching = all.find(|(role, _)| role.name == name);
@@ -55,7 +55,7 @@ pub(crate) fn next_turns(
     let mut terms = Vec::new();
     for role in roles {
         if role.filling == Filling::Rotation {
-            let roster = Roster::load(storage, Some(&role.name))?;
+            let roster = Roster::load(storage, Some(&role.name));
             for holding in roster.holders(now) {
                 terms.push((holding.seat, holding.until.unwrap_or(u64::MAX)));
             }
@@ -82,8 +82,8 @@ pub(crate) fn next_turns(
         let overlap = role.term.map_or(0, |term| term.0 / OVERLAP_DIVISOR);
         // Counted from the end of the last term, so the choice stays the same throughout the overlap.
         let free_by = free_from.saturating_add(overlap).max(now);
-        let missed = now.saturating_sub(turn_offered_since(storage, role, &roster)?) / TURN_SECONDS;
-        let turn = find_next_in_line(storage, &roster, &terms, missed, free_by, now)?;
+        let missed = now.saturating_sub(turn_offered_since(storage, role, &roster)) / TURN_SECONDS;
+        let turn = find_next_in_line(storage, &roster, &terms, missed, free_by, now);
         if let (Turn::Of(seat), Some(term)) = (turn, role.term) {
             terms.push((seat, term.after(start)));
         }
@@ -93,30 +93,21 @@ pub(crate) fn next_turns(
 }
 
 /// Returns when the first member in line could or can start the next turn, in Unix seconds.
-fn turn_offered_since(
-    storage: &dyn Storage,
-    role: &Role,
-    roster: &Roster,
-) -> Result<u64, ContractError> {
-    let founded_at = Group::load(storage)?.founded_at.unwrap_or(u64::MAX);
-    Ok(roster
+fn turn_offered_since(storage: &dyn Storage, role: &Role, roster: &Roster) -> u64 {
+    let founded_at = Group::load(storage).founded_at.unwrap_or(u64::MAX);
+    roster
         .place_free_from(role.places)
         .max(roster.offered_at)
-        .max(founded_at))
+        .max(founded_at)
 }
 
 /// Returns when a rotating role's next turn moves on unless it has started, in Unix seconds.
-pub(crate) fn turn_passes_at(
-    storage: &dyn Storage,
-    role: &Role,
-    now: u64,
-) -> Result<u64, ContractError> {
-    let since = turn_offered_since(storage, role, &Roster::load(storage, Some(&role.name))?)?;
+pub(crate) fn turn_passes_at(storage: &dyn Storage, role: &Role, now: u64) -> u64 {
+    let since = turn_offered_since(storage, role, &Roster::load(storage, Some(&role.name)));
     let waited = now.saturating_sub(since) % TURN_SECONDS;
-    Ok(now
-        .max(since)
+    now.max(since)
         .saturating_sub(waited)
-        .saturating_add(TURN_SECONDS))
+        .saturating_add(TURN_SECONDS)
 }
 
 /// Finds the first core seat after the previous one that is not a group, doesn't hold the role, and has the fewest
@@ -129,12 +120,12 @@ fn find_next_in_line(
     missed: u64,
     start: u64,
     now: u64,
-) -> Result<Turn, ContractError> {
+) -> Turn {
     let most = usize::try_from(MAX_TURNS_A_CALL).unwrap_or_default();
-    let mut seats = registry::list(storage, roster.last, Some(MAX_TURNS_A_CALL))?;
+    let mut seats = registry::list(storage, roster.last, Some(MAX_TURNS_A_CALL));
     let behind = seats.len();
     if behind < most {
-        let first = registry::list(storage, None, Some(MAX_TURNS_A_CALL))?;
+        let first = registry::list(storage, None, Some(MAX_TURNS_A_CALL));
         let first = first.into_iter().filter(|(id, _)| Some(*id) <= roster.last);
         seats.extend(first.take(most.saturating_sub(behind)));
     }
@@ -156,11 +147,11 @@ fn find_next_in_line(
     let next = missed
         .checked_rem(line.len())
         .and_then(|index| line.get(index));
-    Ok(match (next, seats.last()) {
+    match (next, seats.last()) {
         (Some(id), _) => Turn::Of(*id),
         (None, Some((id, _))) if seats.len() >= most && Some(*id) != roster.last => {
             Turn::Behind(*id)
         }
         (None, _) => Turn::Nobody,
-    })
+    }
 }

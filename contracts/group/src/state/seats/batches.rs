@@ -1,6 +1,6 @@
 //! Storage for batches of invitations, and for the invitations that have been claimed.
 
-use cosmwasm_std::{Env, Order, StdResult, Storage};
+use cosmwasm_std::{Env, Order, Storage};
 use folkmoot_api::invitation::Batch;
 
 use crate::error::{ContractError, InvitationError};
@@ -20,7 +20,7 @@ const APPROVERS: Table<u32, String> = Table::new("9");
 pub(crate) const FIRST: u32 = 1;
 
 pub(crate) fn load(storage: &dyn Storage, batch: u32) -> Result<Batch, ContractError> {
-    let stored = BATCHES.may_load(storage, batch)?;
+    let stored = BATCHES.may_load(storage, batch);
     Ok(stored.ok_or(InvitationError::Unknown { batch })?)
 }
 
@@ -36,10 +36,10 @@ pub(crate) fn load_with_effective_expiry(
         && now < batch.until
     {
         let approved_at = batch.until.saturating_sub(BATCH_SECONDS);
-        let stands = match APPROVERS.may_load(storage, number)? {
+        let stands = match APPROVERS.may_load(storage, number) {
             Some(key) => registry::load(storage, officer)?.stays(&key, now),
             // Contract 0.4.0 didn't record the key.
-            None => keys::last_recovered(storage, officer)?.at < approved_at,
+            None => keys::last_recovered(storage, officer).at < approved_at,
         };
         if !stands {
             batch.until = approved_at;
@@ -56,9 +56,9 @@ pub(crate) fn save(storage: &mut dyn Storage, batch: &Batch) {
     BATCHES.save(storage, batch.batch, batch);
 }
 
-pub(crate) fn next_number(storage: &dyn Storage) -> StdResult<u32> {
-    let last = BATCHES.last_key(storage)?;
-    Ok(last.map_or(FIRST, |last| last.saturating_add(1)))
+pub(crate) fn next_number(storage: &dyn Storage) -> u32 {
+    let last = BATCHES.last_key(storage);
+    last.map_or(FIRST, |last| last.saturating_add(1))
 }
 
 pub(crate) fn list(
@@ -69,15 +69,11 @@ pub(crate) fn list(
 ) -> Result<Vec<Batch>, ContractError> {
     let all = BATCHES.range::<u32>(storage, bound_after(start_after), None, Order::Ascending);
     all.take(page_size(limit))
-        .map(|entry| load_with_effective_expiry(storage, now, entry?.0))
+        .map(|entry| load_with_effective_expiry(storage, now, entry.0))
         .collect()
 }
 
-pub(crate) fn claimed_by(
-    storage: &dyn Storage,
-    batch: u32,
-    index: u32,
-) -> StdResult<Option<SeatId>> {
+pub(crate) fn claimed_by(storage: &dyn Storage, batch: u32, index: u32) -> Option<SeatId> {
     CLAIMS.may_load(storage, (batch, index))
 }
 
@@ -86,17 +82,14 @@ pub(crate) fn mark_claimed(storage: &mut dyn Storage, batch: u32, index: u32, se
 }
 
 /// Returns the first batch, which invites the founding members if the founder approved one.
-pub(crate) fn first_batch(storage: &dyn Storage) -> StdResult<Option<Batch>> {
+pub(crate) fn first_batch(storage: &dyn Storage) -> Option<Batch> {
     BATCHES.may_load(storage, FIRST)
 }
 
 /// Whether the first batch has this index, and nobody has claimed it.
-pub(crate) fn is_unclaimed_founding_invitation(
-    storage: &dyn Storage,
-    index: u32,
-) -> StdResult<bool> {
-    let exists = first_batch(storage)?.is_some_and(|batch| index < batch.spec.count);
-    Ok(exists && claimed_by(storage, FIRST, index)?.is_none())
+pub(crate) fn is_unclaimed_founding_invitation(storage: &dyn Storage, index: u32) -> bool {
+    let exists = first_batch(storage).is_some_and(|batch| index < batch.spec.count);
+    exists && claimed_by(storage, FIRST, index).is_none()
 }
 
 /// Fails while a new group is waiting for its founding members, so that the first to join can't decide for the rest.
@@ -104,12 +97,12 @@ pub(crate) fn check_not_waiting_for_founders(
     storage: &dyn Storage,
     env: &Env,
 ) -> Result<(), ContractError> {
-    let Some(mut batch) = first_batch(storage)? else {
+    let Some(mut batch) = first_batch(storage) else {
         return Ok(());
     };
     // A member who joined in this block can't vote on a proposal that opens in it.
-    let before = registry::totals_at(storage, Height(env.block.height))?.ever;
-    let just_joined = registry::totals(storage)?.ever.saturating_sub(before);
+    let before = registry::totals_at(storage, Height(env.block.height)).ever;
+    let just_joined = registry::totals(storage).ever.saturating_sub(before);
     batch.claimed = batch.claimed.saturating_sub(just_joined);
     if let Some(until) = batch.waits_until(env.block.time.seconds()) {
         return Err(InvitationError::Waiting {

@@ -1,7 +1,7 @@
 //! Storage for delegations. Like weights, they can be read as of the start of any block. Each delegate also has a list
 //! of its delegators, which is read when the delegate votes.
 
-use cosmwasm_std::{Order, StdResult, Storage};
+use cosmwasm_std::{Order, Storage};
 use cw_storage_plus::Bound;
 use folkmoot_api::charter::OWN_PROCEDURES;
 use folkmoot_rules::{Height, Moment};
@@ -49,25 +49,22 @@ pub(crate) fn load_at_height(
     storage: &dyn Storage,
     seat: SeatId,
     height: Height,
-) -> StdResult<Option<Delegation>> {
+) -> Option<Delegation> {
     let is_older = |delegation: &Delegation| delegation.since_height < height;
-    let current = DELEGATIONS.may_load(storage, seat.0)?;
+    let current = DELEGATIONS.may_load(storage, seat.0);
     if let Some(delegation) = current.filter(is_older) {
-        return Ok(Some(delegation));
+        return Some(delegation);
     }
     let from = Some(Bound::inclusive(height.0));
     let changed = BEFORE
         .range_with_key_prefix::<u64>(storage, seat.0.into(), from)
-        .next()
-        .transpose()?;
-    Ok(changed.map(|(_, delegation)| delegation).filter(is_older))
+        .next();
+    changed.map(|(_, delegation)| delegation).filter(is_older)
 }
 
 /// Returns a delegate's current and former delegators.
-pub(crate) fn delegators(storage: &dyn Storage, delegate: SeatId) -> StdResult<Vec<(SeatId, u64)>> {
-    Ok(DELEGATORS
-        .may_load(storage, delegate.0)?
-        .unwrap_or_default())
+pub(crate) fn delegators(storage: &dyn Storage, delegate: SeatId) -> Vec<(SeatId, u64)> {
+    DELEGATORS.may_load(storage, delegate.0).unwrap_or_default()
 }
 
 /// Removes and returns a seat's delegation, with effect from the next block.
@@ -75,8 +72,8 @@ fn remove_and_keep_history(
     storage: &mut dyn Storage,
     height: Height,
     seat: SeatId,
-) -> StdResult<Option<Delegation>> {
-    let before = DELEGATIONS.may_load(storage, seat.0)?;
+) -> Option<Delegation> {
+    let before = DELEGATIONS.may_load(storage, seat.0);
     if let Some(before) = &before {
         DELEGATIONS.remove(storage, seat.0);
         // A delegation made in this block was never in force at the start of a block, so it needs no history.
@@ -84,21 +81,21 @@ fn remove_and_keep_history(
             BEFORE.save(storage, (seat.0.into(), height.0), before);
         }
     }
-    Ok(before)
+    before
 }
 
 /// Ends a seat's delegation, and returns whether there was one. Proposals that are already open are unaffected, so the
 /// seat stays in the delegate's list for as long as they may run.
-pub(crate) fn end(storage: &mut dyn Storage, current: Moment, seat: SeatId) -> StdResult<bool> {
-    let Some(before) = remove_and_keep_history(storage, current.height, seat)? else {
-        return Ok(false);
+pub(crate) fn end(storage: &mut dyn Storage, current: Moment, seat: SeatId) -> bool {
+    let Some(before) = remove_and_keep_history(storage, current.height, seat) else {
+        return false;
     };
-    let mut list = delegators(storage, before.to)?;
+    let mut list = delegators(storage, before.to);
     for (_, until) in list.iter_mut().filter(|(other, _)| *other == seat) {
         *until = current.at.min(*until);
     }
     DELEGATORS.save(storage, before.to.0, &list);
-    Ok(true)
+    true
 }
 
 /// Replaces a seat's delegation. Returns `false` if the new delegate already has `limit` delegators.
@@ -108,15 +105,15 @@ pub(crate) fn end_and_replace_if_room(
     seat: SeatId,
     given: &Delegation,
     limit: usize,
-) -> StdResult<bool> {
+) -> bool {
     let given_at = Moment {
         at: current,
         height: given.since_height,
     };
-    end(storage, given_at, seat)?;
-    let mut list = delegators(storage, given.to)?;
+    end(storage, given_at, seat);
+    let mut list = delegators(storage, given.to);
     list.retain(|(other, _)| *other != seat);
-    let fits = list.len() < limit || count_active_delegators(storage, current, &list)? < limit;
+    let fits = list.len() < limit || count_active_delegators(storage, current, &list) < limit;
     if fits {
         if list.len() >= MAX_DELEGATORS {
             drop_oldest_ended(&mut list, current);
@@ -125,22 +122,18 @@ pub(crate) fn end_and_replace_if_room(
         DELEGATORS.save(storage, given.to.0, &list);
         DELEGATIONS.save(storage, seat.0, given);
     }
-    Ok(fits)
+    fits
 }
 
 /// Counts the delegators that apply to a proposal opened now. Ended delegations don't count towards the limit.
-fn count_active_delegators(
-    storage: &dyn Storage,
-    current: u64,
-    list: &[(SeatId, u64)],
-) -> StdResult<usize> {
+fn count_active_delegators(storage: &dyn Storage, current: u64, list: &[(SeatId, u64)]) -> usize {
     let mut count: usize = 0;
     for (seat, until) in list {
-        if current < *until && registry::is_core_seat(storage, *seat)? {
+        if current < *until && registry::is_core_seat(storage, *seat) {
             count = count.saturating_add(1);
         }
     }
-    Ok(count)
+    count
 }
 
 /// Prunes a delegate's list. It first removes delegations that ended over a year ago, whose proposals must be over, and
@@ -157,24 +150,19 @@ fn drop_oldest_ended(list: &mut Vec<(SeatId, u64)>, current: u64) {
 }
 
 /// Ends all delegations from and to a seat that ends or changes holder, because the trust was personal.
-pub(crate) fn end_all_from_and_to(
-    storage: &mut dyn Storage,
-    height: Height,
-    seat: SeatId,
-) -> StdResult<()> {
-    if let Some(before) = remove_and_keep_history(storage, height, seat)? {
-        let mut list = delegators(storage, before.to)?;
+pub(crate) fn end_all_from_and_to(storage: &mut dyn Storage, height: Height, seat: SeatId) {
+    if let Some(before) = remove_and_keep_history(storage, height, seat) {
+        let mut list = delegators(storage, before.to);
         list.retain(|(other, _)| *other != seat);
         DELEGATORS.save(storage, before.to.0, &list);
     }
-    for (other, _) in delegators(storage, seat)? {
-        let given = DELEGATIONS.may_load(storage, other.0)?;
+    for (other, _) in delegators(storage, seat) {
+        let given = DELEGATIONS.may_load(storage, other.0);
         if given.is_some_and(|given| given.to == seat) {
-            remove_and_keep_history(storage, height, other)?;
+            remove_and_keep_history(storage, height, other);
         }
     }
     DELEGATORS.remove(storage, seat.0);
-    Ok(())
 }
 
 /// Returns a page of delegations, ordered by delegating seat.
@@ -182,7 +170,7 @@ pub(crate) fn list(
     storage: &dyn Storage,
     start_after: Option<SeatId>,
     limit: Option<u32>,
-) -> StdResult<Vec<(SeatId, Delegation)>> {
+) -> Vec<(SeatId, Delegation)> {
     DELEGATIONS
         .range(storage, bound_after(start_after), None, Order::Ascending)
         .take(page_size(limit))

@@ -2,7 +2,7 @@
 //!
 //! It is separate from the seat's record, so that a vote never reads it.
 
-use cosmwasm_std::{Order, StdResult, Storage};
+use cosmwasm_std::{Order, Storage};
 use folkmoot_rules::Height;
 use folkmoot_wire::{Decode, Encode};
 
@@ -17,8 +17,8 @@ const KEYS: Table<u32, KeyChanges> = Table::new("I");
 const RECOVERED: Table<u32, Cutoff> = Table::new("8");
 
 /// Returns when the seat's latest recovery was completed.
-pub(crate) fn last_recovered(storage: &dyn Storage, seat: SeatId) -> StdResult<Cutoff> {
-    Ok(RECOVERED.may_load(storage, seat.0)?.unwrap_or_default())
+pub(crate) fn last_recovered(storage: &dyn Storage, seat: SeatId) -> Cutoff {
+    RECOVERED.may_load(storage, seat.0).unwrap_or_default()
 }
 
 pub(crate) fn mark_recovered(storage: &mut dyn Storage, seat: SeatId, now: Cutoff) {
@@ -86,11 +86,10 @@ pub(crate) struct Dispute {
 
 impl KeyChanges {
     /// Loads the record as of `now`: a plan whose notice has ended is in force, and expired approvals are gone.
-    pub(crate) fn load_as_of(storage: &dyn Storage, now: u64, seat: SeatId) -> StdResult<Self> {
-        Ok(KEYS
-            .may_load(storage, seat.0)?
+    pub(crate) fn load_as_of(storage: &dyn Storage, now: u64, seat: SeatId) -> Self {
+        KEYS.may_load(storage, seat.0)
             .unwrap_or_default()
-            .advanced_to(now))
+            .advanced_to(now)
     }
 
     pub(crate) fn list(
@@ -98,14 +97,14 @@ impl KeyChanges {
         now: u64,
         start_after: Option<SeatId>,
         limit: Option<u32>,
-    ) -> StdResult<Vec<(SeatId, Self)>> {
+    ) -> Vec<(SeatId, Self)> {
         let mut all = Vec::new();
         let records = KEYS.range(storage, bound_after(start_after), None, Order::Ascending);
         for record in records.take(page_size(limit)) {
-            let (seat, keys): (SeatId, Self) = record?;
+            let (seat, keys): (SeatId, Self) = record;
             all.push((seat, keys.advanced_to(now)));
         }
-        Ok(all)
+        all
     }
 
     pub(crate) fn save(&self, storage: &mut dyn Storage, seat: SeatId) {

@@ -2,7 +2,7 @@
 //!
 //! Weight history is written only on a change, so a founding seat takes two entries: its record and its wallet's key.
 
-use cosmwasm_std::{Order, StdResult, Storage};
+use cosmwasm_std::{Order, Storage};
 use cw_storage_plus::{Bound, Map};
 use folkmoot_rules::{Electorate, Moment};
 use folkmoot_wire::{Decode, Encode};
@@ -10,6 +10,7 @@ use folkmoot_wire::{Decode, Encode};
 use crate::charter::{ElectorateKind, Weighting};
 use crate::error::SeatError;
 use crate::msg::{Height, SeatId};
+use crate::state::abort::OrAbort;
 use crate::state::seats::seat::Seat;
 use crate::state::storage::{bound_after, page_size};
 use crate::state::table::{Single, Table};
@@ -68,50 +69,50 @@ impl Totals {
 
 pub(crate) fn load(storage: &dyn Storage, id: SeatId) -> Result<Seat, SeatError> {
     SEATS
-        .may_load(storage, id.0)?
+        .may_load(storage, id.0)
         .ok_or(SeatError::Unknown { seat: id })
 }
 
 /// Whether the seat is currently a core seat.
-pub(crate) fn is_core_seat(storage: &dyn Storage, id: SeatId) -> StdResult<bool> {
-    Ok(SEATS
-        .may_load(storage, id.0)?
-        .is_some_and(|seat| seat.is_core()))
+pub(crate) fn is_core_seat(storage: &dyn Storage, id: SeatId) -> bool {
+    SEATS
+        .may_load(storage, id.0)
+        .is_some_and(|seat| seat.is_core())
 }
 
 /// Finds the seat indexed under a wallet or contract, even if that key no longer acts for it.
 ///
 /// # Errors
 /// Fails only if storage is corrupt.
-pub fn find_seat(storage: &dyn Storage, key: &str) -> StdResult<Option<(SeatId, Seat)>> {
-    match HOLDERS.may_load(storage, &compact(key))? {
-        Some(id) => Ok(Some((id, SEATS.load(storage, id.0)?))),
-        None => Ok(None),
-    }
+pub fn find_seat(storage: &dyn Storage, key: &str) -> Option<(SeatId, Seat)> {
+    HOLDERS
+        .may_load(storage, &compact(key))
+        .or_abort()
+        .map(|id| (id, SEATS.load(storage, id.0)))
 }
 
 /// Whether a contract used to hold a group seat here.
 ///
 /// # Errors
 /// Fails only if storage is corrupt.
-pub fn is_former_group(storage: &dyn Storage, address: &str) -> StdResult<bool> {
-    Ok(former_seat(storage, address)?.is_some())
+pub fn is_former_group(storage: &dyn Storage, address: &str) -> bool {
+    former_seat(storage, address).is_some()
 }
 
 /// Returns a group's latest seat that has ended.
-pub(crate) fn former_seat(storage: &dyn Storage, address: &str) -> StdResult<Option<SeatId>> {
-    FORMER_GROUPS.may_load(storage, address)
+pub(crate) fn former_seat(storage: &dyn Storage, address: &str) -> Option<SeatId> {
+    FORMER_GROUPS.may_load(storage, address).or_abort()
 }
 
-pub(crate) fn totals(storage: &dyn Storage) -> StdResult<Totals> {
-    Ok(TOTALS.may_load(storage)?.unwrap_or_default())
+pub(crate) fn totals(storage: &dyn Storage) -> Totals {
+    TOTALS.may_load(storage).unwrap_or_default()
 }
 
 /// Returns the totals as of the start of a block.
-pub(crate) fn totals_at(storage: &dyn Storage, height: Height) -> StdResult<Totals> {
-    let current = totals(storage)?;
+pub(crate) fn totals_at(storage: &dyn Storage, height: Height) -> Totals {
+    let current = totals(storage);
     if current.changed_height < height {
-        return Ok(current);
+        return current;
     }
     let before = TOTALS_BEFORE
         .range::<u64>(
@@ -120,23 +121,17 @@ pub(crate) fn totals_at(storage: &dyn Storage, height: Height) -> StdResult<Tota
             None,
             Order::Ascending,
         )
-        .next()
-        .transpose()?;
-    Ok(before.map_or_else(Totals::default, |(_, totals)| totals))
+        .next();
+    before.map_or_else(Totals::default, |(_, totals)| totals)
 }
 
 /// Returns a seat's weight as of the start of a block.
-pub(crate) fn weight_at(
-    storage: &dyn Storage,
-    id: SeatId,
-    seat: &Seat,
-    height: Height,
-) -> StdResult<u64> {
+pub(crate) fn weight_at(storage: &dyn Storage, id: SeatId, seat: &Seat, height: Height) -> u64 {
     if seat.since_height >= height {
-        return Ok(0);
+        return 0;
     }
     if seat.changed_height < height {
-        return Ok(seat.weight);
+        return seat.weight;
     }
     let before = WEIGHTS
         .prefix(id.0)
@@ -147,8 +142,8 @@ pub(crate) fn weight_at(
             Order::Ascending,
         )
         .next()
-        .transpose()?;
-    Ok(before.map_or(0, |(_, weight)| weight))
+        .map(OrAbort::or_abort);
+    before.map_or(0, |(_, weight)| weight)
 }
 
 /// Marks a seat as a delegate, without changing anything else.
@@ -173,10 +168,10 @@ pub(crate) fn insert_seat(
     add_to_totals(totals, seat)?;
     totals.core = totals.core.saturating_add(u64::from(seat.is_core()));
     for key in seat.keys() {
-        HOLDERS.save(storage, &compact(key), &id)?;
+        HOLDERS.save(storage, &compact(key), &id).or_abort();
     }
     if seat.is_group() {
-        GROUP_SEATS.save(storage, id.0, &())?;
+        GROUP_SEATS.save(storage, id.0, &()).or_abort();
     }
     SEATS.save(storage, id.0, seat);
     Ok(id)
@@ -187,8 +182,8 @@ pub(crate) fn save_former_holder(
     storage: &mut dyn Storage,
     height: Height,
     mut former: Seat,
-) -> StdResult<SeatId> {
-    let mut totals = snapshot_and_load_totals(storage, height)?;
+) -> SeatId {
+    let mut totals = snapshot_and_load_totals(storage, height);
     let id = totals.allocate_seat_id();
     former.weight = 0;
     former.since_height = height;
@@ -196,13 +191,13 @@ pub(crate) fn save_former_holder(
     former.delegate = false;
     SEATS.save(storage, id.0, &former);
     save_totals(storage, &totals);
-    Ok(id)
+    id
 }
 
 /// Indexes the keys of a seat's holder. Fails if another seat has one of them.
 fn index_keys(storage: &mut dyn Storage, id: SeatId, seat: &Seat) -> Result<(), SeatError> {
     for key in seat.keys() {
-        if let Some(other) = HOLDERS.may_load(storage, &compact(key))?
+        if let Some(other) = HOLDERS.may_load(storage, &compact(key)).or_abort()
             && other != id
         {
             return Err(SeatError::Taken {
@@ -210,7 +205,7 @@ fn index_keys(storage: &mut dyn Storage, id: SeatId, seat: &Seat) -> Result<(), 
                 seat: other,
             });
         }
-        HOLDERS.save(storage, &compact(key), &id)?;
+        HOLDERS.save(storage, &compact(key), &id).or_abort();
     }
     Ok(())
 }
@@ -224,7 +219,7 @@ pub(crate) fn save_changed_seat(
     weighting: Weighting,
 ) -> Result<Seat, SeatError> {
     let before = load(storage, id)?;
-    let mut totals = snapshot_and_load_totals(storage, height)?;
+    let mut totals = snapshot_and_load_totals(storage, height);
     subtract_from_totals(&mut totals, &before)?;
     seat.weight = seat.weight_under(weighting);
     add_to_totals(&mut totals, &seat)?;
@@ -236,7 +231,9 @@ pub(crate) fn save_changed_seat(
         // The first change in a block records the weight at the block's start. For a seat admitted in this block, that
         // is 0.
         if before.changed_height != height {
-            WEIGHTS.save(storage, (id.0, height.0), &before.weight)?;
+            WEIGHTS
+                .save(storage, (id.0, height.0), &before.weight)
+                .or_abort();
         }
         seat.changed_height = height;
     }
@@ -255,7 +252,7 @@ pub(crate) fn save_changed_seat(
         totals.held = totals.held.saturating_sub(1);
         GROUP_SEATS.remove(storage, id.0);
         if let Some(address) = seat.group() {
-            FORMER_GROUPS.save(storage, address, &id)?;
+            FORMER_GROUPS.save(storage, address, &id).or_abort();
         }
     } else {
         index_keys(storage, id, &seat)?;
@@ -266,23 +263,20 @@ pub(crate) fn save_changed_seat(
 }
 
 /// Loads the totals for updating, after saving their value at the start of the block.
-pub(crate) fn snapshot_and_load_totals(
-    storage: &mut dyn Storage,
-    height: Height,
-) -> StdResult<Totals> {
-    let Some(mut totals) = TOTALS.may_load(storage)? else {
+pub(crate) fn snapshot_and_load_totals(storage: &mut dyn Storage, height: Height) -> Totals {
+    let Some(mut totals) = TOTALS.may_load(storage) else {
         // There are no earlier totals to save before the first seat is admitted.
-        return Ok(Totals {
+        return Totals {
             changed_height: height,
             ..Totals::default()
-        });
+        };
     };
     totals.voted |= totals.all.seats > 0;
     if totals.changed_height != height {
         TOTALS_BEFORE.save(storage, height.0, &totals);
         totals.changed_height = height;
     }
-    Ok(totals)
+    totals
 }
 
 fn add_to_totals(totals: &mut Totals, seat: &Seat) -> Result<(), SeatError> {
@@ -317,13 +311,9 @@ pub(crate) fn save_totals(storage: &mut dyn Storage, totals: &Totals) {
 }
 
 /// Returns the seat that a key currently acts for. No other seat may take that key.
-pub(crate) fn seat_holding_key(
-    storage: &dyn Storage,
-    key: &str,
-    now: u64,
-) -> StdResult<Option<SeatId>> {
-    let acting = find_seat(storage, key)?.filter(|(_, seat)| seat.acts(key, now));
-    Ok(acting.map(|(id, _)| id))
+pub(crate) fn seat_holding_key(storage: &dyn Storage, key: &str, now: u64) -> Option<SeatId> {
+    let acting = find_seat(storage, key).filter(|(_, seat)| seat.acts(key, now));
+    acting.map(|(id, _)| id)
 }
 
 /// Checks that a key is available, and releases it if its removal from another seat has taken effect.
@@ -332,7 +322,7 @@ pub(crate) fn free_key_unless_in_use(
     key: &str,
     now: Moment,
 ) -> Result<(), SeatError> {
-    let Some((id, mut seat)) = find_seat(storage, key)? else {
+    let Some((id, mut seat)) = find_seat(storage, key) else {
         return Ok(());
     };
     if seat.acts(key, now.at) {
@@ -355,7 +345,7 @@ pub(crate) fn list(
     storage: &dyn Storage,
     start_after: Option<SeatId>,
     limit: Option<u32>,
-) -> StdResult<Vec<(SeatId, Seat)>> {
+) -> Vec<(SeatId, Seat)> {
     SEATS
         .range(storage, bound_after(start_after), None, Order::Ascending)
         .take(page_size(limit))
@@ -363,8 +353,8 @@ pub(crate) fn list(
 }
 
 /// Returns the ids of all seats, including ended ones.
-pub(crate) fn all_ids(storage: &dyn Storage) -> StdResult<Vec<SeatId>> {
-    SEATS.keys(storage).map(|id| Ok(SeatId(id?))).collect()
+pub(crate) fn all_ids(storage: &dyn Storage) -> Vec<SeatId> {
+    SEATS.keys(storage).map(SeatId).collect()
 }
 
 /// Returns group seats in id order. Their number is bounded.
@@ -372,10 +362,11 @@ pub(crate) fn group_seats(
     storage: &dyn Storage,
     start_after: Option<SeatId>,
     limit: usize,
-) -> StdResult<Vec<(SeatId, Seat)>> {
+) -> Vec<(SeatId, Seat)> {
     GROUP_SEATS
         .keys(storage, bound_after(start_after), None, Order::Ascending)
         .take(limit)
-        .map(|id| id.and_then(|id| Ok((SeatId(id), SEATS.load(storage, id)?))))
+        .map(OrAbort::or_abort)
+        .map(|id| (SeatId(id), SEATS.load(storage, id)))
         .collect()
 }

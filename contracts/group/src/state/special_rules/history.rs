@@ -1,6 +1,6 @@
 //! Remembers the members' recalls and elections, which an office must not undo or outrun.
 
-use cosmwasm_std::{Env, StdResult, Storage};
+use cosmwasm_std::{Env, Storage};
 use folkmoot_wire::{Decode, Encode};
 
 use crate::action::Action;
@@ -45,11 +45,8 @@ pub(crate) struct SeatHistory {
 }
 
 #[inline(never)]
-pub(crate) fn load_role_history(
-    storage: &dyn Storage,
-    role: &str,
-) -> Result<RoleHistory, ContractError> {
-    Ok(ROLES.may_load(storage, role)?.unwrap_or_default())
+pub(crate) fn load_role_history(storage: &dyn Storage, role: &str) -> RoleHistory {
+    ROLES.may_load(storage, role).unwrap_or_default()
 }
 
 /// Loads a role's history without its finished proposals. Also returns the latest deadline of a members' vote on the holders.
@@ -59,7 +56,7 @@ pub(crate) fn unfinished_history_and_last_deadline(
     env: &Env,
     role: &str,
 ) -> Result<(RoleHistory, u64), ContractError> {
-    let mut history = load_role_history(storage, role)?;
+    let mut history = load_role_history(storage, role);
     let mut until = history.untracked_until;
     for &id in &std::mem::take(&mut history.tracked) {
         let proposal = proposal_store::load(storage, id)?;
@@ -75,28 +72,21 @@ pub(crate) fn unfinished_history_and_last_deadline(
 }
 
 #[inline(never)]
-pub(crate) fn load_seat_history(
-    storage: &dyn Storage,
-    seat: SeatId,
-) -> Result<SeatHistory, ContractError> {
-    Ok(SEATS.may_load(storage, seat.0)?.unwrap_or_default())
+pub(crate) fn load_seat_history(storage: &dyn Storage, seat: SeatId) -> SeatHistory {
+    SEATS.may_load(storage, seat.0).unwrap_or_default()
 }
 
 /// Returns the names of the roles that a seat holds.
 #[inline(never)]
-pub(crate) fn roles_held_by(
-    storage: &dyn Storage,
-    now: u64,
-    seat: SeatId,
-) -> Result<Vec<String>, ContractError> {
-    let (_, charter) = charter_in_force(storage)?;
+pub(crate) fn roles_held_by(storage: &dyn Storage, now: u64, seat: SeatId) -> Vec<String> {
+    let (_, charter) = charter_in_force(storage);
     let mut held = Vec::new();
     for role in &charter.spec().roles {
-        if Roster::load(storage, Some(&role.name))?.is_held_by(seat, now) {
+        if Roster::load(storage, Some(&role.name)).is_held_by(seat, now) {
             held.push(role.name.clone());
         }
     }
-    Ok(held)
+    held
 }
 
 /// Returns the seat that an action takes from its holder.
@@ -161,7 +151,7 @@ pub(crate) fn record_if_role_holders_change(
         track_vote_or_change_of_holders(storage, env, role, step)?;
     }
     if let Some(seat) = seat_taken_from_holder(action) {
-        for role in &roles_held_by(storage, env.block.time.seconds(), seat)? {
+        for role in &roles_held_by(storage, env.block.time.seconds(), seat) {
             track_vote_or_change_of_holders(storage, env, role, step)?;
         }
     }
@@ -169,14 +159,15 @@ pub(crate) fn record_if_role_holders_change(
         return Ok(());
     };
     let is_release = matches!(action, Action::Release { .. });
-    if is_release && Roster::load(storage, Some(role))?.is_overdue(seat, env.block.time.seconds()) {
-        let mut history = load_seat_history(storage, seat)?;
+    if is_release && Roster::load(storage, Some(role)).is_overdue(seat, env.block.time.seconds()) {
+        let mut history = load_seat_history(storage, seat);
         history.retired_from.push(role.clone());
         SEATS.save(storage, seat.0, &history);
         return Ok(());
     }
     // This also marks a holder who resigned just before the recall.
-    set_recalled(storage, seat, is_release)
+    set_recalled(storage, seat, is_release);
+    Ok(())
 }
 
 #[inline(never)]
@@ -186,7 +177,7 @@ pub(crate) fn track_vote_or_change_of_holders(
     role: &str,
     step: Step,
 ) -> Result<(), ContractError> {
-    let mut history = load_role_history(storage, role)?;
+    let mut history = load_role_history(storage, role);
     match step {
         Step::Scheduled { id, .. } if history.tracked.contains(&id) => {}
         Step::Scheduled { id, deadline } => {
@@ -197,37 +188,27 @@ pub(crate) fn track_vote_or_change_of_holders(
                 history.untracked_until = history.untracked_until.max(deadline);
             }
         }
-        Step::Executing => history.changed_after = proposal_store::last_id(storage)?,
-        Step::Seating => history.seated_after = proposal_store::last_id(storage)?,
+        Step::Executing => history.changed_after = proposal_store::last_id(storage),
+        Step::Seating => history.seated_after = proposal_store::last_id(storage),
     }
     ROLES.save(storage, role, &history);
     Ok(())
 }
 
 #[inline(never)]
-pub(crate) fn set_recalled(
-    storage: &mut dyn Storage,
-    seat: SeatId,
-    is_recalled: bool,
-) -> Result<(), ContractError> {
-    let mut history = load_seat_history(storage, seat)?;
+pub(crate) fn set_recalled(storage: &mut dyn Storage, seat: SeatId, is_recalled: bool) {
+    let mut history = load_seat_history(storage, seat);
     if history.is_recalled != is_recalled || !history.retired_from.is_empty() {
         history.retired_from = Vec::new();
         history.is_recalled = is_recalled;
         SEATS.save(storage, seat.0, &history);
     }
-    Ok(())
 }
 
-pub(crate) fn set_latest_removal_proposal(
-    storage: &mut dyn Storage,
-    seat: SeatId,
-    id: ProposalId,
-) -> Result<(), ContractError> {
-    let mut history = load_seat_history(storage, seat)?;
+pub(crate) fn set_latest_removal_proposal(storage: &mut dyn Storage, seat: SeatId, id: ProposalId) {
+    let mut history = load_seat_history(storage, seat);
     history.removal = Some(id);
     SEATS.save(storage, seat.0, &history);
-    Ok(())
 }
 
 /// Identifies the people whom an action admits: by their keys, their list of invitations, or the seat that gets a vote.
@@ -251,10 +232,7 @@ pub(crate) fn applicant_identifiers(action: &Action) -> Vec<String> {
     keys
 }
 
-pub(crate) fn latest_admission_of(
-    storage: &dyn Storage,
-    applicant: &str,
-) -> StdResult<Option<ProposalId>> {
+pub(crate) fn latest_admission_of(storage: &dyn Storage, applicant: &str) -> Option<ProposalId> {
     ADMISSIONS.may_load(storage, applicant)
 }
 

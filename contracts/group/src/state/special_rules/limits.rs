@@ -26,8 +26,8 @@ struct LimitUsage {
 
 impl LimitUsage {
     #[inline(never)]
-    fn load(storage: &dyn Storage, now: u64, rule: &SpecialRule) -> Result<Self, ContractError> {
-        let mut count = COUNTS.may_load(storage, &rule.name)?.unwrap_or_default();
+    fn load(storage: &dyn Storage, now: u64, rule: &SpecialRule) -> LimitUsage {
+        let mut count = COUNTS.may_load(storage, &rule.name).unwrap_or_default();
         if advance_period(&mut count.people_since, YEAR, now) {
             count.used.admitted = 0;
             count.used.removed = 0;
@@ -35,7 +35,7 @@ impl LimitUsage {
         if advance_period(&mut count.spent_since, payment_period(rule), now) {
             count.used.spent = Uint256::zero();
         }
-        Ok(count)
+        count
     }
 }
 
@@ -65,8 +65,8 @@ pub(crate) fn record_usage(
     now: u64,
     rule: &SpecialRule,
     actions: &[Action],
-) -> Result<(), ContractError> {
-    let mut count = LimitUsage::load(storage, now, rule)?;
+) {
+    let mut count = LimitUsage::load(storage, now, rule);
     count.used.add(actions);
     if count.people_since == 0 && count.used.waits() {
         count.people_since = now;
@@ -75,23 +75,18 @@ pub(crate) fn record_usage(
         count.spent_since = now;
     }
     COUNTS.save(storage, &rule.name, &count);
-    Ok(())
 }
 
 /// Returns the state of the office that a rule names.
 #[inline(never)]
-pub(crate) fn office_view(
-    storage: &dyn Storage,
-    now: u64,
-    rule: &SpecialRule,
-) -> Result<OfficeView, ContractError> {
-    let count = LimitUsage::load(storage, now, rule)?;
-    let (_, charter) = charter_in_force(storage)?;
+pub(crate) fn office_view(storage: &dyn Storage, now: u64, rule: &SpecialRule) -> OfficeView {
+    let count = LimitUsage::load(storage, now, rule);
+    let (_, charter) = charter_in_force(storage);
     let mut view = OfficeView::default();
     view.rule.clone_from(&rule.name);
     view.office = rule.office.clone().unwrap_or_default();
     if let Some(role) = charter.spec().role(&view.office) {
-        let chosen = Roster::load(storage, Some(&role.name))?.count_chosen_by_members(now);
+        let chosen = Roster::load(storage, Some(&role.name)).count_chosen_by_members(now);
         view.chosen = u32::try_from(chosen).unwrap_or_default();
         view.places = role.places;
     }
@@ -99,7 +94,7 @@ pub(crate) fn office_view(
     view.used = count.used;
     view.people_until = end_of_period(count.people_since, YEAR);
     view.spent_until = end_of_period(count.spent_since, payment_period(rule));
-    Ok(view)
+    view
 }
 
 /// Query: returns the state of each rule that names an office.
@@ -110,7 +105,7 @@ pub(crate) fn office_views(
     let mut views = Vec::new();
     for rule in &rules_store::load(storage)?.rules {
         if rule.office.is_some() {
-            views.push(office_view(storage, now, rule)?);
+            views.push(office_view(storage, now, rule));
         }
     }
     Ok(views)

@@ -44,7 +44,7 @@ pub(crate) fn check_office_may_decide(
     actions: &[Action],
 ) -> Result<u32, ContractError> {
     let now = env.block.time.seconds();
-    let office = limits::office_view(storage, now, rule)?;
+    let office = limits::office_view(storage, now, rule);
     office.check(rule, actions)?;
     for action in actions {
         if let Some(seat) = seat_suspended_or_expelled(action) {
@@ -55,7 +55,7 @@ pub(crate) fn check_office_may_decide(
                 storage,
                 env,
                 id,
-                history::latest_admission_of(storage, applicant)?,
+                history::latest_admission_of(storage, applicant),
             )? {
                 return Err(SpecialRuleError::AdmissionOverturned.into());
             }
@@ -74,7 +74,7 @@ pub(crate) fn check_office_may_decide(
             _ => false,
         };
         // One group among the voters would put an end to elections, secret ballots and motions.
-        if adds_group && registry::totals(storage)?.groups.seats == 0 {
+        if adds_group && registry::totals(storage).groups.seats == 0 {
             return Err(SpecialRuleError::FirstGroup.into());
         }
     }
@@ -101,13 +101,13 @@ fn check_office_may_appoint(
     role: &String,
 ) -> Result<(), ContractError> {
     let now = env.block.time.seconds();
-    let past = history::load_seat_history(storage, seat)?;
+    let past = history::load_seat_history(storage, seat);
     refuse_if_protected(
         past.is_recalled || past.retired_from.contains(role),
         seat,
         "was recalled",
     )?;
-    let roster = Roster::load(storage, Some(role))?;
+    let roster = Roster::load(storage, Some(role));
     if role == office {
         return check_office_may_fill_place(
             &roster,
@@ -132,12 +132,12 @@ fn check_office_may_remove(
     seat: SeatId,
 ) -> Result<(), ContractError> {
     let now = env.block.time.seconds();
-    let tellers = settings::load(storage)?.tellers;
+    let tellers = settings::load(storage).tellers;
     let serves = tellers.is_some_and(|tellers| tellers.seats.contains(&seat))
-        || !history::roles_held_by(storage, now, seat)?.is_empty()
-        || Roster::load(storage, None)?.is_held_by(seat, now);
+        || !history::roles_held_by(storage, now, seat).is_empty()
+        || Roster::load(storage, None).is_held_by(seat, now);
     refuse_if_protected(serves, seat, "has a role or is a teller")?;
-    let latest = history::load_seat_history(storage, seat)?.removal;
+    let latest = history::load_seat_history(storage, seat).removal;
     let has_won = was_overturned_in_past_year(storage, env, id, latest)?;
     refuse_if_protected(has_won, seat, "won an appeal in the past year")
 }
@@ -158,7 +158,7 @@ fn was_overturned_in_past_year(
     let status = assess(storage, env, &proposal)?.status;
     let is_over = status.is_final()
         || status == Status::ExecutionFailed
-        || is_office_proposal_outdated(storage, other, &proposal)?;
+        || is_office_proposal_outdated(storage, other, &proposal);
     if !is_over {
         return Err(SpecialRuleError::Pending { proposal: other }.into());
     }
@@ -192,14 +192,14 @@ pub(crate) fn is_office_proposal_outdated(
     storage: &dyn Storage,
     id: ProposalId,
     proposal: &Proposal,
-) -> Result<bool, ContractError> {
+) -> bool {
     let Some(office) = proposal.deciding_office() else {
-        return Ok(false);
+        return false;
     };
-    let history = history::load_role_history(storage, office)?;
-    Ok(id <= history.changed_after
-        || charter_in_force(storage)?.0 != proposal.charter_version()
-        || (id <= history.seated_after && !only_admits(&proposal_store::actions(storage, id)?)))
+    let history = history::load_role_history(storage, office);
+    id <= history.changed_after
+        || charter_in_force(storage).0 != proposal.charter_version()
+        || (id <= history.seated_after && !only_admits(&proposal_store::actions(storage, id)))
 }
 
 fn only_admits(actions: &[Action]) -> bool {
@@ -221,7 +221,7 @@ pub(crate) fn recheck_office_decision(
     };
     let mut rules = rules_store::load(storage)?.rules;
     match rules.iter().position(|rule| rule.name == name) {
-        Some(index) if !is_office_proposal_outdated(storage, id, proposal)? => {
+        Some(index) if !is_office_proposal_outdated(storage, id, proposal) => {
             let rule = rules.swap_remove(index);
             check_office_may_decide(storage, env, Some(id), &rule, actions)?;
             Ok(Some(rule))
@@ -246,7 +246,7 @@ pub(crate) fn appoint_by_office(
     appointments::check_active_personal_seat(storage, seat)?;
     let now = env.block.time.seconds();
     let mut role = appointments::load_role(storage, name)?;
-    let mut roster = Roster::load(storage, Some(name))?;
+    let mut roster = Roster::load(storage, Some(name));
     if name == office {
         check_office_may_fill_place(&roster, &role, seat, now)?;
         roster.mark_interim(seat);

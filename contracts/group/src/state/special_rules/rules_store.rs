@@ -20,20 +20,20 @@ const RECORDS: Table<u32, SpecialRules> = Table::new("<");
 
 /// Returns the special rules that go with a version of the charter.
 #[inline(never)]
-pub(crate) fn load_for_charter_version(
-    storage: &dyn Storage,
-    version: &Version,
-) -> Result<SpecialRules, ContractError> {
-    Ok(match version.special_rules {
-        Some(adopted) => RECORDS.load(storage, adopted)?,
+pub(crate) fn load_for_charter_version(storage: &dyn Storage, version: &Version) -> SpecialRules {
+    match version.special_rules {
+        Some(adopted) => RECORDS.load(storage, adopted),
         None => SpecialRules::default(),
-    })
+    }
 }
 
 /// Returns the special rules in force.
 #[inline(never)]
 pub(crate) fn load(storage: &dyn Storage) -> Result<SpecialRules, ContractError> {
-    load_for_charter_version(storage, &charter_version(storage, None)?)
+    Ok(load_for_charter_version(
+        storage,
+        &charter_version(storage, None)?,
+    ))
 }
 
 /// Validates and stores the special rules of the charter that has just come into force.
@@ -44,11 +44,11 @@ pub(crate) fn check_and_save_with_holdover(
     response: Response,
     rules: &SpecialRules,
 ) -> Result<Response, ContractError> {
-    let in_force = mark_version_has_special_rules(storage)?;
+    let in_force = mark_version_has_special_rules(storage);
     rules.check(in_force.charter.spec())?;
     let version = in_force.number;
     RECORDS.save(storage, version, rules);
-    holdover::copy_setting_to_rosters(storage, env, &rules.holdover)?;
+    holdover::copy_setting_to_rosters(storage, env, &rules.holdover);
     Ok(response.add_event(SpecialRuleEvent::SpecialRulesChanged { version }))
 }
 

@@ -1,7 +1,7 @@
 //! Keeps a group's [books](folkmoot_api::books). Their balance is the confirmed income and stakes minus the payments and
 //! repayments. The ledger reserves stakes, pools and claims within it, as it does for coins.
 
-use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, StdResult, Storage, Uint256};
+use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Storage, Uint256};
 use folkmoot_api::books::{Entry, PendingEntry, TREASURER_ROLE, currency, is_booked};
 use folkmoot_rules::Outcome;
 
@@ -24,8 +24,8 @@ use crate::state::treasury::{budgets, ledger};
 
 const PENDING: Single<Vec<PendingEntry>> = Single::new("2");
 
-pub(crate) fn pending_entries(storage: &dyn Storage) -> StdResult<Vec<PendingEntry>> {
-    Ok(PENDING.may_load(storage)?.unwrap_or_default())
+pub(crate) fn pending_entries(storage: &dyn Storage) -> Vec<PendingEntry> {
+    PENDING.may_load(storage).unwrap_or_default()
 }
 
 /// Fails if the common fund in the books holds less than this amount.
@@ -34,7 +34,7 @@ pub(crate) fn check_common_fund_covers(
     coin: &Coin,
 ) -> Result<(), ContractError> {
     let reserved = ledger::reserved_total(storage, &coin.denom)?;
-    let there = ledger::books_balance(storage, &coin.denom)?.saturating_sub(reserved.into());
+    let there = ledger::books_balance(storage, &coin.denom).saturating_sub(reserved.into());
     if coin.amount > there {
         return Err(TreasuryError::TooLittle {
             fund: "the common fund".into(),
@@ -55,33 +55,29 @@ pub(crate) fn common_fund_less_passed_payments(
     denom: &str,
 ) -> Result<Uint256, ContractError> {
     let reserved = ledger::reserved_total(storage, denom)?;
-    let mut left = ledger::books_balance(storage, denom)?.saturating_sub(reserved.into());
+    let mut left = ledger::books_balance(storage, denom).saturating_sub(reserved.into());
     for (id, outcome) in unfinished_proposals(storage, env)? {
         if outcome != Outcome::Passed {
             continue;
         }
         left = left
-            .checked_sub(common_fund_cost_of(storage, id, denom)?)
+            .checked_sub(common_fund_cost_of(storage, id, denom))
             .unwrap_or(left);
     }
     Ok(left)
 }
 
 /// Returns how much a proposal takes from the common fund.
-pub(crate) fn common_fund_cost_of(
-    storage: &dyn Storage,
-    id: ProposalId,
-    denom: &str,
-) -> StdResult<Uint256> {
+pub(crate) fn common_fund_cost_of(storage: &dyn Storage, id: ProposalId, denom: &str) -> Uint256 {
     let mut total = Uint256::zero();
-    for action in proposal_store::actions(storage, id)? {
+    for action in proposal_store::actions(storage, id) {
         for coin in action.coins() {
             if coin.denom == denom && action.cycle().is_none() {
                 total = total.saturating_add(coin.amount);
             }
         }
     }
-    Ok(total)
+    total
 }
 
 /// Rejects an action that would treat an amount in the books as coins.
@@ -144,7 +140,7 @@ pub(crate) fn check_may_act_as_treasurer(
     seat: SeatId,
     member: &Seat,
 ) -> Result<(), ContractError> {
-    let treasurers = Roster::load(storage, Some(TREASURER_ROLE))?;
+    let treasurers = Roster::load(storage, Some(TREASURER_ROLE));
     let now = env.block.time.seconds();
     let is_vacant = treasurers.count_holders_except(None, now) == 0
         && reservations::count_for_role(storage, TREASURER_ROLE, now)? == 0;
@@ -162,7 +158,7 @@ pub(crate) fn check_has_own_bank_account(storage: &dyn Storage) -> Result<(), Co
 
 /// Fails in a joint group with books, where a person's seat could otherwise bypass the partners.
 fn check_no_joint_books(storage: &dyn Storage) -> Result<(), ContractError> {
-    match books_store::may_load(storage)? {
+    match books_store::may_load(storage) {
         Some(_) => Err(VentureError::PartnersOnly.into()),
         None => Ok(()),
     }
@@ -192,7 +188,7 @@ pub(crate) fn add_pending(
     check_name("reference", &entry.reference)?;
     check_denom(&entry.amount.denom)?;
     ledger::nonzero_amount_of(&entry.amount)?;
-    let mut all = pending_entries(storage)?;
+    let mut all = pending_entries(storage);
     let limit = MAX_PENDING_ENTRIES;
     if all.len() >= limit
         || all
@@ -262,7 +258,7 @@ pub(crate) fn apply_entry_to_balance(
     entry: &Entry,
 ) -> Result<(), ContractError> {
     if entry.reversal {
-        ledger::reverse_income(storage, &entry.amount)?;
+        ledger::reverse_income(storage, &entry.amount);
     } else {
         ledger::record_income(storage, &entry.amount, false)?;
     }
@@ -302,17 +298,17 @@ pub(crate) fn remove_pending(
     Ok(Response::new().add_event(BooksEvent::EntryDiscarded { seat, reference }))
 }
 
-pub(crate) fn is_pending(storage: &dyn Storage, entry: &Entry) -> StdResult<bool> {
-    Ok(pending_entries(storage)?
+pub(crate) fn is_pending(storage: &dyn Storage, entry: &Entry) -> bool {
+    pending_entries(storage)
         .iter()
-        .any(|waiting| waiting.entry == *entry))
+        .any(|waiting| waiting.entry == *entry)
 }
 
 pub(crate) fn take_pending_entry(
     storage: &mut dyn Storage,
     entry: &Entry,
 ) -> Result<PendingEntry, ContractError> {
-    let mut all = pending_entries(storage)?;
+    let mut all = pending_entries(storage);
     let index = all.iter().position(|waiting| waiting.entry == *entry);
     let removed = all.remove(index.ok_or(BooksError::NotPending)?);
     PENDING.save(storage, &all);

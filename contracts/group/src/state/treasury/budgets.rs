@@ -2,8 +2,8 @@
 //! between the two needs no transfer and nobody's confirmation.
 
 use cosmwasm_std::{
-    Coin, CosmosMsg, Deps, DepsMut, Env, MessageInfo, Response, StdResult, Storage, SubMsg,
-    Uint128, Uint256, WasmMsg,
+    Coin, CosmosMsg, Deps, DepsMut, Env, MessageInfo, Response, Storage, SubMsg, Uint128, Uint256,
+    WasmMsg,
 };
 use folkmoot_api::books::is_booked;
 use folkmoot_api::funding::{Budget, CycleBudget};
@@ -27,10 +27,10 @@ const FROM_POOLS: Table<(u32, &str), u128> = Table::new("*");
 const RETURN_LEAD_SECONDS: u64 = 600;
 
 /// Returns this group's budget, if it is a committee.
-pub(crate) fn own_budget(storage: &dyn Storage) -> StdResult<Option<Budget>> {
-    let parent = Group::load(storage)?.founder.into_string();
-    let received = BUDGETS.may_load(storage, &parent)?;
-    Ok(received.map(|received| Budget::new(parent, received)))
+pub(crate) fn own_budget(storage: &dyn Storage) -> Option<Budget> {
+    let parent = Group::load(storage).founder.into_string();
+    let received = BUDGETS.may_load(storage, &parent);
+    received.map(|received| Budget::new(parent, received))
 }
 
 /// Returns a committee's budget from the previous cycle if it hasn't returned yet, or else from the latest cycle.
@@ -39,12 +39,12 @@ pub(crate) fn outstanding_budget_from_cycle(
     storage: &dyn Storage,
     committee: &str,
 ) -> Result<Option<CycleBudget>, ContractError> {
-    let Some(Coin { denom, .. }) = BUDGETS.may_load(storage, committee)? else {
+    let Some(Coin { denom, .. }) = BUDGETS.may_load(storage, committee) else {
         return Ok(None);
     };
-    let latest = ledger::load_reserved(storage, &denom)?.cycles;
+    let latest = ledger::load_reserved(storage, &denom).cycles;
     for number in [latest.saturating_sub(1), latest] {
-        if let Some(drawn @ 1..) = FROM_POOLS.may_load(storage, (number, committee))? {
+        if let Some(drawn @ 1..) = FROM_POOLS.may_load(storage, (number, committee)) {
             let cycle = stakes::load_cycle(storage, &denom, number)?;
             if cycle.unsettled > 0 || stakes::has_settled_contributions(storage, &denom, number) {
                 let returns_at = cycle.ends_at.saturating_sub(RETURN_LEAD_SECONDS);
@@ -61,15 +61,15 @@ pub(crate) fn outstanding_budget_from_cycle(
 
 /// Returns the budget that this group has to give back now, if it is a committee.
 #[inline(never)]
-pub(crate) fn budget_due_back(deps: Deps, env: &Env) -> StdResult<Option<CycleBudget>> {
-    let part = own_budget(deps.storage)?
+pub(crate) fn budget_due_back(deps: Deps, env: &Env) -> Option<CycleBudget> {
+    let part = own_budget(deps.storage)
         .and_then(|budget| querier::cycle_budget(&deps.querier, &budget.parent, env));
-    Ok(part.filter(|part| part.returns_at <= env.block.time.seconds()))
+    part.filter(|part| part.returns_at <= env.block.time.seconds())
 }
 
 /// Fails in a committee. Its members don't see the bank account, so they can't vouch for income, in joint books either.
 pub(crate) fn check_not_a_committee(storage: &dyn Storage) -> Result<(), ContractError> {
-    match own_budget(storage)? {
+    match own_budget(storage) {
         Some(_) => Err(BooksError::Committee.into()),
         None => Ok(()),
     }
@@ -77,17 +77,12 @@ pub(crate) fn check_not_a_committee(storage: &dyn Storage) -> Result<(), Contrac
 
 /// Makes a subgroup a committee, if some of the coins are in the books. The subgroup refuses the payment that follows if it
 /// can't be one.
-pub(crate) fn open_committee_budget(
-    storage: &mut dyn Storage,
-    group: &str,
-    coins: &[Coin],
-) -> StdResult<()> {
+pub(crate) fn open_committee_budget(storage: &mut dyn Storage, group: &str, coins: &[Coin]) {
     if let Some(coin) = coins.iter().find(|coin| is_booked(coin))
-        && BUDGETS.may_load(storage, group)?.is_none()
+        && BUDGETS.may_load(storage, group).is_none()
     {
         BUDGETS.save(storage, group, &Coin::new(0_u128, coin.denom.as_str()));
     }
-    Ok(())
 }
 
 /// Passes a payment from the books on to the payee's books, if the payee is this group's committee or parent.
@@ -100,16 +95,16 @@ pub(crate) fn forward_to_committee_or_parent(
     cycle: Option<u32>,
 ) -> Result<Response, ContractError> {
     for coin in coins.iter().filter(|coin| is_booked(coin)) {
-        let is_return = Group::load(deps.storage)?.founder.as_str() == payee;
+        let is_return = Group::load(deps.storage).founder.as_str() == payee;
         if !is_return {
             check_budget_due_back_is_unspent(deps.as_ref(), env)?;
         }
-        if let Some(budget) = BUDGETS.may_load(deps.storage, payee)? {
+        if let Some(budget) = BUDGETS.may_load(deps.storage, payee) {
             cap_cycle_part_at_balance(deps, &response, payee)?;
             let storage = &mut *deps.storage;
             record_grant_or_return(storage, payee, budget, coin, is_return)?;
             if let Some(cycle) = cycle {
-                let earlier = FROM_POOLS.may_load(storage, (cycle, payee))?;
+                let earlier = FROM_POOLS.may_load(storage, (cycle, payee));
                 let total =
                     ledger::nonzero_amount_of(coin)?.saturating_add(earlier.unwrap_or_default());
                 FROM_POOLS.save(storage, (cycle, payee), &total);
@@ -124,9 +119,9 @@ pub(crate) fn forward_to_committee_or_parent(
 
 /// Fails if a payment has used money that should have returned to a cycle, so that a late relayer changes nothing.
 fn check_budget_due_back_is_unspent(deps: Deps, env: &Env) -> Result<(), ContractError> {
-    match budget_due_back(deps, env)? {
+    match budget_due_back(deps, env) {
         Some(part)
-            if ledger::books_balance(deps.storage, &part.amount.denom)? < part.amount.amount =>
+            if ledger::books_balance(deps.storage, &part.amount.denom) < part.amount.amount =>
         {
             Err(TreasuryError::CycleEnded {
                 cycle: part.cycle,
@@ -185,13 +180,13 @@ pub(crate) fn receive_budget_or_its_return(
     amount: &Coin,
 ) -> Result<Response, ContractError> {
     let group = info.sender.as_str();
-    let is_return = Group::load(deps.storage)?.founder != info.sender;
+    let is_return = Group::load(deps.storage).founder != info.sender;
     if !is_return {
         Group::require_active_and_seal(&mut deps, env)?;
     }
-    let budget = match BUDGETS.may_load(deps.storage, group)? {
+    let budget = match BUDGETS.may_load(deps.storage, group) {
         Some(budget) => budget,
-        None if is_return || has_books(deps.storage)? => return Err(BooksError::NoBudget.into()),
+        None if is_return || has_books(deps.storage) => return Err(BooksError::NoBudget.into()),
         None => {
             // The founder could be a person, who has no books to pay from.
             check_trusted(deps.as_ref(), env, group).map_err(|_| BooksError::NoBudget)?;
@@ -228,6 +223,6 @@ fn return_to_cycle_pool(
     Ok(())
 }
 
-fn has_books(storage: &dyn Storage) -> StdResult<bool> {
-    Ok(books_store::may_load(storage)?.is_some() || ledger::books_denoms(storage).next().is_some())
+fn has_books(storage: &dyn Storage) -> bool {
+    books_store::may_load(storage).is_some() || ledger::books_denoms(storage).next().is_some()
 }

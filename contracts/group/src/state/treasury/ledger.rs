@@ -22,6 +22,7 @@ pub(crate) use claims::{
 
 use crate::error::{ContractError, TreasuryError};
 use crate::msg::Claimant;
+use crate::state::abort::OrAbort;
 use crate::state::storage::page_size;
 use crate::state::table::Table;
 
@@ -119,12 +120,12 @@ enum RowLocation {
 }
 
 impl Row {
-    fn load(storage: &dyn Storage, denom: &str) -> StdResult<Self> {
-        if let Some(sums) = SUMS.may_load(storage, denom)? {
+    fn load(storage: &dyn Storage, denom: &str) -> Self {
+        if let Some(sums) = SUMS.may_load(storage, denom) {
             let location = RowLocation::Known;
-            return Ok(Self { sums, location });
+            return Self { sums, location };
         }
-        Ok(match SHELVED.may_load(storage, denom)? {
+        match SHELVED.may_load(storage, denom) {
             Some((position, sums)) => Self {
                 sums,
                 location: RowLocation::Shelf(position),
@@ -133,7 +134,7 @@ impl Row {
                 sums: TreasurySums::default(),
                 location: RowLocation::Nowhere,
             },
-        })
+        }
     }
 
     /// Stores the row as a known denomination, removing it from the shelf if needed.
@@ -146,26 +147,25 @@ impl Row {
     }
 
     /// Stores the row where it already is, or on the shelf if it is new.
-    fn save_or_shelve(self, storage: &mut dyn Storage, denom: &str) -> StdResult<()> {
+    fn save_or_shelve(self, storage: &mut dyn Storage, denom: &str) {
         let position = match self.location {
             RowLocation::Known => {
                 SUMS.save(storage, denom, &self.sums);
-                return Ok(());
+                return;
             }
             RowLocation::Shelf(position) => position,
             RowLocation::Nowhere => {
-                let position = next_shelf_position(storage, denom)?;
-                SHELF.save(storage, position, &denom.to_owned())?;
+                let position = next_shelf_position(storage, denom);
+                SHELF.save(storage, position, &denom.to_owned()).or_abort();
                 position
             }
         };
         SHELVED.save(storage, denom, &(position, self.sums));
-        Ok(())
     }
 }
 
 /// Returns the next free shelf position for a denomination.
-fn next_shelf_position(storage: &dyn Storage, denom: &str) -> StdResult<u32> {
+fn next_shelf_position(storage: &dyn Storage, denom: &str) -> u32 {
     let (first, end) = if denom.contains('/') {
         (FIRST_CUSTOM_POSITION, Bound::inclusive(u32::MAX))
     } else {
@@ -175,14 +175,12 @@ fn next_shelf_position(storage: &dyn Storage, denom: &str) -> StdResult<u32> {
     let last = SHELF
         .keys(storage, from, Some(end), Order::Descending)
         .next();
-    Ok(last
-        .transpose()?
-        .map_or(first, |last| last.saturating_add(1)))
+    last.map_or(first, |last| last.or_abort().saturating_add(1))
 }
 
 /// Whether the denomination is known, as opposed to shelved or never seen.
-pub(crate) fn is_known(storage: &dyn Storage, denom: &str) -> StdResult<bool> {
-    Ok(SUMS.may_load(storage, denom)?.is_some())
+pub(crate) fn is_known(storage: &dyn Storage, denom: &str) -> bool {
+    SUMS.may_load(storage, denom).is_some()
 }
 
 /// Records a gift. A stranger's gift in an unknown denomination is shelved.
@@ -191,21 +189,23 @@ pub(crate) fn record_income(
     coin: &Coin,
     is_from_outsider: bool,
 ) -> StdResult<()> {
-    let mut row = Row::load(storage, &coin.denom)?;
+    let mut row = Row::load(storage, &coin.denom);
     row.sums.given = row.sums.given.checked_add(coin.amount)?;
     if is_from_outsider {
-        return row.save_or_shelve(storage, &coin.denom);
+        return {
+            row.save_or_shelve(storage, &coin.denom);
+            Ok(())
+        };
     }
     row.save_as_known(storage, &coin.denom);
     Ok(())
 }
 
 /// Reverses income in the books. The caller must check that their balance covers it.
-pub(crate) fn reverse_income(storage: &mut dyn Storage, coin: &Coin) -> StdResult<()> {
-    let mut row = Row::load(storage, &coin.denom)?;
+pub(crate) fn reverse_income(storage: &mut dyn Storage, coin: &Coin) {
+    let mut row = Row::load(storage, &coin.denom);
     row.sums.given = row.sums.given.saturating_sub(coin.amount);
     row.save_as_known(storage, &coin.denom);
-    Ok(())
 }
 
 /// Records a decided payment if `check` accepts it. `check` receives the reserved total and whether the denomination is
@@ -215,7 +215,7 @@ pub(crate) fn record_payment(
     coin: &Coin,
     check: impl FnOnce(u128, bool) -> Result<(), ContractError>,
 ) -> Result<(), ContractError> {
-    let mut row = Row::load(storage, &coin.denom)?;
+    let mut row = Row::load(storage, &coin.denom);
     let paid = row.sums.paid.checked_add(coin.amount);
     row.sums.paid = paid.map_err(|_| inconsistent_totals_error(&coin.denom))?;
     let shelved = matches!(row.location, RowLocation::Shelf(_));
@@ -226,7 +226,7 @@ pub(crate) fn record_payment(
 
 /// Reverses the record of a failed payment. The denomination must not have been shelved before the payment.
 pub(crate) fn reverse_payment(storage: &mut dyn Storage, coin: &Coin) -> Result<(), TreasuryError> {
-    let mut row = Row::load(storage, &coin.denom)?;
+    let mut row = Row::load(storage, &coin.denom);
     let paid = row.sums.paid.checked_sub(coin.amount);
     row.sums.paid = paid.map_err(|_| inconsistent_totals_error(&coin.denom))?;
     if row.sums.is_empty() {
@@ -238,8 +238,8 @@ pub(crate) fn reverse_payment(storage: &mut dyn Storage, coin: &Coin) -> Result<
 }
 
 /// Returns a denomination's totals, which are zero if nothing was recorded.
-pub(crate) fn sums_of(storage: &dyn Storage, denom: &str) -> StdResult<TreasurySums> {
-    Ok(Row::load(storage, denom)?.sums)
+pub(crate) fn sums_of(storage: &dyn Storage, denom: &str) -> TreasurySums {
+    Row::load(storage, denom).sums
 }
 
 fn reserved_total_of(sums: &TreasurySums, denom: &str) -> Result<u128, TreasuryError> {
@@ -249,12 +249,12 @@ fn reserved_total_of(sums: &TreasurySums, denom: &str) -> Result<u128, TreasuryE
 
 /// Returns the total reserved in a denomination.
 pub(crate) fn reserved_total(storage: &dyn Storage, denom: &str) -> Result<u128, TreasuryError> {
-    reserved_total_of(&sums_of(storage, denom)?, denom)
+    reserved_total_of(&sums_of(storage, denom), denom)
 }
 
 /// Returns a denomination's reserves and the state of its cycles.
-pub(crate) fn load_reserved(storage: &dyn Storage, denom: &str) -> StdResult<Reserved> {
-    Ok(sums_of(storage, denom)?.reserved.unwrap_or_default())
+pub(crate) fn load_reserved(storage: &dyn Storage, denom: &str) -> Reserved {
+    sums_of(storage, denom).reserved.unwrap_or_default()
 }
 
 /// Updates a denomination's pledge and cycle data, and marks it as known. Use [`move_between_funds`] to change the funds.
@@ -262,11 +262,10 @@ pub(crate) fn update_pledge_and_cycle_data(
     storage: &mut dyn Storage,
     denom: &str,
     change: impl FnOnce(&mut Reserved),
-) -> StdResult<()> {
-    let mut row = Row::load(storage, denom)?;
+) {
+    let mut row = Row::load(storage, denom);
     change(row.sums.reserved.get_or_insert_default());
     row.save_as_known(storage, denom);
-    Ok(())
 }
 
 /// Moves an amount between funds. `None` is the common fund or the outside world, which the ledger treats alike. This
@@ -278,7 +277,8 @@ pub(crate) fn move_between_funds(
     to: Option<Fund>,
     amount: u128,
 ) -> Result<(), TreasuryError> {
-    Ok(row_after_move(storage, denom, from, to, amount)?.save_or_shelve(storage, denom)?)
+    let _: () = row_after_move(storage, denom, from, to, amount)?.save_or_shelve(storage, denom);
+    Ok(())
 }
 
 /// Records a stake from the seat itself, which makes the denomination known.
@@ -298,7 +298,7 @@ fn row_after_move(
     to: Option<Fund>,
     amount: u128,
 ) -> Result<Row, TreasuryError> {
-    let mut row = Row::load(storage, denom)?;
+    let mut row = Row::load(storage, denom);
     let reserved = row.sums.reserved.get_or_insert_default();
     if let Some(fund) = from {
         let fund_total = reserved.fund_mut(fund);
@@ -340,7 +340,7 @@ pub(crate) fn nonzero_amount_of(coin: &Coin) -> Result<u128, TreasuryError> {
 pub(crate) fn known_denoms<'a>(
     storage: &'a dyn Storage,
     start_after: Option<&'a str>,
-) -> impl Iterator<Item = StdResult<(String, TreasurySums)>> + 'a {
+) -> impl Iterator<Item = (String, TreasurySums)> + 'a {
     SUMS.range(
         storage,
         start_after.map(Bound::exclusive),
@@ -350,29 +350,19 @@ pub(crate) fn known_denoms<'a>(
 }
 
 /// Iterates over the denominations of the books.
-pub(crate) fn books_denoms(
-    storage: &dyn Storage,
-) -> impl Iterator<Item = StdResult<(String, TreasurySums)>> {
-    known_denoms(storage, Some("books~")).take_while(|entry| {
-        entry
-            .as_ref()
-            .map_or(true, |(denom, _)| currency(denom).is_some())
-    })
+pub(crate) fn books_denoms(storage: &dyn Storage) -> impl Iterator<Item = (String, TreasurySums)> {
+    known_denoms(storage, Some("books~")).take_while(|(denom, _)| currency(denom).is_some())
 }
 
 /// Returns the first page of denominations, and whether more exist. The named ones come first, then known ones, then
 /// shelved ones, without duplicates.
-pub(crate) fn first_denoms(
-    storage: &dyn Storage,
-    named: Vec<String>,
-) -> StdResult<(Vec<String>, bool)> {
+pub(crate) fn first_denoms(storage: &dyn Storage, named: Vec<String>) -> (Vec<String>, bool) {
     let full = page_size(Some(u32::MAX));
     let mut denoms = named;
     denoms.sort_unstable();
     denoms.dedup();
     let charter = denoms.len();
-    for entry in known_denoms(storage, None) {
-        let (denom, _) = entry?;
+    for (denom, _) in known_denoms(storage, None) {
         let named = denoms.get(..charter).unwrap_or_default();
         if named.binary_search(&denom).is_err() {
             denoms.push(denom);
@@ -381,11 +371,10 @@ pub(crate) fn first_denoms(
             break;
         }
     }
-    for denom in shelved_denoms(storage, None)? {
+    for denom in shelved_denoms(storage, None) {
         if denoms.len() > full {
             break;
         }
-        let denom = denom?;
         let named = denoms.get(..charter).unwrap_or_default();
         if named.binary_search(&denom).is_err() {
             denoms.push(denom);
@@ -393,23 +382,23 @@ pub(crate) fn first_denoms(
     }
     let more = denoms.len() > full;
     denoms.truncate(full);
-    Ok((denoms, more))
+    (denoms, more)
 }
 
 /// Iterates over the shelved denominations in order, starting after `start_after` if that is shelved.
 pub(crate) fn shelved_denoms<'a>(
     storage: &'a dyn Storage,
     start_after: Option<&str>,
-) -> StdResult<impl Iterator<Item = StdResult<String>> + 'a> {
+) -> impl Iterator<Item = String> + 'a {
     let start = match start_after {
         Some(denom) => SHELVED
-            .may_load(storage, denom)?
+            .may_load(storage, denom)
             .map(|(position, _)| position),
         None => None,
     };
     let start = start.map(Bound::exclusive);
     let entries = SHELF.range(storage, start, None, Order::Ascending);
-    Ok(entries.map(|entry| entry.map(|(_, denom)| denom)))
+    entries.map(|entry| entry.or_abort().1)
 }
 
 /// Reserves a proposal's deposit until the proposal ends.
@@ -436,7 +425,7 @@ pub(crate) fn release_deposit(
 }
 
 /// Returns the balance of a denomination of the books.
-pub(crate) fn books_balance(storage: &dyn Storage, denom: &str) -> StdResult<Uint256> {
-    let sums = sums_of(storage, denom)?;
-    Ok(sums.given.saturating_sub(sums.paid))
+pub(crate) fn books_balance(storage: &dyn Storage, denom: &str) -> Uint256 {
+    let sums = sums_of(storage, denom);
+    sums.given.saturating_sub(sums.paid)
 }

@@ -1,6 +1,6 @@
 //! Storage for seats' pay-out addresses and announced changes to them.
 
-use cosmwasm_std::{StdResult, Storage};
+use cosmwasm_std::Storage;
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
@@ -22,8 +22,8 @@ pub struct PayOut {
 }
 
 /// Loads the record as of `now`, applying an announced address whose notice has ended.
-pub(crate) fn load(storage: &dyn Storage, now: u64, seat: SeatId) -> StdResult<PayOut> {
-    let mut record = PAY_OUTS.may_load(storage, seat.0)?.unwrap_or_default();
+pub(crate) fn load(storage: &dyn Storage, now: u64, seat: SeatId) -> PayOut {
+    let mut record = PAY_OUTS.may_load(storage, seat.0).unwrap_or_default();
     if let Some((address, from)) = record.next.take() {
         if from <= now {
             record.named = Some(address);
@@ -31,7 +31,7 @@ pub(crate) fn load(storage: &dyn Storage, now: u64, seat: SeatId) -> StdResult<P
             record.next = Some((address, from));
         }
     }
-    Ok(record)
+    record
 }
 
 pub(crate) fn save(storage: &mut dyn Storage, seat: SeatId, pay_out: &PayOut) {
@@ -49,17 +49,16 @@ pub(crate) fn cancel_change_or_clear_address(
     now: u64,
     seat: SeatId,
     forget: bool,
-) -> StdResult<()> {
-    if PAY_OUTS.may_load(storage, seat.0)?.is_none() {
-        return Ok(());
+) {
+    if PAY_OUTS.may_load(storage, seat.0).is_none() {
+        return;
     }
-    let mut record = load(storage, now, seat)?;
+    let mut record = load(storage, now, seat);
     record.next = None;
     if forget {
         record.named = None;
     }
     save(storage, seat, &record);
-    Ok(())
 }
 
 /// Moves a seat's pay-out address to the seat that records its former holder.
@@ -68,11 +67,10 @@ pub(crate) fn transfer_to_former_seat(
     now: u64,
     from: SeatId,
     to: SeatId,
-) -> StdResult<()> {
-    let named = load(storage, now, from)?.named;
+) {
+    let named = load(storage, now, from).named;
     PAY_OUTS.remove(storage, from.0);
     save(storage, to, &PayOut { named, next: None });
-    Ok(())
 }
 
 /// Returns where to pay a seat: its named address, or else its first Cosmos wallet. A contract is paid directly.
@@ -82,7 +80,7 @@ pub(crate) fn payout_address(
     now: u64,
     id: SeatId,
     seat: &Seat,
-) -> StdResult<Option<String>> {
+) -> Option<String> {
     payout_address_with_wallets(storage, now, id, seat, seat.wallets())
 }
 
@@ -93,7 +91,7 @@ pub(crate) fn payout_address_after_removals(
     id: SeatId,
     seat: &Seat,
     without: Option<&Wallet>,
-) -> StdResult<Option<String>> {
+) -> Option<String> {
     let left = seat.wallets().map(|own| own.without(without));
     payout_address_with_wallets(storage, now, id, seat, left.as_ref())
 }
@@ -104,11 +102,11 @@ fn payout_address_with_wallets(
     id: SeatId,
     seat: &Seat,
     wallets: Option<&OwnWallets>,
-) -> StdResult<Option<String>> {
+) -> Option<String> {
     let Some(own) = wallets else {
-        return Ok(seat.contract().map(Into::into));
+        return seat.contract().map(Into::into);
     };
     let first = own.first_account(now).filter(|_| own.signatures() == 1);
-    let named = load(storage, now, id)?.named;
-    Ok(named.or_else(|| first.map(Into::into)))
+    let named = load(storage, now, id).named;
+    named.or_else(|| first.map(Into::into))
 }

@@ -4,7 +4,7 @@
 mod pledges;
 mod refunds;
 
-use cosmwasm_std::{StdResult, Storage};
+use cosmwasm_std::Storage;
 use cw_storage_plus::Bound;
 use folkmoot_rules::{Height, Moment, share};
 use folkmoot_wire::{Decode, Encode};
@@ -120,8 +120,8 @@ pub(crate) fn load_and_settle_cycles(
     seat: SeatId,
     denom: &str,
 ) -> Result<(Stake, Option<u128>), TreasuryError> {
-    let mut stake = load(storage, seat, denom)?;
-    let last = ledger::load_reserved(storage, denom)?.cycles;
+    let mut stake = load(storage, seat, denom);
+    let last = ledger::load_reserved(storage, denom).cycles;
     let mut due = settle_share_if_cycle_ended(storage, now.at, seat, denom, &mut stake)?;
     if let Some(pledge) = stake.pledge.filter(|pledge| pledge.cycle <= last) {
         // The previous cycle must have ended for this one to open, so its share is already settled.
@@ -155,7 +155,7 @@ fn settle_share_if_cycle_ended(
     let Some(committed) = stake.committed.as_mut().filter(|part| !part.settled) else {
         return Ok(None);
     };
-    let mut cycle = CYCLES.load(storage, (denom, committed.cycle))?;
+    let mut cycle = CYCLES.load(storage, (denom, committed.cycle));
     if now < cycle.ends_at {
         return Ok(None);
     }
@@ -182,25 +182,19 @@ fn settle_share_if_cycle_ended(
 }
 
 /// Loads the record as last written, without catching up.
-pub(crate) fn load(storage: &dyn Storage, seat: SeatId, denom: &str) -> StdResult<Stake> {
-    Ok(STAKES
-        .may_load(storage, (seat.0, denom))?
-        .unwrap_or_default())
+pub(crate) fn load(storage: &dyn Storage, seat: SeatId, denom: &str) -> Stake {
+    STAKES
+        .may_load(storage, (seat.0, denom))
+        .unwrap_or_default()
 }
 
 /// Stores a record, or deletes it if it is no longer needed.
-pub(crate) fn save(
-    storage: &mut dyn Storage,
-    seat: SeatId,
-    denom: &str,
-    stake: &Stake,
-) -> StdResult<()> {
-    if stake.can_be_deleted(ledger::load_reserved(storage, denom)?.cycles) {
+pub(crate) fn save(storage: &mut dyn Storage, seat: SeatId, denom: &str, stake: &Stake) {
+    if stake.can_be_deleted(ledger::load_reserved(storage, denom).cycles) {
         STAKES.remove(storage, (seat.0, denom));
-        return Ok(());
+        return;
     }
     STAKES.save(storage, (seat.0, denom), stake);
-    Ok(())
 }
 
 /// Adds to a seat's stake, provided that the seat then has at most `max_denoms` denominations. `is_own_payment` says
@@ -214,7 +208,7 @@ pub(crate) fn add_to_stake(
     is_own_payment: bool,
     max_denoms: usize,
 ) -> Result<(), TreasuryError> {
-    let others = stakes_of_seat(storage, seat)?;
+    let others = stakes_of_seat(storage, seat);
     let is_new = others.iter().all(|(other, _)| other != denom);
     if is_new && others.len() >= max_denoms {
         return Err(TreasuryError::TooManyDenoms { limit: max_denoms });
@@ -229,7 +223,8 @@ pub(crate) fn add_to_stake(
     } else {
         move_between_funds(storage, denom, None, Some(Fund::Stakes), amount)?
     }
-    Ok(save(storage, seat, denom, &stake)?)
+    save(storage, seat, denom, &stake);
+    Ok(())
 }
 
 /// Withdraws from a seat's stake, and reduces a pending pledge if too little remains to cover it.
@@ -250,7 +245,8 @@ pub(crate) fn withdraw_and_cap_pledge(
         .map_or(0, |pledge| pledge.amount.min(stake.free));
     set_pledge(storage, now, seat, denom, &mut stake, kept)?;
     move_between_funds(storage, denom, Some(Fund::Stakes), None, amount)?;
-    Ok(save(storage, seat, denom, &stake)?)
+    save(storage, seat, denom, &stake);
+    Ok(())
 }
 
 fn too_little_error(seat: SeatId, there: u128, asked: u128, denom: &str) -> TreasuryError {
@@ -272,7 +268,7 @@ fn set_pledge(
     amount: u128,
 ) -> Result<u32, TreasuryError> {
     let before = stake.pledge.map_or(0, |pledge| pledge.amount);
-    let reserved = ledger::load_reserved(storage, denom)?;
+    let reserved = ledger::load_reserved(storage, denom);
     let cycle = reserved.next_cycle();
     if before == amount {
         return Ok(cycle);
@@ -280,9 +276,9 @@ fn set_pledge(
     let others = reserved.pledges.checked_sub(before);
     let pledges = others.and_then(|others| others.checked_add(amount));
     let pledges = pledges.ok_or_else(|| inconsistent_totals_error(denom))?;
-    ledger::update_pledge_and_cycle_data(storage, denom, |reserved| reserved.pledges = pledges)?;
+    ledger::update_pledge_and_cycle_data(storage, denom, |reserved| reserved.pledges = pledges);
     let key = (seat.0, denom, now.height.0);
-    if PLEDGED.may_load(storage, key)?.is_none() {
+    if PLEDGED.may_load(storage, key).is_none() {
         PLEDGED.save(storage, key, &stake.last_pledge());
     }
     stake.pledge = (amount > 0).then_some(Pledge { cycle, amount });
@@ -302,14 +298,14 @@ pub(crate) fn pledge(
         return Err(too_little_error(seat, stake.free, amount, denom));
     }
     let cycle = set_pledge(storage, now, seat, denom, &mut stake, amount)?;
-    save(storage, seat, denom, &stake)?;
+    save(storage, seat, denom, &stake);
     Ok(cycle)
 }
 
 /// Whether a seat has a pledge for the next cycle.
-pub(crate) fn has_pledge(storage: &dyn Storage, seat: SeatId, denom: &str) -> StdResult<bool> {
-    let next = ledger::load_reserved(storage, denom)?.next_cycle();
-    Ok(load(storage, seat, denom)?.contribution(next) > 0)
+pub(crate) fn has_pledge(storage: &dyn Storage, seat: SeatId, denom: &str) -> bool {
+    let next = ledger::load_reserved(storage, denom).next_cycle();
+    load(storage, seat, denom).contribution(next) > 0
 }
 
 /// Checks that a cycle can open now, and returns the denomination's reserves.
@@ -318,8 +314,8 @@ pub(crate) fn check_cycle_can_open(
     now: u64,
     denom: &str,
 ) -> Result<ledger::Reserved, TreasuryError> {
-    let reserved = ledger::load_reserved(storage, denom)?;
-    if let Some(last) = CYCLES.may_load(storage, (denom, reserved.cycles))?
+    let reserved = ledger::load_reserved(storage, denom);
+    if let Some(last) = CYCLES.may_load(storage, (denom, reserved.cycles))
         && now < last.ends_at
     {
         return Err(TreasuryError::CycleRuns {
@@ -367,7 +363,7 @@ pub(crate) fn open_cycle(
     ledger::update_pledge_and_cycle_data(storage, denom, |reserved| {
         reserved.cycles = number;
         reserved.pledges = 0;
-    })?;
+    });
     Ok((number, pledges))
 }
 
@@ -408,7 +404,7 @@ pub(crate) fn load_cycle(
     denom: &str,
     number: u32,
 ) -> Result<Cycle, TreasuryError> {
-    let stored = CYCLES.may_load(storage, (denom, number))?;
+    let stored = CYCLES.may_load(storage, (denom, number));
     stored.ok_or_else(|| TreasuryError::NoCycle {
         cycle: number,
         denom: denom.into(),
@@ -423,21 +419,16 @@ pub(crate) fn settle_ended_cycle_shares(
     denom: &str,
 ) -> Result<Option<u128>, TreasuryError> {
     let (stake, due) = load_and_settle_cycles(storage, now, seat, denom)?;
-    save(storage, seat, denom, &stake)?;
+    save(storage, seat, denom, &stake);
     Ok(due)
 }
 
 /// Moves all of a seat's stakes to the seat that records its former holder.
-pub(crate) fn transfer_to_former_seat(
-    storage: &mut dyn Storage,
-    from: SeatId,
-    to: SeatId,
-) -> StdResult<()> {
-    for (denom, stake) in stakes_of_seat(storage, from)? {
+pub(crate) fn transfer_to_former_seat(storage: &mut dyn Storage, from: SeatId, to: SeatId) {
+    for (denom, stake) in stakes_of_seat(storage, from) {
         STAKES.remove(storage, (from.0, &denom));
         STAKES.save(storage, (to.0, &denom), &stake);
     }
-    Ok(())
 }
 
 /// Releases the stakes of an ending seat. Its free stake becomes a claim now, and its share of a running cycle does
@@ -447,7 +438,7 @@ pub(crate) fn release_all_as_claims(
     now: Moment,
     seat: SeatId,
 ) -> Result<(), TreasuryError> {
-    for (denom, _) in stakes_of_seat(storage, seat)? {
+    for (denom, _) in stakes_of_seat(storage, seat) {
         release_as_claim(storage, now, seat, &denom)?;
     }
     Ok(())
@@ -465,7 +456,7 @@ pub(crate) fn release_as_claim(
     let free = std::mem::take(&mut stake.free);
     let claimant = Claimant::Seat(seat);
     ledger::move_into_claim(storage, Some(Fund::Stakes), &claimant, denom, free)?;
-    save(storage, seat, denom, &stake)?;
+    save(storage, seat, denom, &stake);
     if free == 0 {
         return Ok(due);
     }
@@ -473,10 +464,7 @@ pub(crate) fn release_as_claim(
 }
 
 /// Returns all of a seat's stakes. Their number is bounded.
-pub(crate) fn stakes_of_seat(
-    storage: &dyn Storage,
-    seat: SeatId,
-) -> StdResult<Vec<(String, Stake)>> {
+pub(crate) fn stakes_of_seat(storage: &dyn Storage, seat: SeatId) -> Vec<(String, Stake)> {
     STAKES
         .range_with_key_prefix(storage, seat.0, None)
         .collect()
@@ -488,7 +476,7 @@ pub(crate) fn list_cycles(
     denom: &str,
     start_after: Option<u32>,
     limit: Option<u32>,
-) -> StdResult<Vec<(u32, Cycle)>> {
+) -> Vec<(u32, Cycle)> {
     let start = start_after.map(Bound::exclusive);
     CYCLES
         .range_with_key_prefix(storage, denom, start)

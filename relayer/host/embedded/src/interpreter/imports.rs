@@ -7,7 +7,7 @@ use cosmwasm_std::{
 };
 use wasmi::Val;
 
-use super::instance::{Import, Instance};
+use super::instance::{Import, Instance, abort};
 
 /// The return value for success, or for no data.
 const NULL: i32 = 0;
@@ -70,7 +70,9 @@ impl<'a> Host<'a> {
     }
 
     pub fn answer(&mut self, wasm: &mut Instance, import: &Import) -> StdResult<Option<Val>> {
-        if import.name.starts_with("db_") {
+        if let ("abort", &[message]) = (import.name.as_str(), import.arguments.as_slice()) {
+            abort(&String::from_utf8(wasm.read(message)?)?)
+        } else if import.name.starts_with("db_") {
             Ok(self.storage_call(wasm, import)?.map(Val::I32))
         } else {
             api_call(self.access.deps(), wasm, import).map(Some)

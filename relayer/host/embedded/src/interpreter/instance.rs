@@ -138,7 +138,7 @@ impl Instance {
 }
 
 /// A trap is the contract's panic. The chain catches it, and gives the same error code as for a native contract's panic.
-fn abort(trap: &wasmi::Error) -> ! {
+pub(super) fn abort(trap: &dyn std::fmt::Display) -> ! {
     std::panic::resume_unwind(Box::new(trap.to_string()))
 }
 

@@ -40,11 +40,11 @@ pub(crate) fn adopt_best_amendment(
     id: ProposalId,
     proposal: &mut Proposal,
 ) -> Result<(), ContractError> {
-    if let Some(mut motion) = records::load_motion(storage, id)?
+    if let Some(mut motion) = records::load_motion(storage, id)
         && let Some(best) = best_supported_amendment(storage, env, &motion)?
         && motion.adopted != Some(best)
         && let Some(Action::AmendMotion { wording, .. }) =
-            proposal_store::actions(storage, best)?.pop()
+            proposal_store::actions(storage, best).pop()
     {
         motion.adopted = Some(best);
         records::save_motion(storage, id, &motion);

@@ -1,6 +1,6 @@
 //! Storage for motions and for the rules for meetings.
 
-use cosmwasm_std::{Response, StdResult, Storage};
+use cosmwasm_std::{Response, Storage};
 use folkmoot_api::meetings::{MIN_NOTICE_OF_MOVE, MIN_VOTING, MeetingRules, MeetingsView, Motion};
 
 use crate::error::ContractError;
@@ -12,11 +12,11 @@ use crate::state::table::{Single, Table};
 const MEETINGS: Single<MeetingsView> = Single::new("=");
 const MOTIONS: Table<u64, Motion> = Table::new("@");
 
-pub(crate) fn load_meeting_settings(storage: &dyn Storage) -> StdResult<MeetingsView> {
-    Ok(MEETINGS.may_load(storage)?.unwrap_or_default())
+pub(crate) fn load_meeting_settings(storage: &dyn Storage) -> MeetingsView {
+    MEETINGS.may_load(storage).unwrap_or_default()
 }
 
-pub(crate) fn load_motion(storage: &dyn Storage, id: ProposalId) -> StdResult<Option<Motion>> {
+pub(crate) fn load_motion(storage: &dyn Storage, id: ProposalId) -> Option<Motion> {
     MOTIONS.may_load(storage, id.0)
 }
 
@@ -25,18 +25,15 @@ pub(crate) fn save_motion(storage: &mut dyn Storage, id: ProposalId, motion: &Mo
 }
 
 /// Records that the group has a motion, so that readers of other groups needn't ask about each proposal.
-pub(crate) fn mark_group_has_motions(
-    storage: &mut dyn Storage,
-    response: Response,
-) -> StdResult<Response> {
-    let mut view = load_meeting_settings(storage)?;
+pub(crate) fn mark_group_has_motions(storage: &mut dyn Storage, response: Response) -> Response {
+    let mut view = load_meeting_settings(storage);
     if view.has_motions {
-        return Ok(response);
+        return response;
     }
     view.has_motions = true;
     MEETINGS.save(storage, &view);
     let what = "first_motion";
-    Ok(response.add_event(MeetingEvent::MeetingsChanged { what }))
+    response.add_event(MeetingEvent::MeetingsChanged { what })
 }
 
 pub(crate) fn check_meeting_rules(rules: &MeetingRules) -> Result<(), ContractError> {
@@ -55,9 +52,9 @@ pub(crate) fn set_meeting_rules(
     storage: &mut dyn Storage,
     response: Response,
     rules: Option<MeetingRules>,
-) -> Result<Response, ContractError> {
-    let mut view = load_meeting_settings(storage)?;
+) -> Response {
+    let mut view = load_meeting_settings(storage);
     view.rules = rules;
     MEETINGS.save(storage, &view);
-    Ok(response.add_event(MeetingEvent::MeetingsChanged { what: "rules" }))
+    response.add_event(MeetingEvent::MeetingsChanged { what: "rules" })
 }

@@ -50,7 +50,7 @@ pub(crate) fn check_meeting_and_set_deadline(
         MAX_AHEAD.saturating_sub(length),
     )?;
     // Without a quorum, one member could decide alone by choosing an hour when nobody else is awake.
-    let rules = records::load_meeting_settings(storage)?.rules;
+    let rules = records::load_meeting_settings(storage).rules;
     let closes_with_meeting = quorum_of(&round.rule).is_some_and(|quorum| quorum != Ratio::LEAST)
         && rules.is_some_and(|rules| rules.are_met_by(&meeting, now));
     let start = if closes_with_meeting {
@@ -69,16 +69,16 @@ pub(crate) fn save_new_motion(
     id: ProposalId,
     proposal: &Proposal,
     motion: Option<Motion>,
-) -> Result<Response, ContractError> {
+) -> Response {
     let Some(motion) = motion else {
-        return Ok(response);
+        return response;
     };
     records::save_motion(storage, id, &motion);
-    Ok(add_vote_scheduled_event(
-        records::mark_group_has_motions(storage, response)?,
+    add_vote_scheduled_event(
+        records::mark_group_has_motions(storage, response),
         id,
         proposal,
-    ))
+    )
 }
 
 #[inline(never)]
@@ -105,7 +105,7 @@ pub(crate) fn load_waiting_motion(
     id: ProposalId,
 ) -> Result<(Proposal, Motion), ContractError> {
     let proposal = proposal_store::load(storage, id)?;
-    match records::load_motion(storage, id)? {
+    match records::load_motion(storage, id) {
         Some(motion)
             if proposal.progress.ended.is_none()
                 && env.block.time.seconds() < motion.meeting.opens_at =>
@@ -170,7 +170,7 @@ fn postpone(
     let counting = proposal
         .formalities()
         .map_or(0, |formalities| formalities.counting.0);
-    let before_sunset = Group::load(storage)?
+    let before_sunset = Group::load(storage)
         .cap_at_sunset(u64::MAX)
         .saturating_sub(proposal.deadline.saturating_add(counting));
     let longest_delay = (proposal.opened_at.saturating_add(MAX_AHEAD))
@@ -217,7 +217,7 @@ fn delay_or_withdraw_all(
                 formalities.closes_at = formalities.closes_at.saturating_add(delay);
                 proposal.deadline = proposal.deadline.saturating_add(delay);
                 proposal_store::save_fixed_record(storage, id, &proposal);
-                let actions = proposal_store::actions(storage, id)?;
+                let actions = proposal_store::actions(storage, id);
                 applied::track_affected_seats_and_roles(storage, env, id, &proposal, &actions)?;
                 add_vote_scheduled_event(response, id, &proposal)
             }
@@ -239,7 +239,7 @@ pub(crate) fn withdraw_amendments(
     response: Response,
     id: ProposalId,
 ) -> Result<Response, ContractError> {
-    match records::load_motion(storage, id)? {
+    match records::load_motion(storage, id) {
         Some(motion) => delay_or_withdraw_all(storage, env, response, &motion.amendments, None),
         None => Ok(response),
     }

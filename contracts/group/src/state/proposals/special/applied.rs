@@ -57,7 +57,7 @@ pub(crate) fn track_affected_seats_and_roles(
                 office,
                 Step::Scheduled { id, deadline: 0 },
             )?;
-            history::set_latest_removal_proposal(storage, seat, id)?;
+            history::set_latest_removal_proposal(storage, seat, id);
         } else {
             history::set_latest_admission_proposal(storage, action, id);
         }
@@ -73,7 +73,7 @@ pub(crate) fn applied_rule_view(
 ) -> Result<Option<Box<AppliedRule>>, ContractError> {
     let mut proposal = proposal_store::load(storage, id)?;
     if !proposal.is_mirror()
-        && powers::is_office_proposal_outdated(storage, id, &proposal)?
+        && powers::is_office_proposal_outdated(storage, id, &proposal)
         && !assess(storage, env, &proposal)?.status.is_final()
         && let Some(applied) = &mut proposal.special
     {

@@ -1,6 +1,6 @@
 //! The part of the ledger that records what is due to each claimant.
 
-use cosmwasm_std::{Coin, Order, StdResult, Storage};
+use cosmwasm_std::{Coin, Order, Storage};
 use cw_storage_plus::Bound;
 
 use super::{Fund, inconsistent_totals_error, move_between_funds, nonzero_amount_of};
@@ -37,7 +37,7 @@ pub(crate) fn move_into_claim(
     }
     move_between_funds(storage, denom, from, Some(Fund::Claims), amount)?;
     let key = claim_key(claimant);
-    let before = CLAIMS.may_load(storage, (&key, denom))?.unwrap_or_default();
+    let before = CLAIMS.may_load(storage, (&key, denom)).unwrap_or_default();
     let due = before
         .checked_add(amount)
         .ok_or_else(|| inconsistent_totals_error(denom))?;
@@ -52,7 +52,7 @@ pub(crate) fn take_claim(
     denom: &str,
 ) -> Result<u128, TreasuryError> {
     let key = claim_key(claimant);
-    let due = CLAIMS.may_load(storage, (&key, denom))?;
+    let due = CLAIMS.may_load(storage, (&key, denom));
     let due = due.ok_or_else(|| TreasuryError::NoClaim {
         claimant: claimant.to_string(),
         denom: denom.into(),
@@ -63,20 +63,13 @@ pub(crate) fn take_claim(
 }
 
 /// Transfers all of one claimant's claims to another claimant, who must have none.
-pub(crate) fn transfer_claims(
-    storage: &mut dyn Storage,
-    from: &Claimant,
-    to: &Claimant,
-) -> StdResult<()> {
+pub(crate) fn transfer_claims(storage: &mut dyn Storage, from: &Claimant, to: &Claimant) {
     let (from, to) = (claim_key(from), claim_key(to));
-    let claims: Vec<(String, u128)> = CLAIMS
-        .range_with_key_prefix(storage, &from, None)
-        .collect::<StdResult<_>>()?;
+    let claims: Vec<(String, u128)> = CLAIMS.range_with_key_prefix(storage, &from, None).collect();
     for (denom, due) in claims {
         CLAIMS.remove(storage, (&from, &denom));
         CLAIMS.save(storage, (&to, &denom), &due);
     }
-    Ok(())
 }
 
 /// Whether the claimant has a claim in a denomination that `counts`.
@@ -87,7 +80,7 @@ pub(crate) fn has_claim(
 ) -> bool {
     let key = claim_key(claimant);
     let mut claims = CLAIMS.range_with_key_prefix::<String>(storage, &key, None);
-    claims.any(|claim| claim.map_or(true, |(denom, _)| counts(&denom)))
+    claims.any(|(denom, _)| counts(&denom))
 }
 
 /// A claim's claimant key, denomination and amount.
@@ -98,7 +91,7 @@ pub(crate) fn list_claims(
     storage: &dyn Storage,
     start_after: Option<(&Claimant, &str)>,
     limit: Option<u32>,
-) -> StdResult<Vec<Due>> {
+) -> Vec<Due> {
     let key = start_after.map(|(claimant, denom)| (claim_key(claimant), denom));
     let start = key
         .as_ref()
@@ -109,7 +102,7 @@ pub(crate) fn list_claims(
         .collect()
 }
 
-pub(crate) fn all_claims(storage: &dyn Storage) -> impl Iterator<Item = StdResult<Due>> {
+pub(crate) fn all_claims(storage: &dyn Storage) -> impl Iterator<Item = Due> {
     CLAIMS.range::<(Vec<u8>, String)>(storage, None, None, Order::Ascending)
 }
 

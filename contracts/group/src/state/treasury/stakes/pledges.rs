@@ -1,11 +1,12 @@
 //! The history of pledges. A pledge gives weight only as far as it existed before the cycle was proposed.
 
-use cosmwasm_std::{Order, StdResult, Storage};
+use cosmwasm_std::{Order, Storage};
 use cw_storage_plus::{Bound, Map};
 use folkmoot_rules::{Height, Moment};
 
 use crate::error::TreasuryError;
 use crate::msg::SeatId;
+use crate::state::abort::OrAbort;
 use crate::state::treasury::ledger;
 use crate::state::treasury::stakes::{CYCLES, PLEDGED, STAKES, load, pledge};
 
@@ -13,22 +14,14 @@ use crate::state::treasury::stakes::{CYCLES, PLEDGED, STAKES, load, pledge};
 const HOLDER_CHANGES: Map<u32, Height> = Map::new("j");
 
 /// Records that a decision gives the seat to another holder.
-pub(crate) fn record_holder_change(
-    storage: &mut dyn Storage,
-    height: Height,
-    seat: SeatId,
-) -> StdResult<()> {
-    HOLDER_CHANGES.save(storage, seat.0, &height)
+pub(crate) fn record_holder_change(storage: &mut dyn Storage, height: Height, seat: SeatId) {
+    HOLDER_CHANGES.save(storage, seat.0, &height).or_abort()
 }
 
 /// Whether a decision gave the seat to another holder at or after `height`.
-pub(crate) fn changed_holder_since(
-    storage: &dyn Storage,
-    seat: SeatId,
-    height: Height,
-) -> StdResult<bool> {
-    let handed = HOLDER_CHANGES.may_load(storage, seat.0)?;
-    Ok(handed.is_some_and(|handed| height <= handed))
+pub(crate) fn changed_holder_since(storage: &dyn Storage, seat: SeatId, height: Height) -> bool {
+    let handed = HOLDER_CHANGES.may_load(storage, seat.0).or_abort();
+    handed.is_some_and(|handed| height <= handed)
 }
 
 /// Returns how much of a seat's contribution to a cycle its current holder had pledged by the start of a block.
@@ -38,20 +31,20 @@ fn pledged_before(
     denom: &str,
     cycle: u32,
     height: Height,
-) -> StdResult<u128> {
-    let current = load(storage, seat, denom)?.contribution(cycle);
+) -> u128 {
+    let current = load(storage, seat, denom).contribution(cycle);
     let later = Some(Bound::inclusive(height.0));
     let first = PLEDGED
         .range_with_key_prefix::<u64>(storage, (seat.0, denom), later)
         .next();
-    let before = match first.transpose()? {
-        None => return Ok(current),
+    let before = match first {
+        None => return current,
         Some((_, before)) => before.filter(|pledge| pledge.cycle == cycle),
     };
-    if changed_holder_since(storage, seat, height)? {
-        return Ok(0);
+    if changed_holder_since(storage, seat, height) {
+        return 0;
     }
-    Ok(before.map_or(0, |pledge| pledge.amount.min(current)))
+    before.map_or(0, |pledge| pledge.amount.min(current))
 }
 
 /// Reduces each pledge for the next cycle to what was pledged by the start of a block. The rest remains free stake.
@@ -62,12 +55,12 @@ pub(crate) fn cap_pledges_at_height(
     seats: &[SeatId],
     height: Height,
 ) -> Result<(), TreasuryError> {
-    let next = ledger::load_reserved(storage, denom)?.next_cycle();
+    let next = ledger::load_reserved(storage, denom).next_cycle();
     for seat in seats.iter().copied() {
-        let pledged = load(storage, seat, denom)?.contribution(next);
+        let pledged = load(storage, seat, denom).contribution(next);
         let kept = match pledged {
             0 => continue,
-            _ => pledged_before(storage, seat, denom, next, height)?,
+            _ => pledged_before(storage, seat, denom, next, height),
         };
         if kept < pledged {
             pledge(storage, now, seat, denom, kept)?;
@@ -82,14 +75,12 @@ pub(crate) fn contribution_for_weight(
     seat: SeatId,
     denom: &str,
     cycle: u32,
-) -> Result<Option<u128>, TreasuryError> {
-    let Some(opened) = CYCLES.may_load(storage, (denom, cycle))? else {
-        return Ok(Some(0));
+) -> Option<u128> {
+    let Some(opened) = CYCLES.may_load(storage, (denom, cycle)) else {
+        return Some(0);
     };
-    let Some(height) = opened.proposed_height else {
-        return Ok(None);
-    };
-    Ok(Some(pledged_before(storage, seat, denom, cycle, height)?))
+    let height = opened.proposed_height?;
+    Some(pledged_before(storage, seat, denom, cycle, height))
 }
 
 /// Iterates over the seats whose share of a cycle hasn't become a claim, each with its oldest such cycle. It reads every
@@ -98,17 +89,14 @@ pub(crate) fn unsettled_shares<'a>(
     storage: &'a dyn Storage,
     denom: &'a str,
     last_cycle: u32,
-) -> impl Iterator<Item = StdResult<(SeatId, u32)>> {
+) -> impl Iterator<Item = (SeatId, u32)> {
     let all = STAKES.range::<(u32, String)>(storage, None, None, Order::Ascending);
-    all.filter_map(move |entry| match entry {
-        Ok(((seat, own), stake)) if own == denom => {
-            let committed = stake.committed.filter(|committed| !committed.settled);
-            let opened = stake.pledge.filter(|pledge| pledge.cycle <= last_cycle);
-            let cycle = committed.map(|committed| committed.cycle);
-            let cycle = cycle.or(opened.map(|pledge| pledge.cycle))?;
-            Some(Ok((SeatId(seat), cycle)))
-        }
-        Ok(_) => None,
-        Err(error) => Some(Err(error)),
+    let stakes = all.filter(move |((_, own), _)| own == denom);
+    stakes.filter_map(move |((seat, _), stake)| {
+        let committed = stake.committed.filter(|committed| !committed.settled);
+        let opened = stake.pledge.filter(|pledge| pledge.cycle <= last_cycle);
+        let cycle = committed.map(|committed| committed.cycle);
+        let cycle = cycle.or(opened.map(|pledge| pledge.cycle))?;
+        Some((SeatId(seat), cycle))
     })
 }

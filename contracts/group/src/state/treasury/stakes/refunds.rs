@@ -57,7 +57,7 @@ pub(crate) fn refill_pool_and_credit_funders(
         let next = SETTLED
             .range_with_key_prefix::<u64>(storage, (number, denom), after)
             .next();
-        let Some((seat, Some(pledge))) = next.transpose()? else {
+        let Some((seat, Some(pledge))) = next else {
             break;
         };
         after = Some(Bound::exclusive(seat));

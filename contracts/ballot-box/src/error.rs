@@ -11,7 +11,6 @@ pub(crate) type Result<T> = std::result::Result<T, BoxError>;
 /// The reason that the ballot box rejects a request or a query.
 #[expect(missing_docs, reason = "each message explains its variant and fields")]
 #[derive(Error, Debug)]
-#[non_exhaustive]
 pub enum BoxError {
     #[error("the ballot box accepts no coins")]
     Coins,

@@ -1,4 +1,4 @@
-//! Internal: the rules of a group's election, which the ballot box and the booth share.
+//! The rules of a group's election, which the ballot box and the booth share.
 
 use crate::stv::{self, Ballot};
 use crate::{CountError, Winners, approval};

@@ -5,7 +5,6 @@
 #![deny(clippy::arithmetic_side_effects, clippy::indexing_slicing)]
 
 pub mod approval;
-#[doc(hidden)]
 pub mod election;
 mod error;
 pub mod stv;

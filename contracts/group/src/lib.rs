@@ -32,8 +32,6 @@ mod ballots;
 mod bylaws;
 pub mod contract;
 mod documents;
-#[doc(hidden)]
-pub mod entry;
 mod joint_books;
 mod joint_voting;
 mod lifecycle;

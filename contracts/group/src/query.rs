@@ -5,7 +5,7 @@
 //! page is full (see [`walk`](crate::state::storage::collect_filtered_page)). The only entries that any list skips are seats
 //! and ballots.
 
-use cosmwasm_std::{Binary, Deps, Env, StdError};
+use cosmwasm_std::{Binary, Deps, Env};
 
 use crate::ballots;
 use crate::bylaws;
@@ -14,47 +14,15 @@ use crate::error::ContractError;
 use crate::joint_voting;
 use crate::json::binary;
 use crate::lifecycle;
+use crate::msg::QueryMsg;
 use crate::msg::cw3::VoterListResponse;
 use crate::msg::cw4::{HooksResponse, MemberListResponse};
-use crate::msg::{GroupQuery, QueryMsg};
 use crate::optimistic_approval;
 use crate::proposals;
 use crate::roles;
 use crate::seats;
 use crate::state::{self, special_rules};
 use crate::treasury;
-
-/// Like [`dispatch_query`], for the queries that were added later.
-pub(crate) fn dispatch_added_query(
-    deps: Deps,
-    env: &Env,
-    msg: GroupQuery,
-) -> Result<Binary, ContractError> {
-    Ok(match msg {
-        GroupQuery::SilentGroups {} => {
-            binary(&joint_voting::silence::list_silent_groups(deps.storage))
-        }
-        GroupQuery::Founding {} => binary(&roles::queries::founding_progress(deps, env)?),
-        GroupQuery::HasBallots { proposal } => binary(
-            &joint_voting::silence::has_ballots_from_any_person(deps, env, proposal)?,
-        ),
-        GroupQuery::Accounts {} => {
-            binary(&state::joint_books::venture::accounts(deps.storage, env)?)
-        }
-        GroupQuery::CycleBudget { committee } => binary(
-            &state::treasury::budgets::outstanding_budget_from_cycle(deps.storage, &committee)?,
-        ),
-        GroupQuery::SpecialRules {} => binary(&special_rules::rules_store::load(deps.storage)?),
-        GroupQuery::Offices {} => binary(&special_rules::limits::office_views(
-            deps.storage,
-            env.block.time.seconds(),
-        )?),
-        GroupQuery::AppliedRule { proposal } => binary(
-            &state::proposals::special::applied::applied_rule_view(deps.storage, env, proposal)?,
-        ),
-        _ => return Err(StdError::msg("unknown query").into()),
-    })
-}
 
 /// Routes a query to its handler and serialises the answer.
 pub(crate) fn dispatch_query(
@@ -276,6 +244,25 @@ pub(crate) fn dispatch_query(
         }
         QueryMsg::Admission { group } => binary(
             &crate::links::admission::admission_conditions_met_by(deps, env, group)?,
+        ),
+        QueryMsg::SilentGroups {} => {
+            binary(&joint_voting::silence::list_silent_groups(deps.storage))
+        }
+        QueryMsg::Founding {} => binary(&roles::queries::founding_progress(deps, env)?),
+        QueryMsg::HasBallots { proposal } => binary(
+            &joint_voting::silence::has_ballots_from_any_person(deps, env, proposal)?,
+        ),
+        QueryMsg::Accounts {} => binary(&state::joint_books::venture::accounts(deps.storage, env)?),
+        QueryMsg::CycleBudget { committee } => binary(
+            &state::treasury::budgets::outstanding_budget_from_cycle(deps.storage, &committee)?,
+        ),
+        QueryMsg::SpecialRules {} => binary(&special_rules::rules_store::load(deps.storage)?),
+        QueryMsg::Offices {} => binary(&special_rules::limits::office_views(
+            deps.storage,
+            env.block.time.seconds(),
+        )?),
+        QueryMsg::AppliedRule { proposal } => binary(
+            &state::proposals::special::applied::applied_rule_view(deps.storage, env, proposal)?,
         ),
         QueryMsg::Admin(_) => binary(&seats::cw4::admin(env)),
         QueryMsg::TotalWeight { at_height } => binary(&seats::cw4::total_weight(deps, at_height)),

@@ -62,10 +62,7 @@ pub fn execute(
     refuse_coins(&info)?;
     let mut cx = Context::load(deps, env)?;
     if info.sender.as_str() == cx.config.own().group {
-        match msg.get("propose_under") {
-            Some(under) => outgoing::propose_under(&mut cx, compact::from_value(under)?)?,
-            None => outgoing::handle(&mut cx, compact::from_value(&msg)?)?,
-        }
+        outgoing::handle(&mut cx, compact::from_value(&msg)?)?;
         return Ok(cx.finish()?);
     }
     match serde_json::from_value(msg)? {

@@ -3,7 +3,7 @@
 
 use cosmwasm_std::{HexBinary, StdResult, SubMsg, WasmMsg, to_json_binary};
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalId, QueryMsg};
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, QueryMsg};
 use folkmoot_rules::{Outcome, ReviewMode, Seconds, Status, UpstreamBallot};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -47,7 +47,7 @@ pub(crate) enum Call {
     },
 }
 
-pub(crate) fn call(cx: &mut Context, msg: &GroupMsg, awaited: &Awaited) -> StdResult<()> {
+pub(crate) fn call(cx: &mut Context, msg: &ExecuteMsg, awaited: &Awaited) -> StdResult<()> {
     let wasm = WasmMsg::Execute {
         contract_addr: cx.config.own().group.clone(),
         msg: folkmoot_wire::to_json(msg).into(),
@@ -58,7 +58,7 @@ pub(crate) fn call(cx: &mut Context, msg: &GroupMsg, awaited: &Awaited) -> StdRe
         _ => SubMsg::reply_always(wasm, 0),
     };
     // A farewell is sent only once, and settles with all partners. If it ran out of gas, the seat would stay.
-    if !matches!(msg.base(), Some(ExecuteMsg::Unlink { .. })) {
+    if !matches!(msg, ExecuteMsg::Unlink { .. }) {
         call = call.with_gas_limit(GROUP_GAS);
     }
     cx.response
@@ -69,7 +69,7 @@ pub(crate) fn call(cx: &mut Context, msg: &GroupMsg, awaited: &Awaited) -> StdRe
 
 /// Sends a message whose failure only causes an event.
 pub(crate) fn notify(cx: &mut Context, msg: &ExecuteMsg) -> StdResult<()> {
-    call(cx, &GroupMsg::Base(msg.clone()), &Awaited::Nothing)
+    call(cx, msg, &Awaited::Nothing)
 }
 
 pub(crate) fn query<T: DeserializeOwned>(cx: &Context, query: &QueryMsg) -> StdResult<T> {

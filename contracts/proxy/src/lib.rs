@@ -1,13 +1,14 @@
-//! Internal, and not part of the supported API.
-//!
 //! A proxy represents one group on another site towards one group on this chain. The local group links with it as with
 //! any other group. The proxy stores the group's messages as numbered [statements](statement), and passes on the other
 //! site's statements after checking their signatures and order. It has no admin and keeps no coins.
 //!
 //! [`terms`], [`statement`] and [`msg`] need no chain, so relayers use them too.
 
-#![doc(hidden)]
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
+#![expect(
+    missing_docs,
+    reason = "docs/integrating/site-statements.md describes the fields"
+)]
 
 mod compact;
 pub mod contract;

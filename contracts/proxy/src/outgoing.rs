@@ -3,8 +3,7 @@
 use cosmwasm_std::{HexBinary, StdResult, to_json_binary};
 use folkmoot_api::msg::LinkSide::{Above, Below, House, Reviewed};
 use folkmoot_api::msg::{
-    ExecuteMsg, HandshakeAnswer, HouseSays, NoticeAnswer, ProposalId, ProposeUnder, SignalAnswer,
-    Verdict,
+    ExecuteMsg, HandshakeAnswer, HouseSays, NoticeAnswer, ProposalId, SignalAnswer, Verdict,
 };
 use serde::Serialize;
 
@@ -15,7 +14,7 @@ use crate::state::{Context, MIRRORS, NOTICE_ROUND, QUESTIONS, SENT, SHARES, roun
 use crate::statement::Body;
 use crate::{group, link, outbox, shares, turnout};
 
-/// Handles a message from the group. With [`propose_under`], the arms are the complete list of what each side can send.
+/// Handles a message from the group. The arms are the complete list of what each side can send.
 pub(crate) fn handle(cx: &mut Context, mut msg: ExecuteMsg) -> Result<(), ProxyError> {
     if cx.state.stage == Stage::Ended && starts_something(&msg) {
         return Err(ProxyError::Ended);
@@ -45,6 +44,10 @@ pub(crate) fn handle(cx: &mut Context, mut msg: ExecuteMsg) -> Result<(), ProxyE
         }
         (Below, ExecuteMsg::Amend { proposal, .. } | ExecuteMsg::Withdraw { proposal }) => {
             Some(proposing_statement(cx, *proposal)?)
+        }
+        (Below, ExecuteMsg::ProposeUnder(under)) => {
+            let body = Body::ProposeUnder(Box::new(under.clone()));
+            return outbox::send(cx, None, body).map(drop);
         }
         (Below, ExecuteMsg::Propose { .. } | ExecuteMsg::PromiseShare(_)) => None,
         (Below, ExecuteMsg::PartnerEntry { step, entry, .. }) => {
@@ -80,16 +83,6 @@ pub(crate) fn handle(cx: &mut Context, mut msg: ExecuteMsg) -> Result<(), ProxyE
     store(cx, reply_to, msg, subject)
 }
 
-pub(crate) fn propose_under(cx: &mut Context, under: Box<ProposeUnder>) -> Result<(), ProxyError> {
-    if cx.state.stage == Stage::Ended {
-        return Err(ProxyError::Ended);
-    }
-    if cx.config.side != Below {
-        return Err(ProxyError::NotCarried);
-    }
-    outbox::send(cx, None, Body::ProposeUnder(under)).map(drop)
-}
-
 fn store(
     cx: &mut Context,
     reply_to: Option<HexBinary>,
@@ -118,6 +111,7 @@ const fn starts_something(msg: &ExecuteMsg) -> bool {
         ExecuteMsg::Link(_)
             | ExecuteMsg::OpenMirror(_)
             | ExecuteMsg::Propose { .. }
+            | ExecuteMsg::ProposeUnder(_)
             | ExecuteMsg::PromiseShare(_)
     )
 }

@@ -7,8 +7,8 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::books::Entry;
 use folkmoot_api::msg::LinkSide::{Above, Below, House, Reviewed};
 use folkmoot_api::msg::{
-    ExecuteMsg, GroupMsg, Height, HouseSays, MirrorSpec, NoticeSpec, ProposalId, ProposeUnder,
-    SignalSpec, Verdict,
+    ExecuteMsg, Height, HouseSays, MirrorSpec, NoticeSpec, ProposalId, ProposeUnder, SignalSpec,
+    Verdict,
 };
 use folkmoot_rules::{ReviewMode, UpstreamBallot};
 
@@ -67,7 +67,7 @@ pub(crate) fn handle(
         return link::offered(cx, request.hash, offer);
     }
     let call = translate(cx, request, &mut msg);
-    forward(cx, request, &GroupMsg::Base(msg), call)
+    forward(cx, request, &msg, call)
 }
 
 /// Makes the same checks as for a plain proposal.
@@ -88,7 +88,7 @@ pub(crate) fn propose_under(
 fn forward(
     cx: &mut Context,
     request: &Request,
-    msg: &GroupMsg,
+    msg: &ExecuteMsg,
     call: Result<Call, Stop>,
 ) -> Result<(), ProxyError> {
     match call {

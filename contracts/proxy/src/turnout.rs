@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{Addr, HexBinary, StdResult, Storage};
 use cw_storage_plus::Item;
-use folkmoot_api::msg::{ExecuteMsg, GroupQuery, ProposalId, SignalSpec};
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, QueryMsg, SignalSpec};
 use folkmoot_rules::{Signal, UpstreamBallot};
 
 use crate::error::ProxyError;
@@ -24,7 +24,7 @@ pub(crate) fn send(
         signal => signal == Signal::Abstain,
     };
     let mirror = vote.mirror;
-    let query = GroupQuery::HasBallots { proposal: mirror };
+    let query = QueryMsg::HasBallots { proposal: mirror };
     let group = &cx.config.own().group;
     let answer = cx.deps.querier.query_wasm_smart(group, &query);
     let has_ballots = answer.unwrap_or(suggested);

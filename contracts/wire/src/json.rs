@@ -146,13 +146,6 @@ impl Values {
         }
     }
 
-    pub(crate) fn has_key_among(&self, names: Names) -> bool {
-        match self.waiting.last().and_then(|next| next.value.as_ref()) {
-            Some(Tree::Object(fields)) => fields.iter().any(|(key, _)| names.contains(&&**key)),
-            _ => false,
-        }
-    }
-
     pub(crate) fn fields(&mut self, names: Names) -> Result<(), DecodeError> {
         let object = match self.next()? {
             Tree::Object(object) => object,

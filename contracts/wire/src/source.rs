@@ -170,13 +170,6 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// Internal. Returns true if the next value is a JSON object with one of these keys. It reads nothing.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn has_key_among(&self, names: Names) -> bool {
-        matches!(&self.0, Form::Json(values) if values.has_key_among(names))
-    }
-
     /// Starts reading a struct. Read its fields next, in the order of `names`.
     pub fn fields(&mut self, names: Names) {
         ask!(self, form => form.fields(names))

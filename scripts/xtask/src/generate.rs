@@ -7,9 +7,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use folkmoot_api::events;
-use folkmoot_api::msg::{
-    BallotResult, ExecuteMsg, GroupMsg, GroupQuery, InstantiateMsg, MigrateMsg, QueryMsg,
-};
+use folkmoot_api::msg::{BallotResult, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 use protox::prost::Message as _;
 use schemars::schema_for;
 use serde_json::{Value, to_value};
@@ -73,12 +71,11 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
         Ok(())
     };
     let instantiate = to_value(schema_for!(InstantiateMsg))?;
-    let mut execute = to_value(schema_for!(GroupMsg))?;
-    idl::describe_offer_seat(&mut execute);
-    let query = to_value(query_schema())?;
+    let execute = to_value(schema_for!(ExecuteMsg))?;
+    let query = to_value(schema_for!(QueryMsg))?;
     let migrate = to_value(schema_for!(MigrateMsg))?;
     let mut answers: BTreeMap<&str, Value> = BTreeMap::new();
-    for (query, answer) in [QueryMsg::answers(), GroupQuery::answers()].concat() {
+    for (query, answer) in QueryMsg::answers() {
         answers.insert(query, to_value(answer)?);
     }
     let group = idl::Interface {
@@ -133,23 +130,10 @@ fn crate_version(root: &Path, contract: &str) -> Result<String> {
     Ok(version.trim_matches('"').to_owned())
 }
 
-/// Returns one schema for all queries, because their JSON doesn't show which Rust type they belong to.
-fn query_schema() -> schemars::schema::RootSchema {
-    let mut all = schema_for!(QueryMsg);
-    let mut added = schema_for!(GroupQuery);
-    let variants = added.schema.subschemas().one_of.take().unwrap_or_default();
-    let known = all.schema.subschemas().one_of.get_or_insert_default();
-    known.extend(variants);
-    all.definitions.extend(added.definitions);
-    all
-}
-
 /// Who may send each message.
 fn permissions() -> Result<Value> {
-    let table = ExecuteMsg::PERMISSIONS
+    let table: BTreeMap<_, _> = ExecuteMsg::PERMISSIONS
         .iter()
-        .chain(GroupMsg::ADDED_PERMISSIONS);
-    let table: BTreeMap<_, _> = table
         .map(|(message, permission)| (message, snake(&format!("{permission:?}"))))
         .collect();
     Ok(to_value(table)?)

@@ -12,9 +12,9 @@ use cosmwasm_std::{
     DepsMut, Env, MessageInfo, MsgResponse, QuerierWrapper, Reply, ReplyOn, Response, SubMsg,
     SubMsgResponse, SubMsgResult, Timestamp, WasmMsg, from_json,
 };
+use folkmoot_group::contract;
 use folkmoot_group::json::Json;
-use folkmoot_group::msg::{AnyQuery, ExecuteMsg, InstantiateMsg, QueryMsg};
-use folkmoot_group::{contract, entry};
+use folkmoot_group::msg::{ExecuteMsg, InstantiateMsg, QueryMsg};
 use serde::de::DeserializeOwned;
 
 use crate::querier::{Contracts, Neighbours};
@@ -109,11 +109,10 @@ impl Chain {
     /// # Errors
     /// Fails if the group doesn't exist, the query fails, or the response isn't a `T`.
     pub fn ask<T: DeserializeOwned>(&self, of: &Addr, question: QueryMsg) -> Result<T> {
-        from_json(self.answer(of.as_str(), AnyQuery::Base(question))?)
-            .map_err(|error| anyhow!("{error}"))
+        from_json(self.answer(of.as_str(), question)?).map_err(|error| anyhow!("{error}"))
     }
 
-    pub(crate) fn answer(&self, of: &str, question: AnyQuery) -> Result<Binary> {
+    pub(crate) fn answer(&self, of: &str, question: QueryMsg) -> Result<Binary> {
         let store = self.groups.get(of).context("no such group")?;
         let api = MockApi::default();
         let neighbours = Neighbours(self);
@@ -123,7 +122,7 @@ impl Chain {
             querier: QuerierWrapper::new(&neighbours),
         };
         let env = self.env(&Addr::unchecked(of));
-        entry::query(deps, env, Json(question)).map_err(|error| anyhow!("{error}"))
+        contract::query(deps, env, Json(question)).map_err(|error| anyhow!("{error}"))
     }
 
     fn env(&self, of: &Addr) -> Env {
@@ -257,7 +256,7 @@ impl Contracts for Chain {
         self.groups.contains_key(address)
     }
 
-    fn query(&self, address: &str, query: AnyQuery) -> Result<Binary> {
+    fn query(&self, address: &str, query: QueryMsg) -> Result<Binary> {
         self.answer(address, query)
     }
 }

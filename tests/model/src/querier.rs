@@ -5,7 +5,7 @@ use cosmwasm_std::{
     SystemError, SystemResult, WasmQuery, from_json, to_json_binary,
 };
 use folkmoot_group::json::Json;
-use folkmoot_group::msg::AnyQuery;
+use folkmoot_group::msg::QueryMsg;
 use serde::Serialize;
 
 /// The code ID that all groups share.
@@ -14,7 +14,7 @@ const CODE: u64 = 1;
 /// The contracts that can be queried.
 pub(crate) trait Contracts {
     fn exists(&self, address: &str) -> bool;
-    fn query(&self, address: &str, query: AnyQuery) -> anyhow::Result<Binary>;
+    fn query(&self, address: &str, query: QueryMsg) -> anyhow::Result<Binary>;
 }
 
 /// The [`Querier`] that contracts are given.

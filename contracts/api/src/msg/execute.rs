@@ -7,8 +7,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Claimant, Handshake, HouseSays, LinkSide, MirrorSpec, NoticeSpec, ProposalId, ProposalSpec,
-    RecoveryPlan, Resolution, SeatId, SeatSpec, SignalSpec, SignedBallot, SignedOrder, Verdict,
+    Claimant, ConfirmOfficers, Handshake, HouseSays, LinkSide, MirrorSpec, NoticeSpec, ProposalId,
+    ProposalSpec, ProposeUnder, RecoveryPlan, Resolution, SeatId, SeatSpec, SetUp, SignalSpec,
+    SignedBallot, SignedOrder, Verdict,
 };
 use crate::ballot_box::Request;
 use crate::books::Entry;
@@ -19,7 +20,7 @@ use crate::joint_books::{BooksTerms, EntryStep};
 use crate::meetings::MeetingSpec;
 use crate::wallet::Wallet;
 
-/// A request to change the group's state. Only `contribute`, `stake`, `stake_for` and `propose` accept coins.
+/// A request to change the group's state. Only `contribute`, `stake`, `stake_for` and a proposal's deposit take coins.
 #[derive(
     Serialize, Encode, Deserialize, Decode, JsonSchema, Permissions, Clone, Debug, PartialEq, Eq,
 )]
@@ -631,4 +632,19 @@ pub enum ExecuteMsg {
         /// 1 to 30 motions whose meeting hasn't started voting.
         motions: Vec<ProposalId>,
     },
+    /// Gives a new group its settings, and reserves its first offices. Only the founder can send it, once, after
+    /// `invite_founders` and `set_bylaws` and before `found`.
+    #[permission(Founder)]
+    SetUp(Box<SetUp>),
+    /// States that these seats belong to the people for whom offices are reserved. A founding voter can send it.
+    #[permission(OwnSeat)]
+    ConfirmOfficers(ConfirmOfficers),
+    /// Opens a proposal under one of the group's special rules. The same senders as for `propose` can send it, or a
+    /// representative if it names a parent group.
+    #[permission(Proposer)]
+    ProposeUnder(ProposeUnder),
+    /// From a delegate in a federation: offers a group the sender's vote. The sender's seat ends when that group joins.
+    /// The new seat gets the sender's standing and weight.
+    #[permission(OwnSeat)]
+    OfferSeat(SeatSpec),
 }

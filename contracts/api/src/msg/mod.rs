@@ -10,13 +10,12 @@ mod consent;
 pub mod cw3;
 pub mod cw4;
 mod execute;
-mod group_msg;
-mod group_query;
 mod houses;
 mod neighbours;
 mod orders;
 mod parameters;
 mod proposal;
+mod proposing;
 mod query;
 mod recovery;
 mod reply;
@@ -44,10 +43,6 @@ pub use consent::{
     ConsentView, ObjectionRef, ObjectionState, ObjectionView, Resolution, VersionView,
 };
 pub use execute::ExecuteMsg;
-pub use group_msg::{GroupMsg, Order, ProposeUnder};
-#[doc(hidden)]
-pub use group_query::AnyQuery;
-pub use group_query::GroupQuery;
 pub use houses::{ConcernView, HouseView, NoticeView};
 pub use neighbours::{
     Handshake, HandshakeAnswer, HouseSays, LinkSide, MirrorSpec, NoticeAnswer, NoticeSpec,
@@ -57,6 +52,7 @@ pub use neighbours::{
 pub use orders::{OrderPlace, Ordered, SignedOrder, Subject};
 pub use parameters::{MemberPage, NoDetails};
 pub use proposal::{ContentView, Origin, ProposalView, RollUpView, StageView, TextView};
+pub use proposing::ProposeUnder;
 pub use query::QueryMsg;
 pub use recovery::{
     Approval, Initiator, KeysView, PendingChange, Recovery, RecoveryPlan, RecoveryState,

@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-use super::{ExecuteMsg, ProposalId, SeatId, WalletSignature};
+use super::{ExecuteMsg, ProposalId, ProposeUnder, SeatId, WalletSignature};
 use crate::action::Action;
 use crate::events::coin_list;
 use crate::joint_books::EntryStep;
@@ -70,6 +70,19 @@ pub struct OrderPlace<'a> {
 }
 
 impl SignedOrder {
+    /// Builds an order that has no content hash and no signatures yet.
+    #[must_use]
+    pub fn new(seat: SeatId, act: ExecuteMsg, number: u64, expires: u64) -> Self {
+        Self {
+            seat,
+            act: Box::new(act),
+            content_hash: None,
+            number,
+            expires,
+            signatures: Vec::new(),
+        }
+    }
+
     /// Returns the message as canonical JSON, which is the input to its hash.
     ///
     /// # Errors
@@ -81,49 +94,28 @@ impl SignedOrder {
     /// Returns the fields that the wallets sign, or `None` if the message isn't allowed in an order.
     #[must_use]
     pub fn fields<'a>(&self, act_json: &'a str, place: &OrderPlace<'a>) -> Option<OrderFields<'a>> {
-        let envelope = Envelope {
-            seat: self.seat,
-            words: self.act.ordered()?.words,
-            content_hash: self.content_hash.as_ref(),
-            number: self.number,
-            expires: self.expires,
-        };
-        Some(envelope.fields(act_json, place))
-    }
-}
-
-/// The signed parts of an order, apart from its message.
-pub(super) struct Envelope<'a> {
-    pub(super) seat: SeatId,
-    pub(super) words: &'static str,
-    pub(super) content_hash: Option<&'a HexBinary>,
-    pub(super) number: u64,
-    pub(super) expires: u64,
-}
-
-impl Envelope<'_> {
-    pub(super) fn fields<'a>(&self, act_json: &'a str, place: &OrderPlace<'a>) -> OrderFields<'a> {
         let details = if act_json.len() > MAX_DETAILS {
             ""
         } else {
             act_json
         };
-        OrderFields {
+        Some(OrderFields {
             chain: place.chain,
             group: place.group,
             group_name: place.group_name,
             seat: self.seat,
-            act: self.words,
+            act: self.act.ordered()?.words,
             details,
             subject: place.subject,
             content_hash: self
                 .content_hash
+                .as_ref()
                 .and_then(|hash| hash.to_array().ok())
                 .unwrap_or_default(),
             act_hash: Sha256::digest(act_json).into(),
             number: self.number,
             expires: self.expires,
-        }
+        })
     }
 }
 
@@ -138,6 +130,15 @@ impl ExecuteMsg {
             Self::ProposeMotion { proposal, .. } => (
                 "propose a motion for a meeting",
                 Subject::New(&proposal.title),
+            ),
+            Self::ProposeUnder(under) => (
+                match under.group {
+                    Some(_) => "open a proposal in a group above, under a special rule",
+                    None if !under.vote => "open a proposal under a special rule",
+                    None if under.rule.is_empty() => "open a proposal and vote yes",
+                    None => "open a proposal under a special rule and vote yes",
+                },
+                Subject::New(&under.proposal.title),
             ),
             Self::Withdraw { proposal } => ("withdraw the proposal", Subject::Proposal(*proposal)),
             Self::Amend { proposal, .. } => (
@@ -223,6 +224,7 @@ impl ExecuteMsg {
             Self::Propose { proposal: spec }
             | Self::ProposeMotion { proposal: spec, .. }
             | Self::ProposeUpstream { proposal: spec, .. }
+            | Self::ProposeUnder(ProposeUnder { proposal: spec, .. })
             | Self::Amend { spec, .. }
             | Self::AmendUpstream { spec, .. } => proposed_payments(&spec.actions, &mut payments),
             _ => {}
@@ -257,6 +259,8 @@ impl ExecuteMsg {
             Self::CancelOrder { .. } => "cancel a signed order",
             Self::Invite { .. } => "approve a batch of invitations",
             Self::IssueInvitations { .. } => "issue or revoke invitations",
+            Self::ConfirmOfficers(_) => "confirm the founding officers",
+            Self::OfferSeat(_) => "offer this seat to a group",
             Self::RecordEntry(_) => "record an entry in the books",
             Self::ConfirmEntry(_) => "confirm an entry in the books",
             Self::DiscardEntry(_) => "discard an entry in the books",
@@ -275,7 +279,7 @@ impl ExecuteMsg {
     }
 }
 
-pub(super) fn proposed_payments(actions: &[Action], payments: &mut Vec<String>) {
+fn proposed_payments(actions: &[Action], payments: &mut Vec<String>) {
     for action in actions {
         let payee = match action {
             Action::ProposeUpstream { proposal, .. }

@@ -13,13 +13,17 @@ use super::{
     StakeView, SubgroupView, TreasurySum, TreasuryView, UplinkView, VersionView, WeightView, cw3,
     cw4,
 };
+use crate::accounts::Accounts;
 use crate::books::PendingEntry;
 use crate::bylaws::{BylawsView, Formalities, Seating};
 use crate::document::DocumentKind;
-use crate::funding::{Budget, PendingStake};
+use crate::founding::FoundingView;
+use crate::funding::{Budget, CycleBudget, PendingStake};
 use crate::invitation::Batch;
 use crate::joint_books::JointBooks;
 use crate::meetings::{MeetingsView, Motion};
+use crate::silence::Silence;
+use crate::special_rules::{AppliedRule, OfficeView, SpecialRules};
 
 /// A read-only request to a group. Anyone can send one.
 ///
@@ -503,6 +507,39 @@ pub enum QueryMsg {
     /// Returns a proposal's meeting and amendments, or null if it isn't a motion: `Option<Motion>`.
     #[answer(Option<Motion>)]
     Motion {
+        /// The proposal's number.
+        proposal: ProposalId,
+    },
+    /// Returns the oldest budget that one of this group's committees still has from a funding cycle: `Option<CycleBudget>`.
+    #[answer(Option<CycleBudget>)]
+    CycleBudget {
+        /// The committee's address.
+        committee: String,
+    },
+    /// Returns the reserved offices, and what else a new group is waiting for: `FoundingView`.
+    #[answer(FoundingView)]
+    Founding {},
+    /// Lists the member groups that are ignoring joint votes: `Vec<Silence>`.
+    #[answer(Vec<Silence>)]
+    SilentGroups {},
+    /// Returns whether any person cast a ballot, in this group or in a member group: `bool`.
+    #[answer(bool)]
+    HasBallots {
+        /// The proposal's number.
+        proposal: ProposalId,
+    },
+    /// Returns the partners' capital accounts, or null unless joint books have started: `Option<Accounts>`.
+    #[answer(Option<Accounts>)]
+    Accounts {},
+    /// Returns the special rules, which are empty if the group has none: `SpecialRules`.
+    #[answer(SpecialRules)]
+    SpecialRules {},
+    /// Lists each special rule that names an office, with the use of its limits: `Vec<OfficeView>`.
+    #[answer(Vec<OfficeView>)]
+    Offices {},
+    /// Returns how special rules apply to a proposal, or null if only its procedure does: `Option<AppliedRule>`.
+    #[answer(Option<AppliedRule>)]
+    AppliedRule {
         /// The proposal's number.
         proposal: ProposalId,
     },

@@ -7,7 +7,7 @@ use crate::client::GroupClient;
 use crate::error::{ContractError, LinkError, SpecialRuleError};
 use crate::joint_voting::upstream_proposals;
 use crate::json::binary;
-use crate::msg::{Awaited, ExecuteMsg, GroupMsg, ProposalId, ProposalSpec, ProposeUnder};
+use crate::msg::{Awaited, ExecuteMsg, ProposalId, ProposalSpec, ProposeUnder};
 use crate::state::checks::check_title;
 use crate::state::links::uplinks;
 use crate::state::querier;
@@ -37,7 +37,7 @@ pub(crate) fn propose_under_rule_in_parent(
     let group = msg.group.take().unwrap_or_default();
     Ok(Response::new().add_message(WasmMsg::Execute {
         contract_addr: require_parent(deps, &group)?,
-        msg: binary(&GroupMsg::ProposeUnder(msg)),
+        msg: binary(&ExecuteMsg::ProposeUnder(msg)),
         funds: Vec::new(),
     }))
 }

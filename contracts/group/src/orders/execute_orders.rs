@@ -18,7 +18,7 @@ use crate::events::Event;
 use crate::joint_voting::upstream::require_parent;
 use crate::json::binary;
 use crate::limits::MAX_BATCH;
-use crate::msg::{Awaited, ExecuteMsg, GroupMsg, Order, OrderPlace, Subject};
+use crate::msg::{Awaited, ExecuteMsg, OrderPlace, SignedOrder, Subject};
 use crate::optimistic_approval::incoming_requests;
 use crate::orders::cancelling::cancel_if_unused;
 use crate::orders::replay;
@@ -34,7 +34,7 @@ use crate::state::undo::Undoable;
 
 /// The function that routes an authorised message to its handler.
 pub(crate) type Dispatch =
-    fn(DepsMut, &Env, &MessageInfo, Caller, GroupMsg) -> Result<Response, ContractError>;
+    fn(DepsMut, &Env, &MessageInfo, Caller, ExecuteMsg) -> Result<Response, ContractError>;
 
 /// Message: executes a batch of orders, and reports each result in an event.
 ///
@@ -44,7 +44,7 @@ pub(crate) type Dispatch =
 pub fn execute_batch(
     deps: DepsMut,
     env: &Env,
-    orders: Vec<Order>,
+    orders: Vec<SignedOrder>,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
     if orders.is_empty() || orders.len() > MAX_BATCH {
@@ -67,7 +67,7 @@ pub fn retry_order(
     deps: DepsMut,
     env: &Env,
     index: u32,
-    order: Order,
+    order: SignedOrder,
     dispatch: Dispatch,
 ) -> Response {
     execute_batch_from_index(deps, env, index, vec![order], dispatch)
@@ -77,7 +77,7 @@ fn execute_batch_from_index(
     mut deps: DepsMut,
     env: &Env,
     first: u32,
-    orders: Vec<Order>,
+    orders: Vec<SignedOrder>,
     dispatch: Dispatch,
 ) -> Response {
     let group = Group::load(deps.storage);
@@ -87,7 +87,7 @@ fn execute_batch_from_index(
         let is_tried_once = order.act.is_tried_once();
         let must_wait = !response.messages.is_empty();
         let result = match validate_and_verify(deps.as_ref(), env, &group.name, &order) {
-            Ok((signers, _)) if matches!(order.act.base(), Some(ExecuteMsg::BallotBox { .. })) => {
+            Ok((signers, _)) if matches!(*order.act, ExecuteMsg::BallotBox { .. }) => {
                 to_ballot_box_request(order)
                     .and_then(|request| {
                         let sender = &signers.seat.1;
@@ -117,7 +117,7 @@ fn execute_batch_from_index(
                 result
             }
             Err(_) if must_wait => {
-                let retry = GroupMsg::RetryOrder { index, order };
+                let retry = ExecuteMsg::RetryOrder { index, order };
                 response = response.add_message(self_call_msg(env, &retry));
                 continue;
             }
@@ -127,7 +127,7 @@ fn execute_batch_from_index(
             Ok(InlineResult::Done(events)) => response.add_events(events),
             Ok(InlineResult::NeedsSubmessage(order)) => {
                 let payload = reply_payload_for(index, &order).payload();
-                let msg = self_call_msg(env, &GroupMsg::PerformOrder { order });
+                let msg = self_call_msg(env, &ExecuteMsg::PerformOrder { order });
                 response.add_submessage(SubMsg::reply_on_error(msg, 0).with_payload(payload))
             }
             Err(error) => response.add_event(Event::OrderRefused {
@@ -142,7 +142,7 @@ fn execute_batch_from_index(
     response
 }
 
-const fn id_of(order: &Order) -> OrderId {
+const fn id_of(order: &SignedOrder) -> OrderId {
     OrderId {
         seat: order.seat,
         expires: order.expires,
@@ -150,7 +150,7 @@ const fn id_of(order: &Order) -> OrderId {
     }
 }
 
-fn self_call_msg(env: &Env, msg: &GroupMsg) -> WasmMsg {
+fn self_call_msg(env: &Env, msg: &ExecuteMsg) -> WasmMsg {
     WasmMsg::Execute {
         contract_addr: env.contract.address.as_str().into(),
         msg: binary(msg),
@@ -158,11 +158,11 @@ fn self_call_msg(env: &Env, msg: &GroupMsg) -> WasmMsg {
     }
 }
 
-fn to_ballot_box_request(order: Order) -> Result<Forwarded, ContractError> {
-    let GroupMsg::Base(ExecuteMsg::BallotBox { proposal, request }) = *order.act else {
+fn to_ballot_box_request(order: SignedOrder) -> Result<Forwarded, ContractError> {
+    let ExecuteMsg::BallotBox { proposal, request } = *order.act else {
         return Err(OrderError::NotAnAct.into());
     };
-    let Order {
+    let SignedOrder {
         number,
         expires,
         signatures,
@@ -180,7 +180,7 @@ fn to_ballot_box_request(order: Order) -> Result<Forwarded, ContractError> {
     })
 }
 
-fn reply_payload_for(index: u32, order: &Order) -> Awaited {
+fn reply_payload_for(index: u32, order: &SignedOrder) -> Awaited {
     let (seat, expires, number) = (order.seat, order.expires, order.number);
     if order.act.is_tried_once() {
         Awaited::PaymentOrder {
@@ -203,7 +203,7 @@ enum InlineResult {
     /// The order was executed and produced these events.
     Done(Vec<cosmwasm_std::Event>),
     /// The order has not been executed, because it must run in a submessage.
-    NeedsSubmessage(Order),
+    NeedsSubmessage(SignedOrder),
 }
 
 /// Executes a verified order inline, and rolls it back if it fails or sends messages.
@@ -213,7 +213,7 @@ fn execute_inline_or_roll_back(
     env: &Env,
     signers: Signers,
     act_json: String,
-    mut order: Order,
+    mut order: SignedOrder,
     dispatch: Dispatch,
 ) -> Result<InlineResult, ContractError> {
     let mut storage = Undoable::new(deps.storage);
@@ -245,7 +245,7 @@ fn execute_inline_or_roll_back(
 pub fn perform_order(
     deps: DepsMut,
     env: &Env,
-    order: Order,
+    order: SignedOrder,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
     let (signers, _) = validate_except_signatures(deps.as_ref(), env, &order)?;
@@ -259,15 +259,15 @@ fn run_action_and_mark_used(
     env: &Env,
     signers: Signers,
     order_id: OrderId,
-    act: GroupMsg,
+    act: ExecuteMsg,
     dispatch: Dispatch,
 ) -> Result<Response, ContractError> {
     let OrderId { seat, number, .. } = order_id;
     replay::mark_used(deps.storage, env.block.time.seconds(), order_id);
     // The submitter controls the order of the signatures, so a wallet that signs its own removal counts as the sender
     // wherever its signature appears.
-    let sender = match act.base() {
-        Some(ExecuteMsg::DropWallet { wallet }) => signers.find_key(wallet.key()),
+    let sender = match &act {
+        ExecuteMsg::DropWallet { wallet } => signers.find_key(wallet.key()),
         _ => None,
     };
     let info = MessageInfo {
@@ -275,7 +275,7 @@ fn run_action_and_mark_used(
         funds: Vec::new(),
     };
     let (id, holder) = signers.seat;
-    if matches!(act.base(), Some(ExecuteMsg::ConfirmWallet { .. })) {
+    if matches!(act, ExecuteMsg::ConfirmWallet { .. }) {
         let wallet = holder
             .wallets()
             .and_then(|own| own.offered(info.sender.as_str()));
@@ -296,7 +296,7 @@ fn validate_and_verify(
     deps: Deps,
     env: &Env,
     group_name: &str,
-    order: &Order,
+    order: &SignedOrder,
 ) -> Result<(Signers, String), ContractError> {
     let (signers, subject) = validate_except_signatures(deps, env, order)?;
     let act_json = order.act_json()?;
@@ -332,7 +332,7 @@ fn validate_and_verify(
 fn validate_except_signatures(
     deps: Deps,
     env: &Env,
-    order: &Order,
+    order: &SignedOrder,
 ) -> Result<(Signers, String), ContractError> {
     let (seat, now) = (order.seat, env.block.time.seconds());
     // Check this before the seat, which this very order may have given up, so that a resubmitter learns that the order
@@ -362,7 +362,7 @@ fn validate_except_signatures(
 /// Returns the title of the order's subject, after checking that its content is what was signed.
 fn subject_title_if_hash_matches(
     deps: Deps,
-    order: &Order,
+    order: &SignedOrder,
     subject: Subject<'_>,
 ) -> Result<String, ContractError> {
     let (proposal, title, content_hash, version) = match subject {

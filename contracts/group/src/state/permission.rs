@@ -6,7 +6,7 @@ pub use folkmoot_api::permission::Permission;
 
 use crate::error::{ContractError, PermissionError, Refusal};
 use crate::events::coin_list;
-use crate::msg::{ExecuteMsg, GroupMsg, SeatId, Standing};
+use crate::msg::{ExecuteMsg, SeatId, Standing};
 use crate::state::charter::charter_store::charter_in_force;
 use crate::state::documents::document_store::is_federation;
 use crate::state::lifecycle::group::Group;
@@ -42,7 +42,7 @@ pub(crate) fn authorise(
     deps: Deps,
     env: &Env,
     info: &MessageInfo,
-    msg: &GroupMsg,
+    msg: &ExecuteMsg,
 ) -> Result<Caller, ContractError> {
     check_attached_coins(info, msg)?;
     let permission = msg.permission();
@@ -89,11 +89,11 @@ pub(crate) fn authorise(
     }
 }
 
-fn check_attached_coins(info: &MessageInfo, msg: &GroupMsg) -> Result<(), PermissionError> {
-    let needs_coins = match msg.base() {
-        Some(ExecuteMsg::Contribute {}) => Some("contribute"),
-        Some(ExecuteMsg::Stake {}) => Some("stake"),
-        Some(ExecuteMsg::StakeFor { .. }) => Some("stake_for"),
+fn check_attached_coins(info: &MessageInfo, msg: &ExecuteMsg) -> Result<(), PermissionError> {
+    let needs_coins = match msg {
+        ExecuteMsg::Contribute {} => Some("contribute"),
+        ExecuteMsg::Stake {} => Some("stake"),
+        ExecuteMsg::StakeFor { .. } => Some("stake_for"),
         _ => None,
     };
     match (needs_coins, info.funds.is_empty()) {
@@ -140,7 +140,7 @@ fn require_single_signer_seat(
 pub(crate) fn check_seat_may_send(
     deps: Deps,
     env: &Env,
-    msg: &GroupMsg,
+    msg: &ExecuteMsg,
     seat_id: SeatId,
     seat: &Seat,
 ) -> Result<(), ContractError> {
@@ -179,12 +179,12 @@ pub(crate) fn check_seat_may_send(
 fn is_officer_reviewing_entry(
     storage: &dyn Storage,
     env: &Env,
-    msg: &GroupMsg,
+    msg: &ExecuteMsg,
     seat: SeatId,
 ) -> Result<bool, ContractError> {
     let is_review = matches!(
-        msg.base(),
-        Some(ExecuteMsg::ConfirmEntry(_) | ExecuteMsg::DiscardEntry(_))
+        msg,
+        ExecuteMsg::ConfirmEntry(_) | ExecuteMsg::DiscardEntry(_)
     );
     if !is_review || !is_federation(storage)? {
         return Ok(false);

@@ -11,7 +11,7 @@ use folkmoot_api::founding::Person::{Invited, Seat};
 use folkmoot_api::founding::{ConfirmOfficers, FoundingView, Officer, SetUp};
 use folkmoot_group::books::Entry;
 use folkmoot_group::charter::{CharterSpec, Role};
-use folkmoot_group::msg::{ExecuteMsg, GroupMsg, GroupQuery, SeatSpec};
+use folkmoot_group::msg::{ExecuteMsg, QueryMsg, SeatSpec};
 use folkmoot_presets::officers::{BOARD, CHAIR, TREASURER, office};
 use folkmoot_rules::{SeatId, Seconds};
 
@@ -86,7 +86,7 @@ impl NewGroup {
         self
     }
 
-    pub fn founder_sends(&self, msg: impl Into<GroupMsg>) -> Attempt {
+    pub fn founder_sends(&self, msg: impl Into<ExecuteMsg>) -> Attempt {
         let Coop { world, group, .. } = &self.coop;
         world.attempt_raw(&self.founder, &group.address, &msg.into(), &[])
     }
@@ -113,7 +113,7 @@ impl Coop {
 
 impl Group {
     pub fn founding(&self) -> FoundingView {
-        self.ask(&GroupQuery::Founding {})
+        self.ask(&QueryMsg::Founding {})
     }
 }
 
@@ -122,7 +122,7 @@ impl Person {
         let seats = officers.iter().map(|officer| officer.seat_in(group));
         self.sends(
             group,
-            &GroupMsg::from(ConfirmOfficers::new(seats.collect())),
+            &ExecuteMsg::from(ConfirmOfficers::new(seats.collect())),
         )
     }
 

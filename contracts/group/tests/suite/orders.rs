@@ -1,10 +1,10 @@
 //! Orders: a seat can sign anything that it could send by transaction, and anybody can submit it.
 
 mod actions_by_order;
-mod added_messages;
 mod concerns;
 mod payments;
 mod refusals;
+mod under_a_rule;
 mod vectors;
 
 use folkmoot_group::msg::ExecuteMsg;

@@ -353,9 +353,9 @@ fn metered_group_code(checksum_of: &[u8], meter: Meter) -> wasm::Code {
 pub fn group_code(checksum_of: &[u8]) -> Box<dyn cw_multi_test::Contract<cosmwasm_std::Empty>> {
     Box::new(
         ContractWrapper::new(
-            folkmoot_group::entry::execute,
+            folkmoot_group::contract::execute,
             contract::instantiate,
-            folkmoot_group::entry::query,
+            folkmoot_group::contract::query,
         )
         .with_reply(contract::reply)
         .with_migrate(|deps, env, msg, _| contract::migrate(deps, env, msg))

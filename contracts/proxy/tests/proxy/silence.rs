@@ -3,7 +3,7 @@
 use cosmwasm_std::Addr;
 use folkmoot_api::silence::{SILENCE, Silence};
 use folkmoot_group::action::Action;
-use folkmoot_group::msg::GroupQuery;
+use folkmoot_group::msg::QueryMsg;
 use folkmoot_proxy::downgrade::key_to_omit;
 use folkmoot_proxy::msg::{ProxyMsg, Stage};
 use folkmoot_proxy::statement::Body;
@@ -39,7 +39,7 @@ fn one_ballot_below_the_quorum_ends_the_silence_across_sites() {
     let venture = Venture::new();
     let newcomer = venture.farm.world.cosmos("a third farmer");
     venture.farm_decides(vec![actions::admit(newcomer.seat())]);
-    let silent = || -> Vec<Silence> { venture.joint.group.ask(&GroupQuery::SilentGroups {}) };
+    let silent = || -> Vec<Silence> { venture.joint.group.ask(&QueryMsg::SilentGroups {}) };
     let farm_answers = |ballots: usize| {
         venture.sync();
         let mirror = venture.farm.group.newest();
@@ -80,7 +80,7 @@ fn with_missed_quorum() -> Venture {
 #[test]
 fn the_joint_groups_site_reports_the_ballots_of_a_partner_that_cannot() {
     let Venture { joint, farm, .. } = &with_missed_quorum();
-    let silent = || -> Vec<Silence> { joint.group.ask(&GroupQuery::SilentGroups {}) };
+    let silent = || -> Vec<Silence> { joint.group.ask(&QueryMsg::SilentGroups {}) };
     let vote = farm.newest().parse().unwrap();
     let report = ProxyMsg::ReportTurnout {
         question: vote.reply_to.clone().unwrap(),
@@ -109,7 +109,7 @@ fn the_joint_groups_site_reports_the_ballots_of_a_partner_that_cannot() {
 fn a_report_ends_a_silence_although_no_vote_was_counted() {
     let venture = with_missed_quorum();
     let Venture { joint, farm, .. } = &venture;
-    let silent = || -> Vec<Silence> { joint.group.ask(&GroupQuery::SilentGroups {}) };
+    let silent = || -> Vec<Silence> { joint.group.ask(&QueryMsg::SilentGroups {}) };
     let vote = farm.newest().parse().unwrap();
     let report = ProxyMsg::ReportTurnout {
         question: vote.reply_to.clone().unwrap(),

@@ -4,7 +4,7 @@ use folkmoot_api::changes::RuleChange;
 use folkmoot_api::charter::Round;
 use folkmoot_api::special_rules::{SpecialRule, SpecialRules};
 use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, GroupMsg, ProposalId, ProposeUnder};
+use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposeUnder};
 use folkmoot_proxy::limits::FIRST_HANDLE;
 use folkmoot_proxy::statement::{Body, Refusal};
 use folkmoot_rules::{Rule, Seconds, Status};
@@ -45,7 +45,7 @@ fn a_proposal_under_a_stricter_rule_crosses_and_can_be_withdrawn() {
     let mut under = ProposeUnder::new(venture.payment(5), "major");
     under.group = Some(group.clone());
     venture.farmers[0]
-        .sends(&farm.group, &GroupMsg::from(under))
+        .sends(&farm.group, &ExecuteMsg::from(under))
         .ok();
     let proposal = ProposalId(FIRST_HANDLE + farm.newest().number);
     venture.sync();

@@ -53,9 +53,9 @@ impl Chain {
 
     pub fn store_group_code(&mut self, checksum: Checksum) -> u64 {
         let code = ContractWrapper::new(
-            folkmoot_group::entry::execute,
+            folkmoot_group::contract::execute,
             group::instantiate,
-            folkmoot_group::entry::query,
+            folkmoot_group::contract::query,
         )
         .with_reply(group::reply)
         .with_migrate(|deps, env, msg, _| group::migrate(deps, env, msg))

@@ -42,7 +42,7 @@ pub fn derive_event(input: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Derives `permission` and the `PERMISSIONS` table from the `#[permission(…)]` attribute on each variant.
+/// Derives `listed_permission` and the `PERMISSIONS` table from the `#[permission(…)]` attribute on each variant.
 #[proc_macro_derive(Permissions, attributes(serde, permission))]
 pub fn derive_permissions(input: TokenStream) -> TokenStream {
     let input = parse_macro_input!(input as DeriveInput);

@@ -64,9 +64,8 @@ pub(crate) fn permissions(input: &DeriveInput) -> Result<TokenStream> {
             pub const PERMISSIONS: &'static [(&'static str, crate::permission::Permission)] =
                 &[#((#names, crate::permission::Permission::#permissions)),*];
 
-            /// Returns the senders that this message allows.
-            #[must_use]
-            pub const fn permission(&self) -> crate::permission::Permission {
+            /// Returns this message's row of the table.
+            pub(crate) const fn listed_permission(&self) -> crate::permission::Permission {
                 match self { #(Self::#idents { .. } => crate::permission::Permission::#permissions,)* }
             }
         }
@@ -84,10 +83,6 @@ pub(crate) fn answers(input: &DeriveInput) -> Result<TokenStream> {
     Ok(quote! {
         #[automatically_derived]
         impl #ident {
-            /// Internal. The name of each query.
-            #[doc(hidden)]
-            pub const NAMES: ::folkmoot_wire::Names = &[#(#names),*];
-
             /// Returns the name of each query, with the schema of its response.
             #[must_use]
             pub fn answers() -> Vec<(&'static str, ::schemars::schema::RootSchema)> {

@@ -16,7 +16,7 @@ use folkmoot_api::founding::{MEMBERS_WAIT, SetUp};
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::limits::MAX_SEATS_A_MESSAGE;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, GroupView, InstantiateMsg, SeatSpec, SeatView};
+use folkmoot_api::msg::{ExecuteMsg, GroupView, InstantiateMsg, SeatSpec, SeatView};
 use folkmoot_chain::{execute, instantiate2};
 use folkmoot_rules::Seconds;
 use folkmoot_words::{Words, say};
@@ -209,10 +209,7 @@ impl Founding {
         let address = self.address()?;
         let seats = self.group.seats.chunks(MAX_SEATS_A_MESSAGE);
         let seats = seats.map(|some| ExecuteMsg::AddSeats { seats: some.into() });
-        let steps = seats
-            .chain(first)
-            .map(GroupMsg::from)
-            .chain(last_steps(bylaws, set_up));
+        let steps = seats.chain(first).chain(last_steps(bylaws, set_up));
         let steps = steps.map(|step| self.execute_message(&address, &step));
         let create = self.instantiate(&address, Vec::new(), false);
         [create].into_iter().chain(steps).collect()
@@ -221,7 +218,7 @@ impl Founding {
     fn founding_batches(
         &self,
         done: Option<usize>,
-        last_steps: &[GroupMsg],
+        last_steps: &[ExecuteMsg],
     ) -> Result<Vec<Batch>, FoundingError> {
         let address = self.address()?;
         let all = &self.group.seats;
@@ -246,9 +243,8 @@ impl Founding {
             seats = seats.saturating_add(more.len());
             let mut messages = Vec::new();
             if !more.is_empty() {
-                messages.push(
-                    self.execute_message(&address, &ExecuteMsg::AddSeats { seats: more }.into())?,
-                );
+                messages
+                    .push(self.execute_message(&address, &ExecuteMsg::AddSeats { seats: more })?);
             }
             let last = seats == all.len();
             if last {
@@ -287,7 +283,7 @@ impl Founding {
         )?)
     }
 
-    fn execute_message(&self, address: &str, message: &GroupMsg) -> Result<Any, FoundingError> {
+    fn execute_message(&self, address: &str, message: &ExecuteMsg) -> Result<Any, FoundingError> {
         Ok(execute(&self.founder, address, message, Vec::new())?)
     }
 
@@ -325,13 +321,10 @@ impl Founding {
     }
 }
 
-fn last_steps(bylaws: Option<&Bylaws>, set_up: Option<SetUp>) -> impl Iterator<Item = GroupMsg> {
+fn last_steps(bylaws: Option<&Bylaws>, set_up: Option<SetUp>) -> impl Iterator<Item = ExecuteMsg> {
     let set = bylaws.map(|bylaws| ExecuteMsg::SetBylaws(Box::new(bylaws.clone())));
-    let settings = [set.map(GroupMsg::from), set_up.map(GroupMsg::from)];
-    settings
-        .into_iter()
-        .flatten()
-        .chain([GroupMsg::from(ExecuteMsg::Found {})])
+    let settings = [set, set_up.map(ExecuteMsg::from)];
+    settings.into_iter().flatten().chain([ExecuteMsg::Found {}])
 }
 
 fn coin(amount: &str, denom: &str) -> ProtoCoin {

@@ -1,7 +1,7 @@
 //! Checks a member's action before it is signed, as the web app does.
 
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_services::preflight::{Verdict, Warning, base_proposal_in, simulate};
+use folkmoot_services::preflight::{Verdict, Warning, proposal_in, simulate};
 
 use super::reader::Reader;
 use crate::output::print_stderr;
@@ -46,7 +46,7 @@ pub async fn check_transaction(
     wallet: &str,
     message: &ExecuteMsg,
 ) -> Option<Vec<Warning>> {
-    base_proposal_in(reader.address(), message).filter(|(_, spec)| !spec.actions.is_empty())?;
+    proposal_in(reader.address(), message).filter(|(_, spec)| !spec.actions.is_empty())?;
     let seat = reader.require_seat(wallet).await.ok()?.seat;
     let file = draft_order(reader, seat, message.clone(), None, ORDER_LIFETIME).await;
     check_order(reader, wallet, &file.ok()?).await.ok()

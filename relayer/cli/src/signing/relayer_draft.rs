@@ -2,7 +2,7 @@
 
 use folkmoot_api::msg::{ExecuteMsg, ProposalId};
 use folkmoot_protocol::intake::{
-    BallotForm, BallotRequest, Code, Message, OrderForm, OrderRequest, paths,
+    BallotForm, BallotRequest, Code, GroupOrderRequest, Message, OrderForm, paths,
 };
 use folkmoot_rules::Choice;
 
@@ -78,12 +78,9 @@ impl FormRequest<'_> {
             return Err(CliError::refused(NEEDS_NODE));
         }
         let path = paths::order_form(self.group);
-        let request = OrderRequest {
-            wallet: self.wallet.to_owned(),
-            act: Box::new(act),
-            expires: self.expires,
-            number,
-        };
+        let mut request = GroupOrderRequest::new(self.wallet, act);
+        request.expires = self.expires;
+        request.number = number;
         let form: OrderForm = self.api.post(&path, &request).await?;
         let order = Order {
             seat: form.order.seat,

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalId, ProposalSpec, Text};
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposalSpec, Text};
 use folkmoot_chain::Client;
 use folkmoot_protocol::reference::Reference;
-use folkmoot_services::preflight::base_proposal_in;
+use folkmoot_services::preflight::proposal_in;
 use folkmoot_services::preflight::routes::{ActToPrepare, PREPARE, PRIVACY};
 use folkmoot_services::register::Privacy;
 use folkmoot_services::seal::{Field, public_texts, texts_for};
@@ -71,7 +71,7 @@ impl Sources<'_> {
         dry_run: bool,
     ) -> Result<ExecuteMsg, CliError> {
         let mut fields_by_group = BTreeMap::<String, Vec<Field>>::new();
-        for text in texts_for(own, act.clone().into()) {
+        for text in texts_for(own, act.clone()) {
             if let Some(group) = text.group {
                 fields_by_group.entry(group).or_default().push(text.field);
             }
@@ -106,7 +106,7 @@ async fn seal_on(
     dry_run: bool,
 ) -> Result<ExecuteMsg, CliError> {
     let input = ActToPrepare {
-        act: act.clone().into(),
+        act: act.clone(),
         dry_run,
     };
     let work = async |app: &WebApp| app.call(&PREPARE, &[group], &input).await;
@@ -116,7 +116,7 @@ async fn seal_on(
             "you belong to this group through another: run `folkmoot propose YOUR_GROUP --upstream {group}`"
         )));
     }
-    let sealed_act = base_message(prepared.act)?;
+    let sealed_act = prepared.act;
     let mut expected = json!(act);
     if let Some((plain, sealed)) = text_hash(&act).zip(text_hash(&sealed_act)) {
         follow_text(&mut expected, &plain, &sealed);
@@ -128,16 +128,6 @@ async fn seal_on(
     }
     mention_remaining(&sealed_act);
     Ok(sealed_act)
-}
-
-/// Unwraps a message that a site has prepared. No command asks for a message outside `ExecuteMsg`.
-pub fn base_message(prepared: GroupMsg) -> Result<ExecuteMsg, CliError> {
-    match prepared {
-        GroupMsg::Base(message) => Ok(message),
-        _ => Err(CliError::refused(
-            "nothing was signed, because the site prepared another kind of message",
-        )),
-    }
 }
 
 fn text_hash(message: &ExecuteMsg) -> Option<String> {
@@ -166,7 +156,7 @@ pub fn final_proposal<'a>(
     own: &'a str,
     message: &'a ExecuteMsg,
 ) -> Option<(&'a str, &'a ProposalSpec)> {
-    let (mut group, mut spec) = base_proposal_in(own, message)?;
+    let (mut group, mut spec) = proposal_in(own, message)?;
     while let [
         Action::ProposeUpstream {
             group: above,

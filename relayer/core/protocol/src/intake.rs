@@ -13,9 +13,7 @@ mod service;
 mod submission;
 
 pub use call::Call;
-pub use forms::{
-    BallotForm, BallotRequest, GroupOrderRequest, Message, OrderForm, OrderRequest, UnsignedOrder,
-};
+pub use forms::{BallotForm, BallotRequest, GroupOrderRequest, Message, OrderForm, UnsignedOrder};
 pub use lenient::require_defaulted_fields;
 pub use problem::{Code, Problem};
 pub use receipt::{OpenedProposal, Receipt, ReceiptProof, ReceiptState};

@@ -10,8 +10,9 @@ use cosmwasm_std::{DepsMut, Empty, Env, MigrateInfo, Response, Storage};
 use cw_multi_test::{Contract, ContractWrapper};
 use folkmoot_ballot_box::contract as ballot_box;
 use folkmoot_group::ContractError;
-use folkmoot_group::contract::{CONTRACT_NAME, CONTRACT_VERSION, instantiate, migrate, reply};
-use folkmoot_group::entry::{execute, query};
+use folkmoot_group::contract::{
+    CONTRACT_NAME, CONTRACT_VERSION, execute, instantiate, migrate, query, reply,
+};
 use folkmoot_group::json::Json;
 use folkmoot_group::msg::MigrateMsg;
 use folkmoot_localnet::NativeCode;

@@ -1,6 +1,6 @@
 //! A federation's co-ops, delegates and officers.
 
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_protocol::site_api::Done;
 use folkmoot_protocol::site_api::ventures::VenturePlan;
 use folkmoot_services::federation::routes::{self, FederationChange, MemberCoop, NewDelegate};
@@ -62,5 +62,11 @@ async fn offer(req: &RequestContext, _: Done) -> Result<PreparedAct, Refusal> {
     let plan = ventures::plan(req.services(), req.segment("id")).await?;
     let seat = ventures::seat_offer(req.services(), group, &plan)?;
     let seat = seat.ok_or_else(|| Refusal::conflict("plan-needs-proposal"))?;
-    prepare_in(req, group.address(), GroupMsg::OfferSeat(seat), Mode::Store).await
+    prepare_in(
+        req,
+        group.address(),
+        ExecuteMsg::OfferSeat(seat),
+        Mode::Store,
+    )
+    .await
 }

@@ -32,7 +32,7 @@ async fn officers(req: &RequestContext, (): ()) -> Result<FirstOfficers, Refusal
 async fn confirm(req: &RequestContext, input: OfficerConfirmation) -> Result<PreparedAct, Refusal> {
     let group = req.group()?;
     let message = founding::confirm_officers(req.services(), group, &input.members)?;
-    prepare_in(req, group.address(), message, mode(input.dry_run)).await
+    prepare_in(req, group.address(), message.into(), mode(input.dry_run)).await
 }
 
 async fn checklist(req: &RequestContext, (): ()) -> Result<Checklist, Refusal> {

@@ -1,6 +1,6 @@
 //! Seals and checks an action for a program that will sign it.
 
-use folkmoot_api::msg::GroupMsg;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_services::deciding::choices;
 use folkmoot_services::preflight::Mode;
 use folkmoot_services::preflight::routes::{
@@ -28,10 +28,9 @@ pub(super) const fn mode(dry_run: bool) -> Mode {
 pub(super) async fn prepare_in(
     req: &RequestContext,
     group: &str,
-    act: impl Into<GroupMsg>,
+    act: ExecuteMsg,
     mode: Mode,
 ) -> Result<PreparedAct, Refusal> {
-    let act: GroupMsg = act.into();
     let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
     let group = req.group_at(group)?;
     let relayer = req.relayer();
@@ -51,9 +50,8 @@ pub(super) async fn prepare_in(
 pub(super) async fn prepare_with_records(
     req: &RequestContext,
     group: &str,
-    act: impl Into<GroupMsg>,
+    act: ExecuteMsg,
 ) -> Result<PreparedAct, Refusal> {
-    let act: GroupMsg = act.into();
     let records = Prepared::of(req.services(), &act).await?;
     let prepared = prepare_in(req, group, act, Mode::Store).await;
     if prepared.is_err() {

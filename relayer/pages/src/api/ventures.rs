@@ -161,9 +161,8 @@ async fn propose(
     add_to_joining(req, group, &plan, request.representative, &mut spec).await?;
     let act = ExecuteMsg::Propose { proposal: spec };
     let prepared = prepare_in(req, group.address(), act, Mode::Store).await?;
-    let message = prepared.act.base().cloned();
     Ok(VentureProposal {
         group: prepared.group,
-        message: message.ok_or_else(|| Refusal::refused("the message is not a plain proposal"))?,
+        message: prepared.act,
     })
 }

@@ -3,7 +3,7 @@
 use std::sync::{Arc, Weak};
 
 use axum::http::request::Parts;
-use folkmoot_api::msg::GroupMsg;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_services::Error;
 use folkmoot_services::api_tokens::TokenAccess;
@@ -35,8 +35,8 @@ impl FormSealer {
         &self,
         head: &Parts,
         (group, wallet): (&str, &str),
-        act: GroupMsg,
-        fill: impl FnOnce(GroupMsg) -> F,
+        act: ExecuteMsg,
+        fill: impl FnOnce(ExecuteMsg) -> F,
     ) -> Result<T, Problem> {
         let Some(pages) = self.if_needed(group, &act).await? else {
             return fill(act).await;
@@ -59,8 +59,8 @@ impl FormSealer {
         &self,
         group: &str,
         wallet: &str,
-        act: GroupMsg,
-    ) -> Result<GroupMsg, Problem> {
+        act: ExecuteMsg,
+    ) -> Result<ExecuteMsg, Problem> {
         let Some(pages) = self.if_needed(group, &act).await? else {
             return Ok(act);
         };
@@ -72,7 +72,7 @@ impl FormSealer {
     }
 
     /// Returns the web app if the message has a private text.
-    async fn if_needed(&self, group: &str, act: &GroupMsg) -> Result<Option<Pages>, Refusal> {
+    async fn if_needed(&self, group: &str, act: &ExecuteMsg) -> Result<Option<Pages>, Refusal> {
         let pages = Pages(self.0.upgrade().ok_or_else(Refusal::try_later)?);
         let checked = pages.text_check().message(group, act.clone()).await;
         Ok(checked.is_err().then_some(pages))
@@ -82,8 +82,8 @@ impl FormSealer {
 async fn seal_and_fill<T, F: Future<Output = Result<T, Problem>>>(
     req: &RequestContext,
     (group, wallet): (&str, &str),
-    mut act: GroupMsg,
-    fill: impl FnOnce(GroupMsg) -> F,
+    mut act: ExecuteMsg,
+    fill: impl FnOnce(ExecuteMsg) -> F,
 ) -> Result<T, Problem> {
     let refused = |error: Error| Refusal::from(error).for_programs();
     let cx = req.services();

@@ -66,7 +66,7 @@ async fn signs_approval(req: &RequestContext, token: &str) -> bool {
     match found.await.ok().flatten().map(|request| request.kind) {
         Some(SigningKind::SignIn { .. }) => true,
         Some(SigningKind::Order { order, .. }) => {
-            matches!(order.act.base(), Some(ExecuteMsg::AddWallet { .. }))
+            matches!(*order.act, ExecuteMsg::AddWallet { .. })
         }
         _ => false,
     }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use folkmoot_api::msg::Order;
+use folkmoot_api::msg::SignedOrder;
 use folkmoot_protocol::intake::Problem;
 use folkmoot_services::submission;
 use folkmoot_words::Words;
@@ -13,8 +13,11 @@ use crate::future::boxed;
 use crate::request::RequestContext;
 use crate::site::{Pages, Site};
 
-type Check =
-    Box<dyn Fn(String, Order, Vec<Order>) -> BoxFuture<'static, Result<(), Problem>> + Send + Sync>;
+type Check = Box<
+    dyn Fn(String, SignedOrder, Vec<SignedOrder>) -> BoxFuture<'static, Result<(), Problem>>
+        + Send
+        + Sync,
+>;
 
 impl Pages {
     /// Returns the function with which the relayer checks each new entry and proposal.
@@ -35,8 +38,8 @@ impl Pages {
 async fn check(
     site: &Arc<Site>,
     group: &str,
-    order: &Order,
-    waiting: &[Order],
+    order: &SignedOrder,
+    waiting: &[SignedOrder],
 ) -> Result<(), Refusal> {
     if keys_of(site, group, order).await?.is_empty() {
         return Ok(());
@@ -55,7 +58,11 @@ async fn check(
 }
 
 /// Reads an order as its signer, because nobody else can read its records until it has been accepted.
-async fn keys_of(site: &Arc<Site>, group: &str, order: &Order) -> Result<Vec<String>, Refusal> {
+async fn keys_of(
+    site: &Arc<Site>,
+    group: &str,
+    order: &SignedOrder,
+) -> Result<Vec<String>, Refusal> {
     let Some(signature) = order.signatures.first() else {
         return Ok(Vec::new());
     };

@@ -3,7 +3,7 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::books::is_booked;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, Model, Step};
 use folkmoot_protocol::intake::{Problem, Receipt, ReceiptState};
 use folkmoot_rules::SeatId;
@@ -152,7 +152,7 @@ const fn state_of(receipt: &Receipt) -> State {
     }
 }
 
-fn is_veto(act: &GroupMsg) -> bool {
+fn is_veto(act: &ExecuteMsg) -> bool {
     (act.proposal()).is_some_and(|proposal| matches!(proposal.actions[..], [Action::Veto { .. }]))
 }
 
@@ -165,7 +165,7 @@ fn lead_to_vote_on_veto(screen: &mut ReceiptScreen<'_>, request: &SigningRequest
 }
 
 /// Describes an order that was carried out. Its `name` is enough unless the member would wonder what happens next.
-fn outcome(req: &RequestContext, group: Option<&Group>, act: &GroupMsg, name: &str) -> String {
+fn outcome(req: &RequestContext, group: Option<&Group>, act: &ExecuteMsg, name: &str) -> String {
     if is_veto(act) {
         return req.t("receipt-veto-proposed");
     }
@@ -182,9 +182,6 @@ fn outcome(req: &RequestContext, group: Option<&Group>, act: &GroupMsg, name: &s
         };
         return say!(req.words, key, title = title);
     }
-    let Some(act) = act.base() else {
-        return req.t(name);
-    };
     match act {
         ExecuteMsg::BallotBox {
             request: Request::Vote { .. } | Request::SecretVote { .. },
@@ -205,7 +202,7 @@ fn outcome(req: &RequestContext, group: Option<&Group>, act: &GroupMsg, name: &s
 }
 
 /// Whether an office decides a new proposal, so that its proposer may have no vote, or may be its payee.
-fn rule_names_office(group: Option<&Group>, act: &GroupMsg) -> bool {
+fn rule_names_office(group: Option<&Group>, act: &ExecuteMsg) -> bool {
     let named = group.zip(rule_of(act));
     let rule = named.and_then(|(group, name)| group.special_rules().rule(name));
     rule.is_some_and(|rule| rule.office.is_some())
@@ -272,7 +269,7 @@ fn next_step(req: &RequestContext, request: &SigningRequest, state: State) -> Op
     if form.starts_with(paths::NEW_ADDRESS) || form.starts_with(paths::DEVICES) {
         return Some(req.nav_link("wizard-continue", form));
     }
-    let page = match order.act.base()? {
+    let page = match &*order.act {
         ExecuteMsg::BallotBox {
             request: Request::KeyStep { .. },
             ..

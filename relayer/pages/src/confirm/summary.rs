@@ -1,6 +1,6 @@
 //! Explains a signing request to the member who is asked to sign it.
 
-use folkmoot_api::msg::{ExecuteMsg, Hindrance, Order};
+use folkmoot_api::msg::{ExecuteMsg, Hindrance, SignedOrder};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
@@ -145,9 +145,7 @@ fn check_membership(req: &RequestContext, request: &SigningRequest) -> Result<()
         SigningKind::Minutes { .. } | SigningKind::GroupAccount { .. } => {
             req.member_of(req.group_at(&request.group)?)?;
         }
-        SigningKind::Order { order, .. }
-            if matches!(order.act.base(), Some(ExecuteMsg::BallotBox { .. })) =>
-        {
+        SigningKind::Order { order, .. } if matches!(*order.act, ExecuteMsg::BallotBox { .. }) => {
             let group = req.group_at(&request.group)?;
             if req.profile(group).privacy.hides_names() && request.author != req.browser_id() {
                 req.member_of(group)?;
@@ -161,7 +159,7 @@ fn check_membership(req: &RequestContext, request: &SigningRequest) -> Result<()
 fn describe_order<'v>(
     req: &'v RequestContext,
     request: &SigningRequest,
-    order: &Order,
+    order: &SignedOrder,
     fields: &[(String, String)],
 ) -> Result<(Facts, Option<Preview<'v>>), Refusal> {
     let upstream = order.act.upstream_proposal();
@@ -185,17 +183,17 @@ fn describe_order<'v>(
         });
         return Ok((Facts(opens.into_iter().collect::<Vec<_>>()), Some(preview)));
     }
-    Ok(match order.act.base() {
-        Some(ExecuteMsg::Amend { proposal, spec }) => {
+    Ok(match &*order.act {
+        ExecuteMsg::Amend { proposal, spec } => {
             let group = req.group_at(&request.group)?;
             let preview = Preview::under(req, group, spec, chosen_rule(group, *proposal));
             (Facts::default(), Some(preview))
         }
-        Some(ExecuteMsg::AmendUpstream {
+        ExecuteMsg::AmendUpstream {
             group,
             proposal,
             spec,
-        }) => {
+        } => {
             let joint = req.group_at(group)?;
             let number = proposal_of_handle(&req.chain, group, *proposal).unwrap_or(*proposal);
             let preview = Preview::under(req, joint, spec, chosen_rule(joint, number));
@@ -211,7 +209,7 @@ fn describe_order<'v>(
             let mut facts = req.facts(joint_books(req, order).map(|name| ("in-books-of", name)));
             facts.0.extend(fields.iter().map(fact));
             // This signer may not have compared the new device's short code.
-            if let Some(ExecuteMsg::AddWallet { wallet }) = order.act.base()
+            if let ExecuteMsg::AddWallet { wallet } = &*order.act
                 && !shortens
             {
                 let key = field(&req.words, "wallet", wallet.key(), false);
@@ -223,8 +221,8 @@ fn describe_order<'v>(
 }
 
 /// Names the joint group whose books an entry is for. The member signs in her own group, which the heading names.
-fn joint_books(req: &RequestContext, order: &Order) -> Option<Text> {
-    let Some(ExecuteMsg::JointEntry { path, .. }) = order.act.base() else {
+fn joint_books(req: &RequestContext, order: &SignedOrder) -> Option<Text> {
+    let ExecuteMsg::JointEntry { path, .. } = &*order.act else {
         return None;
     };
     let joint = req.chain.group(path.last()?)?;

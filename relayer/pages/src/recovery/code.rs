@@ -5,7 +5,7 @@
 
 use folkmoot_api::msg::{ExecuteMsg, PendingChange, RecoveryPlan, SignedOrder};
 use folkmoot_api::wallet::Wallet;
-use folkmoot_protocol::intake::{OrderRequest, Submission};
+use folkmoot_protocol::intake::GroupOrderRequest;
 use folkmoot_rules::Seconds;
 use folkmoot_wallets::{Assertion, normalize_text_signature};
 use folkmoot_words::say;
@@ -96,19 +96,14 @@ async fn unsigned_order(
     code: Wallet,
     act: ExecuteMsg,
 ) -> Result<Value, Refusal> {
-    let request = OrderRequest {
-        wallet: code.key().to_owned(),
-        act: Box::new(act),
-        expires: None,
-        number: None,
-    };
+    let request = GroupOrderRequest::new(code.key(), act);
     let form = req
         .site
         .intake
         .service()
-        .order_form(group, &request)
+        .group_order_form(group, &request)
         .await?;
-    let (order, text) = (form.unsigned(request), form.message.text);
+    let (order, text) = (form.unsigned_order(request), form.message.text);
     let message = Assertion::new(&req.site.settings.origin, &text).message();
     let key = public_point(&hex::decode(code.key()).unwrap_or_default());
     let unsigned = Unsigned {
@@ -143,8 +138,12 @@ pub(super) async fn submit(req: &RequestContext) -> Reply {
     let signature = Signature::from_slice(&signature).map_err(|_| wrong())?;
     let answer = Assertion::new(&req.site.settings.origin, &text).answer(&signature);
     let signature = normalize_text_signature(&code, &answer, &text);
-    let signed = Submission::Order(order).with_signatures(vec![signature.map_err(|_| wrong())?]);
-    let receipt = req.site.intake.service().submit(&group, signed).await?;
+    let signed = SignedOrder {
+        signatures: vec![signature.map_err(|_| wrong())?],
+        ..order
+    };
+    let service = req.site.intake.service();
+    let receipt = service.submit_order(&group, signed).await?;
     Ok(Answer::redirect(format!(
         "/receipts/{receipt}?paper={}",
         USED_RECOVERY_CODE

@@ -1,7 +1,7 @@
 //! Fills in a list again for its author. A signing request has no copy of it, because others can open that request.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::own_list;
@@ -18,14 +18,14 @@ const STORED_LIST: &str = "stored-list";
 pub(crate) async fn restore_list(
     req: &RequestContext,
     group: &str,
-    act: &GroupMsg,
+    act: &ExecuteMsg,
     form: &mut Submission,
 ) {
     if value(&form.values, "form") != "invite" {
         return;
     }
-    let spec = match (act.base(), act.proposal()) {
-        (Some(ExecuteMsg::Invite(spec)), _) => spec,
+    let spec = match (act, act.proposal()) {
+        (ExecuteMsg::Invite(spec), _) => spec,
         (_, Some(proposal)) => match proposal.actions.as_slice() {
             [Action::Invite(spec)] => spec,
             _ => return,

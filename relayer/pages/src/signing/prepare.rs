@@ -1,6 +1,6 @@
 //! Stores signing requests, and creates those for orders, minutes and sign-ins.
 
-use folkmoot_api::msg::GroupMsg;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::Message;
@@ -37,11 +37,11 @@ pub(crate) async fn order(
     req: &RequestContext,
     group: &Group,
     wallet: &Wallet,
-    act: impl Into<GroupMsg>,
+    act: impl Into<ExecuteMsg>,
     name: String,
     summary: Vec<(&'static str, String)>,
 ) -> Reply {
-    let act: GroupMsg = act.into();
+    let act: ExecuteMsg = act.into();
     if let Ok(id) = req.form_value(paths::MEETING).parse()
         && Meeting::read(req.services(), group, id).await?.is_in_room()
     {
@@ -84,7 +84,7 @@ async fn leave_to_room(
     group: &Group,
     wallet: &Wallet,
     meeting: i64,
-    act: GroupMsg,
+    act: ExecuteMsg,
 ) -> Reply {
     let cx = req.services();
     let spec = act
@@ -104,7 +104,7 @@ async fn route_and_check(
     req: &RequestContext,
     group: &Group,
     wallet: &Wallet,
-    mut act: GroupMsg,
+    mut act: ExecuteMsg,
 ) -> Result<(Checked, Choices), Refusal> {
     let cx = req.services();
     let relayer = req.relayer();

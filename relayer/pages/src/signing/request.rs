@@ -3,7 +3,7 @@
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::ballot_box::Request;
-use folkmoot_api::msg::{ExecuteMsg, Order, SignedBallot, WalletSignature};
+use folkmoot_api::msg::{ExecuteMsg, SignedBallot, SignedOrder, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{self, Message};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
@@ -49,7 +49,7 @@ pub(crate) enum SigningKind {
         content_hash: HexBinary,
     },
     Order {
-        order: Order,
+        order: SignedOrder,
         /// The catalog key of the action's name.
         name: String,
         /// The fields that the member filled in.
@@ -109,13 +109,13 @@ impl Expiring for SigningRequest {
 }
 
 /// Whether an order casts a ballot in an election or a secret vote.
-fn is_box_ballot(order: &Order) -> bool {
+fn is_box_ballot(order: &SignedOrder) -> bool {
     matches!(
-        order.act.base(),
-        Some(ExecuteMsg::BallotBox {
+        *order.act,
+        ExecuteMsg::BallotBox {
             request: Request::Vote { .. } | Request::SecretVote { .. },
             ..
-        })
+        }
     )
 }
 
@@ -177,12 +177,9 @@ impl SigningKind {
             Self::Ballot {
                 proposal, ballot, ..
             } => {
-                let unsigned = intake::Submission::Ballot {
-                    proposal: *proposal,
-                    ballot: ballot.clone(),
-                };
-                let signed = unsigned.with_signatures(signatures);
-                Ok(service.submit(group, signed).await?)
+                let mut signed = ballot.clone();
+                signed.signatures = signatures;
+                Ok(service.submit_ballot(group, *proposal, signed).await?)
             }
             Self::Order { order, .. } => {
                 let mut signed = order.clone();

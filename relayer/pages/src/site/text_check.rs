@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Weak};
 
-use folkmoot_api::msg::{GroupMsg, InstantiateMsg};
+use folkmoot_api::msg::{ExecuteMsg, InstantiateMsg};
 use folkmoot_journal::Model;
 use folkmoot_protocol::intake::Problem;
 use folkmoot_services::Error;
@@ -21,7 +21,7 @@ pub struct TextCheck(Weak<Site>);
 
 impl TextCheck {
     /// Checks a message for a group.
-    pub async fn message(&self, group: &str, act: GroupMsg) -> Result<(), Problem> {
+    pub async fn message(&self, group: &str, act: ExecuteMsg) -> Result<(), Problem> {
         self.texts(&texts_for(group, act)).await
     }
 

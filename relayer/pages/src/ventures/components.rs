@@ -1,7 +1,7 @@
 //! The parts that several of these pages share.
 
 use askama::Template;
-use folkmoot_api::msg::GroupMsg;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::PlanStage;
 use folkmoot_rules::SeatId;
@@ -158,7 +158,7 @@ pub(super) async fn propose(
             ("coop-name", req.words.foreign(&seat.name)),
             ("seat-offer", req.t("federation-terms-delegate")),
         ];
-        let offer = GroupMsg::OfferSeat(seat);
+        let offer = ExecuteMsg::OfferSeat(seat);
         return signing::order(
             req,
             group,

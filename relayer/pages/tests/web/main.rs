@@ -4,7 +4,6 @@
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod account;
-mod added_messages;
 mod addresses;
 mod api_groups;
 mod api_sign_in;
@@ -87,6 +86,7 @@ mod new_group;
 mod new_wallets;
 mod news;
 mod opening;
+mod orders_under_a_rule;
 mod organisations;
 mod outages;
 mod outbox;

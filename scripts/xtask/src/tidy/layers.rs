@@ -17,7 +17,7 @@ const CONTRACT_LAYERS: &[&str] = &[
     "ballots bylaws documents joint_books joint_voting lifecycle links optimistic_approval orders proposals \
      recovery roles seats treasury",
     "actions",
-    "contract entry migrations query replies",
+    "contract migrations query replies",
 ];
 
 /// The layers of the services, from the lowest.

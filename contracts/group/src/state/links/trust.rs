@@ -4,7 +4,7 @@ use cosmwasm_std::{Deps, Env, Storage};
 use folkmoot_wire::{Tree, from_json};
 
 use crate::error::{ContractError, LinkError};
-use crate::msg::GroupMsg;
+use crate::msg::ExecuteMsg;
 use crate::state::charter::charter_store::charter_in_force;
 use crate::state::links::uplinks;
 use crate::state::optimistic_approval::review_store;
@@ -69,7 +69,7 @@ pub(crate) fn forbidden_call_reason(
     contract: &str,
     msg: &[u8],
 ) -> Option<&'static str> {
-    let group_msg = from_json::<GroupMsg>(msg);
+    let group_msg = from_json::<ExecuteMsg>(msg);
     let seat = find_seat(deps.storage, contract);
     let is_member_group = seat.is_some_and(|(_, seat)| seat.is_group());
     if contract == env.contract.address.as_str() {

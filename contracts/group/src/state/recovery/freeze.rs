@@ -5,17 +5,14 @@ use cosmwasm_std::{Env, Storage};
 use folkmoot_rules::Choice;
 
 use crate::error::{ContractError, RecoveryError};
-use crate::msg::{ExecuteMsg, GroupMsg, Initiator, SeatId};
+use crate::msg::{ExecuteMsg, Initiator, SeatId};
 use crate::state::lifecycle::ended::has_ended;
 use crate::state::permission::Permission;
 use crate::state::proposals::proposal::Proposal;
 use crate::state::seats::keys::KeyChanges;
 
 /// Whether this message is forbidden for a frozen seat. Every message is, unless it is listed here.
-pub(crate) const fn is_forbidden_while_frozen(msg: &GroupMsg) -> bool {
-    let GroupMsg::Base(msg) = msg else {
-        return !matches!(msg, GroupMsg::ProposeUnder(_));
-    };
+pub(crate) const fn is_forbidden_while_frozen(msg: &ExecuteMsg) -> bool {
     // Cancelling a pledge only protects the stake.
     if let ExecuteMsg::Pledge { amount } = msg {
         return !amount.amount.is_zero();
@@ -27,6 +24,7 @@ pub(crate) const fn is_forbidden_while_frozen(msg: &GroupMsg) -> bool {
             | ExecuteMsg::ResolveObjection { .. }
             | ExecuteMsg::Propose { .. }
             | ExecuteMsg::ProposeMotion { .. }
+            | ExecuteMsg::ProposeUnder(_)
             | ExecuteMsg::ProposeUpstream { .. }
             | ExecuteMsg::Amend { .. }
             | ExecuteMsg::Withdraw { .. }

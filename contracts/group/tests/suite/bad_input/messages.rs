@@ -336,6 +336,9 @@ fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 25]
             agree_by: 1,
         },
         ExecuteMsg::CallOffVenture { refusal: None },
+        SetUp::default().into(),
+        ConfirmOfficers::new(vec![seat]).into(),
+        ExecuteMsg::OfferSeat(stranger.seat()),
         ExecuteMsg::JointEntry {
             path: vec![],
             step: EntryStep::Record,
@@ -369,6 +372,7 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         | ExecuteMsg::InviteFounders { .. }
         | ExecuteMsg::SetBylaws(_)
         | ExecuteMsg::SetVentureTerms { .. }
+        | ExecuteMsg::SetUp(_)
         | ExecuteMsg::Found {} => Some("only the founder"),
         ExecuteMsg::Propose { .. }
         | ExecuteMsg::ProposeMotion { .. }
@@ -411,6 +415,9 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         | ExecuteMsg::DiscardStake { .. }
         | ExecuteMsg::JointEntry { .. }
         | ExecuteMsg::BallotBox { .. }
+        | ExecuteMsg::ConfirmOfficers(_)
+        | ExecuteMsg::ProposeUnder(_)
+        | ExecuteMsg::OfferSeat(_)
         | ExecuteMsg::KeepWallet { .. } => no_seat,
         ExecuteMsg::CountStake { .. } => Some("no such entry is waiting"),
         ExecuteMsg::ReceiveBudget { .. } => Some("a budget can only go to a subgroup"),
@@ -482,6 +489,7 @@ fn a_founder_has_no_power_after_the_founding() {
                 | ExecuteMsg::InviteFounders { .. }
                 | ExecuteMsg::SetBylaws(_)
                 | ExecuteMsg::SetVentureTerms { .. }
+                | ExecuteMsg::SetUp(_)
                 | ExecuteMsg::Found {},
                 _,
             ) => attempt.refused("was founded already"),

@@ -22,7 +22,7 @@ use folkmoot_api::special_rules::{
     AppliedRule, OfficeView, SpecialRule, SpecialRules, Topic, YEAR,
 };
 use folkmoot_group::charter::Round;
-use folkmoot_group::msg::{GroupMsg, GroupQuery, ProposeUnder, Standing};
+use folkmoot_group::msg::{ExecuteMsg, ProposeUnder, QueryMsg, Standing};
 use folkmoot_rules::{Choice, Fallback, Resolving, Rule, Status};
 
 use super::attempts::{WEEK, elect, remove};
@@ -83,7 +83,7 @@ fn rescind(decision: &Proposal) -> Action {
 }
 
 pub(super) fn applied(proposal: &Proposal) -> Option<AppliedRule> {
-    proposal.group.ask(&GroupQuery::AppliedRule {
+    proposal.group.ask(&QueryMsg::AppliedRule {
         proposal: proposal.id,
     })
 }
@@ -125,7 +125,7 @@ impl Coop {
     }
 
     fn special_rules(&self) -> SpecialRules {
-        self.group.ask(&GroupQuery::SpecialRules {})
+        self.group.ask(&QueryMsg::SpecialRules {})
     }
 
     fn changing(&self, changes: Vec<RuleChange>) -> Action {
@@ -144,13 +144,13 @@ impl Coop {
 
     fn office(&self) -> OfficeView {
         self.group
-            .ask::<Vec<OfficeView>>(&GroupQuery::Offices {})
+            .ask::<Vec<OfficeView>>(&QueryMsg::Offices {})
             .remove(0)
     }
 
     pub(super) fn tries_under(&self, seat: u32, rule: &str, actions: Vec<Action>) -> Attempt {
         let msg = ProposeUnder::new(spec("A proposal", actions), rule);
-        self.member(seat).sends(&self.group, &GroupMsg::from(msg))
+        self.member(seat).sends(&self.group, &ExecuteMsg::from(msg))
     }
 
     #[track_caller]

@@ -4,7 +4,7 @@ use folkmoot_api::founding::{FoundingView, SetUp};
 use folkmoot_api::special_rules::{SpecialRule, SpecialRules};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Round;
-use folkmoot_group::msg::{ExecuteMsg, GroupMsg, GroupQuery, ProposeUnder};
+use folkmoot_group::msg::{ExecuteMsg, ProposeUnder, QueryMsg};
 use folkmoot_presets::{Preset, Setting};
 use folkmoot_rules::{Rule, SeatId, Seconds};
 
@@ -54,7 +54,7 @@ impl Stall {
             vec![],
             Round::new(Rule::unanimity(), Seconds::days(7)),
         )]));
-        for msg in [GroupMsg::from(settings), ExecuteMsg::Found {}.into()] {
+        for msg in [ExecuteMsg::from(settings), ExecuteMsg::Found {}] {
             world.attempt(&founder, &joint.address, &msg).ok();
         }
         joint.receives(5_000);
@@ -79,7 +79,7 @@ impl Stall {
         let mut msg = ProposeUnder::new(spec("Pay me", vec![payment]), "major");
         msg.group = Some(self.joint.address.to_string());
         msg.vote = vote;
-        person.sends(club, &GroupMsg::from(msg))
+        person.sends(club, &ExecuteMsg::from(msg))
     }
 }
 
@@ -89,7 +89,7 @@ fn the_first_of_two_groups_waits_for_the_second() {
         let stall = Stall::new(preset, 2, Some(WAIT));
         stall.joins(0);
         stall.proposes(0, false).refused("1 of 2");
-        let view: FoundingView = stall.joint.ask(&GroupQuery::Founding {});
+        let view: FoundingView = stall.joint.ask(&QueryMsg::Founding {});
         assert!(view.voters.is_none() && view.waits_until.is_some());
         stall.joins(1);
         stall.proposes(0, false).ok();
@@ -140,6 +140,6 @@ fn a_wait_without_a_number_of_voters_is_refused() {
     let mut settings = SetUp::default();
     settings.wait_until = Some(WAIT.after(world.now()));
     world
-        .attempt(&founder, &joint.address, &GroupMsg::from(settings))
+        .attempt(&founder, &joint.address, &ExecuteMsg::from(settings))
         .refused("the number of founding voters");
 }

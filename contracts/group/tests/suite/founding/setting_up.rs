@@ -50,7 +50,7 @@ fn only_the_founder_sets_a_group_up_and_only_once_before_it_is_founded() {
     let new = NewGroup::begin(rules().spec(), 2);
     let stranger = new.coop.world.cosmos("Stranger");
     stranger
-        .sends(&new.coop.group, &GroupMsg::from(two_officers()))
+        .sends(&new.coop.group, &ExecuteMsg::from(two_officers()))
         .refused("only the founder");
     new.founder_sends(SetUp::default()).ok();
     new.founder_sends(two_officers()).refused("set up once");

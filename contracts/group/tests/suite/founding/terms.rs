@@ -161,7 +161,7 @@ fn a_board_that_boycotts_elections_loses_its_powers_after_180_days() {
         SpecialRule::for_office("statements", BOARD, vec![Topic::Statement], round()),
     ];
     let (Coop { world, group, .. }, people) = staggered(special_rules);
-    let statement = GroupMsg::from(ProposeUnder::new(spec("We say", vec![]), "statements"));
+    let statement = ExecuteMsg::from(ProposeUnder::new(spec("We say", vec![]), "statements"));
     world.advance_to(day(579));
     people[2].sends(&group, &statement).ok();
     world.advance_to(day(580));

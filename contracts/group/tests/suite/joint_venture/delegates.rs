@@ -2,7 +2,7 @@
 
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::Basis;
-use folkmoot_api::msg::{GroupMsg, SeatSpec, Standing};
+use folkmoot_api::msg::{ExecuteMsg, SeatSpec, Standing};
 use folkmoot_api::reserved;
 use folkmoot_rules::{Choice, Rule, Seconds};
 
@@ -70,7 +70,7 @@ impl Federation {
     fn offer(&self, sender: &Person) -> Attempt {
         sender.sends(
             &self.group,
-            &GroupMsg::OfferSeat(self.bakery.seat_spec(LEAD_TIME)),
+            &ExecuteMsg::OfferSeat(self.bakery.seat_spec(LEAD_TIME)),
         )
     }
 
@@ -165,7 +165,7 @@ fn only_a_delegate_in_a_federation_can_offer_and_only_to_a_group() {
     let person: SeatSpec = federation.bo.seat();
     federation
         .dana
-        .sends(&federation.group, &GroupMsg::OfferSeat(person))
+        .sends(&federation.group, &ExecuteMsg::OfferSeat(person))
         .refused(REFUSAL);
     federation.decides(reserved::end_federation());
     federation.offer(&federation.dana).refused(REFUSAL);

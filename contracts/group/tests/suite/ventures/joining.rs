@@ -2,7 +2,7 @@
 
 use folkmoot_api::founding::SetUp;
 use folkmoot_api::silence::Silence;
-use folkmoot_group::msg::{GroupMsg, GroupQuery};
+use folkmoot_group::msg::{ExecuteMsg, QueryMsg};
 use folkmoot_presets::{DUES_FEDERATION, Setting};
 use folkmoot_rules::{Outcome, Status};
 
@@ -11,7 +11,7 @@ use super::*;
 const VENTURES_LEAD: Seconds = Seconds::days(45);
 
 /// Founds a group whose members are the venture and a bakery, and has both join it.
-fn join_with_a_bakery(venture: &Venture, terms: impl Fn(&Club) -> GroupMsg) -> (Group, Club) {
+fn join_with_a_bakery(venture: &Venture, terms: impl Fn(&Club) -> ExecuteMsg) -> (Group, Club) {
     let world = &venture.world;
     let bakery = Club::new(world, "Bakery", 2, charter().spec());
     let rules = DUES_FEDERATION.charter(&Setting {
@@ -66,11 +66,9 @@ fn a_venture_joins_a_federation() {
 #[test]
 fn a_venture_joins_another_venture() {
     let venture = Venture::funded(&[100, 200]);
-    let (above, bakery) = join_with_a_bakery(&venture, |bakery| {
-        GroupMsg::from(ExecuteMsg::SetVentureTerms {
-            terms: BooksTerms::new(USD, bakery.address(), Vec::new()),
-            agree_by: TIME_TO_AGREE.after(venture.world.now()),
-        })
+    let (above, bakery) = join_with_a_bakery(&venture, |bakery| ExecuteMsg::SetVentureTerms {
+        terms: BooksTerms::new(USD, bakery.address(), Vec::new()),
+        agree_by: TIME_TO_AGREE.after(venture.world.now()),
     });
     assert_that_the_clubs_members_decide(&venture, &above, &bakery);
 }
@@ -91,6 +89,6 @@ fn skipping_a_vote_that_the_federation_has_decided_does_not_make_a_partner_silen
     let skipped = venture.clubs[0].group.mirror_of(&ventures_vote);
     venture.world.advance_to(skipped.deadline());
     skipped.roll_up().ok();
-    let silent: Vec<Silence> = venture.group.ask(&GroupQuery::SilentGroups {});
+    let silent: Vec<Silence> = venture.group.ask(&QueryMsg::SilentGroups {});
     assert_eq!(silent, []);
 }

@@ -3,7 +3,7 @@
 use cosmwasm_std::WasmMsg;
 use folkmoot_api::silence::{SILENCE, Silence};
 use folkmoot_group::action::Action;
-use folkmoot_group::msg::GroupQuery;
+use folkmoot_group::msg::QueryMsg;
 use folkmoot_rules::{Choice, Rule, Seconds, Status};
 
 use super::{Club, LEAD, Venture, joint_charter, payments};
@@ -99,7 +99,7 @@ fn one_ballot_below_the_quorum_ends_the_silence_even_during_the_removal() {
     assert!(!removal.view().early_finish);
     removal.execution().ok();
     assert!(removal.view().failure.unwrap().contains("no longer silent"));
-    let silent: Vec<Silence> = venture.group.ask(&GroupQuery::SilentGroups {});
+    let silent: Vec<Silence> = venture.group.ask(&QueryMsg::SilentGroups {});
     assert_eq!(silent, []);
     assert_eq!(venture.partners().len(), 2);
 }
@@ -175,7 +175,7 @@ fn skipping_one_of_two_open_votes_does_not_make_a_partner_silent() {
     venture.passes(vec![]);
     venture.world.advance(Seconds::days(36));
     first.group.mirror_of(&skipped).roll_up().ok();
-    let silent: Vec<Silence> = venture.group.ask(&GroupQuery::SilentGroups {});
+    let silent: Vec<Silence> = venture.group.ask(&QueryMsg::SilentGroups {});
     assert_eq!(silent, []);
 }
 
@@ -198,7 +198,7 @@ fn skip_a_decided_vote(venture: &Venture) {
 fn skipping_a_decided_vote_does_not_make_a_partner_silent() {
     let venture = funded(&[400, 200]);
     skip_a_decided_vote(&venture);
-    let silent: Vec<Silence> = venture.group.ask(&GroupQuery::SilentGroups {});
+    let silent: Vec<Silence> = venture.group.ask(&QueryMsg::SilentGroups {});
     assert_eq!(silent, []);
     venture.loses(0);
     assert_eq!(venture.books().account_holder, venture.clubs[1].address());
@@ -243,7 +243,7 @@ fn a_silence_that_began_on_contract_0_4_2_lasts_until_a_ballot() {
     let silent = || {
         venture
             .group
-            .ask::<Vec<Silence>>(&GroupQuery::SilentGroups {})
+            .ask::<Vec<Silence>>(&QueryMsg::SilentGroups {})
     };
     assert_eq!(silent()[0].since, ignored.view().opened_at);
     vote(&venture, vec![], &[3, 1]);

@@ -4,7 +4,7 @@ use cosmwasm_std::Event;
 use folkmoot_api::accounts::Accounts;
 use folkmoot_group::action::ActionKind;
 use folkmoot_group::charter::Covers;
-use folkmoot_group::msg::{BooksStep, GroupQuery};
+use folkmoot_group::msg::{BooksStep, QueryMsg};
 use folkmoot_rules::ReviewMode;
 
 use super::*;
@@ -28,7 +28,7 @@ pub fn cents_in(event: &Event, key: &str) -> u128 {
 
 impl Venture {
     pub fn accounts(&self) -> Accounts {
-        self.group.ask(&GroupQuery::Accounts {})
+        self.group.ask(&QueryMsg::Accounts {})
     }
 
     pub fn parts(&self) -> Vec<u128> {

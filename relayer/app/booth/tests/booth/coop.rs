@@ -69,12 +69,8 @@ impl Coop {
         let ballot_box = app
             .instantiate_contract(code, founder.clone(), &Empty {}, &[], "box", None)
             .unwrap();
-        let code = ContractWrapper::new(
-            group::execute,
-            group::instantiate,
-            folkmoot_group::entry::query,
-        )
-        .with_reply(group::reply);
+        let code = ContractWrapper::new(group::execute, group::instantiate, group::query)
+            .with_reply(group::reply);
         let code = app.store_code(Box::new(code));
         let group = app
             .instantiate_contract(

@@ -1,7 +1,7 @@
 //! Refuses the proposals that a partner's site can't follow until it runs [`MINIMUM_RELEASE`].
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 use folkmoot_protocol::links::{LinkStatus, MINIMUM_RELEASE};
 
@@ -12,15 +12,19 @@ use crate::base::error::Error;
 use crate::base::membership::with_partners_at;
 
 /// Applies [`require_for_actions`] to the proposal or new version in a message to `home`, and checks a delegate's offer.
-pub(crate) fn require_for_act(cx: Context<'_>, home: &Group, act: &GroupMsg) -> Result<(), Error> {
-    if let GroupMsg::OfferSeat(seat) = act {
+pub(crate) fn require_for_act(
+    cx: Context<'_>,
+    home: &Group,
+    act: &ExecuteMsg,
+) -> Result<(), Error> {
+    if let ExecuteMsg::OfferSeat(seat) = act {
         for address in seat.holder.keys() {
             require_for_newcomer(cx, home, address)?;
         }
     }
-    let (group, spec) = match act.base() {
-        Some(ExecuteMsg::Amend { spec, .. }) => (Some(home), Some(spec)),
-        Some(ExecuteMsg::AmendUpstream { group, spec, .. }) => (cx.chain.group(group), Some(spec)),
+    let (group, spec) = match act {
+        ExecuteMsg::Amend { spec, .. } => (Some(home), Some(spec)),
+        ExecuteMsg::AmendUpstream { group, spec, .. } => (cx.chain.group(group), Some(spec)),
         _ => match act.upstream_proposal() {
             Some((joint, spec)) => (cx.chain.group(joint), Some(spec)),
             None => (Some(home), act.proposal()),

@@ -4,7 +4,7 @@
 //! before the first copy took effect therefore can't add a second.
 
 use folkmoot_api::joint_books::EntryStep;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec};
 use folkmoot_journal::Group;
 
 use crate::base::context::Context;
@@ -17,7 +17,7 @@ use crate::forum::meetings::room;
 /// that aren't on the chain yet.
 ///
 /// The caller is the order's signer. `address` is the group whose books get the entry, or that gets the proposal.
-pub async fn check(cx: Context<'_>, address: &str, act: &GroupMsg) -> Result<Vec<String>, Error> {
+pub async fn check(cx: Context<'_>, address: &str, act: &ExecuteMsg) -> Result<Vec<String>, Error> {
     // A former partner can read only its own part of a venture's books.
     let former = cx
         .chain
@@ -30,15 +30,13 @@ pub async fn check(cx: Context<'_>, address: &str, act: &GroupMsg) -> Result<Vec
     if let Some(spec) = act.proposal().or(upstream) {
         return Box::pin(check_proposal(cx, group, spec)).await;
     }
-    match act.base() {
-        Some(
-            ExecuteMsg::RecordEntry(entry)
-            | ExecuteMsg::JointEntry {
-                step: EntryStep::Record,
-                entry,
-                ..
-            },
-        ) => Box::pin(books::check_new_entry(cx, group, entry)).await,
+    match act {
+        ExecuteMsg::RecordEntry(entry)
+        | ExecuteMsg::JointEntry {
+            step: EntryStep::Record,
+            entry,
+            ..
+        } => Box::pin(books::check_new_entry(cx, group, entry)).await,
         _ => Ok(Vec::new()),
     }
 }

@@ -13,7 +13,7 @@ mod statements;
 mod stored;
 mod upgrade;
 
-use folkmoot_api::msg::GroupMsg;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, SeatId, Status};
 use folkmoot_services::Error;
 use folkmoot_services::books::accounts::{
@@ -64,7 +64,7 @@ impl Club {
         let proposal =
             json!({ "propose": { "proposal": { "title": "A change", "actions": [action] } } });
         self.site
-            .sign(voters[0], group, input::<GroupMsg>(proposal))
+            .sign(voters[0], group, input::<ExecuteMsg>(proposal))
             .await;
         if action.get("amend_charter").is_some() {
             // A change of the rules has a week's notice.
@@ -80,7 +80,7 @@ impl Club {
     }
 
     async fn resign(&self, name: &str, role: &str) {
-        let message: GroupMsg = input(json!({ "resign": { "role": role } }));
+        let message: ExecuteMsg = input(json!({ "resign": { "role": role } }));
         self.site.sign(name, &self.address, message).await;
     }
 
@@ -89,7 +89,7 @@ impl Club {
             .sign(
                 name,
                 &self.address,
-                input::<GroupMsg>(json!({ "leave": {} })),
+                input::<ExecuteMsg>(json!({ "leave": {} })),
             )
             .await;
     }

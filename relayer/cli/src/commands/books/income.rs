@@ -9,7 +9,6 @@ use folkmoot_services::books::{NewIncome, Status};
 use super::amounts::units;
 use super::prepared::{entry_for, unexpected};
 use crate::CliError;
-use crate::signing::sealing::base_message;
 use crate::signing::web_app::WebApp;
 
 /// Stores the payer and the entry's description on the site. Returns the group to sign in, and the message.
@@ -30,7 +29,7 @@ pub async fn store(
     let prepared = app.call(&RECORD_INCOME, &[group], &income).await?;
     match entry_for(&prepared, group, EntryStep::Record) {
         Some(sealed) if sealed.amount == entry.amount && !sealed.reversal => {
-            Ok((prepared.group, base_message(prepared.act)?))
+            Ok((prepared.group, prepared.act))
         }
         _ => Err(unexpected()),
     }

@@ -4,8 +4,8 @@ use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::EntryStep;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalId};
-use folkmoot_services::preflight::base_proposal_in;
+use folkmoot_api::msg::{ExecuteMsg, ProposalId};
+use folkmoot_services::preflight::proposal_in;
 use folkmoot_services::preflight::routes::PreparedAct;
 use serde::Serialize;
 
@@ -17,7 +17,7 @@ use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
 use crate::display;
 use crate::output::Report;
-use crate::signing::sealing::{base_message, final_proposal};
+use crate::signing::sealing::final_proposal;
 
 /// The result of sending a prepared action.
 #[derive(Debug, Serialize)]
@@ -39,7 +39,7 @@ pub struct Outcome {
 
 /// Returns the only action of a prepared proposal, if `group` is the group that finally decides on it.
 pub fn action_for<'a>(prepared: &'a PreparedAct, group: &str) -> Option<&'a Action> {
-    let act = prepared.act.base()?;
+    let act = &prepared.act;
     let is_new = matches!(
         act,
         ExecuteMsg::Propose { .. } | ExecuteMsg::ProposeUpstream { .. }
@@ -58,7 +58,7 @@ pub fn entry_for<'a>(
     expected: EntryStep,
 ) -> Option<&'a Entry> {
     let own = prepared.group.as_str();
-    let (books, step, entry) = match (prepared.act.base()?, action_for(prepared, group)) {
+    let (books, step, entry) = match (&prepared.act, action_for(prepared, group)) {
         (ExecuteMsg::RecordEntry(entry), _) => (own, EntryStep::Record, entry),
         (ExecuteMsg::ConfirmEntry(entry), _) => (own, EntryStep::Confirm, entry),
         (ExecuteMsg::DiscardEntry(entry), _) => (own, EntryStep::Discard, entry),
@@ -75,13 +75,8 @@ pub fn unexpected() -> CliError {
     )
 }
 
-pub async fn send(
-    session: &Session,
-    own: &str,
-    act: impl Into<GroupMsg>,
-) -> Result<Outcome, CliError> {
-    let act = base_message(act.into())?;
-    let group = base_proposal_in(own, &act)
+pub async fn send(session: &Session, own: &str, act: ExecuteMsg) -> Result<Outcome, CliError> {
+    let group = proposal_in(own, &act)
         .map_or(own, |(group, _)| group)
         .to_owned();
     let group_name = Reader::new(&session.client, &group).name().await?;

@@ -21,7 +21,6 @@ use crate::chain::events::ProposalWarning;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::output::{Report, warn};
-use crate::signing::sealing::base_message;
 use crate::signing::web_app::{SignInArgs, WebApp};
 use crate::{CliError, display, parse};
 
@@ -141,13 +140,10 @@ async fn placeholder(
     if !is_joint(&Reader::new(&session.client, &args.group)).await? {
         return Ok((args.group.clone(), act));
     }
-    let input = ActToPrepare {
-        act: act.into(),
-        dry_run: true,
-    };
+    let input = ActToPrepare { act, dry_run: true };
     let work = async |app: &WebApp| app.call(&PREPARE, &[&args.group], &input).await;
     let prepared = WebApp::with(&SignInArgs::from(&args.sign), work).await?;
-    Ok((prepared.group, base_message(prepared.act)?))
+    Ok((prepared.group, prepared.act))
 }
 
 /// Stores the request on the site. Returns the group to sign in, and the message.
@@ -177,8 +173,8 @@ async fn store(
     };
     let prepared = app.call(&REQUEST_PAYMENT, &[&args.group], &request).await?;
     notices.clone_from(&prepared.warnings);
-    match (prepared.act.base(), action_for(&prepared, &args.group)) {
-        (Some(ExecuteMsg::SpendAllowance { to, reason, .. }), _) if args.role.is_some() => Ok((
+    match (&prepared.act, action_for(&prepared, &args.group)) {
+        (ExecuteMsg::SpendAllowance { to, reason, .. }, _) if args.role.is_some() => Ok((
             args.group.clone(),
             message(args, coin, to.clone(), reason.clone()),
         )),
@@ -186,7 +182,7 @@ async fn store(
             if args.role.is_none() && cycle.is_some() == args.from_round =>
         {
             check_amount(coin, amount)?;
-            Ok((prepared.group, base_message(prepared.act)?))
+            Ok((prepared.group, prepared.act))
         }
         _ => Err(unexpected()),
     }

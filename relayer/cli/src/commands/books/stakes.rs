@@ -256,7 +256,7 @@ async fn propose(acting: &Acting, decision: Decision, output: &mut Output) -> Re
     };
     let work = async |app: &WebApp| app.call(&PROPOSE, &[group], &input).await;
     let prepared = WebApp::with(&(&*acting.sign).into(), work).await?;
-    let Some(ExecuteMsg::Propose { proposal }) = prepared.act.base() else {
+    let ExecuteMsg::Propose { proposal } = &prepared.act else {
         return Err(unexpected());
     };
     if prepared.group != group

@@ -23,7 +23,6 @@ use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
 use crate::output::{Report, print_stderr, warn};
-use crate::signing::sealing::base_message;
 use crate::signing::web_app::{SignInArgs, WebApp};
 use crate::{CliError, Output, display, input, parse};
 
@@ -246,8 +245,7 @@ async fn prepare(
     {
         print_stderr(&format!("{}{}", warn("warning: "), display::line(warning)));
     }
-    let act = answer.prepared.map(|prepared| base_message(prepared.act));
-    let draft = match act.transpose()? {
+    let draft = match answer.prepared.map(|prepared| prepared.act) {
         None => None,
         Some(ExecuteMsg::IssueInvitations { revision, root, .. }) => Some(DraftInvitations {
             revision,

@@ -372,8 +372,7 @@ fn every_message_has_a_command() {
     let mut named: Vec<&str> = commands.iter().map(|(name, _)| *name).collect();
     named.extend(between_contracts);
     // Members send these from the web app or through the REST API.
-    let added = folkmoot_api::msg::GroupMsg::ADDED_PERMISSIONS.iter();
-    named.extend(added.map(|(name, _)| *name));
+    named.extend(["set_up", "confirm_officers", "propose_under", "offer_seat"]);
     named.sort_unstable();
     known.sort_unstable();
     assert_eq!(named, known);

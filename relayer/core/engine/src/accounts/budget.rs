@@ -2,7 +2,7 @@
 
 use async_trait::async_trait;
 use folkmoot_api::ballot_box::Request;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::{BroadcastHook, PendingTx, TxHash};
 use folkmoot_plan::Kind;
 use folkmoot_store::{Payment, Repository, StoreError};
@@ -17,8 +17,8 @@ pub(crate) const LINK_EXCESS: &str = "link_excess";
 
 /// Returns the kind that an order is charged to. A seat's first ballot in the box and a teller's count can each succeed
 /// only once, so they may use the reserve for ballots. A member who keeps changing their vote can't spend it.
-pub(crate) fn budget_kind(act: &GroupMsg) -> &'static str {
-    let Some(ExecuteMsg::BallotBox { request, .. }) = act.base() else {
+pub(crate) fn budget_kind(act: &ExecuteMsg) -> &'static str {
+    let ExecuteMsg::BallotBox { request, .. } = act else {
         return CARRY_ORDERS;
     };
     match request {

@@ -2,7 +2,7 @@
 //! can.
 
 use folkmoot_api::ballot_box::Request;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, Order};
+use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_chain::Node;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_store::{DAY, MAX_PAGE, Repository, StoreError};
@@ -35,18 +35,18 @@ pub(super) async fn check_payer(
 pub(super) async fn check_order_payer(
     intake: &Intake,
     group: &str,
-    act: &GroupMsg,
+    act: &ExecuteMsg,
     until: u64,
 ) -> Result<(), Problem> {
     check_gas(intake, group, budget_kind(act), order_gas(act), until).await
 }
 
-fn order_gas(act: &GroupMsg) -> u64 {
+fn order_gas(act: &ExecuteMsg) -> u64 {
     let bytes = match act {
-        GroupMsg::Base(ExecuteMsg::BallotBox {
+        ExecuteMsg::BallotBox {
             request: Request::SecretVote { ballot, .. },
             ..
-        }) => ballot.len() as u64,
+        } => ballot.len() as u64,
         _ => 0,
     };
     GAS.saturating_add(bytes.saturating_mul(GAS_PER_BALLOT_BYTE))
@@ -60,12 +60,12 @@ pub(super) async fn check_box_ballot(
     context: &Context,
     store: &mut dyn Repository,
     group: &str,
-    act: &GroupMsg,
+    act: &ExecuteMsg,
 ) -> Result<(), Problem> {
-    let GroupMsg::Base(ExecuteMsg::BallotBox {
+    let ExecuteMsg::BallotBox {
         request: Request::Vote { .. } | Request::SecretVote { .. },
         ..
-    }) = act
+    } = act
     else {
         return Ok(());
     };
@@ -94,7 +94,7 @@ async fn gas_ahead(store: &mut dyn Repository, group: &str, kind: &str) -> Resul
         gas = page
             .iter()
             .filter(|order| order.group == group)
-            .filter_map(|order| Order::deserialize(&order.payload).ok())
+            .filter_map(|order| SignedOrder::deserialize(&order.payload).ok())
             .map(|order| order.act)
             .filter(|act| kind == CARRY_ORDERS || budget_kind(act) == kind)
             .fold(gas, |sum, act| sum.saturating_add(order_gas(&act)));

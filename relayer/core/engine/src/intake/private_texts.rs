@@ -2,14 +2,15 @@
 
 use std::sync::{Arc, OnceLock};
 
-use folkmoot_api::msg::GroupMsg;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_protocol::intake::Problem;
 use futures::future::BoxFuture;
 
 use super::Intake;
 
 /// Takes the address of a group, and a message for it.
-type Check = Box<dyn Fn(String, GroupMsg) -> BoxFuture<'static, Result<(), Problem>> + Send + Sync>;
+type Check =
+    Box<dyn Fn(String, ExecuteMsg) -> BoxFuture<'static, Result<(), Problem>> + Send + Sync>;
 
 /// Clones share their state.
 #[derive(Clone, Default)]
@@ -22,9 +23,9 @@ impl Intake {
     }
 
     /// Fails if a message for `group` has a text that a group keeps off the chain.
-    pub async fn check_texts(&self, group: &str, act: impl Into<GroupMsg>) -> Result<(), Problem> {
+    pub async fn check_texts(&self, group: &str, act: ExecuteMsg) -> Result<(), Problem> {
         match self.text_check.0.get() {
-            Some(check) => check(group.to_owned(), act.into()).await,
+            Some(check) => check(group.to_owned(), act).await,
             None => Ok(()),
         }
     }

@@ -1,10 +1,9 @@
 //! The implementation of [`Service`], for the REST API, the web app and the commons.
 
 use async_trait::async_trait;
-use folkmoot_api::msg::Order;
+use folkmoot_api::msg::{SignedBallot, SignedOrder};
 use folkmoot_protocol::intake::{
-    BallotForm, BallotRequest, GroupOrderRequest, OrderForm, OrderRequest, Problem, Receipt,
-    Service, Submission,
+    BallotForm, BallotRequest, GroupOrderRequest, OrderForm, Problem, Receipt, Service,
 };
 use folkmoot_rules::ProposalId;
 use reqwest::header::HeaderMap;
@@ -22,10 +21,6 @@ impl Service for Intake {
         ballots::fill(self, group, proposal, request).await
     }
 
-    async fn order_form(&self, group: &str, request: &OrderRequest) -> Result<OrderForm, Problem> {
-        self.group_order_form(group, &request.clone().into()).await
-    }
-
     async fn group_order_form(
         &self,
         group: &str,
@@ -34,17 +29,17 @@ impl Service for Intake {
         orders::fill(self, group, request).await
     }
 
-    async fn submit(&self, group: &str, submission: Submission) -> Result<String, Problem> {
-        let receipt = match submission {
-            Submission::Ballot { proposal, ballot } => {
-                ballots::submit_one(self, group, proposal, ballot).await?
-            }
-            Submission::Order(order) => orders::submit_one(self, group, order.into()).await?,
-        };
+    async fn submit_ballot(
+        &self,
+        group: &str,
+        proposal: ProposalId,
+        ballot: SignedBallot,
+    ) -> Result<String, Problem> {
+        let receipt = ballots::submit_one(self, group, proposal, ballot).await?;
         Ok(receipt.into())
     }
 
-    async fn submit_order(&self, group: &str, order: Order) -> Result<String, Problem> {
+    async fn submit_order(&self, group: &str, order: SignedOrder) -> Result<String, Problem> {
         Ok(orders::submit_one(self, group, order).await?.into())
     }
 

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use folkmoot_api::error::OrderError;
-use folkmoot_api::msg::{GroupMsg, Order};
+use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_chain::{
     Event, Job, Node, Refusal, SimulationCheck, TxHash, TxOutcome, WriteError, execute, tx_outcome,
 };
@@ -251,7 +251,7 @@ async fn submit(
     proposal_id: ProposalIdFn,
 ) -> Result<(), JobError> {
     let writer = context.any_writer(group)?;
-    let signed: Result<Vec<Order>, _> = orders
+    let signed: Result<Vec<SignedOrder>, _> = orders
         .iter()
         .map(|order| serde_json::from_value(order.payload.clone()))
         .collect();
@@ -259,7 +259,7 @@ async fn submit(
         let what = format!("an order kept for group {group} can't be read: {error}");
         JobError::Fail(Reason::NotDone(what))
     })?;
-    let message = GroupMsg::CarryOrders { orders: signed };
+    let message = ExecuteMsg::CarryOrders { orders: signed };
     let call = execute(writer.address(), group, &message, Vec::new())?;
     let recorder = TxRecorder {
         context: context.clone(),

@@ -5,7 +5,7 @@
 )]
 
 use cosmwasm_std::HexBinary;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, Order, SignedBallot, SignedOrder};
+use folkmoot_api::msg::{ExecuteMsg, SignedBallot, SignedOrder};
 use folkmoot_rules::{Choice, SeatId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -31,7 +31,8 @@ pub struct BallotRequest {
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "struct Wanted")]
 #[schemars(rename = "OrderWanted")]
-pub struct OrderRequest {
+#[non_exhaustive]
+pub struct GroupOrderRequest {
     pub wallet: String,
     pub act: Box<ExecuteMsg>,
     /// Defaults to a week from now.
@@ -40,38 +41,14 @@ pub struct OrderRequest {
     pub number: Option<u64>,
 }
 
-/// The action to prepare for signing, which can be any message that an order allows.
-#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields, expecting = "struct Wanted")]
-#[schemars(rename = "OrderWanted")]
-#[non_exhaustive]
-pub struct GroupOrderRequest {
-    pub wallet: String,
-    pub act: Box<GroupMsg>,
-    /// Defaults to a week from now.
-    pub expires: Option<u64>,
-    /// Defaults to a number derived from the seat, the action and the expiry, so that a repeated request counts once.
-    pub number: Option<u64>,
-}
-
 impl GroupOrderRequest {
     /// Builds a request with the default expiry and number.
-    pub fn new(wallet: impl Into<String>, act: impl Into<GroupMsg>) -> Self {
+    pub fn new(wallet: impl Into<String>, act: ExecuteMsg) -> Self {
         Self {
             wallet: wallet.into(),
-            act: Box::new(act.into()),
+            act: Box::new(act),
             expires: None,
             number: None,
-        }
-    }
-}
-
-impl From<OrderRequest> for GroupOrderRequest {
-    fn from(request: OrderRequest) -> Self {
-        Self {
-            expires: request.expires,
-            number: request.number,
-            ..Self::new(request.wallet, *request.act)
         }
     }
 }
@@ -154,7 +131,7 @@ pub struct OrderForm {
 
 impl OrderForm {
     /// Returns the order that was requested, still without signatures.
-    pub fn unsigned(&self, request: OrderRequest) -> SignedOrder {
+    pub fn unsigned_order(&self, request: GroupOrderRequest) -> SignedOrder {
         SignedOrder {
             seat: self.order.seat,
             act: request.act,
@@ -164,14 +141,6 @@ impl OrderForm {
             signatures: Vec::new(),
         }
     }
-
-    /// Like [`Self::unsigned`], for any message.
-    pub fn unsigned_order(&self, request: GroupOrderRequest) -> Order {
-        let form = &self.order;
-        let mut order = Order::new(form.seat, *request.act, form.number, form.expires);
-        order.content_hash.clone_from(&form.content_hash);
-        order
-    }
 }
 
 /// An order without signatures.
@@ -180,7 +149,7 @@ pub struct UnsignedOrder {
     pub seat: SeatId,
     // The relayer always echoes the action, but clients use their own: a newer relayer may add fields to it.
     #[serde(default, deserialize_with = "or_default")]
-    #[schemars(with = "GroupMsg")]
+    #[schemars(with = "ExecuteMsg")]
     pub act: Option<Box<ExecuteMsg>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub content_hash: Option<HexBinary>,

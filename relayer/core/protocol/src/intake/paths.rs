@@ -7,7 +7,7 @@ pub fn ballot_form(group: &str, proposal: ProposalId) -> String {
     format!("groups/{group}/proposals/{proposal}/ballot-form")
 }
 
-/// Takes an `OrderRequest` by POST.
+/// Takes a `GroupOrderRequest` by POST.
 pub fn order_form(group: &str) -> String {
     format!("groups/{group}/order-form")
 }

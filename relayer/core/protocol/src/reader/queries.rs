@@ -13,10 +13,10 @@ use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::meetings::{MeetingsView, Motion};
 use folkmoot_api::msg::{
     AdmissionView, AllowanceSpendView, AskView, BallotView, BooksStep, CharterView, ClaimKey,
-    ClaimView, ConcernView, ContentView, CycleView, DelegationView, DocumentView, GroupQuery,
-    GroupView, HouseView, KeysView, NoticeView, ObjectionRef, ObjectionView, PayOutView,
-    ProposalId, ProposalView, QueryMsg, Receipt, RoleView, SeatId, SeatView, SeatVoteView,
-    StakeView, SubgroupView, TreasurySum, TreasuryView, UplinkView, VersionView, WeightView,
+    ClaimView, ConcernView, ContentView, CycleView, DelegationView, DocumentView, GroupView,
+    HouseView, KeysView, NoticeView, ObjectionRef, ObjectionView, PayOutView, ProposalId,
+    ProposalView, QueryMsg, Receipt, RoleView, SeatId, SeatView, SeatVoteView, StakeView,
+    SubgroupView, TreasurySum, TreasuryView, UplinkView, VersionView, WeightView,
 };
 use folkmoot_api::silence::Silence;
 use folkmoot_api::special_rules::{AppliedRule, OfficeView, SpecialRules};
@@ -33,14 +33,14 @@ type PageQuery<'a, T> = &'a (dyn Fn(Option<&T>, u32) -> QueryMsg + Sync);
 
 /// Defines a method for each query with a single answer. Its parameters are the query's fields.
 macro_rules! queries {
-    ($message:ident: $($(#[$doc:meta])+ fn $name:ident($($field:ident: $kind:ty),*) -> $answer:ty = $query:ident;)+) => {
+    ($($(#[$doc:meta])+ fn $name:ident($($field:ident: $kind:ty),*) -> $answer:ty = $query:ident;)+) => {
         impl<E: QueryError> GroupReader<'_, E> {$(
             $(#[$doc])+
             pub async fn $name(&self, $($field: $kind),*) -> Result<$answer, E> {
-                fn send<'a>(reader: GroupReader<'a>, query: &'a $message) -> Answer<'a, $answer> {
+                fn send<'a>(reader: GroupReader<'a>, query: &'a QueryMsg) -> Answer<'a, $answer> {
                     Box::pin(reader.client.smart(reader.address, query))
                 }
-                let query = $message::$query { $($field: $field.to_owned()),* };
+                let query = QueryMsg::$query { $($field: $field.to_owned()),* };
                 self.map_error(send(self.with_error(), &query).await).await
             }
         )+}
@@ -68,7 +68,6 @@ macro_rules! lists {
 }
 
 queries! {
-    QueryMsg:
     /// Returns the group's name and totals. Unlike [`GroupReader::group`], it doesn't check the contract's version.
     fn group_view() -> GroupView = Group;
     /// Returns a version of the charter, by default the current one.
@@ -130,12 +129,18 @@ queries! {
     fn meetings() -> MeetingsView = Meetings;
     /// Returns a motion's meeting and amendments. Contracts before version 0.4.1 refuse this query.
     fn motion(proposal: ProposalId) -> Option<Motion> = Motion;
-}
-
-queries! {
-    GroupQuery:
     /// Returns the partners' accounts in a joint group's books.
     fn accounts() -> Option<Accounts> = Accounts;
+    /// Lists the member groups that are ignoring joint votes.
+    fn silent_groups() -> Vec<Silence> = SilentGroups;
+    /// Returns the special rules, which are empty if the group has none.
+    fn special_rules() -> SpecialRules = SpecialRules;
+    /// Lists each special rule that names an office, with the use of its limits.
+    fn offices() -> Vec<OfficeView> = Offices;
+    /// Returns how special rules apply to a proposal, or `None` if only its procedure does.
+    fn applied_rule(proposal: ProposalId) -> Option<AppliedRule> = AppliedRule;
+    /// Returns the offices that are reserved for founding officers, and what the group is still waiting for.
+    fn founding() -> FoundingView = Founding;
 }
 
 lists! {
@@ -255,8 +260,8 @@ impl<E: QueryError> GroupReader<'_, E> {
         }
     }
 
-    /// Whether the contract knows the messages that `GroupMsg` adds, which came with the `founding` query.
-    pub async fn takes_added_messages(&self) -> Result<bool, E> {
+    /// Whether the contract knows `confirm_officers`, `propose_under` and `offer_seat`, which came with the `founding` query.
+    pub async fn takes_special_rules(&self) -> Result<bool, E> {
         match self.with_error::<ChainError>().founding().await {
             Err(error) if error.is_unknown_query() => Ok(false),
             answer => self.map_error(answer.map(|_| true)).await,
@@ -324,18 +329,4 @@ impl<E: QueryError> GroupReader<'_, E> {
         let page: Page<TreasurySum> = self.map_error(page).await?;
         Ok((page.entries, page.more))
     }
-}
-
-queries! {
-    GroupQuery:
-    /// Lists the member groups that are ignoring joint votes.
-    fn silent_groups() -> Vec<Silence> = SilentGroups;
-    /// Returns the special rules, which are empty if the group has none.
-    fn special_rules() -> SpecialRules = SpecialRules;
-    /// Lists each special rule that names an office, with the use of its limits.
-    fn offices() -> Vec<OfficeView> = Offices;
-    /// Returns how special rules apply to a proposal, or `None` if only its procedure does.
-    fn applied_rule(proposal: ProposalId) -> Option<AppliedRule> = AppliedRule;
-    /// Returns the offices that are reserved for founding officers, and what the group is still waiting for.
-    fn founding() -> FoundingView = Founding;
 }

@@ -7,7 +7,7 @@ use axum::extract::{Extension, Path, State};
 use axum::http::HeaderMap;
 use axum::http::request::Parts;
 use axum::response::Response;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_engine::intake::{Intake, parse_ballots, parse_json};
 use folkmoot_protocol::intake::{BallotForm, BallotRequest, Problem, Service};
 use folkmoot_rules::ProposalId;
@@ -46,11 +46,11 @@ async fn form(
 ) -> Result<Json<BallotForm>, ApiError> {
     let Path((group, proposal)) = path?;
     let request: BallotRequest = parse_json(&body).map_err(Problem::unreadable_request)?;
-    let vote = GroupMsg::from(ExecuteMsg::Vote {
+    let vote = ExecuteMsg::Vote {
         proposal,
         choice: request.choice,
         reason: Some(request.reason.clone()),
-    });
+    };
     let fill = |vote| fill(&state.intake, (&group, proposal), &request, vote);
     Ok(Json(match state.sealer.get() {
         Some(sealer) => Box::pin(sealer.fill(&head, (&group, &request.wallet), vote, fill)).await?,
@@ -63,10 +63,10 @@ async fn fill(
     intake: &Intake,
     (group, proposal): (&str, ProposalId),
     request: &BallotRequest,
-    vote: GroupMsg,
+    vote: ExecuteMsg,
 ) -> Result<BallotForm, Problem> {
     let mut request = request.clone();
-    if let GroupMsg::Base(ExecuteMsg::Vote { reason, .. }) = vote {
+    if let ExecuteMsg::Vote { reason, .. } = vote {
         request.reason = reason.unwrap_or_default();
     }
     intake.ballot_form(group, proposal, &request).await

@@ -255,8 +255,7 @@ impl folkmoot_hub::Relayer for LocalClient {
         let Some(sealer) = self.state.sealer.get() else {
             return Ok(act);
         };
-        let sealed = Box::pin(sealer.seal(group, wallet, act.clone().into())).await?;
-        Ok(sealed.base().cloned().unwrap_or(act))
+        Box::pin(sealer.seal(group, wallet, act)).await
     }
 
     fn is_suspended(&self, group: &str) -> bool {

@@ -7,10 +7,9 @@ use axum::extract::{Extension, Path, State};
 use axum::http::HeaderMap;
 use axum::http::request::Parts;
 use axum::response::Response;
-use folkmoot_api::msg::GroupMsg;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_engine::intake::{Intake, parse_json, parse_orders};
-use folkmoot_protocol::intake::{GroupOrderRequest, Problem, Service};
-use serde_json::{Value, json};
+use folkmoot_protocol::intake::{GroupOrderRequest, OrderForm, Problem, Service};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -39,7 +38,7 @@ async fn form(
     path: Result<Path<String>, PathRejection>,
     head: Parts,
     body: Bytes,
-) -> Result<Json<Value>, ApiError> {
+) -> Result<Json<OrderForm>, ApiError> {
     let Path(group) = path?;
     let request: GroupOrderRequest = parse_json(&body).map_err(Problem::unreadable_request)?;
     let act = (*request.act).clone();
@@ -54,16 +53,11 @@ async fn fill(
     intake: &Intake,
     group: &str,
     request: &GroupOrderRequest,
-    act: GroupMsg,
-) -> Result<Value, Problem> {
+    act: ExecuteMsg,
+) -> Result<OrderForm, Problem> {
     let mut request = request.clone();
     *request.act = act;
-    let mut form = json!(intake.group_order_form(group, &request).await?);
-    // The typed form can hold only an `ExecuteMsg`.
-    if let Some(act) = form.pointer_mut("/order/act") {
-        *act = json!(request.act);
-    }
-    Ok(form)
+    intake.group_order_form(group, &request).await
 }
 
 #[utoipa::path(

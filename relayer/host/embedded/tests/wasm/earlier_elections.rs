@@ -62,11 +62,7 @@ impl Club {
     /// Runs today's code on the same storage, as a site does.
     fn upgrade(&mut self) {
         let mut app = App::default();
-        let code = ContractWrapper::new(
-            group::execute,
-            group::instantiate,
-            folkmoot_group::entry::query,
-        );
+        let code = ContractWrapper::new(group::execute, group::instantiate, group::query);
         app.store_code(Box::new(code.with_reply(group::reply)));
         let code = ContractWrapper::new(
             ballot_box::execute,

@@ -6,7 +6,7 @@ use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_commons::wire::{NewProposal, NewVote, Results, Signature, Signing};
 use folkmoot_commons::{Caller, Refusal, Rule, ensure};
 use folkmoot_protocol::intake::{
-    BallotRequest, Message, OrderRequest, Problem, Receipt, Submission,
+    BallotRequest, GroupOrderRequest, Message, Problem, Receipt, Submission,
 };
 use folkmoot_rules::ProposalId;
 use uuid::Uuid;
@@ -85,16 +85,12 @@ impl Voting {
         let act = self
             .relayer
             .seal(&group, &caller.wallet, ExecuteMsg::Propose { proposal });
-        let request = OrderRequest {
-            wallet: caller.wallet.clone(),
-            act: Box::new(act.await.map_err(to_refusal)?),
-            expires: new.signed.as_ref().map(|signed| signed.expires),
-            number: None,
-        };
+        let mut request = GroupOrderRequest::new(&caller.wallet, act.await.map_err(to_refusal)?);
+        request.expires = new.signed.as_ref().map(|signed| signed.expires);
         let service = self.relayer.service();
-        let form = service.order_form(&group, &request).await;
+        let form = service.group_order_form(&group, &request).await;
         let form = form.map_err(to_refusal)?;
-        let order = Submission::Order(form.unsigned(request));
+        let order = Submission::Order(form.unsigned_order(request));
         self.submit_if_signed(caller, &group, form.message, order, new.signed)
             .await
     }
@@ -173,8 +169,13 @@ impl Voting {
             let signature =
                 folkmoot_wallets::normalize_signature(&wallet, &signature, &digest, &signing.text)
                     .map_err(|error| Rule::Forbidden.because(error))?;
-            let submission = unsigned.with_signatures(vec![signature]);
-            let receipt = self.relayer.service().submit(group, submission).await;
+            let service = self.relayer.service();
+            let receipt = match unsigned.with_signatures(vec![signature]) {
+                Submission::Ballot { proposal, ballot } => {
+                    service.submit_ballot(group, proposal, ballot).await
+                }
+                Submission::Order(order) => service.submit_order(group, order).await,
+            };
             signing.receipt = Some(receipt.map_err(to_refusal)?);
         }
         Ok(signing)

@@ -6,7 +6,7 @@ use folkmoot_api::changes::RuleChange;
 use folkmoot_api::meetings::MeetingSpec;
 use folkmoot_api::special_rules::{SpecialRules, Topic};
 use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, GroupQuery};
+use folkmoot_group::msg::{ExecuteMsg, QueryMsg};
 use folkmoot_presets::officers::{BOARD, CHAIR, SECRETARY, TREASURER};
 use folkmoot_rules::{Rule, SeatId, Seconds, Status};
 
@@ -277,7 +277,7 @@ fn a_handover_of_over_20_actions_is_split_by_role() {
 #[test]
 fn a_group_that_elects_by_a_majority_hands_over_without_its_rule_for_recalls() {
     let club = Club::new();
-    let mut rules: SpecialRules = club.group.ask(&GroupQuery::SpecialRules {});
+    let mut rules: SpecialRules = club.group.ask(&QueryMsg::SpecialRules {});
     let before = rules.clone();
     rules.rules.remove(0);
     rules.rules[0].round.rule = Rule::three_quarters();

@@ -138,7 +138,7 @@ fn only_a_representative_proposes_under_a_joint_groups_stricter_rule() {
     let send = |seat, rule: &str| {
         let mut msg = ProposeUnder::new(spec("Sell the van", vec![]), rule);
         msg.group = Some(joint.address.to_string());
-        coop.member(seat).sends(&coop.group, &GroupMsg::from(msg))
+        coop.member(seat).sends(&coop.group, &ExecuteMsg::from(msg))
     };
     send(3, "major").refused("represent");
     send(2, BOARD).refused("has no rule");

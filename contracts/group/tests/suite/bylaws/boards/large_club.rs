@@ -7,7 +7,7 @@ use folkmoot_api::special_rules::{SpecialRule, SpecialRules, Topic};
 use folkmoot_group::action::Action;
 use folkmoot_group::books::Entry;
 use folkmoot_group::charter::Round;
-use folkmoot_group::msg::{ExecuteMsg, GroupMsg, ProposeUnder};
+use folkmoot_group::msg::{ExecuteMsg, ProposeUnder};
 use folkmoot_presets::officers::{self, BOARD, CHAIR, Offices, SECRETARY, TREASURER};
 use folkmoot_presets::{Preset, Setting, room_elections};
 use folkmoot_rules::{Base, Choice, Count, Ratio, Rule, SeatId, Seconds, Status, Threshold};
@@ -140,7 +140,7 @@ impl Club {
         change(&mut special.rules);
         let founding = world.group("Club").people(&people).charter_spec(charter);
         let (founder, group) = (founding.founder(), founding.unfinished().found());
-        let setting_up = world.attempt(&founder, &group.address, &GroupMsg::from(settings));
+        let setting_up = world.attempt(&founder, &group.address, &ExecuteMsg::from(settings));
         world
             .attempt(&founder, &group.address, &ExecuteMsg::Found {})
             .ok();
@@ -156,7 +156,7 @@ impl Club {
         &self.people[seat as usize - 1]
     }
 
-    pub fn sends(&self, seat: u32, msg: impl Into<GroupMsg>) -> Attempt {
+    pub fn sends(&self, seat: u32, msg: impl Into<ExecuteMsg>) -> Attempt {
         self.member(seat).sends(&self.group, &msg.into())
     }
 
@@ -169,7 +169,7 @@ impl Club {
     pub fn opens(&self, seat: u32, rule: &str, actions: Vec<Action>) -> Proposal {
         let proposal = spec("A result", actions);
         let msg = if rule == USUAL_RULE {
-            GroupMsg::from(ExecuteMsg::Propose { proposal })
+            ExecuteMsg::Propose { proposal }
         } else {
             ProposeUnder::new(proposal, rule).into()
         };

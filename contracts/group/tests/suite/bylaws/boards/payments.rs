@@ -108,7 +108,7 @@ fn directors_vote_at_once_in_the_open_and_without_proxies() {
     let mut motion = ProposeUnder::new(spec("Later", vec![]), BOARD);
     motion.meeting = Some(MeetingSpec::new(1, SeatId(8), opens_at, opens_at + 3_600));
     coop.member(8)
-        .sends(&coop.group, &GroupMsg::from(motion))
+        .sends(&coop.group, &ExecuteMsg::from(motion))
         .refused("members' meeting");
 }
 

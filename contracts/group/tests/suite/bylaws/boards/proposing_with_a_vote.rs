@@ -1,7 +1,7 @@
 //! `propose_under` with `vote` opens a proposal and casts the sender's Yes, or does neither.
 
 use folkmoot_group::json::binary;
-use folkmoot_group::msg::{GroupMsg, ProposeUnder};
+use folkmoot_group::msg::{ExecuteMsg, ProposeUnder};
 use folkmoot_rules::{Choice, Status};
 
 use super::large_club::{Club, PAYMENTS, USUAL_RULE, settles};
@@ -43,14 +43,14 @@ fn the_signed_text_says_that_the_proposer_also_votes_yes() {
     ] {
         let mut msg = ProposeUnder::new(spec("A bill", vec![]), rule);
         msg.vote = vote;
-        assert_eq!(GroupMsg::from(msg).ordered().unwrap().words, words);
+        assert_eq!(ExecuteMsg::from(msg).ordered().unwrap().words, words);
     }
 }
 
 /// Released contracts and relayers refuse unknown fields.
 #[test]
 fn the_json_has_no_vote_field_unless_it_is_set() {
-    let msg = GroupMsg::from(ProposeUnder::new(spec("A bill", vec![]), PAYMENTS));
+    let msg = ExecuteMsg::from(ProposeUnder::new(spec("A bill", vec![]), PAYMENTS));
     let by_serde = serde_json::to_string(&msg).unwrap();
     assert!(!by_serde.contains("vote"), "{by_serde}");
     assert_eq!(binary(&msg).as_slice(), by_serde.as_bytes());

@@ -2,7 +2,7 @@
 
 use std::fmt::Debug;
 
-use folkmoot_group::msg::{ExecuteMsg, GroupMsg};
+use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_presets::Preset;
 use folkmoot_rules::Status;
 
@@ -22,6 +22,10 @@ const NEVER: &[(&str, &str)] = &[
     ),
     (
         "ExecuteMsg::SetBylaws",
+        "only a founder sends it, before there are members to attack",
+    ),
+    (
+        "ExecuteMsg::SetUp",
         "only a founder sends it, before there are members to attack",
     ),
     (
@@ -96,11 +100,7 @@ impl Arena {
     pub(super) fn finish(&self) -> Tale<String> {
         let world = &self.coop.world;
         for (group, json) in world.take_accepted() {
-            let Ok(msg) = serde_json::from_slice::<ExecuteMsg>(&json) else {
-                let added: GroupMsg = serde_json::from_slice(&json).unwrap();
-                self.note(&format!("GroupMsg::{}", variant(&added)));
-                continue;
-            };
+            let msg: ExecuteMsg = serde_json::from_slice(&json).unwrap();
             self.note(&format!("ExecuteMsg::{}", variant(&msg)));
             let ExecuteMsg::Execute { proposal } = msg else {
                 continue;

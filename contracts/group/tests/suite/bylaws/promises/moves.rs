@@ -6,14 +6,15 @@ use folkmoot_api::bylaws::{Bylaws, Election, Method, Tellers};
 use folkmoot_api::changes::{Bylaw, BylawChange, RuleChange};
 use folkmoot_api::funding::StakeEntry;
 use folkmoot_api::joint_books::EntryStep;
+use folkmoot_api::special_rules::SpecialRules;
 use folkmoot_group::action::{Action, Ground};
 use folkmoot_group::books::{Cancellation, Entry};
 use folkmoot_group::document::{DocumentKind, DocumentSpec};
 use folkmoot_group::invitation::{BatchSpec, Invitation, InvitationClaim, Tree, claim_text};
 use folkmoot_group::msg::{
-    Claimant, ExecuteMsg, Handshake, HouseSays, LinkSide, MirrorSpec, NoticeSpec, ProposalId,
-    ProposalSpec, RecoveryPlan, Resolution, SeatId, SignalSpec, SignedBallot, SignedOrder,
-    Standing, SubgroupSpec,
+    Claimant, ConfirmOfficers, ExecuteMsg, Handshake, HouseSays, LinkSide, MirrorSpec, NoticeSpec,
+    ProposalId, ProposalSpec, ProposeUnder, QueryMsg, RecoveryPlan, Resolution, SeatId, SetUp,
+    SignalSpec, SignedBallot, SignedOrder, Standing, SubgroupSpec,
 };
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{Choice, ReviewMode, Seconds, Signal, UpstreamBallot};
@@ -127,6 +128,10 @@ every! { MESSAGES: ExecuteMsg, |any|
     DiscardStake { seat: any.member() },
     CountStake { seat: any.stake().seat },
     ReceiveBudget { amount: any.entry().amount },
+    SetUp(SetUp::default().into()),
+    ConfirmOfficers(ConfirmOfficers::new(vec![any.own(), any.member()])),
+    ProposeUnder(any.under_a_rule()),
+    OfferSeat(any.arena.front.seat_spec(LEAD_TIME)),
     CorrectVerdict { mirror: any.proposal(), verdict: folkmoot_group::msg::Verdict::Late },
 }
 
@@ -284,6 +289,16 @@ impl<'a> Mover<'a> {
                 .collect();
         }
         spec
+    }
+
+    /// Names one of the group's special rules, or asks for the usual rule and casts a vote.
+    fn under_a_rule(&self) -> ProposeUnder {
+        let special: SpecialRules = self.arena.coop.group.ask(&QueryMsg::SpecialRules {});
+        let mut names: Vec<_> = special.rules.into_iter().map(|rule| rule.name).collect();
+        names.push(String::new());
+        let mut msg = ProposeUnder::new(self.spec(), self.dice.pick(&names));
+        msg.vote = msg.rule.is_empty();
+        msg
     }
 
     fn own(&self) -> SeatId {

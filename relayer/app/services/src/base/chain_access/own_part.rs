@@ -9,9 +9,7 @@
 //! | The readers of a joint group | The totals of a member group's votes on its proposals |
 
 use folkmoot_api::json::{binary, parse};
-use folkmoot_api::msg::{
-    AnyQuery, ClaimView, Claimant, GroupQuery, GroupView, KeysView, PendingChange, QueryMsg,
-};
+use folkmoot_api::msg::{ClaimView, Claimant, GroupView, KeysView, PendingChange, QueryMsg};
 use folkmoot_chain::read_rule::{QueryAccess, ReadRule};
 use folkmoot_journal::Group;
 use folkmoot_rules::{Electorate, SeatId};
@@ -51,12 +49,8 @@ impl<'a> OwnPart<'a> {
     }
 
     pub(super) fn query(&self, message: &[u8]) -> QueryAccess {
-        let query = match parse(message) {
-            Ok(AnyQuery::Base(query)) => query,
-            Ok(AnyQuery::Added(GroupQuery::SpecialRules {})) if self.is_invited() => {
-                return QueryAccess::Allowed;
-            }
-            _ => return QueryAccess::Denied,
+        let Ok(query) = parse(message) else {
+            return QueryAccess::Denied;
         };
         if self.allows(&query) {
             return QueryAccess::Allowed;
@@ -76,7 +70,9 @@ impl<'a> OwnPart<'a> {
             QueryMsg::SeatOf { holder: group } | QueryMsg::Admission { group } => {
                 self.invited_groups().contains(&group.as_str())
             }
-            QueryMsg::Group {} | QueryMsg::Charter { version: None } => self.is_invited(),
+            QueryMsg::Group {}
+            | QueryMsg::Charter { version: None }
+            | QueryMsg::SpecialRules {} => self.is_invited(),
             QueryMsg::MirrorOf { group, .. } => self.access.reads(group) && self.has_joined(group),
             _ => false,
         }

@@ -5,7 +5,7 @@ use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::amendment::is_recall_or_election;
 use folkmoot_api::limits::{MAX_TEXT, MAX_TITLE};
 use folkmoot_api::meetings::Motion;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec, Text, TextView};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::Status;
@@ -47,9 +47,8 @@ pub async fn hold_for_meeting(
     cx: Context<'_>,
     group: &Group,
     id: i64,
-    act: impl Into<GroupMsg>,
-) -> Result<GroupMsg, Error> {
-    let act: GroupMsg = act.into();
+    act: ExecuteMsg,
+) -> Result<ExecuteMsg, Error> {
     let meeting = Meeting::read(cx, group, id).await?;
     meeting.require_open_to_motions(cx, group)?;
     let Some(proposal) = act.proposal() else {
@@ -70,10 +69,8 @@ pub async fn hold_for_meeting(
         }
     }
     match act {
-        GroupMsg::Base(ExecuteMsg::Propose { proposal }) => {
-            Ok(ExecuteMsg::ProposeMotion { proposal, meeting }.into())
-        }
-        GroupMsg::ProposeUnder(mut under) => {
+        ExecuteMsg::Propose { proposal } => Ok(ExecuteMsg::ProposeMotion { proposal, meeting }),
+        ExecuteMsg::ProposeUnder(mut under) => {
             under.meeting = Some(meeting);
             Ok(under.into())
         }

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::GroupMsg;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::special_rules::YEAR;
 use folkmoot_journal::Group;
 use folkmoot_rules::Status;
@@ -16,9 +16,9 @@ use crate::base::error::Error;
 pub(crate) async fn repeats_overturned_invitation(
     cx: Context<'_>,
     group: &Group,
-    act: &GroupMsg,
+    act: &ExecuteMsg,
 ) -> Result<bool, Error> {
-    let GroupMsg::ProposeUnder(under) = act else {
+    let ExecuteMsg::ProposeUnder(under) = act else {
         return Ok(false);
     };
     let rule = group.special_rules().rule(&under.rule);

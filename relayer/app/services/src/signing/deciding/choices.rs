@@ -1,7 +1,7 @@
 //! Finds who can decide a new proposal. Every form and REST route that makes a proposal comes here.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec, ProposeUnder, Text};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, ProposeUnder, Text};
 use folkmoot_api::special_rules::{SpecialRule, can_choose_rule};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
@@ -36,7 +36,7 @@ impl Choices {
         relayer: &Relayer<'_>,
         group: &Group,
         wallet: &Wallet,
-        act: &GroupMsg,
+        act: &ExecuteMsg,
     ) -> Result<Self, Problem> {
         let mut choices = Self::default();
         let Some((deciding, spec)) =
@@ -132,7 +132,7 @@ pub fn for_statement<'g>(cx: Context<'_>, group: &'g Group) -> Vec<Option<&'g Sp
 fn new_proposal<'a>(
     cx: Context<'a>,
     home: &'a Group,
-    act: &'a GroupMsg,
+    act: &'a ExecuteMsg,
 ) -> Option<(&'a Group, &'a ProposalSpec)> {
     match act.upstream_proposal() {
         Some((joint, spec)) => Some((cx.model.group(joint)?, spec)),
@@ -162,7 +162,7 @@ async fn refusal(
     relayer: &Relayer<'_>,
     group: &Group,
     wallet: &Wallet,
-    act: GroupMsg,
+    act: ExecuteMsg,
 ) -> Result<Option<String>, Problem> {
     match preflight::check(cx, relayer, group, wallet, act, Mode::DryRun).await {
         Ok(_) => Ok(None),
@@ -176,30 +176,26 @@ async fn refusal(
 }
 
 /// Returns the special rule that a message names.
-pub fn rule_of(act: &GroupMsg) -> Option<&str> {
+pub fn rule_of(act: &ExecuteMsg) -> Option<&str> {
     match act {
-        GroupMsg::ProposeUnder(under) if under.vote && under.rule.is_empty() => None,
-        GroupMsg::ProposeUnder(under) => Some(&under.rule),
+        ExecuteMsg::ProposeUnder(under) if under.vote && under.rule.is_empty() => None,
+        ExecuteMsg::ProposeUnder(under) => Some(&under.rule),
         _ => None,
     }
 }
 
 /// Puts a new proposal under a special rule, or under none, and keeps the proposer's vote. Any other message is returned
 /// as it is.
-pub fn under(act: GroupMsg, rule: Option<&str>) -> GroupMsg {
+pub fn under(act: ExecuteMsg, rule: Option<&str>) -> ExecuteMsg {
     let (proposal, meeting, joint) = match act {
-        GroupMsg::Base(ExecuteMsg::Propose { proposal }) => (proposal, None, None),
-        GroupMsg::Base(ExecuteMsg::ProposeUpstream { group, proposal }) => {
-            (proposal, None, Some(group))
-        }
-        GroupMsg::Base(ExecuteMsg::ProposeMotion { proposal, meeting }) => {
-            (proposal, Some(meeting), None)
-        }
-        GroupMsg::ProposeUnder(mut under) if under.vote => {
+        ExecuteMsg::Propose { proposal } => (proposal, None, None),
+        ExecuteMsg::ProposeUpstream { group, proposal } => (proposal, None, Some(group)),
+        ExecuteMsg::ProposeMotion { proposal, meeting } => (proposal, Some(meeting), None),
+        ExecuteMsg::ProposeUnder(mut under) if under.vote => {
             rule.unwrap_or_default().clone_into(&mut under.rule);
             return under.into();
         }
-        GroupMsg::ProposeUnder(under) => (under.proposal, under.meeting, under.group),
+        ExecuteMsg::ProposeUnder(under) => (under.proposal, under.meeting, under.group),
         other => return other,
     };
     match (rule, meeting, joint) {
@@ -209,9 +205,9 @@ pub fn under(act: GroupMsg, rule: Option<&str>) -> GroupMsg {
             message.group = joint;
             message.into()
         }
-        (None, _, Some(group)) => ExecuteMsg::ProposeUpstream { group, proposal }.into(),
-        (None, Some(meeting), None) => ExecuteMsg::ProposeMotion { proposal, meeting }.into(),
-        (None, None, None) => ExecuteMsg::Propose { proposal }.into(),
+        (None, _, Some(group)) => ExecuteMsg::ProposeUpstream { group, proposal },
+        (None, Some(meeting), None) => ExecuteMsg::ProposeMotion { proposal, meeting },
+        (None, None, None) => ExecuteMsg::Propose { proposal },
     }
 }
 
@@ -222,7 +218,7 @@ pub async fn prepare(
     relayer: &Relayer<'_>,
     group: &Group,
     wallet: &Wallet,
-    act: GroupMsg,
+    act: ExecuteMsg,
     mode: Mode,
 ) -> Result<PreparedAct, Problem> {
     let mut prepared = preflight::prepare(cx, relayer, group, wallet, act.clone(), mode).await?;

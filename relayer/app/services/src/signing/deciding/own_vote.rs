@@ -1,7 +1,7 @@
 //! Lets a proposer vote Yes with the signature that opens her proposal.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposeUnder};
+use folkmoot_api::msg::{ExecuteMsg, ProposeUnder};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::Problem;
@@ -13,21 +13,21 @@ use crate::base::context::Context;
 use crate::signing::preflight::{self, Checked, Relayer};
 
 /// Whether a message opens a proposal and casts the sender's Yes.
-pub const fn is_cast(act: &GroupMsg) -> bool {
-    matches!(act, GroupMsg::ProposeUnder(message) if message.vote)
+pub const fn is_cast(act: &ExecuteMsg) -> bool {
+    matches!(act, ExecuteMsg::ProposeUnder(message) if message.vote)
 }
 
 /// Returns the same proposal under the same rule, without the proposer's vote.
-pub fn without(mut act: GroupMsg) -> GroupMsg {
+pub fn without(mut act: ExecuteMsg) -> ExecuteMsg {
     let rule = rule_of(&act).map(str::to_owned);
-    if let GroupMsg::ProposeUnder(message) = &mut act {
+    if let ExecuteMsg::ProposeUnder(message) = &mut act {
         message.vote = false;
     }
     under(act, rule.as_deref())
 }
 
 /// Whether a message asks an office for a payment. Its proposer usually approves it, if she can.
-pub fn is_bill(group: &Group, act: &GroupMsg) -> bool {
+pub fn is_bill(group: &Group, act: &ExecuteMsg) -> bool {
     let rule = rule_of(act).and_then(|name| group.special_rules().rule(name));
     let is_payment = |action: &Action| matches!(action, Action::Spend { .. });
     rule.is_some_and(|rule| rule.office.is_some())
@@ -42,11 +42,11 @@ pub async fn try_with(
     relayer: &Relayer<'_>,
     group: &Group,
     wallet: &Wallet,
-    act: &GroupMsg,
+    act: &ExecuteMsg,
 ) -> Result<Option<Checked>, Problem> {
     let mut message = match act.clone() {
-        GroupMsg::Base(ExecuteMsg::Propose { proposal }) => ProposeUnder::new(proposal, ""),
-        GroupMsg::ProposeUnder(message) if message.group.is_none() => message,
+        ExecuteMsg::Propose { proposal } => ProposeUnder::new(proposal, ""),
+        ExecuteMsg::ProposeUnder(message) if message.group.is_none() => message,
         _ => return Ok(None),
     };
     if !group.has(Feature::ProposersVote) {

@@ -3,16 +3,16 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::limits::{MAX_CONCERN, MAX_NAME, MAX_REASON, MAX_STATEMENT, MAX_TEXT, MAX_TITLE};
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec, Text};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_rules::{check_line, check_lines};
 
 use super::simulation::proposal_in;
 
 /// Returns an error in English.
-pub(crate) fn check_texts(act: &GroupMsg) -> Result<(), String> {
+pub(crate) fn check_texts(act: &ExecuteMsg) -> Result<(), String> {
     match proposal_in("", act) {
         Some((_, spec)) => proposal(spec),
-        None => act.base().map_or(Ok(()), other_texts),
+        None => other_texts(act),
     }
 }
 

@@ -10,5 +10,5 @@ mod wording;
 pub(crate) use limits::check_texts;
 pub use prepare::{Checked, Mode, Relayer, WOULD_BE_REFUSED, check, check_sealed, prepare};
 pub use proposers::{may_propose, require_proposer};
-pub use simulation::{Verdict, Warning, base_proposal_in, simulate};
+pub use simulation::{Verdict, Warning, proposal_in, simulate};
 pub use wording::warning_sentence;

@@ -2,7 +2,7 @@
 
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::error::{RoleError, SpecialRuleError};
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, Order};
+use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Client;
 use folkmoot_journal::Group;
@@ -39,7 +39,7 @@ pub enum Mode {
 
 pub struct Checked {
     /// Has no signatures yet.
-    pub order: Order,
+    pub order: SignedOrder,
     pub form: OrderForm,
     /// `None` if the order wasn't simulated.
     pub warnings: Option<Vec<Warning>>,
@@ -51,11 +51,10 @@ pub async fn check(
     relayer: &Relayer<'_>,
     group: &Group,
     wallet: &Wallet,
-    act: impl Into<GroupMsg>,
+    mut act: ExecuteMsg,
     mode: Mode,
 ) -> Result<Checked, Problem> {
-    let mut act: GroupMsg = act.into();
-    if matches!(act.base(), Some(ExecuteMsg::Delegate { .. })) {
+    if matches!(act, ExecuteMsg::Delegate { .. }) {
         cx.mail_hints.only_caller();
     }
     crate::links::minimum_release::require_for_act(cx, group, &act)?;
@@ -73,7 +72,7 @@ pub async fn check_sealed(
     relayer: &Relayer<'_>,
     group: &Group,
     wallet: &Wallet,
-    act: GroupMsg,
+    act: ExecuteMsg,
 ) -> Result<Checked, Problem> {
     require_sealed(
         cx.registers,
@@ -122,8 +121,8 @@ pub async fn check_sealed(
 
 /// Refuses to ask an office for an appointment that would pass at once, and then fail. A members' vote takes long enough for
 /// a place to become free, so it only gets a warning.
-fn require_free_places(cx: Context<'_>, group: &Group, act: &GroupMsg) -> Result<(), Error> {
-    let GroupMsg::ProposeUnder(under) = act else {
+fn require_free_places(cx: Context<'_>, group: &Group, act: &ExecuteMsg) -> Result<(), Error> {
+    let ExecuteMsg::ProposeUnder(under) = act else {
         return Ok(());
     };
     let rule = group.special_rules().rule(&under.rule);
@@ -148,19 +147,16 @@ pub async fn prepare(
     relayer: &Relayer<'_>,
     group: &Group,
     wallet: &Wallet,
-    act: impl Into<GroupMsg>,
+    act: ExecuteMsg,
     mode: Mode,
 ) -> Result<PreparedAct, Problem> {
     let membership = proposer(cx.model, cx.wallet()?, group.address());
     let membership = membership.ok_or_else(Error::members_only)?;
-    let act: GroupMsg = act.into();
     check_texts(&act).map_err(Problem::malformed)?;
     let act = match act {
-        GroupMsg::Base(ExecuteMsg::Propose { proposal }) => {
-            membership.proposal_message(proposal).into()
-        }
+        ExecuteMsg::Propose { proposal } => membership.proposal_message(proposal),
         _ if membership.is_direct() => act,
-        GroupMsg::ProposeUnder(mut under) if under.group.is_none() => {
+        ExecuteMsg::ProposeUnder(mut under) if under.group.is_none() => {
             // The contract checks that the caller is a representative, and that their group is a member.
             under.group = Some(group.address().to_owned());
             under.into()
@@ -175,18 +171,16 @@ pub async fn prepare(
         deciders: Vec::new(),
         why_members_decide: None,
     };
-    if let Some(
-        ExecuteMsg::Vote { proposal, .. }
-        | ExecuteMsg::BallotBox {
-            proposal,
-            request: Request::SecretVote { .. },
-        },
-    ) = prepared.act.base()
+    if let ExecuteMsg::Vote { proposal, .. }
+    | ExecuteMsg::BallotBox {
+        proposal,
+        request: Request::SecretVote { .. },
+    } = &prepared.act
         && let Some(proposal) = group.proposal(*proposal)
     {
         require_content(cx, group, proposal)?;
     }
-    if matches!(prepared.act.base(), Some(ExecuteMsg::Vote { .. })) {
+    if matches!(prepared.act, ExecuteMsg::Vote { .. }) {
         let texts = conceal(cx, group, &mut prepared.act);
         if mode == Mode::Store {
             texts.store().await?;

@@ -1,6 +1,6 @@
 //! The REST routes for preparing an action, with their bodies.
 
-use folkmoot_api::msg::GroupMsg;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_protocol::site_api::Route;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -23,7 +23,7 @@ pub const PRIVACY: Route<(), GroupPrivacy> = Route::get(
 #[serde(deny_unknown_fields)]
 pub struct ActToPrepare {
     /// A `vote`, or a message that an order can contain.
-    pub act: GroupMsg,
+    pub act: ExecuteMsg,
     /// Only check it. The texts aren't stored, so the result must not be signed.
     #[serde(default)]
     pub dry_run: bool,
@@ -35,7 +35,7 @@ pub struct PreparedAct {
     /// The group in which to sign it. To act in a joint group, members sign in their own.
     pub group: String,
     /// Has references in place of private texts.
-    pub act: GroupMsg,
+    pub act: ExecuteMsg,
     /// Whether the group's contract has tried it. Votes aren't tried, and a node may fail to.
     pub is_checked: bool,
     /// What would go wrong if the proposal passed today, in the caller's language.
@@ -57,7 +57,7 @@ pub struct Decider {
     /// The role whose holders vote. Absent if the members vote.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub office: Option<String>,
-    pub act: GroupMsg,
+    pub act: ExecuteMsg,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

@@ -14,7 +14,7 @@ use cosmos_sdk_proto::traits::Message;
 use cosmwasm_std::Binary;
 use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::Request;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, Hindrance, Order, ProposalSpec, WalletSignature};
+use folkmoot_api::msg::{ExecuteMsg, Hindrance, ProposalSpec, SignedOrder, WalletSignature};
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_chain::{ChainError, Client, Event, Node, execute};
 use folkmoot_protocol::reader::GroupReader;
@@ -56,10 +56,15 @@ impl Warning {
 }
 
 /// A group's address, and a message that it sends to itself.
-type Step<'a> = (&'a str, GroupMsg);
+type Step<'a> = (&'a str, ExecuteMsg);
 
 /// Tries an order that `wallet` is about to sign in `group`. The node sees the order, so seal its texts first.
-pub async fn simulate(client: &Client, group: &str, wallet: &Wallet, order: &Order) -> Verdict {
+pub async fn simulate(
+    client: &Client,
+    group: &str,
+    wallet: &Wallet,
+    order: &SignedOrder,
+) -> Verdict {
     if is_confidential(&order.act) {
         return Verdict::Unchecked;
     }
@@ -77,8 +82,8 @@ pub async fn simulate(client: &Client, group: &str, wallet: &Wallet, order: &Ord
 }
 
 /// Whether the message has a ballot or a teller's data.
-fn is_confidential(act: &GroupMsg) -> bool {
-    let Some(ExecuteMsg::BallotBox { request, .. }) = act.base() else {
+fn is_confidential(act: &ExecuteMsg) -> bool {
+    let ExecuteMsg::BallotBox { request, .. } = act else {
         return false;
     };
     !matches!(
@@ -91,11 +96,11 @@ async fn try_order(
     client: &Client,
     group: &str,
     wallet: &Wallet,
-    order: &Order,
+    order: &SignedOrder,
 ) -> Result<Vec<Warning>, ChainError> {
     let mut named = order.clone();
     named.signatures = empty_signatures(GroupReader::new(client, group), wallet, order).await?;
-    let mut steps = vec![(group, GroupMsg::PerformOrder { order: named })];
+    let mut steps = vec![(group, ExecuteMsg::PerformOrder { order: named })];
     let mut events = match run(client, &steps).await {
         Err(error) if waited_for_electorate(client, &error).await? => run(client, &steps).await?,
         result => result?,
@@ -111,7 +116,7 @@ async fn try_order(
         if !is_executable || warnings.iter().any(Warning::is_failure) {
             continue;
         }
-        steps.push((home, ExecuteMsg::PerformActions { proposal }.into()));
+        steps.push((home, ExecuteMsg::PerformActions { proposal }));
         match run(client, &steps).await {
             Ok(later) => events = later,
             Err(error) => {
@@ -142,7 +147,7 @@ async fn try_order(
 async fn empty_signatures(
     reader: GroupReader<'_>,
     wallet: &Wallet,
-    order: &Order,
+    order: &SignedOrder,
 ) -> Result<Vec<WalletSignature>, ChainError> {
     let mut signers = vec![wallet.clone()];
     if order.act.outside_signer_for().is_none()
@@ -178,23 +183,7 @@ async fn waited_for_electorate(client: &Client, error: &ChainError) -> Result<bo
 }
 
 /// Returns the proposal that a message opens or amends, with the group that decides on it.
-pub(crate) fn proposal_in<'a>(
-    own: &'a str,
-    act: &'a GroupMsg,
-) -> Option<(&'a str, &'a ProposalSpec)> {
-    match act.base() {
-        Some(act) => base_proposal_in(own, act),
-        None => act
-            .upstream_proposal()
-            .or_else(|| Some((own, act.proposal()?))),
-    }
-}
-
-/// Like [`proposal_in`], for the command line's messages.
-pub fn base_proposal_in<'a>(
-    own: &'a str,
-    act: &'a ExecuteMsg,
-) -> Option<(&'a str, &'a ProposalSpec)> {
+pub fn proposal_in<'a>(own: &'a str, act: &'a ExecuteMsg) -> Option<(&'a str, &'a ProposalSpec)> {
     match act {
         ExecuteMsg::Propose { proposal: spec }
         | ExecuteMsg::ProposeMotion { proposal: spec, .. }
@@ -204,6 +193,9 @@ pub fn base_proposal_in<'a>(
             proposal: spec,
         }
         | ExecuteMsg::AmendUpstream { group, spec, .. } => Some((group, spec)),
+        ExecuteMsg::ProposeUnder(under) => {
+            Some((under.group.as_deref().unwrap_or(own), &under.proposal))
+        }
         _ => None,
     }
 }

@@ -1,6 +1,6 @@
 //! Lists the texts that a message would publish.
 
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, InstantiateMsg, ProposalSpec};
+use folkmoot_api::msg::{ExecuteMsg, InstantiateMsg, ProposalSpec};
 use folkmoot_protocol::reference::Reference;
 
 use super::field::{Field, Visitor};
@@ -20,13 +20,13 @@ pub struct PublicText {
 
 /// Returns the free texts in a message that are neither empty nor references, in the order of its fields.
 pub fn public_texts(act: &ExecuteMsg) -> Vec<PublicText> {
-    texts_for("", act.clone().into())
+    texts_for("", act.clone())
 }
 
-/// Like [`public_texts`], for any message to the group `own`.
-pub fn texts_for(own: &str, mut act: GroupMsg) -> Vec<PublicText> {
+/// Like [`public_texts`], for a message to the group `own`.
+pub fn texts_for(own: &str, mut act: ExecuteMsg) -> Vec<PublicText> {
     let mut collector = Collector(Vec::new());
-    walk::group_message(&mut collector, own, &mut act);
+    walk::message(&mut collector, own, &mut act);
     collector.0
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, ProposalSpec, Text};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_journal::Group;
 use sha2::{Digest, Sha256};
 
@@ -16,20 +16,19 @@ use crate::links::acts::{address_to_partner, rewrite_proposal};
 
 /// Stores the message's private texts. Each belongs to the group that decides on it, which may be a joint group.
 pub async fn seal(cx: Context<'_>, group: &Group, act: &mut ExecuteMsg) -> Result<(), Error> {
-    conceal_base(cx, group, act).store().await
+    conceal(cx, group, act).store().await
 }
 
 /// Like [`seal`], but the texts are stored only if the caller calls [`Sealer::store`].
-pub(crate) fn conceal<'a>(cx: Context<'a>, group: &'a Group, act: &mut GroupMsg) -> Sealer<'a> {
+pub(crate) fn conceal<'a>(cx: Context<'a>, group: &'a Group, act: &mut ExecuteMsg) -> Sealer<'a> {
     let mut sealer = Sealer::new(cx, group);
-    walk::group_message(&mut sealer, group.address(), act);
+    walk::message(&mut sealer, group.address(), act);
     match act {
-        GroupMsg::Base(act) => address_to_partner(cx.chain, act),
-        GroupMsg::ProposeUnder(under) => {
+        ExecuteMsg::ProposeUnder(under) => {
             let deciding = under.group.as_deref().unwrap_or(group.address());
             rewrite_proposal(cx.chain, deciding, &mut under.proposal);
         }
-        _ => {}
+        _ => address_to_partner(cx.chain, act),
     }
     sealer
 }
@@ -51,7 +50,7 @@ pub fn seal_form<'a>(
     cx: Context<'a>,
     group: &'a Group,
     wallet: &str,
-    act: &mut GroupMsg,
+    act: &mut ExecuteMsg,
 ) -> Result<FormTexts<'a>, Error> {
     let own = cx.member_of(group)?.seat;
     let mut seats = cx.chain.seats_of(wallet);
@@ -61,15 +60,8 @@ pub fn seal_form<'a>(
     }
     let mut sealer = Sealer::new(cx, group);
     sealer.is_repeatable = true;
-    walk::group_message(&mut sealer, group.address(), act);
-    Ok(FormTexts(sealer))
-}
-
-fn conceal_base<'a>(cx: Context<'a>, group: &'a Group, act: &mut ExecuteMsg) -> Sealer<'a> {
-    let mut sealer = Sealer::new(cx, group);
     walk::message(&mut sealer, group.address(), act);
-    address_to_partner(cx.chain, act);
-    sealer
+    Ok(FormTexts(sealer))
 }
 
 /// Stores the caller's reason for a vote or statement as a candidate, if the group keeps those private. The caller

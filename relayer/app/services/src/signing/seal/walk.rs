@@ -7,9 +7,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::books::Entry;
 use folkmoot_api::document::{Answer, DocumentKind, DocumentSpec};
-use folkmoot_api::msg::{
-    ExecuteMsg, GroupMsg, ProposalSpec, SeatSpec, SignedOrder, SubgroupSpec, Text,
-};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, SeatSpec, SignedOrder, SubgroupSpec, Text};
 use folkmoot_api::reserved;
 use folkmoot_protocol::reference::Reference;
 
@@ -38,32 +36,6 @@ impl Visitor for Final<'_> {
 }
 
 /// `own` is the group that receives the message.
-pub(super) fn group_message(visitor: &mut dyn Visitor, own: &str, act: &mut GroupMsg) {
-    match act {
-        GroupMsg::Base(act) => message(visitor, own, act),
-        GroupMsg::ProposeUnder(under) => {
-            let deciding = under.group.as_deref().unwrap_or(own);
-            visitor.proposal(deciding, &mut under.proposal);
-        }
-        GroupMsg::SetUp(set_up) => {
-            if let Some(purpose) = &mut set_up.purpose {
-                document(&mut Final(visitor), own, purpose);
-            }
-        }
-        GroupMsg::OfferSeat(spec) => seat(&mut Final(visitor), own, spec),
-        GroupMsg::CarryOrders { orders } => {
-            for order in orders {
-                group_message(&mut Final(visitor), own, &mut order.act);
-            }
-        }
-        GroupMsg::PerformOrder { order } | GroupMsg::RetryOrder { index: _, order } => {
-            group_message(&mut Final(visitor), own, &mut order.act);
-        }
-        // The enum is non-exhaustive. A test fails until a new message has been considered here.
-        _ => {}
-    }
-}
-
 #[rustfmt::skip]
 pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg) {
     match act {
@@ -72,6 +44,7 @@ pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg
         | ExecuteMsg::Amend { proposal: _, spec } => visitor.proposal(own, spec),
         ExecuteMsg::ProposeUpstream { group, proposal: spec }
         | ExecuteMsg::AmendUpstream { group, proposal: _, spec } => visitor.proposal(group, spec),
+        ExecuteMsg::ProposeUnder(under) => visitor.proposal(under.group.as_deref().unwrap_or(own), &mut under.proposal),
         ExecuteMsg::Vote { proposal: _, choice: _, reason: Some(reason) }
         | ExecuteMsg::ObjectNomination { role: _, seat: _, reason } => visitor.sealable(own, Field::Reason, reason),
         // The payee's server looks for the hash of the cost's terms.
@@ -90,6 +63,8 @@ pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg
         | ExecuteMsg::PartnerEntry { path, step: _, entry } => books_entry(visitor, path.last().map_or(own, String::as_str), entry),
         // Founding and joining have made references of the names already.
         ExecuteMsg::AddSeats { seats } => seats.iter_mut().for_each(|spec| seat(&mut Final(visitor), own, spec)),
+        ExecuteMsg::OfferSeat(spec) => seat(&mut Final(visitor), own, spec),
+        ExecuteMsg::SetUp(set_up) => set_up.purpose.iter_mut().for_each(|purpose| document(&mut Final(visitor), own, purpose)),
         ExecuteMsg::ClaimInvitation(claim) => visitor.fixed(own, Field::MemberName(0), &claim.invitation.name),
         ExecuteMsg::CastBallots { proposal: _, ballots } => {
             ballots.iter().for_each(|ballot| visitor.fixed(own, Field::Reason, &ballot.reason));
@@ -175,6 +150,7 @@ pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg
         | ExecuteMsg::InviteFounders { invitations: _, wait_until: _ }
         | ExecuteMsg::SetVentureTerms { terms: _, agree_by: _ }
         | ExecuteMsg::CallOffVenture { refusal: _ }
+        | ExecuteMsg::ConfirmOfficers(_)
         | ExecuteMsg::SetBylaws(_) => {}
     }
 }
@@ -189,10 +165,10 @@ fn concern(visitor: &mut dyn Visitor, own: &str, team: &str, text: &mut String) 
 }
 
 /// A group can hold a seat as a contract, and then sends another group its messages in calls.
-fn call(visitor: &mut dyn Visitor, contract: &str, message: &[u8]) {
-    visitor.public(Field::ContractMessage, &String::from_utf8_lossy(message));
-    if let Ok(mut act) = serde_json::from_slice(message) {
-        group_message(
+fn call(visitor: &mut dyn Visitor, contract: &str, json: &[u8]) {
+    visitor.public(Field::ContractMessage, &String::from_utf8_lossy(json));
+    if let Ok(mut act) = serde_json::from_slice(json) {
+        message(
             &mut Final(visitor),
             &contract.to_ascii_lowercase(),
             &mut act,

@@ -1,9 +1,7 @@
 //! Members sign orders and ballots with their passkeys.
 
-use folkmoot_api::msg::{GroupMsg, WalletSignature};
-use folkmoot_protocol::intake::{
-    BallotRequest, GroupOrderRequest, Problem, ReceiptState, Service, Submission,
-};
+use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
+use folkmoot_protocol::intake::{BallotRequest, GroupOrderRequest, Problem, ReceiptState, Service};
 use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_services::preflight::{self, Mode, Relayer};
 use folkmoot_wallets::normalize_text_signature;
@@ -13,7 +11,7 @@ use super::{DefaultSite, ORIGIN};
 
 impl DefaultSite {
     /// Seals, checks, signs and submits a message, and waits for its effects.
-    pub async fn sign(&self, name: &str, group: &str, message: impl Into<GroupMsg>) {
+    pub async fn sign(&self, name: &str, group: &str, message: impl Into<ExecuteMsg>) {
         self.try_to_sign(name, group, message).await.unwrap();
     }
 
@@ -22,7 +20,7 @@ impl DefaultSite {
         &self,
         name: &str,
         group: &str,
-        message: impl Into<GroupMsg>,
+        message: impl Into<ExecuteMsg>,
     ) -> Result<(), Problem> {
         let wallet = Passkey::of(name).wallet();
         let visit = self.visit(name).await;
@@ -32,6 +30,7 @@ impl DefaultSite {
             node: Some(&self.world.client),
         };
         let group = cx.group(group)?;
+        let message = message.into();
         let prepared = preflight::prepare(cx, &relayer, group, &wallet, message, Mode::Store);
         let prepared = Box::pin(prepared).await?;
         let request = GroupOrderRequest::new(wallet.key(), prepared.act);
@@ -65,10 +64,12 @@ impl DefaultSite {
             .service()
             .ballot_form(group, proposal, &request)
             .await?;
-        let ballot = form.unsigned(request);
-        let submission = Submission::Ballot { proposal, ballot };
-        let signed = submission.with_signatures(vec![signature(name, &form.message.text)]);
-        let receipt = self.service().submit(group, signed).await?;
+        let mut ballot = form.unsigned(request);
+        ballot.signatures = vec![signature(name, &form.message.text)];
+        let receipt = self
+            .service()
+            .submit_ballot(group, proposal, ballot)
+            .await?;
         self.expect_carried(&receipt).await
     }
 

@@ -30,7 +30,7 @@ async fn released_club() -> Club {
         .sign(
             "Hana",
             &club.address,
-            input::<folkmoot_api::msg::GroupMsg>(entry),
+            input::<folkmoot_api::msg::ExecuteMsg>(entry),
         )
         .await;
     club.site.confirm("Hugo", &club.address).await;

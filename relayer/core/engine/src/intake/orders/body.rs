@@ -2,7 +2,7 @@
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::limits::MAX_BATCH;
-use folkmoot_api::msg::{GroupMsg, Order, SignedOrder};
+use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
@@ -19,7 +19,7 @@ use crate::intake::json::parse_json;
 #[schemars(rename = "Order")]
 pub struct Written {
     pub(super) seat: SeatId,
-    pub(super) act: Box<GroupMsg>,
+    pub(super) act: Box<ExecuteMsg>,
     pub(super) content_hash: Option<HexBinary>,
     pub(super) number: u64,
     pub(super) expires: u64,
@@ -37,12 +37,6 @@ pub(super) struct Signature {
 
 impl From<SignedOrder> for Written {
     fn from(order: SignedOrder) -> Self {
-        Order::from(order).into()
-    }
-}
-
-impl From<Order> for Written {
-    fn from(order: Order) -> Self {
         let signatures = order.signatures.into_iter().map(|one| Signature {
             wallet: WrittenWallet::Kind(one.wallet),
             signature: one.signature.to_base64().into(),

@@ -1,6 +1,6 @@
 //! Builds the message to sign for an action.
 
-use folkmoot_api::msg::{GroupMsg, Order};
+use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_protocol::intake::{GroupOrderRequest, OrderForm, Problem, UnsignedOrder};
 use folkmoot_rules::SeatId;
 use sha2::{Digest, Sha256};
@@ -33,7 +33,7 @@ pub(in crate::intake) async fn fill(
     let number = request
         .number
         .unwrap_or_else(|| number_of(seat, &request.act, expires));
-    let mut order = Order::new(seat, (*request.act).clone(), number, expires);
+    let mut order = SignedOrder::new(seat, (*request.act).clone(), number, expires);
     order.content_hash = content_hash;
     let to_sign = validator.to_sign(&order).await?;
     Ok(OrderForm {
@@ -45,7 +45,7 @@ pub(in crate::intake) async fn fill(
         signatures,
         order: UnsignedOrder {
             seat,
-            act: order.act.base().cloned().map(Box::new),
+            act: Some(order.act),
             content_hash: order.content_hash,
             number: order.number,
             expires,
@@ -53,7 +53,7 @@ pub(in crate::intake) async fn fill(
     })
 }
 
-fn number_of(seat: SeatId, act: &GroupMsg, expires: u64) -> u64 {
+fn number_of(seat: SeatId, act: &ExecuteMsg, expires: u64) -> u64 {
     let act = serde_json::to_vec(act).unwrap_or_default();
     let mut hash = Sha256::new();
     hash.update(seat.0.to_be_bytes());

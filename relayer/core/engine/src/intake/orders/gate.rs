@@ -3,7 +3,7 @@
 
 use std::sync::OnceLock;
 
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg, Order};
+use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_protocol::intake::Problem;
 use folkmoot_store::ReceiptId;
 use futures::future::BoxFuture;
@@ -18,8 +18,11 @@ const PAGE_SIZE: u32 = 500;
 
 /// Takes the address of the group that an order is about, the order, and the accepted orders about that group that may not
 /// be on the chain yet.
-type Check =
-    Box<dyn Fn(String, Order, Vec<Order>) -> BoxFuture<'static, Result<(), Problem>> + Send + Sync>;
+type Check = Box<
+    dyn Fn(String, SignedOrder, Vec<SignedOrder>) -> BoxFuture<'static, Result<(), Problem>>
+        + Send
+        + Sync,
+>;
 
 #[derive(Default)]
 pub(in crate::intake) struct Gate {
@@ -28,10 +31,10 @@ pub(in crate::intake) struct Gate {
 }
 
 /// Returns the group in which an order records an entry or opens a proposal. `home` is the signer's own group.
-fn target<'a>(home: &'a str, act: &'a GroupMsg) -> Option<&'a str> {
-    match act.base() {
-        Some(ExecuteMsg::RecordEntry(_)) => Some(home),
-        Some(ExecuteMsg::JointEntry { path, .. }) => path.last().map(String::as_str),
+fn target<'a>(home: &'a str, act: &'a ExecuteMsg) -> Option<&'a str> {
+    match act {
+        ExecuteMsg::RecordEntry(_) => Some(home),
+        ExecuteMsg::JointEntry { path, .. } => path.last().map(String::as_str),
         _ if act.proposal().is_some() => Some(home),
         _ => act.upstream_proposal().map(|(joint, _)| joint),
     }
@@ -47,7 +50,7 @@ impl Intake {
     pub(super) async fn pass_gate(
         &self,
         home: &str,
-        order: &Order,
+        order: &SignedOrder,
         receipt: &ReceiptId,
     ) -> Result<Option<MutexGuard<'_, ()>>, Problem> {
         let Some((check, group)) = self.gate.check.get().zip(target(home, &order.act)) else {
@@ -70,7 +73,7 @@ impl Intake {
             let Some(last) = page.last() else { break };
             after = last.mark;
             waiting.extend(page.into_iter().filter_map(|stored| {
-                let other: Order = serde_json::from_value(stored.payload).ok()?;
+                let other: SignedOrder = serde_json::from_value(stored.payload).ok()?;
                 (target(&stored.group, &other.act) == Some(group)).then_some(other)
             }));
         }

@@ -1,6 +1,6 @@
 //! Accepts signed orders for submission.
 
-use folkmoot_api::msg::{Order, WalletSignature};
+use folkmoot_api::msg::{SignedOrder, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{Accepted, Code, Problem};
 use folkmoot_store::{NewOrder, ReceiptId};
@@ -35,7 +35,7 @@ impl Intake {
 pub(in crate::intake) async fn submit_one(
     intake: &Intake,
     group: &str,
-    order: Order,
+    order: SignedOrder,
 ) -> Result<ReceiptId, Problem> {
     let body = json!(order).to_string();
     let orders = Batch::single(body.as_bytes(), Ok(order.into()));
@@ -92,7 +92,7 @@ async fn accept(
         wallets.push(key);
         answers.push((wallet, one.signature));
     }
-    let mut order = Order::new(written.seat, *written.act, written.number, written.expires);
+    let mut order = SignedOrder::new(written.seat, *written.act, written.number, written.expires);
     order.content_hash = written.content_hash;
     check_signers(validator, &order, &wallets).await?;
     let until = validator.check_time(&order.act, order.expires).await?;
@@ -112,7 +112,7 @@ async fn accept(
 async fn save(
     intake: &Intake,
     group: &str,
-    order: &Order,
+    order: &SignedOrder,
     wallets: &[String],
     receipt: &ReceiptId,
 ) -> Result<(), Problem> {
@@ -145,7 +145,7 @@ async fn save(
 /// Checks that all signers act for the order's seat, and that there are enough of them.
 async fn check_signers(
     validator: &OrderValidator<'_>,
-    order: &Order,
+    order: &SignedOrder,
     wallets: &[String],
 ) -> Result<(), Problem> {
     let mut needed = None;

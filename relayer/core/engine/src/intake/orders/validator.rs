@@ -5,7 +5,7 @@ use std::sync::Arc;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::limits::MAX_PERIOD_SECONDS;
 use folkmoot_api::msg::{
-    ExecuteMsg, GroupMsg, KeysView, LinkState, Order, OrderPlace, SeatView, Subject,
+    ExecuteMsg, KeysView, LinkState, OrderPlace, SeatView, SignedOrder, Subject,
 };
 use folkmoot_api::wallet::Holder;
 use folkmoot_protocol::intake::{Code, Problem};
@@ -50,7 +50,7 @@ impl<'a> OrderValidator<'a> {
     }
 
     /// Builds the messages to sign. The order must refer to the current version of its subject.
-    pub(super) async fn to_sign(&self, order: &Order) -> Result<ToSign, Problem> {
+    pub(super) async fn to_sign(&self, order: &SignedOrder) -> Result<ToSign, Problem> {
         let (title, content_hash) = self.subject(&order.act).await?;
         self.check_version(&order.act).await?;
         if content_hash != order.content_hash {
@@ -86,14 +86,17 @@ impl<'a> OrderValidator<'a> {
     }
 
     /// A contract that can't read one order refuses its whole batch, including other members' orders.
-    async fn check_version(&self, act: &GroupMsg) -> Result<(), Problem> {
-        if act.base().is_some() {
+    async fn check_version(&self, act: &ExecuteMsg) -> Result<(), Problem> {
+        if !matches!(
+            act,
+            ExecuteMsg::ConfirmOfficers(_) | ExecuteMsg::ProposeUnder(_) | ExecuteMsg::OfferSeat(_)
+        ) {
             return Ok(());
         }
         let contract = self.intake.context.contract(self.group);
-        let cache_key = format!("added messages {}", self.group);
-        let answer = contract.takes_added_messages();
-        let votes = matches!(act, GroupMsg::ProposeUnder(under) if under.vote);
+        let cache_key = format!("special rules {}", self.group);
+        let answer = contract.takes_special_rules();
+        let votes = matches!(act, ExecuteMsg::ProposeUnder(under) if under.vote);
         let needed = if !self.intake.cached(cache_key, answer).await? {
             "0.4.2"
         } else if votes && !self.takes_proposers_vote().await? {
@@ -127,7 +130,7 @@ impl<'a> OrderValidator<'a> {
     /// Returns the title of an act's subject, and the hash of its current version.
     pub(super) async fn subject(
         &self,
-        act: &GroupMsg,
+        act: &ExecuteMsg,
     ) -> Result<(String, Option<HexBinary>), Problem> {
         let ordered = act.ordered().ok_or_else(not_an_act)?;
         Ok(match ordered.subject {
@@ -196,7 +199,7 @@ impl<'a> OrderValidator<'a> {
     pub(super) async fn seat_of(
         &self,
         wallet: &str,
-        act: &GroupMsg,
+        act: &ExecuteMsg,
     ) -> Result<Option<(SeatId, usize)>, Problem> {
         let Some(seat) = act.outside_signer_for() else {
             let seat = self.roster.seat_of(wallet);
@@ -205,14 +208,14 @@ impl<'a> OrderValidator<'a> {
         let Some(view) = self.roster.seat(seat) else {
             return Ok(None);
         };
-        let allowed = match act.base() {
-            Some(ExecuteMsg::RecoverWithCode { .. }) => self
+        let allowed = match act {
+            ExecuteMsg::RecoverWithCode { .. } => self
                 .keys(seat)
                 .await?
                 .and_then(|keys| keys.plan.code)
                 .into_iter()
                 .collect::<Vec<_>>(),
-            Some(ExecuteMsg::CompleteRecovery { .. }) => {
+            ExecuteMsg::CompleteRecovery { .. } => {
                 let recovery = self.keys(seat).await?.and_then(|keys| keys.recovery);
                 recovery
                     .map(|recovery| recovery.wallet)
@@ -240,7 +243,7 @@ impl<'a> OrderValidator<'a> {
     }
 
     /// Checks that the order can be submitted in time, and returns the time by which it must be.
-    pub(super) async fn check_time(&self, act: &GroupMsg, expires: u64) -> Result<u64, Problem> {
+    pub(super) async fn check_time(&self, act: &ExecuteMsg, expires: u64) -> Result<u64, Problem> {
         self.check_expiry(expires)?;
         let until = self
             .box_deadline(act)
@@ -251,8 +254,8 @@ impl<'a> OrderValidator<'a> {
         Ok(until)
     }
 
-    async fn box_deadline(&self, act: &GroupMsg) -> Result<Option<u64>, Problem> {
-        let Some(ExecuteMsg::BallotBox { proposal, request }) = act.base() else {
+    async fn box_deadline(&self, act: &ExecuteMsg) -> Result<Option<u64>, Problem> {
+        let ExecuteMsg::BallotBox { proposal, request } = act else {
             return Ok(None);
         };
         let view = lookup::proposal(self.intake, &self.roster, self.group, *proposal).await?;

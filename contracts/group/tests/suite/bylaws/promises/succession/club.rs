@@ -6,7 +6,7 @@ use folkmoot_api::ballot_box::Request;
 use folkmoot_api::bylaws::Method;
 use folkmoot_api::founding::{self, ConfirmOfficers, Officer};
 use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, GroupMsg, SeatId};
+use folkmoot_group::msg::{ExecuteMsg, SeatId};
 use folkmoot_presets::officers::{self, BOARD};
 use folkmoot_rules::{ReviewMode, Seconds, Status};
 use test_support::dice::Dice;
@@ -56,15 +56,15 @@ impl Club {
         let founder = founding.founder();
         let group = founding.unfinished().found();
         let bylaws = officers::bylaws(&rules.charter, ballot_box.as_str());
-        let steps: [GroupMsg; 3] = [
-            ExecuteMsg::SetBylaws(bylaws.into()).into(),
+        let steps: [ExecuteMsg; 3] = [
+            ExecuteMsg::SetBylaws(bylaws.into()),
             settings.into(),
-            ExecuteMsg::Found {}.into(),
+            ExecuteMsg::Found {},
         ];
         for step in steps {
             world.attempt(&founder, &group.address, &step).ok();
         }
-        let confirmation = GroupMsg::from(ConfirmOfficers::new(directors));
+        let confirmation = ExecuteMsg::from(ConfirmOfficers::new(directors));
         for person in &people[..2] {
             person.sends(&group, &confirmation).ok();
         }

@@ -114,7 +114,7 @@ fn check(cx: Context<'_>, group: &Group, question: &Question) -> Result<(), Erro
         )));
     }
     let proposal = question.spec();
-    check_texts(&ExecuteMsg::Propose { proposal }.into()).map_err(malformed)?;
+    check_texts(&ExecuteMsg::Propose { proposal }).map_err(malformed)?;
     match &question.matter {
         Matter::Actions(actions) => Bill::of(actions).map(drop).map_err(malformed),
         Matter::Election { role, places } => {

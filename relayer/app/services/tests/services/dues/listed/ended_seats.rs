@@ -1,7 +1,7 @@
 //! Ending the membership of somebody who has signed in. Hugo has seat 2 and no office, and Hedy is the chair.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, GroupMsg};
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, SeatId, Status};
 use folkmoot_services::members::{self, Removal};
 use folkmoot_services::notices::{self, Reader};
@@ -30,7 +30,7 @@ impl Club {
 
     async fn propose(&self, title: &str, actions: serde_json::Value) {
         let message = json!({ "propose": { "proposal": { "title": title, "actions": actions } } });
-        let message: GroupMsg = input(message);
+        let message: ExecuteMsg = input(message);
         self.site.sign("Hana", &self.address, message).await;
     }
 

@@ -1,4 +1,4 @@
-//! The messages that `GroupMsg` adds travel beside those of `ExecuteMsg`, whose JSON doesn't change.
+//! A proposal under a special rule travels in an order like any other message.
 
 use cosmwasm_std::{coin, coins};
 use folkmoot_api::changes::RuleChange;
@@ -7,7 +7,7 @@ use folkmoot_group::action::Action;
 use folkmoot_group::charter::{CharterSpec, Proposers, Stage};
 use folkmoot_group::json::{binary, parse};
 use folkmoot_group::msg::{
-    ConfirmOfficers, ExecuteMsg, GroupMsg, Order, OrderPlace, ProposeUnder, SetUp,
+    ConfirmOfficers, ExecuteMsg, OrderPlace, ProposeUnder, SetUp, SignedOrder,
 };
 use folkmoot_rules::SeatId;
 use serde_json::json;
@@ -35,55 +35,29 @@ fn add_major_rule(lodge: &Lodge) {
         .decides(&[&lodge.ann, &lodge.ben], "A rule", vec![action]);
 }
 
-fn under(title: &str, actions: Vec<Action>) -> GroupMsg {
+fn under(title: &str, actions: Vec<Action>) -> ExecuteMsg {
     ProposeUnder::new(spec(title, actions), "major").into()
 }
 
 #[test]
-fn a_released_message_keeps_its_json() {
-    let lodge = Lodge::new(Kind::Passkey);
-    let order = lodge
-        .group
-        .order(1, 1, propose("Tea"))
-        .signed_by(&[&lodge.key]);
-    for released in [
-        propose("Tea"),
-        ExecuteMsg::Leave {},
-        ExecuteMsg::CarryOrders {
-            orders: vec![order.clone()],
-        },
-        ExecuteMsg::PerformOrder {
-            order: order.clone(),
-        },
-        ExecuteMsg::RetryOrder { index: 2, order },
-    ] {
-        let wrapped = GroupMsg::from(released.clone());
-        assert_eq!(binary(&wrapped), binary(&released));
-        assert_eq!(wrapped.permission(), released.permission());
-        assert_round_trip(&wrapped);
+fn both_encoders_write_the_json_that_earlier_contracts_read() {
+    let messages: [(ExecuteMsg, _); 3] = [
+        (SetUp::default().into(), json!({ "set_up": {} })),
+        (
+            ConfirmOfficers::new(vec![SeatId(2)]).into(),
+            json!({ "confirm_officers": { "seats": [2] } }),
+        ),
+        (
+            under("Tea", vec![]),
+            json!({ "propose_under": { "proposal": spec("Tea", vec![]), "rule": "major" } }),
+        ),
+    ];
+    for (message, expected) in messages {
+        assert_eq!(json!(message), expected);
+        let json = serde_json::to_vec(&message).unwrap();
+        assert_eq!(binary(&message).as_slice(), json);
+        assert_eq!(parse::<ExecuteMsg>(&json).unwrap(), message);
     }
-}
-
-#[test]
-fn an_added_message_has_its_published_name_and_permission() {
-    for message in [
-        SetUp::default().into(),
-        ConfirmOfficers::new(vec![SeatId(2)]).into(),
-        under("Tea", vec![]),
-    ] {
-        assert_round_trip(&message);
-        let json = json!(message);
-        let name = json.as_object().unwrap().keys().next().unwrap();
-        assert!(GroupMsg::ADDED_PERMISSIONS.contains(&(name.as_str(), message.permission())));
-    }
-}
-
-#[track_caller]
-fn assert_round_trip(message: &GroupMsg) {
-    let json = serde_json::to_vec(message).unwrap();
-    assert_eq!(binary(message).as_slice(), json);
-    assert_eq!(parse::<GroupMsg>(&json).unwrap(), *message);
-    assert_eq!(serde_json::from_slice::<GroupMsg>(&json).unwrap(), *message);
 }
 
 #[test]
@@ -93,8 +67,10 @@ fn both_decoders_name_the_field_that_is_wrong() {
         (r#"{"confirm_officers":{"seat":1}}"#, "unknown field `seat`"),
         (r#"{"base":{"leave":{}}}"#, "unknown variant `base`"),
     ] {
-        let by_contract = parse::<GroupMsg>(json.as_bytes()).unwrap_err().to_string();
-        let by_serde = serde_json::from_str::<GroupMsg>(json)
+        let by_contract = parse::<ExecuteMsg>(json.as_bytes())
+            .unwrap_err()
+            .to_string();
+        let by_serde = serde_json::from_str::<ExecuteMsg>(json)
             .unwrap_err()
             .to_string();
         assert!(by_contract.contains(reason), "{by_contract}");
@@ -116,7 +92,8 @@ fn one_batch_carries_both_kinds_and_the_signer_sees_the_payment() {
             amount: coins(400, DENOM),
             cycle: None,
         };
-        let mut order = Order::new(SeatId(1), under("Bread", vec![pay]), 2, world.now() + 600);
+        let mut order =
+            SignedOrder::new(SeatId(1), under("Bread", vec![pay]), 2, world.now() + 600);
         let payments = order.act.payments();
         assert_eq!(payments, [format!("400ustake to {baker}")]);
 
@@ -131,10 +108,10 @@ fn one_batch_carries_both_kinds_and_the_signer_sees_the_payment() {
         let text = fields.text_with(&payments);
         order.signatures = vec![key.signs(&fields.eip712_digest_with(&payments), &text)];
         let plain = group.order(1, 1, propose("Tea")).signed_by(&[key]);
-        let orders = vec![plain.into(), order.clone(), order];
+        let orders = vec![plain, order.clone(), order];
         lodge
             .ann
-            .sends(group, &GroupMsg::CarryOrders { orders })
+            .sends(group, &ExecuteMsg::CarryOrders { orders })
             .ok();
 
         assert_eq!(group.view().proposals, 3, "the repeat opens nothing");
@@ -155,7 +132,7 @@ fn only_a_proposal_takes_coins_and_only_as_its_deposit() {
     world.mint(&stranger, 100);
     let funds = [deposit];
 
-    let confirm = GroupMsg::from(ConfirmOfficers::new(vec![SeatId(2)]));
+    let confirm = ExecuteMsg::from(ConfirmOfficers::new(vec![SeatId(2)]));
     world
         .attempt_raw(&stranger, &group.address, &confirm, &funds)
         .refused("50ustake");

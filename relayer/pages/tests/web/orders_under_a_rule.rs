@@ -1,7 +1,7 @@
-//! A message that `GroupMsg` adds goes from a member's passkey to the contract, like any other.
+//! A proposal under a special rule goes from a member's passkey to the contract, like any other message.
 
 use folkmoot_group::charter::Round;
-use folkmoot_group::msg::{ContentView, GroupMsg, QueryMsg};
+use folkmoot_group::msg::{ContentView, QueryMsg};
 use folkmoot_rules::{ProposalId, Rule, Seconds};
 use serde_json::{Value, json};
 
@@ -83,13 +83,4 @@ async fn a_proposal_under_a_rule_is_sealed_and_shares_a_batch_with_a_plain_one()
         .open(&at(group, "proposals/2"))
         .await
         .shows(200, "A red canoe");
-}
-
-/// `GroupMsg` is non-exhaustive, so the compiler can't ask. Seal a new message's texts in `conceal`, and then list it here.
-#[test]
-fn every_added_message_has_been_checked_for_private_texts() {
-    let checked = ["set_up", "confirm_officers", "propose_under", "offer_seat"];
-    for (name, _) in GroupMsg::ADDED_PERMISSIONS {
-        assert!(checked.contains(name), "{name}");
-    }
 }

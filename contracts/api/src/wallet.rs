@@ -5,12 +5,13 @@ use std::fmt;
 use bech32::Bech32;
 use bech32::primitives::decode::CheckedHrpstring;
 use cosmwasm_std::{Api, CanonicalAddr, HexBinary, StdResult};
-use folkmoot_rules::{Seconds, Signer, ethereum_account};
-use folkmoot_wire::{Decode, Encode};
+use folkmoot_rules::{AddressError, Seconds, Signer, ethereum_account};
+use folkmoot_wire::{Coded, Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+use crate::error::Because;
 use crate::limits::MAX_WALLETS;
 
 /// A key or account that a member signs with.
@@ -46,9 +47,9 @@ impl Wallet {
             Self::Cosmos(address) => cosmos(api, &address).map(Self::Cosmos),
             Self::Ethereum(address) => match ethereum_account(&address) {
                 Ok(account) => Ok(Self::Ethereum(account)),
-                Err(error) => Err(WalletError::Malformed {
+                Err(error) => Err(WalletError::EthereumMalformed {
                     wallet: address,
-                    reason: error.to_string(),
+                    reason: error,
                 }),
             },
             Self::Passkey(key) => passkey(api, &key).map(Self::Passkey),
@@ -142,10 +143,9 @@ fn cosmos(api: &dyn Api, address: &str) -> Result<String, WalletError> {
 }
 
 fn passkey(api: &dyn Api, key: &str) -> Result<String, WalletError> {
-    let malformed = || WalletError::Malformed {
+    let malformed = || WalletError::PasskeyMalformed {
         wallet: key.into(),
-        reason: "a passkey is a compressed point of P-256: 66 hex digits that begin with 02 or 03"
-            .into(),
+        reason: Because::NotAPasskey,
     };
     let written = key.to_ascii_lowercase();
     let bytes = HexBinary::from_hex(&written).map_err(|_| malformed())?;
@@ -283,9 +283,10 @@ fn contract(api: &dyn Api, address: &str) -> Result<String, WalletError> {
 }
 
 /// The reason that a wallet or holder is invalid.
-#[derive(Error, Debug, PartialEq, Eq)]
+#[derive(Error, Coded, Debug, PartialEq, Eq)]
 pub enum WalletError {
-    /// The text is not a valid address or public key.
+    /// The text is not a valid address on this chain.
+    #[code("wallet.malformed")]
     #[error("wallet '{wallet}' is malformed: {reason}")]
     Malformed {
         /// The address or key as submitted.
@@ -293,7 +294,26 @@ pub enum WalletError {
         /// The validation error.
         reason: String,
     },
+    /// The text is not a valid Ethereum address.
+    #[code("wallet.ethereum_malformed")]
+    #[error("wallet '{wallet}' is malformed: {reason}")]
+    EthereumMalformed {
+        /// The address as submitted.
+        wallet: String,
+        /// The validation error.
+        reason: AddressError,
+    },
+    /// The text is not a passkey's public key.
+    #[code("wallet.passkey_malformed")]
+    #[error("wallet '{wallet}' is malformed: {reason}")]
+    PasskeyMalformed {
+        /// The key as submitted.
+        wallet: String,
+        /// The expected format.
+        reason: Because,
+    },
     /// The address belongs to a contract or a module.
+    #[code("wallet.not_an_account")]
     #[error("wallet '{wallet}' has {bytes} bytes, an account has 20: a contract can't be a wallet")]
     NotAnAccount {
         /// The address or key as submitted.
@@ -302,6 +322,7 @@ pub enum WalletError {
         bytes: usize,
     },
     /// The seat has no wallets, or too many.
+    #[code("wallet.wrong_count")]
     #[error("a seat of keys has 1 to {limit} wallets, not {found}")]
     WalletCount {
         /// The maximum per seat.
@@ -310,12 +331,14 @@ pub enum WalletError {
         found: usize,
     },
     /// A wallet is listed twice, which would let it count as two signatures.
+    #[code("wallet.listed_twice")]
     #[error("wallet '{wallet}' appears twice in one seat")]
     Twice {
         /// The repeated address or key.
         wallet: String,
     },
     /// The number of required signatures is 0, or exceeds the number of wallets.
+    #[code("wallet.wrong_signature_count")]
     #[error("{needed} signatures can't be asked of {wallets} wallets")]
     Signatures {
         /// The number of signatures required.

@@ -1,6 +1,6 @@
 //! Migrates stored state from one contract version to the next.
 
-use cosmwasm_std::{DepsMut, Env, Response, StdError, Storage};
+use cosmwasm_std::{DepsMut, Env, Response, Storage};
 
 use crate::error::{ContractError, FoundingError};
 use crate::msg::MigrateMsg;
@@ -34,10 +34,7 @@ pub(crate) fn migrate(
         }
         .into());
     }
-    table::check_versions(deps.storage).map_err(|error| {
-        let (from, to) = (&stored.version, &code.version);
-        StdError::msg(format!("can't migrate {from} to {to}: {error}"))
-    })?;
+    table::check_versions(deps.storage)?;
     read_essential_records(deps.storage);
     if matches!(stored.parse_semver(), Some([0, 4, 0 | 1])) {
         voting_start::record_upgrade_time_for_box_votes(deps.storage, env);

@@ -1,11 +1,11 @@
 //! Routes the reply to each submessage to its handler, by the payload that the submessage was sent with.
 
-use cosmwasm_std::{DepsMut, Env, MsgResponse, Reply, Response, StdError, SubMsgResult};
+use cosmwasm_std::{DepsMut, Env, MsgResponse, Reply, Response, SubMsgResult};
 use folkmoot_wire::Decode;
 
 use crate::actions::execution;
 use crate::bylaws::forwarding;
-use crate::error::{ContractError, LinkError};
+use crate::error::{ContractError, FoundingError, LinkError};
 use crate::events::Event;
 use crate::joint_voting::{fan_out, roll_up, upstream_proposals};
 use crate::json::parse;
@@ -111,7 +111,7 @@ pub(crate) fn dispatch(deps: DepsMut, env: Env, reply: Reply) -> Result<Response
             };
             outgoing_requests::on_request_reply(deps, &env, proposal, review, asleep, &by, answer)
         }
-        _ => Err(StdError::msg("nothing awaits this reply").into()),
+        _ => Err(FoundingError::UnexpectedReply.into()),
     }
 }
 

@@ -1,5 +1,8 @@
 //! Decides when a vote stops waiting for an absent seat. The contract and the planner share this rule.
 
+use folkmoot_wire::Coded;
+use thiserror::Error;
+
 /// The kind of ballot that a seat has in the current round. Ballots from earlier versions or rounds don't count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Heard {
@@ -25,29 +28,24 @@ pub struct Place {
 }
 
 /// The reason that a seat can't be counted as absent.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Error, Coded)]
 pub enum NotAbsent {
     /// The member hasn't left, and can still vote.
+    #[code("absence.still_a_seat")]
+    #[error("it is still a seat")]
     StillASeat,
     /// The seat has voted, or was already counted as absent.
+    #[code("absence.already_counted")]
+    #[error("its ballot is counted")]
     Counted,
     /// The seat is already counted among the member groups that weren't asked in time.
+    #[code("absence.not_asked")]
+    #[error("it was not asked")]
     Unasked,
     /// The seat has no weight in the electorate, so the vote isn't waiting for it.
+    #[code("absence.no_vote")]
+    #[error("it had no vote")]
     NoVote,
-}
-
-impl NotAbsent {
-    /// Returns the reason as a phrase for an error message.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::StillASeat => "it is still a seat",
-            Self::Counted => "its ballot is counted",
-            Self::Unasked => "it was not asked",
-            Self::NoVote => "it had no vote",
-        }
-    }
 }
 
 impl Place {

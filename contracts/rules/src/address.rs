@@ -1,5 +1,6 @@
 //! Validates and normalises Ethereum addresses.
 
+use folkmoot_wire::Coded;
 use thiserror::Error;
 
 use crate::wallet_formats::keccak;
@@ -7,18 +8,21 @@ use crate::wallet_formats::keccak;
 const DIGITS: usize = 40;
 
 /// The reason that a string is not a usable Ethereum address.
-#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[derive(Clone, Debug, PartialEq, Eq, Error, Coded)]
 pub enum AddressError {
     /// The string is not `0x` followed by 40 hex digits.
+    #[code("ethereum_address.malformed")]
     #[error("an ethereum address is 0x and 40 hex digits")]
     Malformed,
     /// The mixed case doesn't match the EIP-55 checksum, which suggests a typo.
+    #[code("ethereum_address.wrong_checksum")]
     #[error("the case of its letters is not its checksum (EIP-55): it would be written {checked}")]
     Checksum {
         /// The same digits in the correct case.
         checked: String,
     },
     /// The address is all zeros, so nobody can sign for it.
+    #[code("ethereum_address.zero")]
     #[error("nobody has the key of the zero address")]
     Zero,
 }

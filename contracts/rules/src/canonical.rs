@@ -2,7 +2,7 @@
 
 use core::fmt::Display;
 
-use folkmoot_wire::{Tree, quote};
+use folkmoot_wire::{Coded, Tree, quote};
 use serde::Serialize;
 use thiserror::Error;
 
@@ -10,21 +10,24 @@ use thiserror::Error;
 const MAX_INTEGER: u64 = 1 << 53;
 
 /// The reason that a value can't be written as canonical JSON.
-#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[derive(Clone, Debug, PartialEq, Eq, Error, Coded)]
 pub enum CanonicalError {
     /// An integer is too large for JavaScript to read exactly.
+    #[code("json.integer_too_large")]
     #[error("integer {0} is beyond 2^53, write it as a decimal string")]
     Integer(
         /// The integer in decimal.
         String,
     ),
     /// An object repeats a key, so its value would be ambiguous.
+    #[code("json.duplicate_key")]
     #[error("object key '{0}' appears twice")]
     DuplicateKey(
         /// The repeated key.
         String,
     ),
     /// The value can't be serialized or parsed, or contains a fraction or an integer of more than 64 bits.
+    #[code("json.not_canonical")]
     #[error("value has no canonical JSON: {0}")]
     Value(
         /// The underlying error message.

@@ -1,16 +1,19 @@
 //! The minimum voting period of a joint proposal, which must let every member group decide in time.
 
+use folkmoot_wire::Coded;
 use thiserror::Error;
 
 use crate::{consent::Resolving, time::Seconds};
 
 /// The reason that a voting period is too short for a joint decision.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Error, Coded)]
 pub enum LeadTimeError {
     /// The relay buffer is 0, which leaves no time to ask the member groups and collect their votes.
+    #[code("joint_period.no_relay_buffer")]
     #[error("relay buffer is 0 s, it must be above 0")]
     NoBuffer,
     /// The period is shorter than the longest lead time plus the relay buffer.
+    #[code("joint_period.too_short")]
     #[error("joint period {period} < internal {max_lead_time} + relay buffer {buffer}")]
     TooShort {
         /// The voting period being checked.

@@ -35,6 +35,8 @@ impl Height {
     }
 }
 
+folkmoot_wire::error_values!(Number: Height => |height, values| values.number(height.0));
+
 impl fmt::Display for Height {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.fmt(f)

@@ -3,6 +3,7 @@
 use core::fmt;
 use core::str::FromStr;
 
+use folkmoot_wire::code::Value;
 use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -34,6 +35,8 @@ macro_rules! number {
                 Self(self.0.saturating_add(1))
             }
         }
+
+        folkmoot_wire::error_values!(Number: $name => |number, values| Value::write(&number.0, values));
 
         impl From<$integer> for $name {
             fn from(number: $integer) -> Self {

@@ -156,6 +156,8 @@ fn wide_product(a: u128, b: u64) -> (u128, u128) {
     (high, low & LOW)
 }
 
+folkmoot_wire::error_values!(Text: Ratio => |ratio, values| values.text(&ratio.to_string()));
+
 impl fmt::Display for Ratio {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}/{}", self.numerator, self.denominator)

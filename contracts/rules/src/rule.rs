@@ -2,7 +2,7 @@
 
 use core::{fmt, str::FromStr};
 
-use folkmoot_wire::{Decode, Encode};
+use folkmoot_wire::{Coded, Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -59,9 +59,10 @@ pub enum Rule {
 }
 
 /// The reason that a rule can't be used in a charter.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Error, Coded)]
 pub enum RuleError {
     /// The threshold is strict and 100%, which no vote could exceed.
+    #[code("rule.threshold_above_all")]
     #[error(
         "a strict threshold must be below 1, this one is {threshold}: more than all can't say yes"
     )]
@@ -70,15 +71,18 @@ pub enum RuleError {
         threshold: Ratio,
     },
     /// The rule overrules blocks, but has no resolving period in which to hear them first.
+    #[code("rule.needs_resolving_round")]
     #[error("a rule that passes over {blocks} blocks needs a resolving round first")]
     NeedsResolving {
         /// The number of blocks that the rule overrules.
         blocks: u32,
     },
     /// A threshold rule has a resolving period, although it can't end with blocks.
+    #[code("rule.resolving_needs_consent")]
     #[error("only a consent rule has a resolving round")]
     NothingToResolve,
     /// The fallback is a consent rule, although it must decide what consent couldn't.
+    #[code("rule.fallback_by_consent")]
     #[error("a fallback decides by a threshold, not by consent")]
     FallbackByConsent,
 }

@@ -1,6 +1,6 @@
 //! Splits a member group's weight in proportion to its members' votes.
 
-use folkmoot_wire::{Decode, Encode};
+use folkmoot_wire::{Coded, Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -40,18 +40,21 @@ pub struct Shares {
 }
 
 /// The reason that a set of shares is invalid.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Error, Coded)]
 pub enum SharesError {
     /// The total, `of`, is 0.
+    #[code("shares.zero_total")]
     #[error("the shares are of nothing")]
     OfNothing,
     /// The total is larger than any electorate can be.
-    #[error("the shares are of {of}, the limit is {MAX_OF}")]
+    #[code("shares.total_too_large")]
+    #[error("the shares are of {of}, the limit is {max}", max = MAX_OF)]
     TooLarge {
         /// The total as submitted.
         of: u128,
     },
     /// The four parts don't add up to the total.
+    #[code("shares.wrong_sum")]
     #[error("the shares do not add up to the {of} they are of")]
     Sum {
         /// The total as submitted.

@@ -1,6 +1,6 @@
 //! Counts a proposal's ballots, both by weight and by seats.
 
-use folkmoot_wire::{Decode, Encode};
+use folkmoot_wire::{Coded, Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -243,9 +243,10 @@ const fn is_none_of_them(count: &u32) -> bool {
 }
 
 /// The reason that a ballot can't be counted.
-#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[derive(Clone, Debug, PartialEq, Eq, Error, Coded)]
 pub enum TallyError {
     /// A total would overflow, which no valid electorate can cause.
+    #[code("tally.overflow")]
     #[error("the tally of {part} has no room for {amount} more")]
     Overflow {
         /// The name of the total, such as `yes`.
@@ -254,6 +255,7 @@ pub enum TallyError {
         amount: u128,
     },
     /// The ballot being removed was never counted.
+    #[code("tally.not_counted")]
     #[error("{amount} can't be taken from the {counted} counted as {part}")]
     NotCounted {
         /// The name of the total, such as `yes`.

@@ -5,10 +5,12 @@
 //! scripts, and variation selectors. There are no Unicode tables here, so lookalike names are told apart by seat
 //! number.
 
+use folkmoot_wire::Coded;
 use thiserror::Error;
 
 /// The error returned for an invalid name, title or text.
-#[derive(Error, Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Error, Coded, Debug, Clone, Copy, PartialEq, Eq)]
+#[code("text.invalid")]
 #[error("the {what} {fault}")]
 pub struct TextError {
     /// The name of the field, such as `title`.
@@ -18,15 +20,18 @@ pub struct TextError {
 }
 
 /// A problem that makes a text invalid.
-#[derive(Error, Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Error, Coded, Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TextFault {
     /// The text contains only whitespace.
+    #[code("text.blank")]
     #[error("has no visible character")]
     Blank,
     /// The text has leading or trailing whitespace, so it would look like the same name without it.
+    #[code("text.outer_space")]
     #[error("begins or ends with a space")]
     Edge,
     /// A character is invisible, or changes how other characters are displayed.
+    #[code("text.invisible_character")]
     #[error(
         "has U+{sign:04X} as character {place}, which is invisible, can't be printed, reverses the text around it, or is stacked on it"
     )]

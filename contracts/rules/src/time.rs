@@ -86,6 +86,8 @@ impl Seconds {
     }
 }
 
+folkmoot_wire::error_values!(Seconds: Seconds => |seconds, values| values.number(seconds.0));
+
 /// Never rounds, because an error that quotes two durations must show that they differ.
 impl fmt::Display for Seconds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

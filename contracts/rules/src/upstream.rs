@@ -1,6 +1,6 @@
 //! Translates a group's own outcome into its vote in a parent group.
 
-use folkmoot_wire::{Decode, Encode};
+use folkmoot_wire::{Coded, Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -65,9 +65,10 @@ impl Default for Translation {
 }
 
 /// The reason that a group has no vote to cast in its parent group.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Error, Coded)]
 pub enum UpstreamError {
     /// The members' vote (the mirror) is still undecided.
+    #[code("upstream.mirror_undecided")]
     #[error("the mirror is undecided, nothing can be rolled up yet")]
     Undecided,
 }

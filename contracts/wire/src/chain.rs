@@ -1,11 +1,12 @@
-//! `Encode` and `Decode` for `cosmwasm_std` types, in the same formats as that crate uses.
+//! `Encode`, `Decode` and error codes for `cosmwasm_std` types, in the same formats as that crate uses.
 
 use core::fmt::Display;
 use core::str::FromStr;
 
-use cosmwasm_std::{Addr, Binary, Coin, Decimal, HexBinary, Timestamp, Uint128, Uint256};
+use cosmwasm_std::{Addr, Binary, Coin, Decimal, HexBinary, StdError, Timestamp, Uint128, Uint256};
 
-use crate::{Decode, Encode, Names, Sink, Source};
+use crate::code::{Code, Kind, Values};
+use crate::{Coded, Decode, Encode, Names, Sink, Source, error_values};
 
 /// Reads a string and parses it.
 fn text<T: FromStr<Err: Display> + Default>(source: &mut Source<'_>) -> T {
@@ -110,5 +111,23 @@ impl Encode for Coin {
         sink.text(&self.denom);
         self.amount.encode(sink);
         sink.end_fields();
+    }
+}
+
+error_values!(Number: Uint128, Uint256 => |amount, values| values.digits(&amount.to_string()));
+
+/// The chain and its libraries word their own errors, so all of those share one code.
+impl Coded for StdError {
+    fn write_code(&self, text: &mut Vec<u8>) {
+        Values::begin(text, "chain.", "failed reason", 0).text(&self.to_string());
+    }
+
+    fn list_codes(codes: &mut Vec<Code>) {
+        codes.push(Code {
+            name: "chain.failed",
+            values: &[("reason", Kind::Text)],
+            sentence: "{reason}",
+            constants: &[],
+        });
     }
 }

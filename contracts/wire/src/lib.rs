@@ -13,6 +13,7 @@
 
 #[cfg(feature = "cosmwasm")]
 mod chain;
+pub mod code;
 mod json;
 mod path;
 mod record;
@@ -22,7 +23,8 @@ mod tree;
 mod typed;
 mod values;
 
-pub use folkmoot_wire_derive::{Answers, Decode, Encode, Event, Permissions};
+pub use code::Coded;
+pub use folkmoot_wire_derive::{Answers, Coded, Decode, Encode, Event, Permissions};
 pub use json::quote;
 pub use sink::Sink;
 pub use source::Source;

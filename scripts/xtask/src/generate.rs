@@ -10,7 +10,7 @@ use folkmoot_api::events;
 use folkmoot_api::msg::{BallotResult, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 use protox::prost::Message as _;
 use schemars::schema_for;
-use serde_json::{Value, to_value};
+use serde_json::{Value, json, to_value};
 
 use crate::idl;
 
@@ -97,6 +97,7 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
     put("group/permissions.json", &permissions()?)?;
     let events: BTreeMap<_, _> = events::all().into_iter().collect();
     put("group/events.json", &to_value(events)?)?;
+    put("group/errors.json", &error_codes(root)?)?;
     let ballot_box = idl::ballot_box();
     put("ballot-box/query.json", &ballot_box.query)?;
     put("ballot-box/answers.json", &ballot_box.responses)?;
@@ -128,6 +129,27 @@ fn crate_version(root: &Path, contract: &str) -> Result<String> {
         .find_map(|line| line.strip_prefix("version = "));
     let version = version.with_context(|| format!("{path} names no version"))?;
     Ok(version.trim_matches('"').to_owned())
+}
+
+/// Lists the group's error codes. Keeps each code that is already listed, with its values, so that the contract's tests
+/// notice if one is removed or changed.
+fn error_codes(root: &Path) -> Result<Value> {
+    let listed = fs::read(root.join("schema/group/errors.json"))?;
+    let mut listed: BTreeMap<String, Value> = serde_json::from_slice(&listed)?;
+    for code in folkmoot_api::error::codes() {
+        let mut values = Vec::new();
+        for (name, kind) in code.values {
+            values.push(format!("{name}: {}", kind.as_str()));
+        }
+        let mut sentence = code.sentence.to_owned();
+        for (name, number) in code.constants {
+            sentence = sentence.replace(&format!("{{{name}}}"), &number.to_string());
+        }
+        let entry = listed.entry(code.name.to_owned());
+        let entry = entry.or_insert_with(|| json!({ "sentence": null, "values": values }));
+        entry["sentence"] = sentence.into();
+    }
+    Ok(to_value(listed)?)
 }
 
 /// Who may send each message.

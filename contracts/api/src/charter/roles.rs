@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::check::{check_coin, limit, period, period_within};
 use super::{CharterError, CharterSpec, Covers, ElectorateKind, Procedure};
 use crate::action::ActionKind;
+use crate::error::Because;
 use crate::limits::{
     MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES, MAX_ROLES, MAX_TERM_SECONDS,
 };
@@ -130,7 +131,7 @@ impl CharterSpec {
         for (index, role) in self.roles.iter().enumerate() {
             let mut earlier = self.roles.iter().take(index);
             if earlier.any(|other| other.name == role.name) {
-                return Err(role.wrong("appears twice in the charter"));
+                return Err(role.wrong(Because::DuplicateRole));
             }
             role.check()?;
         }
@@ -269,7 +270,7 @@ impl Role {
         match self.filling {
             Filling::Acclamation { window } => period(&self.name, window)?,
             Filling::Rotation if self.term.is_none() => {
-                return Err(self.wrong("takes turns, so it needs a term"));
+                return Err(self.wrong(Because::RotationNeedsTerm));
             }
             Filling::Rotation | Filling::Decision => {}
         }
@@ -277,18 +278,16 @@ impl Role {
             return Ok(());
         };
         if allowance.amount.amount.is_zero() {
-            return Err(self.wrong("has an allowance of nothing"));
+            return Err(self.wrong(Because::ZeroAllowance));
         }
         check_coin(&self.name, &allowance.amount)?;
         if matches!(self.filling, Filling::Acclamation { .. }) {
-            return Err(self.wrong(
-                "has an allowance, so it is not filled by acclamation: coins never move because nobody spoke",
-            ));
+            return Err(self.wrong(Because::AllowanceWithAcclamation));
         }
         period(&self.name, allowance.period)
     }
 
-    fn wrong(&self, why: &'static str) -> CharterError {
+    fn wrong(&self, why: Because) -> CharterError {
         CharterError::Role {
             role: self.name.clone(),
             why,

@@ -1,12 +1,16 @@
 //! Errors about documents, agreements between parties, subgroups and winding up.
 
 use folkmoot_rules::{ProposalId, SeatId};
+use folkmoot_wire::Coded;
 use thiserror::Error;
 
+use super::Ending;
+
 /// The reason that a document is rejected or can't be found.
-#[derive(Error, Debug, PartialEq, Eq)]
+#[derive(Error, Coded, Debug, PartialEq, Eq)]
 pub enum DocumentError {
     /// A field is empty or too long.
+    #[code("document.text_length")]
     #[error("a {what} has 1 to {limit} bytes, not {bytes}")]
     Length {
         /// The name of the field.
@@ -20,12 +24,14 @@ pub enum DocumentError {
     #[error(transparent)]
     Text(#[from] folkmoot_rules::TextError),
     /// The hash is not 32 bytes long.
+    #[code("document.hash_length")]
     #[error("a document's sha-256 has 32 bytes, not {bytes}")]
     Hash {
         /// The submitted length, in bytes.
         bytes: usize,
     },
     /// A cell state has too many answers.
+    #[code("document.too_many_answers")]
     #[error("a cell state answers at most {limit} requirements, not {found}")]
     TooManyAnswers {
         /// The maximum number allowed.
@@ -34,20 +40,30 @@ pub enum DocumentError {
         found: usize,
     },
     /// A document other than a cell state has answers.
+    #[code("document.not_a_cell_state")]
     #[error("only a cell state answers requirements, document '{kind}' does not")]
     AnswersNothing {
         /// The document's kind.
         kind: String,
     },
-    /// The group hasn't adopted this document, or this version of it.
-    #[error("there is no document '{kind}'{}", numbered(.version))]
+    /// The group hasn't adopted this document.
+    #[code("document.unknown")]
+    #[error("there is no document '{kind}'")]
     Unknown {
         /// The document's kind.
         kind: String,
-        /// The requested version, or `None` for the latest.
-        version: Option<u32>,
+    },
+    /// The group hasn't adopted this version of the document.
+    #[code("document.unknown_version")]
+    #[error("there is no document '{kind}' of version {version}")]
+    UnknownVersion {
+        /// The document's kind.
+        kind: String,
+        /// The requested version.
+        version: u32,
     },
     /// The document was adopted by a different set of parties, or by the whole group.
+    #[code("document.other_owner")]
     #[error(
         "document '{kind}' belongs to {owner}, and this proposal is between {parties}: give it another name"
     )]
@@ -62,9 +78,10 @@ pub enum DocumentError {
 }
 
 /// The reason that a proposal between some member groups (its parties) is rejected.
-#[derive(Error, Debug, PartialEq, Eq)]
+#[derive(Error, Coded, Debug, PartialEq, Eq)]
 pub enum PartyError {
     /// The proposal has only one party, or too many.
+    #[code("party.wrong_count")]
     #[error("a proposal is between 2 and {limit} parties, not {found}")]
     Count {
         /// The maximum number allowed.
@@ -73,23 +90,27 @@ pub enum PartyError {
         found: usize,
     },
     /// A seat is listed twice.
+    #[code("party.listed_twice")]
     #[error("seat {seat} appears twice among the parties")]
     Twice {
         /// The seat's number.
         seat: SeatId,
     },
     /// A party is not a linked member group with a vote.
+    #[code("party.not_eligible")]
     #[error("seat {seat} can't be a party: only the seat of a linked group with a vote is")]
     NoParty {
         /// The seat's number.
         seat: SeatId,
     },
     /// The proposal has an action other than adopting a document, which the whole group must decide.
+    #[code("party.only_documents")]
     #[error(
         "a proposal between parties does nothing but adopt documents of theirs: what belongs to all is decided by all"
     )]
     Acts,
     /// A `rescind` doesn't name the same parties as its target.
+    #[code("party.only_parties_rescind")]
     #[error("proposal {proposal} was decided between {parties}: only they can take it back")]
     Rescind {
         /// The proposal's number in this group.
@@ -100,9 +121,10 @@ pub enum PartyError {
 }
 
 /// The reason that a subgroup can't be created.
-#[derive(Error, Debug, PartialEq, Eq)]
+#[derive(Error, Coded, Debug, PartialEq, Eq)]
 pub enum SubgroupError {
     /// The subgroup would have no core seat, so it could decide nothing.
+    #[code("subgroup.no_core_seat")]
     #[error("subgroup '{name}' would have no core seat")]
     NoSeat {
         /// The subgroup's name.
@@ -111,17 +133,19 @@ pub enum SubgroupError {
 }
 
 /// The reason that a group can't be wound up.
-#[derive(Error, Debug, PartialEq, Eq)]
+#[derive(Error, Coded, Debug, PartialEq, Eq)]
 pub enum WindingError {
     /// The group is still active, so its members control its money.
-    #[error("the group goes on: {seats} seats vote, and {}", ends(.sunset))]
+    #[code("wind_up.group_active")]
+    #[error("the group goes on: {seats} seats vote, and {ending}")]
     Alive {
         /// The number of voting seats.
         seats: u32,
-        /// The group's end date in Unix seconds, if it has one.
-        sunset: Option<u64>,
+        /// The group's end date, if it has one.
+        ending: Ending,
     },
     /// The group has never been able to decide, but still has time to be founded, sealed or joined.
+    #[code("wind_up.group_still_starting")]
     #[error(
         "the group goes on: {seats} seats vote, and nobody has been able to decide in it so far: it can be wound up from {until} (unix seconds) on"
     )]
@@ -132,6 +156,7 @@ pub enum WindingError {
         until: u64,
     },
     /// A proposal can still be executed, and the group's decisions take priority over its heir.
+    #[code("wind_up.proposal_pending")]
     #[error(
         "proposal {proposal} may still be carried out: execute it first, or wait until it has ended"
     )]
@@ -140,6 +165,7 @@ pub enum WindingError {
         proposal: ProposalId,
     },
     /// The message lists too many denominations.
+    #[code("wind_up.too_many_denoms")]
     #[error("a winding-up names at most {limit} denominations, not {found}")]
     TooMany {
         /// The maximum number allowed.
@@ -148,22 +174,9 @@ pub enum WindingError {
         found: usize,
     },
     /// The common fund is empty in the requested denominations.
+    #[code("wind_up.nothing_left")]
     #[error("nothing is left for the heir")]
     NothingLeft,
-}
-
-fn numbered(version: &Option<u32>) -> String {
-    match version {
-        Some(version) => [" of version ", &version.to_string()].concat(),
-        None => String::new(),
-    }
-}
-
-fn ends(sunset: &Option<u64>) -> String {
-    match sunset {
-        Some(sunset) => ["its sunset is at ", &sunset.to_string(), " (unix seconds)"].concat(),
-        None => "it has no sunset".into(),
-    }
 }
 
 /// Formats a proposal's parties as `seats 1, 2`, or as `all` if the whole group decides.

@@ -1,23 +1,27 @@
 //! Errors about founding, sealing and migrating a group.
 
+use folkmoot_wire::Coded;
 use thiserror::Error;
 
 /// The reason that a group can't be founded or migrated, or can't act at this point in its life.
-#[derive(Error, Debug, PartialEq, Eq)]
+#[derive(Error, Coded, Debug, PartialEq, Eq)]
 pub enum FoundingError {
     /// The group isn't founded yet, so it accepts no proposals or money.
+    #[code("group.not_founded")]
     #[error("group '{name}' is not founded yet")]
     NotFounded {
         /// The group's name.
         name: String,
     },
     /// The group is already founded, so the founder can no longer change it.
+    #[code("group.already_founded")]
     #[error("group '{name}' was founded already; seats are admitted by a decision now")]
     AlreadyFounded {
         /// The group's name.
         name: String,
     },
     /// The contract has an outside admin, who could replace its code.
+    #[code("group.unsealed")]
     #[error(
         "the group is unsealed: its contract's admin is {admin}, and must be the group itself or nobody"
     )]
@@ -26,6 +30,7 @@ pub enum FoundingError {
         admin: String,
     },
     /// The group has passed its sunset.
+    #[code("group.ended")]
     #[error("group '{name}' ended at {sunset} (unix seconds), it is {now}")]
     Over {
         /// The group's name.
@@ -36,6 +41,7 @@ pub enum FoundingError {
         now: u64,
     },
     /// A name is empty or too long.
+    #[code("group.name_length")]
     #[error("a {what} has 1 to {limit} bytes, not {bytes}")]
     Length {
         /// The name of the field.
@@ -46,6 +52,7 @@ pub enum FoundingError {
         bytes: usize,
     },
     /// The message has too many seats.
+    #[code("group.too_many_founding_seats")]
     #[error("a founding message has at most {limit} seats, not {found}")]
     TooManySeats {
         /// The maximum number allowed.
@@ -54,6 +61,7 @@ pub enum FoundingError {
         found: usize,
     },
     /// The stored state belongs to another contract, to a newer version, or to a version before 0.2.0.
+    #[code("group.cannot_migrate")]
     #[error("can't migrate {stored} to {code}")]
     Migration {
         /// The contract name and version in storage.
@@ -61,4 +69,21 @@ pub enum FoundingError {
         /// The contract name and version of the new code.
         code: String,
     },
+    /// The records have the layout of the first release, which only the upgrade contract reads.
+    #[code("group.convert_with_folkmoot_upgrade")]
+    #[error(
+        "the group's records are of version 2 (release 26a1be1) and must be converted by folkmoot-upgrade first"
+    )]
+    RecordsNeedConversion,
+    /// A record was written by later code, or is corrupt.
+    #[code("group.unknown_record_version")]
+    #[error("there is a record of a version that this code doesn't know: {record}")]
+    UnknownRecordVersion {
+        /// The record in base64.
+        record: String,
+    },
+    /// The chain delivered a reply that the contract didn't ask for.
+    #[code("group.unexpected_reply")]
+    #[error("nothing awaits this reply")]
+    UnexpectedReply,
 }

@@ -1,10 +1,16 @@
 //! The contract's errors. Each topic has an enum, [`Refusal`] wraps them all, and handlers return [`ContractError`].
+//!
+//! The contract reports an error as a stable code with named values, such as `ballot.already_voted seat=2 proposal=1`.
+//! [`with_sentence`] turns that into English, and [`CodedError`] reads its parts. The enums themselves display as sentences,
+//! so the contract must never display one: it converts the error to a [`ContractError`] first.
 
 mod books;
 mod bylaws;
 mod cells;
+mod coded;
 mod deciding;
 mod delegation;
+mod details;
 mod founding;
 mod houses;
 mod invitations;
@@ -16,8 +22,11 @@ mod special_rules;
 mod treasury;
 mod ventures;
 
+use std::fmt;
+
 use cosmwasm_std::StdError;
 use folkmoot_rules::{CanonicalError, SeatId, TallyError, TextError, UpstreamError};
+use folkmoot_wire::Coded;
 use thiserror::Error;
 
 use crate::action::ActionError;
@@ -28,8 +37,10 @@ pub use books::BooksError;
 pub use bylaws::BylawsError;
 pub use cells::whose;
 pub use cells::{DocumentError, PartyError, SubgroupError, WindingError};
+pub use coded::{CodedError, ErrorValue, codes, has_code, with_sentence};
 pub use deciding::{BallotError, ProposalError};
 pub use delegation::DelegationError;
+pub use details::{AllowedProposers, Because, Ending, FundName, OfficeName, SecrecyNeed};
 pub use founding::FoundingError;
 pub use houses::HouseError;
 pub use invitations::InvitationError;
@@ -41,14 +52,21 @@ pub use special_rules::SpecialRuleError;
 pub use treasury::TreasuryError;
 pub use ventures::VentureError;
 
-/// The error that handlers return. It boxes a [`Refusal`], because every `?` copies the error, and copying a pointer
-/// takes far less code than copying the largest variant.
-#[derive(Error, Debug)]
-#[error(transparent)]
+/// The error that handlers return. It displays as its code. It boxes a [`Refusal`], because every `?` copies the error, and
+/// copying a pointer takes far less code than copying the largest variant.
+#[derive(Debug)]
 pub struct ContractError(Box<Refusal>);
 
+impl fmt::Display for ContractError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0.to_code())
+    }
+}
+
+impl std::error::Error for ContractError {}
+
 impl ContractError {
-    /// Returns the underlying error, for matching on its variant.
+    /// Returns the underlying error, for matching on its variant or displaying its sentence.
     #[must_use]
     pub const fn refusal(&self) -> &Refusal {
         &self.0
@@ -67,7 +85,7 @@ where
 }
 
 /// Any error from the contract, by topic.
-#[derive(Error, Debug)]
+#[derive(Error, Coded, Debug)]
 pub enum Refusal {
     /// A proposal's action is invalid.
     #[error(transparent)]
@@ -156,15 +174,17 @@ pub enum Refusal {
 }
 
 /// The reason that a sender can't send a message, or can't attach these coins.
-#[derive(Error, Debug, PartialEq, Eq)]
+#[derive(Error, Coded, Debug, PartialEq, Eq)]
 pub enum PermissionError {
     /// The sender has no seat in this group.
+    #[code("permission.not_a_member")]
     #[error("{sender} holds no seat in this group")]
     NotAMember {
         /// The sender's address.
         sender: String,
     },
     /// The message needs a core seat, and the sender has a lower standing.
+    #[code("permission.not_core")]
     #[error("seat {seat} has standing {standing}, only core seats may do this")]
     NotCore {
         /// The seat's number.
@@ -173,12 +193,14 @@ pub enum PermissionError {
         standing: &'static str,
     },
     /// The sender is a group that was offered a seat but hasn't joined yet.
+    #[code("permission.group_has_not_joined")]
     #[error("the group in seat {seat} has not joined yet")]
     NotLinked {
         /// The seat's number.
         seat: SeatId,
     },
     /// The seat needs several signatures, so it can't act through a transaction, which has only one.
+    #[code("permission.needs_signatures")]
     #[error(
         "seat {seat} needs {needed} signatures, a transaction carries 1: send signed ballots and orders"
     )]
@@ -189,6 +211,7 @@ pub enum PermissionError {
         needed: u8,
     },
     /// The sender is a member group, which can vote only by roll-up and leave only by its own decision.
+    #[code("permission.not_for_group_seat")]
     #[error(
         "seat {seat} is a group seat: it votes by the roll-up of its mirror, and leaves by its group's decision"
     )]
@@ -197,12 +220,14 @@ pub enum PermissionError {
         seat: SeatId,
     },
     /// The message needs a representative, and the sender isn't one.
+    #[code("permission.not_representative")]
     #[error("seat {seat} is not a representative")]
     NotRepresentative {
         /// The seat's number.
         seat: SeatId,
     },
     /// The message needs the founder, and the sender is someone else.
+    #[code("permission.not_founder")]
     #[error("only the founder {founder} may do this, not {sender}")]
     NotFounder {
         /// The founder's address.
@@ -211,12 +236,14 @@ pub enum PermissionError {
         sender: String,
     },
     /// The message is internal, so only the contract itself can send it.
+    #[code("permission.only_the_group_itself")]
     #[error("only the group itself may do this, in an execution; not {sender}")]
     NotItself {
         /// The sender's address.
         sender: String,
     },
     /// The message needs the proposer, and the sender is another seat.
+    #[code("permission.not_proposer")]
     #[error("only the proposer, seat {proposer}, may do this, not seat {seat}")]
     NotProposer {
         /// The proposer's seat number.
@@ -225,22 +252,25 @@ pub enum PermissionError {
         seat: SeatId,
     },
     /// An outsider opened the proposal by paying a deposit, and the sender is someone else.
+    #[code("permission.not_outside_proposer")]
     #[error("only the proposer may do this, not {sender}")]
     NotOutsideProposer {
         /// The sender's address.
         sender: String,
     },
     /// The procedure doesn't let the sender's seat open proposals.
+    #[code("permission.may_not_propose")]
     #[error("seat {seat} may not propose by procedure '{procedure}': only {only} may")]
     MayNotPropose {
         /// The seat's number.
         seat: SeatId,
         /// The procedure's name.
         procedure: String,
-        /// A phrase that names the allowed proposers.
-        only: String,
+        /// The members who may propose.
+        only: AllowedProposers,
     },
     /// The attached coins aren't exactly the required deposit.
+    #[code("permission.wrong_deposit")]
     #[error("proposing takes a deposit of exactly {deposit}, but {sent} was sent")]
     Deposit {
         /// The required amount and denomination.
@@ -249,6 +279,7 @@ pub enum PermissionError {
         sent: String,
     },
     /// The message needs a holder of the role, and the sender isn't one.
+    #[code("permission.not_in_role")]
     #[error("seat {seat} does not hold role '{role}'")]
     NotInRole {
         /// The seat's number.
@@ -257,12 +288,14 @@ pub enum PermissionError {
         role: String,
     },
     /// Coins were attached to a message that accepts none.
+    #[code("permission.coins_unexpected")]
     #[error("this message takes no coins, {coins} were sent: use contribute or stake")]
     UnaskedCoins {
         /// The attached coins.
         coins: String,
     },
     /// A contribution or stake has no coins attached.
+    #[code("permission.coins_missing")]
     #[error("{message} needs coins, none were sent")]
     NoCoins {
         /// The message's name.
@@ -271,21 +304,24 @@ pub enum PermissionError {
 }
 
 /// The reason that an operation on a seat or its wallets is rejected.
-#[derive(Error, Debug)]
+#[derive(Error, Coded, Debug)]
 pub enum SeatError {
     /// The seat doesn't exist.
+    #[code("seat.unknown")]
     #[error("there is no seat {seat}")]
     Unknown {
         /// The requested number.
         seat: SeatId,
     },
     /// The member has left or was removed.
+    #[code("seat.gone")]
     #[error("seat {seat} was given up or removed")]
     Gone {
         /// The seat's number.
         seat: SeatId,
     },
     /// The holder already has a seat in this group.
+    #[code("seat.holder_already_member")]
     #[error("{holder} already holds seat {seat}")]
     Taken {
         /// The wallet's key or the contract's address.
@@ -294,18 +330,21 @@ pub enum SeatError {
         seat: SeatId,
     },
     /// The address is one of the charter's `group_accounts`, which can't hold a seat.
+    #[code("seat.group_account_cannot_hold")]
     #[error("{account} is a group account, which can't hold a seat")]
     GroupAccount {
         /// The account's address.
         account: String,
     },
     /// The operation needs a member group's seat, and this seat has another kind of holder.
+    #[code("seat.not_a_group")]
     #[error("seat {seat} is not a group seat")]
     NotAGroup {
         /// The seat's number.
         seat: SeatId,
     },
     /// The weight is 0 or too large.
+    #[code("seat.weight_out_of_range")]
     #[error("a seat's weight lies between 1 and {limit}, not {weight}")]
     Weight {
         /// The maximum weight of a seat.
@@ -314,9 +353,11 @@ pub enum SeatError {
         weight: u64,
     },
     /// The total weight of all seats would overflow.
+    #[code("seat.total_weight_overflow")]
     #[error("the weights of all seats add up to more than {max}", max = u64::MAX)]
     TotalWeight,
     /// The group has reached a limit, such as that on member groups or representatives.
+    #[code("seat.too_many")]
     #[error("a group has at most {limit} {what}")]
     TooMany {
         /// The maximum number allowed.
@@ -325,6 +366,7 @@ pub enum SeatError {
         what: &'static str,
     },
     /// The group has too many seats to recalculate their weights in one transaction, so its weighting can't change.
+    #[code("seat.too_many_to_weigh")]
     #[error(
         "the weighting can't change: {seats} seats would be weighed anew, at most {limit} fit one decision"
     )]
@@ -335,14 +377,16 @@ pub enum SeatError {
         seats: u32,
     },
     /// The change isn't allowed for this kind of seat.
+    #[code("seat.change_not_allowed")]
     #[error("seat {seat}: {why}")]
     Change {
         /// The seat's number.
         seat: SeatId,
-        /// A phrase that describes the problem.
-        why: &'static str,
+        /// The cause.
+        why: Because,
     },
     /// The wallet doesn't belong to the seat.
+    #[code("seat.wallet_of_other_seat")]
     #[error("{wallet} is not a wallet of seat {seat}")]
     NotItsWallet {
         /// The wallet's address or public key.
@@ -351,6 +395,7 @@ pub enum SeatError {
         seat: SeatId,
     },
     /// The wallet can't join the seat without an invitation from `add_wallet`.
+    #[code("seat.wallet_not_offered")]
     #[error("seat {seat} has not offered {wallet} a place: one of its wallets must add it first")]
     NotOffered {
         /// The seat's number.
@@ -359,6 +404,7 @@ pub enum SeatError {
         wallet: String,
     },
     /// The seat would be left with fewer wallets than the number of signatures that it requires.
+    #[code("seat.too_few_wallets_left")]
     #[error("seat {seat} needs {needed} wallets, it would have {left}: add one first")]
     LastWallet {
         /// The seat's number.

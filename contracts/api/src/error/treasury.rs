@@ -2,16 +2,20 @@
 
 use cosmwasm_std::{StdError, Uint128, Uint256};
 use folkmoot_rules::SeatId;
+use folkmoot_wire::Coded;
 use thiserror::Error;
 
+use super::FundName;
+
 /// The reason that an operation on the group's money is rejected.
-#[derive(Error, Debug)]
+#[derive(Error, Coded, Debug)]
 pub enum TreasuryError {
     /// A fund holds less than the requested amount.
+    #[code("treasury.insufficient_funds")]
     #[error("{fund} has {there} {denom}, {asked} are asked for")]
     TooLittle {
-        /// A phrase that names the fund.
-        fund: String,
+        /// The fund that has too little.
+        fund: FundName,
         /// The available amount.
         there: Uint256,
         /// The requested amount.
@@ -20,6 +24,7 @@ pub enum TreasuryError {
         denom: String,
     },
     /// An amount is too large to record, because it doesn't fit in 128 bits.
+    #[code("treasury.amount_too_large")]
     #[error("{amount} {denom} is more than the books can hold, which is {max}", max = u128::MAX)]
     TooMuch {
         /// The amount that is too large.
@@ -28,18 +33,21 @@ pub enum TreasuryError {
         denom: String,
     },
     /// An amount is 0.
+    #[code("treasury.zero_amount")]
     #[error("the amount of {denom} must be above 0")]
     Zero {
         /// The denomination concerned.
         denom: String,
     },
     /// The seat would have stakes in too many denominations to process when it leaves.
+    #[code("treasury.too_many_denoms")]
     #[error("a seat stakes at most {limit} denominations")]
     TooManyDenoms {
         /// The maximum per seat.
         limit: usize,
     },
     /// The previous funding cycle in this denomination hasn't ended.
+    #[code("treasury.cycle_still_running")]
     #[error(
         "cycle {cycle} of {denom} runs until {ends_at} (unix seconds): only one can run at a time"
     )]
@@ -52,6 +60,7 @@ pub enum TreasuryError {
         ends_at: u64,
     },
     /// The funding cycle has ended, so its remaining pool belongs to the pledgers.
+    #[code("treasury.cycle_ended")]
     #[error("cycle {cycle} of {denom} ended at {ends_at} (unix seconds)")]
     CycleEnded {
         /// The cycle's number.
@@ -62,6 +71,7 @@ pub enum TreasuryError {
         ends_at: u64,
     },
     /// The funding cycle doesn't exist.
+    #[code("treasury.unknown_cycle")]
     #[error("there is no cycle {cycle} of {denom}")]
     NoCycle {
         /// The requested number.
@@ -70,6 +80,7 @@ pub enum TreasuryError {
         denom: String,
     },
     /// The cycle's end is not in the future, or is more than 366 days ahead.
+    #[code("treasury.cycle_end_out_of_range")]
     #[error("a cycle ends after {now} and by {latest} (unix seconds), not at {ends_at}")]
     CycleEnd {
         /// The current block time, in Unix seconds.
@@ -80,12 +91,14 @@ pub enum TreasuryError {
         ends_at: u64,
     },
     /// A funding cycle can't open without pledges.
+    #[code("treasury.no_pledges")]
     #[error("nobody has pledged {denom} for the next cycle")]
     NoPledges {
         /// The denomination concerned.
         denom: String,
     },
     /// The seat has no unsettled share of an ended cycle.
+    #[code("treasury.nothing_to_settle")]
     #[error("seat {seat} has no share of an ended cycle of {denom}")]
     NothingToSettle {
         /// The seat's number.
@@ -94,6 +107,7 @@ pub enum TreasuryError {
         denom: String,
     },
     /// The group owes the claimant nothing in this denomination.
+    #[code("treasury.no_claim")]
     #[error("nothing in {denom} is due to {claimant}")]
     NoClaim {
         /// The seat or address that was to be paid.
@@ -102,6 +116,7 @@ pub enum TreasuryError {
         denom: String,
     },
     /// The seat has no payout address.
+    #[code("treasury.no_pay_out_address")]
     #[error(
         "seat {seat} has no cosmos wallet that it could be paid to: its claims wait until it names a pay-out address"
     )]
@@ -110,15 +125,18 @@ pub enum TreasuryError {
         seat: SeatId,
     },
     /// The recipient is the group itself.
+    #[code("treasury.pays_itself")]
     #[error("a group can't pay itself")]
     PaysItself,
     /// The seat has no pending change of its payout address.
+    #[code("treasury.no_pay_out_change")]
     #[error("seat {seat} has announced no new pay-out address")]
     NoNotice {
         /// The seat's number.
         seat: SeatId,
     },
     /// An execution would have spent money that is owed to others.
+    #[code("treasury.money_reserved")]
     #[error(
         "{reserved} {denom} belong to stakes, pools, claims and deposits, only {balance} would be left: nothing is paid"
     )]
@@ -131,6 +149,7 @@ pub enum TreasuryError {
         denom: String,
     },
     /// The treasury's recorded totals would overflow or become inconsistent.
+    #[code("treasury.totals_inconsistent")]
     #[error("the books of {denom} don't add up")]
     Books {
         /// The denomination concerned.

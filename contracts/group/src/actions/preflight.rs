@@ -15,7 +15,9 @@ use crate::action::{Action, ActionError};
 use crate::charter::CharterSpec;
 use crate::document::DocumentSpec;
 use crate::documents::adopting::check_may_replace;
-use crate::error::{ContractError, LinkError, RoleError, SeatError, TreasuryError};
+use crate::error::{
+    Because, ContractError, FundName, LinkError, RoleError, SeatError, TreasuryError,
+};
 use crate::events::Event;
 use crate::json::binary;
 use crate::limits::MAX_CYCLE_SECONDS;
@@ -151,11 +153,7 @@ impl Preflight<'_> {
                     all.amount = all.amount.saturating_add(drawn.amount);
                 }
             }
-            check_enough(
-                format!("the pool of cycle {number}"),
-                cycle.pool.into(),
-                &all,
-            )?;
+            check_enough(FundName::Pool { cycle: number }, cycle.pool.into(), &all)?;
         }
         Ok(())
     }
@@ -184,7 +182,7 @@ impl Preflight<'_> {
         for (index, sum) in sums {
             // A failed balance query is no reason to reject the proposal.
             if let Ok(available) = common_fund_balance(self.deps, self.env, &sum.denom) {
-                check_enough("the common fund".into(), available, &sum)
+                check_enough(FundName::Common, available, &sum)
                     .map_err(|obstacle| (index, obstacle))?;
             }
             payments::check_joint_books_can_pay(self.deps.storage, self.env, &sum)
@@ -204,8 +202,7 @@ impl Preflight<'_> {
         let outdates =
             |action: &Action| action.changes_charter() && !(is_named && action.only_trusts_code());
         if self.actions_before(index).any(outdates) {
-            return Err(permanent_obstacle(ActionError::Outdated {
-                what: "charter version",
+            return Err(permanent_obstacle(ActionError::CharterOutdated {
                 written: version,
                 current: version.saturating_add(1),
             }));
@@ -273,17 +270,15 @@ impl Preflight<'_> {
         let wrong = |why| ActionError::Code { code_id, why };
         if own.code_id == code_id {
             return Err(to_temporary_obstacle(Hindrance::Contract)(wrong(
-                "is this group's already",
+                Because::CodeInUse,
             )));
         }
         if own.admin.is_none() {
-            return Err(permanent_obstacle(wrong(
-                "can't be this group's, which nobody can change",
-            )));
+            return Err(permanent_obstacle(wrong(Because::NoAdmin)));
         }
         match querier::code_checksum(querier, code_id) {
             Ok(_) => Ok(()),
-            Err(_) => Err(permanent_obstacle(wrong("is not on this chain"))),
+            Err(_) => Err(permanent_obstacle(wrong(Because::CodeNotOnChain))),
         }
     }
 
@@ -306,7 +301,7 @@ impl Preflight<'_> {
     }
 }
 
-pub(crate) fn check_enough(fund: String, available: Uint256, asked: &Coin) -> PreflightResult {
+pub(crate) fn check_enough(fund: FundName, available: Uint256, asked: &Coin) -> PreflightResult {
     if asked.amount <= available {
         return Ok(());
     }

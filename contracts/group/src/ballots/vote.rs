@@ -314,8 +314,7 @@ impl OpenProposal {
             return Err(BylawsError::UsesBox.into());
         }
         if self.proposal.is_in_notice(self.now) {
-            let (proposal, status) = (self.id, "in its notice period");
-            return Err(ProposalError::NotOpen { proposal, status }.into());
+            return Err(ProposalError::InNotice { proposal: self.id }.into());
         }
         Ok(())
     }

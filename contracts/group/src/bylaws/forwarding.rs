@@ -226,8 +226,10 @@ fn check_no_ballot_before_meeting(
         && open_proposal.proposal.is_in_notice(open_proposal.now)
         && records::load_motion(storage, open_proposal.id).is_some()
     {
-        let (proposal, status) = (open_proposal.id, "in its notice period");
-        return Err(ProposalError::NotOpen { proposal, status }.into());
+        return Err(ProposalError::InNotice {
+            proposal: open_proposal.id,
+        }
+        .into());
     }
     Ok(())
 }
@@ -280,7 +282,12 @@ pub(crate) fn on_ballot_box_reply(
                 });
                 continue;
             }
-            Answer::Refused(reason) => return Err(BylawsError::Refused(reason.clone()).into()),
+            Answer::Refused(reason) => {
+                return Err(BylawsError::Refused {
+                    reason: reason.clone(),
+                }
+                .into());
+            }
             Answer::Accepted => {}
             Answer::KeyReady => {
                 response = settings::mark_tellers_key_ready(storage, response, proposal)

@@ -33,7 +33,7 @@ pub(crate) fn document(
     };
     match version {
         Some(version) => document_view(deps, &key, version),
-        None => Err(DocumentError::Unknown { kind: key, version }.into()),
+        None => Err(DocumentError::Unknown { kind: key }.into()),
     }
 }
 

@@ -46,6 +46,7 @@ pub fn take_notice_or_refuse_review(
     let content_hash = ContentHash::parse(&spec.content_hash)?;
     reviewed.prune_expired(deps.storage, group, now);
     if let Some(why) = reason_to_refuse(&reviewed, &spec, &content_hash.bytes(), now) {
+        let why = ContractError::from(why).to_string();
         return Ok(with_answer(Response::new(), NoticeAnswer::Refused { why }));
     }
     let mut response = Response::new().add_event(HouseEvent::NoticeTaken {
@@ -122,16 +123,16 @@ fn reason_to_refuse(
     spec: &NoticeSpec,
     content_hash: &[u8; 32],
     now: Moment,
-) -> Option<String> {
+) -> Option<HouseError> {
     let response_time = reviewed.link.response_time;
     if let Some(until) = reviewed.vetoed_until(content_hash) {
-        Some(format!(
-            "the same was vetoed: not before {until} (unix seconds)"
-        ))
+        Some(HouseError::RecentlyVetoed { until })
     } else if spec.mode == ReviewMode::Optimistic && reviewed.has_max_open_requests() {
-        Some(format!("{MAX_OPEN_NOTICES} notices are open"))
+        Some(HouseError::TooManyNotices {
+            limit: MAX_OPEN_NOTICES,
+        })
     } else if spec.mode == ReviewMode::Optimistic && spec.until < response_time.after(now.at) {
-        Some(format!("the window is shorter than {response_time}"))
+        Some(HouseError::WindowTooShort { response_time })
     } else {
         None
     }

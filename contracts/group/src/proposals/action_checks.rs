@@ -3,7 +3,7 @@
 use folkmoot_api::changes::ChangeError;
 
 use crate::action::{Action, ActionError};
-use crate::error::{BylawsError, ContractError, LinkError, TreasuryError};
+use crate::error::{Because, BylawsError, ContractError, LinkError, TreasuryError};
 use crate::limits::MAX_CYCLE_SECONDS;
 use crate::optimistic_approval::veto;
 use crate::state::checks::ValidationContext;
@@ -38,7 +38,7 @@ pub(crate) fn check_action_may_target_own_group(action: &Action) -> Result<(), C
         }
         Action::Call { contract, .. } => Err(ActionError::CallTarget {
             contract: contract.clone(),
-            why: "which is this group",
+            why: Because::ThisGroup,
         }
         .into()),
         Action::Join { .. } => Err(LinkError::Itself.into()),

@@ -153,7 +153,6 @@ fn count_departed_seat(
         is_unasked: !was_asked && env.block.time.seconds() >= assessment.ask_until,
     };
     if let Err(why) = place.absence() {
-        let why = why.as_str();
         return Err(ProposalError::NotAbsent { seat: seat_id, why }.into());
     }
     let weight = place.weight;

@@ -10,7 +10,7 @@ use folkmoot_rules::{Moved, outcome};
 
 use crate::action::{Action, ActionKind};
 use crate::bylaws::support::Office;
-use crate::error::{BylawsError, ContractError};
+use crate::error::{BylawsError, ContractError, SecrecyNeed};
 use crate::events::Event;
 use crate::limits::{MAX_DELEGATORS, MAX_STV_VOTERS, MIN_SECRET_BALLOTS};
 use crate::msg::{Height, ProposalId};
@@ -91,13 +91,13 @@ fn set_secrecy_recusal_and_get_notice(
         // These must be decided before another decision takes effect.
         [Action::Veto { .. } | Action::Rescind { .. }] => needs_notice = false,
         [Action::AdoptBylaws(_) | Action::ChangeBylaws(_) | Action::AppointTellers(_)] => {
-            obstacle = Some("another kind of proposal")
+            obstacle = Some(SecrecyNeed::OtherKind)
         }
         [Action::Elect(election)] => {
             if election.method == Method::ScottishStv {
                 let voters = proposal.electorate.seats.into();
                 check_range("the number of voters", voters, 1, MAX_STV_VOTERS.into())?;
-                obstacle = Some("marks instead of rankings");
+                obstacle = Some(SecrecyNeed::Marks);
             }
             (needs_notice, formalities.secret) = (true, bylaws.secret_elections);
             formalities.election = Some((**election).clone());
@@ -115,11 +115,11 @@ fn set_secrecy_recusal_and_get_notice(
         && proposal.electorate.seats >= MIN_VOTERS_TO_DEMAND;
     if obstacle.is_none() && (formalities.secret || can_demand) {
         let can_count = state.key_ready && secrecy::has_enough_tellers(storage, state)?;
-        obstacle = (!can_count).then_some(secrecy::NEEDS_TELLERS);
+        obstacle = (!can_count).then_some(SecrecyNeed::Tellers);
     }
     match obstacle {
         _ if !is_equal && formalities.uses_box() => return Err(BylawsError::Unequal.into()),
-        Some(need) if formalities.secret => return Err(BylawsError::NoSecrecy(need).into()),
+        Some(needs) if formalities.secret => return Err(BylawsError::NoSecrecy { needs }.into()),
         None if is_equal && (formalities.secret || can_demand) => {
             formalities.tellers = Some(state.appointed_by);
             formalities.counting = bylaws.counting;
@@ -157,8 +157,13 @@ fn set_notice_and_counting_times(
         // A vote that can still become secret leaves time for the count too, or the demand would be a veto.
         let needed = notice.saturating_add(formalities.counting.0);
         let left = sunset.saturating_sub(proposal.opened_at).saturating_sub(1);
-        let what = "the seconds of notice and counting before the sunset";
-        check_range(what, needed, 0, left)?;
+        if needed > left {
+            return Err(BylawsError::BeyondSunset {
+                max: left,
+                found: needed,
+            }
+            .into());
+        }
         let latest = sunset.saturating_sub(formalities.counting.0);
         let closes_at = proposal.deadline.saturating_add(notice).min(latest);
         proposal.deadline = closes_at.saturating_add(counting);

@@ -5,7 +5,7 @@ use folkmoot_rules::Electorate;
 
 use crate::action::{Action, ActionKind};
 use crate::charter::{ElectorateKind, Procedure, Proposers};
-use crate::error::{ContractError, PermissionError, ProposalError};
+use crate::error::{AllowedProposers, ContractError, OfficeName, PermissionError, ProposalError};
 use crate::events::coin_list;
 use crate::msg::{Height, SeatId, Standing};
 use crate::state::permission::{Caller, not_a_member_error};
@@ -126,9 +126,11 @@ fn may_not_propose_error(
                 standing: standing.as_str(),
             };
         }
-        Proposers::Standing(farthest) => format!("seats from {} on", farthest.as_str()),
-        Proposers::Representatives => "representatives".into(),
-        Proposers::Role(name) => format!("holders of role '{name}'"),
+        Proposers::Standing(farthest) => AllowedProposers::Standing {
+            standing: farthest.as_str(),
+        },
+        Proposers::Representatives => AllowedProposers::Representatives,
+        Proposers::Role(name) => AllowedProposers::Role { role: name.clone() },
     };
     PermissionError::MayNotPropose {
         seat,
@@ -236,8 +238,8 @@ pub(super) fn office_electors(
         return Err(ProposalError::EmptyOffice {
             height,
             office: match kind {
-                ElectorateKind::Role(name) => format!("role '{name}'"),
-                _ => "the representatives' office".into(),
+                ElectorateKind::Role(name) => OfficeName::Role { role: name.clone() },
+                _ => OfficeName::Representatives,
             },
         }
         .into());

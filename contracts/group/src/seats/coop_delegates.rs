@@ -5,7 +5,7 @@
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 
-use crate::error::{ContractError, SeatError};
+use crate::error::{Because, ContractError, SeatError};
 use crate::events::{Event, VentureEvent};
 use crate::msg::{SeatId, SeatSpec};
 use crate::seats::{membership, offers};
@@ -18,7 +18,7 @@ use crate::state::seats::seat::Seat;
 use crate::state::treasury::books;
 
 fn cannot_offer_error(seat: SeatId) -> ContractError {
-    let why = "only a voting delegate in a federation can offer its seat, and only to a group";
+    let why = Because::CannotOffer;
     SeatError::Change { seat, why }.into()
 }
 

@@ -8,7 +8,7 @@ use folkmoot_rules::{BallotOptions, Choice, Counted, Phase, next_revision};
 
 use crate::ballots::vote::OpenProposal;
 use crate::charter::{CharterSpec, Delegating, UPSTREAM};
-use crate::error::{ContractError, DelegationError};
+use crate::error::{Because, ContractError, DelegationError};
 use crate::events::Event;
 use crate::limits::{MAX_DELEGATORS, MAX_PERIOD_SECONDS};
 use crate::msg::{Cast, SeatId};
@@ -83,9 +83,9 @@ fn validate_and_save(
     }
     let mut delegate = load_active(storage, to)?;
     let why = if delegate.is_group() {
-        "a group's vote is its own decision"
+        Because::DelegateIsGroup
     } else {
-        "it is the same"
+        Because::SameSeat
     };
     if to == seat || delegate.is_group() {
         return Err(DelegationError::Delegate {

@@ -4,7 +4,7 @@ use cosmwasm_std::{Deps, DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::Moment;
 
 use crate::action::ActionError;
-use crate::error::{ContractError, SeatError};
+use crate::error::{Because, ContractError, SeatError};
 use crate::events::Event;
 use crate::limits::MAX_GROUP_SEATS;
 use crate::links::handshake;
@@ -432,7 +432,7 @@ fn check_new_holder_and_free_keys(
     if seat.is_group() || holder.is_group() {
         return Err(SeatError::Change {
             seat: id,
-            why: "a group joins and leaves by its link: remove the seat and admit another",
+            why: Because::GroupHolder,
         }
         .into());
     }

@@ -4,7 +4,7 @@
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_api::books::currency;
 
-use crate::error::{ContractError, SeatError};
+use crate::error::{Because, ContractError, SeatError};
 use crate::events::{About, Attention, Event};
 use crate::msg::SeatId;
 use crate::seats::membership::has_stakes_or_claims;
@@ -216,7 +216,7 @@ pub fn keep_wallet(
     if !own.cancel_removal(&wallet) {
         return Err(SeatError::Change {
             seat: id,
-            why: "its removal has not been announced",
+            why: Because::RemovalNotAnnounced,
         }
         .into());
     }
@@ -239,7 +239,7 @@ fn check_payable_without_wallet(
     if paid_to.is_none() && has_stakes_or_claims(storage, id, |denom| currency(denom).is_none()) {
         return Err(SeatError::Change {
             seat: id,
-            why: "it has stakes or claims and nowhere to be paid: name a pay-out address first",
+            why: Because::NoPayOut,
         }
         .into());
     }

@@ -6,12 +6,13 @@
 use std::fmt::Display;
 use std::marker::PhantomData;
 
-use cosmwasm_std::{Binary, Order, StdError, StdResult, Storage};
+use cosmwasm_std::{Binary, Order, Storage};
 use cw_storage_plus::{
     Bound, Bounder, Item, Key, KeyDeserialize, Map, Prefixer, PrimaryKey, range_with_prefix,
 };
 use folkmoot_wire::{Decode, Encode, Version, from_record, to_record};
 
+use crate::error::{ContractError, FoundingError};
 use crate::state::abort::{OrAbort, abort};
 use crate::state::storage::{SINGLES, TABLES};
 
@@ -184,27 +185,25 @@ fn read_record<T: Decode>(storage: &dyn Storage, key: &[u8]) -> Option<T> {
 }
 
 fn decode_record<T: Decode>(bytes: &[u8]) -> T {
-    let (version, fields) = split_version(bytes).or_abort();
+    let (version, fields) = split_version(bytes).unwrap_or_else(|error| abort(&error));
     from_record(fields, version).unwrap_or_else(|error| abort_at(&error, bytes))
 }
 
 /// Splits a record into its version, which this code must know, and its fields.
-fn split_version(bytes: &[u8]) -> StdResult<(Version, &[u8])> {
+fn split_version(bytes: &[u8]) -> Result<(Version, &[u8]), ContractError> {
     match bytes.split_first() {
-        Some((&RETIRED, _)) => Err(StdError::msg(
-            "the group's records are of version 2 (release 26a1be1) and must be converted by folkmoot-upgrade first",
-        )),
+        Some((&RETIRED, _)) => Err(FoundingError::RecordsNeedConversion.into()),
         Some((version @ &(1..=VERSION), rest)) => Ok((*version, rest)),
-        _ => Err(StdError::msg(format!(
-            "there is a record of a version that this code doesn't know: {}",
-            Binary::from(bytes)
-        ))),
+        _ => Err(FoundingError::UnknownRecordVersion {
+            record: Binary::from(bytes).to_base64(),
+        }
+        .into()),
     }
 }
 
 /// Checks the version of each single record, and of the first and the last record of each table. A migration calls this
 /// before it reads anything, so that it refuses another layout with an error.
-pub(crate) fn check_versions(storage: &dyn Storage) -> StdResult<()> {
+pub(crate) fn check_versions(storage: &dyn Storage) -> Result<(), ContractError> {
     for key in SINGLES {
         if let Some(record) = storage.get(&[*key]) {
             split_version(&record)?;

@@ -9,7 +9,7 @@ use folkmoot_api::funding::{NEW_SUBGROUP, payee};
 
 use crate::action::Action;
 use crate::client::GroupClient;
-use crate::error::{ContractError, TreasuryError, WindingError};
+use crate::error::{ContractError, FundName, TreasuryError, WindingError};
 use crate::events::{Event, TreasuryEvent};
 use crate::msg::{Claimant, ExecuteMsg, SeatId};
 use crate::state::charter::charter_store::charter_in_force;
@@ -107,7 +107,7 @@ fn check_common_fund_covers(
     let there = balance.saturating_sub(Uint256::from(reserved));
     if coin.amount > there {
         return Err(TreasuryError::TooLittle {
-            fund: "the common fund".into(),
+            fund: FundName::Common,
             there,
             asked: coin.amount,
             denom: coin.denom.clone(),

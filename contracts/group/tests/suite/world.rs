@@ -10,6 +10,7 @@ mod people;
 mod plays;
 mod puppet;
 pub mod roles;
+mod sentences;
 mod treasury;
 mod trio;
 pub mod wasm;
@@ -27,6 +28,7 @@ use cw_multi_test::{
     App, AppBuilder, AppResponse, BankSudo, ContractWrapper, Executor, SudoMsg, no_init,
 };
 use folkmoot_group::contract;
+use folkmoot_group::error::with_sentence;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Height, Moment, Seconds};
 use serde::Serialize;
@@ -301,7 +303,8 @@ impl World {
         Attempt {
             result: result
                 .map(unwrapped_data)
-                .map_err(|error| innermost(&error.to_string())),
+                .map(sentences::in_response)
+                .map_err(|error| with_sentence(&innermost(&error.to_string()))),
             changed: before != after,
         }
     }

@@ -4,7 +4,7 @@ use base64::{
     Engine as _,
     engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD},
 };
-use folkmoot_wire::to_json;
+use folkmoot_wire::{Coded, to_json};
 use ripemd::Ripemd160;
 use sha2::{Digest as _, Sha256};
 use sha3::Keccak256;
@@ -102,9 +102,10 @@ pub enum Proof<'a> {
 }
 
 /// The reason that a proof is rejected.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Error, Coded)]
 pub enum ProofError {
     /// The proof has neither of the two Ethereum formats.
+    #[code("signature.ethereum_length")]
     #[error(
         "a signature of an ethereum wallet has 65 bytes, not {bytes}, or 66 with 0x19 in front if it signed the text; \
 a smart account's (ERC-1271, ERC-6492) can't be checked here: sign with a key"
@@ -114,6 +115,7 @@ a smart account's (ERC-1271, ERC-6492) can't be checked here: sign with a key"
         bytes: usize,
     },
     /// The proof is not a compressed public key followed by r and s.
+    #[code("signature.cosmos_length")]
     #[error(
         "a signature of a cosmos wallet has 97 bytes, the compressed key and r and s, not {bytes}"
     )]
@@ -122,6 +124,7 @@ a smart account's (ERC-1271, ERC-6492) can't be checked here: sign with a key"
         bytes: usize,
     },
     /// The passkey proof is malformed or too long.
+    #[code("signature.passkey_malformed")]
     #[error(
         "a passkey's signature is r and s, the authenticator data and the client data, {limit} bytes at most; this has {bytes} and another form"
     )]
@@ -132,17 +135,21 @@ a smart account's (ERC-1271, ERC-6492) can't be checked here: sign with a key"
         bytes: usize,
     },
     /// The signature's s is in the upper half of the curve's order. Only the low-S form is accepted.
+    #[code("signature.high_s")]
     #[error("the signature is in its high-S form, which is not accepted")]
     HighS,
     /// The signature was made with another key, or over other data.
+    #[code("signature.does_not_match")]
     #[error(
         "the signature does not match: was it made by this wallet, for this chain, group, content and act?"
     )]
     DoesNotFit,
     /// The authenticator didn't report the user as both present and verified, so anyone could have touched it.
+    #[code("signature.user_not_verified")]
     #[error("the passkey did not verify its user: ask for userVerification 'required'")]
     NotVerified,
     /// The signature was requested from a cross-origin frame.
+    #[code("signature.foreign_frame")]
     #[error("the passkey was used in a page embedded in another page")]
     ForeignFrame,
 }

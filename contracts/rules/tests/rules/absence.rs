@@ -30,7 +30,7 @@ fn a_seat_is_absent_only_if_it_left_and_is_still_waited_for() {
         is_unasked: false,
     };
     assert_eq!(seat.absence(), Err(NotAbsent::StillASeat));
-    assert_eq!(NotAbsent::StillASeat.as_str(), "it is still a seat");
+    assert_eq!(NotAbsent::StillASeat.to_string(), "it is still a seat");
 }
 
 /// A delegate's vote for a departed seat becomes final, and the seat is no longer waited for.

@@ -1,4 +1,4 @@
-//! Derive macros for `folkmoot_wire::Decode` and `folkmoot_wire::Encode`, and for `folkmoot_api`'s tables of events,
+//! Derive macros for `folkmoot_wire`'s `Decode`, `Encode` and `Coded`, and for `folkmoot_api`'s tables of events,
 //! permissions and query responses.
 //!
 //! The macros read serde's attributes, so that each type is described once. They support `rename_all = "snake_case"`,
@@ -7,6 +7,7 @@
 //! lack.
 
 mod attributes;
+mod code;
 mod decode;
 mod encode;
 mod shape;
@@ -29,6 +30,15 @@ pub fn derive_decode(input: TokenStream) -> TokenStream {
 pub fn derive_encode(input: TokenStream) -> TokenStream {
     let input = parse_macro_input!(input as DeriveInput);
     encode::derive(&input)
+        .unwrap_or_else(syn::Error::into_compile_error)
+        .into()
+}
+
+/// Derives `Coded` from the `#[code("topic.name")]` attribute and thiserror's `#[error(…)]` attribute on each variant.
+#[proc_macro_derive(Coded, attributes(code))]
+pub fn derive_coded(input: TokenStream) -> TokenStream {
+    let input = parse_macro_input!(input as DeriveInput);
+    code::derive(&input)
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }

@@ -81,7 +81,7 @@ impl Preflight<'_> {
             warnings.push(Warning {
                 action: index,
                 what: Hindrance::Stake,
-                reason: reason.to_string(),
+                reason: ContractError::from(reason).to_string(),
             });
         }
         Ok(())

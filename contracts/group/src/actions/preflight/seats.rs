@@ -4,7 +4,7 @@ use crate::action::{Action, ActionError};
 use crate::actions::preflight::{
     Obstacle, Preflight, PreflightResult, permanent_obstacle, to_temporary_obstacle,
 };
-use crate::error::{RoleError, SeatError};
+use crate::error::{Because, RoleError, SeatError};
 use crate::msg::{Height, Hindrance, SeatId, SeatSpec, Standing};
 use crate::seats::membership::check_holder_is_eligible;
 use crate::state::checks::check_core_limit;
@@ -170,7 +170,7 @@ impl Preflight<'_> {
             if seat.is_group() || holder.is_group() {
                 return Err(permanent_obstacle(SeatError::Change {
                     seat: *id,
-                    why: "a group joins and leaves by its link: remove the seat and admit another",
+                    why: Because::GroupHolder,
                 }));
             }
             self.check_holder_is_available(index, holder, Some(*id))?;

@@ -6,7 +6,7 @@ use folkmoot_rules::BallotOptions;
 
 use crate::action::{ActionKind, Bill};
 use crate::charter::{CharterSpec, Covers, Delegating, ElectorateKind, Round};
-use crate::error::{BylawsError, ContractError};
+use crate::error::{BylawsError, ContractError, SecrecyNeed};
 use crate::limits::MIN_SECRET_BALLOTS;
 use crate::state::charter::charter_store::charter_in_force;
 use crate::state::proposals::proposal::Proposal;
@@ -15,17 +15,15 @@ use crate::state::proposals::status::load_terms;
 use crate::state::seats::{delegations, registry};
 use crate::state::treasury::stakes::changed_holder_since;
 
-pub(crate) const NEEDS_TELLERS: &str = "enough tellers who have set up their key";
-
 /// Returns what a secret ballot needs but lacks, apart from tellers and equal votes.
 pub(crate) const fn missing_requirement(
     options: BallotOptions,
     voters: u32,
-) -> Option<&'static str> {
+) -> Option<SecrecyNeed> {
     match options {
         BallotOptions::Vote if voters >= MIN_SECRET_BALLOTS => None,
-        BallotOptions::Vote => Some("at least 5 voters"),
-        _ => Some("a threshold rule instead of consent"),
+        BallotOptions::Vote => Some(SecrecyNeed::Voters),
+        _ => Some(SecrecyNeed::ThresholdRule),
     }
 }
 
@@ -96,7 +94,10 @@ pub(crate) fn check_new_secrecy_is_feasible(
             && old.ballot_box == next.ballot_box
             && has_enough_tellers(storage, state)?)
     {
-        return Err(BylawsError::UnableToVote(NEEDS_TELLERS).into());
+        return Err(BylawsError::UnableToVote {
+            needs: SecrecyNeed::Tellers,
+        }
+        .into());
     }
     Ok(())
 }
@@ -130,7 +131,7 @@ fn check_secrecy_under_procedures(
             _ => u32::MAX,
         };
         match missing_requirement(round.rule.ballot_options(), totals.all.seats.min(places)) {
-            Some(need) => Err(BylawsError::UnableToVote(need)),
+            Some(needs) => Err(BylawsError::UnableToVote { needs }),
             None => Ok(()),
         }
     };

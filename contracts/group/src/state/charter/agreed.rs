@@ -63,9 +63,5 @@ pub(crate) fn check_version(written: u32, current: u32) -> Result<(), ActionErro
     if written == current {
         return Ok(());
     }
-    Err(ActionError::Outdated {
-        what: "charter version",
-        written,
-        current,
-    })
+    Err(ActionError::CharterOutdated { written, current })
 }

@@ -57,9 +57,9 @@ pub(crate) fn load(
 ) -> Result<Document, crate::ContractError> {
     let document = DOCUMENTS.may_load(storage, (kind, version));
     document.ok_or_else(|| {
-        DocumentError::Unknown {
+        DocumentError::UnknownVersion {
             kind: kind.into(),
-            version: Some(version),
+            version,
         }
         .into()
     })

@@ -7,7 +7,7 @@ use folkmoot_api::joint_books::units;
 use folkmoot_rules::{Ended, Outcome, Phase, Signal};
 
 use crate::action::Action;
-use crate::error::{ContractError, TreasuryError, VentureError};
+use crate::error::{ContractError, FundName, TreasuryError, VentureError};
 use crate::events::Event;
 use crate::msg::{Cast, Height, ProposalId, SeatId};
 use crate::state::joint_books::venture::{Venture, ensure_accounts_exist, has_accounts};
@@ -72,7 +72,7 @@ pub(crate) fn check_amount_covers(there: Uint128, coin: &Coin) -> Result<(), Con
         return Ok(());
     }
     Err(TreasuryError::TooLittle {
-        fund: "the common fund, without refunds and handovers,".into(),
+        fund: FundName::CommonWithoutRefunds,
         there: there.into(),
         asked: coin.amount,
         denom: coin.denom.clone(),

@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{DepsMut, Env, Storage};
 
-use crate::error::{ContractError, WindingError};
+use crate::error::{ContractError, Ending, WindingError};
 use crate::limits::MAX_WAIT_SECONDS;
 use crate::state::lifecycle::group::{Group, check_no_outside_admin};
 use crate::state::seats::registry;
@@ -30,7 +30,10 @@ pub(crate) fn check_ended_or_never_started(
     }
     Err(WindingError::Alive {
         seats,
-        sunset: group.sunset,
+        ending: match group.sunset {
+            Some(sunset) => Ending::Sunset { sunset },
+            None => Ending::NoSunset,
+        },
     }
     .into())
 }

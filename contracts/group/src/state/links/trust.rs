@@ -3,7 +3,7 @@
 use cosmwasm_std::{Deps, Env, Storage};
 use folkmoot_wire::{Tree, from_json};
 
-use crate::error::{ContractError, LinkError};
+use crate::error::{Because, ContractError, LinkError};
 use crate::msg::ExecuteMsg;
 use crate::state::charter::charter_store::charter_in_force;
 use crate::state::links::uplinks;
@@ -68,18 +68,18 @@ pub(crate) fn forbidden_call_reason(
     env: &Env,
     contract: &str,
     msg: &[u8],
-) -> Option<&'static str> {
+) -> Option<Because> {
     let group_msg = from_json::<ExecuteMsg>(msg);
     let seat = find_seat(deps.storage, contract);
     let is_member_group = seat.is_some_and(|(_, seat)| seat.is_group());
     if contract == env.contract.address.as_str() {
-        Some("which is this group")
+        Some(Because::ThisGroup)
     } else if is_member_group || has_parent_or_review_link(deps.storage, contract) {
-        Some("which is linked with this group")
+        Some(Because::LinkedGroup)
     } else if is_ballot_box_message(msg)
         || group_msg.is_ok_and(|group_msg| group_msg.permission() == Permission::OtherGroup)
     {
-        Some("in words that only a group's own code says")
+        Some(Because::ReservedMessage)
     } else {
         None
     }

@@ -293,10 +293,7 @@ fn add_left_office_event(response: Response, name: Option<&str>, seat: SeatId) -
 pub(crate) fn not_held_error(seat: SeatId, role: Option<&str>) -> RoleError {
     RoleError::NotHeld {
         seat,
-        office: role.map_or_else(
-            || "the representatives' office".into(),
-            |role| format!("role '{role}'"),
-        ),
+        office: role.into(),
     }
 }
 

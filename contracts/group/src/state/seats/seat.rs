@@ -4,7 +4,7 @@ use folkmoot_rules::Seconds;
 use folkmoot_wire::{Decode, Encode, Sink, Source};
 
 use crate::charter::{Basis, Weighting};
-use crate::error::SeatError;
+use crate::error::{Because, SeatError};
 use crate::msg::{AnnouncedWeight, Height, SeatId, Standing};
 use crate::state::seats::own_wallets::OwnWallets;
 use crate::wallet::{Holder, Wallet};
@@ -314,7 +314,7 @@ impl Seat {
 pub(crate) const fn no_wallets_error(id: SeatId) -> SeatError {
     SeatError::Change {
         seat: id,
-        why: "only a seat of keys has wallets and a pay-out address",
+        why: Because::NoWallets,
     }
 }
 

@@ -6,7 +6,7 @@ use folkmoot_rules::Status;
 
 use crate::action::Action;
 use crate::charter::Role;
-use crate::error::{ContractError, RoleError, SpecialRuleError};
+use crate::error::{Because, ContractError, RoleError, SpecialRuleError};
 use crate::msg::{ProposalId, SeatId};
 use crate::state::bylaws::settings;
 use crate::state::charter::charter_store::charter_in_force;
@@ -85,7 +85,7 @@ pub(crate) fn check_office_may_decide(
 fn refuse_if_protected(
     is_protected: bool,
     seat: SeatId,
-    why: &'static str,
+    why: Because,
 ) -> Result<(), ContractError> {
     if is_protected {
         return Err(SpecialRuleError::Protected { seat, why }.into());
@@ -105,7 +105,7 @@ fn check_office_may_appoint(
     refuse_if_protected(
         past.is_recalled || past.retired_from.contains(role),
         seat,
-        "was recalled",
+        Because::Recalled,
     )?;
     let roster = Roster::load(storage, Some(role));
     if role == office {
@@ -122,7 +122,7 @@ fn check_office_may_appoint(
             .0
             .tracked
             .is_empty();
-    refuse_if_protected(is_contested, seat, "is already in office")
+    refuse_if_protected(is_contested, seat, Because::InOffice)
 }
 
 fn check_office_may_remove(
@@ -136,10 +136,10 @@ fn check_office_may_remove(
     let serves = tellers.is_some_and(|tellers| tellers.seats.contains(&seat))
         || !history::roles_held_by(storage, now, seat).is_empty()
         || Roster::load(storage, None).is_held_by(seat, now);
-    refuse_if_protected(serves, seat, "has a role or is a teller")?;
+    refuse_if_protected(serves, seat, Because::OfficerOrTeller)?;
     let latest = history::load_seat_history(storage, seat).removal;
     let has_won = was_overturned_in_past_year(storage, env, id, latest)?;
-    refuse_if_protected(has_won, seat, "won an appeal in the past year")
+    refuse_if_protected(has_won, seat, Because::WonAppeal)
 }
 
 /// Whether the members overturned an office's latest decision about a person in the past year. Fails if that decision is
@@ -174,7 +174,7 @@ fn check_office_may_fill_place(
     seat: SeatId,
     now: u64,
 ) -> Result<(), ContractError> {
-    refuse_if_protected(roster.is_held_by(seat, now), seat, "is already in office")?;
+    refuse_if_protected(roster.is_held_by(seat, now), seat, Because::InOffice)?;
     if roster.count_holders_except(None, now) < role.places as usize {
         return Ok(());
     }

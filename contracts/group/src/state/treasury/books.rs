@@ -6,7 +6,7 @@ use folkmoot_api::books::{Entry, PendingEntry, TREASURER_ROLE, currency, is_book
 use folkmoot_rules::Outcome;
 
 use crate::action::Action;
-use crate::error::{BooksError, ContractError, TreasuryError, VentureError};
+use crate::error::{BooksError, ContractError, FundName, TreasuryError, VentureError};
 use crate::events::BooksEvent;
 use crate::limits::MAX_PENDING_ENTRIES;
 use crate::msg::{ProposalId, SeatId};
@@ -37,7 +37,7 @@ pub(crate) fn check_common_fund_covers(
     let there = ledger::books_balance(storage, &coin.denom).saturating_sub(reserved.into());
     if coin.amount > there {
         return Err(TreasuryError::TooLittle {
-            fund: "the common fund".into(),
+            fund: FundName::Common,
             there,
             asked: coin.amount,
             denom: coin.denom.clone(),

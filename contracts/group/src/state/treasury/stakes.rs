@@ -10,7 +10,7 @@ use folkmoot_rules::{Height, Moment, share};
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
-use crate::error::TreasuryError;
+use crate::error::{FundName, TreasuryError};
 use crate::msg::{Claimant, SeatId};
 use crate::state::storage::page_size;
 use crate::state::table::Table;
@@ -251,7 +251,7 @@ pub(crate) fn withdraw_and_cap_pledge(
 
 fn too_little_error(seat: SeatId, there: u128, asked: u128, denom: &str) -> TreasuryError {
     TreasuryError::TooLittle {
-        fund: format!("the free stake of seat {seat}"),
+        fund: FundName::FreeStake { seat },
         there: there.into(),
         asked: asked.into(),
         denom: denom.into(),
@@ -387,7 +387,7 @@ pub(crate) fn debit_pool(
         Some(left) => left,
         None => {
             return Err(TreasuryError::TooLittle {
-                fund: format!("the pool of cycle {number}"),
+                fund: FundName::Pool { cycle: number },
                 there: cycle.pool.into(),
                 asked: amount.into(),
                 denom: denom.into(),

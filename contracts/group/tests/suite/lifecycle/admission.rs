@@ -82,7 +82,7 @@ fn a_contract_that_imitates_a_group_meets_no_admission_condition() {
     let nobody = asks(&federation, world.account("nobody").as_str());
     assert_eq!(
         nobody.conditions[0].found.as_deref(),
-        Some(format!("{} is not a contract on this chain", nobody.group).as_str())
+        Some(format!("link.not_a_contract address=\"{}\"", nobody.group).as_str())
     );
 }
 

@@ -5,6 +5,7 @@ use cosmwasm_std::{
 };
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::CharterSpec;
+use folkmoot_group::error::with_sentence;
 use folkmoot_group::msg::*;
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{self as rules, Choice, Outcome, Seconds, Status, UpstreamBallot};
@@ -295,7 +296,7 @@ impl Group {
         let answer = self
             .world
             .app(|app| app.wrap().query_wasm_smart(&self.address, query));
-        answer.map_err(|error| error.to_string())
+        answer.map_err(|error| with_sentence(&error.to_string()))
     }
 
     pub fn world(&self) -> &World {
@@ -506,7 +507,7 @@ impl Proposal {
     /// Queries the proposal, and checks that the facts in the answer lead to the same result.
     #[track_caller]
     pub fn view(&self) -> ProposalView {
-        let view: ProposalView = self
+        let mut view: ProposalView = self
             .group
             .ask(&QueryMsg::ProposalView { proposal: self.id });
         let now = self.group.world.moment();
@@ -517,6 +518,7 @@ impl Proposal {
         assert_eq!(of_facts, told, "{view:?}");
         let status = rules::status(&view.facts, stand.at_end, now);
         assert_eq!(stand.shown(status), view.status, "{view:?}");
+        view.failure = view.failure.as_deref().map(with_sentence);
         view
     }
 

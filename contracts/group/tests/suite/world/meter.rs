@@ -9,6 +9,7 @@ use cosmwasm_std::{
     Reply, Response, StdResult, Storage,
 };
 use cw_multi_test::Contract;
+use folkmoot_group::error::with_sentence;
 
 /// A count of storage reads or writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -187,7 +188,7 @@ impl Contract<Empty> for Metered {
                 let limits = sent.messages.iter().map(|message| message.gas_limit);
                 counts.gas_limits.extend(limits);
             }
-            Err(refusal) => counts.refusals.push(refusal.to_string()),
+            Err(refusal) => counts.refusals.push(with_sentence(&refusal.to_string())),
         }
         drop(counts);
         result

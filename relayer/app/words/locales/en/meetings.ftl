@@ -1,15 +1,15 @@
 ## The contract's refusals of motions and amendments
 
-why-motion-kind = a veto, a rescission or a vote among member groups can't wait for a meeting
-why-motion-not-waiting = proposal { $proposal } is not a motion that is waiting for its vote
-why-motion-not-organiser = only the meeting's organiser can postpone or cancel its motions
-why-motion-not-later = the vote on a motion can only move to a later time
-why-motion-amendment-alone = an amendment to a motion must be the only action of a new proposal
-why-motion-beyond = an amendment can't add an action or a payee, or raise an amount
-why-motion-second-amendment = a member can suggest only one amendment to a motion
-why-motion-unamendable = an election, or a motion on which a member is recused, can't be amended
-why-motion-unrescindable = a recall or an election can't be rescinded before its vote
-why-motion-too-many-proxies = the vote can't become secret, because too many of its voters have delegated
+why-bylaws-cannot-be-motion = a veto, a rescission or a vote among member groups can't wait for a meeting
+why-bylaws-motion-not-waiting = proposal { $proposal } is not a motion that is waiting for its vote
+why-bylaws-not-organiser = only the meeting's organiser can postpone or cancel its motions
+why-bylaws-new-time-not-later = the vote on a motion can only move to a later time
+why-bylaws-amendment-must-be-alone = an amendment to a motion must be the only action of a new proposal
+why-bylaws-amendment-exceeds-motion = an amendment can't add an action or a payee, or raise an amount
+why-bylaws-second-amendment = a member can suggest only one amendment to a motion
+why-bylaws-unamendable = an election, or a motion on which a member is recused, can't be amended
+why-bylaws-unrescindable = a recall or an election can't be rescinded before its vote
+why-bylaws-too-many-proxies = the vote can't become secret, because too many of its voters have delegated
 why-motion-voting-seconds = the seconds of voting
 why-motion-count = the number of motions
 why-motion-amendments = the number of amendments

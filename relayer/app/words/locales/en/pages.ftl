@@ -305,16 +305,16 @@ until = until { $at }
 waits-for-blocks = The deadline has passed. The rules add extra time so that an outage can't shorten it, and that time hasn't ended yet.
 is-in-fallback = The objections weren't resolved, so everyone votes again and the count decides.
 execution-failed = This decision couldn't be completed, and no money was moved. It can be retried until it expires, unless the group cancels it. The reason:
-plain-why-too-little = { $funds ->
+plain-why-treasury-insufficient-funds = { $funds ->
         [books] This needs { $asked }, but the books have { $there } available. Record the opening balance or other income only if it is missing from the books. Money in a funding round is already recorded, and needs a proposal that pays from that round.
        *[coins] This needs { $asked }, but only { $there } is available.
     }
 plain-why-books-not-coins = This group's money is in a bank, so it can only be paid out. Use “Request a payment” on the Money page.
-plain-why-no-pledges = Nobody has pledged money for the next funding round.
-plain-why-empty-electorate = The group has no voting members yet.
-plain-why-empty-office = Nobody could vote on this, because { $office } is vacant.
-plain-why-too-much = { $amount } is too large to record. The limit is { $max }.
-plain-why-reserved = Nothing is paid, because only { $balance } would be left, and { $reserved } is set aside for stakes, funding rounds, claims and deposits.
+plain-why-treasury-no-pledges = Nobody has pledged money for the next funding round.
+plain-why-proposal-empty-electorate = The group has no voting members yet.
+plain-why-proposal-empty-office = Nobody could vote on this, because { $office } is vacant.
+plain-why-treasury-amount-too-large = { $amount } is too large to record. The limit is { $max }.
+plain-why-treasury-money-reserved = Nothing is paid, because only { $balance } would be left, and { $reserved } is set aside for stakes, funding rounds, claims and deposits.
 test-met = ✓ met: { $detail }
 test-unmet = ✗ not met: { $detail }
 is-certain = the remaining votes can't change the outcome: { $outcome }

@@ -1,15 +1,15 @@
 ## The contract's refusals of motions and amendments
 
-why-motion-kind = un veto, una anulación o una votación entre grupos miembros no puede esperar a una reunión
-why-motion-not-waiting = la propuesta { $proposal } no es una moción a la espera de su votación
-why-motion-not-organiser = solo quien organiza la reunión puede aplazar o cancelar sus mociones
-why-motion-not-later = la votación de una moción solo puede pasar a un momento posterior
-why-motion-amendment-alone = una enmienda a una moción debe ser la única acción de una propuesta nueva
-why-motion-beyond = una enmienda no puede añadir acciones ni destinatarios, ni aumentar un importe
-why-motion-second-amendment = cada miembro puede presentar una sola enmienda a una moción
-why-motion-unamendable = no se puede enmendar una elección, ni una moción en la que un miembro no vota por estar afectado
-why-motion-unrescindable = una destitución o una elección no se puede anular antes de su votación
-why-motion-too-many-proxies = la votación no puede pasar a ser secreta, porque demasiadas personas han delegado su voto
+why-bylaws-cannot-be-motion = un veto, una anulación o una votación entre grupos miembros no puede esperar a una reunión
+why-bylaws-motion-not-waiting = la propuesta { $proposal } no es una moción a la espera de su votación
+why-bylaws-not-organiser = solo quien organiza la reunión puede aplazar o cancelar sus mociones
+why-bylaws-new-time-not-later = la votación de una moción solo puede pasar a un momento posterior
+why-bylaws-amendment-must-be-alone = una enmienda a una moción debe ser la única acción de una propuesta nueva
+why-bylaws-amendment-exceeds-motion = una enmienda no puede añadir acciones ni destinatarios, ni aumentar un importe
+why-bylaws-second-amendment = cada miembro puede presentar una sola enmienda a una moción
+why-bylaws-unamendable = no se puede enmendar una elección, ni una moción en la que un miembro no vota por estar afectado
+why-bylaws-unrescindable = una destitución o una elección no se puede anular antes de su votación
+why-bylaws-too-many-proxies = la votación no puede pasar a ser secreta, porque demasiadas personas han delegado su voto
 why-motion-voting-seconds = la votación en segundos
 why-motion-count = el número de mociones
 why-motion-amendments = el número de enmiendas

@@ -305,16 +305,16 @@ until = hasta el { $at }
 waits-for-blocks = El plazo ha vencido. Las reglas añaden un tiempo para que una interrupción no lo acorte, y ese tiempo aún no ha terminado.
 is-in-fallback = No se resolvieron las objeciones, así que todos votan de nuevo y decide el recuento.
 execution-failed = No se pudo realizar esta decisión y no se movió dinero. Puede reintentarse hasta que caduque, salvo que el grupo la cancele. El motivo:
-plain-why-too-little = { $funds ->
+plain-why-treasury-insufficient-funds = { $funds ->
         [books] Se necesitan { $asked }, pero en la contabilidad hay { $there } disponibles. Registra el saldo inicial u otro ingreso solo si falta en la contabilidad. El dinero de una ronda de financiación ya está registrado, y necesita una propuesta que pague con esa ronda.
        *[coins] Se necesitan { $asked }, pero solo hay { $there } disponibles.
     }
 plain-why-books-not-coins = El dinero de este grupo está en un banco, así que solo sirve para hacer pagos. Solicita un pago en la página Dinero.
-plain-why-no-pledges = Nadie ha comprometido dinero para la próxima ronda de financiación.
-plain-why-empty-electorate = El grupo aún no tiene miembros con voto.
-plain-why-empty-office = Nadie podría votar esto, porque { $office } no tiene titular.
-plain-why-too-much = { $amount } es demasiado para registrarlo. El límite es { $max }.
-plain-why-reserved = No se paga nada, porque solo quedarían { $balance } y hay { $reserved } reservados para aportaciones, rondas de financiación, cobros pendientes y fianzas.
+plain-why-treasury-no-pledges = Nadie ha comprometido dinero para la próxima ronda de financiación.
+plain-why-proposal-empty-electorate = El grupo aún no tiene miembros con voto.
+plain-why-proposal-empty-office = Nadie podría votar esto, porque { $office } no tiene titular.
+plain-why-treasury-amount-too-large = { $amount } es demasiado para registrarlo. El límite es { $max }.
+plain-why-treasury-money-reserved = No se paga nada, porque solo quedarían { $balance } y hay { $reserved } reservados para aportaciones, rondas de financiación, cobros pendientes y fianzas.
 test-met = ✓ se cumple: { $detail }
 test-unmet = ✗ no se cumple: { $detail }
 is-certain = ningún voto pendiente puede cambiar el resultado: { $outcome }

@@ -1,7 +1,5 @@
 //! A proposal's total spending in each denomination.
 
-use std::collections::BTreeMap;
-
 use cosmwasm_std::{Coin, Uint128, Uint256};
 
 use super::{Action, ActionError, ActionKind};
@@ -12,7 +10,8 @@ use crate::reserved::is_payment_limit;
 /// A proposal's total spending per denomination. Summing the actions makes ten small payments count as one large one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Bill {
-    sums: BTreeMap<String, Uint256>,
+    /// One total for each denomination. A map would add 3 kB to the wasm.
+    sums: Vec<Coin>,
     /// Closing shares out whatever there is by then, so it counts as the largest payment.
     is_unlimited: bool,
 }
@@ -72,18 +71,22 @@ impl Bill {
                 found: actions.len(),
             });
         }
-        let mut sums: BTreeMap<String, Uint256> = BTreeMap::new();
+        let mut sums: Vec<Coin> = Vec::new();
         for action in actions {
             check_coins(action)?;
             for coin in action.billed_coins() {
-                let sum = sums.entry(coin.denom.clone()).or_default();
-                *sum = sum
-                    .checked_add(coin.amount)
-                    .ok()
-                    .filter(|total| *total <= Uint256::from(Uint128::MAX))
-                    .ok_or_else(|| ActionError::Overflow {
+                let total = if let Some(sum) = sums.iter_mut().find(|sum| sum.denom == coin.denom) {
+                    sum.amount = sum.amount.saturating_add(coin.amount);
+                    sum.amount
+                } else {
+                    sums.push(coin.clone());
+                    coin.amount
+                };
+                if total > Uint256::from(Uint128::MAX) {
+                    return Err(ActionError::Overflow {
                         denom: coin.denom.clone(),
-                    })?;
+                    });
+                }
             }
         }
         let is_unlimited = actions
@@ -93,19 +96,20 @@ impl Bill {
     }
 
     pub(crate) fn of_coin(coin: &Coin) -> Self {
-        let mut bill = Self::default();
-        *bill.sums.entry(coin.denom.clone()).or_default() = coin.amount;
-        bill
+        Self {
+            sums: vec![coin.clone()],
+            is_unlimited: false,
+        }
     }
 
     /// Returns true if any total exceeds its threshold in `bar`, or has a denomination that `bar` doesn't list.
     #[must_use]
     pub fn exceeds(&self, bar: &[Coin]) -> bool {
         self.is_unlimited
-            || self.sums.iter().any(|(denom, sum)| {
+            || self.sums.iter().any(|sum| {
                 bar.iter()
-                    .find(|coin| &coin.denom == denom)
-                    .is_none_or(|coin| *sum > coin.amount)
+                    .find(|coin| coin.denom == sum.denom)
+                    .is_none_or(|coin| sum.amount > coin.amount)
             })
     }
 }

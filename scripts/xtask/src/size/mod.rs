@@ -16,8 +16,8 @@ use clap::Args;
 use module::{Function, Module};
 use owner::{crate_of, own_module_of};
 
-/// The maximum size of the contract, in bytes.
-const LIMIT: u64 = 600_000;
+/// The largest contract that wasmd stores by default, in bytes.
+const LIMIT: u64 = 819_200;
 
 /// The CosmWasm VM rejects a function with more local variables than this.
 const MAX_LOCALS: u32 = 100;

@@ -7,6 +7,7 @@ use crate::actions::preflight::{
     Obstacle, Preflight, PreflightResult, no_link_error, permanent_obstacle, to_temporary_obstacle,
 };
 use crate::error::LinkError;
+use crate::json::binary;
 use crate::links::overseers::{check_charter_fits_link, check_room_for_link};
 use crate::msg::{Hindrance, LinkSide};
 use crate::state::links::uplinks;
@@ -56,7 +57,11 @@ impl Preflight<'_> {
         group: &str,
         action: &Action,
     ) -> PreflightResult {
-        let twice = self.actions_before(index).any(|other| other == action);
+        // `==` on actions would add the comparison of every type inside them to the wasm.
+        let json = binary(action);
+        let twice = self
+            .actions_before(index)
+            .any(|other| binary(other) == json);
         if twice || self.has_review_link(group, action) {
             return Err(link_exists_obstacle(group));
         }

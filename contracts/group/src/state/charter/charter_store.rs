@@ -40,9 +40,6 @@ pub fn save_first_charter(storage: &mut dyn Storage, height: Height, charter: Ch
 }
 
 /// Records that the founding completed in this block. The charter is in force from the end of the block.
-///
-/// # Errors
-/// Fails only if storage is corrupt.
 pub fn mark_first_charter_in_force(storage: &mut dyn Storage, height: Height) {
     let mut first = IN_FORCE.load(storage);
     if first.since_height != height {
@@ -52,9 +49,6 @@ pub fn mark_first_charter_in_force(storage: &mut dyn Storage, height: Height) {
 }
 
 /// Stores the next charter, which is in force immediately, and returns its version.
-///
-/// # Errors
-/// Fails only if storage is corrupt.
 pub fn save_next_version(storage: &mut dyn Storage, height: Height, charter: Charter) -> u32 {
     let replaced = IN_FORCE.load(storage);
     REPLACED.save(storage, replaced.number, &replaced);
@@ -78,9 +72,6 @@ pub(crate) fn mark_version_has_special_rules(storage: &mut dyn Storage) -> Versi
 }
 
 /// Returns the current charter and its version.
-///
-/// # Errors
-/// Fails only if storage is corrupt.
 pub fn charter_in_force(storage: &dyn Storage) -> (u32, Charter) {
     let version = IN_FORCE.load(storage);
     (version.number, version.charter)
@@ -131,9 +122,6 @@ pub(crate) fn load_replaced_version(
 
 /// Returns the charter that was in force at the start of a block, with the sunset of the current charter. Returns
 /// `None` if the group wasn't founded yet.
-///
-/// # Errors
-/// Fails only if storage is corrupt.
 pub fn charter_at(storage: &dyn Storage, height: Height) -> Option<(Version, Option<u64>)> {
     let mut version = IN_FORCE.load(storage);
     let sunset = version.charter.spec().sunset;

@@ -43,9 +43,6 @@ pub struct Group {
 
 impl Group {
     /// Loads the record.
-    ///
-    /// # Errors
-    /// Fails only if storage is corrupt.
     pub fn load(storage: &dyn Storage) -> Self {
         GROUP.load(storage)
     }

@@ -262,9 +262,6 @@ impl Proposal {
 
     /// Returns a seat's weight in this proposal. Between parties, only the parties have weight. If an office decides,
     /// each holder weighs 1 regardless of the charter's weighting.
-    ///
-    /// # Errors
-    /// Fails only if storage is corrupt.
     pub fn weight_of(&self, storage: &dyn Storage, id: SeatId, seat: &Seat) -> u64 {
         let is_recused =
             matches!(&self.formalities, Some(formalities) if formalities.recused == Some(id));

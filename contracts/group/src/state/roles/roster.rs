@@ -77,9 +77,6 @@ impl Holding {
 
 impl Roster {
     /// Loads an office's roster, which is empty if the office was never filled.
-    ///
-    /// # Errors
-    /// Fails only if storage is corrupt.
     pub fn load(storage: &dyn Storage, role: Option<&str>) -> Self {
         ROSTERS
             .may_load(storage, storage_key(role))
@@ -350,9 +347,6 @@ pub struct AllowanceSpend {
 
 impl RoleActivity {
     /// Loads a role's record, which is empty by default.
-    ///
-    /// # Errors
-    /// Fails only if storage is corrupt.
     pub fn load(storage: &dyn Storage, role: &str) -> Self {
         ACTIVITIES.may_load(storage, role).unwrap_or_default()
     }

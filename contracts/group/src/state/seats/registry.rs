@@ -81,9 +81,6 @@ pub(crate) fn is_core_seat(storage: &dyn Storage, id: SeatId) -> bool {
 }
 
 /// Finds the seat indexed under a wallet or contract, even if that key no longer acts for it.
-///
-/// # Errors
-/// Fails only if storage is corrupt.
 pub fn find_seat(storage: &dyn Storage, key: &str) -> Option<(SeatId, Seat)> {
     HOLDERS
         .may_load(storage, &compact(key))
@@ -92,9 +89,6 @@ pub fn find_seat(storage: &dyn Storage, key: &str) -> Option<(SeatId, Seat)> {
 }
 
 /// Whether a contract used to hold a group seat here.
-///
-/// # Errors
-/// Fails only if storage is corrupt.
 pub fn is_former_group(storage: &dyn Storage, address: &str) -> bool {
     former_seat(storage, address).is_some()
 }

@@ -41,7 +41,7 @@ pub const MAX_REVIEWED: usize = 50;
 /// Open notices from one reviewed group, so that it can't bury a decision among many others. Ratifications don't count,
 /// because a buried one simply fails.
 pub const MAX_OPEN_NOTICES: usize = 5;
-/// Vetoed content hashes that are barred per reviewed group. The list is searched for each notice.
+/// The latest vetoes that a reviewed group and its oversight group each remember. They are searched for each notice.
 pub const MAX_BARRED: usize = 20;
 /// Bytes in a concern or its answer, which are stored in a record.
 pub const MAX_CONCERN: usize = 2_000;

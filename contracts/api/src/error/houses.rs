@@ -150,6 +150,15 @@ pub enum HouseError {
         /// The proposal's number in this group.
         proposal: ProposalId,
     },
+    /// A warning: the proposal repeats an action of a recently vetoed one.
+    #[code("review.repeats_veto")]
+    #[error(
+        "this repeats proposal {proposal}, which was vetoed, so it goes ahead only if the oversight group votes Yes"
+    )]
+    RepeatsVeto {
+        /// The vetoed proposal's number in this group.
+        proposal: ProposalId,
+    },
     /// A concern or its answer is empty or too long.
     #[code("review.concern_length")]
     #[error("a concern or its answer has 1 to {limit} bytes, not {bytes}")]

@@ -34,6 +34,8 @@ pub enum Hindrance {
     Rules,
     /// The action would succeed, but the seat's stake would go to its current payout address, or be locked without one.
     Stake,
+    /// The action repeats a recently vetoed one, so the proposal needs the oversight group's Yes.
+    Vetoed,
 }
 
 impl Hindrance {
@@ -48,6 +50,7 @@ impl Hindrance {
             Self::Contract => "contract",
             Self::Rules => "rules",
             Self::Stake => "stake",
+            Self::Vetoed => "vetoed",
         }
     }
 }

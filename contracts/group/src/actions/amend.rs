@@ -12,7 +12,7 @@ use crate::events::Event;
 use crate::joint_voting::parties;
 use crate::limits::MAX_VERSIONS;
 use crate::msg::{ProposalId, ProposalSpec};
-use crate::optimistic_approval::veto;
+use crate::optimistic_approval::{repeats, veto};
 use crate::proposals::procedure::SelectedProcedure;
 use crate::proposals::proposer::{check_is_proposer, check_may_amend};
 use crate::proposals::special_rule::RuleSelection;
@@ -58,7 +58,8 @@ pub fn amend_and_restart_vote(
         return Err(ProposalError::OtherParties { proposal: id }.into());
     }
     parties::check_actions_concern_only_parties(deps.storage, &proposal.parties, &spec.actions)?;
-    let warnings = apply::preflight_warnings(deps.as_ref(), env, &proposal.parties, &spec.actions)?;
+    let mut warnings =
+        apply::preflight_warnings(deps.as_ref(), env, &proposal.parties, &spec.actions)?;
     let storage = deps.storage;
     let actions = &spec.actions;
     let mut selected = select_procedure(storage, env, Some(proposal.charter), actions, &bill)?;
@@ -95,6 +96,7 @@ pub fn amend_and_restart_vote(
     proposal_store::save_version_and_clear_content(storage, id, &proposal);
     proposal_store::save_content(storage, id, text.as_ref(), actions);
     applied::track_affected_seats_and_roles(storage, env, id, &proposal, actions)?;
+    repeats::warn_of_veto(storage, &proposal, actions, &mut warnings)?;
     payments::index_if_joint_payment(storage, env, id, actions)?;
     let response = Response::new().add_event(Event::ProposalAmended {
         proposal: id,

@@ -13,7 +13,7 @@ use crate::error::{BylawsError, ContractError, ProposalError, SpecialRuleError};
 use crate::events::Event;
 use crate::joint_voting::parties;
 use crate::msg::{Height, ProposalId, ProposalSpec, ProposeUnder, SeatId};
-use crate::optimistic_approval::veto;
+use crate::optimistic_approval::{repeats, veto};
 use crate::proposals::action_checks::check_actions_can_be_combined;
 use crate::proposals::procedure::SelectedProcedure;
 use crate::proposals::proposer::{Electors, Proposer, procedure_electors};
@@ -84,7 +84,7 @@ pub fn propose(
     parties.sort_unstable();
     parties::check_actions_concern_only_parties(deps.storage, &parties, actions)?;
     let electors = party_or_procedure_electors(deps.storage, env, &selected, &parties, actions)?;
-    let warnings = apply::preflight_warnings(deps.as_ref(), env, &parties, actions)?;
+    let mut warnings = apply::preflight_warnings(deps.as_ref(), env, &parties, actions)?;
     let heading = Heading {
         title: spec.title,
         content_hash,
@@ -97,6 +97,7 @@ pub fn propose(
     let motion =
         schedule_vote_or_motion(storage, &group, &mut proposal, &selected, actions, meeting)?;
     silent_removal::exclude_from_electorate(deps.as_ref(), env, &mut proposal, actions)?;
+    repeats::warn_of_veto(deps.storage, &proposal, actions, &mut warnings)?;
     let id = proposal_store::insert(deps.storage, &proposal);
     let response = veto::hold_target_decision_if_veto(&mut deps, env, id, &proposal, actions)?;
     proposal_store::save_content(deps.storage, id, text.as_ref(), actions);

@@ -125,13 +125,16 @@ fn reason_to_refuse(
     now: Moment,
 ) -> Option<HouseError> {
     let response_time = reviewed.link.response_time;
-    if let Some(until) = reviewed.vetoed_until(content_hash) {
+    if spec.mode != ReviewMode::Optimistic {
+        None
+    } else if let Some(until) = reviewed.vetoed_until(content_hash) {
+        // Only a group that doesn't enforce vetoes itself, such as one with an older contract, sends such a request.
         Some(HouseError::RecentlyVetoed { until })
-    } else if spec.mode == ReviewMode::Optimistic && reviewed.has_max_open_requests() {
+    } else if reviewed.has_max_open_requests() {
         Some(HouseError::TooManyNotices {
             limit: MAX_OPEN_NOTICES,
         })
-    } else if spec.mode == ReviewMode::Optimistic && spec.until < response_time.after(now.at) {
+    } else if spec.until < response_time.after(now.at) {
         Some(HouseError::WindowTooShort { response_time })
     } else {
         None

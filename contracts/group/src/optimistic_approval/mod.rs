@@ -17,6 +17,7 @@
 //! - An overseer can only approve, delay or stop a decision. It can't open, change or pay anything in the reviewed group.
 //! - An optimistic window starts only when the overseer has accepted the request, or has failed to answer in two blocks.
 //!   It ends only when both its time and its number of blocks have passed.
+//! - For one window after a veto, silence approves no decision that [`repeats`] any of its actions.
 //! - A review request has a gas limit and its errors are caught, so a broken overseer can't make `refer` fail for a person.
 //!
 //! [`review_store`](crate::state::optimistic_approval::review_store) holds the records of both sides, and [`queries`] answers queries. [`crate::links::overseers`] links
@@ -26,5 +27,7 @@ pub(crate) mod concerns;
 pub(crate) mod incoming_requests;
 pub(crate) mod outgoing_requests;
 pub(crate) mod queries;
+pub(crate) mod repeats;
 pub(crate) mod responses;
+mod similarity;
 pub(crate) mod veto;

@@ -10,6 +10,7 @@ use crate::error::{ContractError, HouseError, ProposalError};
 use crate::events::{About, Attention, Event, HouseEvent};
 use crate::limits::NEIGHBOUR_GAS;
 use crate::msg::{Awaited, ExecuteMsg, NoticeAnswer, NoticeSpec, ProposalId};
+use crate::optimistic_approval::repeats::{self, Change};
 use crate::proposals::early_finish::record_early_outcome;
 use crate::state::optimistic_approval::review_store;
 use crate::state::optimistic_approval::review_store::{MissedRatifications, OverseerLink};
@@ -90,8 +91,7 @@ pub fn refer_or_notify_overseer(
     if assessment.status == Status::Rescinded {
         // An overseer that missed the rescission would keep the review request open, and hold a slot for it, until its
         // window ends.
-        let notifications =
-            notify_overseers_of_rescission(deps.storage, Response::new(), id, &proposal)?;
+        let notifications = notify_overseers_of_end(deps.storage, Response::new(), id, &proposal)?;
         if !notifications.messages.is_empty() {
             return Ok(notifications);
         }
@@ -99,7 +99,7 @@ pub fn refer_or_notify_overseer(
     let current_stage = review_stages(&proposal, &assessment)
         .into_iter()
         .find(|stage| stage.is_current);
-    let Some(stage) = current_stage else {
+    let Some(mut stage) = current_stage else {
         return Err(not_referred_error(id, assessment.status).into());
     };
     let house = stage.refer.house.as_str();
@@ -118,6 +118,14 @@ pub fn refer_or_notify_overseer(
     }
     if stage.review.facts.asked.is_some() {
         return Ok(Response::new());
+    }
+    if let Some(refer) =
+        repeats::require_ratification(deps.storage, env, id, &mut proposal, &assessment)
+    {
+        stage.review = assessment
+            .terms
+            .review_with_progress(&refer, Some(&stage.review.facts));
+        stage.refer = refer;
     }
     Ok(Response::new().add_submessage(review_request_msg(
         deps.storage,
@@ -147,8 +155,8 @@ fn finish_early_and_assess(
     assess_with_terms(assessment.terms, env, proposal)
 }
 
-/// Notifies each overseer that accepted a review request of the proposal that it was rescinded.
-pub(crate) fn notify_overseers_of_rescission(
+/// Notifies each overseer that accepted a review request of the proposal that it was rescinded, or vetoed as a repeat.
+pub(crate) fn notify_overseers_of_end(
     storage: &dyn Storage,
     mut response: Response,
     id: ProposalId,
@@ -256,7 +264,18 @@ pub(crate) fn on_request_reply(
                 review_store::clear_missed_ratifications(deps.storage, house, &content_hash);
             }
             proposal_store::save_state(deps.storage, id, &proposal);
-            Ok(referred_response(id, house, "taken"))
+            let response = referred_response(id, house, "taken");
+            if !asleep && stage.refer.mode != ReviewMode::Optimistic {
+                return Ok(response);
+            }
+            repeats::apply_to_running_reviews(
+                deps.storage,
+                env,
+                response,
+                house,
+                id,
+                Change::Running,
+            )
         }
         Some(NoticeAnswer::Refused { why }) => {
             if asleep {

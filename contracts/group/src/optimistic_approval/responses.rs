@@ -6,6 +6,7 @@ use crate::msg::{Height, HouseSays, ProposalId, Verdict};
 use crate::optimistic_approval::outgoing_requests::{
     ReviewStage, count_missed_ratification, not_referred_error, review_stages,
 };
+use crate::optimistic_approval::repeats::{self, Change};
 use crate::proposals::mirrors::with_verdict;
 use crate::state::optimistic_approval::review_store;
 use crate::state::proposals::proposal::Proposal;
@@ -55,6 +56,8 @@ pub fn hear_house_and_update_review(
     if !accepts_response(&stage, env, says) {
         return match says {
             HouseSays::Release {} => Ok(Response::new()),
+            // The decision was already vetoed as a repeat of another.
+            HouseSays::Veto { .. } if assessment.status == Status::Vetoed => Ok(Response::new()),
             _ => Err(not_referred_error(id, assessment.status).into()),
         };
     }
@@ -62,22 +65,37 @@ pub fn hear_house_and_update_review(
     let Some(facts) = proposal.review_mut(stage.index) else {
         return Err(not_referred_error(id, assessment.status).into());
     };
-    match says {
-        HouseSays::Extend {} if facts.extension.is_zero() => facts.extension = link.response_time,
+    let change = match says {
         HouseSays::Hold { until } => {
             // The agreed response time is enough for a veto, so cap the hold at that.
             let decided = until.min(link.response_time.after(at));
             let until = assessment.terms.relay_buffer.after(decided);
             facts.held_until = facts.held_until.max(Some(until));
+            Some(Change::Held { until })
         }
-        HouseSays::Release {} => facts.held_until = facts.held_until.map(|until| until.min(at)),
+        HouseSays::Release {} => {
+            facts.held_until = facts.held_until.map(|until| until.min(at));
+            Some(Change::Running)
+        }
         HouseSays::Veto { .. } => {
             proposal.record_review_result(stage.index, HouseWord::Vetoed, Height(env.block.height));
+            let until = stage.review.notice_window().after(at);
+            Some(Change::Vetoed { until })
         }
-        HouseSays::Extend {} | HouseSays::Ratification(_) => {}
-    }
+        HouseSays::Extend {} if facts.extension.is_zero() => {
+            facts.extension = link.response_time;
+            None
+        }
+        HouseSays::Extend {} | HouseSays::Ratification(_) => None,
+    };
     proposal_store::save_state(deps.storage, id, &proposal);
-    Ok(house_spoke_response(id, house, says.as_str()))
+    let response = house_spoke_response(id, house, says.as_str());
+    match change {
+        Some(change) => {
+            repeats::apply_to_running_reviews(deps.storage, env, response, house, id, change)
+        }
+        None => Ok(response),
+    }
 }
 
 /// Whether the stage accepts this response. New holds and extensions are accepted only during the window itself, even

@@ -59,9 +59,7 @@ pub fn execute_batch(
 
 /// Message from the contract itself: retries an order that failed its checks while earlier orders in the batch were
 /// pending.
-///
-/// # Errors
-/// Fails only if storage is corrupt. A rejected order is reported in an event.
+/// A rejected order is reported in an event.
 #[inline(never)]
 pub fn retry_order(
     deps: DepsMut,

@@ -73,5 +73,5 @@ pub(crate) fn rescind(
     target.end(Ended::Rescinded, Height(env.block.height));
     proposal_store::save_state(deps.storage, id, &target);
     let response = response.add_event(Event::ProposalRescinded { proposal: id });
-    outgoing_requests::notify_overseers_of_rescission(deps.storage, response, id, &target)
+    outgoing_requests::notify_overseers_of_end(deps.storage, response, id, &target)
 }

@@ -18,6 +18,7 @@
 //! | [`charter::charter_store`](crate::state::charter::charter_store) | `c` the current charter, `d` earlier charters |
 //! | [`lifecycle::group`](crate::state::lifecycle::group) | `i` the group itself |
 //! | [`optimistic_approval::review_store`](crate::state::optimistic_approval::review_store) | `H` overseers of this group, `J` groups it reviews, `N` review requests, `O` concerns, `Z` unanswered ratifications, `K` unanswered requests |
+//! | `optimistic_approval::watched` | `_` decisions under review, and recent vetoes |
 //! | [`joint_voting::ask_results`](crate::joint_voting::ask_results) | `k` asks to group seats |
 //! | [`joint_voting::silence`](crate::joint_voting::silence) | `~` group seats that ignore or skip votes |
 //! | [`links::unlink`](crate::links::unlink) | `F` undelivered unlink messages |
@@ -53,7 +54,7 @@ use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
 /// The keys of all [`Single`](crate::state::table::Single) records.
-pub(crate) const SINGLES: &[u8] = b"&()2347=cit";
+pub(crate) const SINGLES: &[u8] = b"&()2347=_cit";
 
 /// The namespaces of all [`Table`](crate::state::table::Table)s. The other namespaces hold JSON, which has no version.
 pub(crate) const TABLES: &[u8] = b"!$%*+-015689;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[]^abdklnopqsuvxy{|}~";

@@ -12,7 +12,7 @@ mod members;
 mod newcomers;
 mod pages;
 mod pending;
-mod preflight;
+pub(crate) mod preflight;
 mod preflight_actions;
 mod procedures;
 mod representatives;

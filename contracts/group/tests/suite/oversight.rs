@@ -7,6 +7,7 @@ mod failing;
 mod later_overseers;
 mod links;
 mod ratifying;
+mod repeats;
 mod review_slots;
 mod rule_changes;
 mod story;

@@ -84,6 +84,8 @@ impl ProposalWarning {
         let reason = display::plain_reason(&display::locale().reason(&self.reason));
         if self.what == folkmoot_api::msg::Hindrance::Stake.as_str() {
             format!("Warning: action {action} affects the current member's money: {reason}.")
+        } else if self.what == folkmoot_api::msg::Hindrance::Vetoed.as_str() {
+            format!("Warning: action {action} needs the oversight group's approval: {reason}.")
         } else {
             format!("Warning: action {action} would fail if it were executed today: {reason}.")
         }

@@ -1,6 +1,6 @@
 //! Checks a member's action before it is signed, as the web app does.
 
-use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::msg::{ExecuteMsg, Hindrance};
 use folkmoot_services::preflight::{Verdict, Warning, proposal_in, simulate};
 
 use super::reader::Reader;
@@ -56,6 +56,8 @@ pub fn print(warning: &Warning) {
     let reason = display::plain_reason(&display::locale().reason(&warning.reason));
     let effect = if warning.is_failure() {
         "would fail if it were executed today"
+    } else if warning.hindrance == Some(Hindrance::Vetoed) {
+        "needs the oversight group's approval"
     } else {
         "affects a member's money"
     };

@@ -35,7 +35,7 @@ pub(super) fn warned(response: &AppResponse) -> Vec<Warning> {
 }
 
 #[track_caller]
-pub(super) fn opens(person: &Person, group: &Group, all: Vec<Action>) -> Vec<Warning> {
+pub(crate) fn opens(person: &Person, group: &Group, all: Vec<Action>) -> Vec<Warning> {
     warned(&person.tries_to_propose(group, spec("Something", all)).ok())
 }
 

@@ -254,33 +254,6 @@ fn a_sixth_review_request_waits_for_a_free_slot() {
     assert!(noticed.runs);
 }
 
-/// Recently vetoed content is refused.
-#[test]
-fn vetoed_content_is_refused_for_one_window() {
-    let partners = Partners::new();
-    let Partners {
-        world,
-        shg,
-        holders,
-        ..
-    } = &partners;
-    let budget = partners.noticed_budget(20_000);
-    let stop = holders[0].vetoes(shg, &budget, Ground::BreachOfAgreement);
-    partners.agree(&stop, 3);
-    stop.executes();
-    let vetoed = world.now();
-    let again = partners.budget(20_000);
-    assert_eq!(again.view().content_hash, budget.view().content_hash);
-    again.refer().ok();
-    assert!(shg.notice(&again).is_none());
-    // Different content is accepted, and so is the same content after one window.
-    let other = partners.noticed_budget(20_001);
-    assert!(shg.notice(&other).is_some());
-    world.advance_to(vetoed + FORTNIGHT.0);
-    again.refer().ok();
-    assert!(shg.notice(&again).is_some());
-}
-
 /// A window that also counts blocks isn't shortened by a chain halt.
 #[test]
 fn a_chain_halt_does_not_shorten_the_review_window() {

@@ -338,6 +338,7 @@ the-common-fund = The group
 the-pool = Funding round { $cycle }
 would-leave = { $source } has { $has } today; { $left } would be left.
 would-fail-today = If this passed today, it couldn't be carried out: { $reason }
+would-need-approval = This needs the approval of your oversight group: { $reason }
 would-affect-money = This affects a member's money: { $reason }
 would-overdraw = { $source } has only { $has } today, and this needs { $needed }. It can't be paid unless more money comes in.
 would-need-opening = This needs { $needed }, but the books are still empty. It can't be paid until an opening balance or other income has been entered and confirmed.

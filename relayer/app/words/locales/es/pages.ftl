@@ -338,6 +338,7 @@ the-common-fund = El grupo
 the-pool = La ronda de financiación { $cycle }
 would-leave = { $source } tiene hoy { $has }; quedarían { $left }.
 would-fail-today = Si se aprobara hoy, no podría llevarse a cabo: { $reason }
+would-need-approval = Esto necesita la aprobación del grupo de supervisión: { $reason }
 would-affect-money = Esto afecta al dinero de un miembro: { $reason }
 would-overdraw = { $source } solo tiene hoy { $has } y hacen falta { $needed }. No podrá pagarse si no entra más dinero.
 would-need-opening = Hacen falta { $needed }, pero los libros aún están vacíos. No podrá pagarse hasta que se anote y se confirme un saldo inicial u otro ingreso.

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use folkmoot_api::action::ActionKind;
 use folkmoot_api::charter::{CharterSpec, Refer, Stage};
+use folkmoot_api::limits::MAX_BARRED;
 use folkmoot_pages::{DemoRepeat, DemoTasks, DemoVisits, Pages};
 use folkmoot_rules::{ProposalId, ReviewMode, Rule, Seconds, Status};
 use folkmoot_services::books::{Payee, PaymentRequest};
@@ -133,15 +134,16 @@ impl<'h> Garden<'h> {
             return Ok((team.group.address.clone(), payment.id));
         }
         let purchase = &PURCHASES[self.payments % PURCHASES.len()];
+        let euros = price_of_payment(self.payments);
         self.payments += 1;
-        let grant = purchase.euros + SPARE;
+        let grant = euros + SPARE;
         team.earn("Grant from our funders", grant).await?;
         let request = PaymentRequest {
             payee: Payee::Supplier {
                 name: purchase.supplier.to_owned(),
                 bank_details: String::new(),
             },
-            amount: cents(purchase.euros),
+            amount: cents(euros),
             description: purchase.title.to_owned(),
             text: Some(purchase.text.to_owned()),
             receipt: None,
@@ -225,6 +227,17 @@ impl<'h> Garden<'h> {
         }
         Ok(())
     }
+}
+
+/// A payment within a tenth of a vetoed one would need the funders' Yes, and leave a visitor nothing to veto. After the
+/// script's purchases, each price is therefore a ninth below the last, until the team has forgotten the first veto.
+fn price_of_payment(number: usize) -> u64 {
+    let Some(later) = number.checked_sub(PURCHASES.len()) else {
+        return PURCHASES[number].euros;
+    };
+    let prices = PURCHASES.iter().map(|purchase| purchase.euros);
+    let lowest = prices.min().unwrap_or_default();
+    (0..=later % (MAX_BARRED + 1)).fold(lowest, |price, _| price * 8 / 9)
 }
 
 pub(super) fn reply(request: DemoRepeat, result: StoryResult<()>) {

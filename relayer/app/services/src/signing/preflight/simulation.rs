@@ -49,9 +49,9 @@ pub struct Warning {
 }
 
 impl Warning {
-    /// False if the action would succeed, with a consequence for a member's money.
+    /// False if the action would succeed, with a consequence for a member's money or for its review.
     pub fn is_failure(&self) -> bool {
-        self.hindrance != Some(Hindrance::Stake)
+        !matches!(self.hindrance, Some(Hindrance::Stake | Hindrance::Vetoed))
     }
 }
 

@@ -1,5 +1,6 @@
 //! Puts the contract's errors into a member's words.
 
+use folkmoot_api::msg::Hindrance;
 use folkmoot_words::say;
 
 use super::simulation::Warning;
@@ -17,6 +18,8 @@ pub fn warning_sentence(cx: Context<'_>, warning: &Warning) -> String {
     let reason = cx.words.foreign(&reason);
     if warning.is_failure() {
         say!(cx.words, "would-fail-today", reason = reason)
+    } else if warning.hindrance == Some(Hindrance::Vetoed) {
+        say!(cx.words, "would-need-approval", reason = reason)
     } else {
         say!(cx.words, "would-affect-money", reason = reason)
     }

@@ -35,7 +35,12 @@ fn a_holder_on_the_last_release_shares_a_cost_after_closing() {
             swimmers.item("CLUB", "transfers", "30000");
             swimmers.json(&format!("books charge {copy} 90 USD Hall"));
             hikers.confirm(venture, "9000");
-            assert_both_see_refund(swimmers, hikers, "12000");
+            assert_eq!(hikers.item("CLUB", "transfers", "12000")["amount"], "12000");
+            // Two of the holder's members must confirm a refund that another site reports.
+            swimmers.wait_for("books status CLUB", |status| {
+                let mut headings = status["unconfirmed"].as_array()?.iter();
+                headings.find(|heading| text(heading).contains("pay $120 to"))
+            });
         },
     );
 }

@@ -250,6 +250,7 @@ why-review-window-over = proposal { $proposal } of { $group } can't be stopped a
 why-review-no-notice = there is no notice of proposal { $proposal } of { $group }
 why-review-needs-ratification = proposal { $proposal } of { $group } needs the yes of this group: there is nothing to veto
 why-review-veto-already-open = veto { $veto } about proposal { $proposal } is open: only one can be open at a time
+why-review-repeats-veto = this repeats proposal { $proposal }, which was vetoed, so it goes ahead only if the oversight group votes Yes
 why-review-not-a-veto = proposal { $proposal } is not a veto
 why-review-veto-not-failed = veto { $proposal } is { $status }: there is no failure to report
 why-review-veto-cannot-be-withdrawn = proposal { $proposal } is a veto, which can't be withdrawn or amended

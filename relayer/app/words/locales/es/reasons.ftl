@@ -250,6 +250,7 @@ why-review-window-over = la propuesta { $proposal } de { $group } ya no se puede
 why-review-no-notice = no hay aviso de la propuesta { $proposal } de { $group }
 why-review-needs-ratification = la propuesta { $proposal } de { $group } necesita el sí de este grupo: no hay nada que vetar
 why-review-veto-already-open = el veto { $veto } sobre la propuesta { $proposal } está abierto: solo puede haber uno a la vez
+why-review-repeats-veto = esto repite la propuesta { $proposal }, que fue vetada, así que solo sigue adelante si el grupo de supervisión vota Sí
 why-review-not-a-veto = la propuesta { $proposal } no es un veto
 why-review-veto-not-failed = la propuesta de veto { $proposal } figura como «{ $status }»: no hay que comunicar que haya fracasado
 why-review-veto-cannot-be-withdrawn = la propuesta { $proposal } es un veto, que no se puede retirar ni cambiar

@@ -57,7 +57,9 @@ impl Network {
         let [ann, fay] = ["Ann", "Fay"].map(|name| world.cosmos(name));
         let coop = group("Co-op").people([&ann]).found();
         let funders = group("Funders").people([&fay]).found();
-        let slower = trusting().decides(Rule::majority(), Seconds::days(14));
+        let slower = trusting()
+            .decides(Rule::majority(), Seconds::days(14))
+            .upstream(Rule::majority(), WEEK);
         let joint = group("Joint")
             .charter(&slower)
             .group_seat(&coop, THREE_DAYS)

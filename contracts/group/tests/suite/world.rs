@@ -355,14 +355,10 @@ fn metered_group_code(checksum_of: &[u8], meter: Meter) -> wasm::Code {
 /// Wraps the group code, with a checksum computed from these bytes.
 pub fn group_code(checksum_of: &[u8]) -> Box<dyn cw_multi_test::Contract<cosmwasm_std::Empty>> {
     Box::new(
-        ContractWrapper::new(
-            folkmoot_group::contract::execute,
-            contract::instantiate,
-            folkmoot_group::contract::query,
-        )
-        .with_reply(contract::reply)
-        .with_migrate(|deps, env, msg, _| contract::migrate(deps, env, msg))
-        .with_checksum(Checksum::generate(checksum_of)),
+        ContractWrapper::new(contract::execute, contract::instantiate, contract::query)
+            .with_reply(contract::reply)
+            .with_migrate(|deps, env, msg, _| contract::migrate(deps, env, msg))
+            .with_checksum(Checksum::generate(checksum_of)),
     )
 }
 

@@ -258,7 +258,7 @@ fn every_message(world: &World, number: u64) -> Vec<ExecuteMsg> {
     .collect()
 }
 
-fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 25] {
+fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 28] {
     let hash = || HexBinary::from([1; 32]);
     let batch = || BatchSpec {
         count: 1,
@@ -338,7 +338,7 @@ fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 25]
         ExecuteMsg::CallOffVenture { refusal: None },
         SetUp::default().into(),
         ConfirmOfficers::new(vec![seat]).into(),
-        ExecuteMsg::OfferSeat(stranger.seat()),
+        ExecuteMsg::OfferSeat(world.cosmos("a stranger").seat()),
         ExecuteMsg::JointEntry {
             path: vec![],
             step: EntryStep::Record,

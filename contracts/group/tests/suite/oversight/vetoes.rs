@@ -287,6 +287,7 @@ fn a_chain_halt_does_not_shorten_the_review_window() {
     stop.executes();
     assert_eq!(budget.status(), Status::Vetoed);
     // Without a veto, the decision proceeds once the blocks have passed.
+    world.advance(FORTNIGHT);
     let other = partners.noticed_budget(20_001);
     world.advance(Seconds::days(180));
     while world.height() < partners.shg.notice_of(&other).ends.height {

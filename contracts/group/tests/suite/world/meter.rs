@@ -11,6 +11,8 @@ use cosmwasm_std::{
 use cw_multi_test::Contract;
 use folkmoot_group::error::with_sentence;
 
+use super::wasm::catch_abort;
+
 /// A count of storage reads or writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Touched {
@@ -181,7 +183,9 @@ impl Contract<Empty> for Metered {
     ) -> StdResult<Response> {
         let call = (env.contract.address.clone(), msg.clone());
         self.meter.0.borrow_mut().messages.push(call);
-        let result = self.counted(deps, |inner, deps| inner.execute(deps, env, info, msg));
+        let result = self.counted(deps, |inner, deps| {
+            catch_abort(|| inner.execute(deps, env, info, msg))
+        });
         let mut counts = self.meter.0.borrow_mut();
         match &result {
             Ok(sent) => {
@@ -195,7 +199,7 @@ impl Contract<Empty> for Metered {
     }
 
     fn query(&self, deps: Deps, env: Env, msg: Vec<u8>) -> StdResult<Binary> {
-        self.inner.query(deps, env, msg)
+        catch_abort(|| self.inner.query(deps, env, msg))
     }
 
     fn reply(&self, deps: DepsMut, env: Env, msg: Reply) -> StdResult<Response> {

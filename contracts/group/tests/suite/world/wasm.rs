@@ -8,6 +8,7 @@ mod interpreter;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fmt::Debug;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::Path;
 use std::rc::Rc;
 use std::sync::Mutex;
@@ -120,6 +121,18 @@ impl Storage for RecordedStorage<'_> {
     }
 }
 
+/// Turns the contract's abort into an error, as a chain does. Any other panic fails the test.
+pub fn catch_abort<T>(call: impl FnOnce() -> StdResult<T>) -> StdResult<T> {
+    catch_unwind(AssertUnwindSafe(call)).unwrap_or_else(|panic| {
+        match panic.downcast_ref::<String>() {
+            Some(message) if message.starts_with("the group's storage is corrupt") => {
+                Err(StdError::msg(message))
+            }
+            _ => resume_unwind(panic),
+        }
+    })
+}
+
 fn recorded<T>(deps: DepsMut, call: impl FnOnce(DepsMut) -> T) -> (T, Vec<Write>) {
     let mut storage = RecordedStorage {
         inner: deps.storage,
@@ -155,7 +168,9 @@ impl Compared {
         mut deps: DepsMut,
         call: impl Fn(&dyn Contract<Empty>, DepsMut) -> StdResult<Response>,
     ) -> StdResult<Response> {
-        let (wasm, wasm_writes) = recorded(deps.branch(), |deps| call(self.wasm.as_ref(), deps));
+        let (wasm, wasm_writes) = recorded(deps.branch(), |deps| {
+            catch_abort(|| call(self.wasm.as_ref(), deps))
+        });
         let Some(code) = &self.native else {
             return wasm;
         };
@@ -198,7 +213,7 @@ impl Contract<Empty> for Compared {
     }
 
     fn query(&self, deps: Deps, env: Env, msg: Vec<u8>) -> StdResult<Binary> {
-        let wasm = self.wasm.query(deps, env.clone(), msg.clone());
+        let wasm = catch_abort(|| self.wasm.query(deps, env.clone(), msg.clone()));
         match &self.native {
             Some(code) => same(code.query(deps, env, msg), &wasm),
             None => wasm,

@@ -46,6 +46,9 @@ pub struct Roster {
     /// The holders whom the office itself appointed to a vacancy. They never hold over.
     #[serde(default)]
     interim: Vec<SeatId>,
+    /// When the current term of each holder who was reappointed began, in Unix seconds.
+    #[serde(default)]
+    renewed: Vec<(SeatId, u64)>,
 }
 
 /// One seat's tenure in an office.
@@ -144,11 +147,24 @@ impl Roster {
         self.holders_in_term(at).any(|holding| holding.seat == seat)
     }
 
-    /// Whether replacing the seat is a recall, because its term lasts beyond `at`. An office must not make an empty place
-    /// harder to win by filling it first.
+    /// Whether replacing the seat at the time `at` is a recall, because more than a fifth of its own term is left, or more than
+    /// `max_lead` seconds. An office must not make an empty place harder to win by filling it first.
     #[inline(never)]
-    pub(crate) fn replacing_is_a_recall(&self, seat: SeatId, at: u64, opened: Height) -> bool {
-        self.is_in_term(seat, at) && !self.must_yield_to_members_choice(seat, opened)
+    pub(crate) fn replacing_is_a_recall(
+        &self,
+        seat: SeatId,
+        at: u64,
+        max_lead: u64,
+        opened: Height,
+    ) -> bool {
+        let Some(holding) = self.holdings.iter().find(|holding| holding.seat == seat) else {
+            return false;
+        };
+        let renewal = self.renewed.iter().find(|(other, _)| *other == seat);
+        let began = renewal.map_or(holding.since, |(_, renewed_at)| *renewed_at);
+        let term = holding.until.unwrap_or(u64::MAX).saturating_sub(began);
+        holding.is_in_term_at(at.saturating_add(max_lead.min(term / 5)))
+            && !self.must_yield_to_members_choice(seat, opened)
     }
 
     /// Whether the seat is a founding officer whom a simple majority can still recall.
@@ -238,6 +254,9 @@ impl Roster {
         if !called || !self.is_held_by(seat, now.at) {
             remove_seat(&mut self.founders, seat);
         }
+        self.renewed.retain(|(other, _)| {
+            *other != seat && self.holdings.iter().any(|holding| holding.seat == *other)
+        });
         match self
             .holdings
             .iter_mut()
@@ -246,6 +265,7 @@ impl Roster {
             Some(held) => {
                 held.called = called && (held.called || !held.is_in_term_at(now.at));
                 held.until = until;
+                self.renewed.push((seat, now.at));
             }
             None => self.holdings.push(Holding {
                 seat,

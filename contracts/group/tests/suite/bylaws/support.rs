@@ -186,10 +186,27 @@ fn secret_totals_that_could_hide_a_blank_majority_need_a_runoff() {
 
 #[test]
 fn a_simple_majority_replaces_a_holder_only_at_the_end_of_the_term() {
-    for (days, chairs) in [(200, [3]), (300, [1])] {
+    // A longer term for later holders doesn't move the last fifth of the chair's own term.
+    for (days, later_term, chairs) in [
+        (200, 365, [3]),
+        (200, 1825, [3]),
+        (300, 365, [1]),
+        (300, 1825, [1]),
+    ] {
         let rules = charter().decides(Rule::three_quarters(), WEEK);
         let coop = Coop::with_charter(rules.role(chair(365)), 10, usual);
         coop.decides(appoint(3, "chair"));
+        let mut current = coop.group.charter();
+        let role = current
+            .charter
+            .roles
+            .iter_mut()
+            .find(|role| role.name == "chair");
+        role.unwrap().term = Some(Seconds::days(later_term));
+        coop.decides(crate::world::actions::amend(
+            current.version,
+            current.charter,
+        ));
         coop.world.advance(Seconds::days(days));
         let election = coop
             .calls_election(elect("chair", 1, Method::UpTo(1), &[3]), &[1, 2, 3])

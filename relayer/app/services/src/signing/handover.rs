@@ -11,7 +11,7 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::{SeatId, Seconds};
 
-use super::terms::is_co_opted;
+use super::terms::{is_co_opted, latest_appointment};
 
 /// How long before the end of a term a handover can open, if the rule for elections lacks [`Topic::Handover`].
 const SHORT_LEAD: Seconds = Seconds::days(7);
@@ -60,9 +60,21 @@ pub(crate) fn needs_upgrade(group: &Group) -> bool {
 }
 
 /// Returns the Unix time at which the last fifth of a holder's term begins, unless the term has no end.
-pub(crate) fn last_fifth(role: &RoleView, holder: &RoleHolder) -> Option<u64> {
-    let fifth = role.role.term.map_or(0, |term| term.0 / 5);
-    Some(holder.until?.saturating_sub(fifth))
+pub(crate) fn last_fifth(group: &Group, role: &RoleView, holder: &RoleHolder) -> Option<u64> {
+    let until = holder.until?;
+    let mut term = role.role.term.map_or(0, |term| term.0);
+    if group.has(Feature::HoldersOwnTerms) {
+        term = term.min(until.saturating_sub(start_of_term(group, role, holder)));
+    }
+    Some(until.saturating_sub(term / 5))
+}
+
+/// Returns when a holder was last appointed, in Unix seconds. A renewal doesn't change the holder's `since`.
+fn start_of_term(group: &Group, role: &RoleView, holder: &RoleHolder) -> u64 {
+    let appointment = latest_appointment(group, &role.role.name, holder);
+    let timeline = appointment.and_then(|proposal| group.timeline(proposal.view.proposal));
+    let steps = timeline.into_iter().flat_map(|timeline| &timeline.steps);
+    steps.map(|step| step.at).fold(holder.since, u64::max)
 }
 
 /// Returns the Unix time from which a handover can release a holder, if it ever can.
@@ -73,7 +85,7 @@ pub(crate) fn releasable_from(group: &Group, role: &RoleView, holder: &RoleHolde
     if is_co_opted(group, &role.role.name, holder) {
         return Some(0);
     }
-    let earliest = last_fifth(role, holder)?;
+    let earliest = last_fifth(group, role, holder)?;
     let electing = group.special_rules().members_rule(&Topic::Elect);
     if electing.is_none_or(|rule| rule.has(&Topic::Handover)) {
         return Some(earliest);

@@ -22,7 +22,8 @@ pub fn due_from(role: &RoleView, holder: &RoleHolder) -> Option<u64> {
     let until = holder
         .until
         .filter(|_| role.role.filling == Filling::Decision)?;
-    Some(until.saturating_sub(lead(role)))
+    let fifth = until.saturating_sub(holder.since) / 5;
+    Some(until.saturating_sub(lead(role).min(fifth)))
 }
 
 /// Returns the holders whose places the next election should fill: those whose terms end first, at about the same time.

@@ -27,6 +27,8 @@ pub enum Feature {
     Handovers,
     /// A new group whose voters are all groups waits for them to join.
     WaitingForGroups,
+    /// The last fifth of a term is measured on the holder's own term, if that is shorter than the role's.
+    HoldersOwnTerms,
 }
 
 impl Feature {
@@ -40,6 +42,7 @@ impl Feature {
             | Self::ReservedDocuments => [0, 4, 2],
             Self::AddingShareRequests | Self::MergingSpecialRules => [0, 4, 3],
             Self::ProposersVote | Self::Handovers | Self::WaitingForGroups => [0, 4, 4],
+            Self::HoldersOwnTerms => [0, 5, 0],
         }
     }
 

@@ -151,6 +151,37 @@ fn three_voters_remove_nobody_in_mid_term_or_without_a_successor() {
     }
 }
 
+/// The chair's first term has been renewed four times, so that her time in office is as long as the new term.
+#[test]
+fn a_longer_term_for_the_role_does_not_shorten_the_protection_of_its_holder() {
+    for renewals in [0, 4] {
+        let club = Club::new();
+        for _ in 0..renewals {
+            club.waits(350);
+            let renewal = club.three_confirm(appointments(CHAIR, [1]));
+            assert_eq!(renewal, Status::Executed);
+        }
+        let mut role = club.group.role(CHAIR).role;
+        role.term = Some(Seconds::days(5 * 365));
+        let version = club.group.charter().version;
+        let changes = vec![RuleChange::Role(role)];
+        let amendment = club.opens(
+            1,
+            USUAL_RULE,
+            vec![Action::ChangeRules { version, changes }],
+        );
+        amendment.is_voted(&club.people, []);
+        club.waits(30);
+        assert_eq!(settles(&amendment), Status::Executed);
+
+        let handover = || vec![release(1, CHAIR), appoint(25, CHAIR)];
+        assert_eq!(club.three_confirm(handover()), Status::NoQuorum);
+        let until = club.group.role(CHAIR).holders[0].until.unwrap();
+        club.world.advance_to(until - Seconds::days(73).0);
+        assert_eq!(club.three_confirm(handover()), Status::Executed);
+    }
+}
+
 #[test]
 fn a_group_that_has_not_opted_in_hands_over_only_in_the_last_week() {
     let club = Club::with_rules(|rules| rules[0].topics = vec![Topic::Elect]);

@@ -67,7 +67,8 @@ fn suggested(
     let is_for_all = places >= role.role.places;
     let vacancies = (role.role.places as usize).saturating_sub(holders.len());
     let needed = (places as usize).saturating_sub(vacancies);
-    let is_due = |holder: &RoleHolder| last_fifth(role, holder).is_some_and(|at| at <= meeting.at);
+    let is_due =
+        |holder: &RoleHolder| last_fifth(group, role, holder).is_some_and(|at| at <= meeting.at);
     let (mut up, others): (Vec<&RoleHolder>, Vec<_>) = holders.into_iter().partition(|holder| {
         is_for_all || candidates.contains(&holder.seat) || (needed > 0 && is_due(holder))
     });

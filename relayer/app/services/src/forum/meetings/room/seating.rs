@@ -227,7 +227,7 @@ impl<'a> Seating<'a> {
             return None;
         }
         let is_due = |holder: &&RoleHolder| {
-            last_fifth(self.role, holder).is_some_and(|at| self.cx.has_reached(at))
+            last_fifth(self.group, self.role, holder).is_some_and(|at| self.cx.has_reached(at))
         };
         let due = leaving.into_iter().filter(is_due);
         due.filter_map(|holder| self.releasable_from(holder)).min()

@@ -79,7 +79,7 @@ pub enum Action {
         /// The new member, whose holder must not already have a seat in this group.
         seat: SeatSpec,
     },
-    /// Removes a member, whose stake becomes a claim. Skipped if the seat has already ended.
+    /// Removes a member, whose stake becomes a claim. Skipped if the seat has ended, or a decision has since given it away.
     RemoveSeat {
         /// The seat's number.
         seat: SeatId,

@@ -20,6 +20,7 @@ use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::special::appeals;
 use crate::state::proposals::status::{assess, assess_with_terms};
+use crate::state::seats::active::report_seat_gone;
 use crate::state::special_rules::history::Step;
 use crate::state::special_rules::{history, limits, powers, rules_store};
 use crate::state::storage::shorten_error_text;
@@ -215,8 +216,25 @@ pub fn perform_actions(
     let mut newcomers = Newcomers::for_execution(deps.storage, id, &actions)?;
     let exit = settlement::exit_if_settlement_needed(&actions);
     let mut response = Response::new();
+    // The later actions about a seat that this decision itself gives away are meant for its new holder.
+    let mut given_away = Vec::new();
     for (index, mut action) in (0..).zip(actions) {
         newcomers.resolve_seat_ids(deps.storage, &mut action);
+        if let Action::ChangeSeat {
+            seat,
+            holder: Some(_),
+            ..
+        } = action
+        {
+            given_away.push(seat);
+        }
+        if let Some(seat) =
+            outdated::seat_with_new_holder(deps.storage, proposal.opened_height, &action)
+            && !given_away.contains(&seat)
+        {
+            response = report_seat_gone(response, seat);
+            continue;
+        }
         // A holder who leaves in a handover isn't recalled.
         let retires = proposal.is_handover && matches!(action, Action::Release { .. });
         if proposal.deciding_office().is_none() && !retires {

@@ -23,7 +23,7 @@ pub(crate) fn may_load_active(
     Ok((!seat.has_left()).then_some(seat))
 }
 
-/// Reports that an action was skipped because its seat has ended. The rest of the decision still executes.
+/// Reports that an action was skipped because its member has left, or no longer holds the seat. The rest of the decision still executes.
 pub(crate) fn report_seat_gone(response: Response, id: SeatId) -> Response {
     response.add_event(Event::AttentionNeeded {
         what: Attention::SeatGone,

@@ -155,6 +155,18 @@ fn the_new_holder_of_a_winners_seat_takes_no_office() {
 }
 
 #[test]
+fn the_new_holder_of_an_appointees_seat_does_not_become_a_teller() {
+    let coop = Coop::new(6, usual);
+    let appointment = coop.proposes(vec![appoint_tellers(4..=6, 2)]);
+    appointment.is_voted(&coop.people, []);
+    coop.decides(coop.seat_change(6, Some(&coop.world.cosmos("successor")), None));
+    coop.runs_to_end(&appointment);
+    assert_eq!(coop.bylaws().tellers, None);
+    let failure = appointment.view().failure.unwrap();
+    assert!(failure.contains("seat 6 got another holder"), "{failure}");
+}
+
+#[test]
 fn no_runoff_opens_for_a_place_that_was_filled_meanwhile() {
     let coop = Coop::with_charter(charter().role(chair(365)), 4, usual);
     let election = coop

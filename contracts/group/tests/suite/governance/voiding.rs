@@ -3,7 +3,8 @@
 use cosmwasm_std::Addr;
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Role, Round};
-use folkmoot_group::msg::{Claimant, ExecuteMsg, LinkState, Standing};
+use folkmoot_group::invitation::{Batch, BatchSpec};
+use folkmoot_group::msg::{Claimant, ExecuteMsg, LinkState, QueryMsg, Standing};
 use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::{Choice, Fallback, Resolving, Rule, SeatId, Seconds, Status};
 
@@ -85,6 +86,61 @@ fn a_holders_own_changes_do_not_void_a_decision_to_change_the_seat() {
     };
     let both = [&trio.ann, &trio.ben];
     group.can_not_do(&both, vec![outdated], "written on revision 1, but 2");
+}
+
+/// The members voted on Cleo, so their decision neither punishes nor favours the next holder of her seat.
+#[test]
+fn a_decision_about_a_member_does_not_reach_the_next_holder_of_her_seat() {
+    let invitations = BatchSpec {
+        count: 1,
+        inviter: SeatId(3),
+        voting: true,
+        list: [1; 32].into(),
+    };
+    for action in [
+        Action::RemoveSeat { seat: SeatId(3) },
+        release(3, "Cook"),
+        appoint(3, "Clerk"),
+        Action::Invite(invitations),
+    ] {
+        let trio = Trio::with(&charter().role(role("Cook")).role(role("Clerk")));
+        let Trio { world, group, .. } = &trio;
+        let two = [&trio.ann, &trio.ben];
+        group.decides(&two, "A cook", vec![appoint(3, "Cook")]);
+        let about_cleo = passed(&trio, action.clone());
+        let dora = world.cosmos("Dora");
+        group.decides(
+            &two,
+            "Dora",
+            vec![changes(group, 3, Some(dora.seat().holder))],
+        );
+        let state = || {
+            let batches = QueryMsg::Invitations {
+                start_after: None,
+                limit: None,
+            };
+            (
+                group.seat(3),
+                group.roles(),
+                group.ask::<Vec<Batch>>(&batches),
+            )
+        };
+        let before = state();
+        is_done(world, &about_cleo);
+        assert_eq!(state(), before, "{action:?}");
+        group.decides(&two, "About Dora", vec![action]);
+        assert_ne!(state(), before);
+    }
+}
+
+#[test]
+fn a_decision_that_gives_a_seat_away_can_appoint_its_new_holder() {
+    let trio = Trio::with(&charter().role(role("Cook")));
+    let Trio { world, group, .. } = &trio;
+    let holder = world.cosmos("Dora").seat().holder;
+    let both = vec![changes(group, 3, Some(holder)), appoint(3, "Cook")];
+    group.decides(&[&trio.ann, &trio.ben], "Dora cooks", both);
+    assert_eq!(group.holders("Cook"), [SeatId(3)]);
 }
 
 /// A tiny stake or claim can't keep a holder in the seat.

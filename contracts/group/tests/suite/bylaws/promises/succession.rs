@@ -6,6 +6,7 @@ mod rules;
 
 use folkmoot_api::bylaws::Method;
 use folkmoot_api::special_rules::{SpecialRules, Topic};
+use folkmoot_group::action::Action;
 use folkmoot_presets::Preset;
 use folkmoot_presets::officers::BOARD;
 use folkmoot_rules::Seconds;
@@ -15,6 +16,7 @@ use self::club::{Club, some_of};
 pub(super) use self::rules::presets;
 use self::rules::{REVIEW, majority_for};
 use super::search;
+use crate::bylaws::boards::applied;
 use crate::world::roles::{appoint, release};
 use crate::world::{CODE, Tale, World, wasm};
 
@@ -35,26 +37,36 @@ fn voters_who_satisfy_their_own_rule_elect_and_recall_unless_overseers_veto() {
         "co-option",
         "fallback",
         "handover",
+        "early handover",
+        "new holder",
         "review",
         "veto",
     ];
     search(presets(), 5, &expected, voters_succeed);
 }
 
-/// Contract 0.4.2 has both dead ends, so a search that misses them there proves nothing.
+/// Earlier contracts have these faults, so a search that misses them there proves nothing.
 #[test]
 #[ignore = "interprets an old wasm: run `.ci/full promises`"]
 fn the_search_finds_the_dead_ends_of_an_earlier_contract() {
-    let known: [(Property, &str); 3] = [
-        (powers_change_no_winner, "no election can be called"),
-        (powers_change_no_winner, "without powers"),
-        (a_majority_elects, "instead of"),
+    const V0_4_2: &str = "releases/0.4.2/folkmoot_group.wasm";
+    const V0_4_4: &str = "releases/0.4.4/folkmoot_group.wasm";
+    let known: [(Property, &str, &str); 5] = [
+        (powers_change_no_winner, V0_4_2, "no election can be called"),
+        (powers_change_no_winner, V0_4_2, "without powers"),
+        (a_majority_elects, V0_4_2, "instead of"),
+        (an_earlier_handover_is_a_recall, V0_4_4, "without a recall"),
+        (
+            decisions_follow_the_person,
+            V0_4_4,
+            "reached the new holder",
+        ),
     ];
-    for (property, dead_end) in known {
+    for (property, file, dead_end) in known {
         let is_found = (0..100)
             .zip(presets().collect::<Vec<_>>().into_iter().cycle())
             .any(|(seed, preset)| {
-                let code = wasm::alone("releases/0.4.2/folkmoot_group.wasm", CODE);
+                let code = wasm::alone(file, CODE);
                 let dice = Dice::new(seed);
                 let events = [(); 20].map(|()| dice.roll());
                 let club = history::live(World::with_code(code), preset, &dice, &events);
@@ -69,10 +81,12 @@ pub(super) fn elections_ignore_powers(preset: Preset, dice: &Dice, events: &[u64
 }
 
 pub(super) fn voters_succeed(preset: Preset, dice: &Dice, events: &[u64]) -> Tale<String> {
-    let properties: [Property; 5] = [
+    let properties: [Property; 7] = [
         a_majority_elects,
         voters_appoint,
         voters_hand_over,
+        an_earlier_handover_is_a_recall,
+        decisions_follow_the_person,
         voters_recall,
         voters_elect_in_mid_term,
     ];
@@ -147,18 +161,17 @@ fn voters_appoint(club: &Club, dice: &Dice) -> Result<(), String> {
 /// The rule for electing is enough from the first day on which a handover can open, however strict the rule for recalls.
 fn voters_hand_over(club: &Club, dice: &Dice) -> Result<(), String> {
     let world = &club.coop.world;
-    let term = club.coop.group.role(BOARD).role.term.unwrap();
-    let mut lead = term.0 / 5;
+    let mut max_lead = u64::MAX;
     let special = club.rules.settings.special_rules.as_ref().unwrap();
     if special.members_rule(&Topic::Elect).is_some() {
         if dice.one_in(2) {
             club.all_decide(vec![club.coop.editing(allow_handovers)])?;
         } else {
-            lead = Seconds::days(7).0;
+            max_lead = Seconds::days(7).0;
         }
     }
     for holder in club.coop.group.role(BOARD).holders {
-        let first_day = holder.until.unwrap() - lead;
+        let first_day = holder.until.unwrap() - max_lead.min(club.fifth_of_term(&holder));
         world.advance_to(first_day.max(world.now()));
     }
     let voters = club.voters();
@@ -173,6 +186,68 @@ fn voters_hand_over(club: &Club, dice: &Dice) -> Result<(), String> {
     let actions = releases.chain(appointments).collect();
     club.decide(actions, majority_for(&club.rules.electing, voters.len()))?;
     require_board(club, slate)
+}
+
+/// However the role's term has changed, a holder is safe from the rule for electing until the last fifth of her own term.
+fn an_earlier_handover_is_a_recall(club: &Club, _: &Dice) -> Result<(), String> {
+    let board = club.board();
+    let rival = club.voters().into_iter().find(|seat| !board.contains(seat));
+    club.all_decide(vec![club.coop.editing(allow_handovers)])?;
+    for holder in club.coop.group.role(BOARD).holders {
+        let last_safe_day =
+            holder.until.unwrap() - club.fifth_of_term(&holder) - Seconds::days(1).0;
+        if last_safe_day < club.coop.world.now() || club.was_co_opted(&holder) {
+            continue;
+        }
+        let rules = club.then_undo(|| {
+            club.coop.world.advance_to(last_safe_day);
+            let actions = vec![release(holder.seat, BOARD), appoint(rival.unwrap(), BOARD)];
+            club.propose(actions)
+                .map(|handover| applied(&handover).map(|applied| applied.rules))
+        })?;
+        if !rules.is_some_and(|rules| rules.iter().any(|rule| rule == "recall")) {
+            return Err(format!("{holder:?} can be replaced without a recall"));
+        }
+        club.note("early handover");
+    }
+    Ok(())
+}
+
+/// A decision about a member doesn't reach the next holder of her seat, and the members can still decide about that holder.
+fn decisions_follow_the_person(club: &Club, dice: &Dice) -> Result<(), String> {
+    let group = &club.coop.group;
+    let everybody = club.coop.people.len();
+    let seat = dice.pick(&club.voters()[1..]);
+    let removal = Action::RemoveSeat { seat: seat.into() };
+    let mut choices = vec![removal.clone()];
+    if club.board().contains(&seat) {
+        choices.extend([release(seat, BOARD), appoint(seat, BOARD)]);
+    }
+    let earlier = club.put_to_vote(vec![dice.pick(&choices)], everybody)?;
+    club.all_decide(vec![Action::ChangeSeat {
+        seat: seat.into(),
+        revision: group.seat(seat).revision,
+        name: None,
+        standing: None,
+        holder: Some(club.new_holder().seat().holder),
+        weight: None,
+    }])?;
+    let state = || (group.seat(seat).left_at, group.role(BOARD).holders);
+    let before = state();
+    if earlier.execution().outcome().is_ok() {
+        club.note("new holder");
+    }
+    if state() != before {
+        return Err(format!(
+            "proposal {} reached the new holder of seat {seat}",
+            earlier.id
+        ));
+    }
+    club.all_decide(vec![removal])?;
+    let left_at = group.seat(seat).left_at;
+    left_at
+        .map(drop)
+        .ok_or_else(|| format!("the new holder of seat {seat} can't be removed"))
 }
 
 fn allow_handovers(special: &mut SpecialRules) {

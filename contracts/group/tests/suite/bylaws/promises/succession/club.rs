@@ -1,12 +1,14 @@
 //! A group with a board, whose members follow each vote to its end.
 
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
 
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::bylaws::Method;
 use folkmoot_api::founding::{self, ConfirmOfficers, Officer};
+use folkmoot_api::special_rules::YEAR;
 use folkmoot_group::action::Action;
-use folkmoot_group::msg::{ExecuteMsg, SeatId};
+use folkmoot_group::msg::{ExecuteMsg, RoleHolder, SeatId};
 use folkmoot_presets::officers::{self, BOARD};
 use folkmoot_rules::{ReviewMode, Seconds, Status};
 use test_support::dice::Dice;
@@ -16,12 +18,20 @@ use crate::bylaws::attempts::elect;
 use crate::bylaws::promises::voting::{formalities, open_ballot};
 use crate::bylaws::{Coop, ballot_box, seats};
 use crate::world::houses::{Funders, appoint_house, become_house, refer};
-use crate::world::{GENESIS, Proposal, Tale, World, actions, spec};
+use crate::world::{GENESIS, Person, Proposal, Tale, World, actions, spec};
+
+#[derive(Clone, Copy)]
+struct Term {
+    length: Seconds,
+    is_co_opted: bool,
+}
 
 pub(super) struct Club {
     pub coop: Coop,
     pub rules: Rules,
     overseers: Option<Funders>,
+    /// How each term that has been seen began, by its holder and its end.
+    terms: RefCell<BTreeMap<(SeatId, Option<u64>), Term>>,
     pub tale: RefCell<Tale<String>>,
     /// The events so far, for the report of a failure.
     pub log: RefCell<Vec<String>>,
@@ -82,6 +92,7 @@ impl Club {
             },
             rules,
             overseers: None,
+            terms: RefCell::default(),
             tale: RefCell::default(),
             log: RefCell::new(vec![summary]),
         }
@@ -151,6 +162,42 @@ impl Club {
         board
     }
 
+    /// Notes the terms that have begun since the last call. Call it before the role's term changes again.
+    pub(super) fn note_new_terms(&self, is_co_opted: bool) {
+        let board = self.coop.group.role(BOARD);
+        let mut length = board.role.term.unwrap();
+        if is_co_opted {
+            length = length.min(YEAR);
+        }
+        for holder in board.holders {
+            let mut terms = self.terms.borrow_mut();
+            let term = terms.entry((holder.seat, holder.until));
+            term.or_insert(Term {
+                length,
+                is_co_opted,
+            });
+        }
+    }
+
+    fn term_of(&self, holder: &RoleHolder) -> Term {
+        self.terms.borrow()[&(holder.seat, holder.until)]
+    }
+
+    /// Returns a fifth of the holder's own term, or of the role's if that has become shorter, in seconds.
+    pub(super) fn fifth_of_term(&self, holder: &RoleHolder) -> u64 {
+        let usual = self.coop.group.role(BOARD).role.term.unwrap();
+        self.term_of(holder).length.min(usual).0 / 5
+    }
+
+    pub(super) fn was_co_opted(&self, holder: &RoleHolder) -> bool {
+        self.term_of(holder).is_co_opted
+    }
+
+    /// The person to whom a decision may give a member's seat.
+    pub(super) fn new_holder(&self) -> Person {
+        self.coop.world.cosmos("A new holder")
+    }
+
     pub(super) fn places(&self) -> usize {
         self.coop.group.role(BOARD).role.places as usize
     }
@@ -172,7 +219,7 @@ impl Club {
         }
     }
 
-    fn propose(&self, actions: Vec<Action>) -> Result<Proposal, String> {
+    pub(super) fn propose(&self, actions: Vec<Action>) -> Result<Proposal, String> {
         self.record(format!("{:.300}", serde_json::to_string(&actions).unwrap()));
         let proposer = self.coop.member(self.voters()[0]);
         proposer
@@ -190,8 +237,14 @@ impl Club {
     }
 
     /// All but the supporters vote No or object, starting with the directors.
-    fn put_to_vote(&self, actions: Vec<Action>, supporters: usize) -> Result<Proposal, String> {
+    pub(super) fn put_to_vote(
+        &self,
+        actions: Vec<Action>,
+        supporters: usize,
+    ) -> Result<Proposal, String> {
         let proposal = self.propose(actions)?;
+        let new_holder = self.new_holder();
+        let given_away = self.coop.group.seat_of(new_holder.address.as_str());
         let board = self.board();
         let mut voters = self.voters();
         voters.sort_by_key(|seat| board.contains(seat));
@@ -200,12 +253,11 @@ impl Club {
             let view = proposal.view();
             for (position, seat) in voters.iter().enumerate() {
                 let ballot = open_ballot(&view, position < supporters);
-                if let Err(reason) = self
-                    .coop
-                    .member(*seat)
-                    .sends(&proposal.group, &ballot)
-                    .outcome()
-                {
+                let voter = match &given_away {
+                    Some(view) if view.seat == *seat => &new_holder,
+                    _ => self.coop.member(*seat),
+                };
+                if let Err(reason) = voter.sends(&proposal.group, &ballot).outcome() {
                     self.record(format!("member {seat} can't vote: {reason}"));
                 }
             }

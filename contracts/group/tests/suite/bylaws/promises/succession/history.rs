@@ -21,11 +21,13 @@ const MIN_MEMBERS: usize = 9;
 pub(super) fn live(world: World, preset: Preset, setup: &Dice, events: &[u64]) -> Club {
     let members = setup.pick(&[MIN_MEMBERS, 12, 13]);
     let mut club = Club::found(world, Rules::any(preset, setup), members);
+    club.note_new_terms(false);
     if setup.one_in(3) {
         club.accept_overseers();
     }
     for seed in events.iter().step_by(4) {
         let outcome = happen(&club, &Dice::new(*seed));
+        club.note_new_terms(false);
         club.record(format!("{outcome:?}, and the board is {:?}", club.board()));
     }
     club
@@ -81,6 +83,7 @@ fn co_opt(club: &Club, member: u32) -> Result<(), String> {
             .outcome()?;
     }
     club.finish(&decision)?;
+    club.note_new_terms(true);
     club.note("co-option");
     Ok(())
 }

@@ -8,7 +8,9 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use cosmwasm_std::{Event, Storage};
-use folkmoot_chain::read_rule::{ChainReader, Contract, ContractAccess, QueryAccess, ReadRule};
+use folkmoot_chain::read_rule::{
+    ChainReader, Contract, ContractAccess, DENIED, QueryAccess, ReadRule,
+};
 
 use super::block::{Block, TxRecord};
 use super::error::{AbciError, Kind};
@@ -113,7 +115,7 @@ impl<'a> Visibility<'a> {
     /// Returns the error for a call about `subject`.
     pub fn deny(&self, subject: &str) -> AbciError {
         self.reader.note_denied();
-        let detail = format!("{subject} is private: sign in as somebody who may read it");
+        let detail = format!("{subject}{DENIED}");
         AbciError::new(Kind::Unauthorized, detail)
     }
 

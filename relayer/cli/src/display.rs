@@ -22,7 +22,7 @@ pub use proposal::{
     choices, describe_roll_up, numbered_title, outcome, proposal_title, proposal_title_in, status,
     tally,
 };
-pub use reason::plain_reason;
+pub use reason::{as_sentence, contract_reason, plain_reason};
 pub use references::title_with;
 pub use sanitize::{inline_text, line, sanitized, text};
 pub use seat::{claimant, seat, uplink};

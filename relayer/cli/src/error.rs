@@ -4,6 +4,7 @@ use std::io;
 use std::path::PathBuf;
 
 use folkmoot_api::action::ActionError;
+use folkmoot_api::error::{has_code, with_sentence};
 use folkmoot_chain::keystore::KeystoreError;
 use folkmoot_chain::{ChainError, GasPriceError, SignerError, WriteError};
 use folkmoot_daemon::config::{ConfigError, HomeError};
@@ -12,6 +13,7 @@ use folkmoot_store::StoreError;
 use serde_json::{Value, json};
 use thiserror::Error;
 
+use crate::display;
 use crate::parse::ParseError;
 
 /// The error that a command fails with. Its message suggests a fix unless that is obvious.
@@ -92,6 +94,22 @@ pub enum CliError {
     /// The command can't be carried out in the current state. The message says why, and what to do.
     #[error("{0}")]
     Refused(String),
+    /// A contract rejected a message or a query.
+    #[error("{context}{}", display::locale().reason(.log))]
+    Contract {
+        /// What failed, with a colon and a space after it, or an empty string.
+        context: String,
+        /// The contract's error, with any wrapping that the chain adds.
+        log: String,
+    },
+    /// A site's node doesn't let the user read a group.
+    #[error(
+        "{group} is private: former members and other groups' members can't read this. Sign in as a member of this group, with --key or FOLKMOOT_KEY"
+    )]
+    Private {
+        /// A phrase that names the group.
+        group: String,
+    },
     /// A wallet that has to act for a member belongs to none.
     #[error("{wallet} is not a member of {group}")]
     NotAMember {
@@ -148,13 +166,12 @@ impl From<folkmoot_audit::AuditError> for CliError {
     }
 }
 
-pub(crate) const MEMBERS_ONLY: &str = "former members and other groups' members can't read this. Sign in as a member of this group, with --key or FOLKMOOT_KEY";
-
 impl From<ChainError> for CliError {
     fn from(error: ChainError) -> Self {
-        // A site's node says this for any query about a group that the user may not read.
-        if error.to_string().contains(" is private: sign in") {
-            return Self::refused(format!("the group is private: {MEMBERS_ONLY}"));
+        if error.is_private() {
+            return Self::Private {
+                group: "the group".to_owned(),
+            };
         }
         Self::Chain(error)
     }
@@ -164,6 +181,14 @@ impl CliError {
     /// Creates a [`CliError::Refused`] with this message.
     pub fn refused(text: impl Into<String>) -> Self {
         Self::Refused(text.into())
+    }
+
+    /// Creates a [`CliError::Contract`].
+    pub fn contract(context: impl Into<String>, log: impl Into<String>) -> Self {
+        Self::Contract {
+            context: context.into(),
+            log: log.into(),
+        }
     }
 
     /// Wraps an error from another part of the program, with a description of what failed.
@@ -190,13 +215,43 @@ impl CliError {
         match self {
             Self::NotAMember { .. } => true,
             Self::Other { source, .. } => source.downcast_ref().is_some_and(Self::is_not_a_member),
-            // Deployed contracts report this only as a sentence.
-            _ => self.chain().contains("holds no seat in this group"),
+            _ => self.has_code("permission.not_a_member"),
+        }
+    }
+
+    /// Whether a group rejected the request with this error code.
+    pub(crate) fn has_code(&self, code: &str) -> bool {
+        match self {
+            Self::Contract { log, .. } => has_code(log, code),
+            _ => has_code(&self.to_string(), code),
+        }
+    }
+
+    /// Returns the message and its causes for the terminal, with a contract's error in plain English.
+    pub(crate) fn plain_text(&self) -> String {
+        match self {
+            Self::Contract { context, log } => {
+                format!("{context}{}", display::contract_reason(log))
+            }
+            _ if self.may_quote_contract() => display::plain_reason(&self.chain()),
+            _ => self.chain(),
+        }
+    }
+
+    /// Replaces the code in an error of the chain's client with its sentence.
+    fn with_sentence(&self, text: String) -> String {
+        match self {
+            Self::Founding(_)
+            | Self::Journal(_)
+            | Self::Chain(_)
+            | Self::Write(_)
+            | Self::Other { .. } => with_sentence(&text),
+            _ => text,
         }
     }
 
     /// Whether the message can contain an error from a contract, or from the validation that the contracts share.
-    pub(crate) const fn may_quote_contract(&self) -> bool {
+    const fn may_quote_contract(&self) -> bool {
         matches!(
             self,
             Self::Founding(_)
@@ -221,12 +276,15 @@ impl CliError {
                 text.push_str(&cause);
             }
         }
-        text
+        self.with_sentence(text)
     }
 
     /// Returns the message and its causes as a JSON object, for `--json`.
     pub fn json(&self) -> Value {
-        json!({ "error": self.to_string(), "causes": causes(self) })
+        let causes = causes(self)
+            .into_iter()
+            .map(|cause| self.with_sentence(cause));
+        json!({ "error": self.with_sentence(self.to_string()), "causes": Vec::from_iter(causes) })
     }
 }
 

@@ -2,7 +2,6 @@
 
 pub use crate::argv::resolve::value_kind;
 pub use crate::chain::code::{choose, in_order_of_use, other_codes_note};
-pub use crate::chain::errors::contract_message;
 pub use crate::commands::carry::Carried;
 pub use crate::commands::carry::outcome::FileOutcome;
 pub use crate::commands::commons::details::outline;

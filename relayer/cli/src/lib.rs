@@ -134,10 +134,8 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         Err(error) => {
             let text = if json {
                 error.json().to_string()
-            } else if error.may_quote_contract() {
-                display::inline_text(&display::plain_reason(&error.chain()))
             } else {
-                display::inline_text(&error.chain())
+                display::inline_text(&error.plain_text())
             };
             print_error(&text, json);
             if let Some(hint) = site.hint(&error).filter(|_| !json) {

@@ -42,6 +42,9 @@ pub struct Receipt {
     pub height: Option<u64>,
     /// Why it was rejected.
     pub reason: Option<String>,
+    /// The error's code and values, if the group's contract rejected it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub contract_error: Option<String>,
     /// The extra fields that `folkmoot verify` needs, if a site has signed the receipt.
     #[serde(flatten)]
     pub signed: Option<Signed>,
@@ -73,6 +76,7 @@ impl From<intake::Receipt> for Receipt {
             tx: full.tx,
             height: full.height,
             reason: full.reason,
+            contract_error: full.contract_error,
             signed,
         }
     }

@@ -104,7 +104,7 @@ impl From<Problem> for Refusal {
     fn from(problem: Problem) -> Self {
         let status =
             StatusCode::from_u16(problem.status).unwrap_or(StatusCode::SERVICE_UNAVAILABLE);
-        Self::new(status, slug_of(&problem.code)).because(problem.detail)
+        Self::new(status, slug_of(&problem.code)).because(problem.reason())
     }
 }
 
@@ -136,7 +136,7 @@ impl From<Refusal> for folkmoot_commons::Refusal {
             kind,
             title: String::new(),
             status: refusal.status.as_u16(),
-            detail: refusal.detail,
+            detail: folkmoot_api::error::with_sentence(&refusal.detail),
         }
         .into()
     }

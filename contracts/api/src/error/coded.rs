@@ -14,8 +14,7 @@ use super::Refusal;
 const MAX_DEPTH: usize = 4;
 
 /// How contracts up to 0.4.4 word the errors that programs act on. Those contracts never change, so neither does this list.
-const OLD_SENTENCES: [(&str, &str); 4] = [
-    ("order.already_executed", " was carried already"),
+const OLD_SENTENCES: [(&str, &str); 3] = [
     ("permission.not_a_member", " holds no seat in this group"),
     ("permission.not_representative", " is not a representative"),
     ("review.in_progress", " is under review by a house until "),
@@ -51,6 +50,12 @@ pub fn with_sentence(text: &str) -> String {
         shown.replace_range(range, &error.to_string());
     }
     shown
+}
+
+/// Returns a group's error code with its values, without the text around it.
+#[must_use]
+pub fn code_in(text: &str) -> Option<&str> {
+    text.get(CodedError::find(text)?.0)
 }
 
 /// Whether a chain's log or an event reports the error with this code. An older contract's sentence is recognised only for the

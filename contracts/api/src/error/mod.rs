@@ -37,7 +37,7 @@ pub use books::BooksError;
 pub use bylaws::BylawsError;
 pub use cells::whose;
 pub use cells::{DocumentError, PartyError, SubgroupError, WindingError};
-pub use coded::{CodedError, ErrorValue, codes, has_code, with_sentence};
+pub use coded::{CodedError, ErrorValue, code_in, codes, has_code, with_sentence};
 pub use deciding::{BallotError, ProposalError};
 pub use delegation::DelegationError;
 pub use details::{AllowedProposers, Because, Ending, FundName, OfficeName, SecrecyNeed};

@@ -1,16 +1,26 @@
-//! Matches an English error against the `why-…` messages of the catalog.
+//! Finds an error's `why-…` message in the catalog: by its code if it has one, and otherwise by its English text.
 
 use std::cmp::Reverse;
+use std::collections::HashMap;
 use std::sync::LazyLock;
+
+use folkmoot_api::error::{CodedError, ErrorValue};
 
 use crate::catalog::Language;
 
 /// The suffix that follows one of the times in an error.
 pub(crate) const MARK: &str = " (unix seconds)";
 
-/// The templates, with the longest literal text first so that the most specific one matches.
+/// The prefix that cosmwasm-std puts before the text of its own errors.
+pub(crate) const LIBRARY_PREFIX: &str = "kind: Other, error: ";
+
+/// A template with so few words of its own that it would match almost any text.
+const ONLY_BY_CODE: &str = "why-text-invalid";
+
+/// The templates that texts are matched against, with the longest literal text first so that the most specific one matches.
 pub(crate) static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| {
     let mut all: Vec<_> = Language::English.lines().filter_map(Template::of).collect();
+    all.retain(|one| one.key != ONLY_BY_CODE);
     all.sort_by_cached_key(|one| Reverse(one.words.concat().len()));
     all
 });
@@ -23,7 +33,71 @@ pub(crate) struct Template {
     pub(crate) variables: Vec<&'static str>,
 }
 
+/// An error, or a value in one.
+#[derive(Clone)]
+pub(crate) enum Reason {
+    /// Matching it against the templates may find a message.
+    Text(String),
+    /// Its message is known, and so are the values of that message's variables.
+    Known(&'static Template, Vec<Self>),
+}
+
+impl Reason {
+    /// Looks a group's error up by its code, and formats its times with `date`. An error that only passes another program's
+    /// sentence on has no message, and becomes that sentence.
+    pub(crate) fn of_code(error: &CodedError, date: &dyn Fn(u64) -> String) -> Self {
+        let Some(template) = Template::of_code(error.code()) else {
+            return Self::Text(error.to_string().replace(LIBRARY_PREFIX, ""));
+        };
+        let mut values = Vec::new();
+        for (name, value) in template.variables.iter().zip(error.quoted_values()) {
+            values.push(match value {
+                ErrorValue::Code(detail) => Self::of_code(&detail, date),
+                ErrorValue::Text(text) => Self::Text(match text.parse() {
+                    Ok(at) if name.ends_with("_at") => date(at),
+                    _ if *name == "reason" => text.replace(LIBRARY_PREFIX, ""),
+                    _ => text,
+                }),
+            });
+        }
+        Self::Known(template, values)
+    }
+
+    /// Returns the message and its values. `matching` finds them for a text.
+    pub(crate) fn parts(
+        &self,
+        matching: fn(&str) -> Option<(&'static Template, Vec<Self>)>,
+    ) -> Option<(&'static Template, Vec<Self>)> {
+        match self {
+            Self::Text(text) => matching(text),
+            Self::Known(template, values) => Some((*template, values.clone())),
+        }
+    }
+
+    /// Returns the text, unless the reason has a code.
+    pub(crate) fn text(&self) -> Option<&str> {
+        match self {
+            Self::Text(text) => Some(text),
+            Self::Known(..) => None,
+        }
+    }
+}
+
+fn texts(values: Vec<&str>) -> Vec<Reason> {
+    let owned = values.into_iter().map(str::to_owned);
+    owned.map(Reason::Text).collect()
+}
+
 impl Template {
+    /// Returns the message `why-ballot-already-voted` for the code `ballot.already_voted`.
+    pub(crate) fn of_code(code: &str) -> Option<&'static Self> {
+        static BY_KEY: LazyLock<HashMap<&str, Template>> = LazyLock::new(|| {
+            let all = Language::English.lines().filter_map(Template::of);
+            all.map(|one| (one.key, one)).collect()
+        });
+        BY_KEY.get(format!("why-{}", code.replace(['.', '_'], "-")).as_str())
+    }
+
     fn of(line: &'static str) -> Option<Self> {
         let (key, text) = line
             .split_once(" = ")
@@ -40,14 +114,14 @@ impl Template {
         })
     }
 
-    pub(crate) fn matching(text: &str) -> Option<(&'static Self, Vec<&str>)> {
+    pub(crate) fn matching(text: &str) -> Option<(&'static Self, Vec<Reason>)> {
         TEMPLATES
             .iter()
-            .find_map(|one| Some((one, one.values(text)?)))
+            .find_map(|one| Some((one, texts(one.values(text)?))))
     }
 
-    /// Like [`Template::matching`], for an error from which [`MARK`] has been removed.
-    pub(crate) fn matching_unmarked(text: &str) -> Option<(&'static Self, Vec<&str>)> {
+    /// Like [`Template::matching`], with or without [`MARK`], because the error's times may already be formatted.
+    pub(crate) fn matching_unmarked(text: &str) -> Option<(&'static Self, Vec<Reason>)> {
         static UNMARKED: LazyLock<Vec<Template>> = LazyLock::new(|| {
             let mut all = (*TEMPLATES).clone();
             for word in all.iter_mut().flat_map(|one| &mut one.words) {
@@ -55,11 +129,12 @@ impl Template {
             }
             all
         });
+        let text = &text.replace(MARK, "");
         UNMARKED.iter().find_map(|one| {
             let values = one.values(text)?;
             // A variable at the start mustn't swallow the context before the error, which rewording could move.
             let has_context = one.words.first() == Some(&"") && values.first()?.contains(": ");
-            (!has_context).then_some((one, values))
+            (!has_context).then(|| (one, texts(values)))
         })
     }
 
@@ -107,6 +182,19 @@ mod tests {
     use super::*;
     use crate::catalog::CONTRACT_ERRORS;
     use crate::words::Words;
+
+    /// The two exceptions only pass on a sentence of the chain or the ballot box.
+    #[test]
+    fn each_code_has_a_message_with_a_variable_for_each_value() {
+        for code in folkmoot_api::error::codes() {
+            let variables = Template::of_code(code.name).map(|one| one.variables.len());
+            let expected = match code.name {
+                "bylaws.ballot_box_refused" | "chain.failed" => None,
+                _ => Some(code.sentence.matches('{').count()),
+            };
+            assert_eq!(variables, expected, "{}", code.name);
+        }
+    }
 
     #[test]
     fn each_rewording_is_used_and_keeps_every_value() {

@@ -1,14 +1,9 @@
 //! Converts the chain's errors to messages that a user can act on.
 
-use folkmoot_chain::{ChainError, Refusal, WriteError};
+use folkmoot_chain::{ChainError, WriteError};
 
 use super::fees;
-use crate::{CliError, display};
-
-/// Extracts the contract's own message from the chain's error log.
-pub fn contract_message(refusal: &Refusal) -> String {
-    display::locale().reason(&refusal.log)
-}
+use crate::CliError;
 
 /// Converts a failed write to an error with the contract's own message, or with advice on fees.
 pub fn explain(error: WriteError) -> CliError {
@@ -29,7 +24,7 @@ pub fn explain(error: WriteError) -> CliError {
         _ => None,
     };
     match failed {
-        Some((head, refusal)) => CliError::refused(format!("{head}{}", contract_message(refusal))),
+        Some((head, refusal)) => CliError::contract(head, &refusal.log),
         None if matches!(error, WriteError::Unfunded { .. }) => {
             CliError::refused(format!("{error} (see `folkmoot keys fund --help`)"))
         }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use folkmoot_api::error::with_sentence;
 use folkmoot_api::msg::SeatId;
 use folkmoot_chain::Event;
 use folkmoot_words::say;
@@ -38,6 +39,7 @@ pub struct Attention {
     /// The number of the proposal or seat.
     pub subject: String,
     /// The contract's description of the problem.
+    #[serde(serialize_with = "display::as_sentence")]
     pub reason: String,
 }
 
@@ -45,7 +47,7 @@ impl Attention {
     /// Describes the problem in one line.
     pub fn words(&self) -> String {
         let (words, key) = (display::locale(), format!("cli-attention-{}", self.what));
-        let reason = display::plain_reason(&words.reason(&self.reason));
+        let reason = display::contract_reason(&self.reason);
         display::line(&if words.knows(&key) {
             say!(words, key, subject = self.subject, reason = reason)
         } else {
@@ -74,6 +76,7 @@ pub struct ProposalWarning {
     /// The kind of obstacle.
     pub what: String,
     /// The contract's description of the obstacle.
+    #[serde(serialize_with = "display::as_sentence")]
     pub reason: String,
 }
 
@@ -81,7 +84,7 @@ impl ProposalWarning {
     /// Describes the warning in one line.
     pub fn words(&self) -> String {
         let action = self.action;
-        let reason = display::plain_reason(&display::locale().reason(&self.reason));
+        let reason = display::contract_reason(&self.reason);
         if self.what == folkmoot_api::msg::Hindrance::Stake.as_str() {
             format!("Warning: action {action} affects the current member's money: {reason}.")
         } else if self.what == folkmoot_api::msg::Hindrance::Vetoed.as_str() {
@@ -112,7 +115,7 @@ pub fn refusals(events: &[Event], group: &str, event: &str) -> BTreeMap<usize, S
     emitted_by(events, group, event)
         .filter_map(|event| {
             let index = event.attribute("index")?.parse().ok()?;
-            Some((index, event.attribute("reason")?.to_owned()))
+            Some((index, with_sentence(event.attribute("reason")?)))
         })
         .collect()
 }

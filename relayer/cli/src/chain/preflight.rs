@@ -33,10 +33,10 @@ pub async fn check_order(
     {
         Verdict::Accepted(warnings) => Ok(warnings),
         Verdict::Unchecked => Ok(Vec::new()),
-        Verdict::Refused(log) => Err(CliError::refused(format!(
-            "nothing was signed, because the group would refuse it: {}",
-            display::locale().reason(&log)
-        ))),
+        Verdict::Refused(log) => Err(CliError::contract(
+            "nothing was signed, because the group would refuse it: ",
+            log,
+        )),
     }
 }
 
@@ -53,7 +53,7 @@ pub async fn check_transaction(
 }
 
 pub fn print(warning: &Warning) {
-    let reason = display::plain_reason(&display::locale().reason(&warning.reason));
+    let reason = display::contract_reason(&warning.reason);
     let effect = if warning.is_failure() {
         "would fail if it were executed today"
     } else if warning.hindrance == Some(Hindrance::Vetoed) {

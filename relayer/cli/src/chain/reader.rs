@@ -14,9 +14,7 @@ use folkmoot_journal::{Treasury, freezes_seat};
 use folkmoot_protocol::reader::{BoxReader, GroupReader, QueryError};
 use serde::Deserialize;
 
-use super::errors;
 use crate::CliError;
-use crate::error::MEMBERS_ONLY;
 
 /// The most denominations to list that arrived only by plain transfer. It is limited because anyone can send a new one.
 const MAX_TRANSFERRED: usize = 100;
@@ -24,12 +22,17 @@ const MAX_TRANSFERRED: usize = 100;
 #[async_trait]
 impl QueryError for CliError {
     async fn from_failed_query(error: ChainError, reader: GroupReader<'_>) -> Self {
-        let reason = match error {
-            ChainError::Refused { refusal, .. } => errors::contract_message(&refusal),
+        let (client, group) = (reader.client(), reader.address());
+        let log = match error {
+            error if error.is_private() => {
+                return Self::Private {
+                    group: format!("group {group}"),
+                };
+            }
+            ChainError::Refused { refusal, .. } => refusal.log,
             error => return Self::Chain(reader.explain(error).await),
         };
         // Either there is no contract at the address, or the contract returned an error.
-        let (client, group) = (reader.client(), reader.address());
         match client.contract_info(group).await {
             Ok(None) => Self::refused(format!(
                 "there is no group at {} on chain {} (node {})",
@@ -37,11 +40,7 @@ impl QueryError for CliError {
                 client.chain_id(),
                 client.node_host()
             )),
-            // A site withholds the label of a group that the user may not read.
-            Ok(Some(info)) if info.label.is_empty() => {
-                Self::refused(format!("group {group} is private: {MEMBERS_ONLY}"))
-            }
-            _ => Self::refused(format!("group {group}: {reason}")),
+            _ => Self::contract(format!("group {group}: "), log),
         }
     }
 }

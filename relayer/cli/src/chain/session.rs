@@ -24,7 +24,7 @@ use crate::signing::relayed::{ORDER_LIFETIME, RelayedSigner};
 use crate::signing::sealing::Sources;
 use crate::signing::web_app::SignInArgs;
 use crate::site_discovery::site_of_chain;
-use crate::{CliError, display, keystore};
+use crate::{CliError, keystore};
 
 /// The interval at which a transaction is polled. It is short because a user is waiting.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -269,7 +269,7 @@ impl Session {
         )?;
         let sent = self.send(vec![call]).await?;
         match events::attribute(sent.events(), group, "order_refused", "reason") {
-            Some(reason) => Err(CliError::refused(display::locale().reason(reason))),
+            Some(reason) => Err(CliError::contract("", reason)),
             None => Ok(sent),
         }
     }

@@ -179,8 +179,12 @@ async fn batches(
             let reader = Reader::new(&session.client, &file.group);
             match reader.group().await {
                 Ok(view) => names.insert(file.group.clone(), view.name),
-                Err(CliError::Refused(reason)) => {
-                    refuse(files, index, reason);
+                Err(
+                    error @ (CliError::Refused(_)
+                    | CliError::Contract { .. }
+                    | CliError::Private { .. }),
+                ) => {
+                    refuse(files, index, error.to_string());
                     continue;
                 }
                 Err(error) => return Err(error),

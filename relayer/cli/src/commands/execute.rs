@@ -128,8 +128,7 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
         .collect();
     described.extend(winners(&reader, &view, &actions).await?);
     let sent = match session.act(&args.group, message).await {
-        // Deployed contracts report this only as a sentence.
-        Err(CliError::Refused(why)) if why.contains("under review by a house") => {
+        Err(error) if error.has_code("review.in_progress") => {
             return Err(under_review(&reader, &view).await?);
         }
         sent => sent?,

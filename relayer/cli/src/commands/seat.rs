@@ -187,13 +187,16 @@ async fn send_for_own_seat(
 fn suggest_keeping(error: CliError, args: &WalletArgs, own: &SeatView) -> CliError {
     let mut removed = own.dropping.iter().map(|one| one.wallet.key());
     match (error, removed.find(|key| *key != args.wallet.key())) {
-        (reason @ (CliError::Refused(_) | CliError::RelayerRefused { .. }), Some(wallet)) => {
-            CliError::refused(format!(
-                "{reason}. Wallet {wallet} is being removed from your membership. If you didn't ask for that, run \
+        (
+            reason @ (CliError::Refused(_)
+            | CliError::Contract { .. }
+            | CliError::RelayerRefused { .. }),
+            Some(wallet),
+        ) => CliError::refused(format!(
+            "{reason}. Wallet {wallet} is being removed from your membership. If you didn't ask for that, run \
              `folkmoot seat keep-wallet {} {wallet}` and try again",
-                args.group
-            ))
-        }
+            args.group
+        )),
         (error, _) => error,
     }
 }

@@ -79,7 +79,11 @@ pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError
         None => ExecuteMsg::Withdraw { proposal },
     };
     let sent = match session.act(&group, message).await {
-        Err(reason @ (CliError::Refused(_) | CliError::RelayerRefused { .. })) if can_rescind => {
+        Err(
+            reason @ (CliError::Refused(_)
+            | CliError::Contract { .. }
+            | CliError::RelayerRefused { .. }),
+        ) if can_rescind => {
             return Err(CliError::refused(format!(
                 "{reason}. It has passed, so cancelling it takes a new vote: \
                  `folkmoot propose {group} --title 'Cancel proposal {proposal}' --rescind {proposal}`"

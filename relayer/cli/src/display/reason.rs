@@ -1,8 +1,27 @@
-//! Rewords the contracts' errors for the terminal. JSON output keeps the original text.
+//! Rewords the contracts' errors for the terminal. JSON output has their original sentences.
+
+use folkmoot_api::error::{code_in, with_sentence};
+use serde::Serializer;
 
 use super::locale::locale;
 
-/// Replaces a contract's error in `text` with plain English, keeping any context before it and advice after it.
+/// Returns a contract's error in plain English. `log` is a chain's log, an event's reason or a stored failure.
+pub fn contract_reason(log: &str) -> String {
+    let words = locale();
+    match code_in(log) {
+        Some(code) => words
+            .plain_contract_error(code)
+            .unwrap_or_else(|| words.reason(code)),
+        None => plain_reason(&words.reason(log)),
+    }
+}
+
+/// Serializes a contract's error with its sentence in place of its code.
+pub fn as_sentence<S: Serializer>(reason: &str, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(&with_sentence(reason))
+}
+
+/// Replaces the sentence of a contract's error in `text` with plain English, keeping any context before it and advice after it.
 pub fn plain_reason(text: &str) -> String {
     let mut ends = text
         .match_indices(". ")

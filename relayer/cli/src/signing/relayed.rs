@@ -131,15 +131,15 @@ impl RelayedSigner {
         let number = submit_file(&api, file, vec![signature]).await?;
         let receipt = api.receipt(&number, self.wait).await?;
         if let Some(reason) = receipt.refusal() {
-            let reason = display::locale().reason(reason);
-            let mut text = format!("the {what} was refused: {reason}");
+            let log = receipt.contract_error.as_deref().unwrap_or(reason);
+            let error = CliError::contract(format!("the {what} was refused: "), log);
             if let Some(order) = file.order.as_ref().filter(|order| order.act.pays())
                 && let Some(events) = transaction_events(client, &receipt).await
                 && is_cancelled(&events, &file.group, order.seat, order.number)
             {
-                text = format!("{text}. {CANCELLED}");
+                return Err(CliError::refused(format!("{error}. {CANCELLED}")));
             }
-            return Err(CliError::refused(text));
+            return Err(error);
         }
         let events = match &file.order {
             None => Vec::new(),

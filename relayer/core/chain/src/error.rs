@@ -7,6 +7,7 @@ use tendermint_rpc::error::ErrorDetail;
 use thiserror::Error;
 
 use crate::node_url::redact_urls;
+use crate::read_rule::DENIED;
 
 /// An error returned by the chain's application, with its ABCI code, codespace and log.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -205,6 +206,17 @@ impl ChainError {
             Self::Refused { refusal, .. } => Some(refusal),
             _ => None,
         }
+    }
+
+    /// Whether a site's node denied the request, because the caller may not read the answer.
+    pub fn is_private(&self) -> bool {
+        let text = match self {
+            Self::Refused { refusal, .. } => &refusal.log,
+            Self::Rpc { data, .. } => data,
+            _ => return false,
+        };
+        // A contract's error can quote any text.
+        text.contains(DENIED) && !text.contains(" wasm contract failed")
     }
 
     /// Whether a contract refused a query that it doesn't know, as a contract of an earlier release does.

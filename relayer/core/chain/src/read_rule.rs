@@ -3,6 +3,9 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+/// Follows the subject in a node's error if its [`ReadRule`] denies a request. The SDK's query router keeps only an error's text.
+pub const DENIED: &str = " is private: sign in as somebody who may read it";
+
 /// Reads one key of a contract's storage.
 type Storage<'a> = &'a dyn Fn(&[u8]) -> Option<Vec<u8>>;
 

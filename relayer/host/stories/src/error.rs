@@ -2,6 +2,7 @@
 
 use std::fmt::{Debug, Display};
 
+use folkmoot_api::error::with_sentence;
 use thiserror::Error;
 
 /// A host refused a request, or failed.
@@ -120,7 +121,7 @@ pub fn expect_refused<T>(
             what,
             reason: reason.to_owned(),
         }),
-        Err(HostError::Refused(message)) if message.contains(reason) => Ok(()),
+        Err(HostError::Refused(message)) if with_sentence(&message).contains(reason) => Ok(()),
         Err(HostError::Refused(message)) => Err(StoryError::Differs {
             what,
             expected: format!("a refusal with {reason:?}"),

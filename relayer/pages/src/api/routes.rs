@@ -135,8 +135,8 @@ fn explain(req: &RequestContext, refusal: Refusal) -> Problem {
     let sentence = refusal.sentence(&req.words);
     let mut problem = Problem::from(refusal);
     if problem.code.as_str().ends_with(WOULD_BE_REFUSED) {
-        let reason = req.words.reason(&problem.detail);
-        problem.detail = req.words.reason_for_members(&problem.detail).0;
+        let reason = req.words.reason(problem.reason());
+        problem.detail = req.words.reason_for_members(problem.reason()).0;
         problem = problem.with("reason", reason);
     }
     if problem.title.is_empty() {

@@ -76,7 +76,8 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
             _ => vote(req, &model, &receipt),
         },
         problem: (state == State::Refused).then(|| {
-            let reason = receipt.reason.as_deref().unwrap_or_default();
+            let reason = receipt.contract_error.as_ref().or(receipt.reason.as_ref());
+            let reason = reason.map_or("", String::as_str);
             Alert::new(words, req.t("receipt-refused"), reason)
         }),
         change: (request.as_ref().filter(|_| state == State::Refused))

@@ -128,7 +128,7 @@ impl Decision {
             Status::Executed => DecisionState::Done,
             _ => {
                 sent?;
-                let reason = view.failure.unwrap_or_default();
+                let reason = folkmoot_api::error::with_sentence(&view.failure.unwrap_or_default());
                 DecisionState::Waits(format!(
                     "Its proposal {proposal} can't be executed: {reason}"
                 ))

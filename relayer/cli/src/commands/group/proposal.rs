@@ -319,7 +319,7 @@ fn ask(named: &Words, ask: &AskView) -> String {
         AskState::Waiting {} => "not asked yet".to_owned(),
         AskState::Asked { at } => format!("asked {}", display::instant(*at)),
         AskState::Failed { reason } => {
-            let reason = display::line(&display::plain_reason(reason));
+            let reason = display::line(&display::contract_reason(reason));
             format!("could not be asked: {reason}; it can be tried again")
         }
         AskState::NotAsked { reason: None } => "not asked".to_owned(),
@@ -327,7 +327,7 @@ fn ask(named: &Words, ask: &AskView) -> String {
             reason: Some(reason),
         } => format!(
             "not asked: {}",
-            display::line(&display::plain_reason(reason))
+            display::line(&display::contract_reason(reason))
         ),
     };
     format!(

@@ -59,12 +59,9 @@ pub fn with_advice(why: CliError, joint: Option<&str>) -> CliError {
             "{why}. To propose on behalf of a member group, run `folkmoot propose YOUR_GROUP --upstream {joint}`, \
              even if your own group is several levels below"
         )),
-        // Deployed contracts report this only as a sentence.
-        (CliError::Refused(why), _) if why.contains("is not a representative") => {
-            CliError::refused(format!(
-                "{why}. Add --by-decision to have your group vote on opening it, or propose a representative with --appoint"
-            ))
-        }
+        (why, _) if why.has_code("permission.not_representative") => CliError::refused(format!(
+            "{why}. Add --by-decision to have your group vote on opening it, or propose a representative with --appoint"
+        )),
         (why, _) => why,
     }
 }

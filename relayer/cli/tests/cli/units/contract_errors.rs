@@ -1,7 +1,6 @@
 //! Finding a contract's error in a node's log.
 
-use folkmoot::internal::contract_message;
-use folkmoot_chain::Refusal;
+use folkmoot::CliError;
 
 #[test]
 fn the_contracts_own_error_message_is_reported() {
@@ -19,16 +18,15 @@ fn the_contracts_own_error_message_is_reported() {
             "there is no proposal 9",
         ),
         (
+            "failed to execute message; message index: 0: seat.unknown seat=9: execute wasm contract failed",
+            "there is no seat 9",
+        ),
+        (
             "insufficient fees; got: 1ustake required: 5ustake",
             "insufficient fees; got: 1ustake required: 5ustake",
         ),
     ];
     for (log, words) in table {
-        let refusal = Refusal {
-            code: 5,
-            codespace: "wasm".to_owned(),
-            log: log.to_owned(),
-        };
-        assert_eq!(contract_message(&refusal), words);
+        assert_eq!(CliError::contract("", log).to_string(), words);
     }
 }

@@ -6,12 +6,16 @@ use folkmoot::CliError;
 use serde_json::json;
 
 #[test]
-fn a_non_member_is_recognised_by_type_or_by_the_contracts_sentence() {
+fn a_non_member_is_recognised_by_type_by_code_or_by_an_older_contracts_sentence() {
     let own = CliError::NotAMember {
         wallet: "wasm1a".to_owned(),
         group: "Club".to_owned(),
     };
-    for error in [own, CliError::refused("wasm1a holds no seat in this group")] {
+    for error in [
+        own,
+        CliError::contract("", "permission.not_a_member sender=\"wasm1a\""),
+        CliError::contract("", "wasm1a holds no seat in this group"),
+    ] {
         assert!(error.is_not_a_member());
         assert!(CliError::other("part 1 of 2 was not opened", error).is_not_a_member());
     }

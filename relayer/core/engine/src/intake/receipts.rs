@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use folkmoot_api::error::{code_in, with_sentence};
 use folkmoot_chain::Node;
 use folkmoot_protocol::intake::{Code, Problem, Receipt, ReceiptProof, ReceiptState};
 use folkmoot_rules::ProposalId;
@@ -94,7 +95,8 @@ fn of_order(order: SignedOrder) -> Receipt {
         wallet: order.wallet,
         tx: order.tx.map(|tx| tx.hash),
         height,
-        reason,
+        reason: reason.as_deref().map(with_sentence),
+        contract_error: reason.as_deref().and_then(code_in).map(str::to_owned),
         received_at: order.received_at,
         updated_at: order.updated_at,
         proof: None,
@@ -116,7 +118,8 @@ fn of_ballot(ballot: Ballot) -> Receipt {
         wallet: ballot.wallet,
         tx: ballot.tx.map(|tx| tx.hash),
         height,
-        reason,
+        reason: reason.as_deref().map(with_sentence),
+        contract_error: reason.as_deref().and_then(code_in).map(str::to_owned),
         received_at: ballot.received_at,
         updated_at: ballot.updated_at,
         proof: None,

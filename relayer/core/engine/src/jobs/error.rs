@@ -1,5 +1,6 @@
 //! The errors of jobs, and whether to retry them.
 
+use folkmoot_api::error::with_sentence;
 use folkmoot_chain::{ChainError, WriteError};
 use folkmoot_store::StoreError;
 use thiserror::Error;
@@ -8,10 +9,10 @@ use thiserror::Error;
 #[derive(Debug, Error)]
 pub enum JobError {
     /// The job is retried later.
-    #[error(transparent)]
+    #[error("{}", with_sentence(&.0.to_string()))]
     Retry(Reason),
     /// The job is abandoned until the chain's state changes, because the contract would reject it again.
-    #[error(transparent)]
+    #[error("{}", with_sentence(&.0.to_string()))]
     Fail(Reason),
 }
 

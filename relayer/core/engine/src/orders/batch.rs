@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use folkmoot_api::error::OrderError;
+use folkmoot_api::error::{ContractError, OrderError};
 use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_chain::{
     Event, Job, Node, Refusal, SimulationCheck, TxHash, TxOutcome, WriteError, execute, tx_outcome,
@@ -328,7 +328,7 @@ fn result_of(order: &StoredOrder, refusal: Option<&String>, height: Option<u64>)
     let seat = SeatId(u32::try_from(order.seat).unwrap_or_default());
     match refusal {
         // Another relayer or a member submitted it first.
-        Some(reason) if *reason == carried_before(seat, order) => {
+        Some(reason) if is_already_executed(reason, seat, number_of(order)) => {
             ReceiptResult::Cast { seat, height: None }
         }
         Some(reason) => refused(reason.clone(), height),
@@ -353,10 +353,10 @@ fn number_of(order: &StoredOrder) -> u64 {
     Order::deserialize(&order.payload).map_or(0, |order| order.number)
 }
 
-/// Returns the contract's error text for an order that it has already applied.
-fn carried_before(seat: SeatId, order: &StoredOrder) -> String {
-    let number = number_of(order);
-    OrderError::Carried { seat, number }.to_string()
+/// Whether the reason is the contract's error for this order, in the code or in the sentence of a contract up to 0.4.4.
+fn is_already_executed(reason: &str, seat: SeatId, number: u64) -> bool {
+    reason == ContractError::from(OrderError::Carried { seat, number }).to_string()
+        || reason == format!("order {number} of seat {seat} was carried already")
 }
 
 fn refused(reason: String, height: Option<u64>) -> ReceiptResult {

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use folkmoot_api::error::CodedError;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -10,6 +11,9 @@ use super::lenient::or_default;
 
 /// The field that gives the seconds until a retry, like the HTTP header of the same name.
 const RETRY_AFTER: &str = "retry_after";
+
+/// The field that has a group's error as its contract reported it.
+const CONTRACT_ERROR: &str = "contract_error";
 
 /// Why a request was rejected or failed. The type is stable, and the detail is for people.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -32,16 +36,29 @@ pub struct Problem {
 }
 
 impl Problem {
-    /// Creates a problem with the code's HTTP status and usual title.
+    /// Creates a problem with the code's HTTP status and usual title. A group's error code in `detail` becomes its sentence,
+    /// and is kept in the field `contract_error`.
     pub fn new(code: Code, detail: impl Into<String>) -> Self {
         let (_, status, title) = code.row();
+        let mut detail = detail.into();
+        let mut more = Map::new();
+        if let Some((range, error)) = CodedError::find(&detail) {
+            more.insert(CONTRACT_ERROR.to_owned(), detail[range.clone()].into());
+            detail.replace_range(range, &error.to_string());
+        }
         Self {
             code,
             title: title.to_owned(),
             status,
-            detail: detail.into(),
-            more: Map::new(),
+            detail,
+            more,
         }
+    }
+
+    /// Returns the text to translate: a group's error code if the problem has one, and otherwise the detail.
+    pub fn reason(&self) -> &str {
+        let error = self.more.get(CONTRACT_ERROR).and_then(Value::as_str);
+        error.unwrap_or(&self.detail)
     }
 
     /// Converts the error of another layer, whose `kind` need not be one of the relayer's codes.

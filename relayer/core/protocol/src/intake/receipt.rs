@@ -36,6 +36,9 @@ pub struct Receipt {
     pub height: Option<u64>,
     /// Why it was rejected.
     pub reason: Option<String>,
+    /// The error's code and values, if the group's contract rejected it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contract_error: Option<String>,
     /// Unix seconds.
     #[serde(default)]
     pub received_at: u64,

@@ -2,6 +2,7 @@
 #![cfg(test)]
 
 mod earlier_elections;
+mod error_codes;
 #[path = "../../src/interpreter/mod.rs"]
 mod interpreter;
 mod memory;

@@ -60,7 +60,7 @@ impl Rulebook {
             .map_err(|error| invalid().because(error))?;
         self.special
             .check(&self.charter)
-            .map_err(|error| invalid().because(error))?;
+            .map_err(|error| invalid().because(error.refusal()))?;
         if self
             .special
             .rules

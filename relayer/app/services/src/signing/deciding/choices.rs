@@ -167,7 +167,7 @@ async fn refusal(
     match preflight::check(cx, relayer, group, wallet, act, Mode::DryRun).await {
         Ok(_) => Ok(None),
         Err(problem) if problem.code.as_str().ends_with(WOULD_BE_REFUSED) => {
-            let (reason, _) = cx.words.reason_for_members(&problem.detail);
+            let (reason, _) = cx.words.reason_for_members(problem.reason());
             let reason = cx.words.foreign(&reason);
             Ok(Some(say!(cx.words, "board-refused", reason = reason)))
         }

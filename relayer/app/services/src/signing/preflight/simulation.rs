@@ -14,6 +14,7 @@ use cosmos_sdk_proto::traits::Message;
 use cosmwasm_std::Binary;
 use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::Request;
+use folkmoot_api::error::CodedError;
 use folkmoot_api::msg::{ExecuteMsg, Hindrance, ProposalSpec, SignedOrder, WalletSignature};
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_chain::{ChainError, Client, Event, Node, execute};
@@ -170,15 +171,26 @@ async fn empty_signatures(
 /// Most nodes simulate in their latest block, whose new members and officers can't vote yet. If that may have caused
 /// the error, waits for the next block and returns true.
 async fn waited_for_electorate(client: &Client, error: &ChainError) -> Result<bool, ChainError> {
-    let height = failure_of(error, 0).and_then(|log| {
-        let (_, rest) = log.split_once(" at the start of block ")?;
-        rest.split(':').next()?.parse::<u64>().ok()
-    });
-    match height {
+    match failure_of(error, 0).and_then(block_without_voters) {
         Some(height) if height <= client.status().await?.height => {
             Ok(client.wait_for_block(height + 1).await?.is_some())
         }
         _ => Ok(false),
+    }
+}
+
+/// Returns the block at whose start nobody could have voted, if that is the error.
+fn block_without_voters(log: &str) -> Option<u64> {
+    let Some((_, error)) = CodedError::find(log) else {
+        // Contracts up to 0.4.4 report only a sentence.
+        let (_, rest) = log.split_once(" at the start of block ")?;
+        return rest.split(':').next()?.parse().ok();
+    };
+    match error.code() {
+        "proposal.empty_electorate" | "proposal.empty_office" => {
+            error.value("height")?.to_string().parse().ok()
+        }
+        _ => None,
     }
 }
 

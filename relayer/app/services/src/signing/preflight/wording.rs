@@ -1,5 +1,6 @@
 //! Puts the contract's errors into a member's words.
 
+use folkmoot_api::error::CodedError;
 use folkmoot_api::msg::Hindrance;
 use folkmoot_words::say;
 
@@ -32,11 +33,18 @@ pub(super) fn needs_upgrade(log: &str) -> bool {
 
 /// Replaces the addresses of groups with their names, which are public.
 pub(super) fn with_names(cx: Context<'_>, log: &str) -> String {
+    let is_code = CodedError::find(log).is_some();
     let mut named = String::new();
     let is_separator = |character: char| !character.is_ascii_alphanumeric();
     for piece in log.split_inclusive(is_separator) {
         let word = piece.trim_end_matches(is_separator);
-        named.push_str(cx.chain.group(word).map_or(word, |group| group.name()));
+        match cx.chain.group(word).map(|group| group.name()) {
+            // An error's code has its addresses in JSON strings.
+            Some(name) if is_code => {
+                named.push_str(&name.replace('\\', "\\\\").replace('"', "\\\""))
+            }
+            name => named.push_str(name.unwrap_or(word)),
+        }
         named.push_str(&piece[word.len()..]);
     }
     named

@@ -229,7 +229,7 @@ pub(crate) fn execute_action(
                 holder,
                 weight,
             };
-            membership::change(deps, env, response, change)
+            membership::change_seat(deps, env, response, change)
         }
         Action::RecoverSeat { seat, wallet } => {
             start::start_by_decision(deps, env, response, id, seat, wallet)

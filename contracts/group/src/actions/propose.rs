@@ -286,7 +286,7 @@ fn build_proposal(
         ballot_options: round.rule.ballot_options(),
         concerned: seats_with_binding_block(&round.rule, actions),
         path: selected.stages_with_adjusted_delays(
-            stages_if_reviews_differ(storage, selected, actions),
+            stages_with_added_or_skipped_reviews(storage, selected, actions),
             actions,
         ),
         voters: electors.voters,
@@ -327,7 +327,7 @@ pub(crate) fn seats_with_binding_block(rule: &Rule, actions: &[Action]) -> Vec<S
 
 /// Returns the stages after the deciding round if they differ from the procedure's. A rescission skips all reviews, and
 /// a change to the rules goes through every overseer.
-fn stages_if_reviews_differ(
+fn stages_with_added_or_skipped_reviews(
     storage: &dyn Storage,
     SelectedProcedure {
         charter, procedure, ..
@@ -356,7 +356,7 @@ pub(crate) fn stages_after_amendment(
     actions: &[Action],
     bill: &Bill,
 ) -> Option<Vec<LaterStage>> {
-    let path = stages_if_reviews_differ(storage, selected, actions);
+    let path = stages_with_added_or_skipped_reviews(storage, selected, actions);
     let (current, charter) = charter_in_force(storage);
     let is_rescission = matches!(actions, [Action::Rescind { .. }]);
     if is_rescission || current == selected.version || !charter.spec().has_houses() {

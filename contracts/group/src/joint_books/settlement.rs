@@ -78,7 +78,7 @@ pub(crate) fn settle_periods_or_stake(
     {
         return settle_or_cancel_venture(&mut deps, env, Response::new(), Exit::Left);
     }
-    staking::claim_share_of_ended_cycle(deps, env, seat, denom)
+    staking::turn_cycle_share_into_claim(deps, env, seat, denom)
 }
 
 /// Returns when the joint books will next need a message because time has passed.

@@ -216,7 +216,7 @@ pub(crate) fn on_verdict(
 /// # Errors
 /// The proposal is not a mirror that the sender opened.
 #[inline(never)]
-pub fn correct_verdict(
+pub fn receive_corrected_verdict(
     deps: DepsMut,
     info: &MessageInfo,
     id: ProposalId,

@@ -74,7 +74,7 @@ pub(crate) fn create_approved_batch(
         revision: 0,
         claimed: 0,
     };
-    batches::save(storage, &batch);
+    batches::save_invitation_batch(storage, &batch);
     Ok(response.add_event(InvitationEvent::InvitationsApproved {
         batch: batch.batch,
         count: batch.spec.count,
@@ -168,7 +168,7 @@ pub(crate) fn cancel(
 ) -> Result<Response, ContractError> {
     let mut batch = batches::load(storage, number)?;
     batch.until = batch.until.min(env.block.time.seconds());
-    batches::save(storage, &batch);
+    batches::save_invitation_batch(storage, &batch);
     Ok(response.add_event(InvitationEvent::InvitationsCancelled { batch: number }))
 }
 
@@ -207,7 +207,7 @@ pub fn issue_batch_root(
     }
     batch.issuer = info.sender.to_string();
     (batch.root, batch.revision) = (root, revision.saturating_add(1));
-    batches::save(deps.storage, &batch);
+    batches::save_invitation_batch(deps.storage, &batch);
     Ok(
         Response::new().add_event(InvitationEvent::InvitationsIssued {
             batch: number,
@@ -266,7 +266,7 @@ pub fn claim_invitation_and_admit(
         reservations::record_claimed_seat(deps.storage, index, seat);
     }
     batch.claimed = batch.claimed.saturating_add(1);
-    batches::save(deps.storage, &batch);
+    batches::save_invitation_batch(deps.storage, &batch);
     let spec = SeatSpec {
         name: claim.invitation.name,
         holder: Holder::person(vec![claim.wallet]),

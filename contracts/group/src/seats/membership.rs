@@ -289,11 +289,11 @@ fn change_or_remove_offered_seat(
         holder: None,
         ..*decided
     };
-    change(deps, env, response, same)
+    change_seat(deps, env, response, same)
 }
 
 /// Action: changes a seat, unless another decision changed it first.
-pub(crate) fn change(
+pub(crate) fn change_seat(
     deps: &mut DepsMut,
     env: &Env,
     response: Response,

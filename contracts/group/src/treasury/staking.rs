@@ -215,7 +215,7 @@ pub(crate) fn open_cycle_and_reweigh_seats(
 /// # Errors
 /// The seat has no share of an ended cycle, and no free stake in an ended group.
 #[inline(never)]
-pub fn claim_share_of_ended_cycle(
+pub fn turn_cycle_share_into_claim(
     deps: DepsMut,
     env: &Env,
     seat: SeatId,

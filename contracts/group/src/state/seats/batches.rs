@@ -52,7 +52,7 @@ pub(crate) fn save_approver(storage: &mut dyn Storage, batch: u32, key: String) 
     APPROVERS.save(storage, batch, &key);
 }
 
-pub(crate) fn save(storage: &mut dyn Storage, batch: &Batch) {
+pub(crate) fn save_invitation_batch(storage: &mut dyn Storage, batch: &Batch) {
     BATCHES.save(storage, batch.batch, batch);
 }
 

@@ -30,7 +30,7 @@ pub(super) struct OperatorRequests {
     context: Context,
     database: ChangeDetector,
     /// The timer for the next poll, or `None` while a poll is due.
-    pause: Option<BoxFuture<'static, ()>>,
+    poll_timer: Option<BoxFuture<'static, ()>>,
     /// Jobs that the configuration skips, without their chain ID. `skipped` has the full keys from the database.
     configured: BTreeSet<String>,
     skipped: BTreeSet<String>,
@@ -40,7 +40,7 @@ impl OperatorRequests {
     pub(super) fn new(context: Context, settings: &Settings) -> Self {
         Self {
             database: ChangeDetector::new(settings.database.clone()),
-            pause: Some(pause(&context)),
+            poll_timer: Some(poll_timer(&context)),
             context,
             configured: settings.skip.clone(),
             skipped: BTreeSet::new(),
@@ -57,14 +57,14 @@ impl OperatorRequests {
     /// cancel-safe.
     pub(super) async fn next(&mut self, tracker: &JobTracker, saved: u64) -> OperatorRequest {
         loop {
-            while let Some(timer) = &mut self.pause {
+            while let Some(timer) = &mut self.poll_timer {
                 timer.as_mut().await;
                 let is_due = self.database.may_have_changed();
-                self.pause = (!is_due).then(|| pause(&self.context));
+                self.poll_timer = (!is_due).then(|| poll_timer(&self.context));
             }
             let polling = self.poll(tracker, saved);
             let found = polling.instrument(statement_span("operator")).await;
-            self.pause = Some(pause(&self.context));
+            self.poll_timer = Some(poll_timer(&self.context));
             match found {
                 Ok(Some(request)) => return request,
                 Ok(None) => {}
@@ -106,7 +106,7 @@ impl OperatorRequests {
     }
 }
 
-fn pause(context: &Context) -> BoxFuture<'static, ()> {
+fn poll_timer(context: &Context) -> BoxFuture<'static, ()> {
     let clock = Arc::clone(&context.clock);
     Box::pin(async move { clock.next_poll(INTERVAL).await })
 }

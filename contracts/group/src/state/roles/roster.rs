@@ -141,12 +141,6 @@ impl Roster {
             .filter(move |holding| holding.is_in_term_at(at))
     }
 
-    /// Whether the seat's term lasts beyond `at`. Holding over doesn't count.
-    #[must_use]
-    pub fn is_in_term(&self, seat: SeatId, at: u64) -> bool {
-        self.holders_in_term(at).any(|holding| holding.seat == seat)
-    }
-
     /// Whether replacing the seat at the time `at` is a recall, because more than a fifth of its own term is left, or more than
     /// `max_lead` seconds. An office must not make an empty place harder to win by filling it first.
     #[inline(never)]

@@ -350,8 +350,11 @@ fn an_order_that_its_recipient_rejects_is_reverted_and_later_orders_run_in_seque
     let told = group.carry_orders(batch);
     let places: Vec<usize> = told.iter().map(|(place, _)| *place).collect();
     assert_eq!(places, [2, 4], "{told:?}");
+    // The test chain quotes a submessage's error, so it stays a code.
     assert!(
-        told[0].1.contains("has 20 ustake, 30 are asked for"),
+        told[0].1.contains(
+            "treasury.insufficient_funds fund=(fund.free_stake seat=1) there=20 asked=30"
+        ),
         "{told:?}"
     );
     assert!(

@@ -251,7 +251,7 @@ impl Done {
     /// Asserts that the transaction failed with an error that contains `reason`.
     #[track_caller]
     pub fn refused(self, reason: &str) {
-        let log = self.0.log;
+        let log = folkmoot_api::error::with_sentence(&self.0.log);
         assert_ne!(self.0.code, 0, "was not refused, though: {reason}");
         assert!(log.contains(reason), "refused for another reason: {log}");
     }

@@ -71,7 +71,7 @@ impl Upgrade {
     #[track_caller]
     fn assert_refused(&mut self, reason: &str, act: impl Fn(&mut Self) -> StdResult<AppResponse>) {
         let before = self.state();
-        let error = act(self).unwrap_err().to_string();
+        let error = folkmoot_api::error::with_sentence(&act(self).unwrap_err().to_string());
         assert!(error.contains(reason), "{error}");
         assert_eq!(self.state(), before);
     }

@@ -97,7 +97,10 @@ fn migrate_refuses_groups_of_26a1be1_and_changes_nothing() {
         for group in &recording.groups {
             let before = (chain.code_of(group), chain.records(group));
             let error = chain.upgrade(group, code).unwrap_err().to_string();
-            assert!(error.contains("converted by folkmoot-upgrade"), "{error}");
+            assert!(
+                error.contains("group.convert_with_folkmoot_upgrade"),
+                "{error}"
+            );
             assert_eq!((chain.code_of(group), chain.records(group)), before);
         }
     }

@@ -112,9 +112,11 @@ pub const MAX_STAKED_DENOMS: usize = 10;
 pub const MAX_DENOMS_BY_OTHERS: usize = 5;
 /// Seconds that a funding cycle runs. Pledged coins can't be withdrawn until it ends.
 pub const MAX_CYCLE_SECONDS: u64 = MAX_PERIOD_SECONDS;
-/// Seconds that a group waits to be founded, sealed or joined by a voting seat, which is as long as a decision to join
-/// it can take. Its money then goes to the heir, because nobody else could ever move it.
+/// Seconds that a group waits to be founded, sealed or joined by its voters, which is as long as a decision to join it
+/// can take. Anybody can then wind it up, because nobody could move its money otherwise.
 pub const MAX_WAIT_SECONDS: u64 = MAX_PERIOD_SECONDS;
+/// Contributions that one `wind_up` returns. Each is a transfer, and anybody can give, so a group can have any number.
+pub const MAX_RETURNED_CONTRIBUTIONS: u32 = 30;
 /// The page size of a query that sets no `limit`.
 pub const DEFAULT_PAGE: u32 = 30;
 /// The largest page size of a query.

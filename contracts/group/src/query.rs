@@ -78,12 +78,9 @@ pub(crate) fn dispatch_query(
         QueryMsg::Keys { start_after, limit } => binary(
             &seats::queries::keys_pending_and_recovery_views(deps, env, start_after, limit)?,
         ),
-        QueryMsg::Invitations { start_after, limit } => binary(&state::seats::batches::list(
-            deps.storage,
-            env.block.time.seconds(),
-            start_after,
-            limit,
-        )?),
+        QueryMsg::Invitations { start_after, limit } => {
+            binary(&seats::queries::invitations(deps, env, start_after, limit)?)
+        }
         QueryMsg::PendingEntries {} => {
             binary(&state::treasury::books::pending_entries(deps.storage))
         }

@@ -68,9 +68,12 @@ pub(crate) fn dispatch(deps: DepsMut, env: Env, reply: Reply) -> Result<Response
             let answers: Vec<_> = parse(reply_bytes(&answer.msg_responses).unwrap_or_default())?;
             forwarding::on_ballot_box_reply(deps.storage, &env, reply.id, &requests, &answers)
         }
-        (Awaited::DroppedNotice {} | Awaited::ReturnedShare {}, SubMsgResult::Err(_)) => {
-            Ok(Response::new())
-        }
+        (
+            Awaited::DroppedNotice {}
+            | Awaited::ReturnedShare {}
+            | Awaited::ReturnedContribution {},
+            SubMsgResult::Err(_),
+        ) => Ok(Response::new()),
         (Awaited::Farewell { group, side }, SubMsgResult::Err(_)) => {
             Ok(unlink::on_unlink_failed(deps, &group, side))
         }

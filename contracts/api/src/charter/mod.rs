@@ -52,7 +52,7 @@ pub struct CharterSpec {
     #[serde(default)]
     pub sunset: Option<u64>,
     /// The address that gets the common fund when the group ends or has no voting seats left. Required if `sunset` is set.
-    /// Default: the founder.
+    /// Default: the heir of the group's first charter, or else the founder, unless that charter lists it as a group account.
     #[serde(default)]
     pub heir: Option<String>,
     /// Conditions for groups that want to join. They are advisory: only a decision admits a group.
@@ -324,6 +324,14 @@ impl CharterSpec {
             .chain(allowances.map(|allowance| &allowance.amount));
         let named = coins.map(|coin| coin.denom.clone());
         named.chain(self.contribution_denom.clone()).collect()
+    }
+
+    /// Returns the heir of a group that `founder` creates with this charter. A relayer's account never inherits by default,
+    /// because a site creates its groups with that account.
+    #[must_use]
+    pub fn first_heir<'a>(&'a self, founder: &'a str) -> Option<&'a str> {
+        let is_relayer = self.group_accounts.iter().any(|account| account == founder);
+        self.heir.as_deref().or((!is_relayer).then_some(founder))
     }
 
     /// Checks that the charter can take effect at `now`, in Unix seconds, in the group with the address `own`.

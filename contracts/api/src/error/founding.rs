@@ -20,6 +20,17 @@ pub enum FoundingError {
         /// The group's name.
         name: String,
     },
+    /// The group decides nothing until more than half of its voters have joined.
+    #[code("group.waiting_for_voters")]
+    #[error(
+        "{joined} of {voters} founding members have joined: the group waits until more than half have"
+    )]
+    AwaitsVoters {
+        /// How many voters had joined at the start of this block.
+        joined: u64,
+        /// How many voters the group has, including those who haven't joined.
+        voters: u32,
+    },
     /// The contract has an outside admin, who could replace its code.
     #[code("group.unsealed")]
     #[error(

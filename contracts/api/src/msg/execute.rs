@@ -169,7 +169,8 @@ pub enum ExecuteMsg {
         /// The proposal's number in the parent group.
         proposal: ProposalId,
     },
-    /// Gives the attached coins to the common fund permanently. Anyone can send it.
+    /// Gives the attached coins to the common fund. Anyone can send it. While a new group waits for its voters, the coins stay
+    /// the sender's, who gets them back by leaving, or when the group is wound up.
     #[permission(Anybody)]
     Contribute {},
     /// Adds the attached coins to the sender's stake, which remains the sender's property. A seat of any standing can send it.
@@ -226,7 +227,8 @@ pub enum ExecuteMsg {
         denoms: Vec<String>,
     },
     /// Turns the common fund into a claim of the heir. Anyone can send it, repeatedly, once the group has passed its sunset or
-    /// lost its last voting seat, or after a year if it never had one. A committee also accepts it when a funding cycle ends,
+    /// lost its last voting seat, or after a year if it never could decide. A group that is still waiting for its voters first
+    /// returns up to 30 contributions with each message. A committee also accepts it when a funding cycle ends,
     /// and then returns the rest of its budget from that cycle.
     #[permission(Anybody)]
     WindUp {

@@ -126,6 +126,8 @@ pub enum Awaited {
     BallotBox(Vec<AwaitedRequest>),
     /// A share that goes back to a partner. Replies on failure, which is ignored.
     ReturnedShare {},
+    /// A contribution that goes back to its giver. Replies on failure, which leaves the giver a claim.
+    ReturnedContribution {},
 }
 
 /// A request that was forwarded to the ballot box.

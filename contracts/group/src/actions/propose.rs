@@ -56,8 +56,8 @@ pub fn propose(
     meeting: Option<MeetingSpec>,
     rule: Option<&str>,
 ) -> Result<Response, ContractError> {
-    let group = Group::require_active_with_founding_voters(&mut deps, env)?;
     check_not_forming(deps.storage)?;
+    let group = Group::require_active_and_seal(&mut deps, env)?;
     check_title(&spec.title)?;
     if meeting.is_none() && rule.is_none() && motion_amendments::contains_amendment(&spec.actions) {
         return motion_amendments::open_amendment(deps, env, info, caller, spec);

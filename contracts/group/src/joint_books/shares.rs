@@ -12,6 +12,7 @@ use crate::action::ActionError;
 use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
 use crate::joint_books::{handovers, settlement};
+use crate::lifecycle::waiting;
 use crate::limits::MAX_WAIT_SECONDS;
 use crate::msg::ProposalId;
 use crate::proposals::outdated;
@@ -182,7 +183,7 @@ pub(crate) fn promise_share_and_record_due(
     info: &MessageInfo,
     entry: Entry,
 ) -> Result<Response, ContractError> {
-    Group::require_active_and_seal(&mut deps, env)?;
+    Group::require_founded_and_seal(&mut deps, env)?;
     let group = info.sender.as_str();
     books_store::linked_seat(deps.storage, group)?;
     let mut joint = books_store::load(deps.storage)?;
@@ -244,6 +245,7 @@ pub(crate) fn open_account_or_start_venture(
     }
     joint.stage = VentureStage::Running {};
     books_store::save(storage, &joint);
+    waiting::end_if_enough_joined(storage, env, None);
     ensure_accounts_exist(storage, env)?;
     let account_holder = &joint.account_holder;
     Ok(response.add_event(VentureEvent::VentureStarted { account_holder }))

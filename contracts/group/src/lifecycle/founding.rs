@@ -8,6 +8,7 @@ use folkmoot_api::joint_books::BooksTerms;
 use crate::error::{ContractError, FoundingError};
 use crate::events::Event;
 use crate::joint_books::shares;
+use crate::lifecycle::waiting;
 use crate::limits::MAX_SEATS_A_MESSAGE;
 use crate::msg::{Height, InstantiateMsg, SeatSpec};
 use crate::roles::founding::give_offices_to_sole_founder;
@@ -20,6 +21,7 @@ use crate::state::checks::check_name;
 use crate::state::joint_books::books_store;
 use crate::state::lifecycle::group::Group;
 use crate::state::seats::registry;
+use crate::treasury::contributions;
 
 /// Starts founding a group, and completes the founding if the message asks for that.
 ///
@@ -48,7 +50,9 @@ pub fn instantiate(
         founding_voters: None,
         has_voters: false,
         wait_until: None,
+        voters_wait: None,
     };
+    contributions::record(deps.storage, info)?;
     let response = admit_founding_seats(&mut deps, env, msg.seats)?;
     if msg.founded {
         return Ok(response.add_event(complete_founding(&mut deps, env, group)));
@@ -152,6 +156,7 @@ fn admit_founding_seats(
 
 fn complete_founding(deps: &mut DepsMut, env: &Env, mut group: Group) -> cosmwasm_std::Event {
     group.founded_at = Some(env.block.time.seconds());
+    waiting::start_if_voters_are_absent(deps.storage, &mut group);
     mark_first_charter_in_force(deps.storage, Height(env.block.height));
     group.save(deps.storage);
     let seats = registry::totals(deps.storage).ever;

@@ -44,20 +44,17 @@ pub(crate) fn set_up_rules_and_first_offices(
     if let Some(purpose) = msg.purpose {
         response = adopt_at_founding(storage, env, response, purpose)?;
     }
-    if msg.voters.is_some() || msg.wait_until.is_some() {
-        let voters = msg.voters.unwrap_or_default();
+    group.founding_voters = msg.voters;
+    group.wait_until = msg.wait_until;
+    group.save(storage);
+    if let Some(voters) = group.federation_voters() {
         check_range(
             "the number of founding voters",
             voters.into(),
             1,
             MAX_INVITATIONS.into(),
         )?;
-        group.founding_voters = Some(voters);
-        group.wait_until = msg.wait_until;
-        group.save(storage);
-        if msg.wait_until.is_none() {
-            response = adopt_at_founding(storage, env, response, reserved::federation())?;
-        }
+        response = adopt_at_founding(storage, env, response, reserved::federation())?;
     }
     Ok(response)
 }

@@ -8,6 +8,7 @@ use crate::error::{ContractError, LinkError};
 use crate::events::Event;
 use crate::joint_books::{settlement, shares};
 use crate::json::binary;
+use crate::lifecycle::waiting;
 use crate::limits::MAX_UPLINKS;
 use crate::links::handshake::{check_same_period, handshake_msg, own_handshake};
 use crate::links::overseers;
@@ -23,6 +24,7 @@ use crate::state::links::uplinks;
 use crate::state::links::uplinks::Uplink;
 use crate::state::seats::registry::find_seat;
 use crate::state::seats::{active, registry};
+use crate::treasury::contributions;
 
 /// Action: offers to join a parent group. This completes the link if that group has already admitted this one.
 pub(crate) fn offer_to_join_parent(
@@ -78,7 +80,7 @@ pub fn link_on_handshake(
     info: &MessageInfo,
     handshake: &Handshake,
 ) -> Result<Response, ContractError> {
-    Group::require_active_and_seal(&mut deps, env)?;
+    Group::require_founded_and_seal(&mut deps, env)?;
     let is_complete = match handshake.sender {
         LinkSide::Below => accept_member_handshake(&mut deps, env, &info.sender, handshake)?,
         LinkSide::Above => accept_parent_handshake(&mut deps, env, &info.sender, handshake)?,
@@ -99,6 +101,7 @@ pub fn link_on_handshake(
     if handshake.sender == LinkSide::Below {
         response = coop_delegates::end_replaced_delegate(deps.storage, env, response, group)?;
     }
+    waiting::end_if_enough_joined(deps.storage, env, None);
     shares::open_account_or_start_venture(&mut deps, env, response)
 }
 
@@ -215,6 +218,7 @@ pub(crate) fn on_admit_answer(
     let group = seat.keys().concat();
     let response = Response::new().add_event(Event::GroupsLinked { group: &group });
     let response = coop_delegates::end_replaced_delegate(deps.storage, env, response, &group)?;
+    waiting::end_if_enough_joined(deps.storage, env, None);
     shares::open_account_or_start_venture(&mut deps, env, response)
 }
 
@@ -245,11 +249,13 @@ pub fn unlink(
         }
         LinkSide::Below => match find_seat(deps.storage, group) {
             Some((id, seat)) if seat.is_group() => {
-                membership::end_seat_and_release_holdings(deps.storage, env, id, seat)?;
-                let response = Response::new().add_event(ended).add_event(Event::SeatLeft {
+                let mut response = Response::new().add_event(ended).add_event(Event::SeatLeft {
                     seat: id,
                     removed: false,
                 });
+                contributions::return_to_leaver(deps.storage, env, &mut response, &seat);
+                membership::end_seat_and_release_holdings(deps.storage, env, id, seat)?;
+                waiting::end_if_enough_joined(deps.storage, env, None);
                 let response =
                     settlement::settle_or_cancel_venture(&mut deps, env, response, Exit::Left)?;
                 // A joint group without books can end in this way too.

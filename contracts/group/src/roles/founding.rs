@@ -110,7 +110,7 @@ pub(crate) fn confirm_officers_and_install(
     caller: Caller,
     msg: &ConfirmOfficers,
 ) -> Result<Response, ContractError> {
-    let group = Group::require_active_with_founding_voters(&mut deps, env)?;
+    let group = Group::require_active_and_seal(&mut deps, env)?;
     let (by, _) = caller.seat(info)?;
     let needed = confirmations_needed(deps.storage, &group, env.block.time.seconds());
     let response = confirm_and_install_officers(deps.storage, env, by, &msg.seats, needed)?;
@@ -120,14 +120,15 @@ pub(crate) fn confirm_officers_and_install(
     Ok(response)
 }
 
-/// Gives the reserved offices to a founder who is alone and has invited nobody.
+/// Gives the reserved offices to a founder who is alone, and neither invites nor awaits anybody.
 pub(crate) fn give_offices_to_sole_founder(
     storage: &mut dyn Storage,
     env: &Env,
 ) -> Result<Response, ContractError> {
     let is_alone = reservations::founder_has_set_up(storage)
         && registry::totals(storage).ever == 1
-        && batches::first_batch(storage).is_none();
+        && batches::first_batch(storage).is_none()
+        && Group::load(storage).voters_wait.is_none();
     if is_alone {
         confirm_and_install_officers(storage, env, SeatId(1), &[SeatId(1)], 0)
     } else {

@@ -39,7 +39,7 @@ pub fn offer_seat(
     caller: Caller,
     mut spec: SeatSpec,
 ) -> Result<Response, ContractError> {
-    Group::require_active_and_seal(&mut deps, env)?;
+    Group::require_founded_and_seal(&mut deps, env)?;
     books::check_has_own_bank_account(deps.storage)?;
     let (delegate, own) = caller.seat(info)?;
     let key = info.sender.as_str();

@@ -8,6 +8,7 @@ use crate::action::ActionError;
 use crate::charter::Filling;
 use crate::error::{ContractError, InvitationError, RecoveryError};
 use crate::events::InvitationEvent;
+use crate::lifecycle::waiting;
 use crate::limits::{BATCH_SECONDS, MAX_INVITATIONS};
 use crate::msg::{SeatId, SeatSpec};
 use crate::seats::membership;
@@ -188,6 +189,7 @@ pub fn issue_batch_root(
 ) -> Result<Response, ContractError> {
     let mut batch =
         batches::load_with_effective_expiry(deps.storage, env.block.time.seconds(), number)?;
+    waiting::extend_founding_batch(&Group::load(deps.storage), env, &mut batch);
     let inviter = batch.spec.inviter;
     if seat_unless_key_is_being_removed(env, info, caller)? != inviter {
         let batch = number;
@@ -235,6 +237,8 @@ pub fn claim_invitation_and_admit(
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
     let mut batch = batches::load_with_effective_expiry(deps.storage, now, claim.batch)?;
+    let group = Group::load(deps.storage);
+    waiting::extend_founding_batch(&group, env, &mut batch);
     let (invitation, index) = (&claim.invitation, claim.invitation.index);
     if let Some(seat) = batches::claimed_by(deps.storage, claim.batch, index) {
         return Err(InvitationError::Used { seat }.into());
@@ -249,7 +253,11 @@ pub fn claim_invitation_and_admit(
         index < batch.spec.count && (batch.spec.voting || !invitation.standing.is_core());
     let is_issued = batch.root == claim.root() && inviter.stays(&batch.issuer, now);
     // A newcomer must not revive a group whose money is already due to its heir.
-    if !is_approved || !is_issued || has_ended(deps.storage, env) {
+    let is_over = match group.current_wait() {
+        Some(_) => group.is_past_sunset(env),
+        None => has_ended(deps.storage, env),
+    };
+    if !is_approved || !is_issued || is_over {
         return Err(InvitationError::NotIssued.into());
     }
     check_not_expired(env, batch.until.min(invitation.expires))?;
@@ -273,7 +281,9 @@ pub fn claim_invitation_and_admit(
         standing: claim.invitation.standing,
         weight: None,
     };
+    let standing = spec.standing;
     let response = membership::admit(&mut deps, env, Response::new(), spec)?;
+    waiting::end_if_enough_joined(deps.storage, env, Some(standing));
     let batch = batch.batch;
     Ok(response.add_event(InvitationEvent::InvitationClaimed { batch, index, seat }))
 }

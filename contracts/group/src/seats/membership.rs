@@ -27,7 +27,7 @@ use crate::state::seats::seat::{Occupant, Seat};
 use crate::state::seats::{delegations, registry};
 use crate::state::treasury::cycle_time::cycle_time;
 use crate::state::treasury::{ledger, payouts, stakes};
-use crate::treasury::pending_stakes;
+use crate::treasury::{contributions, pending_stakes};
 use crate::wallet::{Holder, Wallet, compact};
 
 /// The state shared by a batch of admissions, which is read once and written once.
@@ -222,10 +222,11 @@ pub(crate) fn remove(
     let Some(seat) = may_load_active(deps.storage, id)? else {
         return Ok(report_seat_gone(response, id));
     };
-    let response = match seat.group() {
+    let mut response = match seat.group() {
         Some(group) => response.add_submessage(unlink_msg(group, LinkSide::Above)?),
         None => response,
     };
+    contributions::return_to_leaver(deps.storage, env, &mut response, &seat);
     end_seat_and_release_holdings(deps.storage, env, id, seat)?;
     Ok(response.add_event(Event::SeatLeft {
         seat: id,
@@ -459,7 +460,8 @@ pub fn leave(
     caller: Caller,
 ) -> Result<Response, ContractError> {
     let (id, seat) = caller.seat(info)?;
-    let response = remove_seat_offered_by(&mut deps, env, Response::new(), id)?;
+    let mut response = remove_seat_offered_by(&mut deps, env, Response::new(), id)?;
+    contributions::return_to_leaver(deps.storage, env, &mut response, &seat);
     end_seat_and_release_holdings(deps.storage, env, id, seat)?;
     Ok(response.add_event(Event::SeatLeft {
         seat: id,

@@ -1,23 +1,40 @@
 //! Queries for seats, representatives, delegations and pending key changes.
 
 use cosmwasm_std::{Deps, Env};
+use folkmoot_api::invitation::Batch;
 
 use crate::error::ContractError;
+use crate::lifecycle::waiting;
 use crate::msg::{
     DelegationView, DroppingWallet, KeysView, LinkState, PendingChange, SeatId, SeatView,
 };
 use crate::seats::pending_changes;
+use crate::state::lifecycle::group::Group;
 use crate::state::roles::roster::Roster;
 use crate::state::seats::delegations::Delegation;
 use crate::state::seats::keys::KeyChanges;
 use crate::state::seats::registry::find_seat;
 use crate::state::seats::seat::{OccupantFields, Seat};
-use crate::state::seats::{delegations, registry};
+use crate::state::seats::{batches, delegations, registry};
 use crate::state::treasury::payouts;
 
 pub(crate) fn seat(deps: Deps, env: &Env, id: SeatId) -> Result<SeatView, ContractError> {
     let seat = registry::load(deps.storage, id)?;
     Ok(seat_view(deps, env, id, seat))
+}
+
+pub(crate) fn invitations(
+    deps: Deps,
+    env: &Env,
+    start_after: Option<u32>,
+    limit: Option<u32>,
+) -> Result<Vec<Batch>, ContractError> {
+    let mut page = batches::list(deps.storage, env.block.time.seconds(), start_after, limit)?;
+    // A waiting group has only its founding batch.
+    if let Some(batch) = page.first_mut() {
+        waiting::extend_founding_batch(&Group::load(deps.storage), env, batch);
+    }
+    Ok(page)
 }
 
 pub(crate) fn seats(

@@ -35,6 +35,7 @@
 //! | [`seats::batches`](crate::state::seats::batches) | `M` batches of invitations, `1` claimed invitations, `9` the keys that approved batches |
 //! | [`treasury::books`](crate::state::treasury::books) | `2` entries that are waiting to be confirmed |
 //! | `treasury::pending_stakes` | `0` stakes that don't count yet, `+` who contested them |
+//! | `treasury::contributions` | `#` contributions to a group that is waiting for its voters |
 //! | `treasury::cancelling` | `!` payments that a decision has cancelled |
 //! | `treasury::payment_limit` | `$` costs that were paid within the limit |
 //! | `treasury::budgets` | `-` budgets of committees, `*` their parts from cycles' pools |
@@ -57,7 +58,7 @@ use crate::msg::SeatId;
 pub(crate) const SINGLES: &[u8] = b"&()2347=_cit";
 
 /// The namespaces of all [`Table`](crate::state::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"!$%*+-015689;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[]^abdklnopqsuvxy{|}~";
+pub(crate) const TABLES: &[u8] = b"!#$%*+-015689;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[]^abdklnopqsuvxy{|}~";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page_size(limit: Option<u32>) -> usize {

@@ -9,7 +9,7 @@ use folkmoot_api::funding::{NEW_SUBGROUP, payee};
 
 use crate::action::Action;
 use crate::client::GroupClient;
-use crate::error::{ContractError, FundName, TreasuryError, WindingError};
+use crate::error::{ContractError, FundName, TreasuryError};
 use crate::events::{Event, TreasuryEvent};
 use crate::msg::{Claimant, ExecuteMsg, SeatId};
 use crate::state::charter::charter_store::charter_in_force;
@@ -23,8 +23,9 @@ use crate::state::seats::registry::find_seat;
 use crate::state::seats::seat::Seat;
 use crate::state::treasury::cycle_time::cycle_time;
 use crate::state::treasury::{books, budgets, ledger, payouts, stakes};
+use crate::treasury::contributions;
 
-/// Message: accepts a gift to the common fund.
+/// Message: accepts a gift to the common fund. It stays the giver's while the group waits for its voters.
 ///
 /// # Errors
 /// The group is not founded, is not sealed, or is past its sunset.
@@ -34,7 +35,10 @@ pub fn contribute(
     env: &Env,
     info: &MessageInfo,
 ) -> Result<Response, ContractError> {
-    let group = Group::require_active_and_seal(&mut deps, env)?;
+    let group = Group::require_founded_and_seal(&mut deps, env)?;
+    if group.current_wait().is_some() {
+        contributions::record(deps.storage, info)?;
+    }
     for coin in &info.funds {
         let is_from_outsider = !ledger::is_known(deps.storage, &coin.denom)
             && is_outsider(deps.storage, &group, info.sender.as_str());
@@ -390,9 +394,6 @@ pub fn pay_claim(
 
 /// Turns the common fund in these denominations into claims of the heir. Reserved money stays with its owners. A later
 /// call can bequeath money that arrives afterwards or that exceeded what the ledger can hold at once.
-///
-/// # Errors
-/// The common fund is empty in all these denominations, and `response` reports nothing else.
 pub(crate) fn assign_common_fund_to_heir(
     deps: &mut DepsMut,
     env: &Env,
@@ -412,11 +413,7 @@ pub(crate) fn assign_common_fund_to_heir(
         }
     }
     if coins.is_empty() {
-        return if response.events.is_empty() {
-            Err(WindingError::NothingLeft.into())
-        } else {
-            Ok(response)
-        };
+        return Ok(response);
     }
     Ok(response.add_event(TreasuryEvent::CommonFundBequeathed {
         claimant: heir,

@@ -21,12 +21,14 @@
 //! |---|---|
 //! | Stakes and funding cycles | [`staking`] handles the messages, [`stakes`](crate::state::treasury::stakes) stores them, and [`cycle_time`](crate::state::treasury::cycle_time) says when cycles end |
 //! | Where a member is repaid | [`payouts`](crate::state::treasury::payouts) and [`payout_changes`] |
+//! | Gifts to a group that is waiting for its voters | [`contributions`] |
 //! | Proposers' deposits | [`deposits`] |
 //! | Money in a bank | [`book_stakes`], [`pending_stakes`], [`budgets`](crate::state::treasury::budgets), [`payment_limit`], [`cancelling`] and [`next_step`] |
 
 pub(crate) mod allowance;
 pub(crate) mod book_stakes;
 pub(crate) mod cancelling;
+pub(crate) mod contributions;
 pub(crate) mod deposits;
 pub(crate) mod funds;
 pub(crate) mod next_step;

@@ -35,7 +35,7 @@ pub fn stake(
     info: &MessageInfo,
     caller: Caller,
 ) -> Result<Response, ContractError> {
-    Group::require_active_and_seal(&mut deps, env)?;
+    Group::require_founded_and_seal(&mut deps, env)?;
     let (id, seat) = caller.seat(info)?;
     stake_attached_coins(deps, env, info, id, &seat, true)
 }
@@ -96,7 +96,7 @@ pub fn stake_for(
     info: &MessageInfo,
     id: SeatId,
 ) -> Result<Response, ContractError> {
-    Group::require_active_and_seal(&mut deps, env)?;
+    Group::require_founded_and_seal(&mut deps, env)?;
     let seat = load_active(deps.storage, id)?;
     stake_attached_coins(deps, env, info, id, &seat, false)
 }

@@ -21,11 +21,12 @@ pub(crate) fn check_ended_or_never_started(
     }
     let until = deadline_for_first_voter(&group);
     let unsealed = !group.sealed && check_no_outside_admin(deps.as_ref(), env).is_err();
-    if unsealed && until <= env.block.time.seconds() {
+    let is_stuck = unsealed || group.current_wait().is_some();
+    if is_stuck && until <= env.block.time.seconds() {
         return Ok(group);
     }
     let seats = registry::totals(deps.storage).all.seats;
-    if unsealed || group.founded_at.is_none() || seats == 0 {
+    if is_stuck || group.founded_at.is_none() || seats == 0 {
         return Err(WindingError::Waits { seats, until }.into());
     }
     Err(WindingError::Alive {

@@ -1,12 +1,12 @@
 //! The group's own record, and the checks for whether the group may act.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Storage};
-use folkmoot_api::founding::VOTERS_WAIT;
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
-use crate::error::{ContractError, FoundingError, InvitationError};
+use crate::error::{ContractError, FoundingError};
 use crate::msg::Height;
+use crate::state::lifecycle::voters_wait::VotersWait;
 use crate::state::querier;
 use crate::state::seats::{batches, registry};
 use crate::state::table::Single;
@@ -24,21 +24,25 @@ pub struct Group {
     /// Caches two facts that nothing can undo: no outside admin can change the group's code, and the group has stopped
     /// waiting for its founding members.
     pub sealed: bool,
-    /// When the group ends, in Unix seconds. Copied from the current charter.
+    /// When the group ends, in Unix seconds. Copied from the current charter, or set when a waiting group is wound up.
     #[serde(default)]
     pub sunset: Option<u64>,
     /// When the contract was instantiated, in Unix seconds.
     #[serde(default)]
     pub created_at: u64,
-    /// How many member groups and delegates a federation, or a joint group that waits, was founded for.
+    /// The founder's `voters`. See [`Self::federation_voters`].
     #[serde(default)]
     pub founding_voters: Option<u32>,
-    /// Whether the group has stopped waiting for its founding voters. It doesn't wait again if some of them leave.
+    /// Whether a contract before 0.5.0 had stopped waiting for the founding voters. Only the migration reads it.
     #[serde(default)]
     pub has_voters: bool,
-    /// When a joint group that isn't a federation stops waiting for its founding voters, in Unix seconds.
+    /// The founder's `wait_until`, of which 0 means that the group doesn't wait for its voters.
     #[serde(default)]
     pub wait_until: Option<u64>,
+    /// Set from the founding of a group that must wait for its voters, until it first acts. Ballots read this record, so the
+    /// field doesn't stay longer.
+    #[serde(default)]
+    pub voters_wait: Option<VotersWait>,
 }
 
 impl Group {
@@ -80,11 +84,11 @@ impl Group {
         }
     }
 
-    /// Loads the group and checks that it may open proposals, accept coins and form links.
+    /// Loads the group and checks that it may accept coins and form links, which is how its voters join.
     ///
     /// # Errors
     /// The group is not founded, has an outside admin, is waiting for its founding members, or is past its sunset.
-    pub fn require_active_and_seal(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
+    pub fn require_founded_and_seal(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
         let mut group = Self::load(deps.storage);
         if group.founded_at.is_none() {
             return Err(FoundingError::NotFounded { name: group.name }.into());
@@ -99,40 +103,38 @@ impl Group {
         Ok(group)
     }
 
-    /// Like [`Self::require_active_and_seal`], and also waits for the founding voters. They join by forming links, which therefore
-    /// can't wait for them.
-    pub(crate) fn require_active_with_founding_voters(
-        deps: &mut DepsMut,
-        env: &Env,
-    ) -> Result<Self, ContractError> {
-        let mut group = Self::require_active_and_seal(deps, env)?;
-        if let Some(count) = group.founding_voters
-            && !group.has_voters
-        {
-            // A member who joined in this block can't vote on a proposal that opens in it.
-            let claimed = registry::totals_at(deps.storage, Height(env.block.height))
-                .all
-                .seats;
-            if let Some(until) = group.end_of_wait_for_voters(claimed, env.block.time.seconds()) {
-                return Err(InvitationError::Waiting {
-                    claimed,
-                    count,
-                    until,
-                }
-                .into());
+    /// Loads the group and checks that it may open proposals, fill offices and spend.
+    ///
+    /// # Errors
+    /// As for [`Self::require_founded_and_seal`], or the group is waiting for its voters.
+    pub fn require_active_and_seal(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
+        let mut group = Self::require_founded_and_seal(deps, env)?;
+        let Some(wait) = group.voters_wait.take() else {
+            return Ok(group);
+        };
+        // A member who joined in this block can't vote on a proposal that opens in it.
+        let height = Height(env.block.height);
+        if wait.ended_height.is_none_or(|ended| ended == height) {
+            let absent = wait.absent_voters(deps.storage);
+            let joined_before = registry::totals_at(deps.storage, height).core;
+            return Err(FoundingError::AwaitsVoters {
+                joined: joined_before.min(absent.joined.into()),
+                voters: absent.voters(),
             }
-            group.has_voters = true;
-            group.save(deps.storage);
+            .into());
         }
+        group.save(deps.storage);
         Ok(group)
     }
 
-    /// Returns the time until which a group with `joined` voters waits for more, if it is still waiting.
-    pub(crate) fn end_of_wait_for_voters(&self, joined: u32, now: u64) -> Option<u64> {
-        let latest = VOTERS_WAIT.after(self.founded_at?);
-        let until = self.wait_until.unwrap_or(latest).min(latest);
-        let is_short = !self.has_voters && joined <= self.founding_voters? / 2;
-        (is_short && now < until).then_some(until)
+    /// Returns the wait for the founding voters, unless enough of them have joined.
+    pub(crate) fn current_wait(&self) -> Option<VotersWait> {
+        self.voters_wait.filter(|wait| wait.ended_height.is_none())
+    }
+
+    /// Returns the number of founding member groups and delegates, if the group was founded as a federation.
+    pub(crate) fn federation_voters(&self) -> Option<u32> {
+        self.founding_voters.filter(|_| self.wait_until.is_none())
     }
 }
 

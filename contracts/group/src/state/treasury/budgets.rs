@@ -182,7 +182,7 @@ pub(crate) fn receive_budget_or_its_return(
     let group = info.sender.as_str();
     let is_return = Group::load(deps.storage).founder != info.sender;
     if !is_return {
-        Group::require_active_and_seal(&mut deps, env)?;
+        Group::require_founded_and_seal(&mut deps, env)?;
     }
     let budget = match BUDGETS.may_load(deps.storage, group) {
         Some(budget) => budget,

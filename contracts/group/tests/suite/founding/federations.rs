@@ -74,12 +74,14 @@ fn the_first_cooperative_to_join_cannot_decide_for_the_others() {
 }
 
 #[test]
-fn a_federation_stops_waiting_after_ninety_days_and_can_still_confirm_its_officers() {
-    let Federation { coop, tom, .. } = Federation::found();
-    coop.world.advance(Seconds::days(90));
+fn a_federation_waits_however_long_it_takes_and_keeps_its_invitations_open() {
+    let Federation { coop, .. } = Federation::found();
+    coop.world.advance(Seconds::days(400));
+    coop.proposes().refused("1 of 3");
+    assert_eq!(coop.group.founding().absent.unwrap().invited, 2);
+    coop.welcomes(0);
     coop.proposes().ok();
-    tom.confirms_officers(&coop.group, &[&coop.sue]).ok();
-    assert_eq!(coop.group.holders(CHAIR), [1]);
+    coop.welcomes(1);
 }
 
 #[test]

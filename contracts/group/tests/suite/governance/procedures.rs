@@ -313,7 +313,7 @@ fn a_procedure_of_group_seats_alone_leaves_people_out() {
         .charter(&rules)
         .found();
     dora.tries_to_propose(&union, spec("Alone", vec![]))
-        .refused("nobody could vote");
+        .refused("0 of 1 founding members");
     group.decides(&[ann, ben, cleo], "Join", vec![actions::join(&union, lead)]);
     let joint = dora.proposes(&union, "Now there is one", vec![]);
     assert_eq!(joint.view().electorate.seats, 1);

@@ -137,7 +137,7 @@ fn after_an_upgrade_a_member_group_on_the_old_code_can_still_lose_weight() {
         .decides(Rule::majority(), week)
         .upstream(Rule::three_quarters(), week);
     let founding = world.group("Union").people([&ben]).group_seat(&child, lead);
-    let union = founding.charter(&rules).found();
+    let union = founding.charter(&rules).found_without_waiting();
     let code_id = world.store_group_code(b"the next version");
     let upgrade = ben.proposes(&union, "Upgrade", vec![Action::Upgrade { code_id }]);
     ben.votes(&upgrade, Choice::Yes);

@@ -360,7 +360,7 @@ impl Union {
             .people([&ben])
             .group_seat(&child, LEAD)
             .charter(&rules)
-            .found();
+            .found_without_waiting();
         let union = Self {
             world,
             ann,

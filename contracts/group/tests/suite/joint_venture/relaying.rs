@@ -524,7 +524,7 @@ fn a_group_seat_is_only_an_offer_until_that_group_agrees() {
         .people([joe])
         .group_seat(oem, THREE_DAYS)
         .charter(&terms)
-        .found();
+        .found_without_waiting();
     assert_eq!(pushy.seat_of_group(oem).link, Some(LinkState::Offered));
     assert_eq!(pushy.view().electorate.seats, 1);
     let joint = joe.proposes(&pushy, "Vote for us", vec![]);

@@ -210,7 +210,7 @@ fn a_group_cannot_hold_a_role() {
                 .decides(folkmoot_rules::Rule::majority(), Seconds::days(5))
                 .upstream(folkmoot_rules::Rule::majority(), Seconds::days(5)),
         )
-        .found();
+        .found_without_waiting();
     union.decides(&[&trio.dan], "Ann hosts", vec![appoint(2, "host")]);
     assert_eq!(union.holders("host"), [2]);
     union.can_not_do(

@@ -124,7 +124,7 @@ fn a_group_cannot_join_if_the_core_seats_are_at_their_limit() {
         .people([&trio.dan])
         .group_seat(&trio.group, lead)
         .charter(&rules)
-        .found();
+        .found_without_waiting();
     let eve = trio.world.cosmos("Eve");
     union.decides(&[&trio.dan], "Eve first", vec![actions::admit(eve.seat())]);
     trio.group.can_not_do(

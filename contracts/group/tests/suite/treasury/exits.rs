@@ -26,15 +26,14 @@ fn winds_up(world: &World, group: &Group) -> Attempt {
     world.attempt(&anybody, &group.address, &msg)
 }
 
-/// Asserts that the group's money goes to its heir after the waiting period, and not before.
+/// Asserts that a group whose partners stay away pays a contribution back after the waiting period, and not before.
 #[track_caller]
-fn comes_back(world: &World, group: &Group, heir: &cosmwasm_std::Addr, amount: u128) {
+fn is_returned(world: &World, group: &Group, giver: &cosmwasm_std::Addr, amount: u128) {
     winds_up(world, group).refused("nobody has been able to decide in it so far");
     world.advance(WAIT);
-    let before = world.balance(heir);
+    let before = world.balance(giver);
     winds_up(world, group).ok();
-    group.pays(world, &Claimant::Address(heir.to_string())).ok();
-    assert_eq!(world.balance(heir), before + amount);
+    assert_eq!(world.balance(giver), before + amount);
     assert_eq!(group.balance(), 0);
 }
 
@@ -53,21 +52,12 @@ fn a_subgroup_that_nobody_joins_returns_its_coins() {
         limit: None,
     });
     let joint = world.group_at("Joint", &subgroups[0].group);
-    comes_back(world, &joint, &group.address, 600);
+    is_returned(world, &joint, &group.address, 600);
     assert_eq!(group.funds().common, 1_000);
     // Money that arrives later also goes to the heir.
     world.mint_coins(&joint.address, money(7));
     winds_up(world, &joint).ok();
-    // If a group does join, it can decide, and nobody can wind the committee up.
-    trio.dan_joins(&other, &joint);
-    world.mint_coins(&joint.address, money(7));
-    winds_up(world, &joint).refused("the group goes on: 1 seats vote");
-}
-
-impl Trio {
-    fn dan_joins(&self, other: &Group, joint: &Group) {
-        other.decides(&[&self.dan], "Join", vec![actions::join(joint, LEAD)]);
-    }
+    assert_eq!(joint.due_to(&Claimant::Address(group.address.to_string())), 7);
 }
 
 /// Covers groups that never could decide: funded too early, never founded, with an outside admin, or with only
@@ -82,7 +72,7 @@ fn a_group_that_never_could_decide_returns_its_coins() {
     let making = |name: &str| world.group(name).charter(&charter);
     let venture = making("Venture").group_seat(&cell, LEAD).found();
     venture.receives(50);
-    comes_back(&world, &venture, &world.account("founder of Venture"), 50);
+    is_returned(&world, &venture, &world.cosmos("a donor").address, 50);
     let onlookers = making("Onlookers").seats([onlooker]).found();
     ann.stakes(&world, &onlookers, 30);
     onlookers.receives(20);

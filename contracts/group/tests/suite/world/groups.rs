@@ -3,6 +3,7 @@
 use cosmwasm_std::{
     Addr, Api, Binary, Checksum, Coin, Storage, WasmMsg, instantiate2_address, to_json_binary,
 };
+use folkmoot_api::founding::SetUp;
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::error::with_sentence;
@@ -229,6 +230,19 @@ impl Founding {
     pub fn found(self) -> Group {
         let (group, attempt) = self.try_found();
         attempt.ok();
+        group
+    }
+
+    /// Founds a group whose first voters decide before its partners arrive.
+    #[track_caller]
+    pub fn found_without_waiting(self) -> Group {
+        let founder = self.founder();
+        let group = self.unfinished().found();
+        let mut settings = SetUp::default();
+        settings.wait_until = Some(0);
+        for msg in [ExecuteMsg::from(settings), ExecuteMsg::Found {}] {
+            group.world.attempt(&founder, &group.address, &msg).ok();
+        }
         group
     }
 

@@ -232,6 +232,7 @@ why-group-not-founded = group '{ $name }' is not founded yet
 why-group-already-founded = group '{ $name }' was founded already; seats are admitted by a decision now
 why-group-unsealed = the group is unsealed: its contract's admin is { $admin }, and must be the group itself or nobody
 why-group-ended = group '{ $name }' ended at { $sunset_at } (unix seconds), it is { $now_at }
+why-group-waiting-for-voters = { $joined } of { $voters } founding members have joined: the group waits until more than half have
 why-group-too-many-founding-seats = a founding message has at most { $limit } seats, not { $found }
 why-group-convert-with-folkmoot-upgrade = the group's records are of version 2 (release 26a1be1) and must be converted by folkmoot-upgrade first
 why-group-unknown-record-version = there is a record of a version that this code doesn't know: { $record }

@@ -232,6 +232,7 @@ why-group-not-founded = el grupo «{ $name }» aún no está fundado
 why-group-already-founded = el grupo «{ $name }» ya está fundado; ahora los puestos se admiten por decisión
 why-group-unsealed = el grupo no está sellado: su contrato lo administra { $admin }, y debe hacerlo el propio grupo o nadie
 why-group-ended = el grupo «{ $name }» terminó el { $sunset_at }; ahora es { $now_at }
+why-group-waiting-for-voters = se han unido { $joined } de { $voters } miembros fundadores: el grupo espera a que se una más de la mitad
 why-group-too-many-founding-seats = un mensaje de fundación tiene como máximo { $limit } puestos, no { $found }
 why-group-convert-with-folkmoot-upgrade = los registros del grupo son de la versión 2 (publicación 26a1be1), y antes hay que convertirlos con folkmoot-upgrade
 why-group-unknown-record-version = hay un registro de una versión que este código no conoce: { $record }

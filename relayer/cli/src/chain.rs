@@ -7,6 +7,7 @@ pub mod events;
 pub mod example_wallets;
 mod fees;
 pub mod nodes;
+pub mod open_payments;
 pub mod permissions;
 mod preflight;
 pub mod reader;

@@ -236,14 +236,17 @@ pub fn site_of_chain(chain: &ChainArgs, home: &HomeArgs, chain_id: &str) -> Opti
 }
 
 /// Completes the charter of a group that is founded on a site: the site's relayer works for the
-/// group, and the host does not inherit its treasury.
-pub fn adapt_charter(charter: &mut CharterSpec, args: &SignArgs) {
-    if let Some(site) = own_site(&args.chain, &args.signer.keys.home) {
-        if !charter.group_accounts.contains(&site.relayer_account) {
-            charter.group_accounts.push(site.relayer_account);
-        }
-        let nobody = || folkmoot_words::nobody(&args.chain.prefix);
-        charter.heir = charter.heir.take().or_else(nobody);
+/// group, and the host does not inherit its treasury. `chain_id` is what the node reports.
+pub fn adapt_charter(charter: &mut CharterSpec, args: &SignArgs, chain_id: &str) {
+    let home = &args.signer.keys.home;
+    if let Some(site) = own_site(&args.chain, home)
+        && !charter.group_accounts.contains(&site.relayer_account)
+    {
+        charter.group_accounts.push(site.relayer_account);
+    }
+    // Only the host's keys can create a group on a site's chain, also from another machine.
+    if charter.heir.is_none() && site_of_chain(&args.chain, home, chain_id).is_some() {
+        charter.heir = folkmoot_words::nobody(&args.chain.prefix);
     }
 }
 

@@ -6,7 +6,6 @@
 mod address;
 mod ballot_box;
 mod error;
-mod groups_wait;
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
@@ -27,7 +26,6 @@ pub use folkmoot_chain::CodeInfo;
 pub use self::ballot_box::{StandardBox, all_groups};
 pub use self::ballot_box::{is_group, is_proxy};
 pub use self::error::FoundingError;
-pub use self::groups_wait::GroupsWait;
 
 /// How long a new group waits for most of its invited founding members.
 pub const FOUNDING_WAIT: Seconds = MEMBERS_WAIT;
@@ -84,6 +82,18 @@ impl Founding {
         }));
         lines.push(say!(words, "plan-pays", founder = self.founder));
         lines
+    }
+
+    /// Whether one of the voters is a group, which has to decide to join.
+    pub fn has_voting_group(&self) -> bool {
+        let mut seats = self.group.seats.iter();
+        seats.any(|seat| seat.standing.is_core() && seat.holder.is_group())
+    }
+
+    /// Returns who gets the group's money when it closes, unless that is nobody.
+    pub fn heir(&self) -> Option<&str> {
+        let heir = self.group.charter.first_heir(&self.founder);
+        heir.filter(|heir| !folkmoot_words::is_nobody(heir))
     }
 
     fn salt(&self) -> [u8; 32] {

@@ -13,6 +13,7 @@ mod error_text;
 mod everyday;
 mod explain;
 mod heir;
+mod joining;
 mod member_list;
 mod money;
 mod number;

@@ -72,11 +72,11 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
     let mut federation = Federation::of(file::read(&args.file)?, base).map_err(|error| {
         CliError::refused(format!("{}: {}", args.file.display(), error.chain()))
     })?;
-    for group in &mut federation.groups {
-        site_discovery::adapt_charter(&mut group.charter, &args.sign);
-    }
     let session = open_session(&args).await?;
     let chain_id = session.client.chain_id();
+    for group in &mut federation.groups {
+        site_discovery::adapt_charter(&mut group.charter, &args.sign, chain_id);
+    }
     let path = args.manifest.clone();
     let path = path.unwrap_or_else(|| args.file.with_extension("manifest.json"));
     let manifest = Manifest::read(&path)?;
@@ -94,7 +94,9 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
     simulation::simulate(&federation, &args.sign.chain.prefix, chain_id)?;
     let mut deployment = Deployment::of(&session, &federation, &code, path, manifest)?;
     let unfounded = deployment.check(&code, relayer.as_ref()).await?;
-    if !output.is_json() {
+    if output.is_json() {
+        wait::warn_of_time_limits(&unfounded);
+    } else {
         output.line(&format!(
             "The plan (steps that are already done will be skipped):\n{}\n",
             deployment

@@ -5,6 +5,7 @@ mod call_off;
 mod context;
 mod create;
 mod create_private;
+mod first_wait;
 mod joint_result;
 mod let_go;
 mod list;
@@ -23,6 +24,7 @@ use clap::{Args, Subcommand};
 
 use crate::{CliError, Output};
 
+pub use first_wait::describe_wait;
 pub use member_list::{members_csv, read_members};
 pub use preset::PresetArgs;
 pub use viewer::ViewerArgs;

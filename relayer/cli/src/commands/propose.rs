@@ -31,6 +31,7 @@ use crate::args::ActingArgs;
 use crate::chain::conflicts;
 use crate::chain::events;
 use crate::chain::events::ProposalWarning;
+use crate::chain::open_payments;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::{Sent, Transaction};
@@ -219,7 +220,7 @@ fn text(text: Option<String>, file: Option<PathBuf>, carry: bool) -> Result<Text
 /// Reads the charter that is to follow `current`.
 pub fn next_charter(current: &CharterView, path: &Path) -> Result<CharterSpec, CliError> {
     let mut charter = input::read_charter(path)?;
-    // Without an heir, the contract falls back on the founder, who on a site is the host.
+    // Without an heir, a contract before 0.5.0 falls back on the founder, which can be the relayer's account.
     let nobody = current
         .charter
         .heir
@@ -375,7 +376,9 @@ async fn open_in(
     let (title, actions) = (proposal.title.clone(), proposal.actions.clone());
     let mut called = NameCache::for_actions(&reader, &actions).await;
     called.read_groups(&reader, &procedure).await;
-    for warning in conflicts::warnings(&reader, None, &actions).await? {
+    let mut warnings = conflicts::warnings(&reader, None, &actions).await?;
+    warnings.extend(open_payments::warnings(&reader, &actions).await);
+    for warning in warnings {
         crate::output::print_stderr(&warning);
     }
     let special = reader.special_rules().await?;

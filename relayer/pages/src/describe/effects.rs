@@ -147,6 +147,7 @@ impl<'a> Effects<'a> {
             holders: super::holders::notes(req, group, actions),
             notes: (departures.chain(what_is_left(req, group, actions)))
                 .chain(super::partners::notes(req, group, actions))
+                .chain(super::open_payments::notes(req, actions))
                 .chain(super::conflicts::warnings(req, group, actions))
                 .collect(),
             ..Self::listing(req, group.address(), actions)

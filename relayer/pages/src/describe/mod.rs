@@ -13,6 +13,7 @@ pub(crate) mod interruptions;
 pub(crate) mod invited_names;
 mod new_members;
 pub(crate) mod offers;
+mod open_payments;
 pub(crate) mod other_sites;
 pub(crate) mod own_votes;
 pub(crate) mod partners;

@@ -21,7 +21,6 @@ mod summary;
 
 use askama::Template;
 use folkmoot_api::msg::InstantiateMsg;
-use folkmoot_founding::{Founding, GroupsWait};
 use folkmoot_services::founding::Planned;
 
 use crate::error::Refusal;
@@ -118,10 +117,12 @@ async fn plan(
     let last = Planned::new(req.services(), sponsor, &req.csrf, group, profile)?;
     let next = paths::below(&last.address()?, "invitations?founded=yes");
     let all = [partners, &[&last]].concat();
-    let wait = match usual_wait(&last.founding) {
-        Some(wait) if can_wait(req, &last.founding).await? => Some(wait.in_words(&req.words)),
-        Some(_) => Some(GroupsWait::warning(&req.words)),
-        None => None,
+    let wait = if !last.founding.has_voting_group() {
+        None
+    } else if creation::is_current_code(req, last.founding.code.id).await? {
+        Some(req.t("plan-waits-for-groups"))
+    } else {
+        Some(req.t("plan-cannot-wait"))
     };
     let plan = Plan {
         wait,
@@ -140,7 +141,7 @@ impl<'a> Plan<'a> {
             rules: Rules::new(words, &one.founding.group.charter),
             details: one.founding.in_words(words),
         });
-        let without_heir = all.iter().filter(|one| named_heir(&one.founding).is_none());
+        let without_heir = all.iter().filter(|one| one.founding.heir().is_none());
         Self {
             req,
             sides: Facts::default(),
@@ -190,30 +191,6 @@ fn is_confirmed(req: &RequestContext) -> bool {
     req.form_value("button") == "found"
 }
 
-fn named_heir(founding: &Founding) -> Option<&str> {
-    let heir = founding.group.charter.heir.as_deref();
-    heir.filter(|heir| !folkmoot_words::is_nobody(heir))
-}
-
-fn usual_wait(founding: &Founding) -> Option<GroupsWait> {
-    GroupsWait::of(&founding.group.seats, GroupsWait::USUAL)
-}
-
-async fn can_wait(req: &RequestContext, founding: &Founding) -> Result<bool, Refusal> {
-    creation::is_current_code(req, founding.code.id).await
-}
-
-async fn create(req: &RequestContext, founding: &Founding) -> Result<(), Refusal> {
-    let intake = &req.site.intake;
-    match usual_wait(founding) {
-        Some(wait) if can_wait(req, founding).await? => {
-            let set_up = wait.set_up(req.now());
-            intake.found_with_set_up(founding, None, None, set_up).await
-        }
-        _ => intake.found(founding).await,
-    }
-}
-
 /// Creates the groups in order, because a group must exist before it can hold a seat.
 async fn found(req: &RequestContext, all: &[&Planned]) -> Result<(), Refusal> {
     for one in all {
@@ -222,7 +199,7 @@ async fn found(req: &RequestContext, all: &[&Planned]) -> Result<(), Refusal> {
             .await?;
         transaction.commit().await?;
         req.site.registers.refresh(&req.site.db).await?;
-        create(req, &one.founding).await?;
+        req.site.intake.found(&one.founding).await?;
         req.site.model_with(&one.address()?).await;
     }
     Ok(())

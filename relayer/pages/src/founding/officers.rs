@@ -57,6 +57,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         lead: match officers.waits_until {
             _ if officers.waiting.is_empty() => req.t("first-officers-none"),
+            _ if officers.waits_for_voters => req.t("first-status-waits-for-voters"),
             Some(until) => say!(
                 words,
                 "first-status-waits",

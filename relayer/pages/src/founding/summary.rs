@@ -162,7 +162,7 @@ impl Summary {
 
     pub(super) fn add_plan(&mut self, req: &RequestContext, founding: &Founding) {
         let words = &req.words;
-        let heir = match super::named_heir(founding) {
+        let heir = match founding.heir() {
             Some(heir) => {
                 let group = req.model.group(heir);
                 let heir = group.map_or_else(|| heir.to_owned(), |one| words.quoted(one.name()));

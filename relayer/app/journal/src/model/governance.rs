@@ -39,6 +39,11 @@ impl Group {
         &self.governance().founding
     }
 
+    /// Whether the group decides nothing yet, because too few of its founding groups or delegates have joined.
+    pub fn awaits_voters(&self) -> bool {
+        self.founding().absent.is_some()
+    }
+
     /// Whether a place in the role is kept for a founding officer who hasn't been confirmed.
     pub fn is_reserved(&self, role: &str, now: u64) -> bool {
         self.founding().reserved_places(role, now) > 0

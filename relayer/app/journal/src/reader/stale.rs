@@ -205,6 +205,13 @@ impl Stale {
             self.about |= terms.chain(nominations).chain(period).any(has_passed);
         }
         self.about |= governance_deadlines(state).into_iter().any(has_passed);
+        // A group that waits for its voters extends its founding invitations.
+        let founding = state
+            .governance
+            .as_ref()
+            .map(|governance| &governance.founding);
+        self.seats |= founding
+            .is_some_and(|view| view.absent.is_some() && view.changes_at.is_some_and(has_passed));
         let dropped = state.seats.table.dropping().filter(|seat| {
             let mut wallets = seat.dropping.iter();
             wallets.any(|wallet| wallet.from <= now.at)

@@ -34,7 +34,8 @@ pub struct Vacancy {
 
 /// Returns the member who is next in a rotating role. Nobody gets a second role while invited people have yet to join.
 pub fn successor(group: &Group, role: &RoleView, now: u64) -> Option<SeatId> {
-    role.next.filter(|_| !waits_for_members(group, role, now))
+    role.next
+        .filter(|_| !group.awaits_voters() && !waits_for_members(group, role, now))
 }
 
 /// Whether a role's first turn would go to a member with another role, although more members are expected.

@@ -150,6 +150,7 @@ first-status-alone = Nobody has been invited yet.
 first-status-unsent = The founder has yet to send the invitations.
 first-status-joined = { $joined } of { $count } invited people have joined. See who is missing.
 first-status-waits = This can start once most members have joined, or on { $day }.
+first-status-waits-for-voters = This can start once more than half of the voting members have joined.
 first-status-no-officers = The group has no officers yet.
 first-status-reserved = { $count ->
     [one] One office is

@@ -139,6 +139,15 @@ fault-founder-needed = Enter your name. You must be a member to invite people or
 wizard-invited = Invited
 wizard-waits = Proposals can start once most members have joined, or after { $time }.
 waiting-for-founders = { $joined } of { $count } founding members have joined. Proposals can start once more than half have, or on { $day }.
+waiting-for-voters = Waiting for { $names } to join. Proposals can start once { $needed ->
+        [one] one more has
+       *[other] { $needed } more have
+    } joined.
+waiting-for-invited = { $count ->
+        [one] one invited member
+       *[other] { $count } invited members
+    }
+waiting-keeps-contributions = Until then, a member who leaves gets their contribution back. From { $day }, anyone can close the group, which returns every contribution.
 need-send-invitations = Send the invitations
 need-join-requests = People have asked to join
 need-purpose = Propose the group's purpose

@@ -26,3 +26,6 @@ representative-has-left = Your representative has left: appoint another
 cli-own-vote-for = this group voted in favour
 joint-decision-of = This is a joint decision of { $group }.
 joint-already-decided = Already decided by the other partners
+open-payments = These payments are open in { $group }, and a group that joins now has no vote on them:
+open-payment = Proposal { $number }, { $title }: { $coins }
+open-payments-hidden = You can't see here whether payments are open in { $group }. A group that joins now has no vote on those.

@@ -150,6 +150,7 @@ first-status-alone = Aún no se ha invitado a nadie.
 first-status-unsent = Quien fundó el grupo aún no ha enviado las invitaciones.
 first-status-joined = Se han unido { $joined } de { $count } personas invitadas. Mira quién falta.
 first-status-waits = Esto puede empezar cuando se haya unido la mayoría, o el { $day }.
+first-status-waits-for-voters = Esto puede empezar cuando se haya unido más de la mitad de los miembros con voto.
 first-status-no-officers = El grupo aún no tiene cargos cubiertos.
 first-status-reserved = { $count ->
     [one] Un cargo espera

@@ -139,6 +139,15 @@ fault-founder-needed = Escribe tu nombre. Tienes que ser miembro para invitar a 
 wizard-invited = Personas invitadas
 wizard-waits = Las propuestas pueden empezar cuando se haya unido la mayoría, o tras { $time }.
 waiting-for-founders = Se han unido { $joined } de { $count } miembros fundadores. Las propuestas pueden empezar cuando lo haya hecho más de la mitad, o el { $day }.
+waiting-for-voters = El grupo espera a { $names }. Las propuestas podrán empezar cuando { $needed ->
+        [one] se haya unido uno más
+       *[other] se hayan unido { $needed } más
+    }.
+waiting-for-invited = { $count ->
+        [one] un miembro invitado
+       *[other] { $count } miembros invitados
+    }
+waiting-keeps-contributions = Hasta entonces, quien se vaya recupera su aportación. A partir del { $day }, cualquiera puede cerrar el grupo, y se devuelven todas las aportaciones.
 need-send-invitations = Envía las invitaciones
 need-join-requests = Hay solicitudes para unirse
 need-purpose = Propón el propósito del grupo

@@ -26,3 +26,6 @@ representative-has-left = Quien representaba al grupo se ha ido: nombra a otra p
 cli-own-vote-for = este grupo votó a favor
 joint-decision-of = Es una decisión conjunta de { $group }.
 joint-already-decided = Ya lo han decidido los demás socios
+open-payments = Estos pagos están abiertos en { $group }, y un grupo que se una ahora no vota sobre ellos:
+open-payment = Propuesta { $number }, { $title }: { $coins }
+open-payments-hidden = Aquí no puedes ver si hay pagos abiertos en { $group }. Un grupo que se una ahora no vota sobre ellos.

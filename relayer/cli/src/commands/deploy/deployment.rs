@@ -14,7 +14,7 @@ use super::instructions::MemberOptions;
 use super::manifest::{CodeRecord, DecisionRecord, GroupRecord, Manifest};
 use super::relayer::Relayer;
 use super::reports::{DecisionState, FoundingState, Step};
-use super::wait;
+use super::wait::{self, Wait};
 use crate::args::SignArgs;
 use crate::chain::code::{Code, ensure_stored, is_native, simulate_upload};
 use crate::chain::reader::Reader;
@@ -136,6 +136,7 @@ impl<'a> Deployment<'a> {
             name: group.name.clone(),
             address,
             seats: group.seats.len(),
+            heir: founding.heir().map(str::to_owned),
             state,
             transactions,
         };
@@ -175,15 +176,15 @@ impl<'a> Deployment<'a> {
         };
         let mut transactions = vec![];
         let mut set_up = None;
-        if let Some(wait) = group.wait {
-            // Only the contract itself can say whether it is able to wait.
+        if group.wait == Wait::Off {
+            // Only the contract itself can say whether it would wait.
             if done.is_none() {
                 let sent = self.session.send(founding.begin()?).await?;
                 transactions.push(Transaction::from(&sent));
                 done = Some(0);
             }
             let reader = Reader::new(&self.session.client, self.address(group)?);
-            set_up = wait::set_up(wait, &reader).await?;
+            set_up = wait::turn_off(&reader).await?;
         }
         for batch in founding.batches_with_set_up(done, bylaws.as_ref(), set_up)? {
             let sent = self.session.send(batch.messages).await?;

@@ -8,15 +8,14 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::limits::{MAX_NAME, MAX_REPRESENTATIVES};
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_chain::CodeInfo;
-use folkmoot_founding::{Founding, GroupsWait};
-use folkmoot_rules::Seconds;
+use folkmoot_founding::Founding;
 
 use super::charter::{FirstRules, build_charter};
 use super::file::{FederationFile, GroupEntry, RelayerEntry};
 use super::group::Group;
 use super::ordering::{check_lead_times, sort_members_first};
 use super::seat::{Seat, seat};
-use super::wait::parse_wait;
+use super::wait::{Wait, parse_wait};
 use crate::commands::group::read_members;
 use crate::input::read_charter;
 use crate::{CliError, parse};
@@ -43,7 +42,7 @@ impl Federation {
         }
         let names = names(&file.groups)?;
         let wait = file.wait_for_groups.as_ref();
-        let wait = wait.map_or(Ok(GroupsWait::USUAL), parse_wait)?;
+        let wait = wait.map_or(Ok(Wait::Usual), parse_wait)?;
         let mut groups = Vec::new();
         for entry in file.groups {
             let name = entry.name.clone();
@@ -139,7 +138,7 @@ fn group(
     entry: GroupEntry,
     base: &Path,
     names: &BTreeSet<String>,
-    usual_wait: Seconds,
+    usual_wait: Wait,
 ) -> Result<Group, CliError> {
     let seats = seats(&entry, base, names)?;
     let rules = match &entry.charter_file {
@@ -171,16 +170,19 @@ fn group(
     }
     check_representatives(&entry.representatives, &seats)?;
     let own_wait = entry.wait_for_groups.as_ref().map(parse_wait).transpose()?;
-    let specs: Vec<_> = seats.iter().map(Seat::without_address).collect();
-    let longest_wait = own_wait.unwrap_or(usual_wait);
-    let wait = GroupsWait::of(&specs, longest_wait);
-    if wait.is_none() && own_wait.is_some_and(|wait| wait != Seconds(0)) {
+    let mut specs = seats.iter().map(Seat::without_address);
+    let has_voting_group = specs.any(|seat| seat.standing.is_core() && seat.holder.is_group());
+    if !has_voting_group && own_wait == Some(Wait::WithTimeLimit) {
         return Err(CliError::refused(
-            "wait_for_groups applies only if it has several voters, and all of them are groups",
+            "wait_for_groups applies only if one of its voters is a group",
         ));
     }
     Ok(Group {
-        wait: wait.filter(|_| longest_wait != Seconds(0)),
+        wait: if has_voting_group {
+            own_wait.unwrap_or(usual_wait)
+        } else {
+            Wait::Usual
+        },
         name: entry.name,
         is_public: entry.public,
         charter,

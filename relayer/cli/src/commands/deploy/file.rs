@@ -62,7 +62,7 @@ pub struct GroupEntry {
     pub representatives: Vec<String>,
     /// The amount that the deployer gives to the treasury at the founding, such as `400ustake`.
     pub deposit: Option<String>,
-    /// The longest that a joint group waits for its founding groups, or 0.
+    /// 0 lets a joint group decide before most of its voters have joined. A duration has no effect.
     pub wait_for_groups: Option<OptionValue>,
 }
 

@@ -6,11 +6,11 @@ use cosmwasm_std::Coin;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
-use folkmoot_founding::GroupsWait;
 use folkmoot_rules::Seconds;
 
 use super::oversight::Oversight;
 use super::seat::{Seat, SeatHolder};
+use super::wait::Wait;
 use crate::CliError;
 
 #[derive(Debug, Clone)]
@@ -28,8 +28,7 @@ pub struct Group {
     pub representatives: Vec<String>,
     /// The opening balance of its treasury.
     pub deposit: Vec<Coin>,
-    /// How it waits for its founding groups, if it does.
-    pub wait: Option<GroupsWait>,
+    pub wait: Wait,
 }
 
 impl Group {

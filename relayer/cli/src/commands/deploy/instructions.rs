@@ -155,7 +155,8 @@ async fn groups_below(top: &Reader<'_>) -> Result<Vec<Below>, CliError> {
     while let Some(address) = joint_groups.pop_front() {
         let joint = top.of(&address);
         // An earlier contract can't answer, and never waits.
-        if matches!(joint.founding().await, Ok(view) if view.waits_until.is_some()) {
+        if matches!(joint.founding().await, Ok(view) if view.waits_until.is_some() || view.absent.is_some())
+        {
             continue;
         }
         for seat in joint.seats().await? {

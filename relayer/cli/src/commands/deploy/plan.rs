@@ -27,6 +27,7 @@ impl Deployment<'_> {
             let founding = self.founding(group, &code.info())?;
             let mut own = founding.in_words(words);
             own.extend(wait::describe(group.wait, &founding));
+            own.push(words.first_heir(founding.heir(), deployer));
             own.push("Its rules:".to_owned());
             let rules = indent(&display::charter(words, &group.charter));
             own.extend(rules.lines().map(str::to_owned));

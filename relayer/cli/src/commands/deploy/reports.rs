@@ -26,6 +26,8 @@ pub enum Step {
         address: String,
         /// The number of founding seats.
         seats: usize,
+        /// Who inherits under the file's rules. `None` if nobody does.
+        heir: Option<String>,
         state: FoundingState,
         /// The transactions that this run sent for the group.
         transactions: Vec<Transaction>,

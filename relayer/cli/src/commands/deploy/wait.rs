@@ -1,77 +1,74 @@
-//! A new joint group's wait for its founding groups.
+//! The key `wait_for_groups`, which can turn off a new joint group's wait for its founding groups.
 
-use folkmoot_api::founding::{SetUp, VOTERS_WAIT};
-use folkmoot_chain::CodeInfo;
-use folkmoot_founding::{Founding, GroupsWait};
+use folkmoot_api::founding::SetUp;
+use folkmoot_founding::Founding;
 use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::Seconds;
 
 use super::file::OptionValue;
-use crate::chain::code::{earlier_version, is_current};
+use super::group::Group;
 use crate::chain::reader::Reader;
+use crate::commands::group::describe_wait;
 use crate::output::print_stderr;
 use crate::{CliError, display, parse};
 
+const NO_WAIT: &str = "Warning: It doesn't wait for its groups. The first to join can decide alone, and spend its \
+    money, until the others join.";
+const NO_TIME_LIMIT: &str =
+    "wait_for_groups no longer ends the wait after a time. Remove it, or set it to 0 for no wait.";
+
+/// What a deployment file says about a group's wait.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Wait {
+    Usual,
+    /// The file names a time limit, which has no effect.
+    WithTimeLimit,
+    Off,
+}
+
 /// Parses `wait_for_groups`.
-pub fn parse_wait(value: &OptionValue) -> Result<Seconds, CliError> {
+pub fn parse_wait(value: &OptionValue) -> Result<Wait, CliError> {
     let text = match value {
         OptionValue::Switch(switch) => switch.to_string(),
         OptionValue::Number(number) => number.to_string(),
         OptionValue::Text(text) => text.clone(),
     };
     if text.trim() == "0" {
-        return Ok(Seconds(0));
+        return Ok(Wait::Off);
     }
-    let wait = parse::period(&text).map_err(|_| {
-        CliError::refused(format!(
-            "wait_for_groups {text:?}: write a duration such as \"14d\", or 0 for no wait"
-        ))
-    })?;
-    if wait > VOTERS_WAIT {
-        return Err(CliError::refused(format!(
-            "wait_for_groups can be at most {VOTERS_WAIT}, but is {wait}"
-        )));
-    }
-    Ok(wait)
-}
-
-/// Returns the plan's sentences about the wait, if the group is one that could wait.
-pub fn describe(wait: Option<GroupsWait>, founding: &Founding) -> Option<String> {
-    const NO_WAIT: &str = "Warning: It doesn't wait for its groups. The first to join can decide alone, and spend its \
-        money, until the others join.";
-    match wait {
-        Some(wait) => Some(describe_for_code(wait, &founding.code)),
-        None => GroupsWait::of(&founding.group.seats, Seconds(0)).map(|_| NO_WAIT.to_owned()),
+    match parse::period(&text) {
+        Ok(Seconds::ZERO) => Ok(Wait::Off),
+        Ok(_) => Ok(Wait::WithTimeLimit),
+        Err(_) => Err(CliError::refused(format!(
+            "wait_for_groups {text:?}: write 0 for no wait, or leave it out"
+        ))),
     }
 }
 
-fn describe_for_code(wait: GroupsWait, code: &CodeInfo) -> String {
-    let words = display::locale();
-    if is_current(code) {
-        return wait.in_words(words);
-    }
-    match earlier_version(code) {
-        Some(contract) if !Feature::WaitingForGroups.is_in(&contract) => {
-            format!("Warning: {}", GroupsWait::warning(words))
+/// Returns the plan's sentences about the wait, if the group has a voter to wait for.
+pub fn describe(wait: Wait, founding: &Founding) -> Option<String> {
+    let usual = describe_wait(founding)?;
+    Some(match wait {
+        Wait::Usual => usual,
+        Wait::WithTimeLimit => format!("{usual} {NO_TIME_LIMIT}"),
+        Wait::Off => NO_WAIT.to_owned(),
+    })
+}
+
+/// Says on stderr which time limits have no effect, for a run that prints no plan.
+pub fn warn_of_time_limits(groups: &[&Group]) {
+    for group in groups {
+        if group.wait == Wait::WithTimeLimit {
+            let name = display::line(&group.name);
+            print_stderr(&format!("warning: {name}: {NO_TIME_LIMIT}"));
         }
-        Some(_) => wait.in_words(words),
-        None => format!(
-            "{} That needs version 0.4.4 of the contract, or a later one.",
-            wait.in_words(words)
-        ),
     }
 }
 
-/// Returns the message that starts the wait of an unfinished group, unless its contract is too old.
-pub async fn set_up(wait: GroupsWait, reader: &Reader<'_>) -> Result<Option<SetUp>, CliError> {
-    let group = reader.group().await?;
-    if !Feature::WaitingForGroups.is_in(&group.contract) {
-        let warning = GroupsWait::warning(display::locale());
-        print_stderr(&format!(
-            "warning: {}: {warning}",
-            display::line(&group.name)
-        ));
-        return Ok(None);
-    }
-    Ok(Some(wait.set_up(reader.now().await?)))
+/// Returns the message that turns off the wait of an unfinished group. An earlier contract needs none.
+pub async fn turn_off(reader: &Reader<'_>) -> Result<Option<SetUp>, CliError> {
+    let contract = reader.group().await?.contract;
+    let mut set_up = SetUp::default();
+    set_up.wait_until = Some(0);
+    Ok(Feature::WaitingForGroups.is_in(&contract).then_some(set_up))
 }

@@ -8,6 +8,7 @@ use folkmoot_journal::{Group, Model, Notice};
 use folkmoot_rules::ProposalId;
 use folkmoot_words::Words;
 
+use crate::chain::open_payments;
 use crate::chain::reader::Reader;
 use crate::names::NameCache;
 use crate::output::indent;
@@ -20,6 +21,8 @@ pub struct GroupContext {
     pub model: Model,
     /// The names of those groups, and of the groups that they mention.
     pub called: NameCache,
+    /// The lines about the open payments of a joint group that the proposal may yet join.
+    open_payments: Vec<String>,
 }
 
 impl GroupContext {
@@ -61,11 +64,19 @@ impl GroupContext {
             Some(one) => called.read_groups(reader, &one.view.origin).await,
             None => called.read_groups(reader, &(about, notices)).await,
         }
+        let mut open_payments = Vec::new();
         if let Some(original) = last.1.and_then(|id| last.0.proposal(id)) {
             let home = reader.of(last.0.address());
             called.read_actions(&home, &original.content.actions).await;
+            if !original.view.status.is_final() {
+                open_payments = open_payments::warnings(&home, &original.content.actions).await;
+            }
         }
-        Ok(Self { model, called })
+        Ok(Self {
+            model,
+            called,
+            open_payments,
+        })
     }
 
     /// Returns a formatter that knows a group's names.
@@ -73,7 +84,8 @@ impl GroupContext {
         self.called.words(group)
     }
 
-    /// Says where the money goes of each seat that these actions would remove or hand to another person.
+    /// Says where the money goes of each seat that these actions would remove or hand to another person, and which
+    /// payments are open in a group that they would join.
     pub fn money_warnings(&self, group: &str, actions: &[Action]) -> Vec<String> {
         let Some(read) = self.model.group(group) else {
             return Vec::new();
@@ -86,6 +98,7 @@ impl GroupContext {
                 let warning = words.departure(one.seat, &one.coins, one.address.as_deref());
                 format!("Warning: {warning}")
             })
+            .chain(self.open_payments.iter().cloned())
             .collect()
     }
 

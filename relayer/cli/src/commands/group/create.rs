@@ -14,6 +14,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use serde::{Deserialize, Serialize};
 
 use super::create_private::{self, PrivateArgs, PrivateGroup};
+use super::first_wait::describe_wait;
 use super::member_list::{People, core_seat, read_members, read_people};
 use super::preset::PresetArgs;
 use super::register;
@@ -115,6 +116,8 @@ struct Created {
     name: String,
     code_id: u64,
     seats: usize,
+    /// `None` if nobody inherits.
+    heir: Option<String>,
     resumed: bool,
     transactions: Vec<Transaction>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -158,8 +161,8 @@ async fn by_transaction(
     mut group: InstantiateMsg,
     output: &mut Output,
 ) -> Result<(), CliError> {
-    site_discovery::adapt_charter(&mut group.charter, &args.sign);
     let mut session = Session::open(&args.sign).await?;
+    site_discovery::adapt_charter(&mut group.charter, &args.sign, session.client.chain_id());
     session.find_site(None, &args.sign);
     let is_members_only = session.sources().site.is_some() && !args.public;
     check_charter(&session.client, &group.charter).await?;
@@ -292,9 +295,13 @@ async fn found(
     };
     let transactions = send(session, &founding, batches).await?;
     register::wait_until_served(session, &address).await;
+    let named = NameCache::groups_in(&reader, &founding.group.charter).await;
+    let mut hints = vec![named.first_heir(founding.heir(), &founding.founder)];
+    hints.extend(describe_wait(&founding));
     Ok(Created {
         transactions,
-        named: NameCache::groups_in(&reader, &founding.group.charter).await,
+        named,
+        heir: founding.heir().map(str::to_owned),
         address,
         name: founding.group.name,
         code_id: founding.code.id,
@@ -302,7 +309,7 @@ async fn found(
         resumed: begun,
         bylaws,
         invitations_folder: None,
-        hints: Vec::new(),
+        hints,
         charter: founding.group.charter,
     })
 }

@@ -12,7 +12,7 @@ use folkmoot_protocol::site_api::founding::{
 use folkmoot_rules::Seconds;
 use folkmoot_services::secret::id_of;
 use folkmoot_site::OPERATOR_KEY;
-use folkmoot_words::Denomination;
+use folkmoot_words::{Denomination, is_nobody, say};
 use serde::Serialize;
 
 use super::member_list::core_seat;
@@ -126,9 +126,13 @@ struct Created {
     invited: Vec<FoundingInvitee>,
     /// The number of invitations that this command had the site email.
     mailed: usize,
+    /// `None` if nobody inherits. The site's account never does.
+    heir: Option<String>,
     dry_run: bool,
     #[serde(skip)]
     rules: String,
+    #[serde(skip)]
+    has_voting_group: bool,
 }
 
 pub async fn run(
@@ -274,9 +278,15 @@ async fn send(
     };
     app.call(&CHECK_FOUNDER, &[], &check).await?;
     request.link_secret = check.link_secret;
+    let has_voting_group = request
+        .seats
+        .iter()
+        .any(|seat| seat.standing.is_core() && seat.holder.is_group());
     Ok(Created {
+        has_voting_group,
         on_site: app.call(&CREATE, &[], &request).await?,
         rules: display::charter(display::locale(), &request.charter),
+        heir: request.charter.heir.filter(|heir| !is_nobody(heir)),
         name: request.name,
         currency: request.currency.unwrap_or_default(),
         public: request.public,
@@ -313,7 +323,11 @@ impl Report for Created {
             format!("{name} {verb} at {address} with {members} and {invitations}."),
             format!("{readers} can read it. It keeps books in {currency}."),
             self.rules.clone(),
+            display::locale().first_heir(self.heir.as_deref(), ""),
         ];
+        if self.has_voting_group {
+            lines.push(say!(display::locale(), "plan-waits-for-groups"));
+        }
         if !self.invited.is_empty() {
             lines.push(format!("Proposals can start once more than half of the founding members have joined, or after {FOUNDING_WAIT}."));
         }

@@ -7,18 +7,20 @@ use folkmoot_api::charter::{Basis, CharterSpec, Delegating, Procedure, Round, St
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
 use folkmoot_presets::{Adjustment, BUDGET, House, Preset, Setting, decide_by, round};
-use folkmoot_rules::{QuorumMissed, Ratio, Rule, Seconds, ThresholdMissed, Translation};
+use folkmoot_rules::{Base, QuorumMissed, Ratio, Rule, Seconds, ThresholdMissed, Translation};
 
 use crate::{CliError, display, parse};
 
 /// The preset that is used without `--preset`.
 const DEFAULT_PRESET: Preset = Preset::Plain(folkmoot_rules::Preset::Majority);
+/// Replaces it in a joint group. Under a simple majority, one of two partners could pay itself while the other is silent.
+const JOINT_PRESET: Preset = Preset::Plain(folkmoot_rules::Preset::EqualPartners);
 
 /// How the group decides; rules in --file take the place of all of these.
 #[derive(Args, Debug, Clone)]
 #[command(next_help_heading = "Rules")]
 pub struct PresetArgs {
-    /// The ready-made rules to start from; see `folkmoot charter presets` [default: majority]
+    /// The ready-made rules to start from; see `folkmoot charter presets` [default: majority, or equal-partners if a group votes]
     #[arg(long, value_parser = parse::preset)]
     pub preset: Option<Preset>,
     /// The voting rule for matters that no other procedure covers, such as two-thirds, 60% or consensus
@@ -135,7 +137,7 @@ pub enum WeightingArg {
 }
 
 impl PresetArgs {
-    /// Returns `--preset`, or else the default.
+    /// Returns `--preset`, or else the default for a group of people.
     pub fn preset(&self) -> Preset {
         self.preset.unwrap_or(DEFAULT_PRESET)
     }
@@ -176,7 +178,13 @@ impl PresetArgs {
             budget_above,
             house: self.house.clone(),
         };
-        let preset = self.preset();
+        let is_partner = |seat: &SeatSpec| {
+            seat.standing.is_core() && !matches!(seat.holder, Holder::Keys { .. })
+        };
+        let preset = match self.preset {
+            None if seats.iter().any(is_partner) => JOINT_PRESET,
+            _ => self.preset(),
+        };
         let mut charter = preset.charter(&setting);
         if self.house.is_some() && !charter.procedures.iter().any(is_reviewed) {
             return Err(CliError::refused(format!(
@@ -226,6 +234,7 @@ impl PresetArgs {
                 ));
             }
             (Some(rule), _) => rule,
+            (None, Preset::Plain(folkmoot_rules::Preset::EqualPartners)) => supermajority_of_all(),
             (None, Preset::Plain(_)) => Rule::supermajority(),
             (None, Preset::Made(_)) => {
                 return Err(CliError::refused(format!(
@@ -292,6 +301,15 @@ impl PresetArgs {
             },
         }
     }
+}
+
+/// Counts silent partners too, so that a budget never passes more easily than a small payment.
+fn supermajority_of_all() -> Rule {
+    let mut rule = Rule::supermajority();
+    if let Rule::Threshold(threshold) = &mut rule {
+        threshold.base = Base::Eligible;
+    }
+    rule
 }
 
 fn adjust(round: &mut Round, quorum: Option<Ratio>, period: Option<Seconds>) {

@@ -1,6 +1,7 @@
 //! `folkmoot group show`.
 
 use clap::Args;
+use folkmoot_api::founding::AbsentVoters;
 use folkmoot_api::msg::{
     CharterView, DocumentView, GroupView, HouseView, ProposalId, ProposalView, SeatView,
     SubgroupView, TreasuryView, UplinkView,
@@ -10,7 +11,7 @@ use folkmoot_chain::Client;
 use folkmoot_journal::Notice;
 use folkmoot_rules::Status;
 use folkmoot_services::groups::types::JointResult;
-use folkmoot_words::say;
+use folkmoot_words::{Names, say};
 use serde::Serialize;
 
 use super::context::GroupContext;
@@ -85,6 +86,9 @@ struct GroupReport {
     treasury: TreasuryView,
     /// The decisions that await this group's review as an oversight group.
     notices: Vec<Notice>,
+    /// The voters for whom a new group is waiting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    waiting_for: Option<AbsentVoters>,
     #[serde(skip)]
     around: GroupContext,
 }
@@ -152,7 +156,9 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         .group(&group.address)
         .into_iter()
         .flat_map(|own| own.state.notices.iter());
+    let own = around.model.group(&group.address);
     let report = GroupReport {
+        waiting_for: own.and_then(|own| own.founding().absent.clone()),
         notices: notices.filter(|one| one.is_open()).cloned().collect(),
         around,
         group,
@@ -246,6 +252,21 @@ fn subgroup(view: &SubgroupView) -> String {
 }
 
 impl GroupReport {
+    fn wait(&self) -> Option<String> {
+        let absent = self.waiting_for.as_ref()?;
+        let (model, words) = (&self.around.model, display::locale());
+        let names = absent
+            .groups
+            .iter()
+            .filter_map(|seat| model.of_seat(&self.group.address, *seat));
+        let awaited = words.absent_voters(absent, names.map(display::line).collect());
+        Some(format!(
+            "  {}\n  {}",
+            warn(&awaited),
+            words.waiting_contributions(absent)
+        ))
+    }
+
     fn parts(&self) -> [(&'static str, Vec<String>); 6] {
         let (named, own) = (
             self.around.words(&self.group.address),
@@ -310,6 +331,7 @@ impl Report for GroupReport {
             display::count(group.electorate.weight, "vote"),
             display::count(group.proposals, "proposal")
         ));
+        lines.extend(self.wait());
         lines.push(bold("Members"));
         lines.extend(self.seats.iter().map(|seat| indent(&display::seat(seat))));
         if self.seats.len() == FIRST_SEATS {

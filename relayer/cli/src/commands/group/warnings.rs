@@ -37,13 +37,13 @@ async fn read(reader: &Reader<'_>, view: &ProposalView) -> Result<Vec<String>, C
                 warnings.extend((!is_known).then(|| UNKNOWN_BOX.to_owned()));
             }
         }
-        let touches_seat = |action: &Action| {
+        let affects_money = |action: &Action| {
             matches!(
                 action,
-                Action::RemoveSeat { .. } | Action::ChangeSeat { .. }
+                Action::RemoveSeat { .. } | Action::ChangeSeat { .. } | Action::Join { .. }
             )
         };
-        if !actions.iter().any(touches_seat) {
+        if !actions.iter().any(affects_money) {
             return Ok(warnings);
         }
     }

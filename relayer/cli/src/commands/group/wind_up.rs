@@ -1,6 +1,7 @@
 //! `folkmoot group wind-up`.
 
 use clap::Args;
+use folkmoot_api::limits::MAX_RETURNED_CONTRIBUTIONS;
 use folkmoot_api::msg::ExecuteMsg;
 use serde::Serialize;
 
@@ -29,6 +30,8 @@ pub struct WindUpArgs {
 struct WoundUp {
     group: String,
     name: String,
+    /// How many contributions returned to their givers, if the group was still waiting for its voters.
+    returned: usize,
     #[serde(flatten)]
     transaction: Transaction,
 }
@@ -42,7 +45,12 @@ pub async fn run(args: WindUpArgs, output: &mut Output) -> Result<(), CliError> 
     let denoms = args.coin;
     let message = ExecuteMsg::WindUp { denoms };
     let sent = session.act(&args.group, message).await?;
+    let events = sent.events().iter();
+    let returned = events
+        .filter(|event| event.kind == "wasm-contribution_returned")
+        .count();
     output.print(&WoundUp {
+        returned,
         group: args.group,
         name,
         transaction: Transaction::from(&sent),
@@ -52,10 +60,20 @@ pub async fn run(args: WindUpArgs, output: &mut Output) -> Result<(), CliError> 
 impl Report for WoundUp {
     fn words(&self) -> String {
         let is = self.transaction.tense("would be", "is");
-        format!(
-            "The money that {} has left after its debts {is} due to its heir. Anyone can trigger the payment.\n{}",
-            display::line(&self.name),
-            self.transaction.words()
-        )
+        let mut lines = Vec::new();
+        if self.returned > 0 {
+            let contributions = display::count(self.returned as u64, "contribution");
+            lines.push(format!("This returns {contributions} to the givers."));
+        }
+        lines.push(if self.returned >= MAX_RETURNED_CONTRIBUTIONS as usize {
+            "That is the most for one transaction. Run the command again for any others.".to_owned()
+        } else {
+            format!(
+                "The money that {} has left after its debts {is} due to its heir. Anyone can trigger the payment.",
+                display::line(&self.name)
+            )
+        });
+        lines.push(self.transaction.words());
+        lines.join("\n")
     }
 }

@@ -25,7 +25,7 @@ pub enum Feature {
     ProposersVote,
     /// Special rules can have the topic `handover`, and can give an office a quorum below half.
     Handovers,
-    /// A new group whose voters are all groups waits for them to join.
+    /// A new group waits for the groups among its voters, without being asked to.
     WaitingForGroups,
     /// The last fifth of a term is measured on the holder's own term, if that is shorter than the role's.
     HoldersOwnTerms,
@@ -41,8 +41,8 @@ impl Feature {
             | Self::DelegatingAllVotes
             | Self::ReservedDocuments => [0, 4, 2],
             Self::AddingShareRequests | Self::MergingSpecialRules => [0, 4, 3],
-            Self::ProposersVote | Self::Handovers | Self::WaitingForGroups => [0, 4, 4],
-            Self::HoldersOwnTerms => [0, 5, 0],
+            Self::ProposersVote | Self::Handovers => [0, 4, 4],
+            Self::WaitingForGroups | Self::HoldersOwnTerms => [0, 5, 0],
         }
     }
 

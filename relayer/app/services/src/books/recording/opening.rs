@@ -226,7 +226,7 @@ pub(crate) fn require_keeper(cx: Context<'_>, group: &Group) -> Result<(), Error
         .waits_until
         .is_some_and(|until| !cx.has_reached(until));
     let is_vacant = group.holders_of(TREASURER_ROLE, cx.now()).is_empty();
-    if waits || is_vacant && group.is_reserved(TREASURER_ROLE, cx.now()) {
+    if waits || group.awaits_voters() || is_vacant && group.is_reserved(TREASURER_ROLE, cx.now()) {
         return Err(Error::conflict("drafts-wait"));
     }
     require_statement(cx, group)?;

@@ -44,7 +44,7 @@ impl News {
         let Some(record) = Record::of_new_group(db, group, now).await? else {
             return Ok(None);
         };
-        let has_waited = now >= end_of_wait(group);
+        let has_waited = now >= end_of_wait(group) && !group.awaits_voters();
         let latest = record
             .in_office(group)
             .into_iter()

@@ -147,6 +147,9 @@ impl Steps<'_> {
     }
 
     fn wait(self) -> Option<String> {
+        if self.group.awaits_voters() {
+            return Some(say!(self.cx.words, "first-status-waits-for-voters"));
+        }
         let day = self
             .cx
             .words

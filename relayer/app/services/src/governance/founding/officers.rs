@@ -21,7 +21,7 @@ pub(super) fn reservations(group: &Group, now: u64) -> impl Iterator<Item = &Res
         .filter(move |reservation| now < reservation.lapses)
 }
 
-/// Returns the Unix time until which nobody can confirm, unless more members join first.
+/// Returns the Unix time until which the group waits for its invited members, unless enough of them join first.
 pub(super) fn waits_until(cx: Context<'_>, group: &Group) -> Option<u64> {
     group
         .founding()
@@ -29,10 +29,14 @@ pub(super) fn waits_until(cx: Context<'_>, group: &Group) -> Option<u64> {
         .filter(|until| !cx.has_reached(*until))
 }
 
+fn is_waiting(cx: Context<'_>, group: &Group) -> bool {
+    group.awaits_voters() || waits_until(cx, group).is_some()
+}
+
 /// Returns the officers whom the caller can confirm now.
 pub(super) fn confirmable(cx: Context<'_>, group: &Group) -> Vec<SeatId> {
     let own = cx.member_of(group).ok().map(|seat| seat.seat);
-    let Some(own) = own.filter(|_| waits_until(cx, group).is_none()) else {
+    let Some(own) = own.filter(|_| !is_waiting(cx, group)) else {
         return Vec::new();
     };
     let awaiting = reservations(group, cx.now())
@@ -118,6 +122,7 @@ pub async fn first_officers(cx: Context<'_>, group: &Group) -> Result<FirstOffic
         waiting,
         needed: group.founding().needed,
         waits_until: waits_until(cx, group),
+        waits_for_voters: group.awaits_voters(),
     })
 }
 
@@ -128,7 +133,7 @@ pub fn confirm_officers(
     seats: &[SeatId],
 ) -> Result<ConfirmOfficers, Error> {
     cx.require(group, Operation::ReadInvitations)?;
-    if waits_until(cx, group).is_some() {
+    if is_waiting(cx, group) {
         return Err(Error::conflict("officers-wait"));
     }
     let mut chosen = confirmable(cx, group);

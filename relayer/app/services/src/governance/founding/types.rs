@@ -83,8 +83,11 @@ pub struct FirstOfficers {
     pub waiting: Vec<WaitingOfficer>,
     /// How many other members must confirm each of them.
     pub needed: u32,
-    /// Set while too few members have joined. Confirming opens at this Unix time at the latest.
+    /// Set while too few invited members have joined. That wait ends at this Unix time at the latest.
     pub waits_until: Option<u64>,
+    /// Whether confirming waits for more than half of the founding groups and delegates, which has no time limit.
+    #[serde(default)]
+    pub waits_for_voters: bool,
 }
 
 #[derive(Serialize, Deserialize, JsonSchema)]

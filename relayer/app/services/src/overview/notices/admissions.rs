@@ -133,5 +133,5 @@ pub(super) fn waits_for_founders(cx: Context<'_>, group: &Group) -> bool {
     let first = group.batches().first();
     let until = first.and_then(|batch| batch.waits_until(cx.now()));
     cx.note_deadline(until);
-    until.is_some()
+    until.is_some() || group.awaits_voters()
 }

@@ -118,9 +118,15 @@ fn stamp(group: &Group, register: &Register) -> Stamp {
         let text = register.stored(Reference::from_bytes(&batch.spec.list)?)?;
         text.hidden_for.is_none().then_some(text.at)
     };
+    // A group that waits for its voters extends its founding batch, which was still approved at the founding.
+    let founded_at = group.state.about.group.founded_at;
+    let first_expiry = |batch: &Batch| match batch.wait_until.and(founded_at) {
+        Some(at) => batch.until.min(at.saturating_add(BATCH_SECONDS)),
+        None => batch.until,
+    };
     let batches = group.batches().iter();
     batches
-        .map(|batch| (batch.until, stored_at(batch)))
+        .map(|batch| (first_expiry(batch), stored_at(batch)))
         .collect()
 }
 

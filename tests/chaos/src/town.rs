@@ -80,10 +80,9 @@ impl Town {
         town
     }
 
-    /// Makes each group join its parent.
+    /// Makes each group join its parent, from the bottom up, because a joint group waits for its own member groups.
     async fn link(&self, plan: &Plan) {
-        let mut joining = Vec::new();
-        for (number, group) in plan.groups.iter().enumerate() {
+        for (number, group) in plan.groups.iter().enumerate().rev() {
             let Some(above) = group.above else { continue };
             let join = Action::Join {
                 group: self.groups[above].clone(),
@@ -96,10 +95,7 @@ impl Town {
                 .await;
             let voted = self.world.vote(FOUNDER, address, id, Choice::Yes).await;
             voted.unwrap();
-            joining.push((address, id));
-        }
-        for (address, proposal) in joining {
-            let execute = ExecuteMsg::Execute { proposal };
+            let execute = ExecuteMsg::Execute { proposal: id };
             self.world.call(FOUNDER, address, &execute).await.unwrap();
         }
     }

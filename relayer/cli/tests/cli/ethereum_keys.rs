@@ -70,7 +70,6 @@ fn an_order_that_opens_a_joint_proposal_reports_its_number() {
     let joint = net.create_group("Joint", &seats, &[]);
     net.json(1, &["join", &group, &joint, "--lead-time", "3d"]);
     net.json(1, &["propose", &group, "--title", "T", "--appoint", "Bob"]);
-    net.json(1, &["propose", &joint, "--title", "First"]);
     for number in ["1", "2"] {
         net.json(1, &["vote", &group, number, "yes"]);
     }
@@ -78,6 +77,7 @@ fn an_order_that_opens_a_joint_proposal_reports_its_number() {
     for number in ["1", "2"] {
         net.json(1, &["execute", &group, number]);
     }
+    net.json(1, &["propose", &joint, "--title", "First"]);
     let (_relay, started) = Daemon::start(command(&net, &["relay", "--json"]));
     let bob = [
         "--key",

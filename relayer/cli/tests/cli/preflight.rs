@@ -100,13 +100,18 @@ fn checking_upstream(net: Net) {
     ];
     let union = net.create_group("Union", &seats, &["--preset", "federation"]);
     net.json(1, &["treasury", "contribute", &union, "5ustake"]);
-    net.json(2, &["join", &joint, &union, "--lead-time", "7d"]);
     net.json(1, &["join", &club, &joint, "--lead-time", "3d"]);
     net.json(1, &["propose", &club, "--title", "T", "--appoint", "Sam"]);
-    for (member, group, number) in [(2, &joint, "1"), (1, &club, "1"), (1, &club, "2")] {
-        net.json(member, &["vote", group, number, "yes"]);
-        net.json(member, &["execute", group, number]);
+    for number in ["1", "2"] {
+        net.json(1, &["vote", &club, number, "yes"]);
+        net.json(1, &["execute", &club, number]);
     }
+    net.json(2, &["join", &joint, &union, "--lead-time", "7d"]);
+    net.json(2, &["vote", &joint, "1", "yes"]);
+    net.json(2, &["execute", &joint, "1", "--fan-out"]);
+    net.json(1, &["vote", &club, "3", "yes"]);
+    net.json(1, &["execute", &club, "3", "--roll-up"]);
+    net.json(2, &["execute", &joint, "1"]);
     // The contract doesn't predict that this fails. Only executing it shows that.
     let take =
         json!({ "take_stake": { "group": union, "amount": { "denom": "ustake", "amount": "4" } } });

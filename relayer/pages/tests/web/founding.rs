@@ -101,7 +101,10 @@ async fn a_venture_and_its_new_groups_share_a_plan_with_no_heir_by_default() {
         .send("plan", &answers("plan"))
         .await
         .shows(200, "so nobody would")
-        .shows(200, "once 2 of its 2 groups have joined, or after 30 days");
+        .shows(
+            200,
+            "until more than half of its voting members have joined",
+        );
     assert_eq!(eve.html.matches("will be created at").count(), 3);
     assert_eq!(club.world.transactions("carrier").await, 0);
     club.while_polling(eve.send("plan", &answers("found")))

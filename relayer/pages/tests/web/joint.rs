@@ -5,6 +5,8 @@ use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{ProposalSpec, SeatSpec, Standing, Text};
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{Base, Rule, Seconds};
+use harness::browser::save_page;
+use harness::builders::spend;
 
 use super::{Browser, Club, between, charter, member, signer};
 
@@ -125,4 +127,35 @@ async fn what_members_wrote_before_their_group_had_a_partner_stays_with_them() {
         .shows(200, "Who brings what?")
         .lacks("Do we trust");
     eve.open(&earlier).await.shows(404, "Page not found");
+}
+
+#[tokio::test]
+async fn a_new_joint_group_says_whom_it_waits_for() {
+    let (club, joint) = invited(charter(7), vec![signer("Gus")]).await;
+    let mut gus = Browser::of(&club.relay, "Gus").await;
+    gus.sign_in(&format!("/groups/{joint}"))
+        .await
+        .shows(200, "Waiting for club to join")
+        .shows(200, "once one more has joined");
+    save_page(&gus, "waiting-for-partner");
+}
+
+#[tokio::test]
+async fn a_proposal_to_join_lists_the_payments_that_are_open_there() {
+    let (club, joint) = invited(charter(7), vec![member("Ann"), signer("Gus")]).await;
+    let world = &club.world;
+    let payment = spend(&world.address("Ann"), 40);
+    world.propose("Ann", &joint, "Fuel", vec![payment]).await;
+    let join = Action::Join {
+        group: joint,
+        lead_time: Seconds::days(3),
+    };
+    let id = world.propose("Ann", &club.group, "Join", vec![join]).await;
+    club.settles().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&club.at(&format!("proposals/{id}")))
+        .await
+        .shows(200, "These payments are open in cell")
+        .shows(200, "“Fuel”: 40 ustake");
+    save_page(&eve, "join-with-open-payments");
 }

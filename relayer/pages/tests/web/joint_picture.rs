@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use folkmoot_api::founding::SetUp;
 use folkmoot_daemon::config::{Config, Site};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Basis, CharterSpec};
@@ -112,7 +113,15 @@ async fn join(world: &World, name: &str, days: u64, groups: &[(&str, &str, u32)]
         weight: None,
     });
     let seats = seats.chain([member("Ann")]).collect();
-    let joint = world.create_group(name, charter(days), seats).await;
+    // A joint group decides to join the next level before the relayer has executed its own groups' decisions.
+    let joint = world
+        .instantiate_group(name, charter(days), seats, false)
+        .await;
+    let mut no_wait = SetUp::default();
+    no_wait.wait_until = Some(0);
+    for message in [no_wait.into(), ExecuteMsg::Found {}] {
+        world.call("founder", &joint, &message).await.unwrap();
+    }
     for (_, address, lead) in groups {
         let join = Action::Join {
             group: joint.clone(),

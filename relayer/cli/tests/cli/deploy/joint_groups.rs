@@ -40,11 +40,12 @@ fn write_stall(net: &Net, more: &str) {
     );
 }
 
-/// Has the deployer's club decide to open a proposal in the joint group, and returns how many that has then.
+/// Has the deployer's club decide to propose a payment to itself, and returns how many proposals the joint group has then.
 fn proposes_alone(net: &Net) -> usize {
     let (mill, stall) = (address(net, "Mill"), address(net, "Stall"));
     let propose = ["propose", &mill, "--upstream", &stall, "--by-decision"];
-    let opened = net.json(0, &[&propose[..], &["--title", "Ours"]].concat());
+    let payment = ["--title", "Ours", "--spend", &format!("{mill}:100ustake")];
+    let opened = net.json(0, &[&propose[..], &payment].concat());
     let number = opened["proposal"].to_string();
     net.text(0, &["vote", &mill, &number, "yes"]);
     net.run(0, &["execute", &mill, &number]);
@@ -53,42 +54,65 @@ fn proposes_alone(net: &Net) -> usize {
 }
 
 #[test]
-fn the_first_group_to_join_waits_thirty_days_of_block_time() {
+fn the_first_group_to_join_waits_whatever_the_time_limit_and_the_deposit_returns() {
     let net = Net::start();
-    net.text(0, &["localnet", "time", "forward", "200d"]);
-    write_stall(&net, "");
+    write_stall(&net, "wait_for_groups = \"14d\"\ndeposit = \"400ustake\"");
     let plan = net.text(0, &["deploy", "federation.toml"]);
+    let heir = format!("The heir is {}, the account that creates", net.address(0));
     assert_has(
         &plan,
         &[
-            "once 2 of its 2 groups have joined, or after 30 d",
-            "Its rules:",
+            "however long that takes",
+            "wait_for_groups no longer ends",
+            &heir,
         ],
     );
 
-    net.text(0, &["localnet", "time", "forward", "29d"]);
+    net.text(0, &["localnet", "time", "forward", "367d"]);
     assert_eq!(proposes_alone(&net), 0);
-    net.text(0, &["localnet", "time", "forward", "1d"]);
-    assert_eq!(proposes_alone(&net), 1);
+    let stall = address(&net, "Stall");
+    let shown = net.text(0, &["group", "show", &stall]);
+    assert_has(&shown, &["Waiting for Farm to join", "once one more has"]);
+    let wound_up = net.text(5, &["group", "wind-up", &stall]);
+    assert_has(&wound_up, &["This returns 1 contribution"]);
+    assert_eq!(net.funds(&stall), "0");
 }
 
 #[test]
-fn a_file_can_turn_the_wait_off_but_not_beyond_ninety_days() {
+fn a_file_can_turn_the_wait_off_and_a_late_partner_sees_the_open_payments() {
     let net = Net::start();
-    for (value, error) in [
-        (
-            "\"91d\"",
-            "group Stall: wait_for_groups can be at most 90 d, but is 91 d",
-        ),
-        ("30", "wait_for_groups \"30\": write a duration"),
-    ] {
-        write_stall(&net, &format!("wait_for_groups = {value}"));
-        assert_has(&net.error(0, &["deploy", "federation.toml"]), &[error]);
-    }
+    write_stall(&net, "wait_for_groups = 30");
+    let error = net.error(0, &["deploy", "federation.toml"]);
+    assert_has(&error, &["wait_for_groups \"30\": write 0 for no wait"]);
     write_stall(&net, "wait_for_groups = 0");
     let plan = net.text(0, &["deploy", "federation.toml"]);
     assert_has(&plan, &["The first to join can decide alone"]);
     assert_eq!(proposes_alone(&net), 1);
+
+    let (farm, stall) = (address(&net, "Farm"), address(&net, "Stall"));
+    let join = net.run(1, &["join", &farm, &stall, "--lead-time", "3d"]);
+    let shown = net.text(1, &["group", "show", &farm, "--proposal", "1"]);
+    for text in [&join.stderr, &shown] {
+        assert_has(text, &["These payments are open in", "“Ours”: 100 ustake"]);
+    }
+}
+
+#[test]
+fn by_default_one_of_two_partners_cannot_pay_itself_while_the_other_is_silent() {
+    let net = Net::start();
+    let clubs = club("Mill", &net.address(0)) + &club("Farm", &net.address(0));
+    let stall = joint("Stall", ["Mill", "Farm"], "3d");
+    let stall = stall.replace("preset = \"equal-partnership\"", "");
+    write_file(&net, &(clubs + &stall + "deposit = \"400ustake\""));
+    deploy(&net, &[]);
+    assert_eq!(proposes_alone(&net), 1);
+    let (mill, stall) = (address(&net, "Mill"), address(&net, "Stall"));
+    net.text(0, &["execute", &stall, "1", "--fan-out"]);
+    net.text(0, &["vote", &mill, "3", "yes"]);
+    net.text(0, &["execute", &mill, "3", "--roll-up"]);
+    net.text(0, &["localnet", "time", "forward", "8d"]);
+    net.error(0, &["execute", &stall, "1"]);
+    assert_eq!(net.funds(&stall), "400");
 }
 
 #[test]

@@ -167,9 +167,14 @@ impl Groups {
 fn vote_through_two_levels(groups: &Groups) -> [String; 2] {
     let bo = Voter::new(1);
     let north = groups.pair("North", &[]);
-    let middle = groups.create("Middle", &["--member", &format!("North=group:{north}@3d")]);
+    let middle = groups.create("Middle", &["--upstream-period", "7d"]);
     let top = groups.create("Top", &["--member", &format!("Middle=group:{middle}@7d")]);
     groups.decide(&middle, &["join", &middle, &top, "--lead-time", "7d"]);
+    let seat = format!("North=group:{north}@3d");
+    groups.decide(
+        &middle,
+        &["propose", &middle, "--title=T", "--admit", &seat],
+    );
     let mut rules = groups
         .site
         .json(&["charter", "show", "--preset", "majority"]);
@@ -192,7 +197,7 @@ fn vote_through_two_levels(groups: &Groups) -> [String; 2] {
 
     groups.open(&top, &["propose", &top, "--title", "A van"]);
     groups.reaches(&north, 3, "open");
-    groups.vote(&middle, 2);
+    groups.vote(&middle, 3);
     groups.vote(&north, 3);
     [north, top]
 }

@@ -208,6 +208,8 @@ fn filling_the_largest_federation_fits_in_memory() {
         .map(|_| club_seat(&scene.club()))
         .collect();
     let (last, first) = seats.split_at(MAX_ACTIONS);
+    // Ann decides before any of the clubs has joined.
+    scene.send(&json!({"set_up": {"wait_until": 0}}));
     scene.found(first);
     scene.decide(
         "admit the last 20 of 200 groups",

@@ -160,6 +160,7 @@ mod unsigned;
 mod updates;
 mod venture;
 mod venture_changes;
+mod vetoed_again;
 mod vocabulary;
 mod voting;
 mod wider_community;

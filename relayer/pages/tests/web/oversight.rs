@@ -87,7 +87,7 @@ impl Venture {
     }
 
     /// The Swimmers oversee the Hikers, and have no seats among them.
-    async fn overseen() -> (Self, [Browser; 3], [Browser; 3]) {
+    pub(super) async fn overseen() -> (Self, [Browser; 3], [Browser; 3]) {
         static SETUP: Setup = Setup::new();
         let build = async || {
             let (site, mut team, mut overseers) = Self::clubs().await;

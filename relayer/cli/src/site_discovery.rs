@@ -13,7 +13,7 @@ use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use folkmoot_site::{Running, Settings, SiteHome};
 use folkmoot_words::Denomination;
 
-use crate::args::{ChainArgs, HomeArgs, SignArgs};
+use crate::args::{ChainArgs, HomeArgs, SignArgs, SignerArgs};
 use crate::chain::nodes;
 use crate::signing::site_login::site_of_node;
 use crate::{CliError, runtime};
@@ -235,6 +235,14 @@ pub fn site_of_chain(chain: &ChainArgs, home: &HomeArgs, chain_id: &str) -> Opti
     Some(url.origin().ascii_serialization())
 }
 
+/// Whether a command signs with the key of a site's host.
+pub fn is_operator(signer: &SignerArgs) -> bool {
+    match &signer.key {
+        Some(key) => key.is(folkmoot_site::OPERATOR_KEY),
+        None => !signer.is_mnemonic() && signer.keys.site().is_some(),
+    }
+}
+
 /// Completes the charter of a group that is founded on a site: the site's relayer works for the
 /// group, and the host does not inherit its treasury. `chain_id` is what the node reports.
 pub fn adapt_charter(charter: &mut CharterSpec, args: &SignArgs, chain_id: &str) {
@@ -245,7 +253,9 @@ pub fn adapt_charter(charter: &mut CharterSpec, args: &SignArgs, chain_id: &str)
         charter.group_accounts.push(site.relayer_account);
     }
     // Only the host's keys can create a group on a site's chain, also from another machine.
-    if charter.heir.is_none() && site_of_chain(&args.chain, home, chain_id).is_some() {
+    let is_host = site_of_chain(&args.chain, home, chain_id).is_some()
+        || home.site().is_some_and(|site| has_moved(&site)) && is_operator(&args.signer);
+    if is_host && charter.heir.is_none() {
         charter.heir = folkmoot_words::nobody(&args.chain.prefix);
     }
 }

@@ -11,18 +11,17 @@ use folkmoot_protocol::site_api::founding::{
 };
 use folkmoot_rules::Seconds;
 use folkmoot_services::secret::id_of;
-use folkmoot_site::OPERATOR_KEY;
 use folkmoot_words::{Denomination, is_nobody, say};
 use serde::Serialize;
 
 use super::member_list::core_seat;
-use crate::args::{ActingArgs, SignArgs, SignerArgs};
+use crate::args::{ActingArgs, SignArgs};
 use crate::commands::invitation::mail_first_batch;
 use crate::commands::relay::ConfigArgs;
 use crate::commands::site::founder_link::FounderLinks;
 use crate::output::{Report, bold, print_stderr};
 use crate::signing::web_app::{SignInArgs, WebApp};
-use crate::site_discovery::site_of_chain;
+use crate::site_discovery::{is_operator, site_of_chain};
 use crate::{CliError, Output, display, parse};
 
 /// The lifetime of the link that the command makes for itself in the site's own home folder.
@@ -98,13 +97,6 @@ impl PrivateArgs {
 async fn site_of_node(sign: &SignArgs) -> Option<String> {
     let client = Client::connect(&sign.chain.node).await.ok()?;
     site_of_chain(&sign.chain, &sign.signer.keys.home, client.chain_id())
-}
-
-fn is_operator(signer: &SignerArgs) -> bool {
-    match &signer.key {
-        Some(key) => key.is(OPERATOR_KEY),
-        None => !signer.is_mnemonic() && signer.keys.site().is_some(),
-    }
 }
 
 pub struct PrivateGroup {

@@ -121,6 +121,8 @@ pub const MAX_RETURNED_CONTRIBUTIONS: u32 = 30;
 pub const DEFAULT_PAGE: u32 = 30;
 /// The largest page size of a query.
 pub const MAX_PAGE: u32 = 100;
+/// Queries in one `batch`.
+pub const MAX_BATCHED_QUERIES: usize = 50;
 /// Gas for a message to another group whose failure must not affect the sender. It is twice the cost of a whole
 /// transaction that asks the largest group, and low enough that 30 calls that each use all of it fit in a block.
 pub const NEIGHBOUR_GAS: u64 = 1_000_000;

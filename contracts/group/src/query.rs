@@ -10,10 +10,11 @@ use cosmwasm_std::{Binary, Deps, Env};
 use crate::ballots;
 use crate::bylaws;
 use crate::documents;
-use crate::error::ContractError;
+use crate::error::{ContractError, OrderError};
 use crate::joint_voting;
 use crate::json::binary;
 use crate::lifecycle;
+use crate::limits::MAX_BATCHED_QUERIES;
 use crate::msg::QueryMsg;
 use crate::msg::cw3::VoterListResponse;
 use crate::msg::cw4::{HooksResponse, MemberListResponse};
@@ -261,6 +262,7 @@ pub(crate) fn dispatch_query(
         QueryMsg::AppliedRule { proposal } => binary(
             &state::proposals::special::applied::applied_rule_view(deps.storage, env, proposal)?,
         ),
+        QueryMsg::Batch { queries } => answer_batch(deps, env, queries)?,
         QueryMsg::Admin(_) => binary(&seats::cw4::admin(env)),
         QueryMsg::TotalWeight { at_height } => binary(&seats::cw4::total_weight(deps, at_height)),
         QueryMsg::ListMembers(page) => binary(&MemberListResponse {
@@ -309,4 +311,25 @@ pub(crate) fn dispatch_query(
             voters: seats::cw4::members(deps, &page)?,
         }),
     })
+}
+
+/// Returns the answers as a JSON list. A nested batch would evade the limit.
+#[inline(never)]
+fn answer_batch(deps: Deps, env: &Env, queries: Vec<QueryMsg>) -> Result<Binary, ContractError> {
+    let (limit, found) = (MAX_BATCHED_QUERIES, queries.len());
+    if found > limit {
+        return Err(OrderError::TooManyQueries { limit, found }.into());
+    }
+    let mut list = vec![b'['];
+    for query in queries {
+        if matches!(query, QueryMsg::Batch { .. }) {
+            return Err(OrderError::NestedBatch.into());
+        }
+        if list.len() > 1 {
+            list.push(b',');
+        }
+        list.extend_from_slice(&dispatch_query(deps, env, query)?);
+    }
+    list.push(b']');
+    Ok(list.into())
 }

@@ -205,14 +205,11 @@ fn underestimated(result: &mut Value) {
     });
 }
 
-/// Returns the response itself if it is an object, or its object entries if it is a list.
+/// Returns the response itself if it is an object, or the objects in it if it is a list. A batch is a list of lists.
 fn objects(told: &mut Value) -> Vec<&mut Map<String, Value>> {
     match told {
         Value::Object(fields) => vec![fields],
-        Value::Array(entries) => entries
-            .iter_mut()
-            .filter_map(Value::as_object_mut)
-            .collect(),
+        Value::Array(entries) => entries.iter_mut().flat_map(objects).collect(),
         _ => vec![],
     }
 }

@@ -91,4 +91,17 @@ pub enum OrderError {
         /// The nonce that the signer chose.
         number: u64,
     },
+    /// The query `batch` is too long.
+    #[code("order.too_many_queries")]
+    #[error("a batch has at most {limit} queries, not {found}")]
+    TooManyQueries {
+        /// The maximum number allowed.
+        limit: usize,
+        /// The number sent.
+        found: usize,
+    },
+    /// The query `batch` contains another.
+    #[code("order.nested_batch")]
+    #[error("a batch of queries can't contain another batch")]
+    NestedBatch,
 }

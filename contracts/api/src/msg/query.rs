@@ -3,6 +3,8 @@
 use folkmoot_rules::Height;
 use folkmoot_wire::{Answers, Decode, Encode};
 use schemars::JsonSchema;
+use schemars::r#gen::SchemaGenerator;
+use schemars::schema::{Schema, SchemaObject};
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -543,4 +545,24 @@ pub enum QueryMsg {
         /// The proposal's number.
         proposal: ProposalId,
     },
+    /// Answers several queries from one block, and lists their answers in the same order. If one query fails, the batch
+    /// fails with that query's error.
+    #[answer(Vec<AnyAnswer>)]
+    Batch {
+        /// At most 50, none of which is a batch. They share the node's gas limit for one query.
+        queries: Vec<QueryMsg>,
+    },
+}
+
+/// The schema of an entry in the answer to `batch`, whose type depends on its query.
+struct AnyAnswer;
+
+impl JsonSchema for AnyAnswer {
+    fn schema_name() -> String {
+        "AnyAnswer".to_owned()
+    }
+
+    fn json_schema(_: &mut SchemaGenerator) -> Schema {
+        SchemaObject::default().into()
+    }
 }

@@ -1,6 +1,7 @@
 //! How a group decides: procedures, content, voting, execution, members, weights, wallets, lists, upgrades, and cw3 and
 //! cw4 compatibility.
 
+mod batches;
 mod block_start;
 mod bounds;
 mod content;

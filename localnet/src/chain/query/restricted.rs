@@ -6,7 +6,7 @@ use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     QueryContractsByCreatorRequest, QueryContractsByCreatorResponse, QueryRawContractStateRequest,
     QuerySmartContractStateRequest, QuerySmartContractStateResponse,
 };
-use folkmoot_chain::read_rule::{ChainReader, ContractAccess, QueryAccess};
+use folkmoot_chain::read_rule::{ChainReader, ContractAccess, QueryAccess, QueryPart};
 use prost::Message;
 
 use super::grpc::request;
@@ -121,7 +121,7 @@ fn restrict(
             let exists = wasm::contract(machine.view(), &address).is_ok();
             allow_if(!exists || visibility.reads(&address), &address)
         }
-        Some(Rule::Smart) => smart(visibility, &request(data)?),
+        Some(Rule::Smart) => smart(machine, visibility, &request(data)?),
         Some(Rule::Info) => info(machine, visibility, address()?),
         Some(Rule::ByCode) => by_code(machine, visibility, &request(data)?).map(Some),
         Some(Rule::ByCreator) => by_creator(machine, visibility, &request(data)?).map(Some),
@@ -166,16 +166,36 @@ pub fn check_fee(
 }
 
 fn smart(
+    machine: &Machine,
     visibility: &Visibility<'_>,
     query: &QuerySmartContractStateRequest,
 ) -> Result<Option<Vec<u8>>, AbciError> {
-    match visibility.query(&query.address, &query.query_data) {
-        QueryAccess::Allowed => Ok(None),
-        QueryAccess::Answered(data) => Ok(Some(
-            QuerySmartContractStateResponse { data }.encode_to_vec(),
-        )),
-        QueryAccess::Denied => Err(visibility.deny(&query.address)),
+    let data = match visibility.query(&query.address, &query.query_data) {
+        QueryAccess::Allowed => return Ok(None),
+        QueryAccess::Answered(data) => data,
+        QueryAccess::List(parts) => {
+            machine.run_query(|machine| list_answers(machine, &query.address, parts))?
+        }
+        QueryAccess::Denied => return Err(visibility.deny(&query.address)),
+    };
+    let response = QuerySmartContractStateResponse { data };
+    Ok(Some(response.encode_to_vec()))
+}
+
+/// Builds a JSON list. The parts share the gas of one query.
+fn list_answers(
+    machine: &Machine,
+    address: &str,
+    parts: Vec<QueryPart>,
+) -> Result<Vec<u8>, AbciError> {
+    let mut answers = Vec::new();
+    for part in parts {
+        answers.push(match part {
+            QueryPart::Allowed(query) => super::wasm::ask(machine, address, &query)?,
+            QueryPart::Answered(answer) => answer,
+        });
     }
+    Ok([b"[".as_slice(), &answers.join(&b','), b"]"].concat())
 }
 
 /// Of a hidden contract, a caller learns only that it exists, and its code.

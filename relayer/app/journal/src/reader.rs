@@ -5,6 +5,7 @@ mod bylaws;
 mod electorate;
 pub(crate) mod former_partners;
 mod governance;
+mod prefetch;
 mod seats;
 pub(crate) mod stale;
 
@@ -15,7 +16,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::msg::{NoticeView, ProposalView, Receipt, StakeView, VersionView};
 use folkmoot_chain::{ChainError, Client, Node};
-use folkmoot_protocol::reader::GroupReader;
+use folkmoot_protocol::reader::{Feature, GroupReader, Listed};
 use folkmoot_rules::{Height, Moment, Phase, ProposalId, SeatId, Status, Tally};
 use futures::{StreamExt, TryStreamExt, stream, try_join};
 use tracing::warn;
@@ -82,6 +83,21 @@ impl Reader<'_> {
     /// Returns the current state, and reuses the parts of `before` that are not stale. Without `before` it reads
     /// everything, except for stakes and proposals that aren't marked stale.
     pub(crate) async fn state(&self, before: Option<&State>, stale: &Stale) -> Read<State> {
+        let queries = prefetch::of_group(before, stale);
+        let client = self.contract.prefetch(queries).await?;
+        Box::pin(self.through(&client).read_state(before, stale)).await
+    }
+
+    /// Returns a reader for the same group that uses another client.
+    fn through<'c>(&'c self, client: &'c Client) -> Reader<'c> {
+        Reader {
+            contract: GroupReader::new(client, self.contract.address()),
+            concurrency: self.concurrency,
+            now: self.now,
+        }
+    }
+
+    async fn read_state(&self, before: Option<&State>, stale: &Stale) -> Read<State> {
         let fresh = |is_stale: bool| before.filter(|_| !is_stale);
         let about = match fresh(stale.about) {
             Some(state)
@@ -135,16 +151,48 @@ impl Reader<'_> {
                 .map(|state| Arc::clone(&state.unreadable))
                 .unwrap_or_default(),
         };
-        let read = self
-            .map_concurrently(wanted.clone(), |id| {
-                self.proposal_if_known(id, &state, stale)
-            })
-            .await?;
+        let read = Box::pin(self.proposals(&wanted, &state, stale)).await?;
         for (id, read) in wanted.into_iter().zip(read) {
             state.put(id, read);
         }
         self.read_departures(&mut state, stale.treasury).await?;
         Ok(state)
+    }
+
+    /// Reads proposals in the order given. If all are wanted, several share a batch of queries.
+    async fn proposals(
+        &self,
+        wanted: &[ProposalId],
+        state: &State,
+        stale: &Stale,
+    ) -> Read<Vec<Option<Proposal>>> {
+        let mut listed = BTreeMap::new();
+        let mut together = 1;
+        if stale.all && Feature::BatchedQueries.is_in(&state.about.group.contract) {
+            together = prefetch::PROPOSALS_IN_A_BATCH;
+            for entry in self.contract.proposals(ProposalId(0)).await? {
+                if let Listed::Known(view) = entry {
+                    listed.insert(view.proposal, prefetch::of_proposal(&view, state));
+                }
+            }
+        }
+        let listed = &listed;
+        let read_together = |ids: Vec<ProposalId>| async move {
+            let mut queries = Vec::new();
+            for id in &ids {
+                queries.extend(listed.get(id).cloned().unwrap_or_default());
+            }
+            let client = self.contract.prefetch(queries).await?;
+            let reader = self.through(&client);
+            let mut read = Vec::new();
+            for id in ids {
+                read.push(reader.proposal_if_known(id, state, stale).await?);
+            }
+            Ok(read)
+        };
+        let batches: Vec<_> = wanted.chunks(together).map(<[_]>::to_vec).collect();
+        let read = self.map_concurrently(batches, read_together).await?;
+        Ok(read.into_iter().flatten().collect())
     }
 
     async fn current_treasury(
@@ -387,9 +435,7 @@ impl Reader<'_> {
     }
 
     async fn receipt(&self, view: &ProposalView) -> Read<Option<Receipt>> {
-        let is_taken_back = view.facts.ended.is_some_and(|ended| ended.is_taken_back())
-            && view.facts.moved.is_none();
-        if is_taken_back || matches!(view.status, Status::Open | Status::Resolving { .. }) {
+        if !may_have_receipt(view) {
             return Ok(None);
         }
         match self.contract.receipt(view.proposal).await {
@@ -398,6 +444,12 @@ impl Reader<'_> {
             read => read.map(Some),
         }
     }
+}
+
+fn may_have_receipt(view: &ProposalView) -> bool {
+    let is_taken_back =
+        view.facts.ended.is_some_and(|ended| ended.is_taken_back()) && view.facts.moved.is_none();
+    !is_taken_back && !matches!(view.status, Status::Open | Status::Resolving { .. })
 }
 
 /// Returns the seats whose stakes must be queried.

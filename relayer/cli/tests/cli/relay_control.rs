@@ -178,7 +178,7 @@ async fn relay_check_does_not_blame_the_node_for_a_contract_that_is_not_a_group(
     let node = net.started["rpc"].as_str().unwrap();
     let proxy = faults::Proxy::before(node).await.unwrap();
     run(&net, &["relay", "init", "--node", &proxy.url()]).text();
-    // The relayer reads only a joint group's charter, so just the check of the accounts meets this answer.
+    // The relayer needs only a joint group's charter, and can do without its batch, so just the check of the accounts meets this answer.
     proxy.set(faults::Rule::of(faults::Fault::Exchanged).about(r#"{"charter":"#));
 
     let said = run(&net, &["relay", "check"]);

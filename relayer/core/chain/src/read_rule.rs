@@ -40,8 +40,19 @@ pub enum QueryAccess {
     Allowed,
     /// The caller gets this JSON, which is the part of the answer that concerns them.
     Answered(Vec<u8>),
+    /// The caller gets a JSON list with the answer to each part.
+    List(Vec<QueryPart>),
     /// The caller gets an error.
     Denied,
+}
+
+/// One entry of a [`QueryAccess::List`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum QueryPart {
+    /// The contract answers this JSON query.
+    Allowed(Vec<u8>),
+    /// The caller gets this JSON.
+    Answered(Vec<u8>),
 }
 
 /// Decides what one caller may read. The chain asks on its only thread, so the answers must be quick.

@@ -6,6 +6,7 @@
 mod ballot_box;
 mod features;
 mod other_releases;
+mod prefetch;
 mod queries;
 pub(crate) mod version;
 
@@ -18,6 +19,7 @@ use serde::de::DeserializeOwned;
 
 pub use ballot_box::BoxReader;
 pub use features::Feature;
+pub use prefetch::FIRST_PAGE;
 pub use version::{Listed, Mismatch, is_earlier_contract};
 
 /// An error that a [`GroupReader`] can return.

@@ -329,6 +329,8 @@ why-order-content-hash-missing = the order names no content hash of proposal { $
 why-order-other-version = the order is for another version of proposal { $proposal }, which is now version { $version }
 why-order-content-hash-unexpected = the order names a content hash, but its act is not about an open proposal of this group
 why-order-cancelled = order { $number } of seat { $seat } was cancelled: sign a new one
+why-order-too-many-queries = a batch has at most { $limit } queries, not { $found }
+why-order-nested-batch = a batch of queries can't contain another batch
 
 ## contracts/api/src/error/recovery.rs
 

@@ -329,6 +329,8 @@ why-order-content-hash-missing = la orden no indica la huella del contenido de l
 why-order-other-version = la orden es para otra versión de la propuesta { $proposal }, que ahora va por la versión { $version }
 why-order-content-hash-unexpected = la orden indica una huella de contenido, pero no se refiere a una propuesta abierta de este grupo
 why-order-cancelled = la orden { $number } del puesto { $seat } se anuló: firma una nueva
+why-order-too-many-queries = un lote tiene como máximo { $limit } consultas, no { $found }
+why-order-nested-batch = un lote de consultas no puede contener otro lote
 
 ## contracts/api/src/error/recovery.rs
 

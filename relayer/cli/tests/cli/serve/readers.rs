@@ -9,7 +9,7 @@ mod upgrade;
 use std::collections::BTreeMap;
 use std::process::Command;
 
-use base64::prelude::{BASE64_STANDARD, Engine};
+use base64::prelude::{BASE64_STANDARD, BASE64_URL_SAFE, Engine};
 use harness::http;
 use harness::wait::eventually;
 use reqwest::Method;
@@ -280,6 +280,35 @@ fn chain_answers(tenants: &Tenants, caller: &Caller<'_>) -> BTreeMap<String, Str
     answers
 }
 
+fn assert_that_a_batch_reads_what_its_queries_do(tenants: &Tenants) {
+    let ask = |caller: &Caller<'_>, query: &Value| {
+        let query = BASE64_URL_SAFE.encode(query.to_string());
+        let group = &tenants.group;
+        let path = format!("/rpc/cosmwasm/wasm/v1/contract/{group}/smart/{query}");
+        let (_, answer) = caller.get(&path);
+        serde_json::from_str::<Value>(&answer).unwrap()["data"].take()
+    };
+    let batch = |queries: &[Value]| json!({"batch": {"queries": queries}});
+
+    // The contract answers the first query, and the site narrows the others to her own part.
+    let former = Caller::signed_in(&tenants.site, &tenants.voters[2]);
+    let own = [
+        json!({"seat": {"seat": 4}}),
+        json!({"seats": {}}),
+        json!({"group": {}}),
+    ];
+    let singles = own.each_ref().map(|query| ask(&former, query));
+    assert!(!singles.contains(&Value::Null), "{singles:?}");
+    assert_eq!(ask(&former, &batch(&own)), json!(singles));
+    assert_eq!(ask(&former, &batch(&[batch(&own)])), Value::Null);
+
+    // A member reads all of her group, but can't have it examine a group that she may not read.
+    let member = Caller::signed_in(&tenants.site, &tenants.voters[0]);
+    assert!(ask(&member, &batch(&own)).is_array());
+    let examine = json!({"admission": {"group": tenants.other_group}});
+    assert_eq!(ask(&member, &batch(&[examine])), Value::Null);
+}
+
 #[test]
 fn no_route_or_method_shows_a_members_only_group_to_outsiders() {
     let tenants = Tenants::start();
@@ -332,6 +361,8 @@ fn no_route_or_method_shows_a_members_only_group_to_outsiders() {
     for secret in &secrets {
         assert!(reveals(&all, secret), "a member doesn't get {secret}");
     }
+
+    assert_that_a_batch_reads_what_its_queries_do(&tenants);
 
     let (credentials, address) = site.addresses.node.split_once('@').unwrap();
     assert_eq!(http::get(&format!("{}/status", site.addresses.node)).0, 200);

@@ -19,6 +19,7 @@ use super::decode::{StatusResponse, TxResponse};
 use super::endpoint::Endpoint;
 use super::failover::NodePool;
 use super::lanes::Lane;
+use super::prefetched::Prefetched;
 use super::websocket::{Socket, SocketError};
 use crate::clock::{Clock, SystemClock};
 use crate::in_process::{self, InProcessNode};
@@ -42,6 +43,7 @@ const BLOCK_POLLS: (u32, Duration) = (50, Duration::from_millis(100));
 pub struct Client {
     shared: Arc<Shared>,
     pub(super) lane: Lane,
+    pub(super) prefetched: Option<Arc<Prefetched>>,
 }
 
 #[derive(Debug)]
@@ -97,6 +99,7 @@ impl Client {
                     return Ok(Self {
                         shared: Arc::new(shared),
                         lane: Lane::Reads,
+                        prefetched: None,
                     });
                 }
                 Err(error) => reasons.push(error.to_string()),
@@ -124,8 +127,10 @@ impl Client {
         if lane == Lane::Background {
             self.cache().is_enabled = true;
         }
-        let shared = Arc::clone(&self.shared);
-        Self { shared, lane }
+        Self {
+            lane,
+            ..self.clone()
+        }
     }
 
     fn cache(&self) -> MutexGuard<'_, BlockCache> {

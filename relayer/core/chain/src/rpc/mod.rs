@@ -13,6 +13,7 @@ mod lanes;
 mod lenient_json;
 mod pagination;
 mod permissions;
+mod prefetched;
 mod queries;
 mod search;
 mod throttle;

@@ -49,16 +49,24 @@ impl Client {
             what: format!("a query to contract {contract}"),
             reason: error.to_string(),
         })?;
+        let answer = self.smart_json(contract, query_data).await?;
+        lenient_json::from_slice(&answer).map_err(|error| ChainError::Decode {
+            what: format!("a query to contract {contract}"),
+            reason: error.to_string(),
+        })
+    }
+
+    async fn smart_json(&self, contract: &str, query_data: Vec<u8>) -> Result<Vec<u8>, ChainError> {
+        if let Some(answer) = self.prefetched_answer(contract, &query_data) {
+            return Ok(answer.to_vec());
+        }
         let request = QuerySmartContractStateRequest {
             address: contract.to_owned(),
             query_data,
         };
         let path = "/cosmwasm.wasm.v1.Query/SmartContractState";
         let answer: QuerySmartContractStateResponse = self.query(path, &request).await?;
-        lenient_json::from_slice(&answer.data).map_err(|error| ChainError::Decode {
-            what: format!("a query to contract {contract}"),
-            reason: error.to_string(),
-        })
+        Ok(answer.data)
     }
 
     /// Reads a contract's storage by raw key. Returns `None` if the key has no value.

@@ -16,6 +16,7 @@ use super::convert;
 use super::convert::{GroupFacts, Structure, is_over, may_have_missed_deadline, proposal_of};
 use super::events::Touched;
 use super::former_seats::FormerSeats;
+use super::prefetch;
 use crate::context::Context;
 use crate::contract::{Contract, Listed, VentureEnd};
 
@@ -205,7 +206,7 @@ impl Loader {
 async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainError> {
     let ReadRequest {
         group,
-        stale,
+        mut stale,
         known,
         since,
     } = request;
@@ -215,12 +216,14 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
     let client = context
         .client
         .in_lane(if is_urgent { Lane::Jobs } else { Lane::Reads });
-    let contract = Contract::new(&client, &group);
     let mut known = known.unwrap_or_default();
+    stale.everything |= is_new;
+    let queries = prefetch::queries(&known, &stale);
+    let client = Contract::new(&client, &group).prefetch(queries).await?;
+    let contract = Contract::new(&client, &group);
     let mut wanted = stale.touched.proposals;
     let mut structure = None;
-    let everything = stale.everything || is_new;
-    if everything || stale.touched.structure {
+    if stale.everything || stale.touched.structure {
         if let Some(check) = stale.check {
             check_seats(contract, &mut known.seats, check).await?;
         }
@@ -237,7 +240,7 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
     }
     let mut list = List::after(known.finished_through);
     let mut unread = None;
-    if everything {
+    if stale.everything {
         let newest = structure.as_ref().map(|fresh| fresh.roster.newest);
         let listed = list.read(contract, newest, &known.reviewed, since).await;
         unread = listed.err().map(|error| (Stale::except_seats(), error));

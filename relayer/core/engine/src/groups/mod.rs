@@ -9,6 +9,7 @@ mod former_seats;
 mod loader;
 mod overdue;
 mod persistence;
+mod prefetch;
 mod ventures;
 
 use std::collections::{BTreeMap, BTreeSet};

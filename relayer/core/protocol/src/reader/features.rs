@@ -5,6 +5,8 @@ use super::version::contract_numbers;
 /// Something that the group contract hasn't always done.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Feature {
+    /// The query `batch`.
+    BatchedQueries,
     /// The actions `change_rules` and `change_bylaws`.
     NamedChanges,
     /// One decision joins a venture, pays a share and names a representative.
@@ -35,6 +37,7 @@ impl Feature {
     /// Returns the first version of the contract that has it.
     const fn introduced(self) -> [u64; 3] {
         match self {
+            Self::BatchedQueries => [0, 5, 0],
             Self::NamedChanges | Self::JoiningWithShare => [0, 4, 1],
             Self::RoundBudgets
             | Self::RescindingMotions

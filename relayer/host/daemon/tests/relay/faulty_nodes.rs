@@ -211,9 +211,10 @@ async fn a_first_read_that_is_refused_is_tried_again() {
         code: 11,
         log: "out of gas in location: wasm contract".to_owned(),
     };
+    // The batch is refused, and so is the first single query.
     behind
         .proxy
-        .set(Rule::of(refused).about(&behind.south).times(1));
+        .set(Rule::of(refused).about(&behind.south).times(2));
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     assert_ne!(behind.status(&behind.south, id).await, Status::Executed);
@@ -243,9 +244,10 @@ async fn a_receipted_ballot_outlives_a_first_read_that_fails() {
     drop(relay);
 
     behind.proxy.clear();
+    // The batch is garbled, and so is the first single query.
     behind
         .proxy
-        .set(Rule::of(Fault::Exchanged).about(north).times(1));
+        .set(Rule::of(Fault::Exchanged).about(north).times(2));
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
     behind.wait_for_retry(&relay).await;

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use faults::{Fault, Gate, Rule};
 use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
+use folkmoot_group::msg::ExecuteMsg;
 use harness::builders::account;
 
 use super::faulty_nodes::ProxiedChain;
@@ -35,6 +36,43 @@ async fn assert_pages_answer(behind: &ProxiedChain, relay: &Relay) {
         let path = format!("/api/v1/groups/{group}/proposals");
         let (status, answer) = behind.world.get(relay, &path).await;
         assert_eq!(status, 200, "{answer}");
+    }
+}
+
+/// Starts a relayer on a chain that is long enough to be searched. Returns the number of queries and searches that it sent.
+async fn first_start(fault: Option<Rule>) -> u64 {
+    let behind = ProxiedChain::new().await;
+    let id = behind.decided(&["Bob"], &behind.south).await;
+    let world = &behind.world;
+    let execute = ExecuteMsg::Execute { proposal: id };
+    world.call("Bob", &behind.south, &execute).await.unwrap();
+    world.propose("Ann", &behind.north, "A tent", vec![]).await;
+    behind.mine(50).await;
+    if let Some(fault) = fault {
+        behind.proxy.set(fault);
+    }
+    let relay = relay_with_pages(&behind).await;
+    catch_up(&relay).await;
+    let sent = calls(&behind, "abci_query") + calls(&behind, "tx_search");
+    let (status, health) = behind.ready(&relay).await;
+    assert_eq!(status, 200, "{health}");
+    assert_pages_answer(&behind, &relay).await;
+    sent
+}
+
+#[tokio::test]
+async fn a_first_start_takes_at_most_fifteen_calls_for_each_group() {
+    let sent = first_start(None).await;
+    assert!(sent <= 2 * 15, "{sent} calls for two groups");
+}
+
+#[tokio::test]
+async fn a_refused_batch_is_replaced_by_single_queries() {
+    for (code, log) in [(9, "unknown variant `batch`"), (11, "out of gas")] {
+        let log = log.to_owned();
+        let refusal = Rule::of(Fault::Refused { code, log }).about(r#"{"batch":"#);
+        let sent = first_start(Some(refusal)).await;
+        assert!(sent > 2 * 30, "{sent} calls for two groups");
     }
 }
 
@@ -72,7 +110,8 @@ async fn the_journal_sends_batches_unless_the_node_refuses_them() {
     let behind = ProxiedChain::new().await;
     let relay = relay_with_pages(&behind).await;
     catch_up(&relay).await;
-    assert!(calls(&behind, "batch") > 10);
+    // The two groups share a request for each step: identity, code, state and balances.
+    assert!(calls(&behind, "batch") >= 4);
 
     let behind = ProxiedChain::new().await;
     behind.proxy.set(Fault::NoBatches);

@@ -145,6 +145,18 @@ impl ChainAccess {
         Some(OwnPart::new(self, self.chain.group(group)?))
     }
 
+    /// Checks a query from somebody who may read all of `group`.
+    fn reader_may_ask(&self, group: &str, query: &QueryMsg) -> bool {
+        match query {
+            QueryMsg::Admission { group: applicant } => self.may_examine(group, applicant),
+            QueryMsg::Batch { queries } => {
+                let mut queries = queries.iter();
+                queries.all(|query| self.reader_may_ask(group, query))
+            }
+            _ => true,
+        }
+    }
+
     /// An `admission` query reads the group that it names, which must have asked to join or been invited.
     fn may_examine(&self, joint: &str, applicant: &str) -> bool {
         let has_applied = self.chain.group(applicant).is_some_and(|applicant| {
@@ -184,10 +196,9 @@ impl ReadRule for ChainAccess {
             ContractAccess::Shared { .. } => {
                 parse(message).is_ok_and(|query| self.reads(group_of(&query)))
             }
-            ContractAccess::Whole => match parse(message) {
-                Ok(QueryMsg::Admission { group }) => self.may_examine(contract.address, &group),
-                _ => true,
-            },
+            ContractAccess::Whole => parse(message)
+                .ok()
+                .is_none_or(|query| self.reader_may_ask(contract.address, &query)),
             ContractAccess::Hidden => {
                 let part = self.own_part(contract.address);
                 return part.map_or(QueryAccess::Denied, |part| part.query(message));

@@ -9,8 +9,9 @@
 //! | The readers of a joint group | The totals of a member group's votes on its proposals |
 
 use folkmoot_api::json::{binary, parse};
+use folkmoot_api::limits::MAX_BATCHED_QUERIES;
 use folkmoot_api::msg::{ClaimView, Claimant, GroupView, KeysView, PendingChange, QueryMsg};
-use folkmoot_chain::read_rule::{QueryAccess, ReadRule};
+use folkmoot_chain::read_rule::{QueryAccess, QueryPart, ReadRule};
 use folkmoot_journal::Group;
 use folkmoot_rules::{Electorate, SeatId};
 
@@ -49,14 +50,29 @@ impl<'a> OwnPart<'a> {
     }
 
     pub(super) fn query(&self, message: &[u8]) -> QueryAccess {
-        let Ok(query) = parse(message) else {
-            return QueryAccess::Denied;
+        let access = match parse(message) {
+            Ok(QueryMsg::Batch { queries }) => self.batch(&queries),
+            Ok(query) if self.allows(&query) => Some(QueryAccess::Allowed),
+            Ok(query) => self.narrowed(&query).map(QueryAccess::Answered),
+            Err(_) => None,
         };
-        if self.allows(&query) {
-            return QueryAccess::Allowed;
+        access.unwrap_or(QueryAccess::Denied)
+    }
+
+    /// Treats each query as if it came alone. Returns `None` if one is denied, as a nested batch always is.
+    fn batch(&self, queries: &[QueryMsg]) -> Option<QueryAccess> {
+        if queries.len() > MAX_BATCHED_QUERIES {
+            return None;
         }
-        let answer = self.narrowed(&query);
-        answer.map_or(QueryAccess::Denied, QueryAccess::Answered)
+        let mut parts = Vec::new();
+        for query in queries {
+            parts.push(if self.allows(query) {
+                QueryPart::Allowed(binary(query).into())
+            } else {
+                QueryPart::Answered(self.narrowed(query)?)
+            });
+        }
+        Some(QueryAccess::List(parts))
     }
 
     /// Whether all of the contract's answer concerns the caller.

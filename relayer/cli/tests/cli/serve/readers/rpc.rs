@@ -119,9 +119,14 @@ impl<'a> Guesses<'a> {
         let of_seat = ["seat", "stakes", "pay_out"].map(|name| json!({name: {"seat": 2}}));
         let own_ballot = json!({"ballot": {"proposal": 1, "seat": 2}});
         let all = lists.into_iter().chain(of_proposal).chain(of_seat);
-        all.chain([own_ballot])
-            .map(|query| query.to_string())
-            .collect()
+        let singles: Vec<Value> = all.chain([own_ballot]).collect();
+        // A former member may read seat 4, which must not let another query through with it.
+        let batches = singles.iter().map(|query| {
+            let queries = json!([{"seat": {"seat": 4}}, query]);
+            json!({"batch": {"queries": queries}})
+        });
+        let all = batches.chain(singles.clone());
+        all.map(|query| query.to_string()).collect()
     }
 
     fn abci_requests(&self, name: &str) -> Vec<Vec<u8>> {

@@ -2,10 +2,11 @@
 
 mod bill;
 mod error;
+mod ground;
 mod kind;
 mod refusal;
 
-use cosmwasm_std::{Binary, Coin};
+use cosmwasm_std::{Binary, Coin, HexBinary};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
 use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
@@ -25,6 +26,7 @@ use crate::wallet::{Holder, Wallet};
 
 pub use bill::Bill;
 pub use error::ActionError;
+pub use ground::Ground;
 pub use kind::ActionKind;
 
 /// One step that a proposal performs when it is executed. A proposal's actions either all succeed or all fail.
@@ -307,30 +309,16 @@ pub enum Action {
     },
     /// Lets voting on motions close with their meeting, or ends that if null.
     SetMeetingRules(Option<MeetingRules>),
-}
-
-/// The reason for a veto. Only these three are allowed.
-#[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub enum Ground {
-    /// The decision conflicts with the reviewed group's purpose.
-    MisalignedWithPurpose,
-    /// The decision breaks an agreement.
-    BreachOfAgreement,
-    /// The reviewed group has been taken over, or intends harm.
-    CaptureOrMalice,
-}
-
-impl Ground {
-    /// Returns the name used in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::MisalignedWithPurpose => "misaligned_with_purpose",
-            Self::BreachOfAgreement => "breach_of_agreement",
-            Self::CaptureOrMalice => "capture_or_malice",
-        }
-    }
+    /// Reserves a place in a role for somebody whom this proposal invites. That person takes office after joining, once two
+    /// earlier members have sent `confirm_officers`. An office can't decide it. Skipped if the invitation was skipped.
+    AppointInvited {
+        /// The name of a role in the charter, whose powers must be limited.
+        role: String,
+        /// The `list` of the nearest `invite` before this action.
+        list: HexBinary,
+        /// The index of the person's invitation in that list.
+        index: u32,
+    },
 }
 
 impl Action {
@@ -374,6 +362,7 @@ impl Action {
             | Self::Appoint { .. }
             | Self::Release { .. }
             | Self::Invite(_)
+            | Self::AppointInvited { .. }
             | Self::AppointTellers(_)
             | Self::Elect(_)
             | Self::CloseVenture {}

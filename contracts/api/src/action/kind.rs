@@ -24,7 +24,7 @@ pub enum ActionKind {
     /// `spend`, `contribute`, `stake`, `pledge` and `pay_share`, and any `call` or `found_subgroup` that sends coins.
     Spend,
     /// `admit_seat`, `remove_seat`, `change_seat`, `recover_seat`, `settle_recovery`, `appoint`, `release`,
-    /// `invite`, `cancel_invitations`, `appoint_tellers`, `elect` and `close_venture`.
+    /// `invite`, `appoint_invited`, `cancel_invitations`, `appoint_tellers`, `elect` and `close_venture`.
     Seats,
     /// `join`, `leave`, `appoint_house`, `dismiss_house`, `become_house` and `end_review`.
     Links,

@@ -5,6 +5,7 @@ use folkmoot_rules::{Fallback, Resolving, Rule};
 use super::review::gather;
 use super::{CharterSpec, Procedure, Round, Stage};
 use crate::action::{Action, ActionError, ActionKind, Bill};
+use crate::changes::RuleChange;
 use crate::reserved::is_about_sharing;
 
 impl CharterSpec {
@@ -104,21 +105,43 @@ fn shares(action: &Action) -> bool {
     matches!(action, Action::AdoptDocument(document) if is_about_sharing(&document.kind))
 }
 
-/// Whether the actions join one group, and otherwise only pay into it, name representatives and share resources.
-/// Unrelated matters keep their own votes.
+/// Whether the actions join one group, and otherwise only pay into it, name representatives, say who casts this group's vote
+/// there, and share resources. Unrelated matters keep their own votes.
 fn only_joins(actions: &[Action]) -> bool {
-    let joined = actions.iter().find_map(|action| match action {
+    let Some(joined) = actions.iter().find_map(|action| match action {
         Action::Join { group, .. } => Some(group),
         _ => None,
-    });
-    joined.is_some()
-        && actions.iter().all(|action| match action {
-            Action::Join { group, .. }
-            | Action::PayShare { group, .. }
-            | Action::Contribute { group, .. } => Some(group) == joined,
-            Action::Appoint { role: None, .. } => true,
-            _ => shares(action),
-        })
+    }) else {
+        return false;
+    };
+    let office = actions
+        .iter()
+        .find_map(|action| office_that_votes(action, joined));
+    actions.iter().all(|action| match action {
+        Action::Join { group, .. }
+        | Action::PayShare { group, .. }
+        | Action::Contribute { group, .. } => group == joined,
+        Action::Appoint { role, .. } => role.is_none() || role.as_ref() == office,
+        Action::ChangeRules { changes, .. } => {
+            office_that_votes(action, joined).is_some()
+                && changes.iter().all(|change| match change {
+                    RuleChange::Role(role) => Some(&role.name) == office,
+                    _ => change.special_rules().is_some(),
+                })
+        }
+        _ => shares(action),
+    })
+}
+
+/// Returns the office that an action's special rules give this group's vote in `parent`.
+fn office_that_votes<'a>(action: &'a Action, parent: &str) -> Option<&'a String> {
+    let Action::ChangeRules { changes, .. } = action else {
+        return None;
+    };
+    changes.iter().find_map(|change| match change {
+        RuleChange::SpecialRules { to, .. } => to.joint_vote(parent)?.office.as_ref(),
+        _ => None,
+    })
 }
 
 /// Whether the actions appoint an oversight group, and otherwise only change the charter and admit members without a vote.

@@ -77,4 +77,15 @@ pub enum RecoveryError {
     #[code("recovery.newer_than_proposal")]
     #[error("a recovery of seat {seat} is newer than this proposal")]
     Newer { seat: SeatId },
+    #[code("recovery.not_delegate")]
+    #[error("seat {seat} is not the seat of a voting delegate in a federation")]
+    NotDelegate { seat: SeatId },
+    #[code("recovery.may_not_hand_over")]
+    #[error(
+        "only its delegate or two elected officers can hand over seat {seat}, with wallets that aren't being removed"
+    )]
+    MayNotHandOver { seat: SeatId },
+    #[code("recovery.handover_must_wait")]
+    #[error("a handover has to wait until the recovery or handover of seat {seat} has ended")]
+    HandoverMustWait { seat: SeatId },
 }

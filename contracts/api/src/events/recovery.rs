@@ -40,4 +40,12 @@ pub enum RecoveryEvent<'a> {
         wallet: &'a str,
         initiator: Initiator,
     },
+    /// An officer approved a successor's wallet for a delegate's seat.
+    HandoverApproved {
+        seat: SeatId,
+        by: SeatId,
+        wallet: &'a str,
+    },
+    /// A delegate's successor took over the seat with this wallet. The seat's offices and delegations ended.
+    SeatHandedOver { seat: SeatId, wallet: &'a str },
 }

@@ -59,4 +59,10 @@ pub enum RoleEvent<'a> {
         to: &'a str,
         coins: &'a [Coin],
     },
+    /// A decision reserved a place in a role for the person who claims this invitation.
+    OfficeReserved {
+        role: &'a str,
+        batch: u32,
+        index: u32,
+    },
 }

@@ -649,4 +649,14 @@ pub enum ExecuteMsg {
     /// The new seat gets the sender's standing and weight.
     #[permission(OwnSeat)]
     OfferSeat(SeatSpec),
+    /// In a federation: gives a delegate's seat to her successor. The seat keeps its number, account and votes. Her offices,
+    /// delegations, wallets and recovery plan end. From the delegate, it applies at once. From two elected officers, it
+    /// starts a recovery, which the delegate can contest. Officers can hand over one seat at a time.
+    #[permission(OwnSeat)]
+    HandOver {
+        /// The number of the delegate's seat.
+        seat: SeatId,
+        /// The successor's wallet, which must have no seat here. Both officers must name the same one within 7 days.
+        wallet: Wallet,
+    },
 }

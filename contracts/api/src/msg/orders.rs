@@ -260,6 +260,7 @@ impl ExecuteMsg {
             Self::Invite { .. } => "approve a batch of invitations",
             Self::IssueInvitations { .. } => "issue or revoke invitations",
             Self::ConfirmOfficers(_) => "confirm the founding officers",
+            Self::HandOver { .. } => "hand a delegate's seat to a successor",
             Self::OfferSeat(_) => "offer this seat to a group",
             Self::RecordEntry(_) => "record an entry in the books",
             Self::ConfirmEntry(_) => "confirm an entry in the books",

@@ -45,6 +45,8 @@ pub enum Initiator {
     /// All other core seats, if there are at most 10. The notice period is at least 90 days, the seat isn't frozen, and
     /// contesting the recovery ends it.
     AllOthers,
+    /// Two officers of a federation, who hand the seat to another person. Completing it ends the seat's offices.
+    Officers,
 }
 
 impl Initiator {
@@ -57,6 +59,7 @@ impl Initiator {
             Self::OwnGuardians => "own_guardians",
             Self::Code => "code",
             Self::AllOthers => "all_others",
+            Self::Officers => "officers",
         }
     }
 
@@ -177,6 +180,9 @@ pub struct KeysView {
     pub approvals: Vec<Approval>,
     /// The pending recovery, or null if there is none.
     pub recovery: Option<Recovery>,
+    /// Officers' unexpired approvals of a handover that hasn't started yet.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub handovers: Vec<Approval>,
 }
 
 impl KeysView {

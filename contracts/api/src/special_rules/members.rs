@@ -177,7 +177,8 @@ impl Needs<'_> {
             } => self.unseating(*seat, holders),
             Action::Appoint {
                 role: Some(role), ..
-            } => self.filling(role),
+            }
+            | Action::AppointInvited { role, .. } => self.filling(role),
             Action::Elect(election) => self.filling(&election.role),
             _ => {}
         }

@@ -20,6 +20,7 @@ use crate::optimistic_approval::{concerns, veto};
 use crate::proposals::calls::{call_contract, upgrade_code};
 use crate::proposals::rescind::rescind;
 use crate::recovery::{finish, start};
+use crate::roles::invited;
 use crate::seats::{invitations, membership};
 use crate::state::bylaws::settings;
 use crate::state::charter::merging::merge_changes_into_full_action;
@@ -168,6 +169,7 @@ fn preflight_action(preflight: &Preflight<'_>, index: usize, action: &Action) ->
         Action::AppointTellers(tellers) => {
             settings::check_tellers(preflight.deps.storage, tellers).map_err(Obstacle::Permanent)
         }
+        Action::AppointInvited { role, .. } => preflight.check_reservation(index, role),
         Action::Elect(election) => preflight.check_role_exists(&election.role),
         // These are checked when the proposal opens. Only a lack of funds could stop them later.
         Action::FoundSubgroup(_)
@@ -256,6 +258,9 @@ pub(crate) fn execute_action(
             }
             let opened_height = proposal.opened_height;
             appointments::appoint(deps, env, response, opened_height, seat, role, apprentice)
+        }
+        Action::AppointInvited { role, list, index } => {
+            invited::reserve_office(deps.storage, env, response, id, role, &list, index)
         }
         Action::Release { seat, role } => {
             appointments::release(deps, env, response, seat, role.as_deref())

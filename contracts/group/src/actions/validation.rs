@@ -231,6 +231,7 @@ fn check_action_without_state(
             return create_subgroup::check_subgroup_can_be_founded(context, subgroup);
         }
         Action::Invite(spec) => return Ok(invitations::check_batch_spec(spec)?),
+        Action::AppointInvited { role, .. } => return Ok(check_line("role", role)?),
         Action::Elect(election) => return Ok(check_line("role", &election.role)?),
         Action::AmendCharter { .. }
         | Action::ChangeRules { .. }

@@ -9,7 +9,7 @@ use crate::msg::{Height, SeatId};
 use crate::state::bylaws::settings::{check_distinct_personal_seats, check_range};
 use crate::state::roles::appointments;
 use crate::state::roles::roster::Roster;
-use crate::state::treasury::stakes::changed_holder_since;
+use crate::state::treasury::stakes::changed_person_since;
 
 /// Checks that the role has room for the winners once the outgoing holders have left. A role that was made smaller
 /// can have more outgoing holders than places.
@@ -57,7 +57,7 @@ pub(crate) fn check_candidate(
     opened: Height,
     seat: SeatId,
 ) -> Result<(), ContractError> {
-    if changed_holder_since(storage, seat, opened) {
+    if changed_person_since(storage, seat, opened) {
         return Err(BylawsError::NewHolder.into());
     }
     let roster = Roster::load(storage, Some(&election.role));

@@ -71,5 +71,7 @@ pub(crate) fn check_actions_can_be_combined(actions: &[Action]) -> Result<(), Co
     {
         return Err(BylawsError::ElectionAlone.into());
     }
-    Ok(())
+    Ok(crate::roles::invited::check_appointees_are_invited(
+        actions,
+    )?)
 }

@@ -38,6 +38,12 @@ impl Dispute {
         named.any(|(party, wallet)| party.is_own() && wallet.key() == key)
     }
 
+    /// Whether officers have named the wallet as a successor's.
+    pub(super) fn officers_named(&self, wallet: &Wallet) -> bool {
+        let mut named = self.named.iter();
+        named.any(|(party, named)| *party == Initiator::Officers && named.key() == wallet.key())
+    }
+
     /// Chooses the endorsed wallet that clients offer beside the announced wallet.
     pub(super) fn best_endorsed(&self, announced: &Wallet) -> Option<Wallet> {
         let own = self.named.iter().filter(|(party, _)| party.is_own());

@@ -6,12 +6,15 @@ use crate::error::{ContractError, RecoveryError};
 use crate::events::RecoveryEvent;
 use crate::msg::{Height, Initiator, ProposalId, Recovery, RecoveryState, SeatId};
 use crate::recovery::start::check_new_wallet;
-use crate::seats::membership;
+use crate::seats::{membership, weights};
+use crate::state::charter::charter_store::charter_in_force;
 use crate::state::permission::Caller;
 use crate::state::proposals::cutoff::Cutoff;
 use crate::state::proposals::proposal_store;
-use crate::state::seats::active::{may_load_active, report_seat_gone};
-use crate::state::seats::keys::{KeyChanges, mark_recovered};
+use crate::state::roles::appointments;
+use crate::state::seats::active::{load_active, may_load_active, report_seat_gone};
+use crate::state::seats::delegations;
+use crate::state::seats::keys::{KeyChanges, mark_handed_over, mark_recovered};
 use crate::wallet::Wallet;
 
 /// Loads a seat's record and takes the recovery out of it.
@@ -84,7 +87,7 @@ pub fn complete_recovery(
     info: &MessageInfo,
     seat: SeatId,
 ) -> Result<Response, ContractError> {
-    let (_, recovery) = load_and_detach_recovery(deps.storage, env, seat)?;
+    let (keys, recovery) = load_and_detach_recovery(deps.storage, env, seat)?;
     let (wallet, from, now) = (
         info.sender.as_str(),
         recovery.from,
@@ -100,10 +103,35 @@ pub fn complete_recovery(
     if now < from {
         return Err(RecoveryError::TooEarly { from, now }.into());
     }
+    let is_handover = keys.dispute.officers_named(&recovery.wallet);
     membership::replace_wallets_and_reset_settings(&mut deps, env, seat, recovery.wallet)?;
     let completed = Cutoff::now(deps.storage, env);
     mark_recovered(deps.storage, seat, completed);
-    Ok(Response::new().add_event(RecoveryEvent::SeatRecovered { seat, wallet }))
+    let response = Response::new().add_event(RecoveryEvent::SeatRecovered { seat, wallet });
+    if is_handover {
+        return end_offices_and_delegations(deps.storage, env, response, seat, wallet);
+    }
+    Ok(response)
+}
+
+/// Ends what the members entrusted to a delegate in person, once her successor has the seat.
+#[inline(never)]
+pub(super) fn end_offices_and_delegations(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    seat: SeatId,
+    wallet: &str,
+) -> Result<Response, ContractError> {
+    let height = Height(env.block.height);
+    let (_, charter) = charter_in_force(storage);
+    appointments::vacate_all_offices(storage, env, charter.spec(), seat);
+    delegations::end_all_from_and_to(storage, height, seat);
+    let mut successor = load_active(storage, seat)?;
+    successor.delegate = false;
+    weights::save_seat_with_new_weight(storage, env, seat, successor)?;
+    mark_handed_over(storage, seat, height);
+    Ok(response.add_event(RecoveryEvent::SeatHandedOver { seat, wallet }))
 }
 
 /// Checks that a proposal that opened in block `opened` can settle a seat's recovery, and returns what it would settle.

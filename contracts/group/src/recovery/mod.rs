@@ -5,9 +5,10 @@
 //! For a member without a plan, the group decides alone.
 //!
 //! Stored in [`crate::state::seats::keys`]. Messages and actions: [`plan`], [`start`], [`finish`]. [`freeze`](crate::state::recovery::freeze) protects the
-//! stake in between.
+//! stake in between. [`succession`] uses the same steps to give a delegate's seat to another person.
 
 mod dispute;
 pub(crate) mod finish;
 pub(crate) mod plan;
 pub(crate) mod start;
+pub(crate) mod succession;

@@ -19,7 +19,7 @@ use crate::state::seats::active::{load_active, may_load_active, report_seat_gone
 use crate::state::seats::keys::KeyChanges;
 use crate::state::seats::registry;
 use crate::state::seats::seat::no_wallets_error;
-use crate::state::treasury::stakes::changed_holder_since;
+use crate::state::treasury::stakes::{changed_holder_since, changed_person_since};
 use crate::wallet::Wallet;
 
 /// Checks that the seat has wallets, and that the new wallet is well formed and acts for no other seat.
@@ -56,6 +56,7 @@ pub(crate) fn start_by_decision(
         return Ok(report_seat_gone(response, seat));
     }
     let opened = proposal_store::load(deps.storage, decision)?.opened_height();
+    // A handover doesn't count here, or a thief could defeat every decision with one.
     if changed_holder_since(deps.storage, seat, opened) {
         return Err(RecoveryError::OtherHolder { seat }.into());
     }
@@ -175,7 +176,7 @@ impl Guardians {
             Some(own) if !own.plan.guardians.is_empty() => {
                 for &guardian in &own.plan.guardians {
                     // Otherwise a majority could hand the guardians' seats to itself.
-                    if !changed_holder_since(storage, guardian, own.named) {
+                    if !changed_person_since(storage, guardian, own.named) {
                         seats.push(guardian);
                     }
                 }
@@ -212,7 +213,7 @@ fn is_party_suspended(keys: &KeyChanges, party: Initiator) -> bool {
 }
 
 /// Records that a party names a wallet, which starts, corrects, contests or ends a recovery.
-fn start_contest_or_end_recovery(
+pub(super) fn start_contest_or_end_recovery(
     storage: &mut dyn Storage,
     env: &Env,
     mut response: Response,

@@ -7,6 +7,7 @@ use folkmoot_api::founding::{
 };
 use folkmoot_api::special_rules::is_unlimited_role;
 
+use crate::action::Action;
 use crate::charter::Filling;
 use crate::error::{ContractError, InvitationError, RoleError, SeatError};
 use crate::events::FoundingEvent;
@@ -17,6 +18,7 @@ use crate::state::permission::Caller;
 use crate::state::roles::roster::Roster;
 use crate::state::roles::{appointments, reservations};
 use crate::state::seats::{batches, registry};
+use crate::state::special_rules::history::{self, Step};
 
 /// Reserves the offices. The caller must check that the group isn't founded yet.
 pub(crate) fn reserve_offices(
@@ -85,11 +87,16 @@ pub(super) fn expects_members_until(group: &Group) -> u64 {
     MEMBERS_WAIT.after(group.founded_at.unwrap_or(group.created_at))
 }
 
-/// Returns how many other people must confirm an officer. Member groups can't, so they don't count.
-pub(super) fn confirmations_needed(storage: &dyn Storage, group: &Group, now: u64) -> u32 {
+/// Counts the seats that aren't groups'.
+pub(super) fn count_people(storage: &dyn Storage) -> u32 {
     let groups = registry::group_seats(storage, None, usize::MAX).len();
     let groups = u32::try_from(groups).unwrap_or_default();
-    let mut people = registry::totals(storage).held.saturating_sub(groups);
+    registry::totals(storage).held.saturating_sub(groups)
+}
+
+/// Returns how many other people must confirm an officer. Member groups can't, so they don't count.
+pub(super) fn confirmations_needed(storage: &dyn Storage, group: &Group, now: u64) -> u32 {
+    let mut people = count_people(storage);
     if now < expects_members_until(group)
         && let Some(batch) = batches::first_batch(storage)
     {
@@ -150,8 +157,7 @@ fn confirm_and_install_officers(
     for reservation in &mut all {
         if let Some(seat) = reservation.seat
             && seats.contains(&seat)
-            && seat != by
-            && !reservation.confirmed_by.contains(&by)
+            && reservation.accepts_confirmation_by(by)
         {
             reservation.confirmed_by.push(by);
             let role = &reservation.officer.role;
@@ -195,7 +201,16 @@ fn take_office(
         storage, env, response, &role, roster, tenure,
     )?;
     let mut roster = Roster::load(storage, Some(&role.name));
-    roster.founders.push(seat);
+    if let Person::Elected { .. } = officer.person {
+        let appointment = Action::Appoint {
+            seat,
+            role: Some(role.name.clone()),
+            apprentice: false,
+        };
+        history::record_if_role_holders_change(storage, env, &appointment, Step::Executing)?;
+    } else {
+        roster.founders.push(seat);
+    }
     if role.filling == Filling::Rotation {
         roster.last = Some(seat);
     }

@@ -270,9 +270,7 @@ pub fn claim_invitation_and_admit(
     }
     let seat = registry::totals(deps.storage).next_seat();
     batches::mark_claimed(deps.storage, claim.batch, index, seat);
-    if claim.batch == batches::FIRST {
-        reservations::record_claimed_seat(deps.storage, index, seat);
-    }
+    reservations::record_claimed_seat(deps.storage, claim.batch, index, seat);
     batch.claimed = batch.claimed.saturating_add(1);
     batches::save_invitation_batch(deps.storage, &batch);
     let spec = SeatSpec {

@@ -111,6 +111,7 @@ pub(crate) fn keys_pending_and_recovery_views(
             pending,
             approvals: keys.approvals,
             recovery: keys.recovery,
+            handovers: keys.handovers,
         });
     }
     Ok(views)

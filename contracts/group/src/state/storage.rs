@@ -12,7 +12,7 @@
 //! | `proposals::voting_start` | `{` when voting started after a notice |
 //! | [`seats::registry`](crate::state::seats::registry) | `s` seats, `h` their holders, `w` past weights, `t` totals, `u` past totals, `g` group seats, `f` former groups |
 //! | [`roles::roster`](crate::state::roles::roster) | `R` office holders, `Q` nominations and the use of allowances, `A` allowance payments |
-//! | `roles::reservations` | `&` offices reserved at founding |
+//! | `roles::reservations` | `&` reserved offices |
 //! | `special_rules` | `<` the rules, `>` the use of their limits, `?` recalls and elections by role, `[` recalls and removals by seat, `]` admissions |
 //! | `seats::offers` | `}` seats that delegates offer to their groups, `\|` the keys that signed the offers |
 //! | [`charter::charter_store`](crate::state::charter::charter_store) | `c` the current charter, `d` earlier charters |
@@ -31,7 +31,7 @@
 //! | [`treasury::payouts`](crate::state::treasury::payouts) | `P` pay-out addresses |
 //! | [`seats::delegations`](crate::state::seats::delegations) | `V` delegations, `W` past delegations, `X` each delegate's delegators |
 //! | [`orders::replay`](crate::orders::replay) | `z` used orders, `r` cancelled orders |
-//! | [`seats::keys`](crate::state::seats::keys) | `I` recovery plans, recoveries, and which wallet began a pending change, `8` completed recoveries |
+//! | [`seats::keys`](crate::state::seats::keys) | `I` recovery plans, recoveries, and which wallet began a pending change, `8` completed recoveries, `:` completed handovers, `.` the latest handover by officers |
 //! | [`seats::batches`](crate::state::seats::batches) | `M` batches of invitations, `1` claimed invitations, `9` the keys that approved batches |
 //! | [`treasury::books`](crate::state::treasury::books) | `2` entries that are waiting to be confirmed |
 //! | `treasury::pending_stakes` | `0` stakes that don't count yet, `+` who contested them |
@@ -55,10 +55,10 @@ use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
 /// The keys of all [`Single`](crate::state::table::Single) records.
-pub(crate) const SINGLES: &[u8] = b"&()2347=_cit";
+pub(crate) const SINGLES: &[u8] = b"&().2347=_cit";
 
 /// The namespaces of all [`Table`](crate::state::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"!#$%*+-015689;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[]^abdklnopqsuvxy{|}~";
+pub(crate) const TABLES: &[u8] = b"!#$%*+-015689:;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[]^abdklnopqsuvxy{|}~";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page_size(limit: Option<u32>) -> usize {

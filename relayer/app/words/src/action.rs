@@ -86,6 +86,9 @@ impl Words {
                 let key = if *apprentice { "do-apprentice" } else { "do-appoint" };
                 say!(self, key, seat = seat(id), role = self.foreign(&self.preset_text(role)))
             }
+            Action::AppointInvited { role, index, .. } => {
+                say!(self, "do-appoint-invited", number = index.saturating_add(1), role = self.foreign(&self.preset_text(role)))
+            }
             Action::Release { seat: id, role: None } => say!(self, "do-release-representative", seat = seat(id)),
             Action::Release { seat: id, role: Some(role) } => say!(self, "do-release", seat = seat(id), role = self.foreign(&self.preset_text(role))),
             Action::ProposeUpstream { group, proposal } => {

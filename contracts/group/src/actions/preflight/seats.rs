@@ -1,11 +1,14 @@
 //! Predicts obstacles for admissions, seat changes and appointments.
 
+use cosmwasm_std::Response;
+
 use crate::action::{Action, ActionError};
 use crate::actions::preflight::{
     Obstacle, Preflight, PreflightResult, permanent_obstacle, to_temporary_obstacle,
 };
 use crate::error::{Because, RoleError, SeatError};
 use crate::msg::{Height, Hindrance, SeatId, SeatSpec, Standing};
+use crate::roles::invited;
 use crate::seats::membership::check_holder_is_eligible;
 use crate::state::checks::check_core_limit;
 use crate::state::links::trust::check_contract_exists;
@@ -202,6 +205,20 @@ impl Preflight<'_> {
             }
             _ => Ok(()),
         }
+    }
+
+    pub(crate) fn check_reservation(&self, index: usize, name: &str) -> PreflightResult {
+        if self.amends_charter() {
+            return Ok(());
+        }
+        let storage = self.deps.storage;
+        let role = invited::load_reservable_role(storage, name).map_err(permanent_obstacle)?;
+        if self.earlier_action_may_free_place(index, Some(name)) {
+            return Ok(());
+        }
+        invited::roster_with_free_place(storage, self.env, role, Height(u64::MAX), Response::new())
+            .map(drop)
+            .map_err(to_temporary_obstacle(Hindrance::Full))
     }
 
     pub(crate) fn check_appointment(

@@ -13,7 +13,7 @@ use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::load_terms;
 use crate::state::seats::{delegations, registry};
-use crate::state::treasury::stakes::changed_holder_since;
+use crate::state::treasury::stakes::changed_person_since;
 
 /// Returns what a secret ballot needs but lacks, apart from tellers and equal votes.
 pub(crate) const fn missing_requirement(
@@ -68,7 +68,7 @@ pub(crate) fn has_enough_tellers(
     let mut missing = tellers.threshold;
     for seat in &tellers.seats {
         let is_gone = registry::load(storage, *seat)?.has_left()
-            || changed_holder_since(storage, *seat, appointed);
+            || changed_person_since(storage, *seat, appointed);
         missing = missing.saturating_sub((!is_gone).into());
         if missing == 0 {
             return Ok(true);

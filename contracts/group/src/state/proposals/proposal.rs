@@ -12,8 +12,8 @@ use folkmoot_wire::{Decode, Encode};
 use crate::charter::{ElectorateKind, LaterStage};
 use crate::msg::{Cast, Height, ProposalId, SeatId, Verdict};
 use crate::state::proposals::content_hash::ContentHash;
-use crate::state::seats::registry;
 use crate::state::seats::seat::Seat;
+use crate::state::seats::{keys, registry};
 
 /// A proposal's title, which wallets show when a member signs.
 pub type Title = String;
@@ -270,7 +270,11 @@ impl Proposal {
         }
         match &self.kind {
             ElectorateKind::Representatives | ElectorateKind::Role(_) => {
-                u64::from(self.office_holders().contains(&id))
+                // A delegate's successor doesn't inherit her vote as an officer.
+                u64::from(
+                    self.office_holders().contains(&id)
+                        && !keys::handed_over_since(storage, id, self.opened_height),
+                )
             }
             _ if self.groups_excluded_for_silence().contains(&id) => 0,
             ElectorateKind::GroupSeats if !seat.is_group() => 0,

@@ -1,4 +1,4 @@
-//! Storage for the offices that the founder has reserved. A reservation gives no power.
+//! Storage for the offices that the founder or a decision has reserved. A reservation gives no power.
 
 use cosmwasm_std::Storage;
 use folkmoot_api::founding::{Person, Reservation};
@@ -30,20 +30,28 @@ pub(crate) fn load_unexpired(
     now: u64,
 ) -> Result<Vec<Reservation>, ContractError> {
     let mut all = load(storage);
-    if all.is_empty() {
-        return Ok(all);
-    }
-    let join_by = match batches::first_batch(storage) {
-        Some(batch) if !registry::load(storage, batch.spec.inviter)?.has_left() => batch.until,
-        _ => now,
-    };
     for reservation in &mut all {
-        if reservation.seat.is_none() {
-            reservation.lapses = reservation.lapses.min(join_by);
+        if reservation.seat.is_none()
+            && let Some((batch, _)) = invitation_of(reservation.officer.person)
+        {
+            let batch = batches::load(storage, batch)?;
+            let can_join = !registry::load(storage, batch.spec.inviter)?.has_left();
+            reservation.lapses = reservation
+                .lapses
+                .min(if can_join { batch.until } else { now });
         }
     }
     remove_where(&mut all, &|reservation| reservation.lapses <= now);
     Ok(all)
+}
+
+/// Returns the batch and the index of the person's invitation.
+const fn invitation_of(person: Person) -> Option<(u32, u32)> {
+    match person {
+        Person::Invited(index) => Some((batches::FIRST, index)),
+        Person::Elected { batch, index, .. } => Some((batch, index)),
+        _ => None,
+    }
 }
 
 /// Counts a role's reserved places.
@@ -59,12 +67,12 @@ pub(crate) fn count_for_role(
         .count())
 }
 
-/// Records the seat that a founding invitation has created.
-pub(crate) fn record_claimed_seat(storage: &mut dyn Storage, index: u32, seat: SeatId) {
+/// Records the seat that an invitation has created.
+pub(crate) fn record_claimed_seat(storage: &mut dyn Storage, batch: u32, index: u32, seat: SeatId) {
     let mut all = load(storage);
     let mut is_officer = false;
     for reservation in &mut all {
-        if reservation.officer.person == Person::Invited(index) {
+        if invitation_of(reservation.officer.person) == Some((batch, index)) {
             reservation.seat = Some(seat);
             is_officer = true;
         }

@@ -10,11 +10,37 @@ use crate::limits::OFFER_SECONDS;
 use crate::msg::{Approval, Initiator, Recovery, RecoveryPlan, SeatId};
 use crate::state::proposals::cutoff::Cutoff;
 use crate::state::storage::{bound_after, page_size};
-use crate::state::table::Table;
+use crate::state::table::{Single, Table};
 use crate::wallet::Wallet;
 
 const KEYS: Table<u32, KeyChanges> = Table::new("I");
 const RECOVERED: Table<u32, Cutoff> = Table::new("8");
+/// The block of each seat's latest handover.
+const HANDED_OVER: Table<u32, Height> = Table::new(":");
+/// The seat whose handover officers started last.
+const STARTED_BY_OFFICERS: Single<SeatId> = Single::new(".");
+
+/// Whether a delegate's seat went to her successor at or after `height`.
+pub(crate) fn handed_over_since(storage: &dyn Storage, seat: SeatId, height: Height) -> bool {
+    HANDED_OVER
+        .may_load(storage, seat.0)
+        .is_some_and(|handed| height <= handed)
+}
+
+pub(crate) fn mark_handed_over(storage: &mut dyn Storage, seat: SeatId, height: Height) {
+    HANDED_OVER.save(storage, seat.0, &height);
+}
+
+/// Returns the seat that officers are handing over, if any.
+pub(crate) fn pending_handover(storage: &dyn Storage, now: u64) -> Option<SeatId> {
+    let seat = STARTED_BY_OFFICERS.may_load(storage)?;
+    let recovery = KeyChanges::load_as_of(storage, now, seat).recovery?;
+    (recovery.initiator == Initiator::Officers).then_some(seat)
+}
+
+pub(crate) fn mark_pending_handover(storage: &mut dyn Storage, seat: SeatId) {
+    STARTED_BY_OFFICERS.save(storage, &seat);
+}
 
 /// Returns when the seat's latest recovery was completed.
 pub(crate) fn last_recovered(storage: &dyn Storage, seat: SeatId) -> Cutoff {
@@ -72,6 +98,8 @@ pub(crate) struct KeyChanges {
     pub called_off: Vec<Initiator>,
     /// The parties of the current plan that can't start a recovery.
     pub suspended: Vec<Initiator>,
+    /// At most one for each officer who has approved a handover.
+    pub handovers: Vec<Approval>,
 }
 
 /// Each party's position on the pending recovery. It is empty while there is none.
@@ -126,7 +154,9 @@ impl KeyChanges {
         {
             self.dispute.named = reconstruct_named_wallets(recovery);
         }
-        self.approvals.retain(|approval| now < approval.until);
+        for approvals in [&mut self.approvals, &mut self.handovers] {
+            approvals.retain(|approval| now < approval.until);
+        }
         self
     }
 

@@ -131,6 +131,9 @@ pub(crate) fn record_if_role_holders_change(
         Action::Elect(election) if matches!(step, Step::Scheduled { .. }) => {
             (Some(&election.role), None)
         }
+        Action::AppointInvited { role, .. } if matches!(step, Step::Scheduled { .. }) => {
+            (Some(role), None)
+        }
         Action::Release { role, seat }
         | Action::Appoint {
             role,

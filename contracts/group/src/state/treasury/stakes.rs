@@ -18,8 +18,8 @@ use crate::state::treasury::ledger;
 use crate::state::treasury::ledger::{Fund, inconsistent_totals_error, move_between_funds};
 
 pub(crate) use pledges::{
-    cap_pledges_at_height, changed_holder_since, contribution_for_weight, record_holder_change,
-    unsettled_shares,
+    cap_pledges_at_height, changed_holder_since, changed_person_since, contribution_for_weight,
+    record_holder_change, unsettled_shares,
 };
 pub(crate) use refunds::{has_settled_contributions, refill_pool_and_credit_funders};
 

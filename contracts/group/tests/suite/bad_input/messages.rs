@@ -258,7 +258,7 @@ fn every_message(world: &World, number: u64) -> Vec<ExecuteMsg> {
     .collect()
 }
 
-fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 28] {
+fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 29] {
     let hash = || HexBinary::from([1; 32]);
     let batch = || BatchSpec {
         count: 1,
@@ -338,6 +338,10 @@ fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 28]
         ExecuteMsg::CallOffVenture { refusal: None },
         SetUp::default().into(),
         ConfirmOfficers::new(vec![seat]).into(),
+        ExecuteMsg::HandOver {
+            seat,
+            wallet: world.cosmos("a stranger").wallet(),
+        },
         ExecuteMsg::OfferSeat(world.cosmos("a stranger").seat()),
         ExecuteMsg::JointEntry {
             path: vec![],
@@ -418,6 +422,7 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         | ExecuteMsg::ConfirmOfficers(_)
         | ExecuteMsg::ProposeUnder(_)
         | ExecuteMsg::OfferSeat(_)
+        | ExecuteMsg::HandOver { .. }
         | ExecuteMsg::KeepWallet { .. } => no_seat,
         ExecuteMsg::CountStake { .. } => Some("no such entry is waiting"),
         ExecuteMsg::ReceiveBudget { .. } => Some("a budget can only go to a subgroup"),

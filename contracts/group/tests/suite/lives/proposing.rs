@@ -24,7 +24,7 @@ const PLAYED_BY_MACHINE: [&str; 5] = ["admit_seat", "change_seat", "join", "leav
 /// The people in these stories keep their keys. `recovery` tests these actions.
 const ABOUT_KEYS: [&str; 2] = ["recover_seat", "settle_recovery"];
 /// Nobody joins in these stories. `invitations` tests these actions.
-const ABOUT_JOINING: [&str; 2] = ["invite", "cancel_invitations"];
+const ABOUT_JOINING: [&str; 3] = ["invite", "appoint_invited", "cancel_invitations"];
 /// These groups are too small for secret ballots. `bylaws::elections::random` plays these actions.
 const ABOUT_ELECTIONS: [&str; 3] = ["adopt_bylaws", "appoint_tellers", "elect"];
 /// `bylaws::changes` plays these actions in pairs.

@@ -25,7 +25,7 @@ fn join_with_a_bakery(venture: &Venture, terms: impl Fn(&Club) -> ExecuteMsg) ->
         .group_seat(&bakery.group, LEAD);
     let founder = founding.founder();
     let above = founding.unfinished().found();
-    for msg in [terms(&bakery), ExecuteMsg::Found {}.into()] {
+    for msg in [terms(&bakery), ExecuteMsg::Found {}] {
         world.attempt(&founder, &above.address, &msg).ok();
     }
     bakery.decides(joining(&above, 0));

@@ -22,7 +22,7 @@ impl AccessLoss {
             "recovery_announced" if event.text("initiator") != Initiator::AllOthers.as_str() => {
                 None
             }
-            "seat_recovered" => None,
+            "seat_recovered" | "seat_handed_over" => None,
             _ => return None,
         };
         Some(Self {

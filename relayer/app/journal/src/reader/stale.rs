@@ -40,7 +40,8 @@ const TOTALS_EVENTS: [&str; 5] = [
     "entry_discarded",
 ];
 /// Events that can start or end a delegation. Removing a wallet ends the delegation that the wallet gave.
-const DELEGATION_EVENTS: [&str; 4] = [
+const DELEGATION_EVENTS: [&str; 5] = [
+    "seat_handed_over",
     "delegation_changed",
     "seat_left",
     "seat_changed",

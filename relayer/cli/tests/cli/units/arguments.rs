@@ -237,6 +237,8 @@ fn every_action_has_a_command() {
         .flat_map(|kind| kind.unwrap().keys().cloned())
         .collect();
     let mut named: Vec<&str> = commands.iter().map(|(name, _)| *name).collect();
+    // Members propose this through the REST API.
+    named.push("appoint_invited");
     let mut known: Vec<&str> = known.iter().map(String::as_str).collect();
     named.sort_unstable();
     known.sort_unstable();
@@ -372,7 +374,13 @@ fn every_message_has_a_command() {
     let mut named: Vec<&str> = commands.iter().map(|(name, _)| *name).collect();
     named.extend(between_contracts);
     // Members send these from the web app or through the REST API.
-    named.extend(["set_up", "confirm_officers", "propose_under", "offer_seat"]);
+    named.extend([
+        "set_up",
+        "confirm_officers",
+        "propose_under",
+        "offer_seat",
+        "hand_over",
+    ]);
     named.sort_unstable();
     known.sort_unstable();
     assert_eq!(named, known);

@@ -31,13 +31,14 @@ pub enum Feature {
     WaitingForGroups,
     /// The last fifth of a term is measured on the holder's own term, if that is shorter than the role's.
     HoldersOwnTerms,
+    /// The message `hand_over` and the action `appoint_invited`.
+    DelegateSuccession,
 }
 
 impl Feature {
     /// Returns the first version of the contract that has it.
     const fn introduced(self) -> [u64; 3] {
         match self {
-            Self::BatchedQueries => [0, 5, 0],
             Self::NamedChanges | Self::JoiningWithShare => [0, 4, 1],
             Self::RoundBudgets
             | Self::RescindingMotions
@@ -45,7 +46,10 @@ impl Feature {
             | Self::ReservedDocuments => [0, 4, 2],
             Self::AddingShareRequests | Self::MergingSpecialRules => [0, 4, 3],
             Self::ProposersVote | Self::Handovers => [0, 4, 4],
-            Self::WaitingForGroups | Self::HoldersOwnTerms => [0, 5, 0],
+            Self::WaitingForGroups
+            | Self::HoldersOwnTerms
+            | Self::BatchedQueries
+            | Self::DelegateSuccession => [0, 5, 0],
         }
     }
 

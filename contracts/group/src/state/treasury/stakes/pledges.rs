@@ -7,6 +7,7 @@ use folkmoot_rules::{Height, Moment};
 use crate::error::TreasuryError;
 use crate::msg::SeatId;
 use crate::state::abort::OrAbort;
+use crate::state::seats::keys;
 use crate::state::treasury::ledger;
 use crate::state::treasury::stakes::{CYCLES, PLEDGED, STAKES, load, pledge};
 
@@ -22,6 +23,11 @@ pub(crate) fn record_holder_change(storage: &mut dyn Storage, height: Height, se
 pub(crate) fn changed_holder_since(storage: &dyn Storage, seat: SeatId, height: Height) -> bool {
     let handed = HOLDER_CHANGES.may_load(storage, seat.0).or_abort();
     handed.is_some_and(|handed| height <= handed)
+}
+
+/// Whether the seat went to another person at or after `height`, by a decision or by a handover.
+pub(crate) fn changed_person_since(storage: &dyn Storage, seat: SeatId, height: Height) -> bool {
+    changed_holder_since(storage, seat, height) || keys::handed_over_since(storage, seat, height)
 }
 
 /// Returns how much of a seat's contribution to a cycle its current holder had pledged by the start of a block.

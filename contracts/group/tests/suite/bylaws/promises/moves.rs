@@ -132,6 +132,7 @@ every! { MESSAGES: ExecuteMsg, |any|
     ConfirmOfficers(ConfirmOfficers::new(vec![any.own(), any.member()])),
     ProposeUnder(any.under_a_rule()),
     OfferSeat(any.arena.front.seat_spec(LEAD_TIME)),
+    HandOver { seat: any.member(), wallet: any.wallet() },
     CorrectVerdict { mirror: any.proposal(), verdict: folkmoot_group::msg::Verdict::Late },
 }
 
@@ -193,6 +194,7 @@ every! { ACTIONS: Action, |any|
     SettleRecovery { seat: any.member(), wallet: any.dice.maybe(any.wallet()) },
     Invite(any.batch()),
     CancelInvitations { batch: 1 },
+    AppointInvited { role: any.role(), list: hash(), index: 0 },
     AppointTellers(Tellers { seats: vec![any.own(), SeatId(1), SeatId(2)], threshold: 2 }),
     Elect(any.election().into()),
     PayShare { group: any.group(), amount: any.entry().amount },

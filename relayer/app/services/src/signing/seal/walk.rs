@@ -136,6 +136,7 @@ pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg
         // Recovery:
         ExecuteMsg::SetRecoveryPlan { plan: _ }
         | ExecuteMsg::KeepRecoveryPlan {}
+        | ExecuteMsg::HandOver { seat: _, wallet: _ }
         | ExecuteMsg::ApproveRecovery { seat: _, wallet: _ }
         | ExecuteMsg::RecoverWithCode { seat: _, wallet: _ }
         | ExecuteMsg::ContestRecovery {}
@@ -251,6 +252,7 @@ fn action(visitor: &mut dyn Visitor, group: &str, action: &mut Action) {
         | Action::RecoverSeat { seat: _, wallet: _ }
         | Action::SettleRecovery { seat: _, wallet: _ }
         | Action::Invite(_)
+        | Action::AppointInvited { role: _, list: _, index: _ }
         | Action::CancelInvitations { batch: _ }
         | Action::AppointTellers(_)
         | Action::Elect(_) => {}

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use cosmwasm_std::HexBinary;
+use folkmoot_api::action::Action;
 use folkmoot_api::limits::MAX_PERIOD_SECONDS;
 use folkmoot_api::msg::{
     ExecuteMsg, KeysView, LinkState, OrderPlace, SeatView, SignedOrder, Subject,
@@ -87,19 +88,23 @@ impl<'a> OrderValidator<'a> {
 
     /// A contract that can't read one order refuses its whole batch, including other members' orders.
     async fn check_version(&self, act: &ExecuteMsg) -> Result<(), Problem> {
-        if !matches!(
-            act,
-            ExecuteMsg::ConfirmOfficers(_) | ExecuteMsg::ProposeUnder(_) | ExecuteMsg::OfferSeat(_)
-        ) {
-            return Ok(());
-        }
         let contract = self.intake.context.contract(self.group);
         let cache_key = format!("special rules {}", self.group);
-        let answer = contract.takes_special_rules();
+        let came_with_special_rules = matches!(
+            act,
+            ExecuteMsg::ConfirmOfficers(_) | ExecuteMsg::ProposeUnder(_) | ExecuteMsg::OfferSeat(_)
+        );
         let votes = matches!(act, ExecuteMsg::ProposeUnder(under) if under.vote);
-        let needed = if !self.intake.cached(cache_key, answer).await? {
+        let needed = if is_about_succession(act) && !self.has(Feature::DelegateSuccession).await? {
+            "0.5.0"
+        } else if came_with_special_rules
+            && !self
+                .intake
+                .cached(cache_key, contract.takes_special_rules())
+                .await?
+        {
             "0.4.2"
-        } else if votes && !self.takes_proposers_vote().await? {
+        } else if votes && !self.has(Feature::ProposersVote).await? {
             "0.4.4"
         } else {
             return Ok(());
@@ -110,12 +115,12 @@ impl<'a> OrderValidator<'a> {
         Err(problem.titled("The group's contract is too old"))
     }
 
-    async fn takes_proposers_vote(&self) -> Result<bool, Problem> {
+    async fn has(&self, feature: Feature) -> Result<bool, Problem> {
         let contract = self.intake.context.contract(self.group);
-        let cache_key = format!("proposer's vote {}", self.group);
+        let cache_key = format!("{feature:?} {}", self.group);
         let answer = async {
             let view = contract.group().await;
-            view.map(|view| Feature::ProposersVote.is_in(&view.contract))
+            view.map(|view| feature.is_in(&view.contract))
         };
         self.intake.cached(cache_key, answer).await
     }
@@ -298,4 +303,24 @@ fn not_an_act() -> Problem {
     let detail =
         "an order can only contain a member's action, and can't cast a vote or attach coins";
     Problem::new(Code::NotAnAct, detail)
+}
+
+/// Whether the message is `hand_over`, or proposes `appoint_invited`.
+fn is_about_succession(act: &ExecuteMsg) -> bool {
+    match act {
+        ExecuteMsg::Propose { proposal }
+        | ExecuteMsg::ProposeMotion { proposal, .. }
+        | ExecuteMsg::ProposeUpstream { proposal, .. }
+        | ExecuteMsg::Amend { spec: proposal, .. }
+        | ExecuteMsg::AmendUpstream { spec: proposal, .. } => appoints_invited(&proposal.actions),
+        ExecuteMsg::ProposeUnder(under) => appoints_invited(&under.proposal.actions),
+        _ => matches!(act, ExecuteMsg::HandOver { .. }),
+    }
+}
+
+fn appoints_invited(actions: &[Action]) -> bool {
+    actions.iter().any(|action| match action {
+        Action::ProposeUpstream { proposal, .. } => appoints_invited(&proposal.actions),
+        _ => matches!(action, Action::AppointInvited { .. }),
+    })
 }

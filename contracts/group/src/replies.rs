@@ -1,6 +1,6 @@
 //! Routes the reply to each submessage to its handler, by the payload that the submessage was sent with.
 
-use cosmwasm_std::{DepsMut, Env, MsgResponse, Reply, Response, SubMsgResult};
+use cosmwasm_std::{DepsMut, Env, MsgResponse, Reply, SubMsgResult};
 use folkmoot_wire::Decode;
 
 use crate::actions::execution;
@@ -15,6 +15,7 @@ use crate::msg::{Awaited, SignalAnswer};
 use crate::optimistic_approval::outgoing_requests;
 use crate::orders::cancelling;
 use crate::orders::replay::OrderId;
+use crate::state::response::Response;
 
 pub(crate) fn dispatch(deps: DepsMut, env: Env, reply: Reply) -> Result<Response, ContractError> {
     let awaited: Awaited = parse(&reply.payload)?;

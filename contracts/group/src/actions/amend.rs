@@ -1,6 +1,6 @@
 //! Amends a blocked proposal. The new version replaces it, and has the same procedure and electorate.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 use folkmoot_rules::{Rule, Status, Tally};
 
 use crate::action::{Action, Bill};
@@ -27,6 +27,7 @@ use crate::state::proposals::special::applied;
 use crate::state::proposals::status::{Assessment, assess};
 use crate::state::proposals::versions::PastVersion;
 use crate::state::proposals::{proposal_store, versions};
+use crate::state::response::Response;
 
 /// Message: replaces a blocked proposal with a new version during the resolving phase. All ballots lapse, group seats
 /// must be asked again, and the round restarts with its full period.

@@ -1,6 +1,6 @@
 //! The action that amends the charter, and the check that the overseers guarding the rules have reviewed a change.
 
-use cosmwasm_std::{DepsMut, Env, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, Storage};
 use folkmoot_rules::HouseWord;
 
 use crate::action::Action;
@@ -16,6 +16,7 @@ use crate::state::charter::charter_store::{charter_in_force, save_next_version};
 use crate::state::lifecycle::group::Group;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::load_terms;
+use crate::state::response::Response;
 use crate::state::roles::appointments;
 use crate::state::seats::registry::find_seat;
 

@@ -1,6 +1,6 @@
 //! Predicts the obstacles to each action, and executes it.
 
-use cosmwasm_std::{Deps, DepsMut, Env, Response};
+use cosmwasm_std::{Deps, DepsMut, Env};
 
 use crate::action::Action;
 use crate::actions::amend_charter;
@@ -26,6 +26,7 @@ use crate::state::bylaws::settings;
 use crate::state::charter::merging::merge_changes_into_full_action;
 use crate::state::proposals::motions::records;
 use crate::state::proposals::proposal_store;
+use crate::state::response::Response;
 use crate::state::roles::appointments;
 use crate::state::special_rules::powers;
 use crate::treasury::{book_stakes, cancelling, funds, staking};

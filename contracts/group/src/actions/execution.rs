@@ -1,6 +1,6 @@
 //! Executes a passed proposal at most once, and atomically.
 
-use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, SubMsg};
+use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, SubMsg};
 use folkmoot_api::books::is_booked;
 use folkmoot_rules::{Ended, Outcome, Status};
 
@@ -20,6 +20,7 @@ use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::special::appeals;
 use crate::state::proposals::status::{assess, assess_with_terms};
+use crate::state::response::Response;
 use crate::state::seats::active::report_seat_gone;
 use crate::state::special_rules::history::Step;
 use crate::state::special_rules::{history, limits, powers, rules_store};

@@ -1,7 +1,7 @@
 //! Amendments to motions. Each is a proposal of its own, which the motion's voters decide in the open, by the motion's rule,
 //! before the motion's own vote.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 use folkmoot_api::amendment::is_within;
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::meetings::MAX_AMENDMENTS;
@@ -21,6 +21,7 @@ use crate::state::proposals::motions::schedule::{add_vote_scheduled_event, load_
 use crate::state::proposals::motions::{adoption, records};
 use crate::state::proposals::proposal::{Proposal, StoredOrigin};
 use crate::state::proposals::{proposal_store, voting_start};
+use crate::state::response::Response;
 
 /// The seconds between the vote on amendments and the vote on their motion, in which the new wording is put in place.
 const PAUSE: u64 = 60;
@@ -104,11 +105,11 @@ pub(crate) fn open_amendment(
 
 /// Turns a motion's record into its amendment's. That keeps the procedure, and `opened_height`, which fixes the electorate.
 fn amendment_record_from_motion(
-    mut record: Proposal,
+    mut record: Box<Proposal>,
     env: &Env,
     seat: SeatId,
     formalities: Box<Formalities>,
-) -> Proposal {
+) -> Box<Proposal> {
     if let StoredOrigin::Own { procedure, .. } | StoredOrigin::Outside { procedure, .. } =
         record.origin
     {

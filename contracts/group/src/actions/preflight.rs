@@ -9,7 +9,7 @@ mod links;
 mod recovery;
 mod seats;
 
-use cosmwasm_std::{Coin, Deps, Env, Response, Uint256};
+use cosmwasm_std::{Coin, Deps, Env, Uint256};
 
 use crate::action::{Action, ActionError};
 use crate::charter::CharterSpec;
@@ -29,6 +29,7 @@ use crate::state::charter::charter_store::charter_in_force;
 use crate::state::joint_books::payments;
 use crate::state::links::trust::{check_trusted, forbidden_call_reason};
 use crate::state::querier;
+use crate::state::response::Response;
 use crate::state::roles::appointments;
 use crate::state::seats::registry;
 use crate::state::seats::registry::find_seat;

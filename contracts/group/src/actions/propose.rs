@@ -1,6 +1,6 @@
 //! Opens proposals, and finds the procedure that decides them.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 use folkmoot_api::meetings::{MeetingSpec, Motion};
 use folkmoot_rules::{BallotOptions, Choice, Rule, Tally};
 
@@ -36,6 +36,7 @@ use crate::state::proposals::motions::schedule;
 use crate::state::proposals::proposal::{Contested, Progress, Proposal, StoredOrigin, Title};
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::special::{appeals, applied};
+use crate::state::response::Response;
 use crate::state::seats::registry;
 use crate::treasury::deposits;
 use crate::wallet::compact;
@@ -148,12 +149,12 @@ pub(crate) fn propose_and_vote(
     }
     let (spec, meeting) = (msg.proposal, msg.meeting);
     let rule = Some(msg.rule.as_str()).filter(|name| !name.is_empty());
-    let proposer = Caller::Seat(seat, Box::new(holder));
+    let proposer = Caller::Seat(seat, holder);
     let opened = propose(deps.branch(), env, info, proposer, spec, meeting, rule)?;
-    let voter = Caller::Seat(seat, Box::new(registry::load(deps.storage, seat)?));
+    let voter = Caller::Seat(seat, registry::load(deps.storage, seat)?);
     let id = proposal_store::last_id(deps.storage);
     let voted = vote::vote(deps, env, info, voter, id, Choice::Yes, None)?;
-    Ok(opened.add_events(voted.events))
+    Ok(opened.add_events(voted.into_inner().events))
 }
 
 /// Only the parties vote on an agreement between them.
@@ -256,10 +257,10 @@ fn build_proposal(
     selected: &SelectedProcedure,
     electors: Electors,
     actions: &[Action],
-) -> Proposal {
+) -> Box<Proposal> {
     let (index, round) = (selected.index, &selected.round);
     let now = env.block.time.seconds();
-    Proposal {
+    Box::new(Proposal {
         title,
         version: 1,
         content_hash,
@@ -298,7 +299,7 @@ fn build_proposal(
         progress: Progress::default(),
         tally: Tally::default(),
         contested: Contested::default(),
-    }
+    })
 }
 
 impl Proposal {

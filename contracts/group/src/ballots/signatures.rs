@@ -13,7 +13,7 @@ use crate::wallet::{compact, signer};
 /// unverified until [`Signers::verify`] succeeds.
 pub(crate) struct Signers {
     /// The seat that the signers act for.
-    pub seat: (SeatId, Seat),
+    pub seat: (SeatId, Box<Seat>),
     /// Each signer's key, in text form and in compact form.
     keys: Vec<(String, Vec<u8>)>,
 }
@@ -26,7 +26,7 @@ impl Signers {
         now: u64,
         what: &'static str,
     ) -> Result<Self, ContractError> {
-        let mut found: Option<(SeatId, Seat)> = None;
+        let mut found: Option<(SeatId, Box<Seat>)> = None;
         let mut keys: Vec<(String, Vec<u8>)> = Vec::new();
         for signature in signatures {
             let not_its_wallet = || BallotError::NotItsWallet {
@@ -65,7 +65,7 @@ impl Signers {
     /// authorised.
     pub(crate) fn for_outside_signer(
         id: SeatId,
-        holder: Seat,
+        holder: Box<Seat>,
         signatures: &[WalletSignature],
     ) -> Result<Self, ContractError> {
         let [signature] = signatures else {
@@ -98,7 +98,7 @@ impl Signers {
     }
 
     /// Returns the seat and the signers' compact keys.
-    pub(crate) fn into_keys(self) -> ((SeatId, Seat), Vec<Vec<u8>>) {
+    pub(crate) fn into_keys(self) -> ((SeatId, Box<Seat>), Vec<Vec<u8>>) {
         let keys = self.keys.into_iter().map(|(_, key)| key).collect();
         (self.seat, keys)
     }
@@ -153,7 +153,7 @@ fn proof_error(wallet: &str, why: ProofError) -> BallotError {
     }
 }
 
-fn seat_of_active_key(storage: &dyn Storage, key: &str, now: u64) -> Option<(SeatId, Seat)> {
+fn seat_of_active_key(storage: &dyn Storage, key: &str, now: u64) -> Option<(SeatId, Box<Seat>)> {
     find_seat(storage, key).filter(|(_, seat)| seat.acts(key, now))
 }
 

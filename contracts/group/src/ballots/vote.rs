@@ -4,7 +4,7 @@
 //! these grows with the proposal's text or the number of members or votes. [`crate::seats::delegating`] decides which
 //! other seats a delegate's ballot counts for.
 
-use cosmwasm_std::{Api, DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{Api, DepsMut, Env, MessageInfo, Storage};
 use folkmoot_rules::{
     BallotFields, Choice, Counted, Moment, Phase, Tally, check_lines, next_revision,
 };
@@ -23,6 +23,7 @@ use crate::state::proposals::proposal::{Proposal, StoredBallot};
 use crate::state::proposals::status::assess_ballot_phase;
 use crate::state::proposals::{proposal_store, voting_start};
 use crate::state::recovery::freeze;
+use crate::state::response::Response;
 use crate::state::roles::roster::Roster;
 use crate::state::seats::seat::Seat;
 use crate::wallet::compact;
@@ -157,7 +158,7 @@ pub fn cast_ballots(
 /// A proposal that currently accepts ballots.
 pub(crate) struct OpenProposal {
     pub(crate) id: ProposalId,
-    pub(crate) proposal: Proposal,
+    pub(crate) proposal: Box<Proposal>,
     pub(crate) phase: Phase,
     pub(crate) now: u64,
     height: Height,

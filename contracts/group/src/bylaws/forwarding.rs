@@ -5,7 +5,7 @@
 
 use std::mem::take;
 
-use cosmwasm_std::{Env, Response, Storage, SubMsg, WasmMsg};
+use cosmwasm_std::{Env, Storage, SubMsg, WasmMsg};
 use folkmoot_api::ballot_box::{Answer, BoxMsg, Forwarded, Request};
 use folkmoot_api::bylaws::Formalities;
 
@@ -22,6 +22,7 @@ use crate::state::bylaws::{secrecy, settings};
 use crate::state::proposals::motions::records;
 use crate::state::proposals::status::block_moment;
 use crate::state::proposals::voting_start;
+use crate::state::response::Response;
 use crate::state::seats::active::load_active;
 use crate::state::seats::seat::Seat;
 
@@ -168,7 +169,7 @@ fn authorise_request(
         Request::DemandSecrecy if !formalities.secret && formalities.tellers.is_some() => {
             check_secret_vote_is_countable(storage, open_proposal, formalities)?;
         }
-        Request::Nominate(seat) => check_voter(seat, &load_active(storage, seat)?)?,
+        Request::Nominate(seat) => check_voter(seat, load_active(storage, seat)?.as_ref())?,
         Request::Vote { seat, .. } | Request::SecretVote { seat, .. } if seat != sender => {
             let proxies = open_proposal.delegated_seats(storage, sender)?;
             if proxies.iter().all(|proxy| proxy.seat != seat) {

@@ -1,6 +1,6 @@
 //! The action that adopts a document.
 
-use cosmwasm_std::{DepsMut, Env, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, Storage};
 
 use crate::document::{Answer, DocumentSpec};
 use crate::error::{ContractError, DocumentError, whose};
@@ -8,6 +8,7 @@ use crate::events::Event;
 use crate::msg::{Height, ProposalId, SeatId};
 use crate::state::documents::document_store;
 use crate::state::proposals::proposal_store;
+use crate::state::response::Response;
 use crate::state::seats::registry;
 
 /// Checks that the adopters may replace the current version of a document.

@@ -1,6 +1,6 @@
 //! Money enters a joint group's books when one partner records it and another confirms it.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage, Uint128};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage, Uint128};
 use folkmoot_api::accounts::{Exit, add, take};
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::{EntryStep, JointBooks, ShareDue, units};
@@ -11,6 +11,7 @@ use crate::joint_books::partner;
 use crate::msg::SeatId;
 use crate::state::joint_books::venture::Venture;
 use crate::state::joint_books::{books_store, payments};
+use crate::state::response::Response;
 use crate::state::seats::registry;
 use crate::state::treasury::books;
 
@@ -152,7 +153,7 @@ impl Venture {
             }
         }
         let recorded = books::add_pending(storage, seat, entry)?;
-        self.response.events.extend(recorded.events);
+        self.response.events.extend(recorded.into_inner().events);
         Ok(())
     }
 

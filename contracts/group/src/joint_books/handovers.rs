@@ -1,6 +1,6 @@
 //! Passes a venture's money to a new account holder.
 
-use cosmwasm_std::{Deps, Env, Response, Storage};
+use cosmwasm_std::{Deps, Env, Storage};
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::{
     BooksTerms, Handover, JointBooks, PartnerShare, payment_reference,
@@ -11,6 +11,7 @@ use crate::events::VentureEvent;
 use crate::joint_voting::silence::{Presence, presence_of};
 use crate::state::joint_books::books_store;
 use crate::state::joint_books::venture::Venture;
+use crate::state::response::Response;
 use crate::state::treasury::{books, ledger};
 
 /// Checks that new terms for running books change only the account holder, and that it can take over now.

@@ -1,6 +1,6 @@
 //! A member group's side of joint books: it pays shares, gets cancelled ones back, and sends its treasurer's entries.
 
-use cosmwasm_std::{Coin, Deps, DepsMut, Env, MessageInfo, Response};
+use cosmwasm_std::{Coin, Deps, DepsMut, Env, MessageInfo};
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::{EntryStep, payment_reference};
 
@@ -12,6 +12,7 @@ use crate::state::joint_books::books_store;
 use crate::state::links::trust::{check_trusted, has_parent_or_review_link};
 use crate::state::permission::Caller;
 use crate::state::querier;
+use crate::state::response::Response;
 use crate::state::table::Table;
 use crate::state::treasury::{books, budgets, ledger};
 use crate::treasury::funds;

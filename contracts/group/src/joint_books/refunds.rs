@@ -1,6 +1,6 @@
 //! Books the refunds of a settlement.
 
-use cosmwasm_std::{Coin, Env, Response, Storage, SubMsg};
+use cosmwasm_std::{Coin, Env, Storage, SubMsg};
 use folkmoot_api::accounts::{Debt, Refund};
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::{ShareDue, payment_reference};
@@ -12,6 +12,7 @@ use crate::limits::NEIGHBOUR_GAS;
 use crate::msg::{Awaited, ExecuteMsg};
 use crate::state::joint_books::books_store;
 use crate::state::joint_books::venture::Venture;
+use crate::state::response::Response;
 use crate::state::treasury::{books, ledger};
 
 impl Venture {
@@ -93,7 +94,7 @@ impl Venture {
         entry.reversal = false;
         // If too many entries wait, the treasurer can record this one later.
         if let Ok(recorded) = books::add_pending(storage, seat, entry) {
-            self.response.events.extend(recorded.events);
+            self.response.events.extend(recorded.into_inner().events);
         }
         Ok(())
     }

@@ -1,7 +1,7 @@
 //! Settles with partners. Leaving, removal, closing and the end date all end a period at once. The periods are then
 //! settled in order, each as soon as nothing of it is waiting, or at its time limit.
 
-use cosmwasm_std::{Deps, DepsMut, Env, Response, Storage, Uint128};
+use cosmwasm_std::{Deps, DepsMut, Env, Storage, Uint128};
 use folkmoot_api::accounts::{Exit, add};
 use folkmoot_api::books::currency;
 use folkmoot_api::joint_books::{JointBooks, VentureStage};
@@ -24,6 +24,7 @@ use crate::state::lifecycle::group::Group;
 use crate::state::links::uplinks;
 use crate::state::proposals::proposal_store;
 use crate::state::querier;
+use crate::state::response::Response;
 use crate::state::seats::registry;
 use crate::state::treasury::books;
 use crate::treasury::staking;

@@ -1,6 +1,6 @@
 //! Starts a joint group's books, asks its partners for shares, and notes the shares that they approve.
 
-use cosmwasm_std::{Deps, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
+use cosmwasm_std::{Deps, DepsMut, Env, MessageInfo, Storage, Uint128};
 use folkmoot_api::accounts::Exit;
 use folkmoot_api::books::Entry;
 use folkmoot_api::changes::ChangeError;
@@ -20,6 +20,7 @@ use crate::state::bylaws::settings::check_range;
 use crate::state::joint_books::books_store;
 use crate::state::joint_books::venture::{Venture, ensure_accounts_exist};
 use crate::state::lifecycle::group::Group;
+use crate::state::response::Response;
 use crate::state::seats::registry;
 use crate::state::treasury::{books, budgets, ledger};
 

@@ -1,6 +1,6 @@
 //! Fan-out: a joint group asks its member groups to vote, and each of them opens a mirror.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage, SubMsg};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage, SubMsg};
 use folkmoot_rules::{Ended, Phase};
 
 use crate::client::GroupClient;
@@ -18,6 +18,7 @@ use crate::state::proposals::content_hash::ContentHash;
 use crate::state::proposals::proposal::{Proposal, StoredOrigin};
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::{Assessment, assess};
+use crate::state::response::Response;
 use crate::state::seats::seat::Seat;
 use crate::state::seats::{active, registry};
 use crate::state::storage::shorten_error_text;
@@ -64,7 +65,7 @@ fn check_groups_can_still_be_asked(
     env: &Env,
     id: ProposalId,
     proposal: &Proposal,
-) -> Result<Assessment, ContractError> {
+) -> Result<Box<Assessment>, ContractError> {
     let assessment = assess(storage, env, proposal)?;
     assessment.check_open(id)?;
     if env.block.time.seconds() >= assessment.ask_until {
@@ -85,7 +86,7 @@ fn seats_to_ask(
     proposal: &Proposal,
     asks: &AskResults,
     named: Option<Vec<SeatId>>,
-) -> Result<Vec<(SeatId, Seat, u64)>, ContractError> {
+) -> Result<Vec<(SeatId, Box<Seat>, u64)>, ContractError> {
     let candidates = match named {
         Some(mut ids) => {
             if ids.len() > MAX_ASKED_A_CALL {

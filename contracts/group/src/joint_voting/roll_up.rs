@@ -1,7 +1,7 @@
 //! Roll-up: a mirror's outcome becomes the group's single vote in the parent group. Anybody may trigger it, so a
 //! relayer can't withhold a vote. The contract computes the vote, so a relayer can't forge one.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage, SubMsg};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage, SubMsg};
 use folkmoot_rules::{
     Choice, Moved, Outcome, Phase, Signal, UpstreamBallot, outcome, upstream_ballot,
 };
@@ -25,6 +25,7 @@ use crate::state::optimistic_approval::review_store::ReviewRequest;
 use crate::state::proposals::proposal::{Proposal, RollUp, StoredBallot, StoredOrigin};
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::{Assessment, assess};
+use crate::state::response::Response;
 use crate::state::seats::registry::{find_seat, is_former_group};
 use crate::wallet::{compact, written};
 

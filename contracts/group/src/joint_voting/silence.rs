@@ -1,6 +1,6 @@
 //! Tracks the member groups that ignore joint votes, or whose site has stopped answering.
 
-use cosmwasm_std::{Deps, DepsMut, Env, Response, Storage};
+use cosmwasm_std::{Deps, DepsMut, Env, Storage};
 use folkmoot_api::silence::{SILENCE, Silence};
 use folkmoot_rules::{Outcome, Signal, UpstreamBallot};
 use folkmoot_wire::{Decode, Encode};
@@ -12,6 +12,7 @@ use crate::state::proposals::proposal::{Proposal, StoredOrigin};
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::{assess, ended_before_decision};
 use crate::state::querier;
+use crate::state::response::Response;
 use crate::state::seats::registry;
 use crate::state::table::Table;
 use crate::wallet::written;

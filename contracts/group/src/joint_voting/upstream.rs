@@ -1,6 +1,6 @@
 //! Acts in a parent group through this group's seat there.
 
-use cosmwasm_std::{Deps, DepsMut, ReplyOn, Response, SubMsg, WasmMsg};
+use cosmwasm_std::{Deps, DepsMut, ReplyOn, SubMsg, WasmMsg};
 use folkmoot_rules::Status;
 
 use crate::client::GroupClient;
@@ -11,6 +11,7 @@ use crate::msg::{Awaited, ExecuteMsg, ProposalId, ProposalSpec, ProposeUnder};
 use crate::state::checks::check_title;
 use crate::state::links::uplinks;
 use crate::state::querier;
+use crate::state::response::Response;
 
 /// Message from a representative: opens a proposal in a parent group.
 ///

@@ -4,13 +4,14 @@
 //! The group isn't notified when such a proposal ends, so its record stays until a decision withdraws the proposal.
 //! There is one record per decision, which is small compared with the decision's own records.
 
-use cosmwasm_std::{DepsMut, Response, Storage};
+use cosmwasm_std::{DepsMut, Storage};
 use cw_storage_plus::Map;
 
 use crate::error::{ContractError, LinkError};
 use crate::msg::ProposalId;
 use crate::state::abort::OrAbort;
 use crate::state::querier;
+use crate::state::response::Response;
 
 const DECIDED: Map<(&str, u64), ()> = Map::new("E");
 

@@ -1,6 +1,6 @@
 //! Founds subgroups. Each subgroup is a separate contract, and is its own admin from the start.
 
-use cosmwasm_std::{Binary, DepsMut, Env, Response, StdError, WasmMsg, instantiate2_address};
+use cosmwasm_std::{Binary, DepsMut, Env, StdError, WasmMsg, instantiate2_address};
 
 use crate::charter::{AgreedFigures, CharterSpec};
 use crate::error::{ContractError, FoundingError, SeatError, SubgroupError};
@@ -11,6 +11,7 @@ use crate::msg::{Height, InstantiateMsg, ProposalId, SeatId, SubgroupSpec};
 use crate::state::checks::{ValidationContext, check_core_limit, check_name, check_weight};
 use crate::state::lifecycle::subgroups;
 use crate::state::querier;
+use crate::state::response::Response;
 use crate::treasury::funds;
 use crate::wallet::Holder;
 

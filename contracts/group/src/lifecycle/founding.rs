@@ -1,6 +1,6 @@
 //! Founds a group with a name, a charter and its first seats, in one message or several.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
+use cosmwasm_std::{DepsMut, Env, MessageInfo};
 use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::joint_books::BooksTerms;
@@ -20,6 +20,7 @@ use crate::state::charter::charter_store::{mark_first_charter_in_force, save_fir
 use crate::state::checks::check_name;
 use crate::state::joint_books::books_store;
 use crate::state::lifecycle::group::Group;
+use crate::state::response::Response;
 use crate::state::seats::registry;
 use crate::treasury::contributions;
 

@@ -1,6 +1,6 @@
 //! Applies the founder's settings, so that a new group needs no vote to get its officers and the rest of its rules.
 
-use cosmwasm_std::{DepsMut, Env, Response};
+use cosmwasm_std::{DepsMut, Env};
 use folkmoot_api::founding::SetUp;
 use folkmoot_api::reserved;
 
@@ -12,6 +12,7 @@ use crate::limits::MAX_INVITATIONS;
 use crate::roles::founding;
 use crate::state::bylaws::settings::check_range;
 use crate::state::proposals::motions::records;
+use crate::state::response::Response;
 use crate::state::roles::reservations;
 use crate::state::special_rules::rules_store;
 

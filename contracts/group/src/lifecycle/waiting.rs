@@ -77,7 +77,7 @@ pub(crate) fn end_if_enough_joined(
     if has_started && !wait.lacks_majority(storage) {
         if let Some(mut batch) = batches::first_batch(storage) {
             extend_founding_batch(&group, env, &mut batch);
-            batches::save(storage, &batch);
+            batches::save_invitation_batch(storage, &batch);
         }
         wait.ended_height = Some(Height(env.block.height));
     }

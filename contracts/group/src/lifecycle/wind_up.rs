@@ -1,6 +1,6 @@
 //! Winds up a group that has ended. Any money that nobody else has a claim to goes to the heir.
 
-use cosmwasm_std::{DepsMut, Env, Response, Storage, Uint256};
+use cosmwasm_std::{DepsMut, Env, Storage, Uint256};
 use folkmoot_api::accounts::Exit;
 
 use crate::error::{ContractError, WindingError};
@@ -12,6 +12,7 @@ use crate::state::charter::charter_store::{charter_in_force, charter_version};
 use crate::state::lifecycle::ended::check_ended_or_never_started;
 use crate::state::lifecycle::group::Group;
 use crate::state::proposals::unfinished::unfinished_proposals;
+use crate::state::response::Response;
 use crate::state::treasury::{budgets, ledger};
 use crate::treasury::contributions;
 use crate::treasury::funds::{assign_common_fund_to_heir, return_budget};

@@ -1,7 +1,7 @@
 //! Cleans up links. Anybody may retry an undelivered unlink message. Anybody may also end the links of a group that has
 //! ended, because that group can no longer decide to.
 
-use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage};
+use cosmwasm_std::{Addr, DepsMut, Env, Storage};
 use folkmoot_api::accounts::Exit;
 
 use crate::error::{ContractError, LinkError};
@@ -16,6 +16,7 @@ use crate::state::lifecycle::group::Group;
 use crate::state::links::uplinks;
 use crate::state::optimistic_approval::review_store;
 use crate::state::proposals::proposal_store;
+use crate::state::response::Response;
 use crate::state::seats::registry::find_seat;
 
 /// Message from anybody: retries undelivered unlink messages to a group. If this group has ended, it also gives up its seat

@@ -1,12 +1,13 @@
 //! The handshake that links two groups: one sends an offer, and the other checks that it decided on the same terms.
 
-use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, StdResult, SubMsg};
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, StdResult, SubMsg};
 use folkmoot_rules::Seconds;
 
 use crate::client::GroupClient;
 use crate::error::{ContractError, LinkError};
 use crate::msg::{Awaited, ExecuteMsg, Handshake, LinkSide, SeatId};
 use crate::state::links::trust::check_trusted;
+use crate::state::response::Response;
 use crate::state::seats::registry;
 
 /// Offers a newly admitted group its seat, which completes the link if that group has decided to join.

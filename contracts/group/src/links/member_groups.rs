@@ -1,6 +1,6 @@
 //! Creates and ends links. A group holds a seat in another group, or reviews it, only when both have decided so.
 
-use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Response};
+use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo};
 use folkmoot_api::accounts::Exit;
 use folkmoot_rules::Seconds;
 
@@ -22,6 +22,7 @@ use crate::state::lifecycle::group::Group;
 use crate::state::links::trust::check_trusted;
 use crate::state::links::uplinks;
 use crate::state::links::uplinks::Uplink;
+use crate::state::response::Response;
 use crate::state::seats::registry::find_seat;
 use crate::state::seats::{active, registry};
 use crate::treasury::contributions;

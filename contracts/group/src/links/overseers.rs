@@ -1,6 +1,6 @@
 //! Creates and ends links with overseers. A review begins only when both groups agree, and only the overseer can end it.
 
-use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage};
+use cosmwasm_std::{Addr, DepsMut, Env, Storage};
 use folkmoot_rules::Seconds;
 
 use crate::client::GroupClient;
@@ -17,6 +17,7 @@ use crate::state::lifecycle::group::Group;
 use crate::state::links::trust::check_trusted;
 use crate::state::optimistic_approval::review_store;
 use crate::state::optimistic_approval::review_store::{OverseerLink, ReviewedGroup};
+use crate::state::response::Response;
 use crate::state::seats::registry;
 
 /// Action: asks a group to be this group's overseer. This completes the link if that group has already agreed.

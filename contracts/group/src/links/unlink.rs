@@ -1,6 +1,6 @@
 //! Sends unlink messages, the messages that end a link, and stores those that were not delivered.
 
-use cosmwasm_std::{DepsMut, Response, StdResult, Storage, SubMsg};
+use cosmwasm_std::{DepsMut, StdResult, Storage, SubMsg};
 
 use crate::client::GroupClient;
 use crate::error::ContractError;
@@ -8,6 +8,7 @@ use crate::events::{About, Attention, Event};
 use crate::limits::NEIGHBOUR_GAS;
 use crate::msg::{Awaited, ExecuteMsg, LinkSide};
 use crate::state::links::uplinks;
+use crate::state::response::Response;
 use crate::state::table::Table;
 
 const UNDELIVERED: Table<&str, Vec<LinkSide>> = Table::new("F");

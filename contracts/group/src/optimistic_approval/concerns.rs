@@ -1,7 +1,7 @@
 //! Public concerns that an overseer's seats raise about a reviewed group's decision. Concerns can't stop the decision, but
 //! enough of them extend the review window once.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
+use cosmwasm_std::{DepsMut, Env, MessageInfo};
 use folkmoot_rules::ReviewMode;
 
 use crate::client::GroupClient;
@@ -15,6 +15,7 @@ use crate::state::checks::check_concern_text;
 use crate::state::optimistic_approval::review_store;
 use crate::state::optimistic_approval::review_store::{Concern, ReviewRequest};
 use crate::state::permission::Caller;
+use crate::state::response::Response;
 use crate::state::seats::registry;
 
 /// Message: raises a concern for the sender's seat.

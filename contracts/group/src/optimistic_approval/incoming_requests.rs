@@ -1,6 +1,6 @@
 //! The overseer's side of a review: receives review requests of decisions, and opens mirrors for those that need ratifying.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 use folkmoot_rules::{Moment, ReviewMode};
 
 use crate::error::{ContractError, HouseError, LinkError};
@@ -16,6 +16,7 @@ use crate::state::optimistic_approval::review_store::{ReviewRequest, ReviewedGro
 use crate::state::proposals::content_hash::ContentHash;
 use crate::state::proposals::proposal::StoredOrigin;
 use crate::state::proposals::status::block_moment;
+use crate::state::response::Response;
 use crate::wallet::compact;
 
 /// Message from a reviewed group: accepts the review request of a decision, and opens a mirror if it needs ratifying. A

@@ -1,7 +1,7 @@
 //! The reviewed group's side of a review: sends a decision to an overseer and handles the answers. An overseer can only
 //! approve, delay or stop a decision. It can never open, change or pay anything in this group.
 
-use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Response, Storage, SubMsg};
+use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Storage, SubMsg};
 use folkmoot_rules::{HouseWord, Outcome, Review, ReviewMode, SILENCES, Status};
 
 use crate::charter::{LaterStage, Refer};
@@ -20,6 +20,7 @@ use crate::state::proposals::status::{
     Assessment, assess, assess_with_terms, block_moment, load_terms,
 };
 use crate::state::querier;
+use crate::state::response::Response;
 use crate::state::storage::shorten_error_text;
 
 /// The end of a hold that only `release` lifts: late in the year 9999, in Unix seconds, which clients can still
@@ -144,7 +145,7 @@ fn finish_early_and_assess(
     info: &MessageInfo,
     id: ProposalId,
     proposal: &mut Proposal,
-) -> Result<Assessment, ContractError> {
+) -> Result<Box<Assessment>, ContractError> {
     let assessment = assess(storage, env, proposal)?;
     if assessment.status != Status::Open || assessment.outcome != Outcome::Passed {
         return Ok(assessment);

@@ -4,7 +4,7 @@
 //! - A repeat that is already under review shares the veto's hold, and is vetoed with the original.
 //! - Any other repeat that opens before the veto runs out needs the overseer's Yes.
 
-use cosmwasm_std::{Env, Response, Storage};
+use cosmwasm_std::{Env, Storage};
 use folkmoot_rules::{HouseWord, ReviewMode, Seconds};
 
 use crate::action::Action;
@@ -19,6 +19,7 @@ use crate::state::optimistic_approval::{review_store, watched};
 use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::{Assessment, assess, load_terms};
+use crate::state::response::Response;
 
 /// What has just happened in an optimistic review. Times are in Unix seconds.
 #[derive(Clone, Copy)]
@@ -57,7 +58,7 @@ pub(super) fn apply_to_running_reviews(
     {
         let id = review.proposal;
         let mut proposal = proposal_store::load(storage, id)?;
-        let stages = review_stages(&proposal, &assess(storage, env, &proposal)?);
+        let stages = review_stages(&proposal, assess(storage, env, &proposal)?.as_ref());
         let Some(stage) = stages
             .iter()
             .find(|stage| stage.is_current && stage.refer.house == overseer)

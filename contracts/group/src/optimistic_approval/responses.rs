@@ -12,7 +12,8 @@ use crate::state::optimistic_approval::review_store;
 use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::{assess, block_moment};
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
+use crate::state::response::Response;
+use cosmwasm_std::{DepsMut, Env, MessageInfo};
 use folkmoot_rules::{HouseWord, Signal, Status};
 
 /// Message from an overseer: applies its response to a proposal that was referred to it. A response that the proposal isn't
@@ -122,7 +123,7 @@ fn record_ratification_or_silence(
     deps: DepsMut,
     env: &Env,
     id: ProposalId,
-    mut proposal: Proposal,
+    mut proposal: Box<Proposal>,
     stage: &ReviewStage,
     signal: Signal,
 ) -> Response {

@@ -1,7 +1,7 @@
 //! The overseer's side of a veto: a proposal that stops a reviewed group's decision on a stated ground. The decision is on
 //! hold from the moment the veto opens, so nobody can execute it before the vote ends.
 
-use cosmwasm_std::{DepsMut, Env, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, Storage};
 use folkmoot_rules::ReviewMode;
 
 use crate::action::{Action, Ground};
@@ -16,6 +16,7 @@ use crate::state::optimistic_approval::review_store::ReviewRequest;
 use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::assess;
+use crate::state::response::Response;
 
 /// Whether one of this group's proposals is a veto.
 pub(crate) fn is_veto(storage: &dyn Storage, id: ProposalId) -> bool {

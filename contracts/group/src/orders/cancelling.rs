@@ -1,11 +1,12 @@
 //! Cancels signed orders. A submitted order is public, so anybody could otherwise submit it again until it expires.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 
 use crate::error::ContractError;
 use crate::events::Event;
 use crate::orders::replay::{self, OrderId};
 use crate::state::permission::Caller;
+use crate::state::response::Response;
 
 /// Message: cancels an order of the sender's seat.
 ///

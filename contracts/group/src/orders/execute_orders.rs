@@ -7,7 +7,7 @@
 //! bank or another group may reject those after the writes. It runs in a submessage to the contract itself, and so do
 //! all later orders in the batch, to keep them in sequence. Requests to the ballot box are collected, and sent last.
 
-use cosmwasm_std::{Addr, Deps, DepsMut, Env, MessageInfo, Response, StdError, SubMsg, WasmMsg};
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, MessageInfo, StdError, SubMsg, WasmMsg};
 use folkmoot_api::ballot_box::{Forwarded, OrderSignatures};
 use folkmoot_wire::from_json;
 
@@ -29,6 +29,7 @@ use crate::state::permission::{Caller, check_seat_may_send};
 use crate::state::proposals::content_hash::ContentHash;
 use crate::state::proposals::proposal_store;
 use crate::state::querier;
+use crate::state::response::Response;
 use crate::state::seats::active;
 use crate::state::undo::Undoable;
 
@@ -225,7 +226,7 @@ fn execute_inline_or_roll_back(
     if let Ok(response) = &done
         && response.messages.is_empty()
     {
-        return done.map(|response| InlineResult::Done(response.events));
+        return done.map(|response| InlineResult::Done(response.into_inner().events));
     }
     storage.undo();
     done?;
@@ -284,7 +285,7 @@ fn run_action_and_mark_used(
         let response = wallets::add_confirmed_wallet(deps.storage, env, id, wallet)?;
         return Ok(response.add_event(Event::OrderCarried { seat, number }));
     }
-    let caller = Caller::Seat(id, Box::new(holder));
+    let caller = Caller::Seat(id, holder);
     let response = dispatch(deps, env, &info, caller, act)?;
     Ok(response.add_event(Event::OrderCarried { seat, number }))
 }

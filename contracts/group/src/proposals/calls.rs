@@ -1,6 +1,6 @@
 //! The actions that hand control to other code: an upgrade, and a call to another contract.
 
-use cosmwasm_std::{Binary, Coin, DepsMut, Env, Response, WasmMsg};
+use cosmwasm_std::{Binary, Coin, DepsMut, Env, WasmMsg};
 
 use crate::action::ActionError;
 use crate::client::GroupClient;
@@ -8,6 +8,7 @@ use crate::error::ContractError;
 use crate::json::binary;
 use crate::msg::{ExecuteMsg, MigrateMsg};
 use crate::state::links::trust::forbidden_call_reason;
+use crate::state::response::Response;
 use crate::treasury::funds;
 
 /// Migrates the group to other code, then sends it a group message as a check. Code that accepts the migration but

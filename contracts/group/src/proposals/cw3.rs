@@ -126,7 +126,7 @@ fn to_cw3_proposal(
     deps: Deps,
     env: &Env,
     id: ProposalId,
-    proposal: Proposal,
+    proposal: Box<Proposal>,
 ) -> Result<ProposalResponse, ContractError> {
     let assessment = assess(deps.storage, env, &proposal)?;
     let is_rolled_up = proposal.progress.roll_up.is_some();

@@ -1,6 +1,6 @@
 //! Finishes a round before its deadline, and stops waiting for seats that have left.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 use folkmoot_rules::{Counted, Heard, Moved, Outcome, Place, Voter};
 
 use crate::error::{BylawsError, ContractError, ProposalError};
@@ -11,6 +11,7 @@ use crate::msg::{Cast, Height, ProposalId, SeatId};
 use crate::state::proposals::proposal::{Proposal, StoredBallot};
 use crate::state::proposals::status::{Assessment, assess};
 use crate::state::proposals::{proposal_store, voting_start};
+use crate::state::response::Response;
 use crate::state::seats::registry;
 
 /// Message: advances a decided proposal to its next stage. A mirror is rolled up instead.
@@ -48,7 +49,7 @@ fn begin_resolving(
     storage: &mut dyn Storage,
     env: &Env,
     id: ProposalId,
-    mut proposal: Proposal,
+    mut proposal: Box<Proposal>,
 ) -> Result<Response, ContractError> {
     proposal.contested.closed_at = Some(env.block.time.seconds());
     proposal_store::save_state(storage, id, &proposal);

@@ -3,7 +3,7 @@
 //! Opening a proposal never calls the ballot box, and changing the bylaws or the tellers is never secret. A broken box or
 //! lost keys therefore can't lock the group.
 
-use cosmwasm_std::{Env, Response, Storage};
+use cosmwasm_std::{Env, Storage};
 use folkmoot_api::bylaws::{Bylaws, BylawsView, Formalities, Method};
 use folkmoot_api::meetings::MAX_AHEAD;
 use folkmoot_rules::{Moved, outcome};
@@ -19,6 +19,7 @@ use crate::state::bylaws::{secrecy, settings};
 use crate::state::proposals::proposal::{Proposal, StoredOrigin};
 use crate::state::proposals::status::load_terms;
 use crate::state::proposals::{equal_votes, proposal_store, recusal, voting_start};
+use crate::state::response::Response;
 
 /// With fewer voters, a minority could demand secrecy and then stay away, leaving too few ballots to count.
 const MIN_VOTERS_TO_DEMAND: u32 = 2 * MIN_SECRET_BALLOTS - 1;

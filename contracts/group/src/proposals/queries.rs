@@ -45,7 +45,7 @@ fn proposal_view(
     deps: Deps,
     env: &Env,
     id: ProposalId,
-    mut proposal: Proposal,
+    mut proposal: Box<Proposal>,
 ) -> Result<ProposalView, ContractError> {
     voting_start::refresh_settings_if_vote_not_started(deps.storage, env, id, &mut proposal)?;
     let assessment = assess(deps.storage, env, &proposal)?;

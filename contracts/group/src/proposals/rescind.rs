@@ -1,6 +1,6 @@
 //! The action that cancels a passed proposal before it is executed, or a motion that is waiting for its meeting.
 
-use cosmwasm_std::{DepsMut, Env, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, Storage};
 use folkmoot_api::amendment::is_recall_or_election;
 use folkmoot_rules::{Ended, Moved, Status, outcome};
 
@@ -13,6 +13,7 @@ use crate::state::proposals::motions::{records, schedule};
 use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::assess;
+use crate::state::response::Response;
 
 /// The kind of proposal that a rescission would cancel.
 #[derive(Clone, Copy, PartialEq, Eq)]

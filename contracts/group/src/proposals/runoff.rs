@@ -1,6 +1,6 @@
 //! Opens the run-off between the tied or unconfirmed candidates of an election.
 
-use cosmwasm_std::{Env, Response, Storage};
+use cosmwasm_std::{Env, Storage};
 use folkmoot_api::bylaws::{Election, Method};
 
 use crate::action::Action;
@@ -15,6 +15,7 @@ use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::special::applied;
 use crate::state::proposals::status::load_terms;
+use crate::state::response::Response;
 
 /// Repeats an election for its remaining places. The run-off has the same voters, rules and periods, but no
 /// notice. It inherits `opened_height`, which fixes the electorate. A secret run-off uses the current tellers, and
@@ -24,7 +25,7 @@ pub(crate) fn open_if_feasible(
     env: &Env,
     response: Response,
     tied: ProposalId,
-    mut proposal: Proposal,
+    mut proposal: Box<Proposal>,
     mut election: Box<Election>,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();

@@ -3,7 +3,7 @@
 //! Those groups are still asked, and the vote runs to its deadline, so any of their members can stop the removal by
 //! casting a ballot.
 
-use cosmwasm_std::{Deps, Env, Response, Storage};
+use cosmwasm_std::{Deps, Env, Storage};
 
 use crate::action::Action;
 use crate::error::{ContractError, VentureError};
@@ -14,6 +14,7 @@ use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::assess;
 use crate::state::querier;
+use crate::state::response::Response;
 use crate::state::seats::registry;
 
 /// Takes the silent seats out of a new proposal's electorate, unless it has any other action. One voter always stays.
@@ -37,7 +38,8 @@ pub(crate) fn exclude_from_electorate(
         }
     }
     for &id in &silent {
-        let weight = proposal.weight_of(deps.storage, id, &registry::load(deps.storage, id)?);
+        let weight =
+            proposal.weight_of(deps.storage, id, registry::load(deps.storage, id)?.as_ref());
         if weight == 0 || proposal.electorate.seats == 1 {
             continue;
         }

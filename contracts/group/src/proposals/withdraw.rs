@@ -10,7 +10,8 @@ use crate::state::proposals::motions::{amendment_round, schedule};
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::special::appeals;
 use crate::state::proposals::status::assess;
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
+use crate::state::response::Response;
+use cosmwasm_std::{DepsMut, Env, MessageInfo};
 use folkmoot_rules::{Ended, Outcome, Status};
 
 /// Message: lets the proposer withdraw an undecided proposal.

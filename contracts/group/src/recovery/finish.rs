@@ -1,6 +1,6 @@
 //! How an announced recovery ends: it is completed, or contested and then settled by a decision.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 
 use crate::error::{ContractError, RecoveryError};
 use crate::events::RecoveryEvent;
@@ -11,6 +11,7 @@ use crate::state::charter::charter_store::charter_in_force;
 use crate::state::permission::Caller;
 use crate::state::proposals::cutoff::Cutoff;
 use crate::state::proposals::proposal_store;
+use crate::state::response::Response;
 use crate::state::roles::appointments;
 use crate::state::seats::active::{load_active, may_load_active, report_seat_gone};
 use crate::state::seats::delegations;

@@ -1,6 +1,6 @@
 //! A member's own guardians and recovery code. A change is announced first, so that a thief can't name accomplices.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 
 use crate::error::{ContractError, RecoveryError, SeatError};
 use crate::events::{About, Attention, Event, RecoveryEvent};
@@ -9,6 +9,7 @@ use crate::msg::{Height, RecoveryPlan, SeatId};
 use crate::seats::pending_changes;
 use crate::state::charter::charter_store::charter_in_force;
 use crate::state::permission::Caller;
+use crate::state::response::Response;
 use crate::state::seats::active::load_active;
 use crate::state::seats::keys::{DatedPlan, KeyChange, KeyChanges};
 

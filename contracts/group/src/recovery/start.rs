@@ -1,6 +1,6 @@
 //! The ways in which a recovery begins: a decision, guardians, the recovery code, or all other members of a small group.
 
-use cosmwasm_std::{Deps, DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{Deps, DepsMut, Env, MessageInfo, Storage};
 
 use crate::charter::GUARDIAN_ROLE;
 use crate::error::{ContractError, RecoveryError, SeatError};
@@ -14,6 +14,7 @@ use crate::seats::membership;
 use crate::state::permission::Caller;
 use crate::state::proposals::cutoff::Cutoff;
 use crate::state::proposals::proposal_store;
+use crate::state::response::Response;
 use crate::state::roles::roster::Roster;
 use crate::state::seats::active::{load_active, may_load_active, report_seat_gone};
 use crate::state::seats::keys::KeyChanges;

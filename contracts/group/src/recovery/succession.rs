@@ -1,7 +1,7 @@
 //! Hands a delegate's seat in a federation to her successor. The seat stands for a co-op, so it keeps its number, its account
 //! and its votes. What belongs to the person ends.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 use folkmoot_api::books::currency;
 
 use crate::error::{Because, ContractError, RecoveryError, SeatError};
@@ -14,6 +14,7 @@ use crate::seats::membership::{has_stakes_or_claims, replace_wallets_and_reset_s
 use crate::state::charter::charter_store::charter_in_force;
 use crate::state::documents::document_store;
 use crate::state::permission::Caller;
+use crate::state::response::Response;
 use crate::state::roles::roster::Roster;
 use crate::state::seats::keys::{KeyChanges, mark_pending_handover, pending_handover};
 use crate::state::seats::registry;

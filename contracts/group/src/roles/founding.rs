@@ -1,6 +1,6 @@
 //! Puts a new group's first officers in office: the founder reserves the places, and other members confirm the people.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 use folkmoot_api::founding::{
     CONFIRMATIONS, ConfirmOfficers, MAX_OFFICERS, MEMBERS_WAIT, Officer, Person, RESERVATION,
     Reservation,
@@ -15,6 +15,7 @@ use crate::msg::SeatId;
 use crate::state::charter::charter_store::charter_in_force;
 use crate::state::lifecycle::group::Group;
 use crate::state::permission::Caller;
+use crate::state::response::Response;
 use crate::state::roles::roster::Roster;
 use crate::state::roles::{appointments, reservations};
 use crate::state::seats::{batches, registry};

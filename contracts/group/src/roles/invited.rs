@@ -1,6 +1,6 @@
 //! Reserves an office for somebody whom the same decision invites. [`founding`](super::founding) confirms her.
 
-use cosmwasm_std::{Env, HexBinary, Response, Storage};
+use cosmwasm_std::{Env, HexBinary, Storage};
 use folkmoot_api::founding::{
     CONFIRMATIONS, MAX_OFFICERS, Officer, Person, RESERVATION, Reservation,
 };
@@ -15,6 +15,7 @@ use crate::msg::{Height, ProposalId};
 use crate::roles::founding::count_people;
 use crate::state::charter::charter_store::charter_in_force;
 use crate::state::proposals::proposal_store;
+use crate::state::response::Response;
 use crate::state::roles::roster::Roster;
 use crate::state::roles::{appointments, reservations};
 use crate::state::seats::{batches, registry};

@@ -1,6 +1,6 @@
 //! Fills roles by acclamation: a nominated seat gets the role if nobody objects in time.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
+use cosmwasm_std::{DepsMut, Env, MessageInfo};
 use folkmoot_rules::check_lines;
 
 use crate::charter::{Filling, Role};
@@ -10,6 +10,7 @@ use crate::limits::{MAX_NOMINATIONS, MAX_REASON};
 use crate::msg::SeatId;
 use crate::state::lifecycle::group::Group;
 use crate::state::permission::Caller;
+use crate::state::response::Response;
 use crate::state::roles::appointments::{
     check_active_personal_seat, check_free_place, install_holder_for_one_term, load_role,
 };

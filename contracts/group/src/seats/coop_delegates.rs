@@ -3,7 +3,7 @@
 //! The delegate votes until the group has joined, and the same transaction ends the delegate's seat. So the co-op always
 //! has exactly one vote, and the federation has nothing to decide.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 
 use crate::error::{Because, ContractError, SeatError};
 use crate::events::{Event, VentureEvent};
@@ -12,6 +12,7 @@ use crate::seats::{membership, offers};
 use crate::state::documents::document_store;
 use crate::state::lifecycle::group::Group;
 use crate::state::permission::Caller;
+use crate::state::response::Response;
 use crate::state::seats::active::load_active;
 use crate::state::seats::registry;
 use crate::state::seats::seat::Seat;

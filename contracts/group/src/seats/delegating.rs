@@ -2,7 +2,7 @@
 //! ballot counts for the seats that delegated to it when the proposal opened or, if it had notice, when its first ballot
 //! arrived. Delegation is not transitive, and a seat's own ballot always overrides its delegate's.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 use folkmoot_api::charter::OWN_PROCEDURES;
 use folkmoot_rules::{BallotOptions, Choice, Counted, Phase, next_revision};
 
@@ -19,6 +19,7 @@ use crate::state::permission::Caller;
 use crate::state::proposals::proposal::StoredBallot;
 use crate::state::proposals::status::{block_moment, load_terms};
 use crate::state::proposals::{proposal_store, voting_start};
+use crate::state::response::Response;
 use crate::state::seats::active::load_active;
 use crate::state::seats::delegations::Delegation;
 use crate::state::seats::keys::KeyChange;

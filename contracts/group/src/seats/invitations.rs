@@ -1,6 +1,6 @@
 //! Approves, issues and claims invitations. A seat is created only by a claim, so an open invitation counts in no quorum.
 
-use cosmwasm_std::{DepsMut, Env, HexBinary, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, HexBinary, MessageInfo, Storage};
 use folkmoot_api::invitation::{Batch, BatchSpec, InvitationClaim, MEMBERSHIP_ROLE, claim_text};
 use sha2::{Digest, Sha256};
 
@@ -16,6 +16,7 @@ use crate::state::lifecycle::ended::has_ended;
 use crate::state::lifecycle::group::Group;
 use crate::state::permission::{Caller, check_holds_role};
 use crate::state::recovery::freeze;
+use crate::state::response::Response;
 use crate::state::roles::{appointments, reservations};
 use crate::state::seats::active::{load_active, may_load_active, report_seat_gone};
 use crate::state::seats::{batches, registry};

@@ -1,6 +1,6 @@
 //! Admits, removes and changes seats, and lets members leave.
 
-use cosmwasm_std::{Deps, DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{Deps, DepsMut, Env, MessageInfo, Storage};
 use folkmoot_rules::Moment;
 
 use crate::action::ActionError;
@@ -19,6 +19,7 @@ use crate::state::checks::{check_core_limit, check_name, check_weight};
 use crate::state::links::trust;
 use crate::state::permission::Caller;
 use crate::state::proposals::status::block_moment;
+use crate::state::response::Response;
 use crate::state::roles::appointments;
 use crate::state::seats::active::{load_active, may_load_active, report_seat_gone};
 use crate::state::seats::keys::KeyChanges;
@@ -239,7 +240,7 @@ pub(crate) fn end_seat_and_release_holdings(
     storage: &mut dyn Storage,
     env: &Env,
     id: SeatId,
-    mut seat: Seat,
+    mut seat: Box<Seat>,
 ) -> Result<(), ContractError> {
     let now = env.block.time.seconds();
     seat.end(now);
@@ -412,7 +413,7 @@ fn move_assets_to_former_seat(
     let now = env.block.time.seconds();
     let mut former = seat.clone();
     former.end(now);
-    let former = registry::save_former_holder(storage, Height(env.block.height), former);
+    let former = registry::save_former_holder(storage, Height(env.block.height), Box::new(former));
     let (from, to) = (Claimant::Seat(id), Claimant::Seat(former));
     stakes::transfer_to_former_seat(storage, id, former);
     pending_stakes::transfer_to_former_seat(storage, id, former);

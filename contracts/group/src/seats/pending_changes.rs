@@ -3,12 +3,13 @@
 //! A wallet's changes end as soon as its removal is announced, and it can begin no new ones. Nothing therefore has to
 //! happen when the removal takes effect.
 
-use cosmwasm_std::{Coin, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{Coin, Env, MessageInfo, Storage};
 
 use crate::error::{ContractError, RecoveryError};
 use crate::events::{Event, TreasuryEvent};
 use crate::msg::SeatId;
 use crate::state::proposals::status::block_moment;
+use crate::state::response::Response;
 use crate::state::seats::delegations;
 use crate::state::seats::keys::{ChangeOrigin, KeyChange, KeyChanges};
 use crate::state::seats::own_wallets::OwnWallets;

@@ -117,7 +117,7 @@ pub(crate) fn keys_pending_and_recovery_views(
     Ok(views)
 }
 
-fn seat_view(deps: Deps, env: &Env, id: SeatId, mut seat: Seat) -> SeatView {
+fn seat_view(deps: Deps, env: &Env, id: SeatId, mut seat: Box<Seat>) -> SeatView {
     let now = env.block.time.seconds();
     pending_changes::remove_expired_offers(deps.storage, now, id, &mut seat);
     if let Ok(own) = seat.wallets_mut(id) {

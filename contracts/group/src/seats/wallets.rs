@@ -1,7 +1,7 @@
 //! Adds and removes a seat's wallets. Both the seat and the new wallet must agree to an addition, so a seat can't claim
 //! a wallet without its key. Removing another wallet needs notice, so that one stolen wallet can't take over the seat.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 use folkmoot_api::books::currency;
 
 use crate::error::{Because, ContractError, SeatError};
@@ -13,6 +13,7 @@ use crate::seats::weights::save_seat_with_new_weight;
 use crate::state::charter::charter_store::charter_in_force;
 use crate::state::permission::Caller;
 use crate::state::proposals::status::block_moment;
+use crate::state::response::Response;
 use crate::state::seats::active::load_active;
 use crate::state::seats::keys::KeyChange;
 use crate::state::seats::own_wallets::OwnWallets;

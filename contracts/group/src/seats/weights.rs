@@ -1,7 +1,7 @@
 //! Recomputes seat weights: from a member group's size, from contributions to the last cycle, or after the charter's
 //! weighting changes.
 
-use cosmwasm_std::{DepsMut, Env, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, Storage};
 use folkmoot_api::silence::updated_proxy_key;
 use folkmoot_rules::contribution_weight;
 
@@ -14,6 +14,7 @@ use crate::state::charter::charter_store::charter_in_force;
 use crate::state::checks::check_core_limit;
 use crate::state::links::trust;
 use crate::state::querier;
+use crate::state::response::Response;
 use crate::state::seats::active::load_active;
 use crate::state::seats::registry;
 use crate::state::seats::seat::{Link, Members, Occupant, Seat};
@@ -145,7 +146,11 @@ pub(crate) fn check_few_enough_to_reweigh(seats: u32) -> Result<(), SeatError> {
 
 /// Sets each seat's contribution weight from the last cycle. A cycle that doesn't affect weights leaves the proportions
 /// as they were. If no core seat contributed, all seats weigh equally, so that the group can still decide.
-fn set_contribution_weights(storage: &mut dyn Storage, denom: &str, seats: &mut [(SeatId, Seat)]) {
+fn set_contribution_weights(
+    storage: &mut dyn Storage,
+    denom: &str,
+    seats: &mut [(SeatId, Box<Seat>)],
+) {
     let cycle = ledger::load_reserved(storage, denom).cycles;
     let mut committed = Vec::with_capacity(seats.len());
     for (id, seat) in seats.iter() {
@@ -201,8 +206,8 @@ pub(crate) fn save_seat_with_new_weight(
     storage: &mut dyn Storage,
     env: &Env,
     id: SeatId,
-    seat: Seat,
-) -> Result<Seat, ContractError> {
+    seat: Box<Seat>,
+) -> Result<Box<Seat>, ContractError> {
     let (_, charter) = charter_in_force(storage);
     let spec = charter.spec();
     if let Some(limit) = spec.core_limit

@@ -16,6 +16,7 @@ pub(crate) mod permission;
 pub(crate) mod proposals;
 pub(crate) mod querier;
 pub(crate) mod recovery;
+pub(crate) mod response;
 pub(crate) mod roles;
 pub(crate) mod seats;
 pub(crate) mod special_rules;

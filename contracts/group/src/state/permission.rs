@@ -28,9 +28,9 @@ impl Caller {
     ///
     /// # Errors
     /// The sender is not acting for a seat.
-    pub fn seat(self, info: &MessageInfo) -> Result<(SeatId, Seat), PermissionError> {
+    pub fn seat(self, info: &MessageInfo) -> Result<(SeatId, Box<Seat>), PermissionError> {
         match self {
-            Self::Seat(id, seat) => Ok((id, *seat)),
+            Self::Seat(id, seat) => Ok((id, seat)),
             Self::Anybody => Err(not_a_member_error(info)),
         }
     }
@@ -73,7 +73,7 @@ pub(crate) fn authorise(
             Err(error) => Err(error),
             Ok((id, seat)) => {
                 check_seat_may_send(deps, env, msg, id, &seat)?;
-                Ok(Caller::Seat(id, Box::new(seat)))
+                Ok(Caller::Seat(id, seat))
             }
         },
         Permission::CoreSeat
@@ -84,7 +84,7 @@ pub(crate) fn authorise(
         | Permission::Representative => {
             let (id, seat) = require_single_signer_seat(deps, env, info)?;
             check_seat_may_send(deps, env, msg, id, &seat)?;
-            Ok(Caller::Seat(id, Box::new(seat)))
+            Ok(Caller::Seat(id, seat))
         }
     }
 }
@@ -125,7 +125,7 @@ fn require_single_signer_seat(
     deps: Deps,
     env: &Env,
     info: &MessageInfo,
-) -> Result<(SeatId, Seat), ContractError> {
+) -> Result<(SeatId, Box<Seat>), ContractError> {
     let sender = info.sender.as_str();
     let (id, seat) = find_seat(deps.storage, sender)
         .filter(|(_, seat)| seat.acts(sender, env.block.time.seconds()))

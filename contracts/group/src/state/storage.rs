@@ -58,7 +58,8 @@ use crate::msg::SeatId;
 pub(crate) const SINGLES: &[u8] = b"&().2347=_cit";
 
 /// The namespaces of all [`Table`](crate::state::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"!#$%*+-015689:;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[]^abdklnopqsuvxy{|}~";
+pub(crate) const TABLES: &[u8] =
+    b"!#$%*+-015689:;<>?@ABCDFHIJKLMNOPQRSTUVWXYZ[]^abdklnopqsuvxy{|}~";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page_size(limit: Option<u32>) -> usize {

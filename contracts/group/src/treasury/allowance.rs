@@ -1,6 +1,6 @@
 //! Allowances, which let a role's holders spend up to an amount per period without a vote. Each payment needs a reason.
 
-use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Uint256};
+use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Uint256};
 use folkmoot_api::reserved::PAYMENT_LIMIT;
 
 use crate::charter::Allowance;
@@ -9,6 +9,7 @@ use crate::events::RoleEvent;
 use crate::roles::nominating::check_reason;
 use crate::state::lifecycle::group::Group;
 use crate::state::permission::{Caller, check_holds_role};
+use crate::state::response::Response;
 use crate::state::roles::appointments::load_role;
 use crate::state::roles::roster::{AllowanceSpend, AllowanceUse, RoleActivity, save_spend};
 use crate::treasury::{funds, payment_limit};

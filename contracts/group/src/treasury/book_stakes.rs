@@ -1,7 +1,7 @@
 //! How money in a bank becomes a [stake in the books](folkmoot_api::funding). A stake can be taken back without a vote, so
 //! an invented one would empty the bank account. Every member therefore gets the chance to stop it.
 
-use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
+use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Storage, Uint128};
 use folkmoot_api::books::TREASURER_ROLE;
 use folkmoot_api::funding::{PendingStake, StakeEntry, StakeStage};
 
@@ -13,6 +13,7 @@ use crate::state::charter::charter_store::charter_in_force;
 use crate::state::lifecycle::group::Group;
 use crate::state::permission::{Caller, check_holds_role};
 use crate::state::proposals::proposal_store;
+use crate::state::response::Response;
 use crate::state::seats::active::load_active;
 use crate::state::seats::registry;
 use crate::state::treasury::cycle_time::cycle_time;

@@ -1,11 +1,12 @@
 //! Cancels a payment from the books that was approved, and will not be transferred.
 
-use cosmwasm_std::{Coin, Response, Storage};
+use cosmwasm_std::{Coin, Storage};
 use folkmoot_api::books::Cancellation;
 
 use crate::error::{BooksError, ContractError};
 use crate::events::FundingEvent;
 use crate::limits::MAX_TITLE;
+use crate::state::response::Response;
 use crate::state::table::Table;
 use crate::state::treasury::{books, ledger, stakes};
 

@@ -3,7 +3,7 @@
 //! They are in the common fund, which a waiting group can't spend. Ending the wait therefore moves nothing, and only makes
 //! these records obsolete.
 
-use cosmwasm_std::{Coin, Env, MessageInfo, Order, Response, Storage, SubMsg};
+use cosmwasm_std::{Coin, Env, MessageInfo, Order, Storage, SubMsg};
 
 use crate::client::GroupClient;
 use crate::error::TreasuryError;
@@ -12,6 +12,7 @@ use crate::limits::{MAX_RETURNED_CONTRIBUTIONS, NEIGHBOUR_GAS};
 use crate::msg::{Awaited, Claimant, ExecuteMsg};
 use crate::state::abort::OrAbort;
 use crate::state::lifecycle::group::Group;
+use crate::state::response::Response;
 use crate::state::seats::seat::Seat;
 use crate::state::table::Table;
 use crate::state::treasury::ledger;

@@ -1,7 +1,7 @@
 //! Deposits from proposers without a core seat. A deposit is reserved while its proposal is live, and is then returned
 //! whatever the outcome. Flooding a group with proposals ties up money, but a single proposal costs nothing.
 
-use cosmwasm_std::{Addr, Coin, DepsMut, Env, Response, Storage};
+use cosmwasm_std::{Addr, Coin, DepsMut, Env, Storage};
 
 use crate::error::{ContractError, ProposalError};
 use crate::events::RoleEvent;
@@ -9,6 +9,7 @@ use crate::msg::{Claimant, ProposalId};
 use crate::state::proposals::proposal::StoredOrigin;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::assess;
+use crate::state::response::Response;
 use crate::state::treasury::ledger;
 use crate::wallet::written;
 

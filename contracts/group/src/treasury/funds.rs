@@ -1,8 +1,7 @@
 //! Moves coins: receives gifts, makes decided payments and pays claims.
 
 use cosmwasm_std::{
-    Addr, BankMsg, Coin, Deps, DepsMut, Env, MessageInfo, QuerierWrapper, Response, Storage,
-    Uint256,
+    Addr, BankMsg, Coin, Deps, DepsMut, Env, MessageInfo, QuerierWrapper, Storage, Uint256,
 };
 use folkmoot_api::books::{currency, is_booked};
 use folkmoot_api::funding::{NEW_SUBGROUP, payee};
@@ -18,6 +17,7 @@ use crate::state::lifecycle::group::Group;
 use crate::state::lifecycle::subgroups;
 use crate::state::links::trust::{check_trusted, has_parent_or_review_link};
 use crate::state::recovery::freeze;
+use crate::state::response::Response;
 use crate::state::seats::registry;
 use crate::state::seats::registry::find_seat;
 use crate::state::seats::seat::Seat;

@@ -1,12 +1,13 @@
 //! Changes a seat's pay-out address. A change needs notice, so that one stolen wallet can't take the money.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
+use cosmwasm_std::{DepsMut, Env, MessageInfo};
 
 use crate::error::{ContractError, TreasuryError};
 use crate::events::{About, Attention, Event, TreasuryEvent};
 use crate::seats::pending_changes;
 use crate::state::charter::charter_store::charter_in_force;
 use crate::state::permission::Caller;
+use crate::state::response::Response;
 use crate::state::seats::keys::KeyChange;
 use crate::state::treasury::payouts;
 

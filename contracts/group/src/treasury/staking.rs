@@ -1,6 +1,6 @@
 //! Messages and actions for a seat's own money: staking, pledging, withdrawing, and settling after a cycle.
 
-use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Storage};
 
 use crate::client::GroupClient;
 use crate::error::{ContractError, TreasuryError};
@@ -16,6 +16,7 @@ use crate::state::links::trust::check_trusted;
 use crate::state::permission::Caller;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::block_moment;
+use crate::state::response::Response;
 use crate::state::seats::active::load_active;
 use crate::state::seats::keys::KeyChange;
 use crate::state::seats::registry;

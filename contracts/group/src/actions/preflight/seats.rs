@@ -1,7 +1,5 @@
 //! Predicts obstacles for admissions, seat changes and appointments.
 
-use cosmwasm_std::Response;
-
 use crate::action::{Action, ActionError};
 use crate::actions::preflight::{
     Obstacle, Preflight, PreflightResult, permanent_obstacle, to_temporary_obstacle,
@@ -13,6 +11,7 @@ use crate::seats::membership::check_holder_is_eligible;
 use crate::state::checks::check_core_limit;
 use crate::state::links::trust::check_contract_exists;
 use crate::state::proposals::status::block_moment;
+use crate::state::response::Response;
 use crate::state::roles::appointments::{
     check_free_place, check_representative_limit, check_room_for_apprentice,
     displace_holder_for_appointee,
@@ -34,7 +33,7 @@ impl Preflight<'_> {
         &self,
         index: usize,
         id: SeatId,
-    ) -> Result<Option<Seat>, Obstacle> {
+    ) -> Result<Option<Box<Seat>>, Obstacle> {
         let storage = self.deps.storage;
         let next = registry::totals(storage).next_seat();
         let admitted = self

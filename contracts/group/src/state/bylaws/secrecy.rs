@@ -48,7 +48,7 @@ pub(crate) fn few_proxy_holders_have_majority(
     // One page bounds the work, and has enough proxies to decide this for 200 voters.
     for (seat, delegation) in delegations::list(storage, None, Some(u32::MAX)) {
         if delegation.covers(delegation.to, &terms.name, at)
-            && proposal.weight_of(storage, seat, &registry::load(storage, seat)?) > 0
+            && proposal.weight_of(storage, seat, registry::load(storage, seat)?.as_ref()) > 0
         {
             proxies = proxies.saturating_add(1);
         }

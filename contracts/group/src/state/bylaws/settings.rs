@@ -1,6 +1,6 @@
 //! Validates and stores the bylaws and the tellers.
 
-use cosmwasm_std::{Deps, DepsMut, Response, Storage};
+use cosmwasm_std::{Deps, DepsMut, Storage};
 use folkmoot_api::bylaws::{Bylaws, BylawsView, Tellers};
 
 use crate::error::{BylawsError, ContractError};
@@ -10,6 +10,7 @@ use crate::msg::{ProposalId, SeatId};
 use crate::state::bylaws::secrecy;
 use crate::state::lifecycle::group::Group;
 use crate::state::links::trust::contract_info;
+use crate::state::response::Response;
 use crate::state::roles::appointments::check_active_personal_seat;
 use crate::state::table::Single;
 

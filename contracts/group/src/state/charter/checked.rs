@@ -7,7 +7,7 @@ use crate::error::ContractError;
 
 /// A charter that has passed validation. The only ways to get one are to validate a spec or to load a stored version.
 #[derive(Clone, Debug)]
-pub struct Charter(CharterSpec);
+pub struct Charter(Box<CharterSpec>);
 
 impl Charter {
     /// Validates a charter, both on its own and against the periods agreed with linked groups.
@@ -20,7 +20,7 @@ impl Charter {
         agreed: &AgreedFigures,
     ) -> Result<Self, CharterError> {
         spec.check(api, agreed, None)?;
-        Ok(Self(spec))
+        Ok(Self(Box::new(spec)))
     }
 
     /// Borrows the validated rules.
@@ -30,7 +30,7 @@ impl Charter {
 
     /// Returns the spec as it was submitted.
     pub(crate) fn into_spec(self) -> CharterSpec {
-        self.0
+        *self.0
     }
 
     /// Returns the procedure at an index, with its deciding round.
@@ -85,6 +85,6 @@ pub(crate) mod stored {
     }
 
     pub(crate) fn decode(source: &mut Source<'_>) -> Charter {
-        Charter(CharterSpec::decode(source))
+        Charter(Box::new(CharterSpec::decode(source)))
     }
 }

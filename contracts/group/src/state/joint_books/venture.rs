@@ -3,7 +3,7 @@
 //! The current period's total is derived from the balance on each load, so code that only moves money needs no update
 //! here. A waiting period's total changes only through its own entries and payments.
 
-use cosmwasm_std::{Env, Response, Storage, Uint128};
+use cosmwasm_std::{Env, Storage, Uint128};
 use folkmoot_api::accounts::{Accounts, Exit, add, take, unaccepted};
 use folkmoot_api::joint_books::{JointBooks, PartnerShare, VentureStage, units};
 
@@ -13,6 +13,7 @@ use crate::state::charter::charter_store::charter_in_force;
 use crate::state::joint_books::{books_store, payment_index};
 use crate::state::lifecycle::group::Group;
 use crate::state::optimistic_approval::review_store;
+use crate::state::response::Response;
 use crate::state::seats::registry;
 use crate::state::table::Single;
 use crate::state::treasury::{books, ledger};

@@ -66,7 +66,7 @@ pub(crate) fn last_id(storage: &dyn Storage) -> ProposalId {
     ProposalId(PROPOSALS.last_key(storage).unwrap_or_default())
 }
 
-pub(crate) fn load(storage: &dyn Storage, id: ProposalId) -> Result<Proposal, ProposalError> {
+pub(crate) fn load(storage: &dyn Storage, id: ProposalId) -> Result<Box<Proposal>, ProposalError> {
     Ok(merge_stored_state(
         storage,
         id,
@@ -78,13 +78,17 @@ pub(crate) fn load(storage: &dyn Storage, id: ProposalId) -> Result<Proposal, Pr
 pub(crate) fn load_without_tally(
     storage: &dyn Storage,
     id: ProposalId,
-) -> Result<Proposal, ProposalError> {
-    let record = PROPOSALS.may_load(storage, id.0);
+) -> Result<Box<Proposal>, ProposalError> {
+    let record = PROPOSALS.may_load(storage, id.0).map(Box::new);
     record.ok_or(ProposalError::Unknown { proposal: id })
 }
 
 /// Merges the proposal's stored state into its fixed record.
-fn merge_stored_state(storage: &dyn Storage, id: ProposalId, mut record: Proposal) -> Proposal {
+fn merge_stored_state(
+    storage: &dyn Storage,
+    id: ProposalId,
+    mut record: Box<Proposal>,
+) -> Box<Proposal> {
     if let Some(state) = STATES.may_load(storage, id.0) {
         state.apply_to(&mut record);
     }
@@ -199,7 +203,7 @@ pub(crate) fn list(
     start_after: Option<ProposalId>,
     limit: Option<u32>,
     newest_first: bool,
-) -> Vec<(ProposalId, Proposal)> {
+) -> Vec<(ProposalId, Box<Proposal>)> {
     let edge = bound_after(start_after);
     let (low, high, order) = if newest_first {
         (None, edge, Order::Descending)
@@ -209,6 +213,6 @@ pub(crate) fn list(
     PROPOSALS
         .range(storage, low, high, order)
         .take(page_size(limit))
-        .map(|(id, record)| (id, merge_stored_state(storage, id, record)))
+        .map(|(id, record)| (id, merge_stored_state(storage, id, Box::new(record))))
         .collect()
 }

@@ -224,7 +224,7 @@ pub(crate) fn assess(
     storage: &dyn Storage,
     env: &Env,
     proposal: &Proposal,
-) -> Result<Assessment, ContractError> {
+) -> Result<Box<Assessment>, ContractError> {
     assess_with_terms(load_terms(storage, proposal)?, env, proposal)
 }
 
@@ -233,7 +233,7 @@ pub(crate) fn assess_with_terms(
     terms: Terms,
     env: &Env,
     proposal: &Proposal,
-) -> Result<Assessment, ContractError> {
+) -> Result<Box<Assessment>, ContractError> {
     let now = env.block.time.seconds();
     let (rounds, asking) = collect_round_facts(&terms, proposal, now)?;
     let Judged {
@@ -257,7 +257,7 @@ pub(crate) fn assess_with_terms(
         may_resolve,
         ..
     } = stand;
-    Ok(Assessment {
+    Ok(Box::new(Assessment {
         terms,
         rounds,
         phase,
@@ -274,7 +274,7 @@ pub(crate) fn assess_with_terms(
         facts,
         ripe,
         may_resolve,
-    })
+    }))
 }
 
 /// Returns the current block's time and height.

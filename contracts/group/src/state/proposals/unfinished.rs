@@ -27,7 +27,7 @@ pub(crate) fn unfinished_proposals(
 pub(crate) fn unfinished_among(
     storage: &dyn Storage,
     env: &Env,
-    proposals: Vec<(ProposalId, Proposal)>,
+    proposals: Vec<(ProposalId, Box<Proposal>)>,
 ) -> Result<Vec<(ProposalId, Outcome)>, ContractError> {
     if proposals.is_empty() {
         return Ok(Vec::new());

@@ -4,7 +4,7 @@
 //! step depends on a relayer. Until then, queries forecast all but the wording. Nobody who joins later gets a
 //! member's vote.
 
-use cosmwasm_std::{Env, Response, Storage};
+use cosmwasm_std::{Env, Storage};
 use folkmoot_rules::{Electorate, Moment, Ratio, Tally};
 use folkmoot_wire::{Decode, Encode};
 
@@ -19,6 +19,7 @@ use crate::state::proposals::motions::adoption;
 use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::status::{block_moment, load_terms};
 use crate::state::proposals::{proposal_store, recusal};
+use crate::state::response::Response;
 use crate::state::roles::roster::Roster;
 use crate::state::table::Table;
 
@@ -116,7 +117,7 @@ pub(crate) fn load_with_current_settings(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
-) -> Result<Proposal, ContractError> {
+) -> Result<Box<Proposal>, ContractError> {
     let mut proposal = proposal_store::load(storage, id)?;
     refresh_settings_if_vote_not_started(storage, env, id, &mut proposal)?;
     Ok(proposal)
@@ -169,7 +170,7 @@ pub(crate) fn finalise_wording_before_first_ballot(
         // The ballot may yet be refused, so the forecast must not be stored with the wording.
         let mut stored = proposal_store::load(storage, id)?;
         adoption::adopt_best_and_end_other_amendments(storage, env, response, id, &mut stored)?;
-        *proposal = load_with_current_settings(storage, env, id)?;
+        *proposal = *load_with_current_settings(storage, env, id)?;
     }
     Ok(start.is_some())
 }

@@ -1,7 +1,7 @@
 //! Fills and vacates roles. A decision can always do both, and a role may also be filled by acclamation or rotation.
 //! Nothing here waits for a particular person, and terms expire without a transaction.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 use folkmoot_api::special_rules::is_unlimited_role;
 
 use crate::charter::{CharterSpec, Filling, Role};
@@ -13,6 +13,7 @@ use crate::state::charter::charter_store::charter_in_force;
 use crate::state::lifecycle::group::Group;
 use crate::state::permission::Caller;
 use crate::state::proposals::status::block_moment;
+use crate::state::response::Response;
 use crate::state::roles::reservations;
 use crate::state::roles::roster::{RoleActivity, Roster, end_role, find_open_nomination};
 use crate::state::roles::rotation::{Turn, next_turn};
@@ -31,7 +32,10 @@ pub(crate) fn check_active_personal_seat(
     storage: &dyn Storage,
     id: SeatId,
 ) -> Result<(), ContractError> {
-    Ok(check_not_group_seat(id, &load_active(storage, id)?)?)
+    Ok(check_not_group_seat(
+        id,
+        load_active(storage, id)?.as_ref(),
+    )?)
 }
 
 const fn check_not_group_seat(id: SeatId, seat: &Seat) -> Result<(), RoleError> {

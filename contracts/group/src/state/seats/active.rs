@@ -1,15 +1,16 @@
 //! Loads seats that have not ended.
 
-use cosmwasm_std::{Response, Storage};
+use cosmwasm_std::Storage;
 
 use crate::error::SeatError;
 use crate::events::{About, Attention, Event};
 use crate::msg::SeatId;
+use crate::state::response::Response;
 use crate::state::seats::registry;
 use crate::state::seats::seat::Seat;
 
 /// Loads a seat, and fails if it has ended.
-pub(crate) fn load_active(storage: &dyn Storage, id: SeatId) -> Result<Seat, SeatError> {
+pub(crate) fn load_active(storage: &dyn Storage, id: SeatId) -> Result<Box<Seat>, SeatError> {
     may_load_active(storage, id)?.ok_or(SeatError::Gone { seat: id })
 }
 
@@ -18,7 +19,7 @@ pub(crate) fn load_active(storage: &dyn Storage, id: SeatId) -> Result<Seat, Sea
 pub(crate) fn may_load_active(
     storage: &dyn Storage,
     id: SeatId,
-) -> Result<Option<Seat>, SeatError> {
+) -> Result<Option<Box<Seat>>, SeatError> {
     let seat = registry::load(storage, id)?;
     Ok((!seat.has_left()).then_some(seat))
 }

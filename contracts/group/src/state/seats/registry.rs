@@ -67,9 +67,10 @@ impl Totals {
     }
 }
 
-pub(crate) fn load(storage: &dyn Storage, id: SeatId) -> Result<Seat, SeatError> {
+pub(crate) fn load(storage: &dyn Storage, id: SeatId) -> Result<Box<Seat>, SeatError> {
     SEATS
         .may_load(storage, id.0)
+        .map(Box::new)
         .ok_or(SeatError::Unknown { seat: id })
 }
 
@@ -81,11 +82,11 @@ pub(crate) fn is_core_seat(storage: &dyn Storage, id: SeatId) -> bool {
 }
 
 /// Finds the seat indexed under a wallet or contract, even if that key no longer acts for it.
-pub fn find_seat(storage: &dyn Storage, key: &str) -> Option<(SeatId, Seat)> {
+pub fn find_seat(storage: &dyn Storage, key: &str) -> Option<(SeatId, Box<Seat>)> {
     HOLDERS
         .may_load(storage, &compact(key))
         .or_abort()
-        .map(|id| (id, SEATS.load(storage, id.0)))
+        .map(|id| (id, Box::new(SEATS.load(storage, id.0))))
 }
 
 /// Whether a contract used to hold a group seat here.
@@ -175,7 +176,7 @@ pub(crate) fn insert_seat(
 pub(crate) fn save_former_holder(
     storage: &mut dyn Storage,
     height: Height,
-    mut former: Seat,
+    mut former: Box<Seat>,
 ) -> SeatId {
     let mut totals = snapshot_and_load_totals(storage, height);
     let id = totals.allocate_seat_id();
@@ -209,9 +210,9 @@ pub(crate) fn save_changed_seat(
     storage: &mut dyn Storage,
     height: Height,
     id: SeatId,
-    mut seat: Seat,
+    mut seat: Box<Seat>,
     weighting: Weighting,
-) -> Result<Seat, SeatError> {
+) -> Result<Box<Seat>, SeatError> {
     let before = load(storage, id)?;
     let mut totals = snapshot_and_load_totals(storage, height);
     subtract_from_totals(&mut totals, &before)?;
@@ -339,10 +340,11 @@ pub(crate) fn list(
     storage: &dyn Storage,
     start_after: Option<SeatId>,
     limit: Option<u32>,
-) -> Vec<(SeatId, Seat)> {
+) -> Vec<(SeatId, Box<Seat>)> {
     SEATS
         .range(storage, bound_after(start_after), None, Order::Ascending)
         .take(page_size(limit))
+        .map(|(id, seat)| (id, Box::new(seat)))
         .collect()
 }
 
@@ -356,11 +358,11 @@ pub(crate) fn group_seats(
     storage: &dyn Storage,
     start_after: Option<SeatId>,
     limit: usize,
-) -> Vec<(SeatId, Seat)> {
+) -> Vec<(SeatId, Box<Seat>)> {
     GROUP_SEATS
         .keys(storage, bound_after(start_after), None, Order::Ascending)
         .take(limit)
         .map(OrAbort::or_abort)
-        .map(|id| (SeatId(id), SEATS.load(storage, id)))
+        .map(|id| (SeatId(id), Box::new(SEATS.load(storage, id))))
         .collect()
 }

@@ -1,6 +1,6 @@
 //! Checks an office's decision, both when it is proposed and when it is executed.
 
-use cosmwasm_std::{Env, Response, Storage};
+use cosmwasm_std::{Env, Storage};
 use folkmoot_api::special_rules::{SpecialRule, Topic, YEAR};
 use folkmoot_rules::Status;
 
@@ -14,6 +14,7 @@ use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::special::appeals;
 use crate::state::proposals::status::assess;
+use crate::state::response::Response;
 use crate::state::roles::appointments;
 use crate::state::roles::roster::Roster;
 use crate::state::seats::active::{may_load_active, report_seat_gone};

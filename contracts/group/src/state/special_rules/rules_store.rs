@@ -1,7 +1,7 @@
 //! Stores the special rules. Each version of the charter points to its record, so a proposal reads both from the same
 //! instant, and a group without special rules reads nothing more.
 
-use cosmwasm_std::{Env, Response, Storage};
+use cosmwasm_std::{Env, Storage};
 use folkmoot_api::changes::merge_special_rules;
 use folkmoot_api::special_rules::SpecialRules;
 
@@ -12,6 +12,7 @@ use crate::state::charter::charter_store::{
     Version, charter_version, mark_version_has_special_rules,
 };
 use crate::state::charter::merging::merge_changes_into_full_action;
+use crate::state::response::Response;
 use crate::state::roles::holdover;
 use crate::state::table::Table;
 

@@ -1,7 +1,7 @@
 //! Keeps a group's [books](folkmoot_api::books). Their balance is the confirmed income and stakes minus the payments and
 //! repayments. The ledger reserves stakes, pools and claims within it, as it does for coins.
 
-use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Storage, Uint256};
+use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Storage, Uint256};
 use folkmoot_api::books::{Entry, PendingEntry, TREASURER_ROLE, currency, is_booked};
 use folkmoot_rules::Outcome;
 
@@ -16,6 +16,7 @@ use crate::state::lifecycle::group::Group;
 use crate::state::permission::{Caller, check_holds_role};
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::unfinished::unfinished_proposals;
+use crate::state::response::Response;
 use crate::state::roles::reservations;
 use crate::state::roles::roster::Roster;
 use crate::state::seats::seat::Seat;

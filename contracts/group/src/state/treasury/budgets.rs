@@ -2,8 +2,7 @@
 //! between the two needs no transfer and nobody's confirmation.
 
 use cosmwasm_std::{
-    Coin, CosmosMsg, Deps, DepsMut, Env, MessageInfo, Response, Storage, SubMsg, Uint128, Uint256,
-    WasmMsg,
+    Coin, CosmosMsg, Deps, DepsMut, Env, MessageInfo, Storage, SubMsg, Uint128, Uint256, WasmMsg,
 };
 use folkmoot_api::books::is_booked;
 use folkmoot_api::funding::{Budget, CycleBudget};
@@ -16,6 +15,7 @@ use crate::state::joint_books::books_store;
 use crate::state::lifecycle::group::Group;
 use crate::state::links::trust::check_trusted;
 use crate::state::querier;
+use crate::state::response::Response;
 use crate::state::table::Table;
 use crate::state::treasury::{ledger, stakes};
 

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::mem::take;
 
-use cosmwasm_std::{Env, Response, Storage};
+use cosmwasm_std::{Env, Storage};
 use folkmoot_api::meetings::Motion;
 use folkmoot_rules::{Outcome, Status, Tally};
 
@@ -18,6 +18,7 @@ use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::status::assess;
 use crate::state::proposals::versions::PastVersion;
 use crate::state::proposals::{proposal_store, versions};
+use crate::state::response::Response;
 
 /// Makes a motion's wording final. Amendments that are still blocked can no longer apply, so they end.
 pub(crate) fn adopt_best_and_end_other_amendments(
@@ -63,7 +64,7 @@ fn best_supported_amendment(
     let mut best = None;
     let mut most = (0, Reverse(0));
     for &id in &motion.amendments {
-        let vote = assess(storage, env, &proposal_store::load(storage, id)?)?;
+        let vote = assess(storage, env, proposal_store::load(storage, id)?.as_ref())?;
         let support = (vote.tally.weight.yes, Reverse(vote.tally.weight.against()));
         if vote.outcome == Outcome::Passed && vote.status != Status::Rescinded && support > most {
             best = Some(id);

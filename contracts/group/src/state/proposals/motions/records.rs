@@ -1,12 +1,13 @@
 //! Storage for motions and for the rules for meetings.
 
-use cosmwasm_std::{Response, Storage};
+use cosmwasm_std::Storage;
 use folkmoot_api::meetings::{MIN_NOTICE_OF_MOVE, MIN_VOTING, MeetingRules, MeetingsView, Motion};
 
 use crate::error::ContractError;
 use crate::events::MeetingEvent;
 use crate::msg::ProposalId;
 use crate::state::bylaws::settings::{MAX_SECONDS, check_range};
+use crate::state::response::Response;
 use crate::state::table::{Single, Table};
 
 const MEETINGS: Single<MeetingsView> = Single::new("=");

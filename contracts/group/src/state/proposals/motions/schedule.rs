@@ -1,6 +1,6 @@
 //! Sets a motion's voting times, postpones them and cancels them.
 
-use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Storage};
 use folkmoot_api::changes::quorum_of;
 use folkmoot_api::meetings::{
     MAX_AHEAD, MAX_MOTIONS, MIN_NOTICE_OF_MOVE, MIN_VOTING, MeetingSpec, Motion,
@@ -20,6 +20,7 @@ use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::special::{appeals, applied};
 use crate::state::proposals::status::assess;
+use crate::state::response::Response;
 use crate::state::roles::appointments::check_active_personal_seat;
 
 /// Validates the meeting of a proposal that is about to open, and sets its deadline as if voting opened now. The
@@ -103,7 +104,7 @@ pub(crate) fn load_waiting_motion(
     storage: &dyn Storage,
     env: &Env,
     id: ProposalId,
-) -> Result<(Proposal, Motion), ContractError> {
+) -> Result<(Box<Proposal>, Motion), ContractError> {
     let proposal = proposal_store::load(storage, id)?;
     match records::load_motion(storage, id) {
         Some(motion)

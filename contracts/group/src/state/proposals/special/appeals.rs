@@ -1,6 +1,6 @@
 //! An appeal is a rescission that is proposed while an office's decision about membership waits. It holds the decision.
 
-use cosmwasm_std::{Env, Response, Storage};
+use cosmwasm_std::{Env, Storage};
 use folkmoot_api::special_rules::APPEAL_WAIT;
 use folkmoot_rules::{Outcome, Seconds, Status};
 
@@ -11,6 +11,7 @@ use crate::msg::ProposalId;
 use crate::state::proposals::proposal::Proposal;
 use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::assess;
+use crate::state::response::Response;
 use crate::state::special_rules::{history, rules_store};
 
 /// Whether rescinding this decision now would be an appeal. Fails if it already has one.
@@ -118,5 +119,11 @@ pub(crate) fn is_overturned(
     let Some(appeal) = decision.special.as_ref().and_then(|applied| applied.appeal) else {
         return Ok(false);
     };
-    Ok(assess(storage, env, &proposal_store::load(storage, appeal)?)?.outcome == Outcome::Passed)
+    Ok(assess(
+        storage,
+        env,
+        proposal_store::load(storage, appeal)?.as_ref(),
+    )?
+    .outcome
+        == Outcome::Passed)
 }

@@ -99,13 +99,17 @@ pub fn amend_and_restart_vote(
     applied::track_affected_seats_and_roles(storage, env, id, &proposal, actions)?;
     repeats::warn_of_veto(storage, &proposal, actions, &mut warnings)?;
     payments::index_if_joint_payment(storage, env, id, actions)?;
-    let response = Response::new().add_event(Event::ProposalAmended {
+    let response = amended_response(id, &proposal);
+    Ok(preflight::add_warnings(response, id, &warnings))
+}
+
+fn amended_response(id: ProposalId, proposal: &Proposal) -> Response {
+    Response::new().add_event(Event::ProposalAmended {
         proposal: id,
         version: proposal.version,
         deadline: proposal.deadline,
         content_hash: &proposal.content_hash.to_string(),
-    });
-    Ok(preflight::add_warnings(response, id, &warnings))
+    })
 }
 
 /// A veto's target and the length of its hold were fixed when it opened.

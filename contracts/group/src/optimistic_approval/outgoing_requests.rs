@@ -265,18 +265,7 @@ pub(crate) fn on_request_reply(
                 review_store::clear_missed_ratifications(deps.storage, house, &content_hash);
             }
             proposal_store::save_state(deps.storage, id, &proposal);
-            let response = referred_response(id, house, "taken");
-            if !asleep && stage.refer.mode != ReviewMode::Optimistic {
-                return Ok(response);
-            }
-            repeats::apply_to_running_reviews(
-                deps.storage,
-                env,
-                response,
-                house,
-                id,
-                Change::Running,
-            )
+            taken_response(deps.storage, env, id, &stage.refer, asleep)
         }
         Some(NoticeAnswer::Refused { why }) => {
             if asleep {
@@ -312,6 +301,21 @@ pub(crate) fn on_request_reply(
             Ok(unanswered)
         }
     }
+}
+
+/// A review that silence can end is subject to the holds and vetoes of the decisions that it repeats.
+fn taken_response(
+    storage: &mut dyn Storage,
+    env: &Env,
+    id: ProposalId,
+    refer: &Refer,
+    asleep: bool,
+) -> Result<Response, ContractError> {
+    let response = referred_response(id, &refer.house, "taken");
+    if !asleep && refer.mode != ReviewMode::Optimistic {
+        return Ok(response);
+    }
+    repeats::apply_to_running_reviews(storage, env, response, &refer.house, id, Change::Running)
 }
 
 fn refused_response(proposal: ProposalId, house: &str, why: &str) -> Response {

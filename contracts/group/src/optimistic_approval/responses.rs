@@ -14,7 +14,7 @@ use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::{assess, block_moment};
 use crate::state::response::Response;
 use cosmwasm_std::{DepsMut, Env, MessageInfo};
-use folkmoot_rules::{HouseWord, Signal, Status};
+use folkmoot_rules::{HouseWord, Seconds, Signal, Status};
 
 /// Message from an overseer: applies its response to a proposal that was referred to it. A response that the proposal isn't
 /// waiting for is an error, except that a failed veto is ignored and a ratification gets a verdict.
@@ -62,15 +62,41 @@ pub fn hear_house_and_update_review(
             _ => Err(not_referred_error(id, assessment.status).into()),
         };
     }
+    let relay_buffer = assessment.terms.relay_buffer;
+    let change = record_response(
+        env,
+        &mut proposal,
+        &stage,
+        link.response_time,
+        relay_buffer,
+        says,
+    );
+    proposal_store::save_state(deps.storage, id, &proposal);
+    let response = house_spoke_response(id, house, says.as_str());
+    match change {
+        Some(change) => {
+            repeats::apply_to_running_reviews(deps.storage, env, response, house, id, change)
+        }
+        None => Ok(response),
+    }
+}
+
+/// Records a response in an optimistic review. Returns the change, if it also concerns the decision's repeats.
+fn record_response(
+    env: &Env,
+    proposal: &mut Proposal,
+    stage: &ReviewStage,
+    response_time: Seconds,
+    relay_buffer: Seconds,
+    says: HouseSays,
+) -> Option<Change> {
     let at = env.block.time.seconds();
-    let Some(facts) = proposal.review_mut(stage.index) else {
-        return Err(not_referred_error(id, assessment.status).into());
-    };
-    let change = match says {
+    let facts = proposal.review_mut(stage.index)?;
+    match says {
         HouseSays::Hold { until } => {
             // The agreed response time is enough for a veto, so cap the hold at that.
-            let decided = until.min(link.response_time.after(at));
-            let until = assessment.terms.relay_buffer.after(decided);
+            let decided = until.min(response_time.after(at));
+            let until = relay_buffer.after(decided);
             facts.held_until = facts.held_until.max(Some(until));
             Some(Change::Held { until })
         }
@@ -84,18 +110,10 @@ pub fn hear_house_and_update_review(
             Some(Change::Vetoed { until })
         }
         HouseSays::Extend {} if facts.extension.is_zero() => {
-            facts.extension = link.response_time;
+            facts.extension = response_time;
             None
         }
         HouseSays::Extend {} | HouseSays::Ratification(_) => None,
-    };
-    proposal_store::save_state(deps.storage, id, &proposal);
-    let response = house_spoke_response(id, house, says.as_str());
-    match change {
-        Some(change) => {
-            repeats::apply_to_running_reviews(deps.storage, env, response, house, id, change)
-        }
-        None => Ok(response),
     }
 }
 

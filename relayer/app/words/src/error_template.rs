@@ -33,6 +33,9 @@ pub(crate) struct Template {
     pub(crate) variables: Vec<&'static str>,
 }
 
+/// A template, and the values of its variables.
+pub(crate) type Message = (&'static Template, Vec<Reason>);
+
 /// An error, or a value in one.
 #[derive(Clone)]
 pub(crate) enum Reason {
@@ -64,10 +67,7 @@ impl Reason {
     }
 
     /// Returns the message and its values. `matching` finds them for a text.
-    pub(crate) fn parts(
-        &self,
-        matching: fn(&str) -> Option<(&'static Template, Vec<Self>)>,
-    ) -> Option<(&'static Template, Vec<Self>)> {
+    pub(crate) fn parts(&self, matching: fn(&str) -> Option<Message>) -> Option<Message> {
         match self {
             Self::Text(text) => matching(text),
             Self::Known(template, values) => Some((*template, values.clone())),
@@ -114,14 +114,14 @@ impl Template {
         })
     }
 
-    pub(crate) fn matching(text: &str) -> Option<(&'static Self, Vec<Reason>)> {
+    pub(crate) fn matching(text: &str) -> Option<Message> {
         TEMPLATES
             .iter()
             .find_map(|one| Some((one, texts(one.values(text)?))))
     }
 
     /// Like [`Template::matching`], with or without [`MARK`], because the error's times may already be formatted.
-    pub(crate) fn matching_unmarked(text: &str) -> Option<(&'static Self, Vec<Reason>)> {
+    pub(crate) fn matching_unmarked(text: &str) -> Option<Message> {
         static UNMARKED: LazyLock<Vec<Template>> = LazyLock::new(|| {
             let mut all = (*TEMPLATES).clone();
             for word in all.iter_mut().flat_map(|one| &mut one.words) {

@@ -358,7 +358,7 @@ fn an_order_that_its_recipient_rejects_is_reverted_and_later_orders_run_in_seque
         "{told:?}"
     );
     assert!(
-        told[1].1.contains("does not belong to the seat"),
+        told[1].1.contains("ballot.wallet_of_other_seat"),
         "{told:?}"
     );
     assert_eq!(world.balance(&payee), 30);

@@ -10,6 +10,7 @@ mod chores;
 mod circle;
 mod cooperative;
 mod coverage;
+mod delegates;
 mod directors;
 mod federation;
 mod first_partner;

@@ -166,7 +166,9 @@ impl Play {
         });
         let (specs, seats): (Vec<_>, Vec<_>) = seats.chain(groups).unzip();
         let founding = self.world.group(&format!("group {index}")).seats(specs);
-        let group = founding.charter_spec(charter.clone()).found_without_waiting();
+        let group = founding
+            .charter_spec(charter.clone())
+            .found_without_waiting();
         self.groups.push(group);
         let mut model = GroupModel {
             level,

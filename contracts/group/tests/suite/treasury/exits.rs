@@ -57,7 +57,10 @@ fn a_subgroup_that_nobody_joins_returns_its_coins() {
     // Money that arrives later also goes to the heir.
     world.mint_coins(&joint.address, money(7));
     winds_up(world, &joint).ok();
-    assert_eq!(joint.due_to(&Claimant::Address(group.address.to_string())), 7);
+    assert_eq!(
+        joint.due_to(&Claimant::Address(group.address.to_string())),
+        7
+    );
 }
 
 /// Covers groups that never could decide: funded too early, never founded, with an outside admin, or with only

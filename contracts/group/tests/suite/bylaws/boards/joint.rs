@@ -1,5 +1,8 @@
 //! A board casts the group's vote in a federation, and a federation has special rules of its own.
 
+use folkmoot_api::action::ActionKind;
+use folkmoot_api::charter::Covers;
+
 use super::*;
 
 const LEAD_TIME: Seconds = Seconds::days(3);
@@ -144,4 +147,87 @@ fn only_a_representative_proposes_under_a_joint_groups_stricter_rule() {
     send(2, BOARD).refused("has no rule");
     send(2, "major").ok();
     assert_eq!(joint.newest().view().rule, Rule::three_quarters());
+}
+
+/// Returns a co-op that decides links by a procedure of their own, and a joint group that it hasn't joined yet.
+fn invited() -> (Coop, Group) {
+    let coop = Coop::with_board();
+    let links = Covers::Kinds(vec![ActionKind::Links]);
+    let rules = charter()
+        .with(|spec| *spec = coop.group.charter().charter)
+        .procedure("links", links, Rule::majority(), WEEK);
+    coop.decides(actions::amend(coop.group.charter().version, rules.spec()));
+    let rules = charter()
+        .decides(Rule::majority(), PERIOD)
+        .upstream(Rule::majority(), PERIOD);
+    let founding = coop
+        .world
+        .group("Federation")
+        .charter(&rules)
+        .people([coop.member(1)]);
+    let joint = founding.group_seat(&coop.group, LEAD_TIME).found();
+    (coop, joint)
+}
+
+/// Returns the change that gives the co-op's vote in the joint group to a new office.
+fn voting_by_envoy(coop: &Coop, joint: &Group, role_name: &str) -> Action {
+    let topics = vec![Topic::JointVote(joint.address.to_string())];
+    let mut rules = coop.special_rules();
+    rules.rules.push(SpecialRule::for_office(
+        "envoy",
+        "envoy",
+        topics,
+        Round::new(Rule::majority(), LEAD_TIME),
+    ));
+    let mut changes = vec![
+        RuleChange::replace_special_rules(coop.special_rules(), rules),
+        RuleChange::Role(role("envoy")),
+    ];
+    if role_name != "envoy" {
+        changes.push(RuleChange::Role(role(role_name)));
+    }
+    coop.changing(changes)
+}
+
+#[test]
+fn a_proposal_to_join_can_give_the_vote_to_the_board_or_to_one_representative() {
+    for voters in [3, 1] {
+        let (coop, joint) = invited();
+        let mut actions = vec![actions::join(&joint, LEAD_TIME)];
+        if voters == 3 {
+            let topic = Topic::JointVote(joint.address.to_string());
+            actions.push(coop.editing(|rules| rules.rules[0].topics.push(topic)));
+        } else {
+            actions.extend([voting_by_envoy(&coop, &joint, "envoy"), appoint(2, "envoy")]);
+        }
+        coop.group
+            .decides(&Vec::from_iter(&coop.people), "Join", actions);
+        assert_eq!(asked(&coop, &joint, vec![]).view().electorate.seats, voters);
+    }
+}
+
+#[test]
+fn a_proposal_to_join_carries_no_other_role_or_appointment() {
+    let (coop, joint) = invited();
+    let join = actions::join(&joint, LEAD_TIME);
+    for actions in [
+        vec![join.clone(), voting_by_envoy(&coop, &joint, "cook")],
+        vec![
+            join.clone(),
+            voting_by_envoy(&coop, &joint, "envoy"),
+            appoint(2, "treasurer"),
+        ],
+        vec![
+            join,
+            voting_by_envoy(
+                &coop,
+                &coop.world.group("Other").people([coop.member(1)]).found(),
+                "envoy",
+            ),
+        ],
+    ] {
+        coop.member(1)
+            .tries_to_propose(&coop.group, spec("Join", actions))
+            .refused("'links'");
+    }
 }

@@ -81,7 +81,10 @@ impl History {
     }
 
     fn count(&self, presence: Presence) -> usize {
-        self.presence.iter().filter(|club| **club == presence).count()
+        self.presence
+            .iter()
+            .filter(|club| **club == presence)
+            .count()
     }
 
     fn joined(&self) -> usize {
@@ -100,7 +103,11 @@ impl History {
             (1, Presence::Joined) if self.joined() > 1 => {
                 self.stall.leaves(club);
                 self.presence[club] = Presence::Left;
-                let returned = if self.is_deciding { 0 } else { self.given[club] };
+                let returned = if self.is_deciding {
+                    0
+                } else {
+                    self.given[club]
+                };
                 assert_eq!(self.stall.clubs[club].1.balance(), returned);
                 if self.given[club] > 0 {
                     self.note(if self.is_deciding { "kept" } else { "returned" });
@@ -110,13 +117,17 @@ impl History {
                 self.stall.contributes(club, 100);
                 self.given[club] += 100;
             }
-            (3, _) => self.stall.world.advance(Seconds::days(dice.pick(&[1, 30, 200]))),
+            (3, _) => self
+                .stall
+                .world
+                .advance(Seconds::days(dice.pick(&[1, 30, 200]))),
             _ => {}
         }
     }
 
     fn everybody_proposes(&mut self) {
-        let clubs = (0..self.presence.len()).filter(|club| self.presence[*club] == Presence::Joined);
+        let clubs =
+            (0..self.presence.len()).filter(|club| self.presence[*club] == Presence::Joined);
         let by_clubs = clubs.take(1).map(|club| self.stall.proposes(club));
         let by_people = self
             .people
@@ -130,7 +141,11 @@ impl History {
                 attempt.refused(&format!("{} of {voters}", self.joined()));
             }
         }
-        self.note(if self.is_deciding { "deciding" } else { "waiting" });
+        self.note(if self.is_deciding {
+            "deciding"
+        } else {
+            "waiting"
+        });
     }
 
     /// Has a stranger try to wind the group up, which must work exactly after a year of waiting.

@@ -1,6 +1,7 @@
 //! `folkmoot group admission`.
 
 use clap::Args;
+use folkmoot_api::error::with_sentence;
 use folkmoot_api::msg::{AdmissionView, Condition, ConditionView};
 use folkmoot_chain::Client;
 use serde::Serialize;
@@ -38,10 +39,15 @@ pub async fn run(args: AdmissionArgs, output: &mut Output) -> Result<(), CliErro
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, &args.group);
     let named = NameCache::groups_in(&reader, &args.candidate).await;
+    let by = reader.group().await?.name;
+    let mut admission = reader.admission(args.candidate.clone()).await?;
+    for condition in &mut admission.conditions {
+        condition.found = condition.found.as_deref().map(with_sentence);
+    }
     output.print(&AdmissionReport {
         candidate: named.address(&args.candidate),
-        by: reader.group().await?.name,
-        admission: reader.admission(args.candidate).await?,
+        by,
+        admission,
     })
 }
 

@@ -92,7 +92,7 @@ fn ask_group(cx: &mut Context, awaited: &Awaited) -> Result<(), ProxyError> {
         period: cx.config.terms.period,
         members: cx.state.partner_members.min(cx.config.terms.max_members),
     };
-    Ok(group::call(cx, &ExecuteMsg::Link(offer).into(), awaited)?)
+    Ok(group::call(cx, &ExecuteMsg::Link(offer), awaited)?)
 }
 
 /// Handles the local group's farewell. A reviewed group relies on a refusal here to keep its oversight.

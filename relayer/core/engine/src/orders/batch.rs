@@ -183,7 +183,7 @@ async fn submit_in_batches(
 }
 
 fn kind_of(order: &StoredOrder) -> &'static str {
-    Order::deserialize(&order.payload).map_or(CARRY_ORDERS, |order| budget_kind(&order.act))
+    SignedOrder::deserialize(&order.payload).map_or(CARRY_ORDERS, |order| budget_kind(&order.act))
 }
 
 /// Whether the message itself is at fault, so that a retry can't succeed.
@@ -350,7 +350,7 @@ fn outcome(
 }
 
 fn number_of(order: &StoredOrder) -> u64 {
-    Order::deserialize(&order.payload).map_or(0, |order| order.number)
+    SignedOrder::deserialize(&order.payload).map_or(0, |order| order.number)
 }
 
 /// Whether the reason is the contract's error for this order, in the code or in the sentence of a contract up to 0.4.4.

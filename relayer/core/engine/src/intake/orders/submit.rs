@@ -38,7 +38,7 @@ pub(in crate::intake) async fn submit_one(
     order: SignedOrder,
 ) -> Result<ReceiptId, Problem> {
     let body = json!(order).to_string();
-    let orders = Batch::single(body.as_bytes(), Ok(order));
+    let orders = Batch::single(body.as_bytes(), Ok(order.into()));
     single_result(accept_and_forward(intake, group, orders, &HeaderMap::new()).await?)
 }
 

@@ -250,10 +250,12 @@ impl Model {
             topics,
             Round::new(Rule::majority(), Seconds::days(3)),
         );
+        let round = Round::new(Rule::majority(), WAIT);
+        let recall = SpecialRule::for_members("recall", vec![Topic::Recall], round);
         let changes = vec![
             RuleChange::replace_special_rules(
                 SpecialRules::default(),
-                SpecialRules::new(vec![rule]),
+                SpecialRules::new(vec![rule, recall]),
             ),
             RuleChange::Role(role(ENVOY)),
         ];
@@ -285,8 +287,8 @@ impl Model {
         self.holder.sends(group, &offer).ok();
         let successor = federation.person("The offerer's successor");
         federation.hands_over(&self.holder, MILL, &successor).ok();
-        mill.passes(&[&miller], "Join", vec![actions::join(group, LEAD_TIME)])
-            .executes();
+        let joining = mill.passes(&[&miller], "Join", vec![actions::join(group, LEAD_TIME)]);
+        drop(joining.execution());
         assert_eq!(group.seat(MILL).left_at, None);
         self.note("ExecuteMsg::OfferSeat");
     }

@@ -133,7 +133,7 @@ async fn what_members_wrote_before_their_group_had_a_partner_stays_with_them() {
 async fn a_new_joint_group_says_whom_it_waits_for() {
     let (club, joint) = invited(charter(7), vec![signer("Gus")]).await;
     let mut gus = Browser::of(&club.relay, "Gus").await;
-    gus.sign_in(&format!("/groups/{joint}"))
+    gus.open(&format!("/groups/{joint}"))
         .await
         .shows(200, "Waiting for club to join")
         .shows(200, "once one more has joined");
@@ -156,6 +156,6 @@ async fn a_proposal_to_join_lists_the_payments_that_are_open_there() {
     eve.open(&club.at(&format!("proposals/{id}")))
         .await
         .shows(200, "These payments are open in cell")
-        .shows(200, "“Fuel”: 40 ustake");
+        .shows(200, "“Fuel”: €0.40");
     save_page(&eve, "join-with-open-payments");
 }

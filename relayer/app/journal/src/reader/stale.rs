@@ -206,13 +206,7 @@ impl Stale {
             self.about |= terms.chain(nominations).chain(period).any(has_passed);
         }
         self.about |= governance_deadlines(state).into_iter().any(has_passed);
-        // A group that waits for its voters extends its founding invitations.
-        let founding = state
-            .governance
-            .as_ref()
-            .map(|governance| &governance.founding);
-        self.seats |= founding
-            .is_some_and(|view| view.absent.is_some() && view.changes_at.is_some_and(has_passed));
+        self.seats |= next_extension_of_invitations(state).is_some_and(has_passed);
         let dropped = state.seats.table.dropping().filter(|seat| {
             let mut wallets = seat.dropping.iter();
             wallets.any(|wallet| wallet.from <= now.at)
@@ -257,6 +251,12 @@ impl Stale {
         let changed: Vec<_> = changed.map(|one| one.view.proposal).collect();
         self.proposals.extend(changed);
     }
+}
+
+/// Returns when a group that waits for its voters may next extend its founding invitations, in Unix seconds.
+fn next_extension_of_invitations(state: &State) -> Option<u64> {
+    let founding = &state.governance.as_ref()?.founding;
+    founding.changes_at.filter(|_| founding.absent.is_some())
 }
 
 /// Returns the Unix times at which an office's limits start again, a holder stops counting as chosen, or a wait ends.

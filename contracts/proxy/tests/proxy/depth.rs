@@ -92,7 +92,10 @@ fn a_mirror_request_passes_down_eight_sites_and_the_ninth_refuses_it() {
     sync(upper, lower);
     let answer = upper.answer_to(Subject::Question(asked.id)).unwrap();
     assert_eq!(refusal(&answer), Some(Refusal::ByGroup));
-    assert!(format!("{answer:?}").contains("8 levels"), "{answer:?}");
+    assert!(
+        format!("{answer:?}").contains("link.too_deep limit=8 depth=9"),
+        "{answer:?}"
+    );
     assert_eq!(lower.group.newest().view().title, "Join");
     // The eighth level doesn't wait for that vote.
     assert_eq!(asked.weights(), [0, 0, 0, 1]);

@@ -1,5 +1,6 @@
 //! Compares a release's answer with the current one.
 
+use folkmoot_api::error::with_sentence;
 use serde_json::{Map, Value};
 
 /// The fields and variants that release f30740b renamed.
@@ -35,6 +36,12 @@ pub fn differences(path: &str, released: &Value, current: &Value) -> Vec<String>
         }
         _ if is_simulator_error(released) && is_simulator_error(current) => Vec::new(),
         _ if released == current => Vec::new(),
+        // A failure after the upgrade is stored as its code.
+        (Value::String(sentence), Value::String(code))
+            if path.ends_with(".failure") && with_sentence(code) == *sentence =>
+        {
+            Vec::new()
+        }
         _ => vec![format!("{path} was {released} and is {current}")],
     }
 }

@@ -16,11 +16,11 @@ async fn add_role<'s>(shop: &'s mut Shop, answers: &[(&str, &str)]) -> &'s mut B
 async fn members_are_reminded_until_they_elect_to_the_place_whose_term_has_ended() {
     const SUBSCRIBERS: &str = "kim luis priya tom wes";
     let mut shop = Shop::open().await;
-    // Maya's term ends on day 151.
+    // Maya's first term ends on day 151, so its last fifth begins on day 121.
     for (days, text, expected) in [
-        (85, "An election is due", ""),
+        (115, "An election is due", ""),
         (7, "An election is due for board (Maya Okafor)", SUBSCRIBERS),
-        (52, "They stay until a successor", SUBSCRIBERS),
+        (22, "They stay until a successor", SUBSCRIBERS),
         (7, "An election is overdue", SUBSCRIBERS),
         (7, "An election is overdue", ""),
         (21, "An election is overdue", SUBSCRIBERS),

@@ -151,6 +151,9 @@ fn a_damaged_record_stops_the_conversion_before_it_writes() {
     }
 }
 
+/// The three unset fields after `created_at` in a group's record, and the mark that `voters_wait` is set.
+const START_OF_WAIT: [u8; 4] = [0, 0, 0, 1];
+
 /// No query shows when a group was created or how many seats it holds. Some tests are therefore recorded twice: from their
 /// first message, which lets the current contract write these records itself, and at their end.
 #[test]
@@ -171,7 +174,14 @@ fn the_conversion_fills_in_what_the_current_contract_would_have_stored() {
             converted.convert(group).unwrap();
             for key in [b"i", b"t"] {
                 let record = |chain: &Chain| chain.0.contract_storage(group).get(key).unwrap();
-                assert_eq!(record(&converted), record(&native), "{name}");
+                let mut expected = record(&native);
+                let found = record(&converted);
+                // A new joint group keeps its wait for its voters until it first acts, and a converted one has none.
+                let rest = expected.get(found.len()..).unwrap_or_default();
+                if key == b"i" && rest.starts_with(&START_OF_WAIT) {
+                    expected.truncate(found.len());
+                }
+                assert_eq!(found, expected, "{name}");
             }
         }
     }

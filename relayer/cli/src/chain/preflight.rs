@@ -27,7 +27,7 @@ pub async fn check_order(
         reader.client(),
         reader.address(),
         &wallet,
-        &order.signed(Vec::new()).into(),
+        &order.signed(Vec::new()),
     )
     .await
     {

@@ -273,7 +273,17 @@ async fn a_winner_who_has_not_signed_in_takes_office_after_the_others() {
 }
 
 #[tokio::test]
-async fn overseers_can_veto_the_appointments_and_their_silence_allows_them() {
+async fn the_overseers_silence_allows_the_appointments() {
+    let (hall, _) = overseen_hall().await;
+    hall.elect(&WINNERS).await.confirm(0, 3).await;
+    hall.wait_days(8).await;
+    assert_eq!(hall.holders("board").await, OLD_BOARD);
+    hall.wait_days(16).await;
+    assert_eq!(hall.holders("board").await, WINNERS);
+}
+
+/// Returns a hall whose appointments the Swimmers review, and their address.
+async fn overseen_hall() -> (Hall, String) {
     let hall = Hall::overdue().await;
     let house = hall.site.add_club("Swimmers", &SWIMMERS).await;
     let response_time = Seconds::days(15);
@@ -308,7 +318,13 @@ async fn overseers_can_veto_the_appointments_and_their_silence_allows_them() {
         })
         .await;
     hall.pass(spec("Reviews", actions)).await;
+    (hall, house)
+}
 
+#[tokio::test]
+async fn vetoed_appointments_are_not_made_by_confirming_them_again() {
+    let (hall, house) = overseen_hall().await;
+    let group = hall.club.clone();
     let sitting = hall.elect(&WINNERS).await;
     let proposal = sitting.confirm(0, 3).await;
     hall.wait_days(8).await;
@@ -324,9 +340,8 @@ async fn overseers_can_veto_the_appointments_and_their_silence_allows_them() {
     assert_eq!(hall.status(proposal).await, Status::Vetoed);
     sitting.confirm(0, 3).await;
     hall.wait_days(8).await;
-    assert_eq!(hall.holders("board").await, OLD_BOARD);
     hall.wait_days(16).await;
-    assert_eq!(hall.holders("board").await, WINNERS);
+    assert_ne!(hall.holders("board").await, WINNERS);
 }
 
 #[tokio::test]

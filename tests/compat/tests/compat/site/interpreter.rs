@@ -2,6 +2,7 @@
 //! word an error alike.
 
 use cosmwasm_std::testing::{mock_dependencies, mock_env};
+use folkmoot_api::error::with_sentence;
 use folkmoot_embedded::{earlier_releases, group_code};
 use folkmoot_localnet::NativeCode;
 
@@ -15,7 +16,8 @@ fn the_chain_s_own_errors_have_the_same_text_in_wasm_and_in_native_code() {
     ] {
         let error = |code: &NativeCode| {
             let answer = (code.contract)().query(deps.as_ref(), mock_env(), query.into());
-            let error = answer.unwrap_err().to_string();
+            // Today's contract wraps the chain's text in a code, which earlier ones didn't.
+            let error = with_sentence(&answer.unwrap_err().to_string());
             // The chain drops this prefix.
             error
                 .strip_prefix("kind: Other, error: ")

@@ -26,10 +26,15 @@ impl<'h> Stranger<'h> {
         let host = venture.host;
         let person = Person::cosmos("a stranger", host.setting()).context("a stranger")?;
         fund_accounts(host, [&person]).await?;
-        let seats = vec![person.seat(), venture.oem.seat(INTERNAL)];
         let charter = joint(Rule::majority(), JOINT);
-        let group = Group::create(host, "Strangers", charter, seats).await?;
-        Ok(Self { person, group })
+        let group = Group::create(host, "Strangers", charter, vec![person.seat()]).await?;
+        let stranger = Self { person, group };
+        // As a founding member, OEM would keep the group waiting.
+        let seat = venture.oem.seat(INTERNAL);
+        stranger
+            .decides("Admit OEM", Action::AdmitSeat { seat })
+            .await?;
+        Ok(stranger)
     }
 
     fn account(&self) -> StoryResult<&Account> {
@@ -49,10 +54,14 @@ impl<'h> Stranger<'h> {
             msg: to_json_binary(msg).map_err(unread)?,
             funds: vec![],
         };
+        self.decides("Call OEM", call).await
+    }
+
+    async fn decides(&self, title: &str, action: Action) -> StoryResult<Proposal<'h>> {
         let account = self.account()?;
         let proposal = self
             .group
-            .propose(account, spec("Call OEM", vec![call]))
+            .propose(account, spec(title, vec![action]))
             .await?;
         proposal.vote(&[(&self.person, Choice::Yes)]).await?;
         let execute = ExecuteMsg::Execute {
@@ -61,7 +70,7 @@ impl<'h> Stranger<'h> {
         self.group
             .call(account, execute)
             .await
-            .context("m) a stranger's call")?;
+            .context("m) a stranger's decision")?;
         Ok(proposal)
     }
 }

@@ -41,7 +41,8 @@ async function pay(team, amount, title) {
   if (!/^\d+$/.test(amount) || !title) throw new Error(USAGE);
   await requireOversight(team);
   const [proposer] = team.members;
-  const proposal = { title, actions: [await payment(amount)] };
+  // After a veto, another payment to the same supplier would need the funders' Yes.
+  const proposal = { title, actions: [await payment(amount, `Supplier of ${title}`)] };
   const number = await propose(team.address, proposer.wallet, { propose: { proposal } });
   console.log(`${proposer.name} proposes in ${team.name}: ${title}`);
   await membersVote(team, number);

@@ -22,9 +22,10 @@ export function run(script) {
 /**
  * Returns the action that pays a supplier.
  * @param {string} amount In ustake.
+ * @param {string} [name] The supplier's name, from which its key is derived.
  */
-export async function payment(amount) {
-  const supplier = await cosmjsWallet(keyOf('Supplier'));
+export async function payment(amount, name = 'Supplier') {
+  const supplier = await cosmjsWallet(keyOf(name));
   return { spend: { to: supplier.address, amount: [{ denom: 'ustake', amount }] } };
 }
 

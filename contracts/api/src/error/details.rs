@@ -106,7 +106,7 @@ pub enum Because {
     WonAppeal,
 }
 
-/// What a secret ballot needs but lacks.
+/// A requirement of a secret ballot that the proposal or the group doesn't meet.
 #[derive(Error, Coded, Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum SecrecyNeed {

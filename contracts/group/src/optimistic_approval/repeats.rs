@@ -21,7 +21,7 @@ use crate::state::proposals::proposal_store;
 use crate::state::proposals::status::{Assessment, assess, load_terms};
 use crate::state::response::Response;
 
-/// What has just happened in an optimistic review. Times are in Unix seconds.
+/// The new state of an optimistic review. Times are in Unix seconds.
 #[derive(Clone, Copy)]
 pub(super) enum Change {
     /// The review has begun, or a veto has failed.
@@ -142,7 +142,7 @@ pub(crate) fn warn_of_veto(
     warnings: &mut Vec<Warning>,
 ) -> Result<(), ContractError> {
     let list = watched::all(storage);
-    if list.is_empty() {
+    if !list.iter().any(|review| review.is_vetoed) {
         return Ok(());
     }
     for stage in &load_terms(storage, proposal)?.stages {

@@ -38,22 +38,10 @@ fn has_same_subject(action: &Action, vetoed: &Action) -> bool {
                 one.holder.keys().iter().any(is_vetoed)
             }
             _ => {
-                named_seat(action) == named_seat(vetoed)
+                action.seat() == vetoed.seat()
                     && named_address(action).eq_ignore_ascii_case(named_address(vetoed))
             }
         }
-}
-
-const fn named_seat(action: &Action) -> Option<u32> {
-    match action {
-        Action::RemoveSeat { seat }
-        | Action::ChangeSeat { seat, .. }
-        | Action::Appoint { seat, .. }
-        | Action::Release { seat, .. }
-        | Action::RecoverSeat { seat, .. }
-        | Action::SettleRecovery { seat, .. } => Some(seat.0),
-        _ => None,
-    }
 }
 
 /// Returns the payee or the other group. It is empty if the action has neither.
@@ -70,6 +58,12 @@ fn named_address(action: &Action) -> &str {
         | Action::PayShare { group: address, .. }
         | Action::Join { group: address, .. }
         | Action::Leave { group: address }
+        | Action::AppointHouse { group: address, .. }
+        | Action::DismissHouse { group: address }
+        | Action::BecomeHouse { group: address, .. }
+        | Action::EndReview { group: address }
+        | Action::WithdrawUpstream { group: address, .. }
+        | Action::Veto { group: address, .. }
         | Action::ProposeUpstream { group: address, .. } => address,
         _ => "",
     }

@@ -50,7 +50,7 @@ pub(crate) fn derive(input: &DeriveInput) -> Result<TokenStream> {
     let list = list_codes(&cases);
     Ok(quote! {
         #[automatically_derived]
-        #[allow(unused_variables)]
+        #[allow(unused_variables, reason = "an enum without values, or without variants, leaves some unused")]
         impl ::folkmoot_wire::Coded for #ident {
             #[inline(never)]
             fn write_code(&self, text: &mut Vec<u8>) { #write }

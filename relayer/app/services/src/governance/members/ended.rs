@@ -130,6 +130,6 @@ fn appoints(proposal: &Proposal) -> bool {
 }
 
 fn concerns(proposal: &Proposal, seat: SeatId) -> bool {
-    let mut actions = proposal.content.actions.iter().cloned();
-    actions.any(|mut action| action.seat_mut().is_some_and(|other| *other == seat))
+    let mut actions = proposal.content.actions.iter();
+    actions.any(|action| action.seat() == Some(seat))
 }

@@ -4,8 +4,8 @@ use folkmoot_api::books;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::limits::{MAX_PLACES, MAX_TERM_SECONDS};
 use folkmoot_api::msg::Standing;
-use folkmoot_presets::{Adjustment, DUES_FEDERATION, deciding, officers};
-use folkmoot_rules::{Ratio, Seconds};
+use folkmoot_presets::{DUES_FEDERATION, officers};
+use folkmoot_rules::Seconds;
 use folkmoot_services::books::opening::OpeningMoney;
 use folkmoot_services::founding::{FounderChoices, Listed, NewGroup, Setup};
 use folkmoot_services::register::members::ListKind;
@@ -62,14 +62,10 @@ impl Draft {
         let known = editor::edited(req, &base_rules(form, &group.group.charter));
         let officers = OfficerRows::read(req, &members.all, &known.charter);
         fit_roles(req, &mut group.group.charter, &officers);
-        let mut base = base_rules(form, &group.group.charter);
-        let mut rules = editor::edited(req, &base);
+        let base = base_rules(form, &group.group.charter);
+        let rules = editor::edited(req, &base);
         let mut errors = officers.assign(req, &mut members.all, &rules.charter);
         let federation_voters = is_federation(form).then(|| seat_federation(&mut group, &members));
-        if federation_voters.is_some_and(|voters| voters <= 2) && form.raw("quorum").is_empty() {
-            require_most_to_vote(&mut base.charter);
-            rules = editor::edited(req, &base);
-        }
         errors.extend((federation_voters == Some(0)).then(|| req.t("fault-first-cooperatives")));
         if !members.all.is_empty() && form.error_of("members").is_empty() {
             report(form, "first-officers", errors.join("\n"));
@@ -187,17 +183,6 @@ fn fit_roles(req: &RequestContext, charter: &mut CharterSpec, rows: &OfficerRows
                 remaining.next_multiple_of(YEAR.0).min(MAX_TERM_SECONDS),
             ));
         }
-    }
-}
-
-/// With the usual quorum of half, one of two cooperatives could pay itself while the other is silent.
-fn require_most_to_vote(charter: &mut CharterSpec) {
-    let adjustment = Adjustment {
-        quorum: Ratio::new(51, 100).ok(),
-        ..Adjustment::default()
-    };
-    for round in charter.procedures.iter_mut().filter_map(deciding) {
-        adjustment.apply(round);
     }
 }
 

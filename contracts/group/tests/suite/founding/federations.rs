@@ -57,6 +57,18 @@ impl Federation {
 }
 
 #[test]
+fn one_of_two_remaining_cooperatives_cannot_decide_while_the_other_is_silent() {
+    let Federation { coop, .. } = Federation::found();
+    let [staying, leaving] = [0, 1].map(|index| coop.welcomes(index));
+    leaving.sends(&coop.group, &ExecuteMsg::Leave {}).ok();
+    coop.world.advance(Seconds::days(1));
+    let proposal = staying.proposes(&coop.group, "A grant for us", Vec::new());
+    staying.votes(&proposal, Choice::Yes);
+    coop.world.advance(Seconds::days(60));
+    assert_eq!(proposal.status(), Status::Rejected);
+}
+
+#[test]
 fn the_first_cooperative_to_join_cannot_decide_for_the_others() {
     let Federation { coop, tom, .. } = Federation::found();
     coop.world.advance(FORTNIGHT);

@@ -30,7 +30,7 @@ async fn the_proposer_is_warned_and_only_a_yes_approves_the_repeat() {
         .await
         .prepare("review", &again)
         .await
-        .shows(200, "needs the approval of your oversight group")
+        .shows(200, "only if the oversight group votes Yes")
         .shows(200, &format!("repeats proposal {tub}, which was vetoed"));
     save_page(&team[0], "vetoed-again-signing");
     let ignored = site

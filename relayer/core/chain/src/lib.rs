@@ -11,6 +11,7 @@
 mod blocks;
 pub mod clock;
 mod error;
+mod fee_grant;
 mod gas;
 pub mod in_process;
 pub mod keystore;
@@ -27,6 +28,7 @@ mod writer;
 pub use blocks::UnsavedBlocks;
 pub use blocks::{BlockFeed, BlockReader, BlockSubscription, KnownBlocks, LagTimer, PollConfig};
 pub use error::{ChainError, Refusal};
+pub use fee_grant::{FeeGrant, GrantPeriod};
 pub use gas::{FeeMarket, GasPrice, GasPriceError, is_denom};
 pub use node::Node;
 pub use node_url::connection_failure;

@@ -124,6 +124,8 @@ pub struct GroupAccount {
     pub key: KeyName,
     /// The account of that key to use: the last number of its derivation path.
     pub account: Option<u32>,
+    /// The size that the operator has confirmed, which sets the default budget.
+    pub members: Option<u32>,
 }
 
 impl Config {

@@ -256,6 +256,7 @@ fn known_values_are_filled_into_the_example() {
         address: GROUP.to_owned(),
         key: "cell".to_owned(),
         account: Some(7),
+        members: None,
     });
     let config = read(&example(&known)).unwrap();
     assert_eq!(config.nodes, ["http://a:1"]);

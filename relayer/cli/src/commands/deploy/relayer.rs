@@ -125,6 +125,7 @@ impl Relayer {
                     address: address.clone(),
                     key: self.key.to_string(),
                     account: own.map(|own| own.number),
+                    members: None,
                 }));
         }
         Ok(())

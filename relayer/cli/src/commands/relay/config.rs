@@ -118,6 +118,7 @@ impl ConfigArgs {
                 address,
                 key: key.clone(),
                 account: None,
+                members: None,
             }));
         }
         Ok(config)

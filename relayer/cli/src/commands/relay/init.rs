@@ -195,6 +195,7 @@ async fn groups(
                 address,
                 key,
                 account: None,
+                members: None,
             });
         }
         if found.len() == MAX_GROUPS {

@@ -215,6 +215,7 @@ fn check_groups(
             Ok(GroupAccount {
                 key: check_key(&at("key"), &group.key)?,
                 account: group.account,
+                members: group.members,
                 address: group.address,
             })
         })

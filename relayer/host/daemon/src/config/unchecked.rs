@@ -221,6 +221,8 @@ settings! {
     /// The account of that key to use: the last number of its derivation path. This lets one key and one recovery phrase
     /// serve all groups. `folkmoot keys accounts` lists the accounts' addresses.
     account: Option<u32>, Nothing 1;
+    /// The number of members, people or groups, that you pay fees for. The default `budget` grows with it.
+    members: Option<u32>, Nothing 100;
 }
 
 /// Returns the defaults as TOML. `nodes` has none, because a relayer must not guess its node.

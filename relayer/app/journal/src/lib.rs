@@ -58,7 +58,7 @@ pub use model::seats::{Departure, SeatSet, Seats};
 pub use model::state::{About, Notice, Proposal, State, Treasury};
 pub use model::succession::Succession;
 pub use model::{Group, Model};
-pub use notifications::{News, NewsKind};
+pub use notifications::{News, NewsKind, reminder_time};
 pub use store::location::Location;
 pub use store::sql::{SqlStore, schema};
 pub use store::{Row, Store, verify};

@@ -294,6 +294,16 @@ impl Model {
             .filter_map(move |group| Some((group.as_ref(), group.state.seats.last_of(wallet)?)))
     }
 
+    /// Returns the decision that an oversight group's notice is about, with the group that made it.
+    pub fn under_review(&self, notice: &Notice) -> Option<(&Group, &Proposal)> {
+        let group = self.group(&notice.view.group)?;
+        let proposal = group.proposal(notice.view.proposal)?;
+        // After a restore, a group on another site can have other content under the same number.
+        let is_same =
+            group.remote().is_none() || proposal.view.content_hash == notice.view.content_hash;
+        is_same.then_some((group, proposal))
+    }
+
     /// Follows mirrors to the original proposal, which may be `proposal` itself. Returns `None` if a group on the way
     /// is not followed.
     pub fn original<'a>(

@@ -10,6 +10,15 @@ const VOTE_REMINDER_LEAD: Seconds = Seconds::days(1);
 /// How long before the end of a term its holder is reminded. It is capped at half of the term.
 const TERM_REMINDER_LEAD: Seconds = Seconds::days(7);
 
+/// Returns when to remind people of a vote or a review that runs between two Unix times.
+pub fn reminder_time(start: u64, end: u64) -> u64 {
+    before(start, end, VOTE_REMINDER_LEAD)
+}
+
+fn before(start: u64, end: u64, lead: Seconds) -> u64 {
+    end.saturating_sub(lead.0.min(end.saturating_sub(start) / 2))
+}
+
 /// A notification of something that has happened or is about to.
 #[derive(Debug, Clone)]
 pub struct News<'a> {
@@ -60,9 +69,6 @@ impl Group {
 
     /// Like [`Group::news`], without the proposals that ended before `since`.
     pub fn recent_news(&self, seat: Option<SeatId>, since: u64, now: u64) -> Vec<News<'_>> {
-        let before = |since: u64, end: u64, lead: Seconds| {
-            end.saturating_sub(lead.0.min(end.saturating_sub(since) / 2))
-        };
         let mut all = Vec::new();
         for one in self.changed_since(since) {
             let view = &one.view;
@@ -84,7 +90,7 @@ impl Group {
             all.extend(seat.filter(|seat| one.waits_for(*seat)).map(|_| {
                 (
                     NewsKind::Closing(one),
-                    before(voting_from, one.closes_at(), VOTE_REMINDER_LEAD),
+                    reminder_time(voting_from, one.closes_at()),
                 )
             }));
             all.extend(decided.map(|at| (NewsKind::Decided(one), at)));

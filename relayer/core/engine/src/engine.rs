@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
-use folkmoot_store::{AdvisoryLock, LinkStore};
+use folkmoot_store::{AdvisoryLock, LinkStore, WebhookStore};
 
 use crate::accounts::balances;
 use crate::context::Sharing;
@@ -32,6 +32,7 @@ pub struct Engine {
     leader_lock: Option<AdvisoryLock>,
     link_store: LinkStore,
     link_signals: LinkSignals,
+    webhook_store: WebhookStore,
 }
 
 impl Engine {
@@ -77,6 +78,7 @@ impl Engine {
         let start_height = startup::cursor(settings, &head, &store).await?;
         let mut leader_lock = store.leader_lock();
         let link_store = store.links();
+        let webhook_store = store.webhooks();
         let link_signals = LinkSignals::default();
         let leadership = Leadership::begin(leader_lock.as_mut()).await;
         let mut context = startup::context(
@@ -113,6 +115,7 @@ impl Engine {
             leader_lock,
             link_store,
             link_signals,
+            webhook_store,
         })
     }
 
@@ -128,6 +131,11 @@ impl Engine {
     ) -> impl Future<Output = Transport> + Send + use<> {
         let store = self.link_store.clone();
         Transport::open(self.handle(), store, self.link_signals.clone(), settings)
+    }
+
+    /// Returns the queue of webhooks, which shares the engine's database.
+    pub fn webhook_store(&self) -> WebhookStore {
+        self.webhook_store.clone()
     }
 
     /// Returns the height of the first block that the engine will read.

@@ -25,7 +25,7 @@ pub enum Error {
     Unreachable {
         /// The URL's origin.
         site: String,
-        /// What failed.
+        /// The cause, such as a refused connection.
         reason: String,
     },
     /// The site answered with a redirect.

@@ -46,3 +46,4 @@ pub use signed_tx::SignedTx;
 pub use skip::SkipRepository;
 pub use sql::{LinkRecord, LinkStore};
 pub use sql::{SqlStore, schema};
+pub use sql::{WebhookEvent, WebhookRecord, WebhookStore};

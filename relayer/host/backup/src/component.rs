@@ -58,6 +58,8 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "links",
             "link_signatures",
             "blocked_sites",
+            "webhooks",
+            "webhook_events",
             "probe",
         ],
     },

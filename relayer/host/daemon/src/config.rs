@@ -126,6 +126,8 @@ pub struct GroupAccount {
     pub account: Option<u32>,
     /// The size that the operator has confirmed, which sets the default budget.
     pub members: Option<u32>,
+    /// The URL of the group's webhook.
+    pub notify: Option<Secret>,
 }
 
 impl Config {

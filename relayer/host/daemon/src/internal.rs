@@ -2,3 +2,4 @@
 
 pub use crate::api::middleware::client_address::client;
 pub use crate::config::unchecked::defaults;
+pub use crate::webhooks::chat_text::chat_text;

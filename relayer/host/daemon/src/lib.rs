@@ -9,3 +9,4 @@ pub mod internal;
 pub mod log;
 pub mod relay;
 pub mod traces;
+pub mod webhooks;

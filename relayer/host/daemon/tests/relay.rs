@@ -48,4 +48,5 @@ mod relay {
     mod venture;
     mod venture_endings;
     mod wallets;
+    mod webhooks;
 }

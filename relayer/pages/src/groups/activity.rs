@@ -19,7 +19,7 @@ const MAX_LISTED: usize = 10;
 const DISCUSSION_STAYS_OPEN: Seconds = Seconds::days(14);
 
 pub(super) struct Activity {
-    /// Proposals come first, then polls, then discussions.
+    /// Proposals come first, then the decisions that the group reviews, then polls, then discussions.
     pub(super) open: Vec<ProposalCard>,
     pub(super) earlier: Vec<ProposalCard>,
     pub(super) has_polls: bool,
@@ -37,6 +37,7 @@ impl Activity {
             .iter()
             .map(|proposal| cards::proposal(req, group, proposal))
             .collect();
+        open.extend(crate::oversight::house::open_cards(req, group));
         let mut earlier = decided(req, group).await?;
         let mut has_polls = false;
         let reads_discussions = author_in(req.services(), group).is_ok();

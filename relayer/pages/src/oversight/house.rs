@@ -6,11 +6,12 @@ use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::ConcernView;
 use folkmoot_journal::{Group, Notice};
 use folkmoot_rules::{ReviewMode, Status};
+use folkmoot_services::groups::reviews;
 use folkmoot_services::oversight::{overseen_by, overseers};
 use folkmoot_services::preflight::may_propose;
 use folkmoot_words::say;
 
-use super::line::{ReviewLine, decision_of};
+use super::line::ReviewLine;
 use crate::demo::tour::Tour;
 use crate::describe::effects::Effects;
 use crate::describe::{cards, review_state, status};
@@ -113,10 +114,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         nothing_open: (open.is_empty() && (reviews_others || !is_reviewed))
             .then(|| empty("oversight-nothing-open")),
         open,
-        past: past
-            .into_iter()
-            .map(|one| past_card(req, group, one))
-            .collect(),
+        past: past.into_iter().map(|one| card(req, group, one)).collect(),
         pager,
         referred: is_reviewed.then(|| referred(&mut page, group)),
         nothing_referred: empty("none-referred"),
@@ -144,7 +142,7 @@ async fn meetings<'a>(page: &mut Page<'a>, group: &Group) -> Result<Vec<Meetings
 }
 
 fn title(req: &RequestContext, notice: &Notice) -> Text {
-    decision_of(req, notice).map_or_else(
+    req.model.under_review(notice).map_or_else(
         || req.words.foreign(&notice.view.title).into(),
         |(group, it)| req.proposal_link(group, it),
     )
@@ -156,8 +154,10 @@ fn export(page: &mut Page<'_>, notices: &[&Notice]) {
         ["proposal", "group", "status", "concerns", "until"],
     );
     page.export("notices", columns, notices, |one| {
-        let status =
-            decision_of(req, one).map(|(group, proposal)| status::cell(req, group, proposal));
+        let status = req
+            .model
+            .under_review(one)
+            .map(|(group, proposal)| status::cell(req, group, proposal));
         [
             title(req, one),
             req.group_link(&one.view.group),
@@ -168,8 +168,24 @@ fn export(page: &mut Page<'_>, notices: &[&Notice]) {
     });
 }
 
-fn past_card(req: &RequestContext, house: &Group, notice: &Notice) -> ProposalCard {
-    let (words, view, found) = (&req.words, &notice.view, decision_of(req, notice));
+/// Lists the decisions that go ahead unless the group vetoes them, for its first page.
+pub(crate) fn open_cards(req: &RequestContext, house: &Group) -> Vec<ProposalCard> {
+    let words = &req.words;
+    let open = reviews::of(house).filter(|notice| notice.is_open());
+    let cards = open.map(|notice| {
+        let mut row = card(req, house, notice);
+        let end = words.moment(notice.view.ends.at, req.now());
+        row.details = vec![req.group_link(&notice.view.group).text];
+        row.details
+            .extend(reviews::amount_in_words(words, &req.model, notice));
+        row.details.push(say!(words, "oversight-until", time = end));
+        row
+    });
+    cards.collect()
+}
+
+fn card(req: &RequestContext, house: &Group, notice: &Notice) -> ProposalCard {
+    let (words, view, found) = (&req.words, &notice.view, req.model.under_review(notice));
     let name = req.group_link(&view.group).text;
     ProposalCard {
         avatar: Some(Avatar::group(&name)),
@@ -227,7 +243,7 @@ fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
 impl<'a> OpenReview<'a> {
     fn new(req: &'a RequestContext, house: &Group, notice: &Notice) -> Self {
         let name = req.group_link(&notice.view.group).text;
-        let decision = decision_of(req, notice);
+        let decision = req.model.under_review(notice);
         Self {
             avatar: Avatar::group(&name),
             title: title(req, notice),
@@ -281,7 +297,7 @@ impl Review {
             actions.push(req.propose_link(house, "veto", &[("notice", &key), ("title", &title)]));
         }
         let decision = paths::proposal(&view.group, view.proposal);
-        if decision_of(req, notice).is_some() && req.uri.path() != decision {
+        if req.model.under_review(notice).is_some() && req.uri.path() != decision {
             actions.push(req.link("oversight-discuss", format!("{decision}#posts")));
         }
         actions.retain(|link| !link.text.is_empty());

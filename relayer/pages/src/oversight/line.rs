@@ -4,7 +4,7 @@ use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::{LaterStage, Refer};
 use folkmoot_api::msg::{Origin, StageView};
-use folkmoot_journal::{Group, Notice, Proposal};
+use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{HouseWord, ReviewFacts, ReviewMode, Status};
 use folkmoot_words::say;
 
@@ -75,19 +75,7 @@ pub(crate) fn subject_of<'r>(
         } => (group.as_str(), *proposal),
         _ => vote.content.veto()?,
     };
-    decision_of(req, overseer.notice(team, id)?)
-}
-
-pub(super) fn decision_of<'r>(
-    req: &'r RequestContext,
-    notice: &Notice,
-) -> Option<(&'r Group, &'r Proposal)> {
-    let group = req.model.group(&notice.view.group)?;
-    let proposal = group.proposal(notice.view.proposal)?;
-    // After a restore, a group on another site can have other content under the same number.
-    let is_same =
-        group.remote().is_none() || proposal.view.content_hash == notice.view.content_hash;
-    is_same.then_some((group, proposal))
+    req.model.under_review(overseer.notice(team, id)?)
 }
 
 impl<'a> Reviewed<'a> {

@@ -1,4 +1,4 @@
-//! A team asks again for a payment that its funders have just vetoed.
+//! Funders learn of a team's payment and veto it, and the team asks for it again.
 
 use super::DAY;
 use super::remote_steps::save_page;
@@ -46,4 +46,24 @@ async fn the_proposer_is_warned_and_only_a_yes_approves_the_repeat() {
         .await
         .shows(200, "Pay $380")
         .lacks("Pay $400");
+}
+
+#[tokio::test]
+async fn the_funders_first_page_and_feed_show_a_payment_under_review() {
+    let (site, mut team, mut overseers) = Venture::overseen().await;
+    site.pay_supplier(&site.hikers, &mut team, "A hot tub", "400")
+        .await;
+    let funder = &mut overseers[0];
+    funder
+        .open(&format!("/groups/{}", site.swimmers))
+        .await
+        .shows(200, "A hot tub")
+        .shows(200, "$400")
+        .shows(200, "Review ends")
+        .lacks("No proposals are open");
+    save_page(funder, "funders-first-page");
+    funder
+        .open(&at(&site.swimmers, "feed.atom"))
+        .await
+        .shows(200, "Hikers will pay $400 for “A hot tub” on");
 }

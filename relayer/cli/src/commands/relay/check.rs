@@ -6,6 +6,7 @@ pub(crate) mod grants;
 mod groups;
 mod nodes;
 mod peers;
+mod webhooks;
 
 use folkmoot_daemon::config::Config;
 
@@ -23,6 +24,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
         accounts::check(config, client, &unreadable, &mut found).await;
     }
     found.extend(peers::check(config).await);
+    found.extend(webhooks::check(config).await);
     let chain = client.as_ref().map(|client| client.chain_id());
     found.push(checks::database(config, chain).await);
     found.push(disk::check(&config.database));

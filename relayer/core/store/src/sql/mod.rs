@@ -11,6 +11,7 @@ mod listing;
 mod order;
 mod payment;
 mod skip;
+mod webhook;
 
 use std::path::Path;
 
@@ -19,6 +20,7 @@ use folkmoot_database::internal::migrations;
 use folkmoot_database::{AdvisoryLock, Database, Schema, Source, Transaction};
 
 pub use self::link::{LinkRecord, LinkStore};
+pub use self::webhook::{WebhookEvent, WebhookRecord, WebhookStore};
 use crate::{
     BallotRepository, CursorRepository, GroupRepository, JobRepository, OrderRepository,
     PaymentRepository, Repository, SkipRepository, Store, StoreError,
@@ -51,7 +53,8 @@ pub fn schema() -> Schema {
                 "0011_links.sql",
                 "0012_partner_releases.sql",
                 "0013_outcomes.sql",
-                "0014_missed_state.sql"
+                "0014_missed_state.sql",
+                "0015_webhooks.sql"
             ]
         ),
         postgres: migrations!(
@@ -62,7 +65,8 @@ pub fn schema() -> Schema {
                 "0003_links.sql",
                 "0004_partner_releases.sql",
                 "0005_outcomes.sql",
-                "0006_missed_state.sql"
+                "0006_missed_state.sql",
+                "0007_webhooks.sql"
             ]
         ),
         pragmas: PRAGMAS,
@@ -138,6 +142,12 @@ impl SqlStore {
     pub fn links(&self) -> LinkStore {
         let store = self.clone();
         LinkStore { store }
+    }
+
+    /// Returns the tables of webhooks.
+    pub fn webhooks(&self) -> WebhookStore {
+        let store = self.clone();
+        WebhookStore { store }
     }
 
     /// Waits for open transactions to end, then closes the database.

@@ -33,6 +33,8 @@ const ROWS: &str = r#"
     INSERT INTO links VALUES ('proxy', 'https://farm.example', 1, 0, 5, NULL, 2, '0.2.0', NULL);
     INSERT INTO link_signatures VALUES ('proxy', 1, '{}');
     INSERT INTO blocked_sites VALUES ('spam.example');
+    INSERT INTO webhooks VALUES ('g', 1, NULL);
+    INSERT INTO webhook_events VALUES ('msg_1', 'g', 1, '{}');
     INSERT INTO probe VALUES (1, '');
     INSERT INTO posts VALUES (4, 'g', 'topics', 1, 'w', 1, 'Van?', '{}', 'poll');
     INSERT INTO file_index VALUES (4, 'g', 4, NULL, 2, 'g/1', 1);

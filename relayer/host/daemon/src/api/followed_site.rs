@@ -68,8 +68,7 @@ impl FollowedSite {
         }
     }
 
-    async fn admits(&self, state: &AppState, head: &Parts) -> Result<bool, Problem> {
-        let group = group_in(head);
+    pub(crate) async fn is_public(&self, group: &str) -> Result<bool, Problem> {
         let levels = || {
             self.is_public
                 .lock()
@@ -81,6 +80,12 @@ impl FollowedSite {
             None => self.shows(group, None).await?,
         };
         levels().insert(group.to_owned(), is_public);
+        Ok(is_public)
+    }
+
+    async fn admits(&self, state: &AppState, head: &Parts) -> Result<bool, Problem> {
+        let group = group_in(head);
+        let is_public = self.is_public(group).await?;
         let credential = head.headers.get(header::AUTHORIZATION);
         if is_public || credential.is_none() {
             return Ok(is_public);

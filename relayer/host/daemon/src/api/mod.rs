@@ -24,6 +24,7 @@ mod routes;
 mod state;
 
 use folkmoot_http::ApiError;
+pub(crate) use followed_site::FollowedSite;
 pub(crate) use local_client::LocalClient;
 pub(crate) use middleware::acceptor;
 pub use routes::openapi;

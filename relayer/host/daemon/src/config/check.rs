@@ -216,6 +216,11 @@ fn check_groups(
                 key: check_key(&at("key"), &group.key)?,
                 account: group.account,
                 members: group.members,
+                notify: Secret::of(
+                    &at("notify"),
+                    group.notify.as_ref(),
+                    &["https://", "http://"],
+                )?,
                 address: group.address,
             })
         })

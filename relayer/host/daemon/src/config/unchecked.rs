@@ -195,7 +195,8 @@ settings! {
     links: Option<bool>, Nothing false;
     /// Sites that no group may link or exchange messages with. A name without a port blocks every port.
     blocked_sites: Option<Vec<String>>, Nothing ["spam.example.org"];
-    /// Partner sites that the relayer may connect to although their addresses aren't on the public internet.
+    /// Partner sites and webhooks' receivers that the relayer may connect to although their addresses aren't on the public
+    /// internet.
     private_sites: Option<Vec<String>>, Nothing ["https://farm.lan"];
     /// The key of the account that pays to submit members' signed votes and to open votes in member groups.
     carrier: Option<String>, Nothing "relayer";
@@ -223,6 +224,9 @@ settings! {
     account: Option<u32>, Nothing 1;
     /// The number of members, people or groups, that you pay fees for. The default `budget` grows with it.
     members: Option<u32>, Nothing 100;
+    /// The webhook that gets the group's new votes, reviews, reminders and results (docs/hosting/webhooks.md). The URL is
+    /// a secret. Write `file:NAME` to read it from a file.
+    notify: Option<String>, Nothing "https://chat.example.org/hooks/SECRET";
 }
 
 /// Returns the defaults as TOML. `nodes` has none, because a relayer must not guess its node.

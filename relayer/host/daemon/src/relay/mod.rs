@@ -14,6 +14,7 @@ mod signers;
 mod site;
 mod start;
 mod storage;
+mod webhooks;
 
 pub use commons::Serving;
 pub use dry_run::survey;

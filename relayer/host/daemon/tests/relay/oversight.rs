@@ -10,14 +10,14 @@ use harness::world::{DAY, World};
 const WEEK: Seconds = Seconds::days(7);
 
 /// Ann's group, `cell`, and Bob's oversight group, `house`, which reviews its decisions.
-struct Oversight {
-    world: World,
-    cell: String,
-    house: String,
+pub(super) struct Oversight {
+    pub world: World,
+    pub cell: String,
+    pub house: String,
 }
 
 impl Oversight {
-    async fn new(mode: ReviewMode) -> Self {
+    pub(super) async fn new(mode: ReviewMode) -> Self {
         let names = [
             "founder",
             "carrier",
@@ -90,7 +90,7 @@ impl Oversight {
         client.smart(&self.house, &query).await.unwrap()
     }
 
-    async fn passes_a_spend(&self) -> ProposalId {
+    pub(super) async fn passes_a_spend(&self) -> ProposalId {
         let world = &self.world;
         let pay = vec![spend(&world.address("Bob"), 10)];
         let id = world.propose("Ann", &self.cell, "Pay Bob", pay).await;
@@ -183,7 +183,7 @@ async fn a_blocked_proposal_is_escalated_and_the_answer_is_relayed_back() {
 
 impl Oversight {
     /// Has Bob propose a veto of one of the cell's decisions.
-    async fn vetoes(&self, proposal: ProposalId) -> ProposalId {
+    pub(super) async fn vetoes(&self, proposal: ProposalId) -> ProposalId {
         let veto = Action::Veto {
             group: self.cell.clone(),
             proposal,

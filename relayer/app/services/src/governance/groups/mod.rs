@@ -7,6 +7,7 @@ mod members;
 mod overview;
 pub mod progress;
 mod proposals;
+pub mod reviews;
 pub mod routes;
 pub mod types;
 pub mod wording;

@@ -1,6 +1,6 @@
 //! The openings and results of proposals, and reminders, for mail and feeds.
 
-use folkmoot_journal::{Group, News, NewsKind};
+use folkmoot_journal::{Group, Model, News, NewsKind, Proposal};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
@@ -9,7 +9,7 @@ use crate::base::notices::notice::{Delivery, InMail, Kind, Notice};
 use crate::base::notices::reader::Reader;
 use crate::base::paths;
 use crate::forum::subscriptions::held_seats;
-use crate::governance::groups::wording;
+use crate::governance::groups::{reviews, wording};
 use crate::signing::deciding::offices::{is_outdated, office_of};
 
 /// Like [`of_group`], for each group in which the reader has a seat.
@@ -30,9 +30,7 @@ pub fn of_group(
     events.retain(|event| reader.cx.has_reached(event.at));
     events.retain(|event| match event.what {
         NewsKind::Opened(vote) | NewsKind::Closing(vote) => {
-            !reader.cx.model.is_called_off(group, vote)
-                && !is_for_former_partner(group, vote)
-                && !is_outdated(vote)
+            needs_vote(reader.cx.model, group, vote)
         }
         _ => true,
     });
@@ -51,6 +49,42 @@ pub fn of_group(
             describe_for_mail(reader, event, seat, &mut notice.mail);
         }
         notice
+    });
+    let mut notices: Vec<_> = notices.collect();
+    // A member has each review as a task instead.
+    if seat.is_none() {
+        notices.extend(of_reviews(reader, group));
+    }
+    notices
+}
+
+/// False for a vote whose result can no longer matter.
+pub fn needs_vote(model: &Model, group: &Group, vote: &Proposal) -> bool {
+    !model.is_called_off(group, vote) && !is_for_former_partner(group, vote) && !is_outdated(vote)
+}
+
+fn of_reviews(reader: Reader<'_>, overseer: &Group) -> Vec<Notice> {
+    let words = reader.cx.words;
+    let model = reader.cx.model;
+    let address = overseer.address();
+    let open = reviews::of(overseer).filter(|review| review.is_open());
+    let notices = open.map(|review| {
+        let title = match model.under_review(review) {
+            Some((team, decision)) => reader.quoted_title(team, decision),
+            None => words.quoted(&review.view.title),
+        };
+        let sentence = say!(
+            words,
+            "news-review",
+            group = words.foreign(overseer.name()),
+            review = reviews::announcement(words, model, review, &title)
+        );
+        let key = format!("{address}/{}", reviews::key(review));
+        Notice {
+            group: Some(address.to_owned()),
+            since: Some(review.view.taken.at),
+            ..Notice::new(Kind::News, key, sentence, paths::below(address, "house"))
+        }
     });
     notices.collect()
 }

@@ -187,6 +187,7 @@ pub const RELAYER: &[Class<&str>] = &[
             "it has messages that were signed for the public chain, and deletes them by age",
         ),
     ),
+    (&["webhook_events"], COPY_OF_THE_CHAIN),
     (
         &[
             "chain",
@@ -198,6 +199,7 @@ pub const RELAYER: &[Class<&str>] = &[
             "spending",
             "links",
             "blocked_sites",
+            "webhooks",
             "probe",
         ],
         NAMES_NOBODY,

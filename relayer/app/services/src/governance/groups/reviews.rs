@@ -1,0 +1,59 @@
+//! Announces a decision that goes ahead unless an oversight group vetoes it.
+
+use cosmwasm_std::Coin;
+use folkmoot_api::action::Action;
+use folkmoot_journal::{Group, Model, Notice};
+use folkmoot_rules::ReviewMode;
+use folkmoot_words::{Words, say};
+
+/// Returns an oversight group's optimistic reviews, including those that have ended.
+pub fn of(overseer: &Group) -> impl Iterator<Item = &Notice> {
+    let notices = overseer.state.notices.iter();
+    notices.filter(|notice| notice.view.mode == ReviewMode::Optimistic)
+}
+
+/// Identifies a review among its oversight group's news.
+pub fn key(notice: &Notice) -> String {
+    let view = &notice.view;
+    format!("review/{}/{}/{}", view.group, view.proposal, view.version)
+}
+
+/// Adds up what the actions pay, in each denomination.
+pub fn amounts(actions: &[Action]) -> Vec<Coin> {
+    let mut totals: Vec<Coin> = Vec::new();
+    for coin in actions.iter().flat_map(Action::coins) {
+        match totals.iter_mut().find(|total| total.denom == coin.denom) {
+            Some(total) => total.amount = total.amount.saturating_add(coin.amount),
+            None => totals.push(coin.clone()),
+        }
+    }
+    totals
+}
+
+/// Words what a decision under review pays. Returns `None` if it pays nothing, or isn't in the reader's model.
+pub fn amount_in_words(words: &Words, model: &Model, notice: &Notice) -> Option<String> {
+    let (_, decision) = model.under_review(notice)?;
+    let amounts = amounts(&decision.content.actions);
+    (!amounts.is_empty()).then(|| words.list(amounts.iter().map(|coin| words.money(coin))))
+}
+
+/// Says what happens without a veto, and when. `title` must already be quoted.
+pub fn announcement(words: &Words, model: &Model, notice: &Notice, title: &str) -> String {
+    let at = words.full_moment(notice.view.ends.at);
+    let Some(team) = model.group(&notice.view.group) else {
+        return say!(words, "review-of-unknown-group", title = title, at = at);
+    };
+    let amount = amount_in_words(words, model, notice);
+    let message = match amount {
+        Some(_) => "review-of-payment",
+        None => "review-of-decision",
+    };
+    say!(
+        words,
+        message,
+        team = words.foreign(team.name()),
+        amount = amount.unwrap_or_default(),
+        title = title,
+        at = at
+    )
+}

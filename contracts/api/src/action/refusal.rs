@@ -7,17 +7,15 @@ use folkmoot_wire::Tree;
 use super::Action;
 use crate::joint_books::PartnerShare;
 use crate::limits::MAX_PAGE;
-use crate::msg::QueryMsg;
-use crate::querying::ask;
+use crate::querying::{PartnerQuery, ask};
 
 impl PartnerShare {
     /// Internal. Whether one of this partner's latest proposals could still make it join. Rejecting another is then no refusal.
     /// Fails for a proxy, which lists no proposals: the partner's own site checks this before it reports a refusal.
     #[doc(hidden)]
     pub fn may_still_join(&self, querier: &QuerierWrapper, venture: &str) -> StdResult<bool> {
-        let latest = QueryMsg::Proposals {
-            start_after: None,
-            limit: Some(MAX_PAGE),
+        let latest = PartnerQuery::Proposals {
+            limit: MAX_PAGE,
             newest_first: true,
         };
         let Tree::List(views) = ask(querier, &self.group, &latest)? else {
@@ -30,7 +28,7 @@ impl PartnerShare {
                 continue;
             }
             let proposal = view.field("proposal")?;
-            let content = ask(querier, &self.group, &QueryMsg::Content { proposal })?;
+            let content = ask(querier, &self.group, &PartnerQuery::Content { proposal })?;
             let actions: Vec<Action> = content.field("actions")?;
             if actions
                 .iter()

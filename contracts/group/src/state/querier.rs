@@ -3,13 +3,13 @@
 use cosmwasm_std::{Addr, Coin, Env, HexBinary, QuerierWrapper, StdResult, Uint256, WasmQuery};
 use folkmoot_api::funding::CycleBudget;
 use folkmoot_api::joint_books::JointBooks;
-use folkmoot_api::querying::{ask, smart};
+use folkmoot_api::querying::{PartnerQuery, ask, smart};
 use folkmoot_rules::{Outcome, Seconds, Status};
 use folkmoot_wire::Tree;
 
 use crate::action::Action;
 use crate::document::DocumentKind;
-use crate::msg::{ProposalId, QueryMsg};
+use crate::msg::ProposalId;
 
 /// The chain's metadata for a contract.
 #[derive(Clone, Debug)]
@@ -37,22 +37,22 @@ pub(crate) fn code_checksum(querier: &QuerierWrapper, code_id: u64) -> StdResult
 
 /// Returns a group's number of core seats.
 pub(crate) fn core_seat_count(querier: &QuerierWrapper, group: &str) -> StdResult<u64> {
-    Ok(ask(querier, group, &QueryMsg::Group {})?.field("core_seats")?)
+    Ok(ask(querier, group, &PartnerQuery::Group {})?.field("core_seats")?)
 }
 
 /// Returns the address of the account or group that founded a group.
 pub(crate) fn founder(querier: &QuerierWrapper, group: &str) -> StdResult<String> {
-    Ok(ask(querier, group, &QueryMsg::Group {})?.field("founder")?)
+    Ok(ask(querier, group, &PartnerQuery::Group {})?.field("founder")?)
 }
 
 /// Returns how many proposals a group has opened, which is also the id of its newest.
 pub(crate) fn proposal_count(querier: &QuerierWrapper, group: &str) -> StdResult<ProposalId> {
-    Ok(ask(querier, group, &QueryMsg::Group {})?.field("proposals")?)
+    Ok(ask(querier, group, &PartnerQuery::Group {})?.field("proposals")?)
 }
 
 /// Returns the longest time that a group takes to decide a mirror.
 pub(crate) fn lead_time(querier: &QuerierWrapper, group: &str) -> StdResult<Seconds> {
-    Ok(ask(querier, group, &QueryMsg::Group {})?.field("lead_time")?)
+    Ok(ask(querier, group, &PartnerQuery::Group {})?.field("lead_time")?)
 }
 
 /// Returns the SHA-256 hash of the latest version of a group's document.
@@ -61,10 +61,7 @@ pub(crate) fn document_hash(
     group: &str,
     kind: &DocumentKind,
 ) -> StdResult<HexBinary> {
-    let latest = QueryMsg::Document {
-        kind: kind.clone(),
-        version: None,
-    };
+    let latest = PartnerQuery::Document { kind: kind.clone() };
     Ok(ask(querier, group, &latest)?.field("sha256")?)
 }
 
@@ -74,7 +71,7 @@ pub(crate) fn proposal_title_hash_and_version(
     group: &str,
     proposal: ProposalId,
 ) -> StdResult<(String, HexBinary, u32)> {
-    let view = ask(querier, group, &QueryMsg::ProposalView { proposal })?;
+    let view = ask(querier, group, &PartnerQuery::ProposalView { proposal })?;
     Ok((
         view.field("title")?,
         view.field("content_hash")?,
@@ -88,7 +85,7 @@ pub(crate) fn proposal_status(
     group: &str,
     proposal: ProposalId,
 ) -> StdResult<Status> {
-    Ok(ask(querier, group, &QueryMsg::ProposalView { proposal })?.field("status")?)
+    Ok(ask(querier, group, &PartnerQuery::ProposalView { proposal })?.field("status")?)
 }
 
 /// Returns the status and the outcome of a group's proposal.
@@ -97,7 +94,7 @@ pub(crate) fn proposal_status_and_outcome(
     group: &str,
     proposal: ProposalId,
 ) -> StdResult<(Status, Outcome)> {
-    let view = ask(querier, group, &QueryMsg::ProposalView { proposal })?;
+    let view = ask(querier, group, &PartnerQuery::ProposalView { proposal })?;
     Ok((view.field("status")?, view.field("outcome")?))
 }
 
@@ -107,18 +104,18 @@ pub(crate) fn proposal_actions(
     group: &str,
     proposal: ProposalId,
 ) -> StdResult<Vec<Action>> {
-    Ok(ask(querier, group, &QueryMsg::Content { proposal })?.field("actions")?)
+    Ok(ask(querier, group, &PartnerQuery::Content { proposal })?.field("actions")?)
 }
 
 /// Returns a joint group's books. Fails if it keeps none.
 pub(crate) fn joint_books(querier: &QuerierWrapper, group: &str) -> StdResult<JointBooks> {
-    Ok(ask(querier, group, &QueryMsg::JointBooks {})?.decode()?)
+    Ok(ask(querier, group, &PartnerQuery::JointBooks {})?.decode()?)
 }
 
 /// Whether an address is that of a group which is linked with a joint group.
 pub(crate) fn is_partner(querier: &QuerierWrapper, joint: &str, group: &str) -> bool {
     let holder = group.into();
-    ask(querier, joint, &QueryMsg::SeatOf { holder }).is_ok_and(|seat| {
+    ask(querier, joint, &PartnerQuery::SeatOf { holder }).is_ok_and(|seat| {
         seat.field::<String>("link")
             .is_ok_and(|link| link == "linked")
     })
@@ -130,8 +127,12 @@ pub(crate) fn has_ballots(
     group: &str,
     mirror: ProposalId,
 ) -> StdResult<bool> {
-    let msg = format!(r#"{{"has_ballots":{{"proposal":{mirror}}}}}"#);
-    Ok(smart(querier, group, msg.into_bytes().into())?.decode()?)
+    Ok(ask(
+        querier,
+        group,
+        &PartnerQuery::HasBallots { proposal: mirror },
+    )?
+    .decode()?)
 }
 
 /// Returns a member group's mirror of a joint proposal. Fails if it has none, and for a proxy.
@@ -142,7 +143,7 @@ pub(crate) fn mirror_of(
     proposal: ProposalId,
 ) -> StdResult<ProposalId> {
     let group = joint.into();
-    Ok(ask(querier, member, &QueryMsg::MirrorOf { group, proposal })?.field("proposal")?)
+    Ok(ask(querier, member, &PartnerQuery::MirrorOf { group, proposal })?.field("proposal")?)
 }
 
 /// Returns since when a proxy has been waiting for its partner's site. Fails for a group on this chain.
@@ -160,11 +161,7 @@ pub(crate) fn group_balance_or_max(
     group: &str,
     denom: &str,
 ) -> StdResult<Uint256> {
-    let first_page = QueryMsg::Sums {
-        start_after: None,
-        limit: None,
-    };
-    if let Tree::List(sums) = ask(querier, group, &first_page)? {
+    if let Tree::List(sums) = ask(querier, group, &PartnerQuery::Sums {})? {
         for sum in &sums {
             let balance: Coin = sum.field("balance")?;
             if balance.denom == denom {
@@ -183,9 +180,8 @@ pub(crate) fn cycle_budget(
     parent: &str,
     env: &Env,
 ) -> Option<CycleBudget> {
-    let own = env.contract.address.as_str();
-    let msg = format!(r#"{{"cycle_budget":{{"committee":"{own}"}}}}"#);
-    smart(querier, parent, msg.into_bytes().into())
+    let committee = env.contract.address.as_str().into();
+    ask(querier, parent, &PartnerQuery::CycleBudget { committee })
         .ok()?
         .decode()
         .ok()

@@ -26,6 +26,11 @@ impl Words {
         say!(self, "waiting-keeps-contributions", day = day)
     }
 
+    /// Says that a group ended at this Unix time, while it was waiting for its voters.
+    pub fn abandoned(&self, at: u64) -> String {
+        say!(self, "waiting-abandoned", day = self.full_date(at))
+    }
+
     /// Names a proposal and its amounts, if it can still pay money out.
     pub fn open_payment(&self, view: &ProposalView, actions: &[Action]) -> Option<String> {
         let coins: Vec<_> = actions.iter().flat_map(Action::coins).collect();

@@ -6,8 +6,11 @@ use folkmoot_words::say;
 
 use crate::request::RequestContext;
 
-/// Explains why a new group can't make proposals yet, while that is so.
+/// Explains why a new group can't make proposals yet, or never will.
 pub(crate) fn waiting_notice(req: &RequestContext, group: &Group) -> Option<String> {
+    if let Some(at) = group.founding().abandoned_at {
+        return Some(req.words.abandoned(at));
+    }
     if let Some(absent) = &group.founding().absent {
         let names = absent
             .groups

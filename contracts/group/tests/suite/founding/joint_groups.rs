@@ -279,7 +279,9 @@ fn winding_up_returns_every_contribution_before_the_heir_gets_anything() {
     stall.world.advance(YEAR);
 
     let heir = stall.world.account("founder of Stall");
+    assert_eq!(stall.joint.founding().abandoned_at, None);
     stall.is_wound_up().ok();
+    assert!(stall.joint.founding().abandoned_at.is_some());
     assert_eq!(stall.due_to(&heir), 0);
     let (person, late) = &stall.clubs[1];
     late.can_not_do(

@@ -147,6 +147,7 @@ waiting-for-invited = { $count ->
         [one] one invited member
        *[other] { $count } invited members
     }
+waiting-abandoned = This group ended on { $day }, because too few of its founding members joined.
 waiting-keeps-contributions = Until then, a member who leaves gets their contribution back. From { $day }, anyone can close the group, which returns every contribution.
 need-send-invitations = Send the invitations
 need-join-requests = People have asked to join

@@ -147,6 +147,7 @@ waiting-for-invited = { $count ->
         [one] un miembro invitado
        *[other] { $count } miembros invitados
     }
+waiting-abandoned = Este grupo terminó el { $day }, porque se unieron muy pocos de sus miembros fundadores.
 waiting-keeps-contributions = Hasta entonces, quien se vaya recupera su aportación. A partir del { $day }, cualquiera puede cerrar el grupo, y se devuelven todas las aportaciones.
 need-send-invitations = Envía las invitaciones
 need-join-requests = Hay solicitudes para unirse

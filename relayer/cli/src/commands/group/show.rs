@@ -89,6 +89,9 @@ struct GroupReport {
     /// The voters for whom a new group is waiting.
     #[serde(skip_serializing_if = "Option::is_none")]
     waiting_for: Option<AbsentVoters>,
+    /// When the group ended without them, in Unix seconds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    abandoned_at: Option<u64>,
     #[serde(skip)]
     around: GroupContext,
 }
@@ -159,6 +162,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     let own = around.model.group(&group.address);
     let report = GroupReport {
         waiting_for: own.and_then(|own| own.founding().absent.clone()),
+        abandoned_at: own.and_then(|own| own.founding().abandoned_at),
         notices: notices.filter(|one| one.is_open()).cloned().collect(),
         around,
         group,
@@ -253,6 +257,9 @@ fn subgroup(view: &SubgroupView) -> String {
 
 impl GroupReport {
     fn wait(&self) -> Option<String> {
+        if let Some(at) = self.abandoned_at {
+            return Some(format!("  {}", warn(&display::locale().abandoned(at))));
+        }
         let absent = self.waiting_for.as_ref()?;
         let (model, words) = (&self.around.model, display::locale());
         let names = absent

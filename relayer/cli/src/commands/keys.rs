@@ -41,7 +41,7 @@ enum Command {
     Import {
         #[command(flatten)]
         which: NewKeyArgs,
-        /// Read the recovery phrase or the digits from the first line of this file, instead of prompting
+        /// Read the recovery phrase or the digits from this file, instead of prompting
         #[arg(long, value_name = "FILE")]
         from_file: Option<PathBuf>,
         /// Use this derivation path instead of the standard one
@@ -296,15 +296,16 @@ pub fn secret(from_file: Option<PathBuf>) -> Result<SecretString, CliError> {
     };
     let text = folkmoot_chain::read_text(&path).map_err(CliError::file(&path))?;
     let text = zeroize::Zeroizing::new(text);
-    let line = text.lines().map(str::trim).find(|line| !line.is_empty());
-    match line {
-        Some(line) => Ok(SecretString::from(line)),
-        None => Err(CliError::Content {
+    // A phrase is often written in rows, and its first 12 words alone can be the valid phrase of another key.
+    let words: Vec<&str> = text.split_whitespace().collect();
+    if words.is_empty() {
+        return Err(CliError::Content {
             path,
             what: "mnemonic or key",
             reason: "it is empty".to_owned(),
-        }),
+        });
     }
+    Ok(SecretString::from(words.join(" ")))
 }
 
 fn source(secret: SecretString, path: Option<String>) -> Result<KeySource, CliError> {

@@ -120,3 +120,20 @@ fn a_key_is_stored_used_to_sign_and_exported() {
         "{doctor:?}"
     );
 }
+
+#[test]
+fn a_recovery_phrase_gives_the_same_key_however_its_lines_are_broken() {
+    // The first 12 of these words are a valid phrase too.
+    const ROWS: &str = "festival net junior identify message inherit alpha genuine arrive cry horse give\n\
+        correct address primary nephew below valid fiscal movie giant share marble snack\n";
+    let net = Net::start();
+    let import = |name: &str, text: &str| {
+        std::fs::write(net.folder.path().join(name), text).unwrap();
+        let import = ["keys", "import", name, "--from-file", name, "--json"];
+        run(&net, &import, Some("correct horse")).json()["address"].clone()
+    };
+    let expected = import("line", &ROWS.replace('\n', " "));
+    assert_eq!(import("rows", ROWS), expected);
+    assert_eq!(import("column", &ROWS.replace(' ', "\r\n")), expected);
+    assert_ne!(import("half", ROWS.lines().next().unwrap()), expected);
+}

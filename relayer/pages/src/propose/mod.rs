@@ -4,6 +4,7 @@ mod actions;
 mod direct;
 mod links;
 mod menu;
+mod prepared;
 mod title;
 
 use folkmoot_api::action::{Action, Bill};
@@ -111,6 +112,7 @@ fn introduction(req: &RequestContext, group: &Group, kind: &str) -> Vec<String> 
         .into_iter()
         .chain(committees::forms::source_note(req, group, kind))
         .chain(caution)
+        .chain(prepared::describe(req, group, kind))
         .collect()
 }
 
@@ -185,6 +187,9 @@ async fn detour(
         && !update.is_available(req, group).await?
     {
         return Ok(Some(Answer::redirect(paths::group(group.address()))));
+    }
+    if kind == paths::PREPARED {
+        return prepared::open_proposal(req, group);
     }
     Ok(other_form(req, group, kind))
 }
@@ -277,6 +282,7 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         (Some(("appoint-house", _)), _) => oversight::forms::appoint(form, group),
         (Some((_, read)), _) => read(form, group).map(|action| vec![action]),
         (None, _) if Update::of_kind(kind).is_some() => Some(Vec::new()),
+        (None, _) if kind == paths::PREPARED => Some(prepared::actions(form.req)?),
         (None, Some(old)) if kind == "reword" => Some(old.content.actions.clone()),
         (None, _) => return Err(Refusal::missing("no-such-path")),
     };

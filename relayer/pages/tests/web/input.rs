@@ -1,6 +1,8 @@
 //! Forms filled in by pasting, or on a keypad that has only one decimal mark.
 
 use cosmwasm_std::Coin;
+use folkmoot_group::action::Action;
+use folkmoot_services::paths;
 use folkmoot_words::{Language, Words};
 
 use super::{Browser, Club, between, ethereum};
@@ -192,4 +194,33 @@ fn every_printed_amount_can_be_typed_again() {
             }
         }
     }
+}
+
+#[tokio::test]
+async fn a_prepared_link_proposes_its_actions_and_never_a_payment() {
+    let club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    let actions = vec![Action::appoint(1_u32)];
+    let link = paths::prepared(&club.group, "A voice for us", &actions);
+    eve.open(&link).await.shows(200, "representative");
+    assert!(
+        eve.html.contains("value=\"A voice for us\""),
+        "{}",
+        eve.html
+    );
+    eve.send("review", &[("title", "A voice for us")])
+        .await
+        .shows(200, "A voice for us");
+
+    let cut_short = &link[..link.len() - 9];
+    eve.open(cut_short)
+        .await
+        .shows(404, "This link is incomplete");
+    let payment = Action::Spend {
+        to: club.world.address("Ann"),
+        amount: vec![Coin::new(5_u128, "ustake")],
+        cycle: None,
+    };
+    let link = paths::prepared(&club.group, "A voice for us", &[payment]);
+    eve.open(&link).await.shows(404, "This link is incomplete");
 }

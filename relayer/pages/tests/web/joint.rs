@@ -45,6 +45,8 @@ async fn join_and_propose(club: Club, joint: String) -> (Club, String) {
     let lead_time = Seconds::days(3);
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open("/").await.shows(200, "Invitation to join cell");
+    let form = club.at("propose/join?");
+    assert!(eve.html.contains(&form), "{}", eve.html);
 
     let group = joint.clone();
     club.decides(vec![Action::Join { group, lead_time }]).await;

@@ -1,5 +1,8 @@
 //! Builds the paths of pages, for the web app and for the notices that link to it.
 
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use folkmoot_api::action::Action;
 use folkmoot_rules::{ProposalId, SeatId};
 
 /// The query parameter and form field that name the meeting at which a new proposal is voted on.
@@ -45,6 +48,20 @@ pub fn document(group: &str, sha256: &str) -> String {
 /// Returns the path of a proposal form, with some fields prefilled.
 pub fn propose(group: &str, kind: &str, fields: &[(&str, &str)]) -> String {
     with(&below(group, &format!("propose/{kind}")), fields)
+}
+
+/// The kind of proposal form whose link contains the actions.
+pub const PREPARED: &str = "prepared";
+
+/// Returns the path of a form that proposes exactly these actions.
+pub fn prepared(group: &str, title: &str, actions: &[Action]) -> String {
+    let encoded = URL_SAFE_NO_PAD.encode(serde_json::to_vec(actions).unwrap_or_default());
+    propose(group, PREPARED, &[("title", title), ("actions", &encoded)])
+}
+
+/// Decodes the parameter `actions` of a path from [`prepared`].
+pub fn prepared_actions(encoded: &str) -> Option<Vec<Action>> {
+    serde_json::from_slice(&URL_SAFE_NO_PAD.decode(encoded).ok()?).ok()
 }
 
 pub fn plan(id: &str) -> String {

@@ -80,6 +80,13 @@ fn bylaw_changes(old: &Bylaws, new: &Bylaws) -> Vec<BylawChange> {
     changes.filter(|change| change.from != change.to).collect()
 }
 
+/// Lists every rule of a charter that a change can name, with its current value.
+#[must_use]
+pub fn named_rules(charter: &CharterSpec) -> Vec<RuleChange> {
+    let procedures = charter.procedures.iter().filter_map(procedure_rules);
+    procedures.flatten().chain(general_rules(charter)).collect()
+}
+
 fn rule_changes(old: &CharterSpec, new: &CharterSpec) -> Vec<RuleChange> {
     let mut changes = procedure_changes(&old.procedures, &new.procedures)
         .unwrap_or_else(|| vec![RuleChange::Procedures(new.procedures.clone())]);

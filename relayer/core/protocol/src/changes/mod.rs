@@ -3,5 +3,5 @@
 mod actions;
 mod conflicts;
 
-pub use actions::{bylaws_action, charter_action};
+pub use actions::{bylaws_action, charter_action, named_rules};
 pub use conflicts::RulesInForce;

@@ -68,8 +68,12 @@ fn has_declined(group: &Group, joint: &Group, seat: &SeatView) -> bool {
         .any(|action| matches!(action, Action::Join { group, .. } if group == joint.address()))
 }
 
-fn days(time: Seconds) -> String {
-    (time.0 / Seconds::days(1).0).to_string()
+/// Returns `None` for a time that the forms can't express, because they take whole days.
+fn whole_days(time: Seconds) -> Option<String> {
+    let day = Seconds::days(1).0;
+    time.0
+        .is_multiple_of(day)
+        .then(|| (time.0 / day).to_string())
 }
 
 fn invitation(cx: Context<'_>, group: &Group, joint: &Group, seat: &SeatView) -> Option<Notice> {
@@ -79,17 +83,22 @@ fn invitation(cx: Context<'_>, group: &Group, joint: &Group, seat: &SeatView) ->
     let label = group_names::label(cx.chain, cx.words, joint);
     let page = paths::below(joint.address(), "invitations");
     let key = format!("todo/invitation{page}/0/{}", seat.seat);
-    let path = match cx.model.group(joint.address()) {
-        Some(_) => page,
-        None => {
-            let title = say!(cx.words, "join-title", group = joint.name());
-            let days = days(lead_time);
+    let title = say!(cx.words, "join-title", group = joint.name());
+    let path = match whole_days(lead_time) {
+        Some(days) => {
             let fields = [
                 ("title", title.as_str()),
                 ("group", joint.address()),
                 ("lead-time", &days),
             ];
             paths::propose(group.address(), "join", &fields)
+        }
+        None => {
+            let join = Action::Join {
+                group: joint.address().to_owned(),
+                lead_time,
+            };
+            paths::prepared(group.address(), &title, &[join])
         }
     };
     Some(Notice {
@@ -109,9 +118,26 @@ fn oversight(
     response_time: Seconds,
 ) -> Notice {
     let label = group_names::label(cx.chain, cx.words, other);
-    let days = days(response_time);
-    let fields = [("group", other.address()), ("response-time", &days)];
-    let path = paths::propose(group.address(), kind, &fields);
+    let path = match whole_days(response_time) {
+        Some(days) => {
+            let fields = [("group", other.address()), ("response-time", &days)];
+            paths::propose(group.address(), kind, &fields)
+        }
+        None => {
+            let address = other.address().to_owned();
+            let action = match kind {
+                "become-house" => Action::BecomeHouse {
+                    group: address,
+                    response_time,
+                },
+                _ => Action::AppointHouse {
+                    group: address,
+                    response_time,
+                },
+            };
+            paths::prepared(group.address(), &cx.words.term("propose", kind), &[action])
+        }
+    };
     Notice {
         key: format!("todo/{kind}/{}/{}", group.address(), other.address()),
         title: format!("{}: {label}", cx.words.term("need", kind)),

@@ -21,7 +21,7 @@ async fn call(node: &str, request: &Value) -> Value {
     response.unwrap().json().await.unwrap()
 }
 
-/// The embedded chain behind a proxy that advertises 0.0025ustake, whatever the chain really charges.
+/// The embedded chain behind a proxy that advertises 0.0025ustake and another coin, whatever the chain really charges.
 struct Chain {
     net: Net,
     proxy: String,
@@ -103,7 +103,8 @@ fn response_for(path: Option<&str>, market: Option<&str>) -> Option<Vec<u8>> {
     match path? {
         NODE_CONFIG => {
             let config = ConfigResponse {
-                minimum_gas_price: "0.002500000000000000ustake".to_owned(),
+                minimum_gas_price: "0.003000000000000000ibc/C4CF,0.002500000000000000ustake"
+                    .to_owned(),
                 ..ConfigResponse::default()
             };
             Some(config.encode_to_vec())
@@ -217,4 +218,27 @@ fn the_pages_give_wallets_the_public_addresses() {
             "https://rest.example.org",
         ],
     );
+}
+
+#[test]
+fn a_new_relayer_pays_in_the_coin_that_its_operator_chose() {
+    let chain = Chain::charging("0.0025", None);
+    let net = &chain.net;
+    let init = ["relay", "init", "--home", "first", "--node", &chain.proxy];
+    assert_has(&net.error(0, &init), &["ibc/C4CF, ustake", "--denom"]);
+    net.text(0, &[&init[..], &["--denom", "ustake"]].concat());
+
+    let file = format!(
+        "[relayer]\nhome = 'second'\n[[groups]]\nname = 'A'\nseats = [{{ name = 'Sam', wallet = '{}' }}]",
+        net.address(1)
+    );
+    std::fs::write(net.folder.path().join("a.toml"), file).unwrap();
+    net.text(0, &["deploy", "a.toml", "--node", &chain.proxy]);
+    for home in ["first", "second"] {
+        let settings = std::fs::read_to_string(net.folder.path().join(home).join("relay.toml"));
+        assert_has(
+            &settings.unwrap(),
+            &["\ndenom = \"ustake\"", "\ngas_price = \"0.0025\""],
+        );
+    }
 }

@@ -8,7 +8,7 @@ use cosmos_sdk_proto::cosmos::auth::v1beta1::{Bech32PrefixRequest, Bech32PrefixR
 use cosmos_sdk_proto::cosmos::base::node::v1beta1::{ConfigRequest, ConfigResponse};
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyKind, KeyName};
-use folkmoot_chain::{ChainError, Client, Node};
+use folkmoot_chain::{ChainError, Client, FeeMarket, Node};
 use folkmoot_daemon::config::{Known, MAX_GROUPS, UncheckedGroup, example};
 use folkmoot_private_files as private_files;
 use secrecy::ExposeSecret;
@@ -28,6 +28,9 @@ pub struct InitArgs {
     /// The file to write [default: relay.toml in the home folder]
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
+    /// The denomination to pay fees in [default: the only one that the node accepts]
+    #[arg(long, env = "FOLKMOOT_DENOM")]
+    denom: Option<String>,
     #[command(flatten)]
     code: CodeArgs,
     #[command(flatten)]
@@ -61,7 +64,7 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
         )));
     }
     let client = Client::connect(&args.chain.node).await?;
-    let (mut known, prefix) = chain_settings(&client, &args.chain).await?;
+    let (mut known, prefix) = chain_settings(&client, &args.chain, args.denom.as_deref()).await?;
     if let Some(keystore) = &args.keys.keystore {
         let keystore = std::path::absolute(keystore).map_err(CliError::file(keystore))?;
         known.text("keystore", &keystore.display().to_string());
@@ -108,10 +111,12 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
     })
 }
 
-/// Returns the settings that describe the chain, and its address prefix.
+/// Returns the settings that describe the chain, and its address prefix. `denom` is the coin that the operator has
+/// chosen for fees.
 pub async fn chain_settings(
     client: &Client,
     chain: &ChainArgs,
+    denom: Option<&str>,
 ) -> Result<(Known, String), CliError> {
     let mut known = Known::default();
     known
@@ -120,9 +125,17 @@ pub async fn chain_settings(
     known.text("chain_id", client.chain_id());
     let prefix = prefix(client).await?.unwrap_or(chain.prefix.clone());
     known.text("prefix", &prefix);
-    if let Some((price, denom)) = price(client).await? {
-        known.text("gas_price", &price);
+    let mut price = None;
+    if let Some(denom) = fee_denom(client, denom).await? {
         known.text("denom", &denom);
+        price = FeeMarket::new(client.clone(), &denom).price().await?;
+    }
+    if let Some(price) = price {
+        let text = price.to_string();
+        known.text(
+            "gas_price",
+            text.strip_suffix(price.denom()).unwrap_or(&text),
+        );
     } else if site_of_node(&chain.node).is_some() && client.status().await?.is_embedded {
         // Only a site is known to be free. A real node's missing minimum says nothing about the validators' prices.
         known.text("gas_price", "0");
@@ -141,27 +154,42 @@ async fn prefix(client: &Client) -> Result<Option<String>, CliError> {
     }
 }
 
-/// Queries the node's first minimum gas price, as a number and a denomination.
-async fn price(client: &Client) -> Result<Option<(String, String)>, CliError> {
+/// Returns the chosen coin, or else the only one that the node asks for.
+async fn fee_denom(client: &Client, chosen: Option<&str>) -> Result<Option<String>, CliError> {
+    let accepted = accepted_denoms(client).await?;
+    let list = display::line(&accepted.join(", "));
+    match (chosen, accepted.as_slice()) {
+        (Some(chosen), [_, ..]) if accepted.iter().all(|denom| denom != chosen) => {
+            Err(CliError::refused(format!(
+                "the node takes fees in {list}, and not in {chosen}: choose one with --denom"
+            )))
+        }
+        (Some(chosen), _) => Ok(Some(chosen.to_owned())),
+        (None, [] | [_]) => Ok(accepted.first().cloned()),
+        (None, _) => Err(CliError::refused(format!(
+            "the node takes fees in {list}: choose one with --denom"
+        ))),
+    }
+}
+
+/// Lists the coins in which the node has a minimum gas price above zero.
+async fn accepted_denoms(client: &Client) -> Result<Vec<String>, CliError> {
     const PATH: &str = "/cosmos.base.node.v1beta1.Service/Config";
     let answer: Result<ConfigResponse, _> = client.query(PATH, &ConfigRequest {}).await;
     let prices = match answer {
         Ok(answer) => answer.minimum_gas_price,
-        Err(ChainError::Refused { .. }) => return Ok(None),
+        Err(ChainError::Refused { .. }) => return Ok(Vec::new()),
         Err(error) => return Err(error.into()),
     };
-    let first = prices.split(',').next().unwrap_or_default();
-    let end = first.find(|c: char| c != '.' && !c.is_ascii_digit());
-    let Some((_, denom)) = end.map(|end| first.split_at(end)) else {
-        return Ok(None);
-    };
-    // The client's version is normalised, and leaves out a price of zero.
-    let price = client.minimum_gas_price(denom).await?;
-    Ok(price.map(|price| {
-        let price = price.to_string();
-        let number = price.strip_suffix(denom).unwrap_or(&price);
-        (number.to_owned(), denom.to_owned())
-    }))
+    let mut denoms = Vec::new();
+    for price in prices.split(',').map(str::trim) {
+        let denom = price.trim_start_matches(|c: char| c == '.' || c.is_ascii_digit());
+        let number = price.strip_suffix(denom).unwrap_or_default();
+        if !denom.is_empty() && number.contains(|c: char| ('1'..='9').contains(&c)) {
+            denoms.push(denom.to_owned());
+        }
+    }
+    Ok(denoms)
 }
 
 /// Maps the keystore's Cosmos addresses to their keys' names.
@@ -191,11 +219,14 @@ async fn groups(
         let mut accounts = charter.charter.group_accounts.iter();
         if let Some(key) = accounts.find_map(|account| keys.get(account)) {
             let key = key.to_string();
+            let seats = Reader::new(client, &address).seats().await?;
+            let members = seats.iter().filter(|seat| seat.left_at.is_none()).count();
             found.push(UncheckedGroup {
                 address,
                 key,
                 account: None,
-                members: None,
+                members: u32::try_from(members).ok(),
+                notify: None,
             });
         }
         if found.len() == MAX_GROUPS {

@@ -219,8 +219,8 @@ settings! {
     address: String, Refused "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
     /// The name of the key that signs for the group. The group's charter must list the key's account.
     key: String, Refused "relayer";
-    /// The account of that key to use: the last number of its derivation path. This lets one key and one recovery phrase
-    /// serve all groups. `folkmoot keys accounts` lists the accounts' addresses.
+    /// The account of that key to use: N in the derivation path m/44'/118'/0'/0/N, which is `--index N` in wasmd. This lets
+    /// one key and one recovery phrase serve all groups. `folkmoot keys accounts` lists the accounts' addresses.
     account: Option<u32>, Nothing 1;
     /// The number of members, people or groups, that you pay fees for. The default `budget` grows with it.
     members: Option<u32>, Nothing 100;

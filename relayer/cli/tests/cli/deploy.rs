@@ -1,10 +1,13 @@
 //! `folkmoot deploy`: creating a federation from one file, and resuming after an interruption.
 
 mod accounts;
+mod edits;
 mod joint_groups;
 mod oversight;
 mod permissions;
+mod questions;
 mod relayer;
+mod second_month;
 
 use std::fmt::Write;
 
@@ -48,6 +51,30 @@ fn manifest(net: &Net) -> Value {
     serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap()
 }
 
+fn address_of(net: &Net, name: &str) -> String {
+    let manifest = manifest(net);
+    let mut groups = manifest["groups"].as_array().unwrap().iter();
+    let group = groups.find(|group| group["name"] == name).unwrap();
+    group["address"].as_str().unwrap().to_owned()
+}
+
+/// Replaces a part of the deployment file.
+#[track_caller]
+fn edit_file(net: &Net, old: &str, new: &str) {
+    let path = net.folder.path().join("federation.toml");
+    let text = std::fs::read_to_string(&path).unwrap();
+    assert!(text.contains(old), "no {old:?} in\n{text}");
+    std::fs::write(path, text.replacen(old, new, 1)).unwrap();
+}
+
+/// Returns the arguments of the command that a decision's advice ends with, if it has one.
+fn advised_command(decision: &Value) -> Option<Vec<String>> {
+    let (_, command) = decision["state"]["how"]
+        .as_str()?
+        .split_once(": folkmoot ")?;
+    shlex::split(command)
+}
+
 /// Has the members pass each decision that the deployment is waiting for.
 fn decide(net: &Net, steps: &[Value]) {
     for decision in steps_of_kind(steps, "decision") {
@@ -56,10 +83,8 @@ fn decide(net: &Net, steps: &[Value]) {
         let (voters, number) = match decision["proposal"].as_u64() {
             Some(number) => ([4, 5], number.to_string()),
             None => {
-                let how = decision["state"]["how"].as_str().unwrap();
-                let action = how.split('\'').nth(3).unwrap();
-                let propose = ["propose", group, "--title", "Join", "--action", action];
-                let opened = net.json(1, &propose);
+                let command = advised_command(decision).unwrap();
+                let opened = net.json(1, &command.iter().map(String::as_str).collect::<Vec<_>>());
                 ([1, 2], opened["proposal"].to_string())
             }
         };
@@ -114,7 +139,7 @@ fn example(net: Net) {
             .all(|group| group["state"] == "before")
     );
     let decisions = steps_of_kind(&second, "decision");
-    assert_eq!(decisions.len(), 3);
+    assert_eq!(decisions.len(), 2);
     assert!(
         decisions
             .iter()
@@ -143,21 +168,6 @@ fn example(net: Net) {
     assert_eq!(
         (net.funds(oem), net.funds(buddies)),
         ("3000".into(), "400".into())
-    );
-
-    // Once a group exists, editing the file can't change its charter.
-    write_file(
-        &net,
-        &text.replace("preset = \"majority\"", "preset = \"supermajority\""),
-    );
-    let error = net.error(0, &["deploy", "federation.toml"]);
-    assert!(
-        error.contains("was created at") && error.contains("with different rules"),
-        "{error}"
-    );
-    assert!(
-        error.contains("The file has “Passes if at least 66%"),
-        "{error}"
     );
 }
 
@@ -323,15 +333,15 @@ fn deployment_errors_are_reported_before_anything_is_sent() {
         ),
         (
             group("A", "[groups.charter]\npreset = \"mob\"", &seat),
-            "charter: invalid value 'mob'",
+            "charter: `preset`: ",
         ),
         (
             group("A", "[groups.charter]\nspeed = \"high\"", &seat),
-            ".toml: group A: charter: unknown key `speed`",
+            "unknown field `speed`",
         ),
         (
             group("A", "[groups.charter]\nupsteam_period = \"3d\"", &seat),
-            "unknown key `upsteam_period`",
+            "unknown field `upsteam_period`",
         ),
         (
             group("A", "[groups.charter]\nperiod = \"400d\"", &seat),
@@ -379,7 +389,7 @@ fn choices_can_be_in_any_case() {
 }
 
 #[test]
-fn joining_and_naming_a_representative_stay_separate_proposals() {
+fn joining_and_naming_a_representative_are_one_proposal() {
     let net = Net::start();
     let text = net.text(0, &["example", "first-vote.toml"]);
     let text = text.replace("FOUNDER", &net.address(0));
@@ -388,8 +398,7 @@ fn joining_and_naming_a_representative_stay_separate_proposals() {
     assert_eq!(
         manifest(&net)["decisions"],
         serde_json::json!([
-            { "group": "North Club", "title": "Join Joint Committee", "proposal": 1, "done": true },
-            { "group": "North Club", "title": "Founder speaks for us", "proposal": 2, "done": true },
+            { "group": "North Club", "title": "Join Joint Committee; Founder speaks for us", "proposal": 1, "done": true },
             { "group": "South Club", "title": "Join Joint Committee", "proposal": 1, "done": true },
         ])
     );

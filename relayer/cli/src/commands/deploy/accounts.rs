@@ -1,6 +1,6 @@
-//! Gives each new group its own account from the relayer's mnemonic.
+//! Gives each group its own account from the relayer's mnemonic.
 //!
-//! An account's number is the last part of its derivation path. `relay.toml` records it, and a group's first rules name
+//! An account's number is the last part of its derivation path. `relay.toml` records it, and a group's rules name
 //! its address, so neither reordering the file nor an interrupted run changes it.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,11 +10,10 @@ use folkmoot_chain::{LocalSigner, Signer};
 use folkmoot_daemon::config::Config;
 use serde::Serialize;
 
+use super::chain_state::ChainState;
 use super::federation::Addresses;
 use super::group::Group;
 use crate::CliError;
-use crate::chain::reader::Reader;
-use crate::chain::session::Session;
 
 /// A group that signs with a numbered account, and not with the key's main account.
 #[derive(Debug, Clone, Serialize)]
@@ -32,9 +31,9 @@ pub struct Mnemonic {
     pub main: LocalSigner,
     /// The addresses of the numbers that are in use or `free`.
     addresses: BTreeMap<u32, String>,
-    /// The number that the configuration has for a group's address, or `None` for the main account.
+    /// This key's number for a group's address in the configuration, or `None` for its main account.
     configured: BTreeMap<String, Option<u32>>,
-    /// The lowest numbers that the configuration doesn't use, one for each group in the file.
+    /// The lowest numbers that the configuration doesn't use, at least one for each group in the file.
     free: BTreeSet<u32>,
 }
 
@@ -49,9 +48,12 @@ impl Mnemonic {
     ) -> Result<Option<Self>, CliError> {
         let entries = config.iter().flat_map(|config| &config.groups);
         let configured: BTreeMap<_, _> = entries
+            .filter(|entry| entry.key == *key)
             .map(|entry| {
-                let number = entry.account.filter(|_| entry.key == *key);
-                (entry.address.clone(), number.filter(|number| *number > 0))
+                (
+                    entry.address.clone(),
+                    entry.account.filter(|number| *number > 0),
+                )
             })
             .collect();
         let commons = config.and_then(|config| config.commons.as_ref());
@@ -64,7 +66,8 @@ impl Mnemonic {
             .chain(former)
             .collect();
         let unused = (1..=u32::MAX).filter(|number| !used.contains(number));
-        let free: BTreeSet<u32> = unused.take(group_count).collect();
+        // The main account can be at any derivation path, so one of these numbers may turn out to be its own.
+        let mut free: BTreeSet<u32> = unused.take(group_count + 1).collect();
 
         let numbers: Vec<u32> = used.union(&free).copied().collect();
         let mut wanted: Vec<_> = numbers.iter().copied().map(Some).collect();
@@ -80,6 +83,9 @@ impl Mnemonic {
         for (number, signer) in numbers.into_iter().zip(signers) {
             addresses.insert(number, signer.address(prefix)?);
         }
+        let main_address = main.address(prefix)?;
+        addresses.retain(|_, address| *address != main_address);
+        free.retain(|number| addresses.contains_key(number));
         Ok(Some(Self {
             main,
             addresses,
@@ -88,11 +94,11 @@ impl Mnemonic {
         }))
     }
 
-    /// Returns the groups that have their own account. A group that was created with the `shared` one keeps it. So does
+    /// Returns the groups that have their own account. A group whose rules name the `shared` one keeps it. So does
     /// a new group, unless `can_add` is true.
     pub async fn assign(
         &self,
-        session: &Session,
+        chain: &mut ChainState<'_>,
         groups: &[Group],
         addresses: &Addresses,
         shared: &String,
@@ -104,20 +110,21 @@ impl Mnemonic {
             let Some(address) = addresses.get(&group.name) else {
                 continue;
             };
-            if group.charter.group_accounts.contains(shared) {
+            let state = chain.group(address).await?;
+            let is_named = |account: &str| {
+                state
+                    .as_ref()
+                    .is_some_and(|state| state.names_account(account))
+            };
+            if group.charter.group_accounts.contains(shared) || is_named(shared) {
                 continue;
             }
-            if session.client.contract_info(address).await?.is_some() {
-                let reader = Reader::new(&session.client, address);
-                let named = reader
-                    .charter_version(Some(1))
-                    .await?
-                    .charter
-                    .group_accounts;
-                // The relayer's account comes after those that the file names.
-                let mut known = self.addresses.iter();
-                let found = known.find(|(_, account)| named.last() == Some(account));
-                own.extend(found.and_then(|(number, _)| self.account(group, *number)));
+            let mut known = self.addresses.iter();
+            let named = known.find(|(_, account)| {
+                is_named(account) && !group.charter.group_accounts.contains(account)
+            });
+            if let Some((number, _)) = named {
+                own.extend(self.account(group, *number));
             } else if let Some(number) = self.configured.get(address) {
                 own.extend(number.and_then(|number| self.account(group, number)));
             } else if can_add {

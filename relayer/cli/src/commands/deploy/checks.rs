@@ -1,62 +1,164 @@
-//! Compares a deployment with the chain before anything is sent, so that a dry run fails where the real run would.
+//! Checks a deployment against the chain before anything is sent, so that a dry run fails where the real run would.
 
 use std::collections::BTreeMap;
 
 use cosmwasm_std::{Coin, Uint256};
-use folkmoot_api::charter::{Basis, CharterSpec};
+use folkmoot_api::charter::Basis;
 use folkmoot_chain::Node;
 use folkmoot_embedded::BALLOT_BOX_WASM;
 use folkmoot_founding::StandardBox;
 
+use super::chain_state::GroupState;
 use super::deployment::Deployment;
+use super::edit::{Edit, Key};
+use super::edit_checks;
 use super::federation::in_group;
 use super::group::Group;
+use super::oversight::check_response_time;
+use super::questions::Questions;
 use super::relayer::Relayer;
+use super::wait::is_waiting;
+use crate::CliError;
 use crate::chain::code::Code;
 use crate::chain::permissions::{check_can_create, check_can_upload};
 use crate::chain::reader::Reader;
-use crate::{CliError, display};
 
-impl Deployment<'_> {
-    /// Checks that existing groups match the file, and that the deployer may create the others and can pay for them.
-    /// Returns those others.
+impl<'a> Deployment<'a> {
+    /// Checks that the existing groups can make their edits, and that the deployer may create the others and can pay
+    /// for them. Returns those others.
     pub async fn check(
-        &self,
+        &mut self,
         code: &Code,
         relayer: Option<&Relayer>,
-    ) -> Result<Vec<&Group>, CliError> {
-        let (client, deployer) = (&self.session.client, &self.session.address);
+    ) -> Result<Vec<&'a Group>, CliError> {
+        let session = self.session;
+        let federation = self.federation;
+        let (client, deployer) = (&session.client, &session.address);
         let mut unfounded = Vec::new();
         let mut creates_any = false;
-        for group in &self.federation.groups {
-            let checked = self.check_existing_overseer(group).await;
+        for group in &federation.groups {
+            let address = self.address(group)?.clone();
+            let state = self.chain.group(&address).await?;
+            let checked = self.check_group(group, state.as_deref()).await;
             checked.map_err(|error| in_group(&group.name, &error))?;
-            let address = self.address(group)?;
-            let exists = client.contract_info(address).await?.is_some();
-            if !exists {
-                creates_any = true;
-                check_weights(group).map_err(|error| in_group(&group.name, &error))?;
-            }
-            if !(exists && self.check_founded(group, address).await?) {
+            creates_any |= state.is_none();
+            if !state.is_some_and(|state| state.is_founded()) {
                 unfounded.push(group);
             }
         }
+        self.check_edits().await?;
         if creates_any {
             check_can_create(client, deployer, code).await?;
         }
-        if unfounded.iter().any(|group| group.has_bylaws) {
+        let adopts_bylaws = self.manifest.groups.iter().any(|record| {
+            let mut edits = record.pending();
+            edits.any(|edit| edit.key == Key::Bylaws)
+        });
+        if adopts_bylaws || unfounded.iter().any(|group| group.has_bylaws) {
             self.check_ballot_box().await?;
         }
-        let deposits = unfounded.iter().flat_map(|group| &group.deposit);
-        let for_relayer = relayer.into_iter().flat_map(|relayer| &relayer.deposit);
-        self.check_funds(deposits.chain(for_relayer).collect())
-            .await?;
+        let mut unpaid: Vec<Coin> = unfounded
+            .iter()
+            .flat_map(|group| group.founding_deposit())
+            .collect();
+        for (group, record) in federation.groups.iter().zip(&self.manifest.groups) {
+            unpaid.extend(record.deposits.due(&group.deposit));
+        }
+        unpaid.extend(
+            relayer
+                .map(|relayer| self.due_to(relayer))
+                .unwrap_or_default(),
+        );
+        self.check_funds(&unpaid).await?;
         if !unfounded.is_empty() && client.account(deployer).await?.is_none() {
             return Err(CliError::refused(format!(
                 "{deployer} can't pay: the chain has no such account, so send it some coins"
             )));
         }
         Ok(unfounded)
+    }
+
+    /// A lost manifest, another salt or a new release's code would otherwise create a federation a second time.
+    pub async fn check_names_are_new(
+        &self,
+        unfounded: &[&Group],
+        questions: &Questions<'_>,
+    ) -> Result<(), CliError> {
+        if unfounded.is_empty() {
+            return Ok(());
+        }
+        let client = &self.session.client;
+        for address in client.contracts_by_creator(&self.session.address).await? {
+            if self.addresses.values().any(|own| *own == address) {
+                continue;
+            }
+            // The deployer's other contracts, such as a ballot box, have no name.
+            let Ok(name) = Reader::new(client, &address).name().await else {
+                continue;
+            };
+            if unfounded.iter().any(|group| group.name == name) {
+                questions.confirm_second_group(&name, &address)?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn check_group(&self, group: &Group, state: Option<&GroupState>) -> Result<(), CliError> {
+        let client = &self.session.client;
+        check_weights(group, state)?;
+        if let Some(house) = &group.house
+            && !self.addresses.contains_key(&house.address)
+        {
+            let overseer = Reader::new(client, &house.address).charter().await?;
+            check_response_time(house, &overseer.charter)?;
+        }
+        if group.is_public == Some(false) && self.session.sources().site.is_none() {
+            return Err(CliError::refused(
+                "only a site can keep a group private, and this chain has none: remove `public = false`",
+            ));
+        }
+        let Some(state) = state else {
+            return Ok(());
+        };
+        if !state.is_founded() && state.charter.charter != group.first_charter() {
+            return Err(CliError::refused(
+                "its creation was interrupted, and began with other rules: restore those to finish it, and then edit them",
+            ));
+        }
+        if state.is_founded()
+            && group.skips_wait
+            && is_waiting(&Reader::new(client, &state.view.address)).await
+        {
+            return Err(CliError::refused(
+                "it already waits for its groups, and that can't be turned off: remove `wait_for_groups`",
+            ));
+        }
+        Ok(())
+    }
+
+    async fn check_edits(&mut self) -> Result<(), CliError> {
+        let mut by_decider: BTreeMap<&str, Vec<&Edit>> = BTreeMap::new();
+        for record in &self.manifest.groups {
+            let edits: Vec<&Edit> = record.pending().collect();
+            let Some(file) = record.file.as_ref().filter(|_| !edits.is_empty()) else {
+                continue;
+            };
+            if let Some(state) = self.chain.founded(&record.address).await? {
+                let checked = edit_checks::check(&edits, file, &state);
+                checked.map_err(|error| in_group(&record.name, &error))?;
+            }
+            for edit in edits {
+                let decider = file.decider(&record.address, &edit.key);
+                by_decider.entry(decider).or_default().push(edit);
+            }
+        }
+        for (decider, edits) in by_decider {
+            if let Some(state) = self.chain.founded(decider).await? {
+                let checked = edit_checks::check_new_links(&edits, &state);
+                checked.map_err(|error| in_group(&state.view.name, &error))?;
+            }
+        }
+        Ok(())
     }
 
     async fn check_ballot_box(&self) -> Result<(), CliError> {
@@ -69,7 +171,7 @@ impl Deployment<'_> {
         Ok(())
     }
 
-    async fn check_funds(&self, unpaid: Vec<&Coin>) -> Result<(), CliError> {
+    async fn check_funds(&self, unpaid: &[Coin]) -> Result<(), CliError> {
         let client = &self.session.client;
         let mut deposits: BTreeMap<&str, Uint256> = BTreeMap::new();
         for coin in unpaid {
@@ -87,81 +189,25 @@ impl Deployment<'_> {
         }
         Ok(())
     }
-
-    /// Checks an oversight group that the file names by its address.
-    async fn check_existing_overseer(&self, group: &Group) -> Result<(), CliError> {
-        match &group.oversight {
-            Some(oversight) if !self.addresses.contains_key(&oversight.overseer) => {
-                let reader = Reader::new(&self.session.client, &oversight.overseer);
-                oversight.check_overseer(&reader.charter().await?.charter)
-            }
-            _ => Ok(()),
-        }
-    }
-
-    /// Returns whether the group's founding is complete. Fails if it was founded with other rules than the file has.
-    async fn check_founded(&self, group: &Group, address: &str) -> Result<bool, CliError> {
-        let reader = Reader::new(&self.session.client, address);
-        let first = reader.charter_version(Some(1)).await?.charter;
-        if self.federation.relayer.is_some() && differ_only_in_accounts(&first, &group.charter) {
-            return Err(CliError::refused(format!(
-                "group {}: it was created at {address} with other relayers' accounts in its rules. Restore the \
-                 relayer's folder from that time. To start again, use a new chain or a different salt",
-                group.name
-            )));
-        }
-        if first != group.charter {
-            return Err(CliError::refused(format!(
-                "group {}: it was created at {address} with different rules from those in the file.{} To change \
-                 the rules, propose that in the group. To deploy a separate federation, use a different salt",
-                group.name,
-                first_difference(&first, &group.charter).unwrap_or_default()
-            )));
-        }
-        let is_founded = reader.group().await?.founded_at.is_some();
-        if is_founded && group.has_bylaws && reader.bylaws().await?.bylaws.is_none() {
-            return Err(CliError::refused(format!(
-                "group {}: it was created without bylaws. Remove `bylaws = true`, or adopt them first with \
-                 `folkmoot bylaws propose {address}`",
-                group.name
-            )));
-        }
-        Ok(is_founded)
-    }
 }
 
-/// The contract ignores a weight unless the rules use it.
-fn check_weights(group: &Group) -> Result<(), CliError> {
-    let weighted = group
-        .seats
-        .iter()
-        .find(|seat| seat.weight.is_some_and(|weight| weight != 1));
-    match weighted {
-        Some(seat) if group.charter.weighting.basis != Basis::Fixed => {
-            Err(CliError::refused(format!(
-                "member {:?} has a weight, which its rules would ignore: remove it, or add `weighting = \"fixed\"` to `charter`",
-                seat.name
-            )))
-        }
+/// Weights and fixed weighting have an effect only together.
+fn check_weights(group: &Group, state: Option<&GroupState>) -> Result<(), CliError> {
+    if state.is_some_and(|state| state.charter.charter.weighting.basis == Basis::Fixed) {
+        return Ok(());
+    }
+    let is_fixed = group.charter.weighting.basis == Basis::Fixed;
+    if is_fixed && group.seats.iter().all(|seat| seat.weight.is_none()) {
+        return Err(CliError::refused(
+            "its weighting is fixed, but no member has a weight: give each a whole number, in the key or the column `weight`",
+        ));
+    }
+    let mut seats = group.seats.iter();
+    match seats.find(|seat| seat.weight.is_some_and(|weight| weight != 1)) {
+        Some(seat) if !is_fixed => Err(CliError::refused(format!(
+            "member {:?} has a weight, which its rules would ignore: remove it, or add `weighting = \"fixed\"` to `charter`",
+            seat.name
+        ))),
         _ => Ok(()),
     }
-}
-
-/// Quotes the first line in which the descriptions of the two rules differ.
-fn first_difference(on_chain: &CharterSpec, in_file: &CharterSpec) -> Option<String> {
-    let [on_chain, in_file] =
-        [on_chain, in_file].map(|rules| display::charter(display::locale(), rules));
-    let mut pairs = on_chain.lines().zip(in_file.lines());
-    let (then, now) = pairs.find(|(then, now)| then != now)?;
-    Some(format!(
-        " It has “{}” The file has “{}”",
-        then.trim(),
-        now.trim()
-    ))
-}
-
-fn differ_only_in_accounts(one: &CharterSpec, other: &CharterSpec) -> bool {
-    let mut aligned = one.clone();
-    aligned.group_accounts.clone_from(&other.group_accounts);
-    one != other && aligned == *other
 }

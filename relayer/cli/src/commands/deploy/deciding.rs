@@ -1,9 +1,10 @@
 //! Takes a decision as far as the deployer can.
 //!
-//! If the deployer has a seat, it opens the proposal and votes yes. If that decides the proposal, it also executes it.
+//! If the deployer has a seat, it opens the proposal and votes yes. As a member group's representative, it opens the
+//! proposal. It executes a proposal that has passed.
 
 use folkmoot_api::msg::{
-    ExecuteMsg, ProposalId, ProposalSpec, ProposalView, SeatView, Standing, Text,
+    ExecuteMsg, LinkState, ProposalId, ProposalSpec, ProposalView, SeatView, Standing, Text,
 };
 use folkmoot_api::wallet::Holder;
 use folkmoot_chain::execute;
@@ -12,11 +13,13 @@ use folkmoot_rules::{Choice, Outcome, Status};
 use super::decisions::Decision;
 use super::instructions::{MemberOptions, how_to_vote};
 use super::reports::DecisionState;
+use super::wait::is_waiting;
 use crate::ballot_box::progress;
 use crate::chain::events::attribute;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Sent;
+use crate::output::print_stderr;
 use crate::{CliError, display};
 
 /// A decision's proposal, if it has been opened, and its state.
@@ -31,18 +34,25 @@ impl Decision {
     ) -> Result<Progress, CliError> {
         let reader = Reader::new(&session.client, &self.address);
         let seat = reader.seat_of(&session.address).await?.filter(can_vote);
-        let id = match (self.proposal(&reader).await?, &seat) {
-            (Some(id), _) => id,
-            (None, Some(_)) => self.propose(session).await?,
-            (None, None) => {
-                let how = self.how_to_propose(&reader, options).await?;
-                return Ok((None, DecisionState::Waits(how)));
-            }
+        let id = match self.proposal {
+            Some(id) => id,
+            None => match self.propose(session, &reader, seat.is_some()).await? {
+                Some(id) => id,
+                None => {
+                    let how = self.how_to_propose(&reader, options).await?;
+                    return Ok((None, DecisionState::Waits(how)));
+                }
+            },
         };
-        if let Some(seat) = &seat {
+        // Somebody else's proposal may make the same edit together with actions that aren't in the file.
+        let is_own = self.proposal.is_none() || reader.content(id).await?.actions == self.actions;
+        if let Some(seat) = seat.as_ref().filter(|_| is_own) {
             self.vote(session, &reader, id, seat).await?;
         }
         let view = reader.proposal(id).await?;
+        if view.status == Status::Executed {
+            return Ok((Some(id), DecisionState::Done));
+        }
         if is_executable(&view) {
             return self.execute_proposal(session, &reader, id).await;
         }
@@ -58,29 +68,47 @@ impl Decision {
         Ok((Some(id), DecisionState::Waits(how)))
     }
 
-    /// Finds a live proposal with the same actions, whatever its title.
-    async fn proposal(&self, reader: &Reader<'_>) -> Result<Option<ProposalId>, CliError> {
-        for view in reader.proposals(false).await? {
-            let content = reader.content(view.proposal).await?;
-            if content.actions == self.actions {
-                return Ok(Some(view.proposal));
-            }
+    /// Returns `None` if the deployer can't open the proposal.
+    async fn propose(
+        &self,
+        session: &Session,
+        reader: &Reader<'_>,
+        has_seat: bool,
+    ) -> Result<Option<ProposalId>, CliError> {
+        if is_waiting(reader).await {
+            return Ok(None);
         }
-        Ok(None)
-    }
-
-    async fn propose(&self, session: &Session) -> Result<ProposalId, CliError> {
         let proposal = ProposalSpec {
             title: self.title.clone(),
             text: Text::None,
             actions: self.actions.clone(),
             parties: vec![],
         };
-        let msg = ExecuteMsg::Propose { proposal };
-        let msg = Box::pin(session.sources().seal(&self.address, msg, false)).await?;
-        let sent = self.send(session, &msg).await?;
+        let (sender, msg) = if has_seat {
+            (self.address.clone(), ExecuteMsg::Propose { proposal })
+        } else if let Some(member) = represented_group(reader, &session.address).await? {
+            let group = self.address.clone();
+            (member, ExecuteMsg::ProposeUpstream { group, proposal })
+        } else {
+            return Ok(None);
+        };
+        let msg = Box::pin(session.sources().seal(&sender, msg, false)).await?;
+        let call = execute(&session.address, &sender, &msg, Vec::new())?;
+        let sent = match session.send(vec![call]).await {
+            // The rules may let only officers propose this.
+            Err(error @ CliError::Contract { .. }) => {
+                let reason = format!(
+                    "warning: the deployer can't propose \"{}\": {}",
+                    self.title,
+                    error.chain()
+                );
+                print_stderr(&display::line(&reason));
+                return Ok(None);
+            }
+            sent => sent?,
+        };
         let id = attribute(sent.events(), &self.address, "proposal_opened", "proposal");
-        id.and_then(|id| id.parse().ok()).ok_or_else(|| {
+        id.and_then(|id| id.parse().ok()).map(Some).ok_or_else(|| {
             CliError::refused(format!(
                 "\"{}\" was opened, but the chain did not report its number",
                 self.title
@@ -141,6 +169,29 @@ impl Decision {
         let call = execute(&session.address, &self.address, msg, Vec::new())?;
         session.send(vec![call]).await
     }
+}
+
+/// Returns the address of a member group whose representative has this wallet.
+async fn represented_group(joint: &Reader<'_>, wallet: &str) -> Result<Option<String>, CliError> {
+    for seat in joint.seats().await? {
+        let is_linked = seat.link == Some(LinkState::Linked) && seat.left_at.is_none();
+        let (Holder::Group { address, .. }, true) = (seat.holder, is_linked) else {
+            continue;
+        };
+        // A private group, or one on another site, doesn't answer.
+        let representatives = joint
+            .of(&address)
+            .representatives()
+            .await
+            .unwrap_or_default();
+        if representatives
+            .iter()
+            .any(|seat| seat.holder.keys().contains(&wallet))
+        {
+            return Ok(Some(address));
+        }
+    }
+    Ok(None)
 }
 
 /// Whether this seat can propose and vote with a single signature.

@@ -4,18 +4,19 @@ use std::path::PathBuf;
 
 use folkmoot_chain::CodeInfo;
 use folkmoot_founding::Founding;
-use folkmoot_rules::ProposalId;
 use indicatif::ProgressBar;
 
+use super::chain_state::ChainState;
+use super::compare::compare;
 use super::decisions::{Decision, pending_decisions};
+use super::deposits::Recipient;
 use super::federation::{Addresses, Federation, in_group};
 use super::group::Group;
 use super::instructions::MemberOptions;
-use super::manifest::{CodeRecord, DecisionRecord, GroupRecord, Manifest};
-use super::relayer::Relayer;
+use super::manifest::{DecisionRecord, Manifest};
+use super::questions::Questions;
 use super::reports::{DecisionState, FoundingState, Step};
-use super::wait::{self, Wait};
-use crate::args::SignArgs;
+use super::wait;
 use crate::chain::code::{Code, ensure_stored, is_native, simulate_upload};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
@@ -24,52 +25,40 @@ use crate::commands::first_bylaws::first_bylaws;
 use crate::commands::group::register;
 use crate::{CliError, Output};
 
+/// The longest chain of decisions that wait for each other: longer periods, an admission, and an appointment.
+const MAX_ROUNDS: usize = 3;
+
 /// A deployment in progress.
 pub struct Deployment<'a> {
     pub(super) session: &'a Session,
     pub(super) federation: &'a Federation,
     pub(super) addresses: Addresses,
+    /// Its groups are in the federation's order.
+    pub(super) manifest: Manifest,
+    pub(super) chain: ChainState<'a>,
     path: PathBuf,
-    manifest: Manifest,
     bar: ProgressBar,
 }
 
 impl<'a> Deployment<'a> {
-    /// `before` is the manifest at `path`, if there is one.
-    pub fn of(
+    /// `path` is where the manifest is saved.
+    pub fn new(
         session: &'a Session,
         federation: &'a Federation,
-        code: &Code,
+        addresses: Addresses,
+        manifest: Manifest,
+        chain: ChainState<'a>,
         path: PathBuf,
-        before: Option<Manifest>,
-    ) -> Result<Self, CliError> {
-        let (id, founded, decisions) = before.map_or_else(Default::default, Manifest::into_parts);
-        let mut deployment = Self {
-            manifest: Manifest {
-                chain_id: session.client.chain_id().to_owned(),
-                deployer: session.address.clone(),
-                code: CodeRecord {
-                    id,
-                    checksum: code.checksum().to_string(),
-                },
-                groups: vec![],
-                decisions,
-            },
+    ) -> Self {
+        Self {
             session,
             federation,
+            addresses,
+            manifest,
+            chain,
             path,
-            addresses: federation.addresses(&session.address, &code.info())?,
-            bar: progress(federation.groups.len(), session.dry_run),
-        };
-        for group in &federation.groups {
-            let address = deployment.address(group)?.clone();
-            deployment.manifest.groups.push(GroupRecord {
-                name: group.name.clone(),
-                founded: founded.contains(&address),
-                address,
-            });
+            bar: ProgressBar::hidden(),
         }
-        Ok(deployment)
     }
 
     pub(super) fn founding(&self, group: &Group, code: &CodeInfo) -> Result<Founding, CliError> {
@@ -85,6 +74,11 @@ impl<'a> Deployment<'a> {
 
     /// Uploads the contract's code if it is missing.
     pub async fn store(&mut self, code: Code, output: &mut Output) -> Result<CodeInfo, CliError> {
+        // The bar appears on stderr if that is a terminal. It starts here, after all questions.
+        if !self.session.dry_run {
+            let groups = self.federation.groups.len();
+            self.bar = ProgressBar::new(u64::try_from(groups).unwrap_or(u64::MAX));
+        }
         let checksum = code.checksum();
         let missing = matches!(code, Code::Missing { .. });
         if let Code::Missing { wasm, .. } = &code
@@ -101,11 +95,14 @@ impl<'a> Deployment<'a> {
         let code = ensure_stored(self.session, code).await?;
         self.manifest.code.id = Some(code.id);
         self.save_manifest()?;
-        output.print(&Step::Code {
+        let step = Step::Code {
             id: Some(code.id),
             checksum: checksum.to_string(),
             stored: missing,
-        })?;
+        };
+        if self.lists_unchanged(output) {
+            self.print(output, &step)?;
+        }
         Ok(code)
     }
 
@@ -118,49 +115,54 @@ impl<'a> Deployment<'a> {
     ) -> Result<(), CliError> {
         let address = self.address(group)?.clone();
         let mut founding = self.founding(group, code)?;
-        register::prepare(self.session, &mut founding, group.is_public, None).await?;
-        let (mut state, done) = self.founding_state(&founding, &address).await?;
+        let existing = self.chain.group(&address).await?;
+        let mut seats = group.seats.len();
         let mut transactions = vec![];
-        if state != FoundingState::Before && self.session.dry_run {
+        let mut state = FoundingState::Before;
+        if let Some(founded) = existing.as_ref().filter(|existing| existing.is_founded()) {
+            seats = founded.seats.len();
+        } else {
+            register::prepare(
+                self.session,
+                &mut founding,
+                group.is_public == Some(true),
+                None,
+            )
+            .await?;
+            let begun = existing.map(|begun| {
+                let seats: Vec<_> = begun.seats.values().cloned().collect();
+                founding.check_begun(&begun.view, &seats)
+            });
+            let done = begun.transpose()?;
             state = FoundingState::DryRun;
-        } else if state != FoundingState::Before {
-            transactions = self.send(group, &founding, done).await?;
-            register::wait_until_served(self.session, &address).await;
+            if !self.session.dry_run {
+                transactions = self.send(group, &founding, done).await?;
+                register::wait_until_served(self.session, &address).await;
+                state = done.map_or(FoundingState::Now, |_| FoundingState::Resumed);
+                for record in &mut self.manifest.groups {
+                    record.founded |= record.address == address;
+                }
+                self.save_manifest()?;
+            }
         }
-        for line in &mut self.manifest.groups {
-            line.founded |= line.name == group.name && state != FoundingState::DryRun;
-        }
-        self.save_manifest()?;
         self.bar.inc(1);
+        if state == FoundingState::Before && !self.lists_unchanged(output) {
+            return Ok(());
+        }
         let step = Step::Group {
             name: group.name.clone(),
             address,
-            seats: group.seats.len(),
+            seats,
             heir: founding.heir().map(str::to_owned),
             state,
             transactions,
         };
-        self.bar.suspend(|| output.print(&step))
+        self.print(output, &step)
     }
 
-    /// Returns what this run will do for a group and, if its founding was interrupted, how many seats it already has.
-    async fn founding_state(
-        &self,
-        founding: &Founding,
-        address: &str,
-    ) -> Result<(FoundingState, Option<usize>), CliError> {
-        let client = &self.session.client;
-        if client.contract_info(address).await?.is_none() {
-            return Ok((FoundingState::Now, None));
-        }
-        let reader = Reader::new(client, address);
-        let there = reader.group().await?;
-        if there.founded_at.is_some() {
-            return Ok((FoundingState::Before, None));
-        }
-        let seats = reader.seats().await?;
-        let done = founding.check_begun(&there, &seats)?;
-        Ok((FoundingState::Resumed, Some(done)))
+    /// A dry run in words lists only the differences.
+    fn lists_unchanged(&self, output: &Output) -> bool {
+        output.is_json() || !self.session.dry_run
     }
 
     async fn send(
@@ -176,7 +178,7 @@ impl<'a> Deployment<'a> {
         };
         let mut transactions = vec![];
         let mut set_up = None;
-        if group.wait == Wait::Off {
+        if group.skips_wait {
             // Only the contract itself can say whether it would wait.
             if done.is_none() {
                 let sent = self.session.send(founding.begin()?).await?;
@@ -196,62 +198,126 @@ impl<'a> Deployment<'a> {
         Ok(transactions)
     }
 
-    /// Funds the relayer, and lists the groups in its configuration.
-    pub async fn serve(
-        &self,
-        relayer: &Relayer,
-        sign: &SignArgs,
-        output: &mut Output,
-    ) -> Result<(), CliError> {
-        let (Some(account), false) = (&relayer.account, self.session.dry_run) else {
-            return Ok(());
-        };
-        let funded = relayer.fund(self.session).await?;
-        relayer.grant_fees(self.session, sign).await?;
-        let step = Step::Relayer {
-            home: relayer.folder.display().to_string(),
-            account: account.clone(),
-            funded,
-            needs_restart: relayer.configure(self.session, sign).await?,
-            restore_code: relayer.new_restore_code()?,
-            group_accounts: relayer.own_accounts(),
-        };
-        self.bar.suspend(|| output.print(&step))
-    }
-
-    /// Advances every pending decision, and returns whether all of them are done.
+    /// Advances every pending decision, and those that become possible once another has been executed.
     pub async fn decide(
         &mut self,
         options: &MemberOptions,
+        questions: &mut Questions<'_>,
         output: &mut Output,
-    ) -> Result<bool, CliError> {
-        if self.session.dry_run {
-            return Ok(false);
+    ) -> Result<(), CliError> {
+        self.manifest.decisions.retain(|decision| decision.done);
+        self.refresh(questions).await?;
+        let mut waiting = Vec::new();
+        for _ in 0..MAX_ROUNDS {
+            waiting.clear();
+            let mut has_executed = false;
+            for mut decision in
+                pending_decisions(self.session, &self.manifest.groups, &mut self.chain).await?
+            {
+                let advanced = self.advance(&mut decision, options).await;
+                let state = advanced.map_err(|error| in_group(&decision.group, &error))?;
+                if state == DecisionState::Done {
+                    has_executed = true;
+                    self.report(decision, state, output)?;
+                } else {
+                    waiting.push((decision, state));
+                }
+            }
+            if !has_executed {
+                break;
+            }
+            self.refresh(questions).await?;
         }
-        let open = pending_decisions(self.session, self.federation, &self.addresses).await?;
-        // Assume that earlier decisions are done. The loop below resets those that are still pending.
-        for line in &mut self.manifest.decisions {
-            line.done = true;
-            line.actions.clear();
+        for (decision, state) in waiting {
+            self.report(decision, state, output)?;
         }
-        let mut complete = true;
-        for decision in open {
-            let advanced = decision.advance(self.session, options).await;
-            let (proposal, state) = advanced.map_err(|error| in_group(&decision.group, &error))?;
-            complete &= state == DecisionState::Done;
-            self.manifest.note(line(&decision, proposal, &state));
+        self.save_manifest()
+    }
+
+    async fn advance(
+        &mut self,
+        decision: &mut Decision,
+        options: &MemberOptions,
+    ) -> Result<DecisionState, CliError> {
+        if self.chain.founded(&decision.address).await?.is_none() {
+            return decision.ask_a_member(options).map(DecisionState::Waits);
+        }
+        let (proposal, state) = decision.advance(self.session, options).await?;
+        decision.proposal = proposal;
+        Ok(state)
+    }
+
+    /// Reads the chain again for the groups that have pending edits.
+    async fn refresh(&mut self, questions: &mut Questions<'_>) -> Result<(), CliError> {
+        self.chain.forget();
+        for record in &mut self.manifest.groups {
+            if record.pending().next().is_some() {
+                let compared = compare(record, None, &mut self.chain, questions).await;
+                compared.map_err(|error| in_group(&record.name, &error))?;
+            }
+        }
+        questions.check_answered()
+    }
+
+    fn report(
+        &mut self,
+        decision: Decision,
+        state: DecisionState,
+        output: &mut Output,
+    ) -> Result<(), CliError> {
+        self.manifest.decisions.push(DecisionRecord {
+            group: decision.group.clone(),
+            title: decision.title.clone(),
+            proposal: decision.proposal,
+            done: state == DecisionState::Done,
+            actions: match decision.proposal {
+                Some(_) => Vec::new(),
+                None => decision.actions,
+            },
+        });
+        let step = Step::Decision {
+            group: decision.group,
+            address: decision.address,
+            title: decision.title,
+            proposal: decision.proposal,
+            state,
+        };
+        self.print(output, &step)
+    }
+
+    /// Sends the parts of the deposits that the groups haven't had.
+    pub async fn top_up(&mut self, output: &mut Output) -> Result<(), CliError> {
+        let session = self.session;
+        let federation = self.federation;
+        for (place, group) in federation.groups.iter().enumerate() {
+            let record = &mut self.manifest.groups[place];
+            let coins = record.deposits.due(&group.deposit);
+            if coins.is_empty() || record.awaits_oversight() {
+                continue;
+            }
+            let recipient = Recipient::Group(&record.address);
+            let payment = record
+                .deposits
+                .begin(session, recipient, coins.clone())
+                .await?;
             self.save_manifest()?;
-            let step = Step::Decision {
-                group: decision.group,
-                address: decision.address,
-                title: decision.title,
-                proposal,
-                state,
-            };
-            self.bar.suspend(|| output.print(&step))?;
+            let sent = session.send(vec![payment]).await;
+            sent.map_err(|error| in_group(&group.name, &error))?;
+            self.manifest.groups[place].deposits.finish();
+            self.save_manifest()?;
+            let group = group.name.clone();
+            self.print(output, &Step::Deposit { group, coins })?;
         }
-        self.save_manifest()?;
-        Ok(complete)
+        Ok(())
+    }
+
+    pub fn has_pending_edits(&self) -> bool {
+        let mut records = self.manifest.groups.iter();
+        records.any(|record| record.pending().next().is_some())
+    }
+
+    pub(super) fn print(&self, output: &mut Output, step: &Step) -> Result<(), CliError> {
+        self.bar.suspend(|| output.print(step))
     }
 
     /// Clears the progress bar, and returns the manifest's path.
@@ -260,36 +326,11 @@ impl<'a> Deployment<'a> {
         self.path.display().to_string()
     }
 
-    fn save_manifest(&self) -> Result<(), CliError> {
+    pub(super) fn save_manifest(&self) -> Result<(), CliError> {
         if self.session.dry_run {
             Ok(())
         } else {
             self.manifest.write(&self.path)
         }
     }
-}
-
-fn line(
-    decision: &Decision,
-    proposal: Option<ProposalId>,
-    state: &DecisionState,
-) -> DecisionRecord {
-    DecisionRecord {
-        group: decision.group.clone(),
-        title: decision.title.clone(),
-        proposal,
-        done: *state == DecisionState::Done,
-        actions: match proposal {
-            Some(_) => Vec::new(),
-            None => decision.actions.clone(),
-        },
-    }
-}
-
-/// Creates a progress bar, which appears on stderr if that is a terminal.
-fn progress(groups: usize, dry_run: bool) -> ProgressBar {
-    if dry_run {
-        return ProgressBar::hidden();
-    }
-    ProgressBar::new(u64::try_from(groups).unwrap_or(u64::MAX))
 }

@@ -5,17 +5,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use cosmwasm_std::HexBinary;
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::limits::{MAX_NAME, MAX_REPRESENTATIVES};
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_chain::CodeInfo;
 use folkmoot_founding::Founding;
+use reqwest::Url;
+use secrecy::SecretString;
 
-use super::charter::{FirstRules, build_charter};
 use super::file::{FederationFile, GroupEntry, RelayerEntry};
 use super::group::Group;
+use super::limits;
 use super::ordering::{check_lead_times, sort_members_first};
+use super::oversight::{check_response_time, parse_house};
 use super::seat::{Seat, seat};
-use super::wait::{Wait, parse_wait};
+use super::wait::skips_wait;
 use crate::commands::group::read_members;
 use crate::input::read_charter;
 use crate::{CliError, parse};
@@ -41,12 +45,12 @@ impl Federation {
             ));
         }
         let names = names(&file.groups)?;
-        let wait = file.wait_for_groups.as_ref();
-        let wait = wait.map_or(Ok(Wait::Usual), parse_wait)?;
+        let all_skip_wait = skips_wait(file.wait_for_groups.as_deref())?;
         let mut groups = Vec::new();
         for entry in file.groups {
             let name = entry.name.clone();
-            let group = group(entry, base, &names, wait);
+            let group = check_relayer_keys(&entry, file.relayer.is_some())
+                .and_then(|()| group(entry, base, &names, all_skip_wait));
             groups.push(group.map_err(|error| in_group(&name, &error))?);
         }
         let groups = sort_members_first(groups)?;
@@ -54,11 +58,13 @@ impl Federation {
         for group in &groups {
             check_overseer(group, &groups).map_err(|error| in_group(&group.name, &error))?;
         }
-        Ok(Self {
+        let federation = Self {
             salt: file.salt,
             groups,
             relayer: file.relayer,
-        })
+        };
+        limits::check(&federation)?;
+        Ok(federation)
     }
 
     /// Plans a group's founding. `addresses` needs those of its member groups.
@@ -72,14 +78,14 @@ impl Federation {
         Ok(Founding {
             group: InstantiateMsg {
                 name: group.name.clone(),
-                charter: group.charter.clone(),
+                charter: group.first_charter(),
                 seats: group.seats_at(addresses)?,
                 founded: false,
             },
             founder: founder.to_owned(),
             code: code.clone(),
             salt: self.salt.clone(),
-            deposit: group.deposit.clone(),
+            deposit: group.founding_deposit(),
         })
     }
 
@@ -96,16 +102,33 @@ impl Federation {
 
 /// Checks a group's oversight group, if that is in the file.
 fn check_overseer(group: &Group, groups: &[Group]) -> Result<(), CliError> {
-    let Some(oversight) = &group.oversight else {
+    let Some(house) = &group.house else {
         return Ok(());
     };
-    if oversight.overseer == group.name {
+    if house.address == group.name {
         return Err(CliError::refused("it can't be its own oversight group"));
     }
-    let overseer = groups.iter().find(|one| one.name == oversight.overseer);
+    let overseer = groups.iter().find(|one| one.name == house.address);
     overseer.map_or(Ok(()), |overseer| {
-        oversight.check_overseer(&overseer.charter)
+        check_response_time(house, &overseer.charter)
     })
+}
+
+/// Checks the keys that only a relayer can use. No error quotes the webhook's URL.
+fn check_relayer_keys(entry: &GroupEntry, has_relayer: bool) -> Result<(), CliError> {
+    if !has_relayer && (entry.notify.is_some() || entry.relayer_signs.is_some()) {
+        return Err(CliError::refused(
+            "`notify` and `relayer_signs` need a [relayer] table",
+        ));
+    }
+    let is_url =
+        |text: &str| Url::parse(text).is_ok_and(|url| ["http", "https"].contains(&url.scheme()));
+    match entry.notify.as_deref() {
+        Some(text) if !is_url(text) && !text.starts_with("file:") => Err(CliError::refused(
+            "`notify` must be a URL that starts with https://, or file:NAME for a file in the relayer's folder",
+        )),
+        _ => Ok(()),
+    }
 }
 
 /// Collects the groups' names, and rejects invalid and duplicate ones.
@@ -138,23 +161,54 @@ fn group(
     entry: GroupEntry,
     base: &Path,
     names: &BTreeSet<String>,
-    usual_wait: Wait,
+    all_skip_wait: bool,
 ) -> Result<Group, CliError> {
     let seats = seats(&entry, base, names)?;
-    let rules = match &entry.charter_file {
-        Some(_) if !entry.charter.is_empty() => {
-            return Err(CliError::refused(
-                "it has both `charter` and `charter_file`: remove one",
-            ));
-        }
-        Some(path) => FirstRules {
-            charter: read_charter(&base.join(path))?,
-            oversight: None,
-            preset_has_bylaws: false,
-        },
-        None => build_charter(&entry.charter, &seats, names)?,
+    let specs: Vec<_> = seats.iter().map(Seat::without_address).collect();
+    if entry.charter.is_some() && entry.charter_file.is_some() {
+        return Err(CliError::refused(
+            "it has both `charter` and `charter_file`: remove one",
+        ));
+    }
+    let table = entry.charter.clone().unwrap_or_default();
+    let house = table.house.as_deref().map(|text| parse_house(text, names));
+    let house = house.transpose()?;
+    let mut charter = match &entry.charter_file {
+        Some(path) => read_charter(&base.join(path))?,
+        None => table.build(&specs, house.as_ref())?,
     };
-    let mut charter = rules.charter;
+    add_trust(&mut charter, &entry)?;
+    check_representatives(&entry.representatives, &seats)?;
+    let has_own_key = skips_wait(entry.wait_for_groups.as_deref())?;
+    let has_voting_group = specs
+        .iter()
+        .any(|seat| seat.standing.is_core() && seat.holder.is_group());
+    if has_own_key && !has_voting_group {
+        return Err(CliError::refused(
+            "wait_for_groups applies only if one of its voters is a group",
+        ));
+    }
+    Ok(Group {
+        name: entry.name,
+        is_public: entry.public,
+        needs_bylaws_hint: table.preset_has_bylaws()? && entry.bylaws.is_none(),
+        table: entry.charter_file.is_none().then_some(table),
+        charter,
+        house,
+        has_bylaws: entry.bylaws == Some(true),
+        seats,
+        representatives: entry.representatives,
+        deposit: entry.deposit.as_deref().map_or(Ok(vec![]), parse::coins)?,
+        skips_wait: has_voting_group && (has_own_key || all_skip_wait),
+        relayer_signs: entry.relayer_signs != Some(false),
+        relayer_account: None,
+        site_account: None,
+        notify: entry.notify.map(SecretString::from),
+    })
+}
+
+/// Adds the accounts and the code that the group trusts.
+fn add_trust(charter: &mut CharterSpec, entry: &GroupEntry) -> Result<(), CliError> {
     for account in &entry.group_accounts {
         charter.group_accounts.push(parse::address(account)?);
     }
@@ -168,31 +222,7 @@ fn group(
             ))
         })?);
     }
-    check_representatives(&entry.representatives, &seats)?;
-    let own_wait = entry.wait_for_groups.as_ref().map(parse_wait).transpose()?;
-    let mut specs = seats.iter().map(Seat::without_address);
-    let has_voting_group = specs.any(|seat| seat.standing.is_core() && seat.holder.is_group());
-    if !has_voting_group && own_wait == Some(Wait::WithTimeLimit) {
-        return Err(CliError::refused(
-            "wait_for_groups applies only if one of its voters is a group",
-        ));
-    }
-    Ok(Group {
-        wait: if has_voting_group {
-            own_wait.unwrap_or(usual_wait)
-        } else {
-            Wait::Usual
-        },
-        name: entry.name,
-        is_public: entry.public,
-        charter,
-        oversight: rules.oversight,
-        has_bylaws: entry.bylaws == Some(true),
-        needs_bylaws_hint: rules.preset_has_bylaws && entry.bylaws.is_none(),
-        seats,
-        representatives: entry.representatives,
-        deposit: entry.deposit.as_deref().map_or(Ok(vec![]), parse::coins)?,
-    })
+    Ok(())
 }
 
 fn seats(entry: &GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Vec<Seat>, CliError> {
@@ -236,6 +266,12 @@ fn check_representatives(representatives: &[String], seats: &[Seat]) -> Result<(
             return Err(CliError::refused(format!(
                 "representative {name:?} matches {holders} members, but must match exactly one{}",
                 hint.unwrap_or_default()
+            )));
+        }
+        let mut named = seats.iter().filter(|seat| &seat.name == name);
+        if named.any(|seat| seat.without_address().holder.is_group()) {
+            return Err(CliError::refused(format!(
+                "representative {name:?} is a group, but only a person can be a representative"
             )));
         }
     }

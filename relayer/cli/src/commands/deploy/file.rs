@@ -1,15 +1,15 @@
 //! The TOML format of a federation file. The values are validated in `federation`, `seat` and `charter`.
 
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use folkmoot_input::document::{Document, Format};
 use serde::Deserialize;
 
+use super::charter::CharterTable;
 use crate::CliError;
 use crate::input::read_document;
 
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FederationFile {
     /// Any text. A new value deploys another federation whose groups have the same names.
@@ -19,7 +19,7 @@ pub struct FederationFile {
     pub groups: Vec<GroupEntry>,
     pub relayer: Option<RelayerEntry>,
     /// The default for each group's key of this name.
-    pub wait_for_groups: Option<OptionValue>,
+    pub wait_for_groups: Option<String>,
 }
 
 /// A relayer that serves every group in the file.
@@ -28,21 +28,21 @@ pub struct FederationFile {
 pub struct RelayerEntry {
     /// The folder for its key, configuration and database.
     pub home: PathBuf,
-    /// The amount that the deployer sends to a new relayer for its fees.
+    /// The name of its key, which is created if the folder lacks it. Another name replaces the key.
+    pub key: Option<String>,
+    /// The total that the deployer sends to that key's account for its fees.
     pub deposit: Option<String>,
 }
 
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GroupEntry {
     /// The name by which other groups' seats refer to this group.
     pub name: String,
     /// On a site, lets anybody read the group. Without a site, every group is public.
-    #[serde(default)]
-    pub public: bool,
+    pub public: Option<bool>,
     /// The charter, with the options of `folkmoot group create` as keys. Excludes `charter_file`.
-    #[serde(default)]
-    pub charter: BTreeMap<String, OptionValue>,
+    pub charter: Option<CharterTable>,
     /// A JSON file with a charter in the contract's format.
     pub charter_file: Option<PathBuf>,
     /// Whether the group starts with the default bylaws, as with `folkmoot group create --bylaws`.
@@ -53,6 +53,10 @@ pub struct GroupEntry {
     /// Accounts that relayers operate for the group.
     #[serde(default)]
     pub group_accounts: Vec<String>,
+    /// False leaves the account of `[relayer]` out of the group's rules.
+    pub relayer_signs: Option<bool>,
+    /// The URL of the group's webhook, which is a secret.
+    pub notify: Option<String>,
     #[serde(default)]
     pub seats: Vec<SeatEntry>,
     /// A file with more seats, one `NAME=WALLET` per line, as for `folkmoot group create`.
@@ -60,20 +64,10 @@ pub struct GroupEntry {
     /// The names of the seats that represent the group in joint groups.
     #[serde(default)]
     pub representatives: Vec<String>,
-    /// The amount that the deployer gives to the treasury at the founding, such as `400ustake`.
+    /// The total that the deployer gives to the treasury, such as `400ustake`.
     pub deposit: Option<String>,
-    /// 0 lets a joint group decide before most of its voters have joined. A duration has no effect.
-    pub wait_for_groups: Option<OptionValue>,
-}
-
-/// A value that may be written with or without quotes.
-#[derive(Debug, Clone, Deserialize)]
-#[serde(untagged)]
-pub enum OptionValue {
-    Switch(bool),
-    /// An unquoted number, which is treated like the same text in quotes.
-    Number(serde_json::Number),
-    Text(String),
+    /// 0 lets a joint group decide before most of its voters have joined.
+    pub wait_for_groups: Option<String>,
 }
 
 /// A seat. Exactly one of `wallet`, `wallets`, `group` and `contract` names its holder.

@@ -6,32 +6,60 @@ use cosmwasm_std::Coin;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
+use folkmoot_presets::House;
 use folkmoot_rules::Seconds;
+use secrecy::SecretString;
 
-use super::oversight::Oversight;
+use super::charter::CharterTable;
+use super::oversight::without_reviews;
 use super::seat::{Seat, SeatHolder};
-use super::wait::Wait;
 use crate::CliError;
 
 #[derive(Debug, Clone)]
 pub struct Group {
     pub name: String,
-    pub is_public: bool,
-    /// The rules at the founding, which lack the reviews of `oversight`.
+    pub is_public: Option<bool>,
+    /// `None` if the rules come from a `charter_file`.
+    pub table: Option<CharterTable>,
+    /// The complete rules. Their reviews name the oversight group as `house` does.
     pub charter: CharterSpec,
-    pub oversight: Option<Oversight>,
+    /// Its `address` is a name if that group is in the file.
+    pub house: Option<House>,
     pub has_bylaws: bool,
     /// Whether its preset has bylaws that the file neither asks for nor declines.
     pub needs_bylaws_hint: bool,
     pub seats: Vec<Seat>,
     /// The names of the members who represent it in joint groups.
     pub representatives: Vec<String>,
-    /// The opening balance of its treasury.
+    /// The total that the deployer gives to its treasury.
     pub deposit: Vec<Coin>,
-    pub wait: Wait,
+    pub skips_wait: bool,
+    /// Whether its rules should name an account of `[relayer]`.
+    pub relayer_signs: bool,
+    /// That account, once it has been assigned.
+    pub relayer_account: Option<String>,
+    /// The account that a site has added to its rules.
+    pub site_account: Option<String>,
+    pub notify: Option<SecretString>,
 }
 
 impl Group {
+    /// Returns the rules with which the group is founded.
+    pub fn first_charter(&self) -> CharterSpec {
+        match self.house {
+            Some(_) => without_reviews(&self.charter),
+            None => self.charter.clone(),
+        }
+    }
+
+    /// A group with an oversight group gets no money until its payments are reviewed.
+    pub fn founding_deposit(&self) -> Vec<Coin> {
+        match self.house {
+            Some(_) => Vec::new(),
+            None => self.deposit.clone(),
+        }
+    }
+
     /// Returns the names and lead times of its member groups that belong to this federation.
     pub fn member_groups(&self) -> impl Iterator<Item = (&str, Seconds)> {
         self.seats.iter().filter_map(|seat| match &seat.holder {

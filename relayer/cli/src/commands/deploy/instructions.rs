@@ -1,29 +1,46 @@
-//! Tells members what to run for a decision that the deployer can't make. Each command works as it is printed.
+//! Gives members a link or a command for a decision that the deployer can't make. Each works as it is printed.
 
 use std::collections::VecDeque;
+use std::fs;
+use std::path::{Path, PathBuf};
 
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{LinkState, ProposalId, SeatView};
 use folkmoot_api::wallet::Holder;
+use folkmoot_services::paths;
 use reqwest::Url;
+use sha2::{Digest, Sha256};
 
 use super::decisions::Decision;
+use super::wait::is_waiting;
 use crate::args::{DEFAULT_DENOM, DEFAULT_NODE, DEFAULT_PREFIX, SignArgs};
 use crate::chain::reader::Reader;
 use crate::{CliError, display};
 
-/// The options that end each command, with their leading spaces.
+/// Web servers commonly refuse a request line of more than 8 kB, and signing in makes a link longer.
+const MAX_LINK: usize = 6_000;
+
+/// How members reach their groups.
 #[derive(Debug, Default)]
 pub struct MemberOptions {
-    /// Those that name the chain.
+    /// The options that name the chain, with their leading spaces.
     reading: String,
     /// Those, and the ones that pay for a transaction.
     acting: String,
+    /// The web app's address, if there is one.
+    web_app: Option<String>,
+    /// The folder for the files that commands name.
+    folder: PathBuf,
 }
 
 impl MemberOptions {
     /// `relayer` is the URL of the relayer that pays for members without coins.
-    pub(super) fn new(sign: &SignArgs, relayer: Option<&str>) -> Self {
+    pub(super) fn new(
+        sign: &SignArgs,
+        relayer: Option<&str>,
+        web_app: Option<String>,
+        folder: PathBuf,
+    ) -> Self {
         let option = |name: &str, value: &str| format!(" --{name} {}", display::shell_word(value));
         let (node, prefix, denom) = (&sign.chain.node, &sign.chain.prefix, &sign.signer.denom);
         let mut reading = String::new();
@@ -40,7 +57,12 @@ impl MemberOptions {
         if let Some(relayer) = relayer {
             acting += &option("relayer", relayer);
         }
-        Self { reading, acting }
+        Self {
+            reading,
+            acting,
+            web_app,
+            folder,
+        }
     }
 }
 
@@ -53,22 +75,39 @@ fn can_be_shared(node: &str) -> bool {
 }
 
 impl Decision {
-    /// Returns the command with which one of the group's own members can open the proposal.
-    pub fn propose_command(&self, options: &MemberOptions) -> String {
-        self.command_for(&self.address, options)
+    /// Returns the command that opens the proposal, whose actions are in `file`.
+    pub fn propose_command(&self, file: &Path, options: &MemberOptions) -> String {
+        format!(
+            "folkmoot propose {} --actions-file {} --title {}{}",
+            self.address,
+            display::shell_word(file.display()),
+            display::shell_word(&self.title),
+            options.acting
+        )
     }
 
-    fn command_for(&self, group: &str, options: &MemberOptions) -> String {
-        let mut command = format!("folkmoot propose {group}");
-        if group != self.address {
-            command += &format!(" --upstream {} --by-decision", self.address);
+    /// Returns a link, or else a command. Either works for a member at any level below the group.
+    fn link_or_command(&self, options: &MemberOptions) -> Result<String, CliError> {
+        let path = paths::prepared(&self.address, &self.title, &self.actions);
+        if let Some(web_app) = options.web_app.as_ref().filter(|_| path.len() <= MAX_LINK) {
+            return Ok(format!("{web_app}{path}"));
         }
-        command += &format!(" --title {}", display::shell_word(&self.title));
-        for action in &self.actions {
-            let json = serde_json::to_string(action).unwrap_or_default();
-            command += &format!(" --action {}", display::shell_word(&json));
+        if let [Action::Join { group, lead_time }] = self.actions.as_slice() {
+            let lead_time = lead_time.to_string().replace(' ', "");
+            return Ok(format!(
+                "folkmoot join {} {group} --lead-time {lead_time}{}",
+                self.address, options.acting
+            ));
         }
-        command + &options.acting
+        let text = serde_json::to_string_pretty(&self.actions).map_err(CliError::Json)?;
+        // The name depends on the content, so a command that was sent earlier never proposes something else.
+        let digest = Sha256::digest(&text);
+        let file = options
+            .folder
+            .join(format!("{}.json", hex::encode(&digest[..4])));
+        fs::create_dir_all(&options.folder).map_err(CliError::file(&options.folder))?;
+        fs::write(&file, text).map_err(CliError::file(&file))?;
+        Ok(self.propose_command(&file, options))
     }
 
     /// Nobody can sign for a group. So if all members are groups, one of them first decides to open the proposal.
@@ -77,9 +116,11 @@ impl Decision {
         reader: &Reader<'_>,
         options: &MemberOptions,
     ) -> Result<String, CliError> {
+        if is_waiting(reader).await {
+            return Ok("First its own member groups must join it.".to_owned());
+        }
         if has_own_voters(&reader.seats().await?) {
-            let command = self.propose_command(options);
-            return Ok(format!("One of its members needs to propose it: {command}"));
+            return self.ask_a_member(options);
         }
         let below = groups_below(reader).await?;
         for group in &below {
@@ -90,14 +131,18 @@ impl Decision {
                 return Ok(format!("{name} is deciding whether to propose it. {how}"));
             }
         }
-        Ok(match below.iter().find(|group| group.has_own_voters) {
-            Some(group) => format!(
-                "A member of {} needs to propose it there. A representative can leave out --by-decision: {}",
-                display::line(&group.name),
-                self.command_for(&group.address, options)
-            ),
-            None => "First its own member groups must join it.".to_owned(),
-        })
+        if !below.iter().any(|group| group.has_own_voters) {
+            return Ok("First its own member groups must join it.".to_owned());
+        }
+        let how = self.link_or_command(options)?;
+        Ok(format!(
+            "A member of one of its groups needs to propose it, ideally a representative: {how}"
+        ))
+    }
+
+    pub(super) fn ask_a_member(&self, options: &MemberOptions) -> Result<String, CliError> {
+        let how = self.link_or_command(options)?;
+        Ok(format!("One of its members needs to propose it: {how}"))
     }
 
     /// Finds a member group's live proposal to pass this one upwards.
@@ -126,6 +171,12 @@ pub(super) async fn how_to_vote(
     options: &MemberOptions,
 ) -> Result<String, CliError> {
     let group = reader.address();
+    if let Some(web_app) = &options.web_app {
+        let path = paths::proposal(group, id);
+        return Ok(format!(
+            "Its members need to vote on proposal {id}: {web_app}{path}"
+        ));
+    }
     Ok(if has_own_voters(&reader.seats().await?) {
         format!(
             "Its members need to vote on proposal {id}: folkmoot vote {group} {id} yes{}",
@@ -154,9 +205,7 @@ async fn groups_below(top: &Reader<'_>) -> Result<Vec<Below>, CliError> {
     let mut joint_groups = VecDeque::from([top.address().to_owned()]);
     while let Some(address) = joint_groups.pop_front() {
         let joint = top.of(&address);
-        // An earlier contract can't answer, and never waits.
-        if matches!(joint.founding().await, Ok(view) if view.waits_until.is_some() || view.absent.is_some())
-        {
+        if is_waiting(&joint).await {
             continue;
         }
         for seat in joint.seats().await? {

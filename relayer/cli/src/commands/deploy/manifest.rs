@@ -1,7 +1,5 @@
-//! The manifest, which records what has been deployed and is saved after each step. It is a record for people and
-//! scripts: the actual state is always read from the chain.
+//! The manifest, which records what has been deployed and what the file said at that time. It is saved after each step.
 
-use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::Path;
 
@@ -11,6 +9,9 @@ use folkmoot_input::document::{self, Format};
 use folkmoot_rules::ProposalId;
 use serde::{Deserialize, Serialize};
 
+use super::deposits::Deposits;
+use super::edit::Edit;
+use super::snapshot::Snapshot;
 use crate::CliError;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,6 +24,18 @@ pub struct Manifest {
     pub groups: Vec<GroupRecord>,
     /// The steps that need a vote, because the deployer can't take them on a group's behalf.
     pub decisions: Vec<DecisionRecord>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub relayer: Option<RelayerRecord>,
+    /// The groups that are no longer in the file.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub dropped: Vec<GroupRecord>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RelayerRecord {
+    pub key: String,
+    pub account: String,
+    pub deposits: Deposits,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,12 +56,39 @@ impl CodeRecord {
     }
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupRecord {
     pub name: String,
     /// The address, which is known before the group is created.
     pub address: String,
     pub founded: bool,
+    /// Includes the deposit that a founding is about to send.
+    #[serde(default)]
+    pub deposits: Deposits,
+    /// Whether the webhook in `relay.toml` came from the file. Its URL is never recorded.
+    #[serde(default)]
+    pub has_webhook: bool,
+    /// The edits that are pending or were rejected.
+    #[serde(default)]
+    pub edits: Vec<Edit>,
+    /// `None` in a manifest of 0.1.4 or earlier.
+    #[serde(default)]
+    pub file: Option<Snapshot>,
+}
+
+impl GroupRecord {
+    pub fn pending(&self) -> impl Iterator<Item = &Edit> {
+        self.edits.iter().filter(|edit| !edit.is_rejected)
+    }
+
+    /// Whether the file names an oversight group that doesn't review the group's decisions yet.
+    pub fn awaits_oversight(&self) -> bool {
+        let overseer = self.file.as_ref().and_then(|file| file.overseer.as_ref());
+        overseer.is_some_and(|overseer| {
+            let mut edits = self.edits.iter();
+            edits.any(|edit| edit.starts_oversight_by(&overseer.address))
+        })
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -64,6 +104,43 @@ pub struct DecisionRecord {
 }
 
 impl Manifest {
+    pub fn new(chain_id: &str, deployer: &str, checksum: Checksum) -> Self {
+        Self {
+            chain_id: chain_id.to_owned(),
+            deployer: deployer.to_owned(),
+            code: CodeRecord {
+                id: None,
+                checksum: checksum.to_string(),
+            },
+            groups: Vec::new(),
+            decisions: Vec::new(),
+            relayer: None,
+            dropped: Vec::new(),
+        }
+    }
+
+    /// Gives the manifest a record for each of these names and addresses, in this order. Returns the records that it
+    /// had of other groups.
+    pub fn list_groups(
+        &mut self,
+        groups: impl Iterator<Item = (String, String)>,
+    ) -> Vec<GroupRecord> {
+        let mut others = std::mem::take(&mut self.groups);
+        for (name, address) in groups {
+            let take = |records: &mut Vec<GroupRecord>| {
+                let place = records.iter().position(|record| record.address == address);
+                place.map(|place| records.remove(place))
+            };
+            let known = take(&mut others).or_else(|| take(&mut self.dropped));
+            self.groups.push(GroupRecord {
+                name,
+                address,
+                ..known.unwrap_or_default()
+            });
+        }
+        others
+    }
+
     /// Returns `None` if the file doesn't exist.
     pub fn read(path: &Path) -> Result<Option<Self>, CliError> {
         let text = match folkmoot_input::read_file(path) {
@@ -81,10 +158,10 @@ impl Manifest {
 
     /// Writes the file atomically, unless it is unchanged.
     pub fn write(&self, path: &Path) -> Result<(), CliError> {
-        if Self::read(path)?.as_ref() == Some(self) {
+        let text = serde_json::to_string_pretty(self).map_err(CliError::Json)?;
+        if std::fs::read_to_string(path).is_ok_and(|saved| saved.trim_end() == text) {
             return Ok(());
         }
-        let text = serde_json::to_string_pretty(self).map_err(CliError::Json)?;
         let folder = path.parent().filter(|it| !it.as_os_str().is_empty());
         let folder = folder.unwrap_or(Path::new("."));
         let file = tempfile::NamedTempFile::new_in(folder);
@@ -92,22 +169,6 @@ impl Manifest {
         writeln!(file, "{text}").map_err(CliError::file(path))?;
         let kept = file.persist(path).map_err(|error| error.error);
         kept.map(|_| ()).map_err(CliError::file(path))
-    }
-
-    /// Returns the code ID, the addresses of the founded groups, and the decisions.
-    pub fn into_parts(self) -> (Option<u64>, BTreeSet<String>, Vec<DecisionRecord>) {
-        let founded = self.groups.into_iter().filter(|group| group.founded);
-        let founded = founded.map(|group| group.address).collect();
-        (self.code.id, founded, self.decisions)
-    }
-
-    /// Adds or updates a decision's entry.
-    pub fn note(&mut self, line: DecisionRecord) {
-        let is_same = |it: &&mut DecisionRecord| it.group == line.group && it.title == line.title;
-        match self.decisions.iter_mut().find(is_same) {
-            Some(noted) => *noted = line,
-            None => self.decisions.push(line),
-        }
     }
 
     /// Refuses to resume a deployment that began on another chain, from another account or with other code. The

@@ -1,24 +1,24 @@
-//! Sets up the relayer that a file's `[relayer]` table asks for: its key, its accounts and its coins.
+//! The relayer that a file's `[relayer]` table asks for: its key, its groups' accounts and its settings.
 
 use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 
-use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use cosmwasm_std::Coin;
-use folkmoot_chain::keystore::{
-    KeyInfo, KeyKind, KeyName, Keystore, passphrase_of_environment, passphrase_of_file,
-};
-use folkmoot_chain::send;
-use folkmoot_daemon::config::{Config, GroupAccount, Home, UncheckedGroup};
+use folkmoot_chain::Node;
+use folkmoot_chain::keystore::KeyName;
+use folkmoot_daemon::config::{Config, GroupAccount, Home, MAX_GROUPS};
 use folkmoot_private_files as private_files;
-use folkmoot_site::RELAYER_KEY;
-use secrecy::SecretString;
 
 use super::accounts::{Mnemonic, OwnAccount};
+use super::chain_state::ChainState;
 use super::federation::Addresses;
+use super::fee_grants::Unpaid;
 use super::file::RelayerEntry;
 use super::group::Group;
-use super::relay_config::{self, NewConfig};
+use super::limits::at_most;
+use super::manifest::RelayerRecord;
+use super::relay_config::{self, GroupSettings, Settings};
+use super::relayer_key::{Keys, PASSPHRASE_FILE};
 use super::{earlier_chain, fee_grants};
 use crate::args::SignArgs;
 use crate::chain::session::Session;
@@ -27,31 +27,32 @@ use crate::keystore::address_of;
 use crate::output::print_stderr;
 use crate::{CliError, parse};
 
-const PASSPHRASE_FILE: &str = "passphrase";
-/// The cost of scrypt for the generated passphrase, whose 256 random bits need no stretching.
-const WORK_FACTOR: u8 = 10;
+/// Stands for the accounts of a key that a dry run doesn't create.
+const NEW_ACCOUNT: &str = "of the new key";
 
 #[derive(Debug)]
 pub struct Relayer {
     /// The home folder, as the user would type it.
     pub folder: PathBuf,
+    pub key: KeyName,
     /// The main account, which pays all fees. A dry run has none if it would create the key.
     pub account: Option<String>,
-    /// The coins that the deployer has yet to send to that account.
+    /// The total that the deployer sends to that account.
     pub deposit: Vec<Coin>,
+    /// Whether the chain knew that account before this run.
+    pub is_on_chain: bool,
     /// Whether that account had coins before this run.
     pub is_funded: bool,
-    home: Home,
-    key: KeyName,
     /// The configuration that the folder already had.
-    config: Option<Config>,
+    pub config: Option<Config>,
+    pub own_accounts: Vec<OwnAccount>,
     /// Whether a new configuration turns on the web app.
-    has_pages: bool,
+    pub has_pages: bool,
+    home: Home,
+    /// The keys that `key` replaces. They don't have to exist any more.
+    former_keys: Vec<KeyName>,
     /// `None` if the key is locked, or has no mnemonic.
     mnemonic: Option<Mnemonic>,
-    own_accounts: Vec<OwnAccount>,
-    /// What the configuration needs for the file's groups.
-    entries: Vec<UncheckedGroup>,
 }
 
 impl Relayer {
@@ -60,73 +61,119 @@ impl Relayer {
         entry: &RelayerEntry,
         base: &Path,
         session: &Session,
-        prefix: &str,
-        has_pages: bool,
+        sign: &SignArgs,
+        record: Option<&RelayerRecord>,
     ) -> Result<Self, CliError> {
         let deposit = entry.deposit.as_deref().map(parse::coins).transpose()?;
+        let deposit = deposit.unwrap_or_default();
         let folder = base.join(&entry.home);
         let home = Home::find(Some(&folder))?;
         let config = relay_config::existing(&home, session.client.chain_id())?;
-        let (keys, key) = key_location(&home, config.as_ref())?;
-        // Reading a key's address decrypts nothing, so any passphrase will do.
-        let keystore = Keystore::open(&keys, SecretString::from("-"))?;
-        let is_new = config.is_none() && keystore.list()?.is_empty();
-        let info = match (is_new, session.dry_run) {
-            (false, _) => Some(keystore.info(&key)?),
-            (true, false) => Some(create_key(&home, &key)?),
-            (true, true) => None,
+        let configured_denom = config.as_ref().map(|config| config.fees.gas_price.denom());
+        check_denom(&deposit, configured_denom.unwrap_or(&sign.signer.denom))?;
+        let keys = Keys {
+            home: &home,
+            config: config.as_ref(),
         };
-        let account = info.map(|info| address_of(&info, prefix)).transpose()?;
-        let is_funded = match &account {
-            Some(account) => has_coins(session, account).await?,
-            None => false,
-        };
+        let key = keys.choose(entry.key.as_deref())?;
+        let mut info = keys.list()?.into_iter().find(|info| info.name == key);
+        if info.is_none() {
+            keys.check_is_new(&key, record)?;
+            info = (!session.dry_run).then(|| keys.create(&key)).transpose()?;
+        }
+        let account = info
+            .map(|info| address_of(&info, &sign.chain.prefix))
+            .transpose()?;
+        let (mut is_on_chain, mut is_funded) = (false, false);
+        if let Some(account) = &account {
+            is_on_chain = session.client.account(account).await?.is_some();
+            is_funded = !session.client.balances(account).await?.is_empty();
+        }
+        let carrier = config.as_ref().and_then(|config| config.carrier.clone());
+        let recorded = record.and_then(|record| record.key.parse().ok());
+        let former_keys = carrier
+            .into_iter()
+            .chain(recorded)
+            .filter(|former| *former != key)
+            .collect();
         Ok(Self {
             folder,
-            account,
-            deposit: deposit.filter(|_| !is_funded).unwrap_or_default(),
-            is_funded,
-            home,
             key,
+            account,
+            deposit,
+            is_on_chain,
+            is_funded,
             config,
-            has_pages,
-            mnemonic: None,
             own_accounts: Vec::new(),
-            entries: Vec::new(),
+            has_pages: false,
+            home,
+            former_keys,
+            mnemonic: None,
         })
+    }
+
+    fn keys(&self) -> Keys<'_> {
+        Keys {
+            home: &self.home,
+            config: self.config.as_ref(),
+        }
+    }
+
+    fn tables(&self) -> &[GroupAccount] {
+        self.config
+            .as_ref()
+            .map_or(&[], |config| config.groups.as_slice())
     }
 
     /// Gives each group its account, and names that account in the group's rules.
     pub async fn assign_accounts(
         &mut self,
         session: &Session,
+        chain: &mut ChainState<'_>,
         groups: &mut [Group],
         addresses: &Addresses,
         prefix: &str,
     ) -> Result<(), CliError> {
+        self.check_other_groups(addresses)?;
         let Some(shared) = self.account.clone() else {
+            for group in groups {
+                group.relayer_account = group.relayer_signs.then(|| NEW_ACCOUNT.to_owned());
+            }
             return Ok(());
         };
         self.mnemonic = self.unlock(groups.len(), addresses, prefix)?;
         if let Some(mnemonic) = &self.mnemonic {
             let can_add =
                 self.can_pay_for_all() && fee_grants::are_offered(&session.client, &shared).await?;
-            let assigned = mnemonic.assign(session, groups, addresses, &shared, can_add);
+            let assigned = mnemonic.assign(chain, groups, addresses, &shared, can_add);
             self.own_accounts = assigned.await?;
         }
-        for group in groups {
+        for group in groups.iter_mut().filter(|group| group.relayer_signs) {
             let own = self.own_accounts.iter().find(|own| own.group == group.name);
             let account = own.map_or(&shared, |own| &own.account);
             if !group.charter.group_accounts.contains(account) {
                 group.charter.group_accounts.push(account.clone());
             }
-            self.entries
-                .extend(addresses.get(&group.name).map(|address| UncheckedGroup {
-                    address: address.clone(),
-                    key: self.key.to_string(),
-                    account: own.map(|own| own.number),
-                    members: None,
-                }));
+            group.relayer_account = Some(account.clone());
+        }
+        Ok(())
+    }
+
+    /// The configuration may also have the groups of another file.
+    fn check_other_groups(&self, addresses: &Addresses) -> Result<(), CliError> {
+        let tables = self.tables().iter();
+        let others =
+            tables.filter(|table| addresses.values().all(|address| *address != table.address));
+        at_most(
+            MAX_GROUPS,
+            addresses.len() + others.clone().count(),
+            "groups",
+        )?;
+        for table in others.filter(|table| self.former_keys.contains(&table.key)) {
+            print_stderr(&format!(
+                "warning: group {} isn't in this file, and keeps the key {} until you deploy its own file again",
+                table.address, table.key
+            ));
         }
         Ok(())
     }
@@ -140,16 +187,13 @@ impl Relayer {
         prefix: &str,
     ) -> Result<Option<Mnemonic>, CliError> {
         let config = self.config.as_ref();
-        let unlocked = self.keystore().and_then(|keystore| {
+        let unlocked = self.keys().unlock().and_then(|keystore| {
             Mnemonic::unlock(&keystore, &self.key, config, group_count, prefix)
         });
-        let is_needed = config
-            .iter()
-            .flat_map(|config| &config.groups)
-            .any(|entry| {
-                let is_in_file = addresses.values().any(|address| *address == entry.address);
-                is_in_file && entry.account.is_some() && self.pays_for_others()
-            });
+        let is_needed = self.tables().iter().any(|table| {
+            let is_in_file = addresses.values().any(|address| *address == table.address);
+            is_in_file && table.account.is_some() && self.pays_for_others()
+        });
         match unlocked {
             Err(error) if !is_needed => {
                 print_stderr(&format!(
@@ -162,35 +206,13 @@ impl Relayer {
         }
     }
 
-    fn keystore(&self) -> Result<Keystore, CliError> {
-        let (folder, _) = key_location(&self.home, self.config.as_ref())?;
-        let file = match &self.config {
-            Some(config) => config.passphrase_file.clone(),
-            None => self.passphrase_file(),
-        };
-        let passphrase = match file {
-            Some(file) => passphrase_of_file(&file)?,
-            None => passphrase_of_environment()?.ok_or_else(|| {
-                CliError::refused(format!(
-                    "set FOLKMOOT_PASSPHRASE, or `passphrase_file` in {}",
-                    self.home.config().display()
-                ))
-            })?,
-        };
-        Ok(Keystore::open(&folder, passphrase)?)
-    }
-
-    fn passphrase_file(&self) -> Option<PathBuf> {
-        Some(self.home.folder().join(PASSPHRASE_FILE)).filter(|file| file.exists())
-    }
-
-    /// Whether the configuration has the main account pay all fees.
+    /// Whether the main account pays all fees. A new key takes that over, because it has no grant from anybody else.
     fn pays_for_others(&self) -> bool {
         let granter = self
             .config
             .as_ref()
             .and_then(|config| config.fees.granter.as_ref());
-        granter.is_some() && granter == self.account.as_ref()
+        granter.is_some() && (granter == self.account.as_ref() || !self.former_keys.is_empty())
     }
 
     /// Whether the main account can become the fee granter without changing who pays for the configured groups.
@@ -198,9 +220,16 @@ impl Relayer {
         let Some(config) = &self.config else {
             return true;
         };
-        let is_shared = |entry: &GroupAccount| entry.key == self.key && entry.account.is_none();
+        let is_shared = |table: &GroupAccount| {
+            (table.key == self.key && table.account.is_none())
+                || self.former_keys.contains(&table.key)
+        };
         let pays_already = config.fees.granter.is_none() && config.groups.iter().all(is_shared);
         pays_already || self.pays_for_others()
+    }
+
+    fn grants_fees(&self) -> bool {
+        !self.own_accounts.is_empty() && self.can_pay_for_all()
     }
 
     /// Whether any group has its own account, or will have once a dry run's key exists.
@@ -208,22 +237,27 @@ impl Relayer {
         self.account.is_none() || !self.own_accounts.is_empty()
     }
 
-    pub fn own_accounts(&self) -> Vec<OwnAccount> {
-        self.own_accounts.clone()
-    }
-
-    /// Returns the address at which members reach the relayer, once its configuration has been written.
-    pub fn url(&self) -> Option<String> {
+    /// Returns the address at which members reach the relayer, and whether it has the web app, once its configuration
+    /// has been written.
+    pub fn url(&self) -> Option<(String, bool)> {
         let config = Config::read(None, &self.home).ok()?;
+        let has_pages = config.pages.is_some();
         if !config.peers.own.is_empty() {
-            return Some(config.peers.own);
+            return Some((config.peers.own, has_pages));
         }
         let mut address = config.listen;
         if address.ip().is_unspecified() {
             address.set_ip(Ipv4Addr::LOCALHOST.into());
         }
         let scheme = config.tls.identity.as_ref().map_or("http", |_| "https");
-        Some(format!("{scheme}://{address}"))
+        // The web app needs a host name, because a passkey can't belong to an IP address.
+        if has_pages && address.ip().is_loopback() {
+            return Some((
+                format!("{scheme}://localhost:{}", address.port()),
+                has_pages,
+            ));
+        }
+        Some((format!("{scheme}://{address}"), has_pages))
     }
 
     pub async fn forget_earlier_chain(&self, session: &Session) -> Result<(), CliError> {
@@ -233,38 +267,49 @@ impl Relayer {
         }
     }
 
-    /// Sends the deposit, unless the account has coins. Returns whether it has any now.
-    pub async fn fund(&self, session: &Session) -> Result<bool, CliError> {
-        let Some(account) = &self.account else {
-            return Ok(false);
+    /// Finds the served groups' accounts that need a new grant.
+    async fn unpaid(
+        &self,
+        session: &Session,
+        sign: &SignArgs,
+        groups: &[GroupSettings],
+    ) -> Result<Vec<Unpaid>, CliError> {
+        let Some(granter) = self.account.as_ref().filter(|_| self.grants_fees()) else {
+            return Ok(Vec::new());
         };
-        if self.deposit.is_empty() {
-            return Ok(self.is_funded);
+        let price = match &self.config {
+            Some(config) => config.fees.gas_price.clone(),
+            None => sign.signer.gas_price(&session.client).await?,
+        };
+        let mut grantees = Vec::new();
+        for group in groups {
+            let has_table = self
+                .tables()
+                .iter()
+                .any(|table| table.address == group.address);
+            if let Some((_, account)) = group
+                .account
+                .as_ref()
+                .filter(|_| has_table || group.needs_table())
+            {
+                grantees.push(account.as_str());
+            }
         }
-        let coins = self.deposit.iter().map(|coin| ProtoCoin {
-            denom: coin.denom.clone(),
-            amount: coin.amount.to_string(),
-        });
-        let transfer = send(&session.address, account, coins.collect());
-        session.send(vec![transfer]).await?;
-        Ok(true)
+        fee_grants::find_unpaid(&session.client, granter, &grantees, &price).await
     }
 
     /// Has the main account pay the fees of the groups' own accounts.
-    pub async fn grant_fees(&self, session: &Session, sign: &SignArgs) -> Result<(), CliError> {
+    pub async fn grant_fees(
+        &self,
+        session: &Session,
+        sign: &SignArgs,
+        groups: &[GroupSettings],
+    ) -> Result<(), CliError> {
         let Some(mnemonic) = self.mnemonic.as_ref().filter(|_| self.grants_fees()) else {
             return Ok(());
         };
-        let grantees: Vec<_> = self
-            .own_accounts
-            .iter()
-            .map(|own| own.account.as_str())
-            .collect();
-        fee_grants::ensure(session, sign, &mnemonic.main, &grantees).await
-    }
-
-    fn grants_fees(&self) -> bool {
-        !self.own_accounts.is_empty() && self.can_pay_for_all()
+        let unpaid = self.unpaid(session, sign, groups).await?;
+        fee_grants::ensure(session, sign, &mnemonic.main, &unpaid).await
     }
 
     /// Returns `None` if the folder already had a configuration, and so has had its code.
@@ -273,71 +318,99 @@ impl Relayer {
         self.config.is_none().then(make).transpose()
     }
 
-    /// Writes the configuration, or adds the missing groups to it. Returns whether a running relayer needs a restart.
-    pub async fn configure(&self, session: &Session, sign: &SignArgs) -> Result<bool, CliError> {
-        let granter = self.account.as_deref().filter(|_| self.grants_fees());
-        let Some(config) = &self.config else {
-            let new = NewConfig {
-                passphrase_file: self.passphrase_file().map(|_| PASSPHRASE_FILE),
-                granter,
-                has_pages: self.has_pages,
-                key: &self.key,
-                groups: &self.entries,
-            };
-            new.write(&self.home, session, sign).await?;
-            return Ok(false);
+    /// Returns the text of a configuration with these groups, and a description of each change.
+    fn updated(
+        &self,
+        text: &str,
+        groups: &[GroupSettings],
+        dropped: &[String],
+    ) -> Result<(String, Vec<String>), CliError> {
+        let stored = self.keys().list()?;
+        let has_commons = self
+            .config
+            .as_ref()
+            .is_some_and(|config| config.commons.is_some());
+        let is_needed =
+            |key: &&KeyName| has_commons && stored.iter().any(|info| info.name == **key);
+        let settings = Settings {
+            key: &self.key,
+            former_keys: &self.former_keys,
+            keys_for_commons: self.former_keys.iter().filter(is_needed).collect(),
+            granter: self
+                .account
+                .as_deref()
+                .filter(|_| self.grants_fees() || self.pays_for_others()),
+            groups,
+            dropped,
         };
-        let mut missing = self.entries.clone();
-        missing.retain(|entry| {
-            config
-                .groups
-                .iter()
-                .all(|known| known.address != entry.address)
-        });
-        if missing.is_empty() {
-            return Ok(false);
+        let mut document = relay_config::parse(&self.home.config(), text)?;
+        let changes = settings.apply(&mut document);
+        Ok((document.to_string(), changes))
+    }
+
+    fn read_config(&self) -> Result<String, CliError> {
+        let path = self.home.config();
+        folkmoot_input::read_file(&path).map_err(CliError::file(&path))
+    }
+
+    /// Describes what a real run would change in an existing relayer, apart from its deposit.
+    pub async fn pending_changes(
+        &self,
+        session: &Session,
+        sign: &SignArgs,
+        groups: &[GroupSettings],
+        dropped: &[String],
+    ) -> Result<Vec<String>, CliError> {
+        if self.config.is_none() {
+            return Ok(Vec::new());
         }
-        let new_granter = granter.filter(|_| !self.pays_for_others());
-        relay_config::add_groups(&self.home.config(), &missing, new_granter)?;
-        Ok(true)
+        let (_, mut changes) = self.updated(&self.read_config()?, groups, dropped)?;
+        for unpaid in self.unpaid(session, sign, groups).await? {
+            let own = self
+                .own_accounts
+                .iter()
+                .find(|own| own.account == unpaid.grantee);
+            let name = own.map_or(&unpaid.grantee, |own| &own.group);
+            changes.push(if unpaid.has_grant {
+                format!("the fee grant for {name} is nearly spent or expired, and is replaced")
+            } else {
+                format!("the account for {name} gets a fee grant")
+            });
+        }
+        Ok(changes)
+    }
+
+    /// Writes the configuration, or updates it.
+    pub async fn configure(
+        &self,
+        session: &Session,
+        sign: &SignArgs,
+        groups: &[GroupSettings],
+        dropped: &[String],
+    ) -> Result<(), CliError> {
+        let path = self.home.config();
+        if self.config.is_none() {
+            let passphrase_file = self.keys().passphrase_file().map(|_| PASSPHRASE_FILE);
+            let first =
+                relay_config::first_text(session, sign, &self.key, passphrase_file, self.has_pages)
+                    .await?;
+            let (text, _) = self.updated(&first, groups, dropped)?;
+            return init::write(&path, &text);
+        }
+        let (text, changes) = self.updated(&self.read_config()?, groups, dropped)?;
+        if !changes.is_empty() {
+            private_files::replace(&path, text.as_bytes()).map_err(CliError::file(&path))?;
+        }
+        Ok(())
     }
 }
 
-async fn has_coins(session: &Session, account: &str) -> Result<bool, CliError> {
-    Ok(!session.client.balances(account).await?.is_empty())
-}
-
-/// Returns the keystore's folder, and the name of the key that will sign for the groups.
-fn key_location(home: &Home, config: Option<&Config>) -> Result<(PathBuf, KeyName), CliError> {
-    let Some(config) = config else {
-        return Ok((home.keystore()?, RELAYER_KEY.parse()?));
-    };
-    let carrier = config.carrier.clone().ok_or_else(|| {
-        CliError::refused(format!(
-            "{} names no key to sign with: set `carrier` there",
-            home.config().display()
-        ))
-    })?;
-    Ok((config.keystore.clone(), carrier))
-}
-
-/// Creates the first key of a home folder, and stores a random passphrase beside it unless there is one.
-fn create_key(home: &Home, key: &KeyName) -> Result<KeyInfo, CliError> {
-    let folder = home.folder();
-    let file = folder.join(PASSPHRASE_FILE);
-    let is_generated = !file.exists();
-    if is_generated {
-        let mut random = [0; 32];
-        rand::RngCore::fill_bytes(&mut rand::rngs::OsRng, &mut random);
-        let line = format!("{}\n", hex::encode(random));
-        private_files::create_folder(folder).map_err(CliError::file(folder))?;
-        private_files::create(&file, line.as_bytes()).map_err(CliError::file(&file))?;
+fn check_denom(deposit: &[Coin], fee_denom: &str) -> Result<(), CliError> {
+    match deposit.iter().find(|coin| coin.denom != fee_denom) {
+        Some(coin) => Err(CliError::refused(format!(
+            "its `deposit` has {}, but it pays fees in {fee_denom}: change the deposit, or choose the coin with --denom",
+            coin.denom
+        ))),
+        None => Ok(()),
     }
-    let passphrase = passphrase_of_file(&file)?;
-    let mut keystore = Keystore::open(&home.keystore()?, passphrase)?;
-    if is_generated {
-        keystore = keystore.with_work_factor(WORK_FACTOR);
-    }
-    let (info, _) = keystore.create(key, KeyKind::Cosmos)?;
-    Ok(info)
 }

@@ -1,5 +1,6 @@
 //! The output of a deployment, with one report for each step.
 
+use cosmwasm_std::Coin;
 use folkmoot_rules::ProposalId;
 use serde::Serialize;
 
@@ -12,6 +13,8 @@ use crate::output::{Report, bold, good, warn};
 #[derive(Serialize)]
 #[serde(tag = "step", rename_all = "snake_case")]
 pub enum Step {
+    /// The file differs from the chain or from the relayer's settings. These steps come before anything is sent.
+    Difference(Difference),
     /// The contract's code was found or uploaded.
     Code {
         /// The code ID, or `None` if a dry run would upload the code.
@@ -24,7 +27,7 @@ pub enum Step {
     Group {
         name: String,
         address: String,
-        /// The number of founding seats.
+        /// The number of members that it has, or would be created with.
         seats: usize,
         /// Who inherits under the file's rules. `None` if nobody does.
         heir: Option<String>,
@@ -40,8 +43,8 @@ pub enum Step {
         account: String,
         /// Whether that account has received coins for its fees.
         funded: bool,
-        /// Whether groups were added to an existing configuration, which a running relayer doesn't read again.
-        needs_restart: bool,
+        /// Whether this run wrote its first configuration. A running relayer picks up later changes.
+        is_new: bool,
         /// Only the run that writes the relayer's configuration has it.
         #[serde(skip_serializing_if = "Option::is_none")]
         restore_code: Option<String>,
@@ -49,6 +52,8 @@ pub enum Step {
         #[serde(skip_serializing_if = "Vec::is_empty")]
         group_accounts: Vec<OwnAccount>,
     },
+    /// The deployer has sent a further part of a deposit.
+    Deposit { group: String, coins: Vec<Coin> },
     /// A group has made a decision, or still has to.
     Decision {
         group: String,
@@ -62,11 +67,65 @@ pub enum Step {
     Done {
         /// The manifest's path.
         manifest: String,
-        /// Whether the groups have made all their decisions.
+        /// Whether nothing is pending.
         complete: bool,
         /// Whether this was a dry run.
         dry_run: bool,
     },
+}
+
+#[derive(Serialize)]
+pub struct Difference {
+    /// The name of the group whose table differs, or `None` for `[relayer]`.
+    pub group: Option<String>,
+    pub description: String,
+    pub state: DifferenceState,
+    /// The name of the group that decides. `None` if the deployer can act alone, or nobody has to.
+    pub decider: Option<String>,
+    /// The decider's proposal, once it has been opened.
+    pub proposal: Option<ProposalId>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DifferenceState {
+    /// The description leads from the chain's value to the file's.
+    Pending,
+    Rejected,
+    /// The chain's value stays. The description leads from the file's value to that one.
+    Kept,
+}
+
+impl Difference {
+    pub fn new(group: Option<&str>, description: String, state: DifferenceState) -> Self {
+        Self {
+            group: group.map(str::to_owned),
+            description,
+            state,
+            decider: None,
+            proposal: None,
+        }
+    }
+
+    fn words(&self) -> String {
+        let subject = bold(&display::line(
+            self.group.as_deref().unwrap_or("The relayer"),
+        ));
+        let decider = self.decider.as_deref().map(display::line);
+        let outcome = match (self.state, decider, self.proposal) {
+            (DifferenceState::Pending, None, _) => "The deployer does this.".to_owned(),
+            (DifferenceState::Pending, Some(decider), None) => format!("{decider} must decide."),
+            (DifferenceState::Pending, Some(decider), Some(id)) => {
+                format!("{decider} is deciding in proposal {id}.")
+            }
+            (DifferenceState::Rejected, ..) => {
+                "This was rejected, and isn't proposed again.".to_owned()
+            }
+            (DifferenceState::Kept, ..) => "This differs from the file, and is kept.".to_owned(),
+        };
+        let description = display::line(self.description.trim_end_matches('.'));
+        format!("{subject}: {description}. {outcome}")
+    }
 }
 
 /// What this run did for a group.
@@ -95,6 +154,12 @@ pub enum DecisionState {
 impl Report for Step {
     fn words(&self) -> String {
         match self {
+            Self::Difference(difference) => difference.words(),
+            Self::Deposit { group, coins } => good(&format!(
+                "Sent {} to {}.",
+                display::coins(coins),
+                display::line(group)
+            )),
             Self::Code {
                 id,
                 checksum,
@@ -110,32 +175,17 @@ impl Report for Step {
                 seats,
                 state,
                 ..
-            } => {
-                let seats = display::count(u128::try_from(*seats).unwrap_or_default(), "member");
-                let name = bold(&display::line(name));
-                match state {
-                    FoundingState::Before => format!("{name} already exists at {address}."),
-                    FoundingState::Now => {
-                        good(&format!("{name} was created with {seats}, at {address}."))
-                    }
-                    FoundingState::Resumed => good(&format!(
-                        "{name} was created with {seats}, resuming an earlier attempt, at {address}."
-                    )),
-                    FoundingState::DryRun => {
-                        format!("{name} would be created with {seats}, at {address}.")
-                    }
-                }
-            }
+            } => group_words(name, address, *seats, *state),
             Self::Relayer {
                 home,
                 account,
                 funded,
-                needs_restart,
+                is_new,
                 restore_code,
                 group_accounts,
             } => {
                 let mut lines: Vec<_> = group_accounts.iter().map(own_account_words).collect();
-                lines.push(relayer_words(home, account, *funded, *needs_restart));
+                lines.push(relayer_words(home, account, *funded, *is_new));
                 lines.extend(restore_code.as_deref().map(restore_code_words));
                 lines.join("\n")
             }
@@ -146,21 +196,31 @@ impl Report for Step {
                 ..
             } => decision_words(group, title, state),
             Self::Done {
-                manifest, dry_run, ..
-            } if *dry_run => {
-                format!("Nothing was sent. The addresses would be saved in {manifest}.")
-            }
-            Self::Done {
-                manifest, complete, ..
-            } => {
-                let rest = if *complete {
-                    "Everything is done."
-                } else {
-                    "The groups must decide the remaining steps. Run this again to continue."
-                };
-                format!("{rest} Addresses are in {manifest}.")
-            }
+                manifest,
+                complete,
+                dry_run,
+            } => match (complete, dry_run) {
+                (true, true) => "Nothing needs to change.".to_owned(),
+                (false, true) => "Nothing was sent or written.".to_owned(),
+                (true, false) => format!("Everything is done. Addresses are in {manifest}."),
+                (false, false) => format!(
+                    "The groups must decide the remaining steps. Run this again to continue. Addresses are in {manifest}."
+                ),
+            },
         }
+    }
+}
+
+fn group_words(name: &str, address: &str, seats: usize, state: FoundingState) -> String {
+    let seats = display::count(u128::try_from(seats).unwrap_or_default(), "member");
+    let name = bold(&display::line(name));
+    match state {
+        FoundingState::Before => format!("{name} already exists at {address}."),
+        FoundingState::Now => good(&format!("{name} was created with {seats}, at {address}.")),
+        FoundingState::Resumed => good(&format!(
+            "{name} was created with {seats}, resuming an earlier attempt, at {address}."
+        )),
+        FoundingState::DryRun => format!("{name} would be created with {seats}, at {address}."),
     }
 }
 
@@ -169,12 +229,15 @@ fn own_account_words(own: &OwnAccount) -> String {
     format!("The relayer signs for {group} as {}.", own.account)
 }
 
-fn relayer_words(home: &str, account: &str, is_funded: bool, needs_restart: bool) -> String {
-    let start = if needs_restart { "Restart" } else { "Start" };
+fn relayer_words(home: &str, account: &str, is_funded: bool, is_new: bool) -> String {
+    let start = if is_new {
+        "Start it with"
+    } else {
+        "If it is running, it picks up changes by itself. Otherwise start it with"
+    };
     let home = display::shell_word(home);
-    let mut text = format!(
-        "The relayer pays all fees from {account}. {start} it with: folkmoot relay --home {home}"
-    );
+    let mut text =
+        format!("The relayer pays all fees from {account}. {start}: folkmoot relay --home {home}");
     if !is_funded {
         let advice =
             "The relayer can't pay fees yet: send coins to its account, or set its `deposit`.";

@@ -83,7 +83,7 @@ impl MemoryChain {
         let seats: Vec<SeatSpec> = seats.into_iter().filter(here).collect();
         let begin = InstantiateMsg {
             name: group.name.clone(),
-            charter: group.charter.clone(),
+            charter: group.first_charter(),
             seats: vec![],
             founded: false,
         };

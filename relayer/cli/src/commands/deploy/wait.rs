@@ -3,66 +3,39 @@
 use folkmoot_api::founding::SetUp;
 use folkmoot_founding::Founding;
 use folkmoot_protocol::reader::Feature;
-use folkmoot_rules::Seconds;
 
-use super::file::OptionValue;
-use super::group::Group;
+use crate::CliError;
 use crate::chain::reader::Reader;
 use crate::commands::group::describe_wait;
-use crate::output::print_stderr;
-use crate::{CliError, display, parse};
 
 const NO_WAIT: &str = "Warning: It doesn't wait for its groups. The first to join can decide alone, and spend its \
     money, until the others join.";
-const NO_TIME_LIMIT: &str =
-    "wait_for_groups no longer ends the wait after a time. Remove it, or set it to 0 for no wait.";
 
-/// What a deployment file says about a group's wait.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Wait {
-    Usual,
-    /// The file names a time limit, which has no effect.
-    WithTimeLimit,
-    Off,
-}
-
-/// Parses `wait_for_groups`.
-pub fn parse_wait(value: &OptionValue) -> Result<Wait, CliError> {
-    let text = match value {
-        OptionValue::Switch(switch) => switch.to_string(),
-        OptionValue::Number(number) => number.to_string(),
-        OptionValue::Text(text) => text.clone(),
-    };
-    if text.trim() == "0" {
-        return Ok(Wait::Off);
-    }
-    match parse::period(&text) {
-        Ok(Seconds::ZERO) => Ok(Wait::Off),
-        Ok(_) => Ok(Wait::WithTimeLimit),
-        Err(_) => Err(CliError::refused(format!(
+/// Parses `wait_for_groups`, and returns whether it turns the wait off.
+pub fn skips_wait(value: Option<&str>) -> Result<bool, CliError> {
+    match value {
+        None => Ok(false),
+        Some(text) if text.trim() == "0" => Ok(true),
+        Some(text) => Err(CliError::refused(format!(
             "wait_for_groups {text:?}: write 0 for no wait, or leave it out"
         ))),
     }
 }
 
 /// Returns the plan's sentences about the wait, if the group has a voter to wait for.
-pub fn describe(wait: Wait, founding: &Founding) -> Option<String> {
+pub fn describe(skips_wait: bool, founding: &Founding) -> Option<String> {
     let usual = describe_wait(founding)?;
-    Some(match wait {
-        Wait::Usual => usual,
-        Wait::WithTimeLimit => format!("{usual} {NO_TIME_LIMIT}"),
-        Wait::Off => NO_WAIT.to_owned(),
+    Some(if skips_wait {
+        NO_WAIT.to_owned()
+    } else {
+        usual
     })
 }
 
-/// Says on stderr which time limits have no effect, for a run that prints no plan.
-pub fn warn_of_time_limits(groups: &[&Group]) {
-    for group in groups {
-        if group.wait == Wait::WithTimeLimit {
-            let name = display::line(&group.name);
-            print_stderr(&format!("warning: {name}: {NO_TIME_LIMIT}"));
-        }
-    }
+/// Whether a group takes no proposal until more of its founding groups have joined.
+pub async fn is_waiting(reader: &Reader<'_>) -> bool {
+    // An earlier contract can't answer, and never waits.
+    matches!(reader.founding().await, Ok(view) if view.waits_until.is_some() || view.absent.is_some())
 }
 
 /// Returns the message that turns off the wait of an unfinished group. An earlier contract needs none.

@@ -3,24 +3,23 @@
 use std::fs;
 use std::sync::Arc;
 
-use cosmos_sdk_proto::Any;
-use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{BasicAllowance, MsgGrantAllowance};
-use folkmoot_chain::clock::SystemClock;
-use folkmoot_chain::{Client, Job, LocalSigner, Writer, WriterConfig};
+use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{
+    BasicAllowance, MsgGrantAllowance, MsgRevokeAllowance,
+};
+use cosmos_sdk_proto::{Any, Timestamp};
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::{COSMOS_PATH, Client, FeeGrant, Job, LocalSigner, Writer, WriterConfig};
 use serde_json::Value;
 
 use super::relayer::write_groups;
-use super::{deploy, manifest, steps_of_kind};
+use super::{address_of, deploy, steps_of_kind};
 use crate::cli::harness::{Net, assert_has};
 
 const DEPOSIT: &str = "5000000ustake";
 
 /// Returns the account that a group's rules name.
 fn account_of(net: &Net, name: &str) -> Value {
-    let manifest = manifest(net);
-    let mut groups = manifest["groups"].as_array().unwrap().iter();
-    let group = groups.find(|group| group["name"] == name).unwrap();
-    let shown = net.json(0, &["charter", "show", group["address"].as_str().unwrap()]);
+    let shown = net.json(0, &["charter", "show", &address_of(net, name)]);
     let accounts = shown["charter"]["group_accounts"].as_array().unwrap();
     assert_eq!(accounts.len(), 1);
     accounts[0].clone()
@@ -54,13 +53,13 @@ fn check(net: &Net) -> String {
 }
 
 /// Sets up the folder as an operator would by hand, with a key from `secret`.
-fn import_key(net: &Net, secret: &str) {
+fn import_key(net: &Net, secret: &str, options: &str) {
     let home = net.folder.path().join("relayer");
     fs::create_dir(&home).unwrap();
     fs::write(home.join("passphrase"), "correct horse").unwrap();
     fs::write(net.folder.path().join("secret"), secret).unwrap();
     let keys = "--home relayer --passphrase-file relayer/passphrase";
-    let import = format!("keys import relayer --from-file secret --work-factor 10 {keys}");
+    let import = format!("keys import relayer --from-file secret --work-factor 10 {keys}{options}");
     for line in [import, format!("relay init {keys}")] {
         net.text(0, &line.split(' ').collect::<Vec<_>>());
     }
@@ -105,6 +104,20 @@ fn a_relayer_without_a_deposit_needs_only_one_top_up() {
 async fn grant_by_hand(net: &Net, client: &Client, grantee: &str) {
     let field = |name: &str| net.started["accounts"][0][name].as_str().unwrap();
     let signer = LocalSigner::from_mnemonic_at(&field("mnemonic").into(), field("path")).unwrap();
+    let grant = grant(&net.address(0), grantee, &BasicAllowance::default());
+    send(client, signer, vec![grant]).await;
+}
+
+fn grant(granter: &str, grantee: &str, allowance: &BasicAllowance) -> Any {
+    let grant = MsgGrantAllowance {
+        granter: granter.to_owned(),
+        grantee: grantee.to_owned(),
+        allowance: Some(Any::from_msg(allowance).unwrap()),
+    };
+    Any::from_msg(&grant).unwrap()
+}
+
+async fn send(client: &Client, signer: LocalSigner, messages: Vec<Any>) {
     let mut config = WriterConfig::new("wasm", "0.025ustake".parse().unwrap());
     config.gas_percent = 300;
     let writer = Writer::spawn(
@@ -113,13 +126,7 @@ async fn grant_by_hand(net: &Net, client: &Client, grantee: &str) {
         Arc::new(SystemClock),
         config,
     );
-    let grant = MsgGrantAllowance {
-        granter: net.address(0),
-        grantee: grantee.to_owned(),
-        allowance: Some(Any::from_msg(&BasicAllowance::default()).unwrap()),
-    };
-    let job = Job::of(vec![Any::from_msg(&grant).unwrap()]);
-    writer.unwrap().write(job).await.unwrap();
+    writer.unwrap().write(Job::of(messages)).await.unwrap();
 }
 
 #[test]
@@ -146,7 +153,7 @@ fn the_deployer_revokes_only_the_allowance_that_the_command_made() {
 #[test]
 fn groups_of_a_key_without_a_mnemonic_share_its_account() {
     let net = Net::start();
-    import_key(&net, &"17".repeat(32));
+    import_key(&net, &"17".repeat(32), "");
     assert_eq!(numbers(&net, &["North", "South"]), []);
     assert_eq!(account_of(&net, "North"), account_of(&net, "South"));
     assert!(!check(&net).contains(" pays for "));
@@ -155,7 +162,7 @@ fn groups_of_a_key_without_a_mnemonic_share_its_account() {
 #[test]
 fn a_group_that_was_created_with_the_shared_account_keeps_it() {
     let net = Net::start();
-    import_key(&net, &format!("{}junk", "test ".repeat(11)));
+    import_key(&net, &format!("{}junk", "test ".repeat(11)), "");
     // Without its passphrase, the key's other accounts are unknown.
     let passphrase = net.folder.path().join("relayer/passphrase");
     fs::write(&passphrase, "forgotten").unwrap();
@@ -164,4 +171,68 @@ fn a_group_that_was_created_with_the_shared_account_keeps_it() {
     fs::write(&passphrase, "correct horse").unwrap();
     assert_eq!(numbers(&net, &["South", "North"]), named(&[("South", 1)]));
     assert_eq!(check(&net).matches(" pays for ").count(), 1);
+}
+
+#[test]
+fn no_group_gets_the_number_of_a_main_account_at_another_derivation_path() {
+    let net = Net::start();
+    import_key(
+        &net,
+        &format!("{}junk", "test ".repeat(11)),
+        " --path m/44'/118'/0'/0/1",
+    );
+    assert_eq!(
+        numbers(&net, &["North", "South"]),
+        named(&[("North", 2), ("South", 3)])
+    );
+}
+
+#[test]
+fn a_grant_that_is_nearly_spent_or_about_to_expire_is_replaced() {
+    let net = Net::start();
+    let phrase = format!("{}junk", "test ".repeat(11));
+    import_key(&net, &phrase, "");
+    write_groups(&net, DEPOSIT, &["North", "South"]);
+    let steps = deploy(&net, &[]);
+    let granter = steps_of_kind(&steps, "relayer")[0]["account"]
+        .as_str()
+        .unwrap();
+    let spent = BasicAllowance {
+        spend_limit: vec![folkmoot_chain::coin(3_000, "ustake")],
+        expiration: None,
+    };
+    let expiring = BasicAllowance {
+        spend_limit: Vec::new(),
+        expiration: Some(Timestamp {
+            seconds: SystemClock.now().cast_signed() + 86_400,
+            nanos: 0,
+        }),
+    };
+    let grantees =
+        ["North", "South"].map(|name| account_of(&net, name).as_str().unwrap().to_owned());
+    let mut messages = Vec::new();
+    for (grantee, allowance) in grantees.iter().zip([spent, expiring]) {
+        let revocation = MsgRevokeAllowance {
+            granter: granter.to_owned(),
+            grantee: grantee.clone(),
+        };
+        messages.extend([
+            Any::from_msg(&revocation).unwrap(),
+            grant(granter, grantee, &allowance),
+        ]);
+    }
+    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let client = runtime
+        .block_on(Client::connect(net.started["rpc"].as_str().unwrap()))
+        .unwrap();
+    let signer = LocalSigner::from_mnemonic_at(&phrase.into(), COSMOS_PATH).unwrap();
+    runtime.block_on(send(&client, signer, messages));
+
+    let listed = deploy(&net, &["--dry-run"]);
+    assert_eq!(steps_of_kind(&listed, "difference").len(), 2, "{listed:#?}");
+    deploy(&net, &[]);
+    for grantee in &grantees {
+        let grant = runtime.block_on(client.fee_grant(granter, grantee, "ustake"));
+        assert_eq!(grant.unwrap(), Some(FeeGrant::default()));
+    }
 }

@@ -6,7 +6,7 @@ use std::process::Command;
 use harness::http;
 use serde_json::Value;
 
-use super::{deploy, manifest, steps_of_kind, write_file};
+use super::{address_of as address, advised_command, deploy, steps_of_kind, write_file};
 use crate::cli::harness::{CommandOutput, Daemon, Net, assert_has, program};
 
 fn club(name: &str, wallet: &str) -> String {
@@ -22,13 +22,6 @@ fn joint(name: &str, members: [&str; 2], lead_time: &str) -> String {
         "[[groups]]\nname = \"{name}\"\ncharter = {{ preset = \"equal-partnership\" }}\nseats = [{}]\n",
         seats.join(", ")
     )
-}
-
-fn address(net: &Net, name: &str) -> String {
-    let manifest = manifest(net);
-    let mut groups = manifest["groups"].as_array().unwrap().iter();
-    let group = groups.find(|group| group["name"] == name).unwrap();
-    group["address"].as_str().unwrap().to_owned()
 }
 
 /// The deployer's club joins at once, and the other never does.
@@ -54,19 +47,12 @@ fn proposes_alone(net: &Net) -> usize {
 }
 
 #[test]
-fn the_first_group_to_join_waits_whatever_the_time_limit_and_the_deposit_returns() {
+fn the_first_group_to_join_waits_and_the_deposit_returns() {
     let net = Net::start();
-    write_stall(&net, "wait_for_groups = \"14d\"\ndeposit = \"400ustake\"");
+    write_stall(&net, "deposit = \"400ustake\"");
     let plan = net.text(0, &["deploy", "federation.toml"]);
     let heir = format!("The heir is {}, the account that creates", net.address(0));
-    assert_has(
-        &plan,
-        &[
-            "however long that takes",
-            "wait_for_groups no longer ends",
-            &heir,
-        ],
-    );
+    assert_has(&plan, &["however long that takes", &heir]);
 
     net.text(0, &["localnet", "time", "forward", "367d"]);
     assert_eq!(proposes_alone(&net), 0);
@@ -158,17 +144,22 @@ fn start_relayer(net: &Net) -> (Daemon, String) {
     let url = started["api"].as_str().unwrap().to_owned();
     let path = net.folder.path().join("relayer/relay.toml");
     let settings = fs::read_to_string(&path).unwrap();
+    // Without the web app, `deploy` prints commands in place of links.
+    let settings = settings.replace("pages = true", "pages = false");
     fs::write(path, format!("public_url = \"{url}\"\n{settings}")).unwrap();
     (daemon, url)
 }
 
 /// Runs the command in a step's advice, if it has one that acts.
 fn follow(net: &Net, step: &Value) {
-    let how = step["state"]["how"].as_str().unwrap_or_default();
-    let Some((_, command)) = how.split_once(": folkmoot ") else {
+    let Some(mut command) = advised_command(step) else {
         return;
     };
-    let output = member(net).args(shlex::split(command).unwrap()).output();
+    // Ann is in both of the stall's groups.
+    if step["group"] == "Stall" && command[0] == "join" {
+        command.extend(["--through".to_owned(), address(net, "Farm")]);
+    }
+    let output = member(net).args(command).output();
     CommandOutput::of(&output.unwrap()).text();
 }
 

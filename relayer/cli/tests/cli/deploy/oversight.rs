@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{deploy, manifest, steps_of_kind, write_file};
+use super::{deploy, edit_file, manifest, steps_of_kind, write_file};
 use crate::cli::harness::{Net, assert_has};
 
 /// A group whose only member is this account. The deployer is account 0.
@@ -56,6 +56,7 @@ fn an_existing_oversight_group_is_named_by_its_address() {
     write_file(&net, &funders(&net, 1));
     deploy(&net, &[]);
     let funders = address(&net, 0);
+    std::fs::remove_file(net.folder.path().join("federation.manifest.json")).unwrap();
     write_file(&net, &team(&net, &format!("{funders}@7d")));
     deploy(&net, &[]);
 
@@ -92,4 +93,56 @@ fn a_wrong_oversight_group_is_reported_before_anything_is_sent() {
     }
     let listed = net.json(0, &["group", "list"]);
     assert_eq!(listed["groups"], Value::Array(vec![]));
+}
+
+#[test]
+fn a_team_gets_its_deposit_once_reviews_of_the_files_length_are_in_force() {
+    let net = Net::start();
+    let team = team(&net, "Funders@7d").replace(
+        " }\nseats",
+        ", review_period = \"12d\", review_blocks = 5 }\nseats",
+    );
+    write_file(
+        &net,
+        &format!("{team}deposit = \"300ustake\"\n{}", funders(&net, 0)),
+    );
+    let first = net.run(0, &["deploy", "federation.toml"]);
+    assert_has(&first.stderr, &["Funders gets neither webhooks nor mail"]);
+    assert_has(&first.text(), &["once its oversight is in force"]);
+    let team = address(&net, 0);
+    assert_eq!(net.funds(&team), "nothing");
+
+    net.text(0, &["localnet", "time", "forward", "15d"]);
+    for _ in 0..2 {
+        assert_eq!(deploy(&net, &[]).last().unwrap()["complete"], true);
+        assert_eq!(net.funds(&team), "300");
+    }
+    let rules = net.json(0, &["charter", "show", &team]).to_string();
+    assert_has(&rules, &["\"window\":1036800", "\"min_height_delta\":5"]);
+}
+
+#[test]
+fn the_oversight_group_decides_on_removing_house_from_the_file() {
+    let net = Net::start();
+    write_file(&net, &(team(&net, "Funders@7d") + &funders(&net, 0)));
+    deploy(&net, &[]);
+    net.text(0, &["localnet", "time", "forward", "15d"]);
+    deploy(&net, &[]);
+
+    edit_file(&net, "Funders@7d", "Funders@9d");
+    let error = net.error(0, &["deploy", "federation.toml"]);
+    assert_has(
+        &error,
+        &["the response time of 7 d is part of the agreement"],
+    );
+    edit_file(&net, ", house = \"Funders@9d\"", "");
+    let listed = net.text(0, &["deploy", "federation.toml", "--dry-run"]);
+    assert_has(
+        &listed,
+        &["Funders stops reviewing its decisions. Funders must decide."],
+    );
+    deploy(&net, &[]);
+    net.text(0, &["localnet", "time", "forward", "15d"]);
+    let steps = deploy(&net, &[]);
+    assert_eq!(steps.last().unwrap()["complete"], true, "{steps:#?}");
 }

@@ -50,8 +50,8 @@ fn deploy_applies_bylaws_only_on_request() {
     assert_has(&deploy("Plain", "").text(), &["`bylaws = true`"]);
     assert!(!deploy("Plain", "bylaws = false").text().contains("bylaws"));
     assert_has(
-        &deploy("Plain", "bylaws = true").error(),
-        &["created without bylaws"],
+        &deploy("Plain", "bylaws = true").text(),
+        &["Plain has to decide: Adopt election rules"],
     );
     assert_eq!(
         net.json(0, &["bylaws", "show", "Plain"])["bylaws"],

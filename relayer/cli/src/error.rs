@@ -97,7 +97,7 @@ pub enum CliError {
     /// A contract rejected a message or a query.
     #[error("{context}{}", display::locale().reason(.log))]
     Contract {
-        /// What failed, with a colon and a space after it, or an empty string.
+        /// The step that failed, followed by a colon and a space, or an empty string.
         context: String,
         /// The contract's error, with any wrapping that the chain adds.
         log: String,

@@ -124,8 +124,10 @@ pub struct GroupAccount {
     pub key: KeyName,
     /// The account of that key to use: the last number of its derivation path.
     pub account: Option<u32>,
-    /// The size that the operator has confirmed, which sets the default budget.
+    /// The number of people that the operator has confirmed, which sets the default budget.
     pub members: Option<u32>,
+    /// The same for member groups.
+    pub partners: Option<u32>,
     /// The URL of the group's webhook.
     pub notify: Option<Secret>,
 }

@@ -257,6 +257,7 @@ fn known_values_are_filled_into_the_example() {
         key: "cell".to_owned(),
         account: Some(7),
         members: None,
+        partners: None,
         notify: None,
     });
     let config = read(&example(&known)).unwrap();

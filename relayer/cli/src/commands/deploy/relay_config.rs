@@ -19,8 +19,10 @@ pub struct GroupSettings {
     pub address: String,
     /// The number and the address of its own account. `None` if it shares the key's main account.
     pub account: Option<(u32, String)>,
-    /// The number of seats in the file, which sets its default budget.
+    /// The number of people in the file, which sets its default budget.
     pub members: usize,
+    /// The same for member groups.
+    pub partners: usize,
     pub notify: Option<SecretString>,
     /// Whether its present webhook came from the file.
     pub had_webhook: bool,
@@ -141,15 +143,11 @@ impl Settings<'_> {
                 ));
             }
         }
-        if set_number(
-            table,
-            "members",
-            group.members.try_into().unwrap_or(i64::MAX),
-        ) {
-            changes.push(format!(
-                "the budget of {name} allows for {} members",
-                group.members
-            ));
+        for (key, size) in [("members", group.members), ("partners", group.partners)] {
+            let is_needed = size > 0 || table.contains_key(key);
+            if is_needed && set_number(table, key, size.try_into().unwrap_or(i64::MAX)) {
+                changes.push(format!("the budget of {name} follows `{key} = {size}`"));
+            }
         }
         if let Some(url) = &group.notify {
             if set_text(table, "notify", url.expose_secret()) {

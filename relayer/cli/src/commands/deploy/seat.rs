@@ -28,6 +28,10 @@ pub enum SeatHolder {
 }
 
 impl Seat {
+    pub fn is_person(&self) -> bool {
+        matches!(self.holder, SeatHolder::Known(Holder::Keys { .. }))
+    }
+
     /// Converts the seat for computing rules. A member group's name stands in for its address.
     pub fn without_address(&self) -> SeatSpec {
         let holder = match &self.holder {

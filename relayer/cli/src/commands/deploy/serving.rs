@@ -76,11 +76,13 @@ impl Deployment<'_> {
                 .own_accounts
                 .iter()
                 .find(|own| own.group == group.name);
+            let members = group.seats.iter().filter(|seat| seat.is_person()).count();
             settings.push(GroupSettings {
                 name: group.name.clone(),
                 address: record.address.clone(),
                 account: own.map(|own| (own.number, own.account.clone())),
-                members: group.seats.len(),
+                members,
+                partners: group.seats.len() - members,
                 notify: group.notify.clone(),
                 had_webhook: record.has_webhook,
                 signing,

@@ -119,6 +119,8 @@ impl ConfigArgs {
                 key: key.clone(),
                 account: None,
                 members: None,
+                partners: None,
+                notify: None,
             }));
         }
         Ok(config)

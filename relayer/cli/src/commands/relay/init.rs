@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use cosmos_sdk_proto::cosmos::auth::v1beta1::{Bech32PrefixRequest, Bech32PrefixResponse};
 use cosmos_sdk_proto::cosmos::base::node::v1beta1::{ConfigRequest, ConfigResponse};
+use folkmoot_api::wallet::Holder;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyKind, KeyName};
 use folkmoot_chain::{ChainError, Client, FeeMarket, Node};
@@ -220,12 +221,17 @@ async fn groups(
         if let Some(key) = accounts.find_map(|account| keys.get(account)) {
             let key = key.to_string();
             let seats = Reader::new(client, &address).seats().await?;
-            let members = seats.iter().filter(|seat| seat.left_at.is_none()).count();
+            let (members, partners): (Vec<_>, Vec<_>) = seats
+                .iter()
+                .filter(|seat| seat.left_at.is_none())
+                .partition(|seat| matches!(seat.holder, Holder::Keys { .. }));
+            let size = |count: usize| u32::try_from(count).ok().filter(|count| *count > 0);
             found.push(UncheckedGroup {
                 address,
                 key,
                 account: None,
-                members: u32::try_from(members).ok(),
+                members: size(members.len()),
+                partners: size(partners.len()),
                 notify: None,
             });
         }

@@ -216,6 +216,7 @@ fn check_groups(
                 key: check_key(&at("key"), &group.key)?,
                 account: group.account,
                 members: group.members,
+                partners: group.partners,
                 notify: Secret::of(
                     &at("notify"),
                     group.notify.as_ref(),

@@ -222,8 +222,10 @@ settings! {
     /// The account of that key to use: N in the derivation path m/44'/118'/0'/0/N, which is `--index N` in wasmd. This lets
     /// one key and one recovery phrase serve all groups. `folkmoot keys accounts` lists the accounts' addresses.
     account: Option<u32>, Nothing 1;
-    /// The number of members, people or groups, that you pay fees for. The default `budget` grows with it.
+    /// The number of people in the group that you pay fees for. The default `budget` grows with it.
     members: Option<u32>, Nothing 100;
+    /// The same for the groups that are members of this group.
+    partners: Option<u32>, Nothing 20;
     /// The webhook that gets the group's new votes, reviews, reminders and results (docs/hosting/webhooks.md). The URL is
     /// a secret. Write `file:NAME` to read it from a file.
     notify: Option<String>, Nothing "https://chat.example.org/hooks/SECRET";

@@ -86,6 +86,7 @@ impl Receiver {
             key: "relayer".parse().unwrap(),
             account: None,
             members: None,
+            partners: None,
             notify: Some(Secret(self.url.clone())),
         }];
         config

@@ -50,6 +50,8 @@ pub(crate) async fn misbehave(node: &Node, kept: &Kept, fault: &Fault, call: Cal
         Fault::Nginx { .. } => of_status(503),
         Fault::NoBatches => of_status(400),
         Fault::Limited { .. } => too_many_requests(1),
+        Fault::Blocking { seconds, .. } => too_many_requests(*seconds),
+        Fault::UnknownMethod => call.unknown_method(),
         Fault::Html => Answer::text(
             200,
             "text/html",

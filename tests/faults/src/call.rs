@@ -144,6 +144,12 @@ impl Call {
         )
     }
 
+    pub(crate) fn unknown_method(&self) -> Answer {
+        let error = json!({"code": -32601, "message": "Method not found"});
+        let body = json!({"jsonrpc": "2.0", "id": self.id(), "error": error});
+        Answer::json(200, &body)
+    }
+
     fn id(&self) -> Value {
         match &self.form {
             Form::Body { id } => id.clone(),

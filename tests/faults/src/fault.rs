@@ -150,6 +150,19 @@ pub enum Fault {
         /// The `rate`, in requests per second.
         a_second: u32,
     },
+    /// A gateway that blocks a client which exceeds its limit, as Cloudflare does. Until the block ends, every request
+    /// gets a 429 whose `retry-after` is the rest of the block. The limit uses real time, and counts a batch once.
+    Blocking {
+        /// The maximum number of requests in any one period.
+        requests: usize,
+        /// The period over which requests are counted.
+        period: Duration,
+        /// How long a block lasts, in seconds.
+        seconds: u32,
+    },
+    /// A gateway that doesn't offer a method. Responds with status 200 and JSON-RPC error −32601. Use it with
+    /// [`crate::Rule::only`].
+    UnknownMethod,
     /// A provider that answers a batch of calls with status 400.
     NoBatches,
     /// A later release of CometBFT. Its status, blocks and results have unknown types of keys and evidence, in fields

@@ -19,6 +19,8 @@ pub struct Rule {
     left: Option<u32>,
     /// The times of the requests that still count towards a rate limit.
     passed: VecDeque<Instant>,
+    /// When the last block of [`Fault::Blocking`] began.
+    blocked_at: Option<Instant>,
 }
 
 impl From<Fault> for Rule {
@@ -38,6 +40,7 @@ impl Rule {
             odds: 1.0,
             left: None,
             passed: VecDeque::new(),
+            blocked_at: None,
         }
     }
 
@@ -102,7 +105,7 @@ impl Rule {
         }
         match self.fault {
             Fault::NoBatches => call.place_in_batch.is_some(),
-            Fault::Nginx { .. } | Fault::Late(_) => call.place_in_batch.unwrap_or(0) == 0,
+            Fault::Nginx { .. } | Fault::Blocking { .. } | Fault::Late(_) => call.place_in_batch.unwrap_or(0) == 0,
             _ => self.fault.is_of(method),
         }
     }
@@ -112,15 +115,37 @@ impl Rule {
         let (limit, window) = match self.fault {
             Fault::Nginx { a_second } => (1, Duration::from_secs(1) / a_second),
             Fault::Limited { a_second } => (a_second, Duration::from_secs(1)),
+            Fault::Blocking { .. } if self.block_left(now) > 0 => return true,
+            Fault::Blocking { requests, period, .. } => (requests, period),
             _ => return true,
         };
         let is_over = |passed: &mut Instant| now.duration_since(*passed) >= window;
         while self.passed.pop_front_if(is_over).is_some() {}
         let is_beyond = self.passed.len() >= limit;
-        if !is_beyond {
+        if is_beyond {
+            self.blocked_at = Some(now);
+        } else {
             self.passed.push_back(now);
         }
         is_beyond
+    }
+
+    /// Returns the whole seconds that remain of a block, rounded up.
+    fn block_left(&self, now: Instant) -> u32 {
+        let (Fault::Blocking { seconds, .. }, Some(since)) = (&self.fault, self.blocked_at) else {
+            return 0;
+        };
+        let passed = now.duration_since(since).as_secs();
+        seconds.saturating_sub(u32::try_from(passed).unwrap_or(u32::MAX))
+    }
+
+    /// Returns the fault as it applies now. A block's `seconds` are those that remain.
+    pub(crate) fn current_fault(&self) -> Fault {
+        let mut fault = self.fault.clone();
+        if let Fault::Blocking { seconds, .. } = &mut fault {
+            *seconds = self.block_left(Instant::now());
+        }
+        fault
     }
 
     fn is_drawn(&self, call: &Call, nth: u64, seed: u64) -> bool {
@@ -162,6 +187,8 @@ impl Fault {
             | Self::Status(_)
             | Self::Limited { .. }
             | Self::Nginx { .. }
+            | Self::Blocking { .. }
+            | Self::UnknownMethod
             | Self::NoBatches
             | Self::Html
             | Self::ErrorBody
@@ -205,5 +232,18 @@ mod tests {
         let refused = asked.map(|at| rule.is_beyond_the_limit(start + Duration::from_millis(at)));
         let expected = [false, false, true, true, false, true, false, false];
         assert_eq!(refused, expected);
+    }
+
+    #[test]
+    fn a_block_outlasts_the_period_of_its_limit() {
+        let start = Instant::now();
+        let mut rule = Rule::of(Fault::Blocking {
+            requests: 2,
+            period: Duration::from_secs(10),
+            seconds: 30,
+        });
+        let asked = [0, 1, 2, 20, 31, 32];
+        let refused = asked.map(|at| rule.is_beyond_the_limit(start + Duration::from_secs(at)));
+        assert_eq!(refused, [false, false, true, true, true, false]);
     }
 }

@@ -61,7 +61,7 @@ impl State {
                 if is_wait {
                     waits.push(rule.fault.clone());
                 } else {
-                    other = Some(rule.fault.clone());
+                    other = Some(rule.current_fault());
                 }
             }
         }

@@ -1,6 +1,7 @@
 //! Errors from requests to a node, and their classification for retries and failover.
 
 use std::fmt;
+use std::time::Duration;
 
 use reqwest::StatusCode;
 use tendermint_rpc::error::ErrorDetail;
@@ -75,6 +76,8 @@ pub enum ChainError {
         node: String,
         /// Whether the cause is a rate limit (HTTP 429).
         is_limit: bool,
+        /// How long the node asked to be left alone.
+        retry_after: Duration,
         /// The HTTP status, or the node's explanation.
         reason: String,
     },
@@ -179,13 +182,29 @@ impl ChainError {
         matches!(self, Self::TurnedAway { is_limit: true, .. })
     }
 
+    /// Records the pause that a rate-limited node asked for.
+    pub(super) fn with_retry_after(mut self, pause: Duration) -> Self {
+        if let Self::TurnedAway { retry_after, .. } = &mut self {
+            *retry_after = pause;
+        }
+        self
+    }
+
+    /// Returns the pause that a rate-limited node asked for, or zero.
+    pub(super) fn retry_after(&self) -> Duration {
+        match self {
+            Self::TurnedAway { retry_after, .. } if self.is_limit() => *retry_after,
+            _ => Duration::ZERO,
+        }
+    }
+
     /// Classifies the error, to decide whether to try another node.
     pub(super) fn blame(&self) -> Blame {
         match self {
             Self::Address { .. } | Self::Refused { .. } | Self::Encode { .. } => Blame::Nobody,
             Self::Pruned { .. } => Blame::MissingData,
             Self::Rpc { .. } if self.is_without_results() || self.is_pruned() => Blame::MissingData,
-            Self::Rpc { .. } if self.is_unindexed() => Blame::MissingData,
+            Self::Rpc { .. } if self.is_unindexed() || self.is_unknown_method() => Blame::MissingData,
             Self::Rpc { .. }
                 if self.is_unknown_tx() || self.is_known_tx() || self.is_future_block() =>
             {
@@ -232,6 +251,7 @@ impl ChainError {
             ErrorDetail::Response(answer) if is_catching_up(&answer.source) => Self::TurnedAway {
                 node,
                 is_limit: false,
+                retry_after: Duration::ZERO,
                 reason: "it is catching up".to_owned(),
             },
             ErrorDetail::Response(answer) => {
@@ -270,6 +290,7 @@ impl ChainError {
             Self::TurnedAway {
                 node,
                 is_limit,
+                retry_after: Duration::ZERO,
                 reason,
             }
         } else {
@@ -285,8 +306,14 @@ impl ChainError {
 
     /// Returns whether the node didn't find the transaction.
     pub(super) fn is_unknown_tx(&self) -> bool {
-        matches!(self, Self::Rpc { data, message, .. }
-            if data.contains("not found") || message.contains("not found"))
+        matches!(self, Self::Rpc { data, message, .. } if [data, message].iter().any(|text|
+            text.contains("tx (") && text.contains("not found")))
+    }
+
+    /// Returns whether the node or its gateway doesn't offer the method.
+    pub(super) fn is_unknown_method(&self) -> bool {
+        const METHOD_NOT_FOUND: i32 = -32_601;
+        matches!(self, Self::Rpc { code, .. } if *code == METHOD_NOT_FOUND)
     }
 
     /// Returns whether the node's transaction index is disabled.
@@ -391,6 +418,7 @@ mod tests {
     #[test]
     fn node_errors_are_classified_by_their_messages() {
         assert!(rpc("tx (AB) not found").is_unknown_tx());
+        assert_eq!(rpc("upstream not found").blame(), Blame::Node);
         assert!(rpc("transaction indexing is disabled").is_unindexed());
         assert!(rpc("tx already exists in cache").is_known_tx());
         assert!(

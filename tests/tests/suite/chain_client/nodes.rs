@@ -10,7 +10,7 @@ use folkmoot_localnet::{Config, Handle, spawn};
 use futures::future::try_join_all;
 use serde_json::json;
 
-/// Longer than the longest backoff from a node.
+/// As long as the longest backoff from a node.
 const LONG: Duration = Duration::from_secs(600);
 
 /// One chain behind two proxies, which act as two nodes.
@@ -104,7 +104,12 @@ async fn failover_is_immediate_and_backs_off_from_the_failing_node() {
             two.client.status().await.unwrap();
         }
         let more = two.asked() - before;
-        assert!((3..=20).contains(&more), "{fault:?}: {more} in 10 minutes");
+        let expected = match fault {
+            // This node asks for a pause of an hour.
+            Fault::Status(429) => 1..=1,
+            _ => 3..=20,
+        };
+        assert!(expected.contains(&more), "{fault:?}: {more} in 10 minutes");
 
         two.first.clear();
         two.clock.advance(LONG);
@@ -231,9 +236,43 @@ async fn the_only_node_is_asked_whatever_it_says_unless_its_quota_is_spent() {
         let asked = node.requests().values().sum::<u64>() - before;
         assert_eq!(asked, if is_limit { 1 } else { 10 }, "{fault:?}");
         node.clear();
-        clock.advance(Duration::from_secs(1));
+        if is_limit {
+            clock.advance(LONG);
+        }
         client.status().await.unwrap();
     }
+}
+
+#[tokio::test]
+async fn a_node_that_blocks_the_client_is_left_alone_for_as_long_as_it_asks() {
+    let chain = spawn(Config::default()).await.unwrap();
+    let node = Proxy::before(&chain.rpc_url()).await.unwrap();
+    let clock = Arc::new(ManualClock::at(1_000));
+    let client = Client::connect_by(&[node.url()], clock.clone())
+        .await
+        .unwrap();
+    node.set(Fault::Blocking {
+        requests: 0,
+        period: Duration::from_secs(10),
+        seconds: 30,
+    });
+    client.status().await.unwrap_err();
+    node.clear();
+    clock.advance(Duration::from_secs(29));
+    client.status().await.unwrap_err();
+    clock.advance(Duration::from_secs(1));
+    client.status().await.unwrap();
+}
+
+#[tokio::test]
+async fn a_method_that_one_gateway_does_not_offer_is_sent_to_another_node() {
+    let two = Two::new().await;
+    let methods = ["block_results", "broadcast_tx_sync"];
+    two.first.set(Rule::of(Fault::UnknownMethod).only(&methods));
+    assert!(two.client.block(2).await.unwrap().is_some());
+    let error = two.client.broadcast(b"none".to_vec()).await.unwrap_err();
+    assert!(matches!(error, ChainError::Refused { .. }), "{error}");
+    assert_eq!(two.client.node_url(), two.first.url());
 }
 
 #[tokio::test]

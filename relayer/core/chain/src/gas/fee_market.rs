@@ -8,6 +8,12 @@ use crate::{ChainError, Client, GasPrice};
 /// The SDK's error code for an unknown query.
 const UNKNOWN: u32 = 6;
 
+/// The query paths of Skip's fee market and of Juno's copy.
+const FEE_MARKETS: [&str; 2] = [
+    "/feemarket.feemarket.v1.Query/GasPrice",
+    "/juno.feemarket.v1.Query/GasPrice",
+];
+
 /// `feemarket.feemarket.v1.GasPriceRequest`, for Skip's fee market.
 #[derive(Clone, PartialEq, Message)]
 struct GasPriceRequest {
@@ -36,7 +42,7 @@ struct BaseFeeResponse {
 pub struct FeeMarket {
     client: Client,
     denom: String,
-    has_fee_market: bool,
+    has_fee_market: [bool; FEE_MARKETS.len()],
     has_base_fee: bool,
 }
 
@@ -46,7 +52,7 @@ impl FeeMarket {
         Self {
             client,
             denom: denom.to_owned(),
-            has_fee_market: true,
+            has_fee_market: [true; FEE_MARKETS.len()],
             has_base_fee: true,
         }
     }
@@ -54,15 +60,17 @@ impl FeeMarket {
     /// Returns the lowest price at which a transaction is accepted: the higher of the node's minimum and the fee
     /// market's price. Returns `None` if neither is available.
     pub async fn price(&mut self) -> Result<Option<GasPrice>, ChainError> {
-        const FEE_MARKET: &str = "/feemarket.feemarket.v1.Query/GasPrice";
         const BASE_FEE: &str = "/osmosis.txfees.v1beta1.Query/GetEipBaseFee";
         let mut price = self.client.minimum_gas_price(&self.denom).await?;
         let mut reported = Vec::new();
-        if self.has_fee_market {
+        for (path, is_supported) in FEE_MARKETS.into_iter().zip(&mut self.has_fee_market) {
+            if !*is_supported {
+                continue;
+            }
             let denom = self.denom.clone();
             let request = GasPriceRequest { denom };
-            let asked = self.client.query(FEE_MARKET, &request).await;
-            let answer: Option<GasPriceResponse> = if_supported(asked, &mut self.has_fee_market)?;
+            let asked = self.client.query(path, &request).await;
+            let answer: Option<GasPriceResponse> = if_supported(asked, is_supported)?;
             reported.extend(
                 answer
                     .and_then(|answer| answer.price)

@@ -381,7 +381,8 @@ impl Node for Client {
                 self.observe_height(height);
                 Ok(Some(found.tx_result.into_result(hash, height)))
             }
-            Err(error) if error.is_unknown_tx() || error.is_unindexed() => Ok(None),
+            Err(error) if error.is_unknown_tx() => Ok(None),
+            Err(error) if error.is_unindexed() || error.is_unknown_method() => Ok(None),
             Err(error) => Err(error),
         }
     }

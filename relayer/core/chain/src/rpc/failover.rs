@@ -2,7 +2,7 @@
 //!
 //! A node that fails goes into cooldown as soon as another node answers in its place, and the cooldown doubles each
 //! time. A node in cooldown is still tried as a last resort, unless it is rate limiting us: more requests would keep it
-//! from recovering.
+//! from recovering. Such a node is also left alone for as long as it asks.
 
 use std::future::Future;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -141,10 +141,11 @@ impl NodePool {
         F: Future<Output = Result<T, ChainError>>,
     {
         let may_have_arrived = |error: &ChainError| {
-            !matches!(
+            let is_turned_away = matches!(
                 error,
                 ChainError::TurnedAway { .. } | ChainError::OtherChain { .. }
-            )
+            );
+            !is_turned_away && !error.is_unknown_method()
         };
         self.try_in_order(ask, |error| !may_have_arrived(error), Lane::Writes)
             .await
@@ -254,6 +255,7 @@ impl NodePool {
             return;
         };
         let now = self.clock.now();
+        let asked = error.retry_after().as_secs();
         let mut cooldown = locked(cooldown);
         let before = cooldown.take();
         if let Some(before) = &before
@@ -261,6 +263,7 @@ impl NodePool {
         {
             // Concurrent requests that fail together count as one failure.
             *cooldown = Some(Cooldown {
+                until: before.until.max(now.saturating_add(asked)),
                 is_rate_limited: before.is_rate_limited || error.is_limit(),
                 ..before.clone()
             });
@@ -275,7 +278,7 @@ impl NodePool {
             || Backoff::new(COOLDOWNS.0, COOLDOWNS.1),
             |before| before.backoff,
         );
-        let wait = backoff.step().as_secs();
+        let wait = backoff.step().as_secs().max(asked);
         warn!(node = node.redacted(), %error, wait_s = wait, "skipping this node");
         *cooldown = Some(Cooldown {
             since: now,

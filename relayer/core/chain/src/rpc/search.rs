@@ -40,7 +40,7 @@ impl Client {
                 Order::Ascending,
             ));
             let found = match self.ask::<SearchResponse>(self.lane, &call).await {
-                Err(error) if error.is_unindexed() => return Ok(None),
+                Err(error) if error.is_unindexed() || error.is_unknown_method() => return Ok(None),
                 found => found?.txs,
             };
             let before = heights.len();

@@ -3,6 +3,9 @@
 //! The rate is unlimited, or the configured one, until the node refuses a request. Each refusal then lowers the rate by a
 //! share, and each request that had to wait raises it a little. The rate therefore stays just below the node's limit.
 //!
+//! Some gateways block a client for half a minute or more once it exceeds their limit. Finding such a limit by trial would
+//! cost many blocks, so the first block sets a low rate, which then rises very slowly.
+//!
 //! Status 429 is certainly a limit. Status 503 is nginx's default for one, but also means that a node is down. It counts
 //! as a limit until it has been the only answer for a few seconds.
 
@@ -32,6 +35,10 @@ const RANKS: usize = 4;
 const SLOWDOWN: f64 = 0.7;
 /// The requests per second that each waiting request adds. A busy client thus gains 1% a second.
 const SPEEDUP: f64 = 0.01;
+/// The same after a block.
+const SPEEDUP_AFTER_BLOCK: f64 = SPEEDUP / 50.0;
+/// The most requests per second after a block.
+const RATE_AFTER_BLOCK: f64 = 4.0;
 
 #[derive(Debug)]
 pub(super) struct Throttle {
@@ -47,6 +54,8 @@ struct State {
     /// The earliest time for the next request.
     next: Instant,
     slowed_at: Option<Instant>,
+    /// When the last block ends or ended, if the node has ever blocked this client.
+    blocked_until: Option<Instant>,
     /// For each rank, the value of `next` that a request last waited for.
     claims: [Option<Instant>; RANKS],
     /// When the background lane last had a turn.
@@ -68,9 +77,13 @@ impl State {
         }
     }
 
+    fn is_blocked(&self) -> bool {
+        (self.blocked_until).is_some_and(|until| Instant::now() < until)
+    }
+
     /// Requests that were refused together lower the rate only once.
     fn lower_rate(&mut self, sent_at: Instant, min_rate: f64) {
-        if self.slowed_at.is_none_or(|slowed_at| slowed_at < sent_at) {
+        if !self.is_blocked() && self.slowed_at.is_none_or(|slowed_at| slowed_at < sent_at) {
             self.rate = if self.rate.is_infinite() {
                 FIRST_GUESS
             } else {
@@ -88,6 +101,7 @@ impl Throttle {
             rate: max_rate,
             next: Instant::now(),
             slowed_at: None,
+            blocked_until: None,
             claims: [None; RANKS],
             background_at: Instant::now(),
             limited_since: None,
@@ -121,7 +135,11 @@ impl Throttle {
                 if turn <= now {
                     // An idle client learns nothing about the limit, so it keeps its rate.
                     if has_waited {
-                        state.rate = (state.rate + SPEEDUP).min(self.max_rate);
+                        let speedup = match state.blocked_until {
+                            Some(_) => SPEEDUP_AFTER_BLOCK,
+                            None => SPEEDUP,
+                        };
+                        state.rate = (state.rate + speedup).min(self.max_rate);
                     }
                     state.next = now + Duration::from_secs_f64(state.rate.recip());
                     if lane == Lane::Background {
@@ -146,7 +164,16 @@ impl Throttle {
         state.lower_rate(sent_at, MIN_RATE);
     }
 
-    /// The same for status 503. Once that has been the only answer for `down_after`, the node counts as down: this then
+    /// Lowers the rate once for each block. The caller keeps requests away from the node for its `length`.
+    pub(super) fn note_block(&self, length: Duration) {
+        let mut state = self.state();
+        if !state.is_blocked() {
+            state.rate = (state.rate * SLOWDOWN).clamp(MIN_RATE.min(state.rate), RATE_AFTER_BLOCK);
+            state.blocked_until = Some(Instant::now() + length);
+        }
+    }
+
+    /// Like [`Self::slow_down`], for status 503. Once that has been the only answer for `down_after`, the node counts as down: this then
     /// restores the earlier rate, and returns false.
     pub(super) fn slow_down_unless_down(
         &self,
@@ -188,9 +215,12 @@ impl Throttle {
         self.state().rate
     }
 
-    /// Searches for the limit again, because the refusals so far had another cause.
+    /// Searches for the limit again, because the refusals so far had another cause. That isn't worth another block.
     pub(super) fn start_over(&self) {
-        self.state().rate = FIRST_GUESS.min(self.max_rate);
+        let mut state = self.state();
+        if state.blocked_until.is_none() {
+            state.rate = FIRST_GUESS.min(self.max_rate);
+        }
     }
 }
 
@@ -268,6 +298,20 @@ mod tests {
         }
         assert_eq!(throttle.state().rate, FIRST_GUESS);
         assert_eq!(throttle.wait(Lane::Reads).await - burst[0], 3 * SECOND);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn each_block_lowers_the_rate_once_and_it_stays_low() {
+        let throttle = Throttle::new(None);
+        for _ in 0..16 {
+            throttle.note_block(30 * SECOND);
+            throttle.slow_down(throttle.wait(Lane::Reads).await, SECOND);
+        }
+        throttle.start_over();
+        let seconds = seconds_for_800_requests(&throttle, usize::MAX).await;
+        assert!((190.0..=205.0).contains(&seconds), "{seconds} s");
+        throttle.note_block(30 * SECOND);
+        assert!(throttle.rate() < 3.0, "{}", throttle.rate());
     }
 
     #[tokio::test(start_paused = true)]

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::sync::{Arc, Mutex, Once, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
 use reqwest::header::{
-    ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, RETRY_AFTER, WWW_AUTHENTICATE,
+    ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, HeaderMap, RETRY_AFTER, WWW_AUTHENTICATE,
 };
 use reqwest::{StatusCode, Url};
 use secrecy::{ExposeSecret, SecretString};
@@ -31,6 +31,8 @@ const FAILOVER_TIMEOUT: Duration = Duration::from_secs(5);
 const PAUSE_AFTER_429: Duration = Duration::from_secs(1);
 /// The same for status 503. nginx has room again after a fraction of a second.
 const PAUSE_AFTER_503: Duration = Duration::from_millis(150);
+/// The longest pause that a node can ask for. A spent quota may be renewed sooner than the node says.
+const LONGEST_PAUSE: Duration = Duration::from_mins(10);
 /// How long the only node may refuse a request, or all requests, because of its rate limit.
 const PATIENCE: Duration = Duration::from_secs(15);
 /// The same if there are other nodes.
@@ -72,7 +74,6 @@ pub(super) struct Refusals {
 
 struct Response {
     status: StatusCode,
-    /// `Duration::MAX` stands for a date.
     retry_after: Duration,
     /// Whether the node would show more to a caller with a token.
     invites_token: bool,
@@ -147,7 +148,8 @@ impl Transport {
             let may_repeat = self.slow_down(&response, sent_at, refusals);
             let is_too_slow = methods.len() > 1 && self.throttle.rate() < MIN_RATE_FOR_BATCHES;
             if !may_repeat || is_too_slow {
-                return Err(ChainError::of_http_status(&self.redacted, response.status));
+                let error = ChainError::of_http_status(&self.redacted, response.status);
+                return Err(error.with_retry_after(response.retry_after));
             }
         }
     }
@@ -183,8 +185,12 @@ impl Transport {
             StatusCode::SERVICE_UNAVAILABLE => PAUSE_AFTER_503,
             _ => return false,
         });
-        // A longer pause means that a quota is spent, so the node goes into cooldown instead.
         if pause >= self.patience() {
+            // No request waits that long, so the node goes into cooldown instead.
+            if !is_503 {
+                self.throttle.note_block(pause);
+                self.warn_of_limit(response.status);
+            }
             return false;
         }
         let down_after = DOWN_AFTER.min(self.patience());
@@ -196,15 +202,20 @@ impl Transport {
         {
             return false;
         }
-        self.limit_warning.call_once(|| {
-            let (node, status) = (self.redacted.as_str(), response.status.as_u16());
-            warn!(
-                node,
-                status, "the node seems to have a rate limit, so requests will be slower"
-            );
-        });
+        self.warn_of_limit(response.status);
         refusals.paused += pause;
         refusals.paused < self.patience()
+    }
+
+    fn warn_of_limit(&self, status: StatusCode) {
+        self.limit_warning.call_once(|| {
+            warn!(
+                node = self.redacted,
+                status = status.as_u16(),
+                "the node seems to have a rate limit, so requests will be slower; a relayer's `requests_per_second` \
+                 avoids the refusals"
+            );
+        });
     }
 
     async fn exchange_in_time(&self, json: &str) -> Result<Response, ChainError> {
@@ -250,7 +261,7 @@ impl Transport {
             request = request.bearer_auth(token.expose_secret());
         }
         let response = request.send().await.map_err(unreachable)?;
-        let (status, retry_after) = (response.status(), retry_after(&response));
+        let (status, retry_after) = (response.status(), retry_after(response.headers()));
         let invites_token = response.headers().contains_key(WWW_AUTHENTICATE);
         let encoding = response.headers().get(CONTENT_ENCODING);
         let is_gzip = encoding.is_some_and(|name| name.as_bytes().eq_ignore_ascii_case(b"gzip"));
@@ -277,6 +288,7 @@ impl Transport {
         let token = token.map_err(|reason| ChainError::TurnedAway {
             node: self.redacted.clone(),
             is_limit: false,
+            retry_after: Duration::ZERO,
             reason,
         })?;
         self.token.get_or_init(async || token.into()).await;
@@ -284,15 +296,18 @@ impl Transport {
     }
 }
 
-fn retry_after(response: &reqwest::Response) -> Duration {
-    let Some(header) = response.headers().get(RETRY_AFTER) else {
-        return Duration::ZERO;
+/// Reads the header `Retry-After`, which is a number of seconds or a date.
+fn retry_after(headers: &HeaderMap) -> Duration {
+    let header = headers.get(RETRY_AFTER);
+    let text = header.and_then(|header| header.to_str().ok());
+    let text = text.unwrap_or_default().trim();
+    let seconds = text.parse().ok().map(Duration::from_secs);
+    let until_date = || {
+        let date = httpdate::parse_http_date(text).ok()?;
+        date.duration_since(SystemTime::now()).ok()
     };
-    let seconds = header
-        .to_str()
-        .ok()
-        .and_then(|text| text.trim().parse().ok());
-    seconds.map_or(Duration::MAX, Duration::from_secs)
+    let pause = seconds.or_else(until_date).unwrap_or_default();
+    pause.min(LONGEST_PAUSE)
 }
 
 #[cfg(test)]
@@ -308,6 +323,20 @@ mod tests {
     use tokio_rustls::rustls::pki_types::PrivateKeyDer;
 
     use super::*;
+
+    #[test]
+    fn a_pause_may_be_given_in_seconds_or_as_a_date() {
+        for (header, seconds) in [
+            ("30", 30),
+            ("18446744073709551615", 600),
+            ("Fri, 31 Dec 9999 23:59:59 GMT", 600),
+            ("Sun, 06 Nov 1994 08:49:37 GMT", 0),
+            ("soon", 0),
+        ] {
+            let headers = HeaderMap::from_iter([(RETRY_AFTER, header.parse().unwrap())]);
+            assert_eq!(retry_after(&headers).as_secs(), seconds, "{header}");
+        }
+    }
 
     #[tokio::test]
     async fn a_response_may_be_compressed() {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use tokio::sync::mpsc;
 use tracing::info;
 
-use super::batch::{events_of, failed_job, message_ranges, parts};
+use super::batch::{events_of, failed_job, message_ranges, parts, split_fee};
 use super::batch_retry::{BatchError, BatchQueue};
 use super::broadcast_retry::{Delivered, Delivery};
 use super::config::WriterConfig;
@@ -152,8 +152,7 @@ impl<N: Node> Actor<N> {
             return Ok(account);
         }
         let found = self.node.account(&self.address).await?;
-        let account =
-            found.ok_or_else(|| self.unfunded("the chain has no such account".to_owned()))?;
+        let account = found.ok_or_else(|| WriteError::unpaid(&self.config, &self.address, None))?;
         self.account = Some(account);
         Ok(account)
     }
@@ -168,14 +167,6 @@ impl<N: Node> Actor<N> {
     /// Returns the account that pays the fees.
     fn payer(&self) -> &str {
         self.config.fee_granter.as_deref().unwrap_or(&self.address)
-    }
-
-    fn unfunded(&self, reason: String) -> WriteError {
-        WriteError::Unfunded {
-            address: self.payer().to_owned(),
-            denom: self.config.gas_price.denom().to_owned(),
-            reason,
-        }
     }
 
     fn resync(&mut self, account: Account, expected: Option<u64>) {
@@ -258,7 +249,7 @@ impl<N: Node> Actor<N> {
         let simulation = match self.node.simulate(tx).await {
             Ok(simulation) => simulation,
             Err(ChainError::Refused { refusal, .. }) if is_unpaid(&refusal) => {
-                return Err(self.unfunded(refusal.to_string()).into());
+                return Err(WriteError::unpaid(&self.config, &self.address, Some(&refusal)).into());
             }
             Err(ChainError::Refused { refusal, .. }) => {
                 let job = failed_job(&refusal, ranges);
@@ -333,24 +324,20 @@ impl<N: Node> Actor<N> {
     }
 }
 
-/// Calls each job's hook before the broadcast. The fee is split evenly, and the first job gets the remainder.
+/// Calls each job's hook before the broadcast, with its share of the fee.
 async fn announce(
     jobs: &[&Job],
     ranges: &[Range<usize>],
     whole: &PendingTx,
 ) -> Result<(), BatchError> {
-    let count = u128::try_from(jobs.len()).unwrap_or(u128::MAX).max(1);
-    for (index, (job, range)) in jobs.iter().zip(ranges).enumerate() {
+    let fees = split_fee(jobs, whole.fee);
+    for (index, ((job, range), fee)) in jobs.iter().zip(ranges).zip(fees).enumerate() {
         let Some(announce) = &job.announce else {
             continue;
         };
-        let rest = match index {
-            0 => whole.fee % count,
-            _ => 0,
-        };
         let pending = PendingTx {
             place: u64::try_from(range.start).unwrap_or(u64::MAX),
-            fee: (whole.fee / count).saturating_add(rest),
+            fee,
             ..whole.clone()
         };
         let result = announce.signed(&pending).await;

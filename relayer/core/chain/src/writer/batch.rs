@@ -19,6 +19,25 @@ pub(super) fn message_ranges(jobs: &[&Job]) -> Vec<Range<usize>> {
     ranges.collect()
 }
 
+/// Splits a fee by the jobs' sizes, so that a small job doesn't pay for a large one. The first job gets the remainder.
+pub(super) fn split_fee(jobs: &[&Job], fee: u128) -> Vec<u128> {
+    /// A contract call without content costs about as much gas as this many bytes of ballots.
+    const BASE_BYTES: usize = 3_000;
+    let size_of_job = |job: &&Job| {
+        let bytes: usize = job.messages.iter().map(|message| message.value.len()).sum();
+        bytes.saturating_add(BASE_BYTES) as u128
+    };
+    let sizes: Vec<u128> = jobs.iter().map(size_of_job).collect();
+    let total: u128 = sizes.iter().sum();
+    let share = |size: &u128| fee.saturating_mul(*size) / total;
+    let mut shares: Vec<u128> = sizes.iter().map(share).collect();
+    let remainder = fee.saturating_sub(shares.iter().sum());
+    if let Some(first) = shares.first_mut() {
+        *first = first.saturating_add(remainder);
+    }
+    shares
+}
+
 /// Returns the index of the job whose message failed, if the error names a message.
 pub(super) fn failed_job(refusal: &Refusal, ranges: &[Range<usize>]) -> Option<usize> {
     let message = refusal.message()?;

@@ -35,7 +35,8 @@ impl BatchError {
             | WriteError::Failed { .. }
             | WriteError::TooMuchGas { .. }
             | WriteError::Unannounced(_)
-            | WriteError::Unfunded { .. } => true,
+            | WriteError::Unfunded { .. }
+            | WriteError::Ungranted { .. } => true,
             // A transient rejection, such as a full mempool, affects every job.
             WriteError::Refused { .. } | WriteError::Chain(_) => !self.error.is_retry(),
             WriteError::TooDear(_)
@@ -90,8 +91,7 @@ impl BatchQueue {
         let is_alone = entries.len() == 1;
         let is_caused_by_jobs = failure.is_caused_by_jobs();
         let (error, job) = (*failure.error, failure.job);
-        let is_unfunded = matches!(error, WriteError::Unfunded { .. });
-        if !is_caused_by_jobs || (is_alone && is_unfunded) {
+        if !is_caused_by_jobs || (is_alone && error.is_unpaid()) {
             let all = entries.into_iter().chain(self.0.drain(..).rev().flatten());
             all.for_each(|entry| entry.end(Err(error.clone())));
             return;

@@ -167,11 +167,7 @@ impl<N: Node> Delivery<'_, N> {
             return Ok(Delivered::TooCheap(refusal));
         }
         if is_unpaid(&refusal) {
-            return Err(WriteError::Unfunded {
-                address: self.pending.payer.clone(),
-                denom: self.config.gas_price.denom().to_owned(),
-                reason: refusal.to_string(),
-            });
+            return Err(WriteError::unpaid(self.config, self.address, Some(&refusal)));
         }
         Err(WriteError::Refused {
             hash: self.pending.hash,

@@ -2,9 +2,12 @@
 
 use thiserror::Error;
 
+use super::config::WriterConfig;
 use super::prices::GasPriceTooHigh;
 use crate::{ChainError, Refusal, SignerError, TxHash};
 
+/// SDK code: the account's balance is too low.
+const INSUFFICIENT_FUNDS: u32 = 5;
 /// SDK code: the transaction ran out of gas.
 const OUT_OF_GAS: u32 = 11;
 /// SDK code: the mempool is full.
@@ -63,6 +66,18 @@ pub enum WriteError {
         /// The chain's explanation.
         reason: String,
     },
+    /// The fee grant is missing, spent or expired.
+    #[error(
+        "account {grantee} has no fee grant from {granter} that pays for this: {reason}; run `folkmoot relay check`, which says how to grant one"
+    )]
+    Ungranted {
+        /// The account that should pay the fees.
+        granter: String,
+        /// The writer's account.
+        grantee: String,
+        /// The chain's explanation.
+        reason: String,
+    },
     /// The transaction expired without being included.
     #[error("transaction {hash} did not get into any block up to {timeout_height}")]
     TimedOut {
@@ -108,8 +123,6 @@ pub enum WriteError {
 /// Returns whether the fee can't be paid, because the balance is too low or no grant covers it. It also matches the
 /// message, because simulations lose the error code.
 pub(super) fn is_unpaid(refusal: &Refusal) -> bool {
-    /// SDK code: the account's balance is too low.
-    const INSUFFICIENT_FUNDS: u32 = 5;
     let words = ["does not allow to pay fees for", "fee payer address"];
     refusal.is_sdk(INSUFFICIENT_FUNDS)
         || refusal.codespace == "feegrant"
@@ -117,10 +130,38 @@ pub(super) fn is_unpaid(refusal: &Refusal) -> bool {
 }
 
 impl WriteError {
+    /// Explains a refusal for which [`is_unpaid`] holds. `None` means that the account doesn't exist: a grant would
+    /// have created it.
+    pub(super) fn unpaid(config: &WriterConfig, address: &str, refusal: Option<&Refusal>) -> Self {
+        let reason = refusal.map_or_else(
+            || "the chain has no such account".to_owned(),
+            Refusal::to_string,
+        );
+        let lacks_coins = refusal.is_some_and(|refusal| refusal.is_sdk(INSUFFICIENT_FUNDS));
+        match &config.fee_granter {
+            Some(granter) if !lacks_coins => Self::Ungranted {
+                granter: granter.clone(),
+                grantee: address.to_owned(),
+                reason,
+            },
+            granter => Self::Unfunded {
+                address: granter.as_deref().unwrap_or(address).to_owned(),
+                denom: config.gas_price.denom().to_owned(),
+                reason,
+            },
+        }
+    }
+
+    /// Returns whether the account can't pay the fee, so that another account may succeed.
+    pub fn is_unpaid(&self) -> bool {
+        matches!(self, Self::Unfunded { .. } | Self::Ungranted { .. })
+    }
+
     /// Returns whether the same job may succeed later. Always check the contract's state before retrying.
     pub fn is_retry(&self) -> bool {
         match self {
             Self::Unfunded { .. }
+            | Self::Ungranted { .. }
             | Self::TooMuchGas { .. }
             | Self::TooDear(_)
             | Self::TimedOut { .. }

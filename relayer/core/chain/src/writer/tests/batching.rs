@@ -119,3 +119,30 @@ async fn an_unfunded_account_fails_the_whole_batch_at_once() {
     }
     assert_eq!(suite.node.broadcasts(), 3);
 }
+
+#[test]
+fn a_small_job_pays_a_small_part_of_a_shared_fee() {
+    let job = |bytes| {
+        Job::of(vec![cosmos_sdk_proto::Any {
+            type_url: String::new(),
+            value: vec![0; bytes],
+        }])
+    };
+    let fees = batch::split_fee(&[&job(0), &job(24_000)], 1_001);
+    assert_eq!(fees, [101, 900]);
+}
+
+#[tokio::test]
+async fn a_missing_grant_is_not_reported_as_a_lack_of_coins() {
+    let suite = Suite::with(|config| config.fee_granter = Some("wasm1granter".to_owned()));
+    let log = "wasm1granter does not allow to pay fees for wasm1b: fee-grant not found";
+    suite.node.refuse_next(38, log);
+    let error = suite.write().await.unwrap_err();
+    let words = format!("account {} has no fee grant", suite.writer.address());
+    assert!(error.to_string().starts_with(&words), "{error}");
+    assert!(error.is_unpaid() && error.is_retry());
+
+    suite.node.refuse_next(5, "0ustake is smaller than 3ustake");
+    let error = suite.write().await.unwrap_err().to_string();
+    assert!(error.starts_with("account wasm1granter can't pay"), "{error}");
+}

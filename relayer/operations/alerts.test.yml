@@ -111,6 +111,31 @@ tests:
     - exp_labels: {severity: ticket, instance: "a:8080", check: backups}
       exp_annotations: {summary: "The backups check of a:8080 has a warning", runbook: docs/hosting/monitoring.md#folkmootcheckwarning}
 
+- name: a group that can't be paid for is named, and a refusal wakes somebody
+  interval: 1m
+  input_series:
+  - {series: 'folkmoot_gas_price{instance="a:8080"}', values: '0.025x60'}
+  - {series: 'folkmoot_spendable{instance="a:8080", group="wasm1g"}', values: '3000x60'}
+  - {series: 'folkmoot_spendable{instance="a:8080", group="wasm1h"}', values: '900000x60'}
+  - {series: 'folkmoot_requests_refused_total{instance="a:8080", reason="cannot-pay"}', values: '0x10 1x50'}
+  - {series: 'folkmoot_requests_refused_total{instance="a:8080", reason="over-share"}', values: '0+1x60'}
+  alert_rule_test:
+  - eval_time: 6m
+    alertname: FolkmootFundsSpent
+    exp_alerts:
+    - exp_labels: {severity: ticket, instance: "a:8080", group: wasm1g}
+      exp_annotations:
+        summary: "The budget, the fee grant or the balance of group wasm1g is spent"
+        runbook: docs/hosting/monitoring.md#folkmootfundsspent
+  - {eval_time: 9m, alertname: FolkmootCannotPay, exp_alerts: []}
+  - eval_time: 12m
+    alertname: FolkmootCannotPay
+    exp_alerts:
+    - exp_labels: {severity: page, instance: "a:8080", reason: cannot-pay}
+      exp_annotations:
+        summary: "a:8080 refuses messages that it can't pay for"
+        runbook: docs/hosting/monitoring.md#folkmootcannotpay
+
 - name: a missed deadline is reported for a day, although the series begins with it
   interval: 1m
   input_series:

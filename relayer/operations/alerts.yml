@@ -48,12 +48,27 @@ groups:
       summary: "A group's vote hasn't reached its joint group, and {{ $value | humanizePercentage }} of the time for it has passed"
       runbook: docs/hosting/monitoring.md#folkmoothalfthebufferused
   - alert: FolkmootDeadlineMissed
-    # A vote or a decision is lost. The alert lasts for a day, or until the relayer restarts.
+    # A vote or a decision is lost. The alert lasts for a day.
     expr: time() - folkmoot_duties_last_missed_seconds{kind!="execute"} < 86400
     labels: {severity: page}
     annotations:
       summary: "A job of kind {{ $labels.kind }} for group {{ $labels.group }} missed its deadline"
       runbook: docs/hosting/monitoring.md#folkmootdeadlinemissed
+  - alert: FolkmootCannotPay
+    # A member was turned away. One who has only used up her own share doesn't count.
+    expr: increase(folkmoot_requests_refused_total{reason="cannot-pay"}[30m]) > 0
+    labels: {severity: page}
+    annotations:
+      summary: "{{ $labels.instance }} refuses messages that it can't pay for"
+      runbook: docs/hosting/monitoring.md#folkmootcannotpay
+  - alert: FolkmootFundsSpent
+    # 500,000 gas is enough for one vote.
+    expr: folkmoot_spendable < on (instance) group_left () 500000 * folkmoot_gas_price
+    for: 5m
+    labels: {severity: ticket}
+    annotations:
+      summary: "The budget, the fee grant or the balance of group {{ $labels.group }} is spent"
+      runbook: docs/hosting/monitoring.md#folkmootfundsspent
   - alert: FolkmootDecisionExpired
     # Usually the group lacked the money.
     expr: time() - folkmoot_duties_last_missed_seconds{kind="execute"} < 86400

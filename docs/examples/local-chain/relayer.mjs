@@ -52,7 +52,10 @@ async function request(path, body) {
   const options = body && { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
   const send = async () => {
     const response = await fetch(`${RELAYER}/api/v1${path}`, options).catch(() => undefined);
-    return response?.status === 503 ? undefined : response;
+    if (response?.status !== 503) return response;
+    // Waiting doesn't help if the relayer can't pay.
+    const problem = await response.clone().json().catch(() => ({}));
+    return problem.type === '/problems/cannot-pay' ? response : undefined;
   };
   const response = await waitFor(send, `No relayer is ready at ${RELAYER}. Start it with \`folkmoot relay --home relayer\`, or see relay.log.`);
   const answer = await response.json().catch(() => ({}));

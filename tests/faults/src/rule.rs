@@ -105,7 +105,9 @@ impl Rule {
         }
         match self.fault {
             Fault::NoBatches => call.place_in_batch.is_some(),
-            Fault::Nginx { .. } | Fault::Blocking { .. } | Fault::Late(_) => call.place_in_batch.unwrap_or(0) == 0,
+            Fault::Nginx { .. } | Fault::Blocking { .. } | Fault::Late(_) => {
+                call.place_in_batch.unwrap_or(0) == 0
+            }
             _ => self.fault.is_of(method),
         }
     }
@@ -116,7 +118,9 @@ impl Rule {
             Fault::Nginx { a_second } => (1, Duration::from_secs(1) / a_second),
             Fault::Limited { a_second } => (a_second, Duration::from_secs(1)),
             Fault::Blocking { .. } if self.block_left(now) > 0 => return true,
-            Fault::Blocking { requests, period, .. } => (requests, period),
+            Fault::Blocking {
+                requests, period, ..
+            } => (requests, period),
             _ => return true,
         };
         let is_over = |passed: &mut Instant| now.duration_since(*passed) >= window;

@@ -7,6 +7,7 @@ mod tellers;
 
 use std::collections::BTreeSet;
 
+use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{Origin, PendingChange, SeatView};
 use folkmoot_rules::{ReviewMode, Status};
 
@@ -38,10 +39,23 @@ impl Model {
         }
         all.retain(|item| {
             item.proposal()
-                .is_none_or(|one| !self.is_called_off(item.group, one))
+                .is_none_or(|one| !self.is_needless(item.group, one))
         });
         all.sort_by_key(|item| item.until);
         all
+    }
+
+    /// Whether this is a group's vote on a joint proposal that has been withdrawn or decided, at any level. Members can
+    /// still vote, but nobody should ask them to.
+    pub fn is_needless(&self, group: &Group, vote: &Proposal) -> bool {
+        let joints = std::iter::successors(Some(vote), |below| match &below.view.origin {
+            Origin::Mirror {
+                group, proposal, ..
+            } => self.group(group)?.proposal(*proposal),
+            _ => None,
+        });
+        let mut joints = joints.skip(1).take(MAX_DEPTH.into());
+        joints.any(|joint| !joint.is_undecided()) || self.is_called_off(group, vote)
     }
 
     /// Whether this is a group's vote on a joint proposal that was withdrawn. It stays open, but can't count.

@@ -1,8 +1,11 @@
 //! `folkmoot inbox`.
 
 use clap::Args;
+use folkmoot_api::limits::MAX_DEPTH;
+use folkmoot_api::msg::Origin;
 use folkmoot_chain::Client;
 use folkmoot_journal::{InboxItem, Model, Topic};
+use folkmoot_rules::Status;
 use serde::Serialize;
 
 use crate::args::ChainArgs;
@@ -76,15 +79,42 @@ pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
                 .await?;
         }
     }
+    let mut needs = Vec::new();
+    for need in model.inbox(&wallet) {
+        let is_needless = match need.proposal() {
+            Some(vote) => joint_has_ended(&client, vote.view.origin.clone()).await,
+            None => false,
+        };
+        if !is_needless {
+            needs.push(item(&need, model.now.at));
+        }
+    }
     output.print(&Inbox {
         now: model.now.at,
         groups: model.groups.keys().cloned().collect(),
-        needs: model
-            .inbox(&wallet)
-            .iter()
-            .map(|need| item(need, model.now.at))
-            .collect(),
+        needs,
     })
+}
+
+/// Whether a vote is on a joint proposal that has ended, at any level. The model can't tell, because it only has the
+/// member's own groups. A joint proposal that can't be read counts as open.
+async fn joint_has_ended(client: &Client, mut origin: Origin) -> bool {
+    for _ in 0..MAX_DEPTH {
+        let Origin::Mirror {
+            group, proposal, ..
+        } = origin
+        else {
+            break;
+        };
+        let Ok(joint) = Reader::new(client, &group).proposal(proposal).await else {
+            break;
+        };
+        if !matches!(joint.status, Status::Open | Status::Resolving { .. }) {
+            return true;
+        }
+        origin = joint.origin;
+    }
+    false
 }
 
 fn item(need: &InboxItem<'_>, now: u64) -> Item {

@@ -7,6 +7,7 @@ mod explain;
 pub(crate) mod init;
 mod move_to_postgres;
 pub(crate) mod plan;
+mod reload;
 mod replay;
 mod retry;
 mod run;
@@ -148,8 +149,10 @@ fn job_state(text: &str) -> Result<JobState, String> {
 
 pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
     let Some(command) = args.command else {
+        let watcher = reload::ConfigWatcher::new(&args.config)?;
         let config = args.config.read()?;
-        return with_log(&config, run::run(&config, args.config.layout()?, output)).await;
+        let running = run::run(&config, args.config.layout()?, watcher, output);
+        return with_log(&config, running).await;
     };
     if let Some(config) = command.config() {
         config.back_up_before_migration().await?;

@@ -204,7 +204,9 @@ impl ChainError {
             Self::Address { .. } | Self::Refused { .. } | Self::Encode { .. } => Blame::Nobody,
             Self::Pruned { .. } => Blame::MissingData,
             Self::Rpc { .. } if self.is_without_results() || self.is_pruned() => Blame::MissingData,
-            Self::Rpc { .. } if self.is_unindexed() || self.is_unknown_method() => Blame::MissingData,
+            Self::Rpc { .. } if self.is_unindexed() || self.is_unknown_method() => {
+                Blame::MissingData
+            }
             Self::Rpc { .. }
                 if self.is_unknown_tx() || self.is_known_tx() || self.is_future_block() =>
             {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
-use folkmoot_chain::{Client, Writer};
+use folkmoot_chain::{Client, Included, WriteError, Writer};
 use folkmoot_store::Store;
 
 use crate::accounts::Accounts;
@@ -88,6 +88,27 @@ impl Context {
     pub(crate) fn any_writer(&self, group: &str) -> Result<Writer, JobError> {
         let writer = self.accounts.own(group).or_else(|| self.accounts.carrier());
         writer.ok_or_else(|| no_account(group))
+    }
+
+    /// Like [`Self::any_writer`], but the carrier takes over while only it can pay.
+    pub(crate) fn paying_writer(&self, group: &str) -> Result<Writer, JobError> {
+        let writer = self.any_writer(group)?;
+        let now = self.stamp();
+        let can_pay = |writer: &Writer| self.accounts.trouble(writer.address(), now).is_none();
+        if can_pay(&writer) {
+            return Ok(writer);
+        }
+        Ok(self.accounts.carrier().filter(can_pay).unwrap_or(writer))
+    }
+
+    /// Remembers whether the chain took the fee of an account's transaction.
+    pub(crate) fn note_fee_result(&self, writer: &Writer, written: &Result<Included, WriteError>) {
+        let refused = match written {
+            Ok(_) => None,
+            Err(error) if error.is_unpaid() => Some((self.stamp(), error.to_string())),
+            Err(_) => return,
+        };
+        (self.accounts.payers()).record_fee_result(writer.address(), refused);
     }
 }
 

@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
-use folkmoot_chain::{Client, Node};
+use folkmoot_chain::{Client, FeeMarket, Node};
 use folkmoot_plan::{Job, JobTracker, Now, View, plan};
 use folkmoot_store::SqlStore;
 
+use crate::accounts::Funds;
 use crate::context::Sharing;
 use crate::error::EngineError;
 use crate::faults::NoFaults;
@@ -25,6 +26,8 @@ pub struct Survey {
     pub due: Vec<Job>,
     /// Why groups can't be read, by their addresses. A group is listed too if only some of its proposals can't be.
     pub unread: BTreeMap<String, String>,
+    /// The served groups' budgets, without their grants and balances. It is empty if gas is free.
+    pub funds: Vec<Funds>,
 }
 
 /// Reads all groups that the engine would follow, and plans their jobs. Nothing is signed or written: the keys only
@@ -74,7 +77,13 @@ pub async fn survey(
         chain: context.client.status().await?.time,
         clock: context.clock.now(),
     };
-    let view = cache.view(&context);
+    let mut view = cache.view(&context);
+    // The keys may only stand in for accounts whose addresses aren't known.
+    for group in &mut view.groups {
+        group.yields_roll_ups = false;
+    }
+    let mut market = FeeMarket::new(context.client.clone(), context.accounts.denom());
+    context.accounts.prices().hear(market.price().await?);
     let mut unread = cache.unread();
     for (group, proposals) in cache.newer() {
         let numbers: Vec<String> = proposals.iter().map(ToString::to_string).collect();
@@ -85,6 +94,7 @@ pub async fn survey(
     }
     Ok(Survey {
         due: plan(&view, &JobTracker::default(), now),
+        funds: context.funds().await?,
         view,
         unread,
     })

@@ -94,6 +94,7 @@ impl Engine {
         context.pulse = Arc::new(SharedStatus::starting(head.time, operated));
         let reader = startup::reader(settings, &context, start_height);
         balances::restore_totals(&context).await?;
+        context.count_losses().await?;
         let orders = OrderSubmitter::default();
         let dropped = settings.dropped.clone();
         let (handle, commands) =

@@ -12,6 +12,7 @@ use crate::context::Context;
 use crate::error::EngineError;
 use crate::leadership::Leadership;
 use crate::orders::OrderSubmitter;
+use crate::settings::{Fees, SigningKeys};
 use crate::suspension::Suspensions;
 
 /// The capacity of the scheduler's command queue. Further senders wait.
@@ -23,6 +24,8 @@ pub(crate) enum Command {
     Nudge,
     /// Follow this group, or reload it.
     Follow(String),
+    /// The served groups or their budgets have changed.
+    Reconfigured,
     /// New ballots were stored.
     Ballots {
         group: String,
@@ -110,6 +113,16 @@ impl Handle {
         self.send(Command::Follow(group.to_owned())).await
     }
 
+    /// Replaces the configured groups and their keys, the carrier, the fee granter and the budgets. The other limits
+    /// on fees, and the former keys, stay as they are.
+    pub async fn reconfigure(&self, fees: &Fees, keys: SigningKeys) -> Result<(), EngineError> {
+        self.context.accounts.configure(fees, keys)?;
+        // The next poll would not replace the balance of an account that no longer pays.
+        let accounts = self.context.accounts.payers().balances();
+        (self.context.metrics).set_balances(self.context.accounts.denom(), &accounts);
+        self.send(Command::Reconfigured).await
+    }
+
     /// Checks whether the operator has dropped a group.
     pub fn is_dropped(&self, group: &str) -> bool {
         self.dropped.contains(group)
@@ -117,7 +130,12 @@ impl Handle {
 
     /// Makes the carrier serve a group that it created, unless the group is dropped or already has an account.
     pub async fn host(&self, group: &str) -> Result<(), EngineError> {
-        if !self.is_dropped(group) && self.context.accounts.host(group) {
+        self.host_within(group, None).await
+    }
+
+    /// Like [`Self::host`]. With a `parent`, the group has no budget of its own, and shares that group's.
+    pub async fn host_within(&self, group: &str, parent: Option<&str>) -> Result<(), EngineError> {
+        if !self.is_dropped(group) && self.context.accounts.host(group, parent) {
             self.send(Command::Follow(group.to_owned())).await
         } else {
             Ok(())

@@ -4,7 +4,6 @@ use folkmoot_chain::{Node, Status};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::accounts::Accounts;
 use crate::context::Context;
 use crate::status::{ChainStatus, Rollback};
 
@@ -28,7 +27,7 @@ pub struct Health {
     pub chain: Part,
     /// Whether all groups can be read.
     pub groups: Part,
-    /// Whether the accounts can pay fees.
+    /// Whether the fees of any served group can be paid.
     pub fees: Part,
 }
 
@@ -93,7 +92,7 @@ pub async fn examine(context: &Context) -> Health {
     for (peer, why) in context.peers.down().iter() {
         groups.detail = format!("{}; the peer {peer} doesn't answer: {why}", groups.detail);
     }
-    let fees = fees(&context.accounts);
+    let fees = fees(context);
     Health {
         ready: node.ready && database.ready && chain.ready && groups.ready && fees.ready,
         node,
@@ -104,17 +103,29 @@ pub async fn examine(context: &Context) -> Health {
     }
 }
 
-/// Checks that the gas price is within the limit, and that the accounts can pay it.
-fn fees(accounts: &Accounts) -> Part {
+/// Checks that the gas price is within the limit, and that some group's account can pay it. A load balancer would
+/// otherwise drop all groups because of one.
+fn fees(context: &Context) -> Part {
+    let accounts = &context.accounts;
     let price = match accounts.prices().current() {
         Ok(price) => price,
         Err(too_dear) => return Part::failed(too_dear.to_string()),
     };
-    let underfunded = accounts.payers().underfunded(&price);
-    if underfunded.is_empty() {
+    let now = context.stamp();
+    let troubles = accounts.troubles(now);
+    if troubles.is_empty() {
         return Part::passed(format!("a unit of gas costs {price}"));
     }
-    Part::failed(summarize(underfunded.into_iter()))
+    let groups = accounts.operated();
+    let mut writers: Vec<_> = groups
+        .iter()
+        .filter_map(|group| accounts.own(group))
+        .collect();
+    writers.extend(accounts.carrier().filter(|_| groups.is_empty()));
+    Part {
+        ready: (writers.iter()).any(|writer| accounts.trouble(writer.address(), now).is_none()),
+        detail: summarize(troubles.into_iter()),
+    }
 }
 
 /// Joins the first few items, and counts the rest.

@@ -16,7 +16,7 @@
 //! | `jobs` | One file for each kind of job |
 //! | `intake` | Validates and stores members' signed ballots and orders, and issues receipts |
 //! | `orders` | Submits members' signed orders |
-//! | `accounts` | Signing accounts, balances and budgets |
+//! | `accounts` | Signing accounts, and what each group can still spend |
 //! | `contract` | Reads a group's contract, and caches its members |
 //! | `leadership` | Picks the one process on a shared database that sends transactions |
 //! | `peers` | Takes turns and shares messages with other relayers |
@@ -58,5 +58,5 @@ pub use error::EngineError;
 pub use follower::BlockHistory;
 pub use groups::convert::{heard, next_ballot, proposal_of};
 pub use handle::Handle;
-pub use settings::{Fees, PeerAddresses, ProposalIdFn, Settings, SigningKeys};
+pub use settings::{Fees, GroupSize, PeerAddresses, ProposalIdFn, Settings, SigningKeys};
 pub use tasks::TaskGroup;

@@ -1,5 +1,6 @@
 //! All of the relayer's Prometheus metrics.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -10,6 +11,7 @@ use folkmoot_plan::Kind;
 use folkmoot_protocol::intake::Code;
 use folkmoot_protocol::links::LinkStatus;
 use folkmoot_rules::Outcome;
+use folkmoot_store::JobOutcome;
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::counter::Counter;
@@ -17,6 +19,8 @@ use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::metrics::histogram::Histogram;
 use prometheus_client::registry::Registry;
+
+use crate::accounts::{Funds, OVER_SHARE, Priority};
 
 /// The labels of metrics about jobs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
@@ -86,6 +90,12 @@ pub struct LinkLabels {
 pub struct MissedLabels {
     group: String,
     kind: String,
+}
+
+/// The labels of a served group.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
+pub struct GroupLabels {
+    group: String,
 }
 
 /// The labels of another relayer.
@@ -194,6 +204,8 @@ metrics! {
     roll_up_lag_blocks: Histogram = "roll_up_lag_blocks", Histogram::new(LAG_BLOCKS);
     /// The balance that each account has left for fees.
     account_balance: Family<AccountLabels, Gauge<f64, AtomicU64>> = "account_balance";
+    /// What each served group can still spend on votes today, given its budget, its grant, the balance and the queue.
+    spendable: Family<GroupLabels, Gauge<f64, AtomicU64>> = "spendable";
     /// The price of a unit of gas, in the denomination of the fees. It is 0 on a chain without fees.
     gas_price: Gauge<f64, AtomicU64> = "gas_price";
 }
@@ -247,6 +259,8 @@ impl Metrics {
             Code::BodyTooLarge.label(),
             Code::TooSlow.label(),
             Code::Busy.label(),
+            Code::CannotPay.label(),
+            OVER_SHARE,
         ] {
             let labels = RefusalLabels { reason };
             self.requests_refused.get_or_create(&labels).inc_by(0);
@@ -272,15 +286,42 @@ impl Metrics {
         self.jobs_failed.get_or_create(&JobLabels { kind }).inc();
     }
 
-    /// Counts a job that missed its deadline. Alerts use the time, because Prometheus can't see a counter's first increase.
-    pub(crate) fn job_missed(&self, group: &str, kind: &str, now: u64) {
-        let labels = MissedLabels {
-            group: group.to_owned(),
-            kind: kind.to_owned(),
-        };
-        self.jobs_missed.get_or_create(&labels).inc();
-        let now = i64::try_from(now).unwrap_or(i64::MAX);
-        self.last_missed.get_or_create(&labels).set(now);
+    /// Counts all jobs that have ever missed their deadline. Alerts use the time, because Prometheus can't see a
+    /// counter's first increase.
+    pub(crate) fn set_missed(&self, jobs: &[JobOutcome]) {
+        let mut totals: BTreeMap<_, (u64, u64)> = BTreeMap::new();
+        for job in jobs {
+            let (count, latest) = totals.entry((&job.group, &job.kind)).or_default();
+            *count += 1;
+            *latest = job.missed_at.unwrap_or(0).max(*latest);
+        }
+        for ((group, kind), (count, latest)) in totals {
+            let (group, kind) = (group.clone(), kind.clone());
+            let labels = MissedLabels { group, kind };
+            let counter = self.jobs_missed.get_or_create(&labels);
+            counter.inner().fetch_max(count, Ordering::Relaxed);
+            let latest = i64::try_from(latest).unwrap_or(i64::MAX);
+            self.last_missed.get_or_create(&labels).set(latest);
+        }
+    }
+
+    /// Replaces what the served groups can spend.
+    #[expect(clippy::cast_precision_loss, reason = "a gauge is a float")]
+    pub fn set_funds(&self, all: &[Funds]) {
+        self.spendable.clear();
+        for funds in all {
+            let group = funds.group.clone();
+            let gauge = self.spendable.get_or_create(&GroupLabels { group });
+            gauge.set(funds.spendable(Priority::Vote) as f64);
+        }
+    }
+
+    /// Replaces all balances.
+    pub(crate) fn set_balances(&self, denom: &str, balances: &[(String, u128)]) {
+        self.account_balance.clear();
+        for (address, amount) in balances {
+            self.balance(address, denom, *amount);
+        }
     }
 
     /// Counts a rejected request or connection.
@@ -377,92 +418,4 @@ impl Metrics {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn metrics_are_exported_by_name() {
-        let metrics = Metrics::new();
-        metrics.blocks_read.inc_by(3);
-        metrics.job_done("roll_up");
-        metrics.job_done("roll_up");
-        metrics.job_failed("fan_out");
-        metrics.roll_up_lag.observe(1.5);
-        metrics.balance("wasm1a", "ustake", 250_000);
-        metrics.spent("wasm1g", "roll_up", 7);
-        metrics.spent("wasm1g", "roll_up", 5);
-        let text = metrics.clone().text().unwrap();
-        for line in [
-            "folkmoot_chain_blocks_read_total 3",
-            "folkmoot_duties_done_total{kind=\"roll_up\"} 2",
-            "folkmoot_duties_failed_total{kind=\"fan_out\"} 1",
-            "folkmoot_roll_up_lag_seconds_bucket{le=\"2.0\"} 1",
-            "folkmoot_account_balance{address=\"wasm1a\",denom=\"ustake\"} 250000.0",
-            "folkmoot_fees_spent_total{group=\"wasm1g\",kind=\"roll_up\"} 12.0",
-            "folkmoot_ballots_received_total 0",
-        ] {
-            assert!(
-                text.lines().any(|found| found == line),
-                "{line} is missing in\n{text}"
-            );
-        }
-    }
-
-    /// Encodes all metrics, with one sample for each labelled metric.
-    fn everything() -> String {
-        let metrics = Metrics::new();
-        metrics.job_done("roll_up");
-        metrics.job_failed("roll_up");
-        metrics.job_missed("wasm1g", "roll_up", 5);
-        let peer = "http://b:1".to_owned();
-        metrics.peer_up.get_or_create(&PeerLabels { peer }).set(1);
-        metrics.undone("roll_up", 1, 5);
-        metrics.decided("passed");
-        metrics.checked("mail", 1);
-        metrics.balance("wasm1a", "ustake", 1);
-        metrics.refused("too-many-requests");
-        metrics.spent("wasm1g", "roll_up", 7);
-        let request = RequestLabels {
-            node: "http://a:1".to_owned(),
-            method: "status",
-        };
-        metrics.node_requests.get_or_create(&request).inc();
-        let link = LinkLabels {
-            link: "wasm1p".to_owned(),
-            group: "wasm1g".to_owned(),
-        };
-        metrics.link_waiting_oldest.get_or_create(&link).set(1);
-        metrics.text().unwrap()
-    }
-
-    /// Finds the metric names in a text.
-    fn named(text: &str) -> Vec<&str> {
-        let starts = text
-            .match_indices("folkmoot_")
-            .map(|(start, _)| &text[start..]);
-        let is_name = |c: char| c == '_' || c.is_ascii_lowercase();
-        starts
-            .map(|rest| &rest[..rest.find(|c| !is_name(c)).unwrap_or(rest.len())])
-            .collect()
-    }
-
-    #[test]
-    fn alerts_and_the_dashboard_use_only_existing_metrics() {
-        let shown = everything();
-        let samples = shown.lines().filter(|line| !line.starts_with('#'));
-        let there: Vec<&str> = samples
-            .flat_map(|line| named(line).into_iter().take(1))
-            .collect();
-        let files = [
-            include_str!("../../../operations/alerts.yml"),
-            include_str!("../../../operations/board.json"),
-        ];
-        for file in files {
-            let names = named(file);
-            assert!(names.len() > 5, "{names:?}");
-            for name in names {
-                assert!(there.contains(&name), "{name} is not among {there:?}");
-            }
-        }
-    }
-}
+mod tests;

@@ -5,8 +5,15 @@ use std::num::NonZeroU32;
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_chain::{GasPrice, Signer};
+use folkmoot_chain::{GasPrice, Prices, Signer};
 use folkmoot_store::Source;
+
+/// The least default budget, in the fees' denomination.
+const MIN_DEFAULT_BUDGET: u128 = 2_000_000;
+/// The gas that the default budget allows for each member in a day. It covers a secret ballot.
+const GAS_PER_MEMBER: u64 = 1_000_000;
+/// The same for each member group. It covers about 20 proposals from one proposer.
+const GAS_PER_PARTNER: u64 = 5_000_000;
 
 /// Derives a proposal's ID in the commons API from its group's address and its number.
 pub type ProposalIdFn = fn(&str, u64) -> String;
@@ -75,10 +82,21 @@ pub struct Fees {
     pub gas_price_percent: u64,
     /// The maximum gas for one transaction.
     pub max_gas: u64,
-    /// The maximum fees per group per day.
-    pub budget: u128,
+    /// The maximum fees per group per day. With `None`, it follows each group's size.
+    pub budget: Option<u128>,
+    /// The sizes that the operator has confirmed, by the groups' addresses.
+    pub sizes: BTreeMap<String, GroupSize>,
     /// The address that pays all fees through fee grants, if any.
     pub granter: Option<String>,
+}
+
+/// The number of members that a group's default budget is meant for.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct GroupSize {
+    /// The number of people.
+    pub members: u32,
+    /// The number of member groups.
+    pub partners: u32,
 }
 
 impl Fees {
@@ -89,9 +107,29 @@ impl Fees {
             gas_price,
             gas_price_percent: 110,
             max_gas: 100_000_000,
-            budget: u128::MAX,
+            budget: Some(u128::MAX),
+            sizes: BTreeMap::new(),
             granter: None,
         }
+    }
+
+    /// Returns the most that a served group may cost in a day.
+    pub fn budget_of(&self, group: &str) -> u128 {
+        self.budget_for(self.sizes.get(group).copied().unwrap_or_default())
+    }
+
+    /// Returns the budget that a group of this size would have.
+    pub fn budget_for(&self, size: GroupSize) -> u128 {
+        let gas =
+            u64::from(size.members) * GAS_PER_MEMBER + u64::from(size.partners) * GAS_PER_PARTNER;
+        let default = self.gas_price.fee(gas).max(MIN_DEFAULT_BUDGET);
+        self.budget.unwrap_or(default)
+    }
+
+    /// Returns the rule that turns the chain's gas price into the price to pay.
+    pub fn prices(&self) -> Prices {
+        let (least, most) = (self.gas_price.clone(), self.max_gas_price.clone());
+        Prices::between(least, most, self.gas_price_percent)
     }
 }
 

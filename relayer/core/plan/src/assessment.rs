@@ -47,6 +47,24 @@ pub fn assess_with(
     Ok(of_tally(proposal, tally, now))
 }
 
+/// Returns the outcome that a closed vote would have had at its `deadline`, with these ballots and with whatever `add`
+/// adds to the tally. Returns `None` if they can't be counted, or if the proposal would have gone on to another phase.
+pub fn outcome_with(
+    proposal: &Proposal,
+    deadline: u64,
+    ballots: &[&Ballot],
+    add: impl FnOnce(&mut Tally) -> Result<(), TallyError>,
+) -> Option<Outcome> {
+    let mut open = proposal.clone();
+    open.facts.moved = None;
+    open.facts.ended = None;
+    open.as_of = deadline.saturating_sub(1);
+    let mut tally = count(&open, open.tally(), ballots).ok()?;
+    add(&mut tally).ok()?;
+    let outcome = of_tally(&open, tally, deadline).outcome;
+    (outcome != Outcome::Undecided).then_some(outcome)
+}
+
 fn of_tally(proposal: &Proposal, tally: Tally, now: u64) -> Assessment {
     let rounds = match phase(proposal) {
         Phase::Fallback => Rounds {

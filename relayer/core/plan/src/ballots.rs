@@ -3,15 +3,20 @@
 use folkmoot_rules::Status;
 
 use crate::context::Context;
-use crate::{Assessment, Ballot, Group, Job, Proposal, Refused, WaitingBallot, assess_with};
+use crate::{
+    Assessment, Ballot, Group, Hold, Job, Now, Proposal, Refused, WaitingBallot, assess_with,
+};
 
 /// The most ballots relayed in one batch. They use about a tenth of a typical block's gas.
 pub const MAX_BALLOTS_PER_BATCH: usize = 600;
 
+/// This many ballots wait for no others. The cost of their transaction is then a small part of the fee.
+const FULL_BATCH: usize = 50;
+
 /// A proposal's pending ballots, split by whether they can still be relayed.
 #[derive(Default)]
 pub(crate) struct PendingBallots<'a> {
-    /// The ballots that can be relayed, in order of arrival.
+    /// The ballots to relay now, in order of arrival.
     pub relayable: Vec<&'a WaitingBallot>,
     /// The receipts of the other ballots, each with the reason.
     pub refused: Vec<(String, Refused)>,
@@ -24,7 +29,10 @@ pub const fn accepts_ballots(status: Status) -> bool {
 }
 
 impl<'a> PendingBallots<'a> {
-    pub(crate) fn of(group: &'a Group, proposal: &Proposal, at: &Assessment, now: u64) -> Self {
+    pub(crate) fn of(group: &'a Group, proposal: &Proposal, at: &Assessment, now: Now) -> Self {
+        let latest = now.chain.max(now.clock);
+        let now = now.chain;
+        let hold_of = |ballot: &WaitingBallot| ballot.hold.filter(|hold| hold.lasts_beyond(latest));
         let mut waiting = Self::default();
         let open = accepts_ballots(at.status) && proposal.facts.moved.is_none();
         for ballot in &group.ballots {
@@ -41,13 +49,34 @@ impl<'a> PendingBallots<'a> {
                     now,
                 }
             } else {
-                waiting.relayable.push(ballot);
+                if !matches!(hold_of(ballot), Some(Hold::ForBudget(_))) {
+                    waiting.relayable.push(ballot);
+                }
                 continue;
             };
             waiting.refused.push((ballot.receipt.clone(), refused));
         }
+        let batch = &waiting.relayable;
+        let may_wait = (1..FULL_BATCH).contains(&batch.len())
+            && batch.iter().all(|ballot| hold_of(ballot).is_some())
+            && !may_end_voting(proposal, at, batch, now);
+        if may_wait {
+            waiting.relayable.clear();
+        }
         waiting
     }
+}
+
+fn may_end_voting(
+    proposal: &Proposal,
+    at: &Assessment,
+    batch: &[&WaitingBallot],
+    now: u64,
+) -> bool {
+    let ballots: Vec<&Ballot> = batch.iter().map(|waiting| &waiting.ballot).collect();
+    let may_end = |state: &Assessment| state.ripe || state.may_resolve;
+    let then = assess_with(proposal, &ballots, now).ok();
+    may_end(at) || then.as_ref().is_none_or(may_end)
 }
 
 /// Returns the jobs that relay or reject a proposal's pending ballots.
@@ -77,6 +106,7 @@ pub(crate) fn plan(
     let (batch, left) = waiting.relayable.split_at(take);
     let then_roll_up = left.is_empty()
         && group.own_account
+        && !group.yields_roll_ups
         && proposal
             .mirror
             .as_ref()

@@ -16,7 +16,7 @@ mod time;
 mod tracker;
 mod view;
 
-pub use assessment::{Assessment, assess, assess_with};
+pub use assessment::{Assessment, assess, assess_with, outcome_with};
 pub use ballots::MAX_BALLOTS_PER_BATCH;
 pub use ballots::accepts_ballots;
 pub use job::{Job, Key, KeyError, Kind, Refused};
@@ -25,5 +25,5 @@ pub use planner::{URGENT_BEFORE, URGENT_WAIT, due, plan};
 pub use time::Now;
 pub use tracker::{JobTracker, Progress};
 pub use view::{
-    Announced, Ballot, DelegatedSeat, Group, GroupSeat, Mirror, Proposal, View, WaitingBallot,
+    Announced, Ballot, DelegatedSeat, Group, GroupSeat, Hold, Mirror, Proposal, View, WaitingBallot,
 };

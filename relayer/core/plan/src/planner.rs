@@ -112,7 +112,7 @@ fn deadline_of(proposal: &Proposal) -> u64 {
 fn jobs_for_proposal(context: &Context, group: &Group, proposal: &Proposal) -> Vec<Job> {
     let now = context.now.chain;
     let at = assess(proposal, now);
-    let waiting = PendingBallots::of(group, proposal, &at, now);
+    let waiting = PendingBallots::of(group, proposal, &at, context.now);
     let mut jobs = ballots::plan(context, group, proposal, &at, &waiting);
     let is_over =
         proposal.facts.ended.is_some() || (at.status.is_final() && !needs_roll_up(proposal));
@@ -183,7 +183,8 @@ fn roll_up(
     let now = context.now.chain;
     let left = mirror.deadline.saturating_sub(now);
     let urgent = left > 0 && left <= URGENT_BEFORE;
-    let wanted = at.ripe && group.own_account && (urgent || !ballots_first);
+    let has_turn = !group.yields_roll_ups || proposal.is_past_half_the_buffer(now);
+    let wanted = at.ripe && group.own_account && has_turn && (urgent || !ballots_first);
     wanted.then(|| Job::RollUp {
         group: group.address.clone(),
         mirror: proposal.proposal,

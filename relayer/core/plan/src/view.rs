@@ -1,7 +1,7 @@
 //! The snapshot of chain state that the planner reads.
 
 use folkmoot_rules::{
-    Choice, Counted, Electorate, Facts, ProposalId, Rounds, SeatId, Translation, Voter,
+    Choice, Counted, Electorate, Facts, ProposalId, Rounds, SeatId, Translation, Voter, reached,
 };
 use serde::{Deserialize, Serialize};
 
@@ -26,6 +26,12 @@ pub struct Group {
     /// Whether the relayer can sign with the group's own account.
     #[serde(skip)]
     pub own_account: bool,
+    /// The accounts that the group's rules name as its own.
+    pub accounts: Vec<String>,
+    /// Whether the group's rules name only other accounts than the relayer's, whose owner gets the first chance to sign
+    /// the group's votes.
+    #[serde(skip)]
+    pub yields_roll_ups: bool,
     /// The number of core seats.
     pub core_seats: u64,
     /// Whether group seats are weighted by their number of members.
@@ -115,6 +121,15 @@ impl Proposal {
             is_concerned: self.concerned.contains(&seat),
         }
     }
+
+    /// Whether at least half of a mirror's relay buffer has passed by chain time `now`. From then on, a vote without the
+    /// group's signature is better than a vote that may be lost.
+    #[must_use]
+    pub fn is_past_half_the_buffer(&self, now: u64) -> bool {
+        let ends = reached(&self.rounds, now).ends;
+        let mirror = self.mirror.as_ref();
+        mirror.is_some_and(|mirror| now >= ends.midpoint(mirror.deadline))
+    }
 }
 
 /// A mirror's link to its joint proposal.
@@ -141,6 +156,26 @@ pub struct WaitingBallot {
     pub ballot: Ballot,
     /// When the ballot expires, in Unix seconds.
     pub expires: u64,
+    /// Why the ballot isn't relayed at once, if it isn't.
+    pub hold: Option<Hold>,
+}
+
+/// A delay that saves fees, or waits for them. Each ends at a time in Unix seconds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Hold {
+    /// The budget is running low, so the ballot waits for others to share its transaction.
+    ForBatch(u64),
+    /// The ballot was accepted against the next day's budget.
+    ForBudget(u64),
+}
+
+impl Hold {
+    /// Whether the delay lasts beyond this time.
+    #[must_use]
+    pub const fn lasts_beyond(self, time: u64) -> bool {
+        let (Self::ForBatch(until) | Self::ForBudget(until)) = self;
+        time < until
+    }
 }
 
 /// The parts of a ballot that affect the tally.

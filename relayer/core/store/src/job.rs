@@ -122,6 +122,12 @@ pub struct FailedAttempt<'a> {
 pub struct JobOutcome {
     /// The job's key.
     pub key: String,
+    /// The address of the group for which the job is performed.
+    pub group: String,
+    /// The kind's name, such as `roll_up`.
+    pub kind: String,
+    /// The proposal's number, if the job concerns one.
+    pub proposal: Option<u64>,
     /// Names the group, and its vote or its loss.
     pub sentence: String,
     /// When the job was found to have missed its deadline, in Unix seconds.

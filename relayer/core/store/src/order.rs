@@ -51,6 +51,19 @@ pub struct Order {
     pub updated_at: u64,
 }
 
+/// The size of a group's pending orders.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Backlog {
+    /// The group's address.
+    pub group: String,
+    /// The number of pending orders.
+    pub orders: u64,
+    /// The total length of their payloads.
+    pub length: u64,
+    /// The part of `length` that belongs to secret ballots.
+    pub secret_length: u64,
+}
+
 /// Stores orders. Signing or settling an order fails with [`StoreError::Conflict`] unless it is in the received state.
 #[async_trait]
 pub trait OrderRepository: Send {
@@ -62,6 +75,12 @@ pub trait OrderRepository: Send {
 
     /// Lists pending orders in order of arrival. `after` is 0 or the previous page's last [`Order::mark`].
     async fn waiting(&mut self, after: i64, limit: u32) -> Result<Vec<Order>, StoreError>;
+
+    /// Sums up the pending orders by group.
+    async fn backlog(&mut self) -> Result<Vec<Backlog>, StoreError>;
+
+    /// Lists a group's refused orders whose result contains this text, which must have no `%` or `_`.
+    async fn refused_with(&mut self, group: &str, text: &str) -> Result<Vec<Order>, StoreError>;
 
     /// Records the signed transaction that relays these orders. Save this before broadcasting it.
     ///

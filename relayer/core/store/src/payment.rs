@@ -1,5 +1,7 @@
 //! Transaction fees, by group, kind of job and day.
 
+use std::collections::BTreeMap;
+
 use async_trait::async_trait;
 
 use crate::StoreError;
@@ -37,21 +39,36 @@ pub struct Spent {
     pub amount: u128,
 }
 
+/// Amounts in the fee denomination's base unit, by kind of job or by a counter's key.
+pub type Amounts = BTreeMap<String, u128>;
+
 /// Stores pending fees and daily totals.
 #[async_trait]
 pub trait PaymentRepository: Send {
     /// Records a pending fee. Save this before broadcasting the transaction.
     async fn signed(&mut self, payment: &Payment, now: u64) -> Result<(), StoreError>;
 
-    /// Returns the sum of a group's pending fees in one transaction.
-    async fn signed_in(&mut self, hash: &str, group: &str) -> Result<u128, StoreError>;
+    /// Returns a group's pending fees in one transaction.
+    async fn signed_in(&mut self, hash: &str, group: &str) -> Result<Amounts, StoreError>;
 
     /// Adds an included transaction's fees to the daily totals, and returns them. Later calls for the same hash return
     /// nothing.
     async fn paid(&mut self, hash: &str, now: u64) -> Result<Vec<Payment>, StoreError>;
 
-    /// Returns the total paid for a group on the UTC day that contains `time`.
-    async fn on_day(&mut self, group: &str, time: u64) -> Result<u128, StoreError>;
+    /// Returns the fees paid for a group on the UTC day that contains `time`.
+    async fn on_day(&mut self, group: &str, time: u64) -> Result<Amounts, StoreError>;
+
+    /// Adds to one of a set of counters, which start at zero each day. They are no part of any group's totals.
+    async fn count(
+        &mut self,
+        set: &str,
+        key: &str,
+        amount: u128,
+        now: u64,
+    ) -> Result<(), StoreError>;
+
+    /// Returns today's counters of a set.
+    async fn counters(&mut self, set: &str, now: u64) -> Result<Amounts, StoreError>;
 
     /// Returns the all-time totals, by group and kind.
     async fn totals(&mut self) -> Result<Vec<Spent>, StoreError>;

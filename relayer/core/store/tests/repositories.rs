@@ -111,6 +111,7 @@ async fn groups_are_learned_once() {
 #[tokio::test]
 async fn a_fee_is_counted_once_for_its_day_group_and_kind() {
     on_each_backend(scenarios::payment::lifecycle).await;
+    on_each_backend(scenarios::payment::backlog).await;
 }
 
 #[tokio::test]

@@ -43,7 +43,7 @@ pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal)
     let (words, view, now) = (&req.words, &proposal.view, req.now());
     let is_moot = status::is_moot(req, group, proposal);
     let own = req.seat_in(group);
-    let is_waiting = !is_moot && own.is_some_and(|own| proposal.waits_for(own.seat));
+    let is_waiting = own.is_some_and(|own| status::asks(req, group, proposal, own.seat));
     let when = match &proposal.receipt {
         _ if is_moot => words.day(view.opened_at, now),
         _ if status::is_voting(proposal) => {

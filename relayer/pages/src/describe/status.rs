@@ -38,6 +38,13 @@ pub(crate) fn is_moot(req: &RequestContext, group: &Group, proposal: &Proposal) 
     req.model.is_called_off(group, proposal) || is_outdated_vote(proposal)
 }
 
+/// Whether a seat has yet to vote, and its vote can still make a difference.
+pub(crate) fn asks(req: &RequestContext, group: &Group, proposal: &Proposal, seat: SeatId) -> bool {
+    proposal.waits_for(seat)
+        && !req.model.is_needless(group, proposal)
+        && !is_outdated_vote(proposal)
+}
+
 fn is_outdated_vote(proposal: &Proposal) -> bool {
     proposal.view.status == Status::Open && is_outdated(proposal)
 }

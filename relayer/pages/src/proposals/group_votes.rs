@@ -94,19 +94,18 @@ fn of_one<'a>(
         sentence: sentence(words, &name, &ballot, verdict),
         // Only the other site knows who signed there.
         signer: below.map(|_| req.t(signer)),
-        is_lost: verdict == Verdict::Late,
+        is_lost: verdict == Verdict::Late && ballot != UpstreamBallot::Signal(Signal::NotCast),
         step: timeline
             .and_then(|timeline| timeline.steps.iter().rfind(|step| step.kind == "rolled_up")),
     })
 }
 
 fn sentence(words: &Words, group: &str, ballot: &UpstreamBallot, verdict: Verdict) -> String {
-    let voted = if *ballot == UpstreamBallot::Signal(Signal::NotCast) {
-        say!(words, "history-no-vote", group = group)
-    } else {
-        let vote = words.upstream_ballot(ballot);
-        say!(words, "history-voted", group = group, vote = vote)
-    };
+    if *ballot == UpstreamBallot::Signal(Signal::NotCast) {
+        return say!(words, "history-no-vote", group = group);
+    }
+    let vote = words.upstream_ballot(ballot);
+    let voted = say!(words, "history-voted", group = group, vote = vote);
     match verdict {
         Verdict::Counted => voted,
         Verdict::Late => say!(words, "history-late", voted = voted),

@@ -73,9 +73,7 @@ fn find<'a>(
     let own = req.seat_in(group).map(|seat| seat.seat);
     let is_wanted = |one: &&Proposal| match wanted {
         Some("open") => status::is_open(req, group, one),
-        Some("unvoted") => {
-            own.is_some_and(|own| one.waits_for(own) && !status::is_moot(req, group, one))
-        }
+        Some("unvoted") => own.is_some_and(|own| status::asks(req, group, one, own)),
         Some("passed") => matches!(
             decision_status(req, group, one),
             Some(Status::Passed | Status::Executed | Status::ExecutionFailed)

@@ -4,7 +4,7 @@ use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::{Origin, Verdict};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{HouseWord, Status};
+use folkmoot_rules::{HouseWord, Signal, Status, UpstreamBallot};
 use folkmoot_services::oversight::is_linked;
 use folkmoot_services::remote::held_by;
 use folkmoot_words::say;
@@ -84,8 +84,9 @@ fn past(
     let steps = timeline.map_or(&[][..], |timeline| &timeline.steps);
     // Extensions, holds and verdicts are all recorded alike, so only the last of them can be named.
     let last_response = steps.iter().rposition(|step| step.kind == RESPONSE);
-    let is_late =
-        (proposal.view.roll_up.as_ref()).is_some_and(|vote| vote.verdict == Verdict::Late);
+    let is_late = (proposal.view.roll_up.as_ref()).is_some_and(|vote| {
+        vote.verdict == Verdict::Late && vote.ballot != UpstreamBallot::Signal(Signal::NotCast)
+    });
     let mut past = Vec::new();
     for (place, step) in steps.iter().enumerate() {
         let (progress, label) = match step.kind {

@@ -8,7 +8,7 @@ use folkmoot_api::msg::{
     Verdict,
 };
 use folkmoot_journal::{BoxBallotSummary, Notice};
-use folkmoot_rules::{SeatId, Status, visible};
+use folkmoot_rules::{SeatId, Signal, Status, UpstreamBallot, visible};
 use folkmoot_services::groups::types::JointResult;
 use folkmoot_words::{Names, Words, say};
 use serde::Serialize;
@@ -132,7 +132,9 @@ async fn late_groups(joint: &Reader<'_>, number: ProposalId, asks: &[AskView]) -
         let member = joint.of(&ask.group);
         let mirror = member.mirror_of(joint.address(), number).await;
         let roll_up = mirror.ok().flatten().and_then(|mirror| mirror.roll_up);
-        if roll_up.is_some_and(|roll_up| roll_up.verdict == Verdict::Late) {
+        let cast =
+            roll_up.filter(|roll_up| roll_up.ballot != UpstreamBallot::Signal(Signal::NotCast));
+        if cast.is_some_and(|roll_up| roll_up.verdict == Verdict::Late) {
             late.push(ask.seat);
         }
     }

@@ -2,7 +2,7 @@
 
 pub(super) mod accounts;
 mod budget;
-pub(crate) mod grants;
+mod grants;
 mod groups;
 mod nodes;
 mod peers;
@@ -20,8 +20,9 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     let client = nodes::check(config, &mut found).await;
     if let Some(client) = &client {
         found.push(checks::clock(client).await);
-        let unreadable = groups::check(config, client, &mut found).await;
-        accounts::check(config, client, &unreadable, &mut found).await;
+        let price = budget::price(config, client).await;
+        let unreadable = groups::check(config, client, &price, &mut found).await;
+        accounts::check(config, client, &price, &unreadable, &mut found).await;
     }
     found.extend(peers::check(config).await);
     found.extend(webhooks::check(config).await);

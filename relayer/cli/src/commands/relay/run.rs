@@ -10,6 +10,7 @@ use folkmoot_private_files as private_files;
 use secrecy::SecretString;
 use serde::Serialize;
 
+use super::reload::ConfigWatcher;
 use crate::args::KeystoreArgs;
 use crate::output::{Report, bold};
 use crate::runtime::stop_signal;
@@ -24,7 +25,12 @@ struct Started {
 }
 
 /// Runs the relayer until Ctrl-C or SIGTERM.
-pub async fn run(config: &Config, layout: Layout, output: &mut Output) -> Result<(), CliError> {
+pub async fn run(
+    config: &Config,
+    layout: Layout,
+    watcher: ConfigWatcher,
+    output: &mut Output,
+) -> Result<(), CliError> {
     let stop = stop_signal();
     tokio::pin!(stop);
     let (signers, passphrase) = signers(config)?;
@@ -33,7 +39,7 @@ pub async fn run(config: &Config, layout: Layout, output: &mut Output) -> Result
     }
     // Startup waits for an unreachable node, so it must be interruptible.
     let started = tokio::select! {
-        started = start(config, layout, signers, passphrase) => started,
+        started = start(config, layout, signers, passphrase.clone()) => started,
         stopped = &mut stop => return stopped,
     };
     let relay = started?;
@@ -43,10 +49,12 @@ pub async fn run(config: &Config, layout: Layout, output: &mut Output) -> Result
         pages: relay.pages().map(|pages| pages.url().to_owned()),
     })?;
     let stopper = relay.stopper();
+    let watching = Box::pin(watcher.watch(relay.reloader(config), passphrase));
     let ended = relay.ended();
     tokio::pin!(ended);
     let ended = tokio::select! {
         ended = &mut ended => ended,
+        never = watching => match never {},
         stopped = &mut stop => {
             stopper.cancel();
             let ended = ended.await;
@@ -77,13 +85,18 @@ async fn start(
     started.map_err(|error| CliError::other(FAILED, error))
 }
 
-/// Loads the configured keys, and also returns their passphrase. If there are none, it fails without asking for a passphrase.
-fn signers(config: &Config) -> Result<(Signers, SecretString), CliError> {
+pub(super) fn require_keys(config: &Config) -> Result<(), CliError> {
     if config.groups.is_empty() && config.carrier.is_none() {
         return Err(CliError::refused(
             "the configuration names no key to sign with: add groups with their keys, or set `carrier`",
         ));
     }
+    Ok(())
+}
+
+/// Loads the configured keys, and also returns their passphrase. If there are none, it fails without asking for a passphrase.
+fn signers(config: &Config) -> Result<(Signers, SecretString), CliError> {
+    require_keys(config)?;
     let keys = KeystoreArgs::from_config(config);
     let passphrase = keys.passphrase()?;
     Ok((Signers::of_keystore(config, &keys.open()?)?, passphrase))

@@ -1,6 +1,6 @@
 //! `folkmoot relay status`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use folkmoot_chain::clock::{Clock, SystemClock};
@@ -8,7 +8,7 @@ use folkmoot_chain::{Client, Node, UnsavedBlocks};
 use folkmoot_daemon::config::Config;
 use folkmoot_engine::health::Health;
 use folkmoot_store::{BallotState, JobOutcome, JobState, Store};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::storage;
 use crate::output::{Report, bad, bold, good, warn};
@@ -29,6 +29,9 @@ pub struct Progress {
     /// The relayer's own health report, which may say that the chain was rolled back or has stalled.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub health: Option<Health>,
+    /// The running relayer's warnings, such as a spent budget or refused ballots.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
     /// The chain's latest height, or `None` if no node answers.
     pub height: Option<u64>,
     /// The time of that block, in Unix seconds.
@@ -47,6 +50,15 @@ pub struct Progress {
     /// The jobs that missed their deadline in the last 30 days, latest first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub missed: Vec<JobOutcome>,
+}
+
+/// The answer of `/readyz` at the operator's address.
+#[derive(Deserialize)]
+struct Readiness {
+    #[serde(flatten)]
+    health: Health,
+    #[serde(default)]
+    warnings: Vec<String>,
 }
 
 /// Prints the status. If no node answers, the report comes from the database alone.
@@ -75,7 +87,10 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     let since = SystemClock.now().saturating_sub(MISSED_SHOWN_FOR);
     let missed = repository.jobs().missed_since(since).await?;
     repository.cancel().await?;
-    let health = health(config).await;
+    let answer = readiness(config).await;
+    let (health, warnings) = answer
+        .map(|answer| (answer.health, answer.warnings))
+        .unzip();
     if health.is_some()
         && let Some(read) = height_read(config).await
     {
@@ -91,6 +106,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
         chain_id,
         running: health.is_some(),
         health,
+        warnings: warnings.unwrap_or_default(),
         height,
         time: last.map(|(_, time)| time),
         node_error,
@@ -104,7 +120,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
 }
 
 /// Fetches the relayer's health report. Returns `None` if the relayer doesn't answer.
-async fn health(config: &Config) -> Option<Health> {
+async fn readiness(config: &Config) -> Option<Readiness> {
     ask_relayer(config, "readyz").await?.json().await.ok()
 }
 
@@ -170,10 +186,11 @@ impl Report for Progress {
             (None, _) => "nothing read yet".to_owned(),
         };
         let troubles = self.troubles();
-        let troubles = troubles
-            .iter()
-            .map(|one| format!("\n  {}", bad(&display::line(one))));
-        let troubles: String = troubles.collect();
+        let is_new = |warning: &&String| !troubles.iter().any(|one| one.contains(*warning));
+        let warnings = self.warnings.iter().filter(is_new);
+        let lines = (troubles.iter().map(|one| bad(&display::line(one))))
+            .chain(warnings.map(|one| warn(&display::line(one))));
+        let troubles: String = lines.flat_map(|line| ["\n  ".to_owned(), line]).collect();
         let counts = |counts: &BTreeMap<&str, u64>| {
             let words: Vec<String> = counts
                 .iter()
@@ -181,7 +198,11 @@ impl Report for Progress {
                 .collect();
             words.join(", ")
         };
-        let missed = self.missed.iter().map(|job| {
+        // The member groups that lost their votes on one joint proposal share a sentence.
+        let mut shown = BTreeSet::new();
+        let missed = (self.missed.iter())
+            .filter(|job| job.kind != "roll_up" || shown.insert(job.sentence.clone()));
+        let missed = missed.map(|job| {
             let line = format!("Missed: {}", display::line(&job.sentence));
             format!("\n    {}", bad(&line))
         });

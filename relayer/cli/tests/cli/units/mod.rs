@@ -12,7 +12,6 @@ mod delegations;
 mod deploy;
 mod display;
 mod errors;
-mod fee_grants;
 mod forged_output;
 mod minutes;
 mod named_arguments;

@@ -11,6 +11,7 @@ fn a_rollback_is_reported() {
         chain_id: "one-1".to_owned(),
         running: true,
         health: None,
+        warnings: Vec::new(),
         height: Some(height),
         time: None,
         node_error: None,

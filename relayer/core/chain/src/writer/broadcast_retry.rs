@@ -167,7 +167,11 @@ impl<N: Node> Delivery<'_, N> {
             return Ok(Delivered::TooCheap(refusal));
         }
         if is_unpaid(&refusal) {
-            return Err(WriteError::unpaid(self.config, self.address, Some(&refusal)));
+            return Err(WriteError::unpaid(
+                self.config,
+                self.address,
+                Some(&refusal),
+            ));
         }
         Err(WriteError::Refused {
             hash: self.pending.hash,

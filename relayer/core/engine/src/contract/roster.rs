@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock};
 
 use folkmoot_api::msg::{GroupView, SeatView};
+use folkmoot_api::wallet::Holder;
 use folkmoot_protocol::seats::SeatTable;
 use folkmoot_rules::{ProposalId, SeatId};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -61,6 +62,15 @@ impl Roster {
     pub(crate) fn seat_ids_from(&self, first: SeatId) -> impl Iterator<Item = SeatId> {
         let seats = self.seats.map().starting_at(first);
         seats.filter(is_held).map(|seat| seat.seat)
+    }
+
+    /// Returns the seats and addresses of the member groups.
+    pub(crate) fn partners(&self) -> impl Iterator<Item = (SeatId, &str)> {
+        let held = self.seats.of_groups().filter(is_held);
+        held.filter_map(|seat| match &seat.holder {
+            Holder::Group { address, .. } => Some((seat.seat, address.as_str())),
+            Holder::Keys { .. } | Holder::Contract { .. } => None,
+        })
     }
 
     /// Finds the seat that a wallet or contract holds, ignoring case.

@@ -171,7 +171,10 @@ impl GroupCache {
         let mut waiting = Vec::with_capacity(stored.len());
         for ballot in &stored {
             match convert::waiting_ballot(ballot) {
-                Some(found) => waiting.push(found),
+                Some((mut found, revision)) => {
+                    found.hold = context.accounts.holds().of(&ballot.receipt);
+                    waiting.push((found, revision));
+                }
                 None => warn!(receipt = %ballot.receipt, "can't read a stored ballot"),
             }
         }

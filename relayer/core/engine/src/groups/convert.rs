@@ -102,9 +102,11 @@ async fn structure_with(
     let houses = linked(contract.houses().await)?;
     let reviewed = linked(contract.reviewed().await)?;
     let mut structure = structure_of(height, view, seats, uplinks);
+    let charter = contract.charter().await?.charter;
+    structure.group.accounts = charter.group_accounts;
     // Only group seats can be weighted by their member count.
     if !structure.group.seats.is_empty() {
-        let weighting = contract.charter().await?.charter.weighting;
+        let weighting = charter.weighting;
         structure.group.by_members = weighting.basis == Basis::ByMembers;
         structure.group.cap = weighting.cap;
     }
@@ -414,6 +416,7 @@ pub(super) fn waiting_ballot(ballot: &Ballot) -> Option<(WaitingBallot, u32)> {
             carries: Vec::new(),
         },
         expires: signed.expires,
+        hold: None,
     };
     Some((waiting, signed.revision))
 }

@@ -1,6 +1,7 @@
 //! The cache of the followed groups' state, and which parts of it are stale.
 
 mod ballots;
+mod cached;
 mod changes;
 pub(crate) mod convert;
 mod events;
@@ -10,15 +11,16 @@ mod loader;
 mod overdue;
 mod persistence;
 mod prefetch;
+mod served;
 mod ventures;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use folkmoot_chain::ChainError;
-use folkmoot_plan::{Group, JobTracker, Proposal, View, assess, overdue_jobs};
+use folkmoot_plan::{Group, JobTracker, Proposal, View};
 use folkmoot_protocol::seats::SeatTable;
-use folkmoot_rules::{Moment, Outcome, ProposalId, SeatId};
+use folkmoot_rules::{Moment, ProposalId, SeatId};
 use folkmoot_store::Ballot;
 use serde::{Deserialize, Serialize};
 use tracing::info;
@@ -26,16 +28,15 @@ use tracing::info;
 use crate::context::Context;
 use crate::contract::{Contract, VentureEnd};
 use crate::jobs::{JobError, Reason};
-use crate::metrics::Metrics;
 pub(crate) use ballots::pending_ballots;
 pub(crate) use changes::CacheChanges;
 use changes::SaveState;
-use convert::{GroupFacts, is_over};
+use convert::GroupFacts;
 use events::Touched;
 pub(crate) use events::touched;
 use failed_reads::{FailedReads, ReadKey};
 use former_seats::FormerSeats;
-use loader::{Baseline, Found, Loader, Read, ReadRequest, Stale};
+use loader::{Found, Loader, Read, ReadRequest, Stale};
 
 /// The most groups to follow. Each is read in full at startup.
 const MAX_FOLLOWED: usize = 2_000;
@@ -235,6 +236,7 @@ impl GroupCache {
         let own = |group: &Group| context.accounts.own(&group.address).is_some();
         let groups = self.groups.values().map(|known| Group {
             own_account: own(&known.group),
+            yields_roll_ups: served::yields_roll_ups(context, &known.group),
             venture_ends_at: known.venture_end.as_ref().map(|end| end.at),
             ..known.group.clone()
         });
@@ -308,6 +310,9 @@ impl GroupCache {
             stale,
             found,
         } = read;
+        if !self.followed.contains(&group) {
+            return;
+        }
         let unread = match found {
             Ok(mut found) => {
                 let unread = found.unread.take();
@@ -347,6 +352,8 @@ impl GroupCache {
     fn learn(&mut self, context: &Context, address: &str, found: Found, refreshed: &mut Refreshed) {
         if let Some(fresh) = found.structure {
             context.rolls.insert(address, fresh.roster);
+            let is_house = !fresh.reviewed.is_empty();
+            (context.accounts).note_links(address, &fresh.neighbours, is_house);
             // Only follow the neighbours of groups that this relayer signs for.
             if context.accounts.own(address).is_some() {
                 refreshed.found.extend(fresh.neighbours.iter().cloned());
@@ -430,60 +437,5 @@ impl GroupCache {
         let fresh = loader::read_proposal(contract, proposal, None, group_facts).await?;
         self.put(context, address, proposal, fresh);
         Ok(())
-    }
-}
-
-impl CachedGroup {
-    /// Returns the cached facts that the next read of the group needs.
-    fn baseline(&self) -> Baseline {
-        let proposals = self.group.proposals.iter();
-        Baseline {
-            seats: self.seats.clone(),
-            former: self.former.clone(),
-            reviewed: self.reviewed.clone(),
-            proposals: proposals.map(|one| one.proposal).collect(),
-            finished_through: self.finished_through,
-        }
-    }
-
-    /// Replaces the cached proposal. `fresh` is `None` for a proposal that this release can't read. Returns whether the
-    /// proposal is finished.
-    fn put(&mut self, metrics: &Metrics, number: ProposalId, fresh: Option<Proposal>) -> bool {
-        let proposals = &mut self.group.proposals;
-        let position = proposals.iter().position(|one| one.proposal == number);
-        let before = position.and_then(|position| proposals.get(position));
-        let is_newer =
-            |before: &Proposal| fresh.as_ref().is_some_and(|it| it.height < before.height);
-        if before.is_some_and(is_newer) {
-            // The proposal was refreshed separately while its group was being read.
-            return false;
-        }
-        let before = position.map(|position| proposals.remove(position));
-        let Some(fresh) = fresh else {
-            self.newer.insert(number);
-            return false;
-        };
-        self.newer.remove(&number);
-        observe_outcome(metrics, before.as_ref(), &fresh);
-        let mut ballots = self.group.ballots.iter();
-        let is_waited_for = ballots.any(|one| one.proposal == number);
-        let is_over = !is_waited_for && is_over(&fresh, fresh.as_of);
-        if !is_over {
-            proposals.push(fresh);
-        } else if !overdue_jobs(&fresh, fresh.as_of).is_empty() {
-            self.overdue.insert(number);
-        }
-        is_over
-    }
-}
-
-/// Counts a proposal that has been decided since it was last read.
-fn observe_outcome(metrics: &Metrics, before: Option<&Proposal>, fresh: &Proposal) {
-    let outcome = |proposal: &Proposal| assess(proposal, proposal.as_of).outcome;
-    let was_open = before.map(outcome) == Some(Outcome::Undecided);
-    match outcome(fresh) {
-        Outcome::Undecided => {}
-        decided if was_open => metrics.decided(decided.as_str()),
-        _ => {}
     }
 }

@@ -18,7 +18,7 @@ use crate::contract::Roster;
 use crate::jobs::JobError;
 
 /// Another version may cache different facts. Raise the suffix when they change within a version.
-const PROGRAM: &str = concat!(env!("CARGO_PKG_VERSION"), "+5");
+const PROGRAM: &str = concat!(env!("CARGO_PKG_VERSION"), "+6");
 const PAGE: u32 = 500;
 
 /// A group's saved form, for writing.
@@ -129,6 +129,8 @@ impl GroupCache {
             if context.accounts.own(&address).is_some() {
                 next.extend(known.neighbours.iter().cloned());
             }
+            let is_house = !known.reviewed.is_empty();
+            (context.accounts).note_links(&address, &known.neighbours, is_house);
             let roster = Roster::new(name, newest, known.seats.clone());
             context.rolls.insert(&address, roster);
             self.saved

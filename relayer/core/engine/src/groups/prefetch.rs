@@ -13,6 +13,7 @@ pub(super) fn queries(known: &Baseline, stale: &Stale) -> Vec<QueryMsg> {
     }
     let mut queries = vec![
         QueryMsg::Group {},
+        QueryMsg::Charter { version: None },
         QueryMsg::Uplinks {
             start_after: None,
             limit: FIRST_PAGE,
@@ -33,11 +34,7 @@ pub(super) fn queries(known: &Baseline, stale: &Stale) -> Vec<QueryMsg> {
     }
     let may_be_joint = known.seats.last().is_none() || known.seats.of_groups().next().is_some();
     if may_be_joint {
-        queries.extend([
-            QueryMsg::Charter { version: None },
-            QueryMsg::JointBooks {},
-            QueryMsg::Accounts {},
-        ]);
+        queries.extend([QueryMsg::JointBooks {}, QueryMsg::Accounts {}]);
     }
     if stale.everything {
         queries.push(QueryMsg::Proposals {

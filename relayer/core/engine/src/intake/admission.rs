@@ -1,199 +1,107 @@
 //! Checks that a ballot or an order can be submitted and paid for before its deadline. We issue a receipt only if it
 //! can.
 
-use folkmoot_api::ballot_box::Request;
-use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
-use folkmoot_chain::Node;
+use folkmoot_plan::Hold;
 use folkmoot_protocol::intake::{Code, Problem};
-use folkmoot_store::{DAY, MAX_PAGE, Repository, StoreError};
-use serde::Deserialize;
+use folkmoot_store::{Backlog, StoreError};
 
 use super::{Intake, problems};
 use crate::Context;
-use crate::accounts::{CARRY_ORDERS, budget_kind};
+use crate::accounts::{
+    Funds, Ledger, Limit, PAYMENT_DELAY, Payer, Priority, Shortfall, Tariff, Unpaid, batch_time,
+    first_that_passes,
+};
 
-/// The most gas that submitting one ballot or order costs.
-const GAS: u64 = 400_000;
-/// An upper estimate of the further gas for each byte of a secret ballot, whose proofs the chain checks.
-const GAS_PER_BALLOT_BYTE: u64 = 200;
 /// The blocks that must remain before the deadline: one to notice the message, one to submit it, and one to spare.
 const MIN_BLOCKS: u64 = 3;
-/// Seconds into a new day within which messages that waited for its budget are submitted.
-const AFTER_MIDNIGHT: u64 = 300;
 
-/// Checks that an account here submits for the group, and can pay for this kind of job before `until`.
-pub(super) async fn check_payer(
-    intake: &Intake,
-    group: &str,
-    kind: &str,
-    until: u64,
-) -> Result<(), Problem> {
-    check_gas(intake, group, kind, GAS, until).await
+/// Who pays for a group's messages, and at what price.
+#[derive(Debug)]
+pub(super) struct Payment {
+    pub tariff: Tariff,
+    pub payer: Payer,
 }
 
-/// Like [`check_payer`], for an order.
-pub(super) async fn check_order_payer(
-    intake: &Intake,
-    group: &str,
-    act: &ExecuteMsg,
-    until: u64,
-) -> Result<(), Problem> {
-    check_gas(intake, group, budget_kind(act), order_gas(act), until).await
-}
-
-fn order_gas(act: &ExecuteMsg) -> u64 {
-    let bytes = match act {
-        ExecuteMsg::BallotBox {
-            request: Request::SecretVote { ballot, .. },
-            ..
-        } => ballot.len() as u64,
-        _ => 0,
-    };
-    GAS.saturating_add(bytes.saturating_mul(GAS_PER_BALLOT_BYTE))
-}
-
-/// Checks that today's budget covers a new ballot for the ballot box, and the orders ahead of it. These ballots cost so
-/// much that a backlog could outlast the vote, so they never wait for another day.
-///
-/// `store` must be the transaction that saves the ballot, so that two ballots can't claim the same coins.
-pub(super) async fn check_box_ballot(
-    context: &Context,
-    store: &mut dyn Repository,
-    group: &str,
-    act: &ExecuteMsg,
-) -> Result<(), Problem> {
-    let ExecuteMsg::BallotBox {
-        request: Request::Vote { .. } | Request::SecretVote { .. },
-        ..
-    } = act
-    else {
-        return Ok(());
-    };
-    let price = context.accounts.prices().current();
-    let price = price.map_err(|too_dear| cannot_pay(too_dear.to_string()))?;
-    let (kind, gas) = (budget_kind(act), order_gas(act));
-    if price.fee(gas) == 0 {
-        return Ok(());
-    }
-    let ahead = gas_ahead(store, group, kind).await;
-    let fee = price.fee(gas.saturating_add(ahead.map_err(problems::store_error)?));
-    let spent = store.payments().on_day(group, context.clock.now()).await;
-    let refusal = context.over_budget(group, kind, spent.map_err(problems::store_error)?, fee);
-    refusal.map_or(Ok(()), |detail| Err(cannot_pay(detail)))
-}
-
-/// Estimates the gas of the group's pending orders that will be submitted before a new order of this kind.
-async fn gas_ahead(store: &mut dyn Repository, group: &str, kind: &str) -> Result<u64, StoreError> {
-    let (mut gas, mut mark) = (0_u64, 0);
-    loop {
-        let page = store.orders().waiting(mark, MAX_PAGE).await?;
-        let Some(last) = page.last() else {
-            return Ok(gas);
+impl Payment {
+    /// Checks that an account here submits for the group. If gas is free, that is all that admission needs.
+    pub(super) async fn of(intake: &Intake, group: &str) -> Result<Self, Problem> {
+        let context = &intake.context;
+        if let Some(reason) = context.clock.uptime().pace.refusal() {
+            return Err(problems::paused(reason));
+        }
+        let Ok(writer) = context.any_writer(group) else {
+            let detail = format!(
+                "this relayer follows group {group} but does not submit its ballots or orders; use the group's own relayer"
+            );
+            return Err(Problem::new(Code::NoCarrier, detail).with("group", group));
         };
-        mark = last.mark;
-        gas = page
-            .iter()
-            .filter(|order| order.group == group)
-            .filter_map(|order| SignedOrder::deserialize(&order.payload).ok())
-            .map(|order| order.act)
-            .filter(|act| kind == CARRY_ORDERS || budget_kind(act) == kind)
-            .fold(gas, |sum, act| sum.saturating_add(order_gas(&act)));
+        let tariff = context.accounts.tariff().map_err(|too_dear| {
+            let (limit, detail) = (Limit::Price, too_dear.to_string());
+            context.refuse(group, Shortfall { limit, detail })
+        })?;
+        let account = writer.address();
+        let granter = context.accounts.granter_of(account);
+        let cache_key = format!("payer {account} {granter:?} {}", tariff.is_free());
+        let payer = Payer::read(&context.client, account, granter.as_deref(), &tariff.price);
+        let payer = intake.cached(cache_key, payer).await?;
+        if tariff.is_free() {
+            let checked = payer.check(context.stamp(), 0, "a message", tariff.price.denom());
+            checked.map_err(|shortfall| context.refuse(group, shortfall))?;
+        }
+        Ok(Self { tariff, payer })
     }
 }
 
-async fn check_gas(
-    intake: &Intake,
-    group: &str,
-    kind: &str,
-    gas: u64,
-    until: u64,
-) -> Result<(), Problem> {
+/// Checks that a group can pay for a small transaction that is sent at once.
+pub(super) async fn check_sponsored(intake: &Intake, group: &str) -> Result<(), Problem> {
     let context = &intake.context;
-    if let Some(reason) = context.clock.uptime().pace.refusal() {
-        return Err(problems::paused(reason));
-    }
-    let Ok(writer) = context.any_writer(group) else {
-        let detail = format!(
-            "this relayer follows group {group} but does not submit its ballots or orders; use the group's own relayer"
-        );
-        return Err(Problem::new(Code::NoCarrier, detail).with("group", group));
-    };
-    let price = context.accounts.prices().current();
-    let price = price.map_err(|too_dear| cannot_pay(too_dear.to_string()))?;
-    let fee = price.fee(gas);
-    let payer = payer_of(intake, writer.address()).await?;
-    check_balance(intake, group, payer, fee).await?;
-    check_budget(intake, group, kind, fee, until).await
-}
-
-/// Returns the address that pays an account's fees.
-async fn payer_of<'a>(intake: &'a Intake, address: &'a str) -> Result<&'a str, Problem> {
-    let Some(granter) = intake.context.accounts.granter_of(address) else {
-        return Ok(address);
-    };
-    let allowance = intake.context.client.fee_allowance(granter, address);
-    match intake
-        .cached(format!("allowance {address}"), allowance)
-        .await?
-    {
-        Some(_) => Ok(granter),
-        None => {
-            let detail = format!("account {address} has no fee grant from {granter}");
-            Err(cannot_pay(detail).with("account", address))
-        }
-    }
-}
-
-async fn check_balance(
-    intake: &Intake,
-    group: &str,
-    address: &str,
-    needed: u128,
-) -> Result<(), Problem> {
-    let (client, denom) = (&intake.context.client, intake.context.accounts.denom());
-    let balance = async {
-        match needed {
-            // If gas is free, the account only has to exist.
-            0 => Ok(u128::from(client.account(address).await?.is_some())),
-            _ => client.balance(address, denom).await,
-        }
-    };
-    let cache_key = format!("balance {address} for {needed}");
-    let balance = intake.cached(cache_key, balance).await?;
-    if balance >= needed.max(1) {
+    let Payment { tariff, payer } = Payment::of(intake, group).await?;
+    if tariff.is_free() {
         return Ok(());
     }
-    let detail = format!(
-        "account {address}, which pays for group {group}, has {balance}{denom} and needs {needed}{denom}"
-    );
-    Err(cannot_pay(detail).with("account", address))
+    let fee = tariff.orders(&single_order(0, false));
+    let read = async {
+        let mut store = context.store.read().await?;
+        let mut ledger = Ledger::read(context, tariff, store.as_mut()).await?;
+        ledger.load(store.as_mut(), group).await?;
+        store.cancel().await?;
+        Ok::<_, StoreError>(ledger.funds(group, Some(&payer)))
+    };
+    let candidates = read.await.map_err(problems::store_error)?;
+    let funds = first_that_passes(candidates, |funds| funds.check(Priority::Order, fee));
+    funds
+        .map(drop)
+        .map_err(|shortfall| context.refuse(group, shortfall))
 }
 
-/// A message that can wait until tomorrow is checked against tomorrow's budget.
-async fn check_budget(
-    intake: &Intake,
-    group: &str,
-    kind: &str,
-    fee: u128,
-    until: u64,
-) -> Result<(), Problem> {
-    let context = &intake.context;
-    let clock = context.clock.now();
-    let left = until.saturating_sub(context.pulse.chain_time());
-    let mut spent = 0;
-    if left <= (DAY - clock % DAY).saturating_add(AFTER_MIDNIGHT) {
-        let today = spent_on_day(context, group, clock).await;
-        spent = today.map_err(problems::store_error)?;
+/// Describes one order whose payload has this length.
+pub(super) fn single_order(length: u64, is_secret_ballot: bool) -> Backlog {
+    Backlog {
+        group: String::new(),
+        orders: 1,
+        length,
+        secret_length: if is_secret_ballot { length } else { 0 },
     }
-    let refusal = context.over_budget(group, kind, spent, fee);
-    refusal.map_or(Ok(()), |detail| Err(cannot_pay(detail)))
 }
 
-async fn spent_on_day(context: &Context, group: &str, time: u64) -> Result<u128, StoreError> {
-    let mut store = context.store.read_latest().await?;
-    let spent = store.payments().on_day(group, time).await?;
-    store.cancel().await?;
-    Ok(spent)
+/// Makes a ballot wait for others if the budget is low, and the fee can still be paid afterwards.
+pub(super) fn batch_hold(
+    context: &Context,
+    funds: Funds,
+    fee: u128,
+    deadline: u64,
+) -> Option<Hold> {
+    let end = batch_time(context.stamp(), deadline).filter(|_| funds.is_low())?;
+    let later = funds.until(end.saturating_add(PAYMENT_DELAY));
+    later.check(Priority::Vote, fee).ok()?;
+    Some(Hold::ForBatch(end))
+}
+
+pub(super) fn problem_of(context: &Context, group: &str, unpaid: Unpaid) -> Problem {
+    match unpaid {
+        Unpaid::Short(shortfall) => context.refuse(group, shortfall),
+        Unpaid::Store(error) => problems::store_error(error),
+    }
 }
 
 /// Checks that enough blocks remain before `until`, which is in the future, even if peers rank first and are down.
@@ -220,8 +128,4 @@ pub(super) fn check_margin(intake: &Intake, until: u64) -> Result<(), Problem> {
     Err(Problem::new(Code::TooLate, detail)
         .with("until", until)
         .with("now", now.time))
-}
-
-fn cannot_pay(detail: String) -> Problem {
-    Problem::new(Code::CannotPay, detail)
 }

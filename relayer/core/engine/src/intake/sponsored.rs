@@ -43,8 +43,7 @@ impl Intake {
         messages: Vec<Any>,
     ) -> Result<u64, Problem> {
         self.suspensions.check(group)?;
-        let now = self.context.pulse.chain_time();
-        admission::check_payer(self, group, CARRY_ORDERS, now).await?;
+        admission::check_sponsored(self, group).await?;
         let charge = BudgetCharge::new(&self.context, group, CARRY_ORDERS);
         let job = Job::of(messages).announced_to(Arc::new(charge));
         Ok(writer.write(job).await.map_err(write_problem)?.height)

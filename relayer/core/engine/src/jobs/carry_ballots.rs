@@ -220,15 +220,16 @@ impl CarryBallots {
             .map(|ballot| ballot.receipt.clone())
             .collect();
         let record = (self.handover.as_ref()).map(|handover| Arc::clone(&handover.record));
-        if then_roll_up {
+        let writer = context.paying_writer(&self.group)?;
+        let own = context.accounts.own(&self.group);
+        if then_roll_up && own.is_some_and(|own| own.address() == writer.address()) {
             let roll_up = ExecuteMsg::RollUp {
                 mirror: self.proposal,
             };
-            let own = context.own_writer(&self.group)?;
-            let mut messages = self.batches(&own, ballots)?;
-            messages.push(call(&own, &self.group, &roll_up)?);
+            let mut messages = self.batches(&writer, ballots)?;
+            messages.push(call(&writer, &self.group, &roll_up)?);
             let written =
-                context.write_claiming(&own, key, record.clone(), messages, receipts.clone());
+                context.write_claiming(&writer, key, record.clone(), messages, receipts.clone());
             match written.await {
                 Err(JobError::Retry(Reason::Write(WriteError::Simulated(refusal)))) => {
                     info!(%refusal, "submitting the ballots without the roll-up");
@@ -236,7 +237,6 @@ impl CarryBallots {
                 other => return other,
             }
         }
-        let writer = context.any_writer(&self.group)?;
         let batches = self.batches(&writer, ballots)?;
         let written = context.write_claiming(&writer, key, record, batches, receipts);
         written.await

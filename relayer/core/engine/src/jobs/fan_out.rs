@@ -4,17 +4,19 @@ use std::sync::Arc;
 
 use folkmoot_api::events::Attention;
 use folkmoot_api::limits::MAX_ASKED_A_CALL;
-use folkmoot_api::msg::{AskState, AskView, ExecuteMsg};
+use folkmoot_api::msg::{AskState, AskView, ExecuteMsg, Origin, ProposalView};
 use folkmoot_chain::{Event, SimulationCheck, WriteError};
 use folkmoot_plan::Key;
 use folkmoot_rules::{ProposalId, SeatId, Status};
+use tracing::warn;
 
 use super::error::{JobError, Reason};
 use super::events::{attention_reason, events_of};
 use super::perform::{Done, Runnable};
+use crate::accounts::{Claim, Ledger, Priority, Unpaid, priority_of};
 use crate::context::Context;
 
-/// Until the time for asking ends, seats that failed are retried whenever a simulation predicts that one of them will
+/// The budget is checked once for all seats, so that none is favoured by its number. Until the time for asking ends, seats that failed are retried whenever a simulation predicts that one of them will
 /// succeed.
 pub(super) struct FanOut {
     pub group: String,
@@ -23,7 +25,12 @@ pub(super) struct FanOut {
 
 impl Runnable for FanOut {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
-        let asks = self.remaining_asks(context).await?;
+        let (view, asks) = self.remaining_asks(context).await?;
+        match self.approve(context, key, &view, asks.len()).await {
+            Ok(()) => {}
+            Err(Unpaid::Short(shortfall)) => return Err(Reason::NotDone(shortfall.detail).into()),
+            Err(Unpaid::Store(error)) => warn!(%error, "can't read the budget; asking anyway"),
+        }
         // Seats that failed before come last, so that they don't hold up the others.
         let (failed, waiting): (Vec<_>, Vec<_>) = asks.into_iter().partition(is_failed);
         let (mut done, mut any_paid) = (None, false);
@@ -36,7 +43,7 @@ impl Runnable for FanOut {
                 }
             }
         }
-        let remaining = self.remaining_asks(context).await?;
+        let (_, remaining) = self.remaining_asks(context).await?;
         match (remaining.is_empty(), done) {
             (true, Some(done)) => Ok(done),
             (true, None) => context.already_done().await,
@@ -51,15 +58,57 @@ impl Runnable for FanOut {
 }
 
 impl FanOut {
-    /// Returns the seats that can still be asked.
-    async fn remaining_asks(&self, context: &Context) -> Result<Vec<AskView>, JobError> {
+    /// Returns the proposal, and the seats that can still be asked.
+    async fn remaining_asks(
+        &self,
+        context: &Context,
+    ) -> Result<(ProposalView, Vec<AskView>), JobError> {
         let contract = context.contract(&self.group);
-        if contract.proposal(self.proposal).await?.status != Status::Open {
-            return Ok(Vec::new());
+        let view = contract.proposal(self.proposal).await?;
+        if view.status != Status::Open {
+            return Ok((view, Vec::new()));
         }
         let mut asks = contract.asks(self.proposal).await?;
         asks.retain(|ask| ask.state.may_be_asked());
-        Ok(asks)
+        Ok((view, asks))
+    }
+
+    /// Charges the fee for this many seats to the proposer's share of the budget.
+    async fn approve(
+        &self,
+        context: &Context,
+        key: &Key,
+        view: &ProposalView,
+        seats: usize,
+    ) -> Result<(), Unpaid> {
+        let tariff = context.accounts.tariff_at_any_price();
+        let (member, priority) = match &view.origin {
+            Origin::Own { seat } => (seat.to_string(), Priority::Order),
+            Origin::Outside { .. } => ("outsiders".to_owned(), Priority::Order),
+            Origin::Mirror { group, .. } | Origin::Review { group, .. } => {
+                (group.clone(), Priority::Vote)
+            }
+        };
+        let claim = Claim {
+            group: self.group.clone(),
+            member,
+            priority: match priority_of(context.accounts.kind_of_job(key)) {
+                Priority::Reserve => Priority::Reserve,
+                Priority::Order | Priority::Vote => priority,
+            },
+            fee: tariff.fan_out(seats),
+        };
+        if claim.fee == 0 {
+            return Ok(());
+        }
+        let round = format!(
+            "{}/{}/{}/{}",
+            self.group, self.proposal, view.version, view.ask_until
+        );
+        let mut store = context.store.begin_light().await?;
+        let mut ledger = Ledger::read(context, tariff, store.as_mut()).await?;
+        ledger.begin_fan_out(store.as_mut(), &claim, &round).await?;
+        Ok(store.save().await?)
     }
 
     /// Returns the height of the transaction.

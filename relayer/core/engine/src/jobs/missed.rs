@@ -1,8 +1,8 @@
 //! Reports a job that has missed its deadline: in the database, the log and the metrics.
 
 use folkmoot_plan::Key;
-use folkmoot_rules::ProposalId;
-use folkmoot_store::{NewJob, StoreError};
+use folkmoot_rules::{Outcome, ProposalId};
+use folkmoot_store::{JobOutcome, NewJob, StoreError};
 use tracing::warn;
 
 use crate::context::Context;
@@ -40,14 +40,53 @@ impl MissedJob {
         };
         let mut store = context.store.begin().await?;
         store.jobs().plan(job, now).await?;
-        let is_new = store.jobs().miss(&self.key, &self.sentence, now).await?;
+        store.jobs().miss(&self.key, &self.sentence, now).await?;
         store.save().await?;
         warn!(job = self.key, "{}", self.sentence);
-        if is_new {
-            let clock = context.clock.now();
-            context.metrics.job_missed(&self.group, self.kind, clock);
-        }
+        context.count_losses().await
+    }
+}
+
+impl Context {
+    /// Sets the metrics of missed deadlines from the database, so that neither a restart nor a change of leader ends an
+    /// alert.
+    pub async fn count_losses(&self) -> Result<(), StoreError> {
+        self.metrics.set_missed(&self.missed_since(0).await?);
         Ok(())
+    }
+
+    pub(crate) async fn missed_since(&self, time: u64) -> Result<Vec<JobOutcome>, StoreError> {
+        let mut store = self.store.read_latest().await?;
+        let missed = store.jobs().missed_since(time).await?;
+        store.cancel().await?;
+        Ok(missed)
+    }
+}
+
+/// Says how a proposal ended, and how it `would` have ended with the lost votes, if that is known.
+pub(crate) fn effect(outcome: Outcome, would: Option<Outcome>, votes: usize) -> String {
+    let words = |outcome| match outcome {
+        Outcome::Undecided => ("is still open", "stayed open"),
+        Outcome::Passed => ("passed", "passed"),
+        Outcome::Rejected => ("was rejected", "been rejected"),
+        Outcome::NoQuorum => ("had no quorum", "had no quorum"),
+        Outcome::Blocked => ("was blocked", "been blocked"),
+    };
+    let lost = if votes == 1 {
+        "that vote"
+    } else {
+        "those votes"
+    };
+    let (result, _) = words(outcome);
+    match would.filter(|_| outcome != Outcome::Undecided) {
+        None => format!("the proposal {result}"),
+        Some(same) if same == outcome => {
+            format!("the proposal {result}, and {lost} would not have changed that")
+        }
+        Some(other) => format!(
+            "the proposal {result}, but would have {} with {lost}",
+            words(other).1
+        ),
     }
 }
 

@@ -59,7 +59,7 @@ impl BroadcastHook for TxRecorder {
 impl TxRecorder {
     async fn write(&self, pending: &PendingTx) -> Result<Result<(), String>, StoreError> {
         let (group, kind) = match &self.purpose {
-            Purpose::Job(key, _) => (key.group.as_str(), key.kind.as_str()),
+            Purpose::Job(key, _) => (key.group.as_str(), self.context.accounts.kind_of_job(key)),
             Purpose::Orders { group, kind } => (group.as_str(), *kind),
         };
         let tx = SignedTx {

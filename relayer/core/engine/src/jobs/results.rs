@@ -1,5 +1,7 @@
 //! Determines ballots' results and writes them to their receipts.
 
+use std::collections::BTreeSet;
+
 use cosmos_sdk_proto::cosmos::base::abci::v1beta1::TxMsgData;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::MsgExecuteContractResponse;
 use folkmoot_api::msg::{BallotResult, Cast, SignedBallot};
@@ -10,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::error::{JobError, Reason};
 use super::find_transactions::{Wanted, find_transactions, signed_tx};
+use super::lost_ballots::report_losses;
 use super::record::JobRecord;
 use crate::context::Context;
 use crate::contract::Contract;
@@ -162,14 +165,18 @@ pub fn signers(signed: &SignedBallot) -> String {
     wallets.collect::<Vec<_>>().join(",")
 }
 
-async fn load(context: &Context, receipt: &ReceiptId) -> Result<Option<Ballot>, StoreError> {
+pub(super) async fn load(
+    context: &Context,
+    receipt: &ReceiptId,
+) -> Result<Option<Ballot>, StoreError> {
     let mut store = context.store.read_latest().await?;
     let found = store.ballots().lookup(receipt).await?;
     store.cancel().await?;
     Ok(found)
 }
 
-/// Writes results to the receipts in one transaction. A receipt that already has a result keeps it.
+/// Writes results to the receipts in one transaction, and reports the lost ballots. A receipt that already has a
+/// result keeps it.
 pub(crate) async fn save_results(
     context: &Context,
     mut results: Vec<(ReceiptId, ReceiptResult)>,
@@ -178,8 +185,10 @@ pub(crate) async fn save_results(
         return Ok(());
     }
     add_peers_transactions(context, &mut results).await?;
+    // Boxed, because every job that handles ballots contains this future.
+    let lost = Box::pin(report_losses(context, &results)).await?;
     let store = context.store.begin().await?;
-    commit_results(context, store, results, None).await
+    commit_results(context, store, results, &lost, None).await
 }
 
 /// Like [`save_results`], for the results of a job's recorded transaction. The same commit marks the job as done.
@@ -194,13 +203,14 @@ pub(super) async fn settle_and_finish(
     is_database_shared: bool,
 ) -> Result<(), JobError> {
     add_peers_transactions(context, &mut results).await?;
+    let lost = Box::pin(report_losses(context, &results)).await?;
     let is_cast = |(_, result): &(_, ReceiptResult)| matches!(result, ReceiptResult::Cast { .. });
     let store = if !is_database_shared && results.iter().all(is_cast) {
         context.store.begin_light().await?
     } else {
         context.store.begin().await?
     };
-    commit_results(context, store, results, Some(record)).await?;
+    commit_results(context, store, results, &lost, Some(record)).await?;
     record.mark_finished();
     Ok(())
 }
@@ -264,12 +274,18 @@ async fn commit_results(
     context: &Context,
     mut store: Box<dyn Repository>,
     results: Vec<(ReceiptId, ReceiptResult)>,
+    lost: &BTreeSet<ReceiptId>,
     finished_job: Option<&JobRecord>,
 ) -> Result<(), JobError> {
     let now = context.stamp();
     let (mut cast, mut refused) = (Vec::new(), 0);
     for (receipt, outcome) in results {
-        let (mut ballots, text) = (store.ballots(), outcome.text());
+        let mut ballots = store.ballots();
+        let text = if lost.contains(&receipt) {
+            outcome.text_of_loss()
+        } else {
+            outcome.text()
+        };
         match outcome {
             ReceiptResult::Cast { .. } => cast.push((receipt, text)),
             ReceiptResult::Refused { .. } => match ballots.refused(&receipt, &text, now).await {

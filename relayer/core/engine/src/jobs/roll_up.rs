@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_chain::{Event, SimulationCheck, WriteError};
+use folkmoot_chain::{Event, SimulationCheck, WriteError, Writer};
 use folkmoot_plan::Key;
 use folkmoot_rules::ProposalId;
 
@@ -14,6 +14,7 @@ use super::perform::{Done, Runnable};
 use super::transactions::call;
 use super::upstream_vote::UpstreamVote;
 use crate::context::Context;
+use crate::proposal_of;
 
 /// It is retried after any failure, for as long as the vote can count.
 pub(super) struct RollUp {
@@ -23,7 +24,7 @@ pub(super) struct RollUp {
 
 impl Runnable for RollUp {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
-        let writer = context.own_writer(&self.group)?;
+        let writer = self.writer(context).await?;
         let mirror = self.mirror;
         let message = call(&writer, &self.group, &ExecuteMsg::RollUp { mirror })?;
         let written = context
@@ -34,6 +35,7 @@ impl Runnable for RollUp {
                 let height = included.height;
                 if let Some(vote) = UpstreamVote::in_own_transaction(context, key, &included.events)
                 {
+                    let vote = vote.signed_by(writer.address());
                     vote.report(context, key, height).await;
                     return Ok(Done { height });
                 }
@@ -52,6 +54,20 @@ impl Runnable for RollUp {
 }
 
 impl RollUp {
+    /// If the group's account can't pay, the operator has half of the relay buffer to fix that. Then the carrier
+    /// submits the vote without the group's signature.
+    async fn writer(&self, context: &Context) -> Result<Writer, JobError> {
+        let own = context.own_writer(&self.group)?;
+        let paying = context.paying_writer(&self.group)?;
+        if paying.address() == own.address() {
+            return Ok(own);
+        }
+        let view = context.contract(&self.group).proposal(self.mirror).await?;
+        let now = context.pulse.chain_time();
+        let is_pressing = proposal_of(&view, 0, now).is_past_half_the_buffer(now);
+        Ok(if is_pressing { paying } else { own })
+    }
+
     fn not_rolled_up_error(&self) -> JobError {
         let what = format!("mirror {} of {} is not rolled up", self.mirror, self.group);
         Reason::InVain {

@@ -34,7 +34,7 @@ impl Context {
         group: &str,
         message: &ExecuteMsg,
     ) -> Result<Included, JobError> {
-        let writer = self.any_writer(group)?;
+        let writer = self.paying_writer(group)?;
         let call = call(&writer, group, message)?;
         self.write(&writer, key, vec![call], Vec::new()).await
     }
@@ -66,7 +66,7 @@ impl Context {
         on_record: bool,
         check: SimulationCheck,
     ) -> Result<(Included, bool), JobError> {
-        let writer = self.any_writer(group)?;
+        let writer = self.paying_writer(group)?;
         let call = call(&writer, group, message)?;
         let job = self.job(Purpose::Job(key.clone(), None), vec![call], Vec::new());
         match self.send(&writer, job.clone().unless(check)).await {
@@ -136,19 +136,7 @@ impl Context {
 
     async fn send(&self, writer: &Writer, job: Job) -> Result<Included, JobError> {
         let written = writer.write(job).await;
-        match &written {
-            Err(WriteError::Unfunded {
-                address, reason, ..
-            }) => {
-                let payers = self.accounts.payers();
-                payers.record_fee_result(address, Some(reason.clone()));
-            }
-            Ok(included) => self
-                .accounts
-                .payers()
-                .record_fee_result(&included.payer, None),
-            Err(_) => {}
-        }
+        self.note_fee_result(writer, &written);
         let included = written?;
         self.faults.reach(FaultPoint::Included).await;
         Ok(included)

@@ -9,7 +9,7 @@ use serde_json::Value;
 use tracing::{info, warn};
 
 use super::events::events_of;
-use super::missed::{MissedJob, group_name, proposal_name};
+use super::missed::{group_name, proposal_name};
 use crate::context::Context;
 
 /// A vote that has been rolled up.
@@ -42,7 +42,7 @@ impl UpstreamVote {
     }
 
     /// Reads the vote from its mirror, which doesn't record the signer's address.
-    pub(crate) fn of_mirror(view: &ProposalView) -> Option<Self> {
+    pub(super) fn of_mirror(view: &ProposalView) -> Option<Self> {
         let (Origin::Mirror {
             group, proposal, ..
         }
@@ -71,12 +71,13 @@ impl UpstreamVote {
         })
     }
 
-    pub(crate) fn is_late(&self) -> bool {
-        self.verdict == Verdict::Late
+    pub(super) fn signed_by(mut self, address: &str) -> Self {
+        address.clone_into(&mut self.signer);
+        self
     }
 
     /// Returns a sentence like `Bakery voted yes in Market Stall #1: counted, signed by wasm1…`.
-    pub(crate) fn sentence(&self, context: &Context, group: &str) -> String {
+    fn sentence(&self, context: &Context, group: &str) -> String {
         let voted = match self.ballot.as_str() {
             "abstain" => "abstained".to_owned(),
             "not_cast" => "cast no vote".to_owned(),
@@ -97,17 +98,14 @@ impl UpstreamVote {
         )
     }
 
-    /// Logs, counts and stores the outcome of the roll-up `key`.
+    /// Logs, counts and stores the outcome of the roll-up `key`. The scheduler decides whether a late vote is a loss.
     pub(crate) async fn report(&self, context: &Context, key: &Key, height: u64) {
         let sentence = self.sentence(context, &key.group);
-        let stored = if self.is_late() {
-            MissedJob::new(key, sentence.clone()).report(context).await
-        } else {
-            info!(height, "{sentence}");
+        info!(height, "{sentence}");
+        if self.verdict != Verdict::Late {
             context.metrics.job_done(key.kind.as_str());
-            describe(context, key, &sentence).await
-        };
-        if let Err(error) = stored {
+        }
+        if let Err(error) = describe(context, key, &sentence).await {
             warn!(%error, "can't record that {sentence}");
         }
     }

@@ -18,16 +18,12 @@ use serde::Deserialize;
 use tracing::warn;
 
 use super::elsewhere::{carried_elsewhere, carried_event};
+use super::losses;
 use super::outcome::{OrderOutcome, opened_proposal, order_events};
-use crate::accounts::{CARRY_ORDERS, budget_kind};
+use crate::accounts::{CARRY_ORDERS, ORDERS_PER_BATCH, VETO};
 use crate::context::Context;
-use crate::jobs::{
-    JobError, MissedJob, Purpose, Reason, ReceiptResult, TxRecorder, group_name, signed_tx,
-};
+use crate::jobs::{JobError, Purpose, Reason, ReceiptResult, TxRecorder, signed_tx};
 use crate::settings::ProposalIdFn;
-
-/// The most orders in one transaction. It is small because one order can cost as much as a proposal.
-const MAX_BATCH_SIZE: usize = 10;
 
 /// Submits as many of a group's orders as possible now. Returns the orders that paid a fee and failed.
 pub(super) async fn submit_all(
@@ -67,7 +63,6 @@ async fn reject_expired(
         } else if let Some(outcome) = outcome_elsewhere(context, order, proposal_id).await? {
             outcome
         } else {
-            missed(context, order).await.report(context).await?;
             let reason = format!(
                 "the order expired at {} and this relayer has not seen it carried; it is {now} now. Somebody else may \
                  have carried it: look at the group before you sign it again",
@@ -79,23 +74,6 @@ async fn reject_expired(
     }
     settle(context, results).await?;
     Ok(good)
-}
-
-async fn missed(context: &Context, order: &StoredOrder) -> MissedJob {
-    let (chain, group) = (context.client.chain_id(), &order.group);
-    // After a restart, orders are handled before their groups have been read.
-    let view = context.contract(group).group_view().await;
-    let name = view.map_or_else(|_| group_name(context, group), |view| view.name);
-    MissedJob {
-        key: format!("{chain}/{group}/{}/{CARRY_ORDERS}", number_of(order)),
-        kind: CARRY_ORDERS,
-        group: group.clone(),
-        proposal: None,
-        sentence: format!(
-            "{name} lost a signed action of member {}: not submitted before the deadline",
-            order.seat
-        ),
-    }
 }
 
 /// Looks for the transaction in which somebody else submitted an order, and records it with the order's receipt.
@@ -142,13 +120,18 @@ async fn submit_in_batches(
     wasted: &mut Vec<ReceiptId>,
     proposal_id: ProposalIdFn,
 ) -> Result<(), JobError> {
-    // Ballots go first, because the budget may have room for nothing else.
-    let (others, ballots): (Vec<_>, Vec<_>) = orders
+    // Vetoes and ballots go first, because the budget may have room for nothing else.
+    let (others, urgent): (Vec<_>, Vec<_>) = orders
         .into_iter()
-        .partition(|order| kind_of(order) == CARRY_ORDERS);
-    let batches = ballots
-        .chunks(MAX_BATCH_SIZE)
-        .chain(others.chunks(context.sharing.batch_size(MAX_BATCH_SIZE)));
+        .partition(|order| kind_of(context, order) == CARRY_ORDERS);
+    let (vetoes, ballots): (Vec<_>, Vec<_>) = urgent
+        .into_iter()
+        .partition(|order| kind_of(context, order) == VETO);
+    let size = context.sharing.batch_size(ORDERS_PER_BATCH);
+    let batches = vetoes
+        .chunks(size)
+        .chain(ballots.chunks(ORDERS_PER_BATCH))
+        .chain(others.chunks(size));
     let mut batches: Vec<&[StoredOrder]> = batches.rev().collect();
     let mut held = BTreeSet::new();
     while let Some(batch) = batches.pop() {
@@ -182,8 +165,9 @@ async fn submit_in_batches(
     Ok(())
 }
 
-fn kind_of(order: &StoredOrder) -> &'static str {
-    SignedOrder::deserialize(&order.payload).map_or(CARRY_ORDERS, |order| budget_kind(&order.act))
+fn kind_of(context: &Context, order: &StoredOrder) -> &'static str {
+    let kind = |signed: SignedOrder| context.accounts.kind_of_order(&order.group, &signed.act);
+    SignedOrder::deserialize(&order.payload).map_or(CARRY_ORDERS, kind)
 }
 
 /// Whether the message itself is at fault, so that a retry can't succeed.
@@ -250,7 +234,7 @@ async fn submit(
     orders: &[StoredOrder],
     proposal_id: ProposalIdFn,
 ) -> Result<(), JobError> {
-    let writer = context.any_writer(group)?;
+    let writer = context.paying_writer(group)?;
     let signed: Result<Vec<SignedOrder>, _> = orders
         .iter()
         .map(|order| serde_json::from_value(order.payload.clone()))
@@ -265,7 +249,7 @@ async fn submit(
         context: context.clone(),
         purpose: Purpose::Orders {
             group: group.to_owned(),
-            kind: orders.first().map_or(CARRY_ORDERS, kind_of),
+            kind: (orders.first()).map_or(CARRY_ORDERS, |order| kind_of(context, order)),
         },
         receipts: orders.iter().map(|one| one.receipt.clone()).collect(),
         has_fee: false.into(),
@@ -274,7 +258,9 @@ async fn submit(
     let job = Job::of(vec![call])
         .announced_to(Arc::new(recorder))
         .unless(all_refused(group, orders.len(), Arc::clone(&foreseen)));
-    let (refusals, height, events) = match writer.write(job).await {
+    let written = writer.write(job).await;
+    context.note_fee_result(&writer, &written);
+    let (refusals, height, events) = match written {
         Ok(included) => (
             refusals(group, &included.events),
             Some(included.height),
@@ -349,7 +335,7 @@ fn outcome(
     OrderOutcome { said, opened }
 }
 
-fn number_of(order: &StoredOrder) -> u64 {
+pub(super) fn number_of(order: &StoredOrder) -> u64 {
     SignedOrder::deserialize(&order.payload).map_or(0, |order| order.number)
 }
 
@@ -363,7 +349,7 @@ fn refused(reason: String, height: Option<u64>) -> ReceiptResult {
     ReceiptResult::Refused { reason, height }
 }
 
-/// Writes the results to the receipts in one transaction.
+/// Reports the losses among one group's results, and writes the results to the receipts in one transaction.
 async fn settle(
     context: &Context,
     results: Vec<(&StoredOrder, OrderOutcome)>,
@@ -371,17 +357,25 @@ async fn settle(
     if results.is_empty() {
         return Ok(());
     }
+    let refused: Vec<&StoredOrder> = (results.iter())
+        .filter(|(order, outcome)| losses::may_be_lost(order, &outcome.said))
+        .map(|(order, _)| *order)
+        .collect();
+    let lost = Box::pin(losses::report(context, &refused)).await?;
     let now = context.stamp();
     let mut store = context.store.begin().await?;
     for (order, outcome) in results {
+        let text = if lost.contains(&order.receipt) {
+            outcome.said.text_of_loss()
+        } else {
+            outcome.text()
+        };
         let state = match outcome.said {
             ReceiptResult::Cast { .. } => BallotState::Carried,
             ReceiptResult::Refused { .. } => BallotState::Refused,
         };
         let mut orders = store.orders();
-        orders
-            .settle(&order.receipt, state, &outcome.text(), now)
-            .await?;
+        orders.settle(&order.receipt, state, &text, now).await?;
     }
     Ok(store.save().await?)
 }

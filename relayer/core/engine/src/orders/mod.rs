@@ -1,8 +1,9 @@
 //! Submits signed orders. Each group has its own task, so that groups don't wait for each other. A seat's orders are
-//! submitted in the order they arrived, except that first ballots and tellers' counts go ahead.
+//! submitted in the order they arrived, except that vetoes, first ballots and tellers' counts go ahead.
 
 mod batch;
 mod elsewhere;
+mod losses;
 mod outcome;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +19,7 @@ use tokio::task::{Id, JoinError, JoinSet};
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
 
-use crate::accounts::CARRY_ORDERS;
+use crate::accounts::{CARRY_ORDERS, ORDERS_PER_BATCH};
 use crate::context::Context;
 use crate::leadership::Leadership;
 use crate::peers::HeightAndTime;
@@ -215,6 +216,13 @@ impl Work {
                 held.insert(seat);
             }
         }
+        // While a budget is low, ballots wait for each other.
+        let time = context.stamp();
+        let may_wait = |order: &StoredOrder| {
+            let hold = context.accounts.holds().of(&order.receipt);
+            hold.is_some_and(|hold| hold.lasts_beyond(time))
+        };
+        due.retain(|_, orders| orders.len() >= ORDERS_PER_BATCH || !orders.iter().all(may_wait));
         due
     }
 

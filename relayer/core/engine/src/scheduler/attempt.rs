@@ -86,7 +86,7 @@ fn classify(
     let (kind, since) = (key.kind.as_str(), context.clock.now());
     match result {
         Ok(Done { height }) => {
-            // A roll-up reports its own vote, which may have come too late.
+            // A roll-up logs and counts its own vote, which may have come too late.
             if key.kind != Kind::RollUp {
                 info!(height, "done");
                 context.metrics.job_done(kind);

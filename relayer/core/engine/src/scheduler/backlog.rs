@@ -62,7 +62,9 @@ fn buffer_used(view: &View, due: &[Job], now: u64) -> f64 {
         let group = view
             .groups
             .iter()
-            .find(|group| group.address == job.group())?;
+            .find(|group| group.address == job.group())
+            // The group's own relayer has used that part of the buffer.
+            .filter(|group| !group.yields_roll_ups)?;
         let mut proposals = group.proposals.iter();
         proposals.find(|one| Some(one.proposal) == job.proposal())
     });

@@ -9,10 +9,11 @@ use folkmoot_plan::{JobTracker, Key, Kind, Progress, View, overdue_jobs};
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use tracing::debug;
 
+use super::lost_votes;
 use crate::context::Context;
 use crate::groups::GroupCache;
 use crate::groups::convert::proposal_of;
-use crate::jobs::{JobError, MissedJob, UpstreamVote, group_name, proposal_name};
+use crate::jobs::{JobError, MissedJob, proposal_name};
 
 /// The jobs of unfinished proposals that need no further check.
 #[derive(Default)]
@@ -44,7 +45,7 @@ impl Deadlines {
             .map(|(group, id, _)| (group.clone(), *id))
             .collect();
         proposals.extend(cache.overdue());
-        // A running job reports its own result.
+        // A running job may still meet its deadline, or has yet to record that it did.
         for (key, _) in tracker
             .iter()
             .filter(|(_, progress)| *progress == Progress::Running)
@@ -59,7 +60,7 @@ impl Deadlines {
             if unread.contains_key(&group) {
                 continue;
             }
-            if let Err(error) = check_proposal(context, &group, proposal, now).await {
+            if let Err(error) = Box::pin(check_proposal(context, &group, proposal, now)).await {
                 debug!(group, %proposal, %error, "can't check for missed deadlines yet");
                 return;
             }
@@ -96,18 +97,36 @@ async fn check_proposal(
         if outcome.is_some_and(|outcome| outcome.missed_at.is_some()) {
             continue;
         }
-        let Some(mut sentence) = loss(context, &key, &view).await? else {
-            continue;
+        let (mut sentence, proposals) = match kind {
+            // Another group's vote is its own relayer's job.
+            Kind::RollUp if context.accounts.own(group).is_none() => continue,
+            Kind::RollUp => match lost_votes::find(context, group, &view).await? {
+                Some(lost) => (lost.sentence, lost.mirrors),
+                None => continue,
+            },
+            _ => match loss(context, &key, &view).await? {
+                Some(sentence) => (sentence, vec![(group.to_owned(), proposal)]),
+                None => continue,
+            },
         };
         if let Some(error) = job.and_then(|job| job.last_error) {
             sentence = format!("{sentence}; the last attempt failed: {error}");
         }
-        MissedJob::new(&key, sentence).report(context).await?;
+        for (group, proposal) in proposals {
+            let key = Key {
+                group,
+                subject: proposal.0,
+                ..key.clone()
+            };
+            MissedJob::new(&key, sentence.clone())
+                .report(context)
+                .await?;
+        }
     }
     Ok(())
 }
 
-/// Says which group lost what, or returns `None` if the job met its deadline after all.
+/// Says which group lost what, or returns `None` if the job met its deadline after all, or was no longer needed.
 async fn loss(
     context: &Context,
     key: &Key,
@@ -116,16 +135,15 @@ async fn loss(
     let name = proposal_name(context, &key.group, view.proposal);
     Ok(match (key.kind, view.status) {
         (Kind::FanOut, _) => {
+            if lost_votes::had_ended_above(context, view, view.ask_until).await? {
+                return Ok(None);
+            }
             let groups = unasked_groups(context, &key.group, view.proposal)
                 .await?
                 .join(", ");
             let sentence =
                 format!("{groups} lost the vote in {name}: not asked before the deadline");
             (!groups.is_empty()).then_some(sentence)
-        }
-        // Another group's vote is its own relayer's job.
-        (Kind::RollUp, _) if context.accounts.own(&key.group).is_some() => {
-            lost_vote(context, &key.group, view)
         }
         (Kind::Refer, Status::Lapsed | Status::Blocked) => Some(format!(
             "{name} has lapsed: not sent to its oversight group before the deadline"
@@ -150,16 +168,4 @@ async fn unasked_groups(
         .into_iter()
         .map(|ask| seat_name(ask.seat).unwrap_or(ask.group));
     Ok(names.collect())
-}
-
-fn lost_vote(context: &Context, group: &str, view: &ProposalView) -> Option<String> {
-    if let Some(vote) = UpstreamVote::of_mirror(view) {
-        return vote.is_late().then(|| vote.sentence(context, group));
-    }
-    let mirror = proposal_of(view, 0, 0).mirror?;
-    let joint = proposal_name(context, &mirror.group, mirror.proposal);
-    let group = group_name(context, group);
-    Some(format!(
-        "the vote of {group} in {joint} was not submitted before the deadline"
-    ))
 }

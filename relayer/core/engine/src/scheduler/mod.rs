@@ -5,6 +5,7 @@ mod backlog;
 mod batched_roll_ups;
 mod deadlines;
 mod idle;
+mod lost_votes;
 mod obsolete;
 mod operator;
 mod outages;
@@ -193,6 +194,7 @@ impl Scheduler {
         match command {
             Command::Nudge => self.follower.look_now(),
             Command::Follow(group) => self.cache.invalidate(&group),
+            Command::Reconfigured => self.cache.follow_served(&self.context),
             Command::Ballots {
                 group,
                 proposal,

@@ -23,6 +23,7 @@ impl Scheduler {
             Pace::Paused | Pace::CatchingUp => (self.follower.last_time(), false),
         };
         let view = self.cache.view(&self.context);
+        self.context.accounts.find_vetoes(&view);
         let now = Now { chain, clock };
         let mut jobs = plan(&view, &self.tracker, now);
         let interrupted = Box::pin(outages::interrupted(&self.context, &uptime, &jobs)).await;

@@ -1,6 +1,6 @@
 //! How ballots are batched, and when a roll-up joins the batch.
 
-use folkmoot_plan::{Job, JobTracker, MAX_BALLOTS_PER_BATCH, Progress, Refused, plan};
+use folkmoot_plan::{Hold, Job, JobTracker, MAX_BALLOTS_PER_BATCH, Progress, Refused, plan};
 use folkmoot_rules::Choice::{No, Yes};
 use folkmoot_rules::{Counted, Ended, Translation};
 
@@ -55,6 +55,52 @@ fn the_roll_up_is_batched_with_the_deciding_ballots() {
     assert!(planned(&others, OPENED).is_empty());
     others.carrier = true;
     assert_eq!(batch(&planned(&others, OPENED)), (vec!["a", "b"], false));
+}
+
+#[test]
+fn ballots_wait_for_a_batch_until_their_time_is_up_or_they_decide() {
+    let held = |receipt, seat: u32| {
+        let mut ballot = ballot(receipt, seat, Yes);
+        ballot.hold = Some(Hold::ForBatch(OPENED + 60));
+        ballot
+    };
+    let mut ours = group(vec![own()]);
+    ours.ballots = vec![held("a", 1)];
+    let waiting = view(vec![ours.clone()]);
+    assert!(planned(&waiting, OPENED + 59).is_empty());
+    assert_eq!(batch(&planned(&waiting, OPENED + 60)).0, ["a"]);
+
+    for second in [held("b", 2), ballot("b", 2, No)] {
+        ours.ballots = vec![held("a", 1), second];
+        let jobs = planned(&view(vec![ours.clone()]), OPENED);
+        assert_eq!(batch(&jobs).0, ["a", "b"]);
+    }
+}
+
+#[test]
+fn a_ballot_for_tomorrows_budget_does_not_use_todays() {
+    let mut ours = group(vec![own()]);
+    ours.ballots = vec![ballot("a", 1, Yes), ballot("b", 2, No)];
+    ours.ballots[1].hold = Some(Hold::ForBudget(OPENED + DAY));
+    let waiting = view(vec![ours]);
+    assert_eq!(batch(&planned(&waiting, OPENED)).0, ["a"]);
+    assert_eq!(batch(&planned(&waiting, OPENED + DAY)).0, ["a", "b"]);
+}
+
+#[test]
+fn a_groups_own_relayer_gets_half_the_buffer_to_sign_its_vote() {
+    let mut ours = group(vec![cast(mirror(), &[Yes])]);
+    ours.yields_roll_ups = true;
+    ours.ballots = vec![ballot("a", 2, Yes)];
+    let jobs = planned(&view(vec![ours.clone()]), OPENED);
+    assert_eq!(batch(&jobs), (vec!["a"], false));
+
+    ours.ballots.clear();
+    ours.proposals = vec![cast(mirror(), &[Yes, Yes])];
+    let decided = view(vec![ours]);
+    let half = DEADLINE.midpoint(JOINT_DEADLINE);
+    assert!(planned(&decided, half - 1).is_empty());
+    assert!(matches!(planned(&decided, half)[..], [Job::RollUp { .. }]));
 }
 
 #[test]

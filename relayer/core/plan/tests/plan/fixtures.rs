@@ -119,6 +119,7 @@ pub fn ballot(receipt: &str, seat: impl Into<SeatId>, choice: Choice) -> Waiting
             carries: vec![],
         },
         expires: DEADLINE,
+        hold: None,
     }
 }
 

@@ -40,6 +40,9 @@ fn job(row: &AnyRow) -> Result<Job, StoreError> {
 fn outcome(row: &AnyRow) -> Result<JobOutcome, StoreError> {
     Ok(JobOutcome {
         key: row.try_get("unique_key")?,
+        group: row.try_get("group_address")?,
+        kind: row.try_get("kind")?,
+        proposal: get_u64_option(row, "proposal")?,
         sentence: row.try_get("outcome")?,
         missed_at: get_u64_option(row, "missed_at")?,
     })

@@ -6,8 +6,8 @@ use sqlx::{AnyConnection, Row};
 
 use super::columns::{get_u64, signed_tx, to_i64, unknown_state};
 use crate::{
-    BallotState, MAX_PAGE, NewOrder, OrderRepository, ReceiptId, SignedOrder as Order, SignedTx,
-    StoreError,
+    Backlog, BallotState, MAX_PAGE, NewOrder, OrderRepository, ReceiptId, SignedOrder as Order,
+    SignedTx, StoreError,
 };
 
 pub(super) struct Orders<'a> {
@@ -96,6 +96,37 @@ impl OrderRepository for Orders<'_> {
         )
         .bind(after)
         .bind(i64::from(limit.min(MAX_PAGE)))
+        .fetch_all(&mut *self.db)
+        .await?;
+        rows.iter().map(order).collect()
+    }
+
+    async fn backlog(&mut self) -> Result<Vec<Backlog>, StoreError> {
+        // A member's text can't match the pattern, because its quotation marks are escaped.
+        let rows = sqlx::query(
+            "SELECT group_address, COUNT(*) AS orders, CAST(SUM(LENGTH(payload)) AS BIGINT) AS total, \
+             CAST(SUM(CASE WHEN payload LIKE '%\"secret_vote\":%' THEN LENGTH(payload) ELSE 0 END) AS BIGINT) AS secret \
+             FROM orders WHERE state = 'received' GROUP BY group_address",
+        )
+        .fetch_all(&mut *self.db)
+        .await?;
+        let backlog = |row: &AnyRow| {
+            Ok(Backlog {
+                group: row.try_get("group_address")?,
+                orders: get_u64(row, "orders")?,
+                length: get_u64(row, "total")?,
+                secret_length: get_u64(row, "secret")?,
+            })
+        };
+        rows.iter().map(backlog).collect()
+    }
+
+    async fn refused_with(&mut self, group: &str, text: &str) -> Result<Vec<Order>, StoreError> {
+        let rows = sqlx::query(
+            "SELECT * FROM orders WHERE state = 'refused' AND group_address = $1 AND result LIKE $2",
+        )
+        .bind(group)
+        .bind(format!("%{text}%"))
         .fetch_all(&mut *self.db)
         .await?;
         rows.iter().map(order).collect()

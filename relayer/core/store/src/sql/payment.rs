@@ -8,7 +8,10 @@ use sqlx::{AnyConnection, Row};
 
 use super::columns::{get_u64, to_i64};
 use crate::payment::DAY;
-use crate::{Payment, PaymentRepository, Spent, StoreError};
+use crate::{Amounts, Payment, PaymentRepository, Spent, StoreError};
+
+/// Sets of counters share the table of daily totals, under names that begin with this character.
+const COUNTERS: char = '#';
 
 pub(super) struct Payments<'a> {
     pub(super) db: &'a mut AnyConnection,
@@ -23,9 +26,13 @@ fn amount(row: &AnyRow) -> Result<u128, StoreError> {
     })
 }
 
-fn sum(rows: &[AnyRow]) -> Result<u128, StoreError> {
-    let add = |sum: u128, row| Ok(sum.saturating_add(amount(row)?));
-    rows.iter().try_fold(0, add)
+fn by_kind(rows: &[AnyRow]) -> Result<Amounts, StoreError> {
+    let mut amounts = Amounts::new();
+    for row in rows {
+        let sum = amounts.entry(row.try_get("kind")?).or_default();
+        *sum = sum.saturating_add(amount(row)?);
+    }
+    Ok(amounts)
 }
 
 fn payment(row: &AnyRow) -> Result<Payment, StoreError> {
@@ -41,25 +48,31 @@ fn payment(row: &AnyRow) -> Result<Payment, StoreError> {
 }
 
 impl Payments<'_> {
-    /// Adds a fee to the day's total.
-    async fn add(&mut self, paid: &Payment, now: u64) -> Result<(), StoreError> {
+    /// Adds to one of the day's totals.
+    async fn add(
+        &mut self,
+        group: &str,
+        kind: &str,
+        more: u128,
+        now: u64,
+    ) -> Result<(), StoreError> {
         let day = to_i64("day", now / DAY)?;
         let before = sqlx::query(
             "SELECT amount FROM spending WHERE group_address = $1 AND kind = $2 AND day = $3",
         )
-        .bind(&paid.group)
-        .bind(&paid.kind)
+        .bind(group)
+        .bind(kind)
         .bind(day)
         .fetch_optional(&mut *self.db)
         .await?;
         let before = before.as_ref().map(amount).transpose()?.unwrap_or(0);
-        let sum = before.saturating_add(paid.amount);
+        let sum = before.saturating_add(more);
         sqlx::query(
             "INSERT INTO spending (group_address, kind, day, amount) VALUES ($1, $2, $3, $4) \
              ON CONFLICT (group_address, kind, day) DO UPDATE SET amount = excluded.amount",
         )
-        .bind(&paid.group)
-        .bind(&paid.kind)
+        .bind(group)
+        .bind(kind)
         .bind(day)
         .bind(sum.to_string())
         .execute(&mut *self.db)
@@ -93,14 +106,15 @@ impl PaymentRepository for Payments<'_> {
         Ok(())
     }
 
-    async fn signed_in(&mut self, hash: &str, group: &str) -> Result<u128, StoreError> {
-        let rows =
-            sqlx::query("SELECT amount FROM payments WHERE tx_hash = $1 AND group_address = $2")
-                .bind(hash)
-                .bind(group)
-                .fetch_all(&mut *self.db)
-                .await?;
-        sum(&rows)
+    async fn signed_in(&mut self, hash: &str, group: &str) -> Result<Amounts, StoreError> {
+        let rows = sqlx::query(
+            "SELECT kind, amount FROM payments WHERE tx_hash = $1 AND group_address = $2",
+        )
+        .bind(hash)
+        .bind(group)
+        .fetch_all(&mut *self.db)
+        .await?;
+        by_kind(&rows)
     }
 
     async fn paid(&mut self, hash: &str, now: u64) -> Result<Vec<Payment>, StoreError> {
@@ -110,24 +124,48 @@ impl PaymentRepository for Payments<'_> {
             .await?;
         let paid = found.iter().map(payment).collect::<Result<Vec<_>, _>>()?;
         for part in &paid {
-            self.add(part, now).await?;
+            self.add(&part.group, &part.kind, part.amount, now).await?;
         }
         Ok(paid)
     }
 
-    async fn on_day(&mut self, group: &str, time: u64) -> Result<u128, StoreError> {
-        let rows = sqlx::query("SELECT amount FROM spending WHERE group_address = $1 AND day = $2")
-            .bind(group)
-            .bind(to_i64("day", time / DAY)?)
-            .fetch_all(&mut *self.db)
+    async fn on_day(&mut self, group: &str, time: u64) -> Result<Amounts, StoreError> {
+        let rows =
+            sqlx::query("SELECT kind, amount FROM spending WHERE group_address = $1 AND day = $2")
+                .bind(group)
+                .bind(to_i64("day", time / DAY)?)
+                .fetch_all(&mut *self.db)
+                .await?;
+        by_kind(&rows)
+    }
+
+    async fn count(
+        &mut self,
+        set: &str,
+        key: &str,
+        amount: u128,
+        now: u64,
+    ) -> Result<(), StoreError> {
+        let name = format!("{COUNTERS}{set}");
+        sqlx::query("DELETE FROM spending WHERE group_address = $1 AND day < $2")
+            .bind(&name)
+            .bind(to_i64("day", now / DAY)?)
+            .execute(&mut *self.db)
             .await?;
-        sum(&rows)
+        self.add(&name, key, amount, now).await
+    }
+
+    async fn counters(&mut self, set: &str, now: u64) -> Result<Amounts, StoreError> {
+        self.on_day(&format!("{COUNTERS}{set}"), now).await
     }
 
     async fn totals(&mut self) -> Result<Vec<Spent>, StoreError> {
-        let rows = sqlx::query("SELECT group_address, kind, amount FROM spending")
-            .fetch_all(&mut *self.db)
-            .await?;
+        let rows = sqlx::query(
+            "SELECT group_address, kind, amount FROM spending WHERE group_address NOT LIKE $1",
+        )
+        .bind(format!("{COUNTERS}%"))
+        .fetch_all(&mut *self.db)
+        .await?;
         let mut totals: BTreeMap<(String, String), u128> = BTreeMap::new();
         for row in &rows {
             let of = (row.try_get("group_address")?, row.try_get("kind")?);

@@ -5,6 +5,7 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use folkmoot_engine::metrics::Metrics;
 use folkmoot_protocol::links::Links;
+use folkmoot_store::StoreError;
 
 use super::AppState;
 
@@ -18,6 +19,9 @@ use super::AppState;
 pub(super) async fn show(State(state): State<AppState>) -> Response {
     state.context.metrics.requested(&state.context.client);
     let metrics = &state.context.metrics;
+    if let Err(error) = Box::pin(read_database(&state)).await {
+        tracing::debug!(%error, "can't update the metrics that come from the database");
+    }
     // Of several checks with one name, the most serious is set last.
     for check in state.checks.list().into_iter().rev() {
         metrics.checked(check.name, check.level as i64);
@@ -36,4 +40,14 @@ pub(super) async fn show(State(state): State<AppState>) -> Response {
             StatusCode::INTERNAL_SERVER_ERROR.into_response()
         }
     }
+}
+
+async fn read_database(state: &AppState) -> Result<(), StoreError> {
+    let context = &state.context;
+    context.metrics.set_funds(&context.funds().await?);
+    // Another process may have reported a loss.
+    if state.engine.is_shared() {
+        context.count_losses().await?;
+    }
+    Ok(())
 }

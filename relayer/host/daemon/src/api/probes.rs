@@ -31,6 +31,9 @@ pub(super) struct Readiness {
     /// Further checks, the most serious first. The public address omits them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     checks: Vec<Report>,
+    /// Accounts and budgets that can't pay, and the last day's refusals and losses. The public address omits them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<String>,
 }
 
 #[utoipa::path(
@@ -60,7 +63,16 @@ pub(super) async fn ready(State(state): State<AppState>) -> (StatusCode, Json<Re
     let health = health_of(&state, &checks).await;
     let words = Words::default();
     let checks = checks.iter().map(|check| check.report(&words)).collect();
-    (status_of(&health), Json(Readiness { health, checks }))
+    let status = status_of(&health);
+    let warnings = Box::pin(state.context.warnings()).await;
+    (
+        status,
+        Json(Readiness {
+            health,
+            checks,
+            warnings,
+        }),
+    )
 }
 
 /// The pages and the commons answer only once the journal has read the groups, which takes longer than the relayer does.

@@ -1,7 +1,7 @@
 //! Validates the fee settings.
 
 use folkmoot_chain::GasPrice;
-use folkmoot_engine::Fees;
+use folkmoot_engine::{Fees, GroupSize};
 
 use super::error::{ConfigError, invalid};
 use super::unchecked::UncheckedConfig;
@@ -40,12 +40,20 @@ pub(super) fn check_fees(config: &UncheckedConfig) -> Result<Fees, ConfigError> 
     if let Some(granter) = &config.fee_granter {
         check_address("fee_granter", granter, &config.prefix)?;
     }
+    let sizes = config.groups.iter().map(|group| {
+        let size = GroupSize {
+            members: group.members.unwrap_or(0),
+            partners: group.partners.unwrap_or(0),
+        };
+        (group.address.clone(), size)
+    });
     Ok(Fees {
         gas_price,
         max_gas_price,
         gas_price_percent: config.gas_price_percent,
         max_gas: config.max_gas,
-        budget: config.budget.into(),
+        budget: config.budget.map(u128::from),
+        sizes: sizes.collect(),
         granter: config.fee_granter.clone(),
     })
 }

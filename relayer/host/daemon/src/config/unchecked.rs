@@ -82,9 +82,10 @@ settings! {
     gas_percent: u64, Default 150;
     /// The maximum gas for one transaction. A job that needs more isn't sent, and is listed by `folkmoot relay duties`.
     max_gas: u64, Default 20_000_000;
-    /// The maximum fees per group per day (UTC), in `denom`. The last 20% is reserved for submitting the group's votes to
-    /// joint groups.
-    budget: u64, Default 2_000_000;
+    /// The maximum fees per group per day (UTC), in `denom`, including what its linked groups cost. The last 20% is
+    /// reserved for vetoes and for the group's votes in joint groups. Without it, the budget is 2,000,000, and more for a
+    /// group whose table gives many `members` or `partners`.
+    budget: Option<u64>, Nothing 2_000_000;
     /// An address that pays all fees through fee grants, so that the relayer's other accounts need no coins.
     fee_granter: Option<String>, Nothing "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
     /// The keystore folder.

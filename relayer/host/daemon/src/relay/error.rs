@@ -56,6 +56,11 @@ pub enum RelayError {
     /// The groups' state can't be read.
     #[error(transparent)]
     Unseen(Box<JobError>),
+    /// A running relayer with the commons can't replace the account of the group at this address.
+    #[error(
+        "the commons encrypt data with the account of group {0}: list its old key in former_keys, and restart the relayer"
+    )]
+    NeedsRestart(String),
     /// A task ended unexpectedly, or the relayer was already stopped.
     #[error("the relayer has stopped: {0}")]
     Ended(String),

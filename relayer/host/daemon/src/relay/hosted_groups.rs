@@ -69,7 +69,8 @@ async fn host_all(
     Ok(())
 }
 
-/// Also serves the subgroups that those groups create by proposal, while there is capacity.
+/// Also serves the subgroups that those groups create by proposal, while there is capacity. They share their
+/// ancestor's budget.
 pub(super) async fn watch_subgroups(
     engine: Handle,
     mut model: watch::Receiver<Arc<Model>>,
@@ -85,14 +86,17 @@ pub(super) async fn watch_subgroups(
                 .values()
                 .filter(|group| group.state.about.group.founder == carrier);
             let all: Vec<_> = roots
-                .flat_map(|root| descendants(&model, root, carrier))
+                .flat_map(|root| {
+                    let groups = descendants(&model, root, carrier).into_iter();
+                    groups.map(move |group| (group, root.address()))
+                })
                 .collect();
-            for group in all {
+            for (group, root) in all {
                 if context.accounts.own(group).is_none()
                     && context.accounts.operated().len() < MAX_HOSTED
                 {
                     // This fails only when the relayer is stopping.
-                    drop(engine.host(group).await);
+                    drop(engine.host_within(group, Some(root)).await);
                 }
             }
         }

@@ -203,7 +203,7 @@ async fn the_journals_queries_for_a_ballot_do_not_grow_with_the_turnout() {
 async fn limit_budget(coop: &mut Cooperative) {
     let mut config = coop.world.config("paying.db");
     config.fees.gas_price = "0.01ustake".parse().unwrap();
-    config.fees.budget = 60_000;
+    config.fees.budget = Some(60_000);
     coop.relay = coop
         .world
         .relay_from(&config, &[("shop", &coop.group)])
@@ -235,7 +235,8 @@ async fn a_secret_ballot_gets_a_receipt_only_if_the_budget_pays_for_it() {
     let answers =
         futures::future::join_all(orders.iter().map(|order| is_accepted(&coop, order))).await;
     let receipts = answers.into_iter().filter(|accepted| *accepted).count();
-    coop.relay.settle().await.unwrap();
+    // Ballots wait for up to an hour, so that they share a transaction.
+    coop.advance(3_600).await;
     assert_eq!(coop.proposal(id).await.box_ballots().len(), receipts);
     assert!((1..40).contains(&receipts), "{receipts}");
 }

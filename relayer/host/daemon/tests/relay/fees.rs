@@ -157,7 +157,7 @@ async fn a_budget_that_is_spent_leaves_something_for_votes() {
     let mut config = world.config("relay.db");
     config.fees.gas_price = "1ustake".parse().unwrap();
     config.fees.max_gas_price = "1ustake".parse().unwrap();
-    config.fees.budget = 3_000_000;
+    config.fees.budget = Some(3_000_000);
     let groups = [("north", north.as_str()), ("joint", &venture.joint)];
     let relay = world.relay_from(&config, &groups).await;
     let joint = venture.propose(vec![]).await;
@@ -236,7 +236,7 @@ async fn jobs_that_share_a_transaction_stay_within_the_budget_together() {
     let account = fixture.world.address("north's relayer");
     let before = fixture.world.balance(&account).await;
     let mut config = fixture.config();
-    config.fees.budget = 10_000;
+    config.fees.budget = Some(10_000);
     fixture.relay(&config).await.settle().await.unwrap();
     let spent = before - fixture.world.balance(&account).await;
     assert!((1..=8_000).contains(&spent), "{spent}");

@@ -239,7 +239,7 @@ async fn with_a_spent_budget_a_receipt_is_given_only_for_what_can_wait_a_day() {
     let (world, north, id) = group(false).await;
     let mut config = world.config("relay.db");
     config.fees.gas_price = "0.01ustake".parse().unwrap();
-    config.fees.budget = 6_000;
+    config.fees.budget = Some(6_000);
     let relay = world.relay_from(&config, &[("north", &north)]).await;
     world.cast(&relay, "Eli", &north, id, Choice::Yes).await;
     relay.settle().await.unwrap();

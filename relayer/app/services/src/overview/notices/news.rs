@@ -60,7 +60,7 @@ pub fn of_group(
 
 /// False for a vote whose result can no longer matter.
 pub fn needs_vote(model: &Model, group: &Group, vote: &Proposal) -> bool {
-    !model.is_called_off(group, vote) && !is_for_former_partner(group, vote) && !is_outdated(vote)
+    !model.is_needless(group, vote) && !is_for_former_partner(group, vote) && !is_outdated(vote)
 }
 
 fn of_reviews(reader: Reader<'_>, overseer: &Group) -> Vec<Notice> {

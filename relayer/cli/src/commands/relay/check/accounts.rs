@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_chain::keystore::{KeyKind, KeyName, Keystore};
-use folkmoot_chain::{ChainError, Client, Node};
+use folkmoot_chain::{ChainError, Client, GasPrice, Node};
 use folkmoot_daemon::config::{Config, GroupAccount};
 use folkmoot_daemon::relay::Signers;
+use folkmoot_engine::accounts::VOTE_GAS;
 
 use super::budget::{MIN_ROLL_UPS, votes};
 use super::grants;
@@ -19,6 +20,7 @@ use crate::{CliError, display};
 pub async fn check(
     config: &Config,
     client: &Client,
+    price: &GasPrice,
     unreadable: &BTreeSet<String>,
     checks: &mut Vec<Check>,
 ) {
@@ -55,14 +57,14 @@ pub async fn check(
     }
     let granter = config.fees.granter.as_deref();
     if let Some(granter) = granter {
-        checks.push(check_balance(config, client, "the fee granter", granter).await);
+        checks.push(check_balance(client, price, "the fee granter", granter).await);
     }
     // The granter pays its own fees.
     named.retain(|address, _| Some(address.as_str()) != granter);
     for (address, key) in named {
         checks.push(match granter {
-            Some(granter) => grants::check(config, client, granter, (key, &address)).await,
-            None => check_balance(config, client, key.as_str(), &address).await,
+            Some(granter) => grants::check(client, price, granter, (key, &address)).await,
+            None => check_balance(client, price, key.as_str(), &address).await,
         });
     }
 }
@@ -127,27 +129,33 @@ async fn check_group(client: &Client, group: &str, account: Option<&str>) -> Che
             "group",
             format!("{name}, {group}, names {account} in its rules"),
         ),
+        Some(_) if !accounts.is_empty() => Check::ok(
+            "group",
+            format!(
+                "{name}, {group}, names only other accounts in its rules ({}): this relayer submits its votes without \
+                 the group's signature, once half of the relay buffer has passed",
+                accounts.join(", ")
+            ),
+        ),
         Some(account) => Check::warning(
             "group",
             format!(
                 "{name}, {group}, does not name {account} in its rules: its votes are submitted without the group's \
                  signature"
             ),
-            format!(
-                "propose it: `folkmoot propose {group} --amend-charter FILE` with {account} in `group_accounts`"
-            ),
+            format!("propose it: `folkmoot charter change {group} --group-account {account}`"),
         ),
         None => Check::ok("group", format!("{name}, {group}")),
     }
 }
 
-async fn check_balance(config: &Config, client: &Client, who: &str, address: &str) -> Check {
-    let denom = config.fees.gas_price.denom();
+async fn check_balance(client: &Client, price: &GasPrice, who: &str, address: &str) -> Check {
+    let denom = price.denom();
     let balance = match client.balance(address, denom).await {
         Ok(balance) => balance,
         Err(error) => return Check::broken("balance", error.to_string(), "check the node"),
     };
-    let Some((votes, needed)) = votes(config, balance) else {
+    let Some((votes, needed)) = votes(price, balance) else {
         let checked = check_free_account(client, who, address).await;
         return checked
             .unwrap_or_else(|error| Check::broken("balance", error.to_string(), "check the node"));
@@ -156,7 +164,7 @@ async fn check_balance(config: &Config, client: &Client, who: &str, address: &st
         format!("{who}, {address}, has {balance} {denom}: enough to submit {votes} group votes");
     let fix = format!("send it {needed} {denom}");
     match votes {
-        0 => Check::broken("balance", found, fix),
+        _ if balance < price.fee(VOTE_GAS) => Check::broken("balance", found, fix),
         few if few < MIN_ROLL_UPS => Check::warning("balance", found, fix),
         _ => Check::ok("balance", found),
     }

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use folkmoot_chain::Client;
 use folkmoot_chain::clock::SystemClock;
+use folkmoot_chain::{Client, GasPrice};
 use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::survey;
 use folkmoot_engine::contract::Contract;
@@ -13,14 +13,22 @@ use crate::CliError;
 use crate::commands::doctor::report::Check;
 use crate::commands::relay::watch_only::watch_only_signers;
 
-/// Adds a failed check for each unreadable group, and returns their addresses.
-pub async fn check(config: &Config, client: &Client, checks: &mut Vec<Check>) -> BTreeSet<String> {
+/// Adds a failed check for each unreadable group, and returns their addresses. It also checks the budgets.
+pub async fn check(
+    config: &Config,
+    client: &Client,
+    price: &GasPrice,
+    checks: &mut Vec<Check>,
+) -> BTreeSet<String> {
     let seen = async {
         let seen = survey(config, watch_only_signers(config)?, Arc::new(SystemClock)).await;
         seen.map_err(|error| CliError::other("the groups can't be read", error))
     };
     let unread = match seen.await {
-        Ok(seen) => seen.unread,
+        Ok(seen) => {
+            checks.extend(super::budget::check(config, &seen, price));
+            seen.unread
+        }
         Err(error) => {
             let remedy = "fix the other problems in this list, then check again";
             checks.push(Check::broken("group", error.chain(), remedy));

@@ -144,5 +144,8 @@ async fn a_missing_grant_is_not_reported_as_a_lack_of_coins() {
 
     suite.node.refuse_next(5, "0ustake is smaller than 3ustake");
     let error = suite.write().await.unwrap_err().to_string();
-    assert!(error.starts_with("account wasm1granter can't pay"), "{error}");
+    assert!(
+        error.starts_with("account wasm1granter can't pay"),
+        "{error}"
+    );
 }

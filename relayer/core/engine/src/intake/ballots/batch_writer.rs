@@ -11,6 +11,7 @@ use tokio::sync::{mpsc, oneshot};
 use tokio_util::sync::CancellationToken;
 
 use super::checked::Checked;
+use super::costs::Costs;
 use crate::faults::FaultPoint;
 use crate::intake::batch::Results;
 use crate::intake::problems;
@@ -111,13 +112,15 @@ impl BatchWriterTask {
         let mut store = self.context.store.begin().await?;
         let voters: Vec<_> = batches.iter().flatten().map(Checked::voter_key).collect();
         let mut new_voters = store.ballots().without_ballots(&voters).await?;
+        let groups = voters.into_iter().map(|voter| voter.group).collect();
+        let mut costs = Costs::read(&self.context, &self.quota, store.as_mut(), groups).await?;
         // Most ballots are their voter's first. Those need no lookups, and share one statement.
         let mut firsts = Vec::new();
         for batch in batches {
             let mut saved = Vec::with_capacity(batch.len());
             for ballot in batch {
                 if new_voters.remove(&ballot.voter_key()) && !ballot.is_on_chain() {
-                    match ballot.admit_first(&self.quota) {
+                    match ballot.admit_first(&mut costs) {
                         Ok(row) => {
                             firsts.push(row);
                             saved.push(Ok(ballot.receipt));
@@ -127,7 +130,7 @@ impl BatchWriterTask {
                 } else {
                     let earlier = std::mem::take(&mut firsts);
                     store.ballots().receive_all(earlier, now).await?;
-                    saved.push(ballot.save(store.as_mut(), &self.quota, now).await);
+                    saved.push(ballot.save(store.as_mut(), &mut costs, now).await);
                 }
             }
             results.push(saved);

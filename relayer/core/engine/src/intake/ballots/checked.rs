@@ -1,13 +1,16 @@
 //! Stores a validated ballot once, checking its revision against the seat's other ballots.
 
+use std::sync::Arc;
+
 use folkmoot_api::msg::{Cast, SignedBallot};
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::{Ballot, BallotState, NewBallot, ReceiptId, Repository, StoreError, VoterKey};
 
+use super::costs::Costs;
 use super::voter::Voter;
+use crate::intake::admission::Payment;
 use crate::intake::problems::store_error;
-use crate::intake::quota::SeatQuota;
 use crate::jobs::{ReceiptResult, signers};
 
 /// A ballot whose signatures and seat have been validated.
@@ -17,6 +20,10 @@ pub(super) struct Checked {
     pub proposal: ProposalId,
     pub voter: Voter,
     pub ballot: SignedBallot,
+    /// When the ballot expires, or its proposal closes.
+    pub until: u64,
+    /// A ballot that is already stored keeps its receipt even if nobody can pay now.
+    pub payment: Result<Arc<Payment>, Problem>,
     /// Whether it was pending at a peer, in which case it never replaces a ballot that is pending here.
     pub is_late: bool,
 }
@@ -31,14 +38,14 @@ impl Checked {
     }
 
     /// Admits the ballot of a voter who has none in the store. The caller stores it.
-    pub(super) fn admit_first(&self, quota: &SeatQuota) -> Result<NewBallot, Problem> {
-        self.admit(quota, &[])?;
+    pub(super) fn admit_first(&self, costs: &mut Costs<'_>) -> Result<NewBallot, Problem> {
+        self.admit(costs, &[])?;
         self.row()
     }
 
-    fn admit(&self, quota: &SeatQuota, waiting: &[Ballot]) -> Result<(), Problem> {
+    fn admit(&self, costs: &mut Costs<'_>, waiting: &[Ballot]) -> Result<(), Problem> {
         self.check_revision(waiting)?;
-        quota.take(&self.group, self.voter.seat.seat)
+        costs.admit(self)
     }
 
     fn row(&self) -> Result<NewBallot, Problem> {
@@ -59,18 +66,18 @@ impl Checked {
     pub(super) async fn save(
         self,
         store: &mut dyn Repository,
-        quota: &SeatQuota,
+        costs: &mut Costs<'_>,
         now: u64,
     ) -> Result<ReceiptId, Problem> {
         let known = store.ballots().lookup(&self.receipt).await;
         if let Some(known) = known.map_err(store_error)? {
-            let reopened = self.reopen_if_possible(&known, store, now).await;
+            let reopened = self.reopen_if_possible(&known, store, costs, now).await;
             return reopened.map(|()| self.receipt).map_err(store_error);
         }
         let mut replaced = Vec::new();
         if !self.is_on_chain() {
             let waiting = self.waiting(store).await.map_err(store_error)?;
-            self.admit(quota, &waiting)?;
+            self.admit(costs, &waiting)?;
             replaced.extend(waiting.into_iter().filter(|ballot| !is_in_flight(ballot)));
         }
         let inserted = self.insert(store, self.row()?, replaced, now).await;
@@ -113,13 +120,14 @@ impl Checked {
         &self,
         known: &Ballot,
         store: &mut dyn Repository,
+        costs: &mut Costs<'_>,
         now: u64,
     ) -> Result<(), StoreError> {
         if known.state != BallotState::Refused || known.tx.is_some() {
             return Ok(());
         }
         let waiting = self.waiting(store).await?;
-        if waiting.is_empty() && self.check_revision(&waiting).is_ok() {
+        if waiting.is_empty() && self.admit(costs, &waiting).is_ok() {
             store.ballots().reopen(&self.receipt, now).await?;
         }
         Ok(())

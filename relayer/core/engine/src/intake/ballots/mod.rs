@@ -3,6 +3,7 @@
 mod batch_writer;
 mod body;
 mod checked;
+mod costs;
 mod form;
 mod read_ahead;
 mod submit;

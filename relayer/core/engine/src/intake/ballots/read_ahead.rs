@@ -1,6 +1,6 @@
-//! Reads voters' weights a page at a time while many members vote on one proposal.
+//! Reads voters' weights a page at a time, so that a batch of ballots needs few queries however slow the node is.
 //!
-//! A page can be a few seconds old. It is therefore only used to accept a seat's first ballot, never to refuse one. If
+//! A page can be a minute old. It is therefore only used to accept a seat's first ballot, never to refuse one. If
 //! the seat has voted by another route in the meantime, the contract refuses the ballot and its receipt says so.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,27 +13,28 @@ use folkmoot_chain::ChainError;
 use folkmoot_rules::SeatId;
 use tokio::sync::OnceCell;
 
-/// How long a page is kept at most, in seconds of chain time. That is about one block of a public chain.
-const WINDOW: u64 = 5;
-/// Up to this many voters in a window are cheaper to look up one by one.
-const FEW_VOTERS: usize = 8;
+/// How long a page is kept at most, in seconds of chain time.
+const LIFETIME: u64 = 60;
 
 /// The weights of those seats of a page that have a vote and have not used it.
 type Page = Arc<OnceCell<BTreeMap<SeatId, u64>>>;
 
-/// The pages of the current window. Clones share them.
+/// The recent pages, by round of voting. Clones share them.
 #[derive(Clone, Default)]
-pub(in crate::intake) struct ReadAhead(Arc<Mutex<Window>>);
+pub(in crate::intake) struct ReadAhead(Arc<Mutex<BTreeMap<String, Pages>>>);
 
-#[derive(Default)]
-struct Window {
-    number: u64,
-    rounds: BTreeMap<String, Round>,
+/// The current state of one round of voting on one proposal.
+pub(super) struct Round {
+    pub name: String,
+    /// The chain's time, in Unix seconds.
+    pub time: u64,
+    /// The number of seats that the tally has counted.
+    pub turnout: u128,
 }
 
-/// One round of voting on one proposal.
-#[derive(Default)]
-struct Round {
+struct Pages {
+    /// The round's time and turnout when the first page was read.
+    since: (u64, u128),
     voters: BTreeSet<SeatId>,
     pages: BTreeMap<SeatId, Page>,
 }
@@ -44,15 +45,14 @@ impl ReadAhead {
     /// `query` reads the seats in a range. Contracts before version 0.4.0 refuse it.
     pub(super) async fn unused_weight<F>(
         &self,
-        time: u64,
-        round: String,
+        round: Round,
         seat: SeatId,
         query: impl FnOnce(RangeInclusive<SeatId>) -> F,
     ) -> Result<Option<u64>, ChainError>
     where
         F: Future<Output = Result<Vec<(SeatId, SeatVoteView)>, ChainError>>,
     {
-        let Some(page) = self.page(time, round, seat) else {
+        let Some(page) = self.page(round, seat) else {
             return Ok(None);
         };
         let read = async || match query(page_around(seat)).await {
@@ -67,17 +67,24 @@ impl ReadAhead {
         Ok(page.get_or_try_init(read).await?.get(&seat).copied())
     }
 
-    /// Returns `None` while there are few voters, and for a seat that has been here before, as its vote may count by now.
-    fn page(&self, time: u64, round: String, seat: SeatId) -> Option<Page> {
-        let mut window = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if window.number != time / WINDOW {
-            window.number = time / WINDOW;
-            window.rounds.clear();
+    /// Returns `None` for a seat that has been here before, as its vote may count by now.
+    fn page(&self, round: Round, seat: SeatId) -> Option<Page> {
+        let mut rounds = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        rounds.retain(|_, pages| round.time.abs_diff(pages.since.0) < LIFETIME);
+        let since = (round.time, round.turnout);
+        let known = rounds.entry(round.name).or_insert_with(|| Pages {
+            since,
+            voters: BTreeSet::new(),
+            pages: BTreeMap::new(),
+        });
+        // Somebody has voted by another route.
+        if round.turnout > known.since.1 + known.voters.len() as u128 {
+            known.since.1 = round.turnout;
+            known.pages.clear();
         }
-        let round = window.rounds.entry(round).or_default();
-        let is_worth_it = round.voters.insert(seat) && round.voters.len() > FEW_VOTERS;
         let first = *page_around(seat).start();
-        is_worth_it.then(|| Arc::clone(round.pages.entry(first).or_default()))
+        let is_new = known.voters.insert(seat);
+        is_new.then(|| Arc::clone(known.pages.entry(first).or_default()))
     }
 }
 
@@ -100,6 +107,7 @@ mod tests {
     struct Group {
         cache: ReadAhead,
         pages_read: RefCell<Vec<u32>>,
+        turnout: u128,
         is_old: bool,
     }
 
@@ -122,46 +130,52 @@ mod tests {
                 };
                 Ok((seats.start().0..=seats.end().0).map(vote).collect())
             };
-            let round = "group/1".to_owned();
-            let weight = self.cache.unused_weight(time, round, SeatId(seat), query);
+            let round = Round {
+                name: "group/1".to_owned(),
+                time,
+                turnout: self.turnout,
+            };
+            let weight = self.cache.unused_weight(round, SeatId(seat), query);
             weight.await.unwrap()
-        }
-
-        async fn after_few_voters(self) -> Self {
-            for seat in 1..=8 {
-                assert_eq!(self.ask(0, seat).await, None);
-            }
-            assert!(self.pages_read.borrow().is_empty());
-            self
         }
     }
 
     #[tokio::test]
-    async fn many_voters_share_pages_until_the_window_ends() {
-        let group = Group::default().after_few_voters().await;
-        for seat in [99, 100, 10, 199] {
-            assert_eq!(group.ask(WINDOW - 1, seat).await, Some(seat.into()));
+    async fn voters_share_pages_however_slowly_they_arrive() {
+        let group = Group::default();
+        for (time, seat) in [(50, 99), (60, 100), (80, 10), (109, 199)] {
+            assert_eq!(group.ask(time, seat).await, Some(seat.into()));
         }
-        assert_eq!(group.ask(WINDOW, 11).await, None);
         assert_eq!(group.pages_read.take(), [0, 100]);
+        assert_eq!(group.ask(50 + LIFETIME, 11).await, Some(11));
+        assert_eq!(group.pages_read.take(), [0]);
     }
 
     #[tokio::test]
     async fn a_page_answers_neither_a_second_ballot_nor_a_seat_without_a_vote() {
-        let group = Group::default().after_few_voters().await;
+        let group = Group::default();
         assert_eq!(group.ask(0, 9).await, Some(9));
-        for seat in [9, 1, 0] {
+        for seat in [9, 0] {
             assert_eq!(group.ask(0, seat).await, None, "seat {seat}");
         }
     }
 
     #[tokio::test]
+    async fn a_vote_by_another_route_discards_the_pages() {
+        let mut group = Group::default();
+        for (seat, turnout, pages_read) in [(1, 0, 1), (2, 1, 1), (3, 3, 2)] {
+            group.turnout = turnout;
+            group.ask(0, seat).await;
+            assert_eq!(group.pages_read.borrow().len(), pages_read);
+        }
+    }
+
+    #[tokio::test]
     async fn a_page_that_the_contract_refuses_is_not_requested_again() {
-        let old = Group {
+        let group = Group {
             is_old: true,
             ..Group::default()
         };
-        let group = old.after_few_voters().await;
         assert_eq!([group.ask(0, 9).await, group.ask(0, 10).await], [None; 2]);
         assert_eq!(group.pages_read.take(), [0]);
     }

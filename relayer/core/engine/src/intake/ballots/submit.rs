@@ -1,20 +1,24 @@
 //! Accepts signed ballots for submission.
 
+use std::sync::Arc;
+
 use folkmoot_api::msg::{ExecuteMsg, SignedBallot};
-use folkmoot_plan::Kind;
 use folkmoot_protocol::intake::{Accepted, Problem};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::{ReceiptId, StoreError};
+use futures::TryFutureExt;
 use reqwest::header::HeaderMap;
 use serde_json::json;
+use tokio::sync::OnceCell;
 use tracing::field::Empty;
 use tracing::{Instrument, info_span};
 
 use super::body::from_typed;
 use super::checked::Checked;
 use super::validator::BallotValidator;
+use crate::intake::admission::Payment;
 use crate::intake::batch::{Results, accepted, single_result};
-use crate::intake::{Batch, Intake, admission, problems};
+use crate::intake::{Batch, Intake, problems};
 use crate::{Context, peers, traces};
 
 impl Intake {
@@ -90,9 +94,10 @@ async fn accept(
 ) -> Result<Results, Problem> {
     let mut results = Vec::with_capacity(ballots.len());
     let (mut good, mut indices) = (Vec::new(), Vec::new());
+    let payment = PaymentCell::new();
     for (index, ballot) in ballots.into_iter().enumerate() {
         let validated = match ballot {
-            Ok(ballot) => validate(intake, validator, group, ballot).await,
+            Ok(ballot) => validate(intake, validator, group, &payment, ballot).await,
             Err(problem) => Err(problem),
         };
         results.push(match validated {
@@ -120,6 +125,9 @@ async fn accept(
     Ok(results)
 }
 
+/// A request's payer, which is read once and only for a valid ballot.
+type PaymentCell = OnceCell<Result<Arc<Payment>, Problem>>;
+
 enum Validated {
     /// The same ballot was received before.
     Known(ReceiptId),
@@ -132,10 +140,11 @@ async fn validate(
     intake: &Intake,
     validator: &BallotValidator<'_>,
     group: &str,
+    payment: &PaymentCell,
     mut ballot: SignedBallot,
 ) -> Result<Validated, Problem> {
     let receipt = validator.check_signatures(&mut ballot).await?;
-    let problem = match check(intake, validator, group, receipt.clone(), ballot).await {
+    let problem = match check(intake, validator, group, payment, receipt.clone(), ballot).await {
         Ok(checked) => return Ok(Validated::New(Box::new(checked))),
         Err(problem) => problem,
     };
@@ -159,6 +168,7 @@ async fn check(
     intake: &Intake,
     validator: &BallotValidator<'_>,
     group: &str,
+    payment: &PaymentCell,
     receipt: ReceiptId,
     ballot: SignedBallot,
 ) -> Result<Checked, Problem> {
@@ -179,9 +189,11 @@ async fn check(
         };
         intake.check_texts(group, vote).await?;
     }
-    let until = ballot.expires.min(validator.proposal.deadline);
-    admission::check_payer(intake, group, Kind::CarryBallots.as_str(), until).await?;
+    let read = Box::pin(Payment::of(intake, group));
+    let payment = payment.get_or_init(|| read.map_ok(Arc::new)).await;
     Ok(Checked {
+        until: ballot.expires.min(validator.proposal.deadline),
+        payment: payment.clone(),
         receipt,
         group: group.to_owned(),
         proposal: validator.proposal.proposal,

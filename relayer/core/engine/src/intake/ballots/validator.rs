@@ -18,7 +18,7 @@ use folkmoot_rules::{BallotFields, ProofError, ProposalId, SeatId, Status, check
 use folkmoot_store::ReceiptId;
 use folkmoot_wallets::{SignatureError, check_and_mark_signature};
 
-use super::read_ahead::page_around;
+use super::read_ahead::{Round, page_around};
 use super::voter::Voter;
 use crate::contract::{Contract, Roster};
 use crate::intake::formalities::{check_open_ballot, check_wording_is_final};
@@ -264,10 +264,14 @@ impl<'a> BallotValidator<'a> {
     async fn unused_weight(&self, seat: SeatId) -> Result<Option<u64>, Problem> {
         let view = &self.proposal;
         let phase = view.consent.map(|consent| consent.phase);
-        let round = format!(
-            "{}/{}/{} {phase:?}",
-            self.group, view.proposal, view.version
-        );
+        let round = Round {
+            name: format!(
+                "{}/{}/{} {phase:?}",
+                self.group, view.proposal, view.version
+            ),
+            time: self.now.time,
+            turnout: view.tally.seats.answered(),
+        };
         let query = async |page: RangeInclusive<SeatId>| {
             let seats = self.roster.seat_ids_from(*page.start());
             let seats: Vec<SeatId> = seats.take_while(|seat| page.contains(seat)).collect();
@@ -276,7 +280,7 @@ impl<'a> BallotValidator<'a> {
             Ok(seats.into_iter().zip(votes).collect())
         };
         let pages = &self.intake.read_ahead;
-        let weight = pages.unused_weight(self.now.time, round, seat, query).await;
+        let weight = pages.unused_weight(round, seat, query).await;
         weight.map_err(problems::node_error)
     }
 

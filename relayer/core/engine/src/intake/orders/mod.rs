@@ -1,6 +1,7 @@
 //! Signed orders, which cover everything a seat can do by transaction except voting.
 
 mod body;
+mod costs;
 mod form;
 mod gate;
 mod submit;

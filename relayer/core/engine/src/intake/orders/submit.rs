@@ -9,12 +9,14 @@ use reqwest::header::HeaderMap;
 use serde_json::{Value, json};
 
 use super::body::{Written, unreadable};
+use super::costs::Costs;
 use super::validator::{OrderValidator, ToSign};
+use crate::intake::admission::Payment;
 use crate::intake::ballots::{WrittenWallet, wallet_of};
 use crate::intake::batch::{Results, accepted, single_result};
 use crate::intake::problems::store_error;
 use crate::intake::signable::Signable;
-use crate::intake::{Batch, Intake, admission, signatures};
+use crate::intake::{Batch, Intake, signatures};
 use crate::peers;
 
 impl Intake {
@@ -100,23 +102,28 @@ async fn accept(
     let receipt = ReceiptId::of(&to_sign.plain.digest, &wallets.join(","));
     order.signatures = check_all(intake, answers, to_sign).await?;
     intake.check_texts(group, (*order.act).clone()).await?;
-    admission::check_order_payer(intake, group, &order.act, until).await?;
+    let costs = Costs {
+        context: &intake.context,
+        payment: &Payment::of(intake, group).await?,
+        order: &order,
+        until,
+    };
     let lock = intake.pass_gate(group, &order, &receipt).await?;
-    save(intake, group, &order, &wallets, &receipt).await?;
+    save(intake, group, &costs, &wallets, &receipt).await?;
     drop(lock);
     intake.engine.orders_stored();
     Ok(receipt)
 }
 
-/// Stores an order. Only a new one counts against its seat's quota.
+/// Stores an order. Only a new one counts against the budget and its seat's quota.
 async fn save(
     intake: &Intake,
     group: &str,
-    order: &SignedOrder,
+    costs: &Costs<'_>,
     wallets: &[String],
     receipt: &ReceiptId,
 ) -> Result<(), Problem> {
-    let context = &intake.context;
+    let (context, order) = (&intake.context, costs.order);
     let new = NewOrder {
         receipt: receipt.clone(),
         group: group.to_owned(),
@@ -129,7 +136,7 @@ async fn save(
     let mut store = context.store.begin().await.map_err(store_error)?;
     let known = store.orders().lookup(receipt).await;
     if known.map_err(store_error)?.is_none() {
-        admission::check_box_ballot(context, &mut *store, group, &order.act).await?;
+        Box::pin(costs.promise(store.as_mut(), &new)).await?;
         // A separate quota, so that a stolen wallet can't block a recovery, nor a stolen code a contest.
         let key = match order.act.outside_signer_for() {
             Some(_) => format!("{group} outside"),

@@ -1,14 +1,17 @@
 //! Applies a changed configuration to a running relayer.
 
 use folkmoot_engine::{Fees, Handle};
+use tokio::sync::watch;
 use tracing::{info, warn};
 
 use super::{Relay, RelayError, Signers};
 use crate::config::Config;
+use crate::webhooks::{Urls, urls_of};
 
 /// Changes the groups, keys and budgets of a running relayer.
 pub struct Reloader {
     engine: Handle,
+    webhooks: watch::Sender<Urls>,
     /// The configuration that the relayer was started with.
     started: Config,
 }
@@ -18,14 +21,15 @@ impl Relay {
     pub fn reloader(&self, started: &Config) -> Reloader {
         Reloader {
             engine: self.engine.clone(),
+            webhooks: self.webhooks.clone(),
             started: started.clone(),
         }
     }
 }
 
 impl Reloader {
-    /// Adopts the groups with their accounts and sizes, the carrier, the fee granter and the budget. Other settings need
-    /// a restart.
+    /// Adopts the groups with their accounts, sizes and webhooks, the carrier, the fee granter and the budget. Other
+    /// settings need a restart.
     ///
     /// # Errors
     /// The change needs a restart, a signer has no address on this chain, or the relayer has stopped.
@@ -43,6 +47,7 @@ impl Reloader {
             ..self.started.clone()
         };
         self.engine.reconfigure(&adopted.fees, signers.keys).await?;
+        self.webhooks.send_replace(urls_of(config));
         info!(groups = adopted.groups.len(), "reloaded the configuration");
         if adopted != *config {
             warn!(

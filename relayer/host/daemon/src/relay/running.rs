@@ -11,11 +11,13 @@ use folkmoot_engine::status::SharedStatus;
 use folkmoot_pages::Pages;
 use folkmoot_protocol::links::Links;
 use folkmoot_store::{Lock, Store};
+use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::AbortOnDropHandle;
 
 use super::indexer::Indexer;
 use super::{RelayError, Serving};
+use crate::webhooks::Urls;
 
 /// A running relayer. Dropping it aborts all its tasks at once, as a power failure would.
 pub struct Relay {
@@ -26,6 +28,7 @@ pub struct Relay {
     pub(super) links: Transport,
     pub(super) site: Option<(Pages, Indexer)>,
     pub(super) commons: Option<Serving>,
+    pub(super) webhooks: watch::Sender<Urls>,
     pub(super) tasks: AbortOnDropHandle<Result<(), String>>,
     /// Keeps a second relayer off the database.
     pub(super) _lock: Lock,

@@ -12,7 +12,7 @@ use tokio_util::task::AbortOnDropHandle;
 use tracing::info;
 
 use super::listener::listen;
-use super::{Hosting, Relay, RelayError, Signers, commons, links, site, storage};
+use super::{Hosting, Relay, RelayError, Signers, commons, links, site, storage, webhooks};
 use crate::api::{self, AppState};
 use crate::config::Config;
 
@@ -96,6 +96,8 @@ async fn assemble(
         }
         site::spawn(config, pages, indexer, &handle, &mut tasks);
     }
+    let queue = engine.webhook_store();
+    let webhooks = webhooks::spawn(config, &state, site.as_ref(), queue, api, &mut tasks)?;
     engine.spawn(&mut tasks);
     let pages = site.as_ref().map(|(pages, _)| pages.clone());
     links::spawn(&state, pages.as_ref(), &mut tasks);
@@ -114,6 +116,7 @@ async fn assemble(
         links: transport,
         site,
         commons,
+        webhooks,
         tasks: AbortOnDropHandle::new(tokio::spawn(tasks.run())),
         _lock: lock,
     };

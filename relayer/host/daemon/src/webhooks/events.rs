@@ -63,7 +63,7 @@ pub(super) fn between<'a>(
     events.extend(
         losses
             .iter()
-            .filter_map(|loss| lost_vote(group, loss, since)),
+            .filter_map(|loss| lost_vote(model, group, loss, since)),
     );
     events.retain(|event| since < event.at && event.at <= now);
     events
@@ -133,13 +133,22 @@ fn end_of_review<'a>(team: &'a Group, decision: &'a Proposal) -> Option<Event<'a
     })
 }
 
-/// A loss in a joint decision also concerns each group that voted on it.
-fn lost_vote<'a>(group: &'a Group, loss: &JobOutcome, since: u64) -> Option<Event<'a>> {
+/// A joint group hears of its partners' lost votes, and a partner of a loss in the joint group.
+fn lost_vote<'a>(
+    model: &Model,
+    group: &'a Group,
+    loss: &JobOutcome,
+    since: u64,
+) -> Option<Event<'a>> {
     let id = ProposalId(loss.proposal?);
     let vote = if loss.group == group.address() {
         group.proposal(id)?
+    } else if let Some(mirror) = group.mirror_of(&loss.group, id) {
+        mirror
     } else {
-        group.mirror_of(&loss.group, id)?
+        let mirrored = model.group(&loss.group)?.proposal(id)?.mirrors();
+        let (_, original) = mirrored.filter(|(joint, _)| *joint == group.address())?;
+        group.proposal(original)?
     };
     // A relayer's first start also finds the losses of earlier times.
     let is_history = vote.view.status.is_final() && vote.view.deadline <= since;

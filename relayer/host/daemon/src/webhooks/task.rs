@@ -21,6 +21,7 @@ use super::delivery::{Delivery, MAX_AGE, report};
 use super::events;
 use super::payload::Writer;
 use crate::api::FollowedSite;
+use crate::coin_names;
 use crate::config::{Config, Secret};
 
 const INTERVAL: Duration = Duration::from_secs(3);
@@ -59,6 +60,7 @@ struct Hook {
 pub(crate) struct Webhooks {
     sources: Sources,
     hooks: BTreeMap<String, Hook>,
+    has_coin_names: bool,
 }
 
 impl Webhooks {
@@ -66,6 +68,7 @@ impl Webhooks {
         Self {
             sources,
             hooks: BTreeMap::new(),
+            has_coin_names: false,
         }
     }
 
@@ -97,6 +100,12 @@ impl Webhooks {
             .retain(|group, hook| urls.get(group) == Some(&hook.delivery.url));
         if urls.is_empty() {
             return Ok(());
+        }
+        if !self.has_coin_names {
+            let client = &self.sources.engine.context().client;
+            let names = coin_names::read(client, &self.sources.words.denominations).await?;
+            self.sources.words.denominations = names.into();
+            self.has_coin_names = true;
         }
         for (group, url) in urls {
             self.hooks.entry(group.clone()).or_insert_with(|| Hook {

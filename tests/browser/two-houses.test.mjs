@@ -108,15 +108,14 @@ test("a house's year in twenty steps", async (t) => {
   await step('she leaves, with her free stake', async () => {
     await hana.open(`${cell}/do/leave`);
     await hana.sends();
-    await hana.finds(`${cell}/treasury`, 'for former member');
+    await hana.finds(`${cell}/treasury`, 'money owed, paid');
     await audit(hana, { dues: `${cell}/dues?amount=10&first-day=2020-01-01`, treasury: hana.path });
-    await hana.press('Pay out money owed', 'Confirm');
   });
   await step('the cycle ends', () => hana.forward(340));
   await step('and she gets the rest', async () => {
-    await hana.open(`${cell}/treasury`);
-    await hana.press('Settle a part', 'Confirm', 'Pay out money owed', 'Confirm');
-    const movements = await (await fetch(`${site}${cell}/treasury?table=movements&format=json`)).json();
+    const read = async () => (await fetch(`${site}${cell}/treasury?table=movements&format=json`)).json();
+    await hana.finds(`${cell}/treasury`, 'Balance €0');
+    const movements = await read();
     assert.deepEqual(movements.map((one) => [one.in, one.out, one.balance].join()), [',4000,0', ',4000,4000', ',2000,8000', '10000,,10000']);
   });
 

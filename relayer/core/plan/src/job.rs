@@ -101,6 +101,11 @@ pub enum Job {
         /// The group's address.
         group: String,
     },
+    /// Pays the coins that a group owes, such as a leaver's stake.
+    PayClaims {
+        /// The group's address.
+        group: String,
+    },
 }
 
 /// Why a ballot can no longer be relayed.
@@ -186,6 +191,7 @@ kinds! {
     ReportVeto => "report_veto",
     EndVenture => "end_venture",
     SettleBooks => "settle_books",
+    PayClaims => "pay_claims",
 }
 
 /// Identifies a job for deduplication. It is written as `chain/group/number/kind`.
@@ -278,6 +284,7 @@ impl Job {
             | Self::RefuseBallots { group, .. }
             | Self::EndVenture { group }
             | Self::SettleBooks { group }
+            | Self::PayClaims { group }
             | Self::ReportVeto { group, .. } => group,
         }
     }
@@ -295,7 +302,10 @@ impl Job {
             | Self::CarryBallots { proposal, .. }
             | Self::RefuseBallots { proposal, .. }
             | Self::ReportVeto { proposal, .. } => Some(*proposal),
-            Self::RefreshWeight { .. } | Self::EndVenture { .. } | Self::SettleBooks { .. } => None,
+            Self::RefreshWeight { .. }
+            | Self::EndVenture { .. }
+            | Self::SettleBooks { .. }
+            | Self::PayClaims { .. } => None,
         }
     }
 

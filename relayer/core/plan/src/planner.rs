@@ -37,6 +37,7 @@ pub fn plan(view: &View, tracker: &JobTracker, now: Now) -> Vec<Job> {
             .filter_map(|seat| refresh_weight(&context, group, seat))
             .chain(end_venture(&context, group))
             .chain(settle_books(&context, group))
+            .chain(pay_claims(&context, group))
         {
             push_if_admitted(&context, &mut found, job, group.height, u64::MAX);
         }
@@ -97,7 +98,10 @@ const fn priority(job: &Job) -> u8 {
         Job::CountAbsent { .. } => 3,
         Job::MoveOn { .. } | Job::Refer { .. } | Job::Execute { .. } | Job::ReportVeto { .. } => 4,
         Job::RefuseBallots { .. } => 5,
-        Job::RefreshWeight { .. } | Job::EndVenture { .. } | Job::SettleBooks { .. } => 6,
+        Job::RefreshWeight { .. }
+        | Job::EndVenture { .. }
+        | Job::SettleBooks { .. }
+        | Job::PayClaims { .. } => 6,
     }
 }
 
@@ -306,6 +310,21 @@ fn settle_books(context: &Context, group: &Group) -> Option<Job> {
         && group.venture_ends_at.is_none()
         && context.can_pay(group);
     wanted.then(|| Job::SettleBooks {
+        group: group.address.clone(),
+    })
+}
+
+/// An outsider's proposal can end by time alone, which frees its deposit without an event.
+fn pay_claims(context: &Context, group: &Group) -> Option<Job> {
+    let now = context.now.chain;
+    let frees_deposit = |proposal: &Proposal| {
+        proposal.is_from_outsider()
+            && assess(proposal, now).status.is_final()
+            && !assess(proposal, proposal.as_of).status.is_final()
+    };
+    let is_due = group.claims_due_at.is_some_and(|at| at <= now)
+        || group.proposals.iter().any(frees_deposit);
+    (is_due && context.can_pay(group)).then(|| Job::PayClaims {
         group: group.address.clone(),
     })
 }

@@ -50,6 +50,8 @@ pub struct Group {
     pub venture_ends_at: Option<u64>,
     /// When the books need their next step, in Unix seconds.
     pub books_due_at: Option<u64>,
+    /// When the group next owes coins that can be paid, in Unix seconds. 0 means at once.
+    pub claims_due_at: Option<u64>,
 }
 
 /// A seat that a linked member group holds.
@@ -113,6 +115,12 @@ pub struct Proposal {
 }
 
 impl Proposal {
+    /// Returns whether somebody without a vote opened the proposal, by paying a deposit.
+    #[must_use]
+    pub const fn is_from_outsider(&self) -> bool {
+        self.proposer.is_none() && self.mirror.is_none()
+    }
+
     /// Returns a seat's relationship to the proposal, which consent rules depend on.
     #[must_use]
     pub fn voter(&self, seat: SeatId) -> Voter {

@@ -15,6 +15,7 @@ mod relay {
     mod backup;
     mod ballot_box;
     mod ballots;
+    mod claims;
     mod decisions;
     mod disk;
     mod docs;

@@ -122,6 +122,10 @@ async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Job>)
     if key.kind == Kind::SettleBooks {
         return "the group's books have no stake to count and no money to give back now".to_owned();
     }
+    if key.kind == Kind::PayClaims {
+        return "the group owes no coins that can be paid now: see `folkmoot treasury claims`"
+            .to_owned();
+    }
     if key.kind == Kind::RefreshWeight {
         return format!(
             "the votes of member group {} already match its number of members",

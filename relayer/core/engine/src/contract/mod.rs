@@ -1,5 +1,6 @@
 //! Reads a group's contract, and caches its members.
 
+mod claims;
 mod roster;
 mod venture;
 
@@ -7,6 +8,7 @@ use folkmoot_api::msg::BooksStep;
 use folkmoot_chain::ChainError;
 use folkmoot_protocol::reader::GroupReader;
 
+pub(crate) use claims::Debts;
 pub use folkmoot_protocol::reader::{Listed, Mismatch};
 pub use roster::{Roster, Rosters};
 pub(crate) use venture::VentureEnd;

@@ -22,7 +22,7 @@ use folkmoot_rules::{
 use folkmoot_store::Ballot;
 
 use super::former_seats::FormerSeats;
-use crate::contract::{Contract, Roster, VentureEnd, next_books_step};
+use crate::contract::{Contract, Debts, Roster, VentureEnd, next_books_step};
 use crate::links::proxy::ProxyReader;
 
 /// Amendments, resolving and the fallback round all end within a year of the moment that fixed the electorate.
@@ -114,6 +114,7 @@ async fn structure_with(
     structure.neighbours.extend(reviewed.iter().cloned());
     structure.reviewed = reviewed;
     structure.group.books_due_at = next_books_step(contract).await?.map(|step| step.at);
+    structure.group.claims_due_at = Debts::read(contract).await?.due_at().await?;
     Ok(structure)
 }
 

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use folkmoot_api::limits::MAX_PAGE;
-use folkmoot_api::msg::ProposalView;
+use folkmoot_api::limits::{MAX_BATCHED_QUERIES, MAX_PAGE};
+use folkmoot_api::msg::{ProposalView, QueryMsg};
 use folkmoot_chain::{ChainError, Lane};
 use folkmoot_plan::Proposal;
 use folkmoot_protocol::seats::SeatTable;
@@ -247,6 +247,9 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
     }
     list.open.append(&mut list.overdue);
     wanted.extend(list.open.keys().chain(&list.vetoes));
+    if unread.is_none() {
+        list.add_in_batches(contract, &wanted).await;
+    }
     let mut found = Found {
         structure,
         proposals: list.newer.iter().map(|newer| (*newer, None)).collect(),
@@ -342,6 +345,31 @@ impl List {
             self.vetoes.extend(contract.vetoes_about(group).await?);
         }
         Ok(())
+    }
+
+    /// Adds the `wanted` proposals that aren't listed yet. If a batch fails, as it does on a contract before 0.5.0, the
+    /// rest are left to single queries, which also report any error.
+    async fn add_in_batches(&mut self, contract: Contract<'_>, wanted: &BTreeSet<ProposalId>) {
+        let mut missing: Vec<ProposalId> = wanted.iter().copied().collect();
+        missing.retain(|number| !self.open.contains_key(number) && !self.newer.contains(number));
+        if missing.len() < 2 {
+            return;
+        }
+        for chunk in missing.chunks(MAX_BATCHED_QUERIES) {
+            let queries = chunk
+                .iter()
+                .map(|&proposal| QueryMsg::ProposalView { proposal });
+            let batch = QueryMsg::Batch {
+                queries: queries.collect(),
+            };
+            let answer: Result<Vec<ProposalView>, _> =
+                contract.client().smart(contract.address(), &batch).await;
+            let Ok(views) = answer else {
+                return;
+            };
+            self.open
+                .extend(views.into_iter().map(|view| (view.proposal, view)));
+        }
     }
 }
 

@@ -409,11 +409,15 @@ impl GroupCache {
         if proposal.is_some() {
             context.rolls.note_proposal(address, number);
         }
+        let has_deposit = proposal.as_ref().is_some_and(Proposal::is_from_outsider);
         if known.put(&context.metrics, number, proposal) {
             known.former.forget(number);
             let is_its =
                 |(group, id, _): &(String, ProposalId, SeatId)| group == address && *id == number;
             self.weights.retain(|key, _| !is_its(key));
+            if has_deposit {
+                self.recheck_timed_job(address);
+            }
         }
     }
 

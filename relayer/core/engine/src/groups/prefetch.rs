@@ -24,6 +24,7 @@ pub(super) fn queries(known: &Baseline, stale: &Stale) -> Vec<QueryMsg> {
             limit: FIRST_PAGE,
         },
         QueryMsg::NextBooksStep {},
+        QueryMsg::Treasury {},
     ];
     // A large group's seats are read only as far as they have changed.
     if stale.touched.seats.all || known.seats.map().len() < MAX_PAGE as usize {

@@ -14,6 +14,7 @@ mod find_transactions;
 mod lost_ballots;
 mod missed;
 mod move_on;
+mod pay_claims;
 mod perform;
 mod record;
 mod recorder;

@@ -5,8 +5,8 @@ use folkmoot_plan::Job;
 use super::carry_ballots::Handover;
 use super::perform::{Perform, boxed};
 use super::{
-    carry_ballots, count_absent, end_venture, execute, fan_out, move_on, refer, refresh_weight,
-    refuse_ballots, report_veto, roll_up, settle_books,
+    carry_ballots, count_absent, end_venture, execute, fan_out, move_on, pay_claims, refer,
+    refresh_weight, refuse_ballots, report_veto, roll_up, settle_books,
 };
 
 /// Returns the implementation of a planned job. Each is named after its [`folkmoot_plan::Kind`].
@@ -21,6 +21,7 @@ pub(crate) fn performer(job: Job, handover: Option<Handover>) -> Box<dyn Perform
         Job::Execute { group, proposal } => boxed(execute::Execute { group, proposal }),
         Job::EndVenture { group } => boxed(end_venture::EndVenture { group }),
         Job::SettleBooks { group } => boxed(settle_books::SettleBooks { group }),
+        Job::PayClaims { group } => boxed(pay_claims::PayClaims { group }),
         Job::ReportVeto { group, proposal } => boxed(report_veto::ReportVeto { group, proposal }),
         Job::RefreshWeight { group, seat } => boxed(refresh_weight::RefreshWeight { group, seat }),
         Job::CountAbsent {

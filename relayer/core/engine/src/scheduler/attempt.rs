@@ -61,7 +61,9 @@ pub(super) fn span(key: &Key, attempt: u32) -> Span {
     let span = info_span!("duty", otel.name = Empty, %key, attempt);
     let about = match key.kind {
         // This job's subject is a seat, not a proposal.
-        Kind::RefreshWeight | Kind::EndVenture | Kind::SettleBooks => key.to_string(),
+        Kind::RefreshWeight | Kind::EndVenture | Kind::SettleBooks | Kind::PayClaims => {
+            key.to_string()
+        }
         _ => format!("{}/{}", key.group, key.subject),
     };
     traces::about(&about, key.kind.as_str(), span)

@@ -390,7 +390,10 @@ impl Scheduler {
             self.cache
                 .touch_ballots(&key.group, ProposalId(key.subject));
         }
-        if matches!(key.kind, Kind::SettleBooks | Kind::EndVenture) {
+        if matches!(
+            key.kind,
+            Kind::SettleBooks | Kind::EndVenture | Kind::PayClaims
+        ) {
             self.cache.recheck_timed_job(&key.group);
         }
         match finished.progress {

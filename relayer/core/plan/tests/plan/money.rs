@@ -1,4 +1,4 @@
-//! When a venture ends, and when the books take their next step.
+//! When a venture ends, when the books take their next step, and when claims are paid.
 
 use folkmoot_plan::Group;
 
@@ -31,4 +31,19 @@ fn a_venture_ends_at_its_time_unless_a_proposal_may_still_spend() {
     assert!(kinds(&venture(vec![]), OPENED).is_empty());
     assert_eq!(kinds(&venture(vec![]), OPENED + 1), ["end_venture"]);
     assert!(kinds(&venture(vec![own()]), OPENED + 1).is_empty());
+}
+
+#[test]
+fn claims_are_paid_once_they_are_due_and_an_account_can_pay() {
+    let owing = Group {
+        claims_due_at: Some(OPENED + 1),
+        ..group(vec![])
+    };
+    let unpaid = Group {
+        own_account: false,
+        ..owing.clone()
+    };
+    assert!(kinds(&view(vec![owing.clone()]), OPENED).is_empty());
+    assert_eq!(kinds(&view(vec![owing]), OPENED + 1), ["pay_claims"]);
+    assert!(kinds(&view(vec![unpaid]), OPENED + 1).is_empty());
 }

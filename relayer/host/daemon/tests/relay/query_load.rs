@@ -86,6 +86,24 @@ async fn ballots_whose_group_answers_slowly_delay_no_other() {
 }
 
 #[tokio::test]
+async fn a_change_of_members_does_not_cost_a_query_for_each_open_proposal() {
+    let behind = ProxiedChain::new().await;
+    let (world, north) = (&behind.world, &behind.north);
+    for _ in 0..30 {
+        world.propose("Ann", north, "A tent", vec![]).await;
+    }
+    let relay = behind.relay().await;
+    relay.settle().await.unwrap();
+    let before = behind.proxy.requests()["abci_query"];
+    let address = world.address("caterer");
+    let change = ExecuteMsg::NamePayOut { address };
+    world.call("Ann", north, &change).await.unwrap();
+    relay.settle().await.unwrap();
+    let queries = behind.proxy.requests()["abci_query"] - before;
+    assert!((1..10).contains(&queries), "{queries} queries");
+}
+
+#[tokio::test]
 async fn a_roll_up_takes_six_requests() {
     let venture = Venture::new().await;
     let (world, north) = (&venture.world, &venture.north);

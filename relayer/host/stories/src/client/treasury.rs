@@ -3,12 +3,13 @@
 use cosmwasm_std::{Coin, Uint128, Uint256, coin};
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{
-    ClaimKey, ClaimView, Claimant, ExecuteMsg, QueryMsg, SeatId, TreasurySum, TreasuryView,
+    ClaimKey, ClaimView, Claimant, ExecuteMsg, QueryMsg, SeatId, StakeView, TreasurySum,
+    TreasuryView,
 };
 
 use super::group::Group;
-use crate::error::{Context, StoryError, StoryResult, expect};
-use crate::host::{Account, Message};
+use crate::error::{Context, StoryResult, expect};
+use crate::host::Message;
 use crate::people::Person;
 
 /// The parts of a treasury's balance.
@@ -137,38 +138,28 @@ impl Group<'_> {
         }
     }
 
-    /// Has `by` trigger the payment of a claim, and checks that `amount` is owed and arrives.
-    pub async fn pay_claim(
-        &self,
-        by: &Account,
-        claimant: Claimant,
-        amount: u128,
-    ) -> StoryResult<()> {
-        let what = format!("what {} owes {claimant}", self.name);
-        let due = self.claim_of(&claimant).await?;
-        let due = due.ok_or_else(|| StoryError::Missing {
-            what: format!("claim of {claimant} in {}", self.name),
-        })?;
-        expect(&what, &due.amount, &self.coin(amount))?;
-        let to = due.pay_to.ok_or_else(|| StoryError::Missing {
-            what: format!("address that {claimant} is paid to"),
-        })?;
-        let before = self.host.balance(&to).await.context(&what)?;
-        let denom = due.amount.denom;
-        let msg = ExecuteMsg::PayClaim { claimant, denom };
-        self.call(by, msg).await.context(&what)?;
-        let after = self.host.balance(&to).await.context(&what)?;
-        expect(what, &after.saturating_sub(before), &amount)
+    /// Waits for the relayer to pay a claim. If none serves the group, the host's own account has it paid.
+    pub async fn have_claim_paid(&self, claimant: Claimant) -> StoryResult<()> {
+        let what = format!("paying what {} owes {claimant}", self.name);
+        self.host.settle().await.context(&what)?;
+        if let Some(due) = self.claim_of(&claimant).await? {
+            let denom = due.amount.denom;
+            let msg = ExecuteMsg::PayClaim { claimant, denom };
+            self.call(self.host.purse(), msg).await.context(&what)?;
+        }
+        Ok(())
     }
 
-    /// Has `by` turn a seat's share of an ended cycle into a claim.
-    pub(crate) async fn settle_seat(&self, by: &Account, seat: SeatId) -> StoryResult<()> {
-        let denom = self.host.setting().denom.clone();
-        let settled = self.call(by, ExecuteMsg::Settle { seat, denom }).await;
-        settled.context(format!(
-            "working out the share of member {seat} of {}",
-            self.name
-        ))?;
-        Ok(())
+    /// Like [`Self::have_claim_paid`], for a seat's share of an ended cycle.
+    pub(crate) async fn have_share_paid(&self, seat: SeatId) -> StoryResult<()> {
+        let what = format!("settling the share of member {seat} of {}", self.name);
+        self.host.settle().await.context(&what)?;
+        let stakes: Vec<StakeView> = self.query(&QueryMsg::Stakes { seat }).await?;
+        for stake in stakes.into_iter().filter(|stake| stake.committed.is_some()) {
+            let denom = stake.denom;
+            let msg = ExecuteMsg::Settle { seat, denom };
+            self.call(self.host.purse(), msg).await.context(&what)?;
+        }
+        self.have_claim_paid(Claimant::Seat(seat)).await
     }
 }

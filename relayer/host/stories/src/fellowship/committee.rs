@@ -106,7 +106,7 @@ pub(super) async fn dissolve(
     let wound_up = committee.call(world.host.purse(), wind_up).await;
     wound_up.context("winding the committee up")?;
     let heir = Claimant::Address(world.circle.address.clone());
-    committee.pay_claim(world.host.purse(), heir, 120).await?;
+    committee.have_claim_paid(heir).await?;
     let found = (committee.balance().await?, world.circle.balance().await?);
     expect("what the committee and the circle have", &found, &(0, 370))?;
     let step = Step {

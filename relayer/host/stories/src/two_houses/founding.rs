@@ -210,9 +210,8 @@ pub(super) async fn report_balances(
     let step = Step {
         step: "done",
         told: format!(
-            "The garden and the workshop have 20,000 EUR to work with. The four remaining stakeholders share the {} \
-             left in the pool, and still have {} that they never pledged.",
-            euros(held.pool.into()),
+            "The garden and the workshop have 20,000 EUR to work with. The four remaining stakeholders have got their \
+             shares of the pool back, and still have {} that they never pledged.",
             euros(held.free_stakes.into())
         ),
         signed_by: signed_by_member("anybody"),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_api::msg::{Claimant, ExecuteMsg, SeatId};
+use folkmoot_api::msg::{Claimant, ExecuteMsg, PayOutView, QueryMsg, SeatId, SeatView};
 
 use super::participants::{Partnership, funds};
 use crate::error::{Context, StoryError, StoryResult, expect, expect_refused};
@@ -10,8 +10,6 @@ use crate::host::advance_to;
 use crate::narration::narrator::Narrator;
 use crate::narration::step::{Step, signed_by_member};
 
-/// The unpledged part of Lea's stake.
-const FREE: u128 = 4_000;
 /// Lea's share of the remaining pool: she pledged a fifth of it, and 10,000 is left.
 const SHARE: u128 = 2_000;
 
@@ -28,9 +26,7 @@ pub(super) async fn leave(narrator: &Narrator<'_>, world: &Partnership<'_>) -> S
     left.context("Lea leaves")?;
     let gone = tlc.seat_of(lea.wallet().key()).await?.is_none();
     expect("whether Lea has left", &gone, &true)?;
-    tlc.expect_funds(funds(10_000, 16_000, 4_000)).await?;
-    tlc.pay_claim(world.host.purse(), Claimant::Seat(seat), FREE)
-        .await?;
+    tlc.have_claim_paid(Claimant::Seat(seat)).await?;
     tlc.expect_funds(funds(10_000, 16_000, 0)).await?;
     let denom = world.host.setting().denom.clone();
     let early = tlc
@@ -59,19 +55,41 @@ pub(super) async fn pay_share(
     cycle_ends: u64,
 ) -> StoryResult<()> {
     let tlc = &world.tlc;
-    advance_to(world.host, cycle_ends).await?;
-    tlc.settle_seat(world.host.purse(), seat).await?;
-    tlc.expect_funds(funds(8_000, 16_000, 2_000)).await?;
-    tlc.pay_claim(world.host.purse(), Claimant::Seat(seat), SHARE)
+    let seats: Vec<SeatView> = tlc
+        .query(&QueryMsg::Seats {
+            start_after: None,
+            limit: None,
+        })
         .await?;
-    tlc.expect_funds(funds(8_000, 16_000, 0)).await?;
+    let pay_out: PayOutView = tlc.query(&QueryMsg::PayOut { seat }).await?;
+    let address = pay_out.address.unwrap_or_default();
+    let before = world
+        .host
+        .balance(&address)
+        .await
+        .context("reading Lea's balance")?;
+    advance_to(world.host, cycle_ends).await?;
+    for member in seats {
+        tlc.have_share_paid(member.seat).await?;
+    }
+    tlc.expect_funds(funds(0, 16_000, 0)).await?;
+    let after = world
+        .host
+        .balance(&address)
+        .await
+        .context("reading Lea's balance")?;
+    expect(
+        "Lea's share of the pool",
+        &after.saturating_sub(before),
+        &SHARE,
+    )?;
     let step = Step {
         step: "exit_completed",
-        told: "The budget period ends with 10,000 EUR unspent. Lea provided a fifth of the pool, so she gets back \
-               2,000 EUR."
+        told: "The budget period ends with 10,000 EUR unspent, which returns to the stakeholders. Lea provided a fifth \
+               of the pool, so she gets back 2,000 EUR."
             .to_owned(),
         amount: Some(2_000),
-        sums: BTreeMap::from([("free_stakes", 16_000), ("pool", 8_000)]),
+        sums: BTreeMap::from([("free_stakes", 16_000), ("pool", 0)]),
         ..Step::default()
     };
     narrator.tell_in(tlc, step).await

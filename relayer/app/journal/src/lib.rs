@@ -25,6 +25,7 @@ mod inbox;
 pub mod internal;
 mod model;
 mod notifications;
+mod payment_votes;
 mod reader;
 mod store;
 
@@ -59,6 +60,7 @@ pub use model::state::{About, Notice, Proposal, State, Treasury};
 pub use model::succession::Succession;
 pub use model::{Group, Model};
 pub use notifications::{News, NewsKind, reminder_time};
+pub use payment_votes::PaymentVotes;
 pub use store::location::Location;
 pub use store::sql::{SqlStore, schema};
 pub use store::{Row, Store, verify};

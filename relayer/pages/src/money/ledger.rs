@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use askama::Template;
 use cosmwasm_std::Coin;
-use folkmoot_journal::{Group, Movement};
+use folkmoot_journal::{Group, Movement, PaymentVotes};
 use folkmoot_services::ledger_cache::BalanceHistory;
 use folkmoot_words::say;
 
@@ -47,6 +47,7 @@ impl<'a> Ledger<'a> {
     pub(crate) fn new(page: &mut Page<'a>, group: &'a Group) -> Self {
         let (req, words, history) = (page.req, &page.req.words, &group.history);
         export(page, group);
+        export_votes(page, group);
         let sought = Query::new(req.query_param("search"));
         // A search may read the whole history, so names are looked up once, and amounts are formatted only for digits.
         let (mut parties, has_digit) = (
@@ -197,6 +198,31 @@ fn export(page: &mut Page<'_>, group: &Group) {
             balance.unwrap_or_default(),
             req.words.denomination(&one.coin.denom).into(),
         ]
+    });
+}
+
+/// Offers the ballots behind each payment. They are collected only for the download, because there can be very many.
+fn export_votes(page: &mut Page<'_>, group: &Group) {
+    const TABLE: &str = "payment-votes";
+    let req = page.req;
+    if req.query_param("table") != TABLE {
+        let mut movements = group.history.movements.iter().rev();
+        if movements.any(|one| !one.is_incoming) {
+            page.offer_export(TABLE);
+        }
+        return;
+    }
+    let payments = books::latest_lines(req.services(), group);
+    let payments = payments.filter(|line| !line.movement.is_incoming);
+    let words = req.words.within(group.address());
+    let rows = payments.flat_map(|line| {
+        let payee = line
+            .party
+            .unwrap_or_else(|| words.address(&line.movement.other));
+        PaymentVotes::rows(&req.model, &words, group, &line.movement, &payee)
+    });
+    page.export(TABLE, PaymentVotes::COLUMNS, rows, |row| {
+        row.map(Text::from)
     });
 }
 

@@ -97,6 +97,7 @@ mod pairing;
 mod partner_checks;
 mod partner_links;
 mod partners;
+mod payment_votes;
 mod payments;
 mod payments_to_check;
 mod permissions;

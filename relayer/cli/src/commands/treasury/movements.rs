@@ -5,15 +5,16 @@ use std::sync::Arc;
 
 use clap::Args;
 use folkmoot_chain::Client;
-use folkmoot_journal::{Follower, Group, Movement, SqlStore};
+use folkmoot_journal::{Follower, Group, Model, Movement, PaymentVotes, SqlStore};
 use folkmoot_words::{Words, spreadsheet_time};
 use serde::Serialize;
+use tempfile::TempDir;
 
 use crate::args::ChainArgs;
 use crate::chain::reader::Reader;
 use crate::names::NameCache;
 use crate::output::{Report, warn};
-use crate::private_texts::csv;
+use crate::private_texts::{csv, look_in};
 use crate::{CliError, Output, display, parse};
 
 /// The number of concurrent requests to the node.
@@ -35,7 +36,9 @@ const COLUMNS: [&str; 12] = [
 
 /// List every movement of money, with its date, payee, proposal and resulting balance
 #[derive(Args, Debug)]
-#[command(after_help = "Example:\n  folkmoot treasury movements wasm1… --csv > movements.csv")]
+#[command(
+    after_help = "Example:\n  folkmoot treasury movements wasm1… --csv > movements.csv\n  folkmoot treasury movements wasm1… --csv --votes > votes.csv"
+)]
 pub struct MovementsArgs {
     /// The group's address or name
     #[arg(value_parser = parse::address)]
@@ -43,6 +46,9 @@ pub struct MovementsArgs {
     /// Print CSV, for a spreadsheet
     #[arg(long)]
     csv: bool,
+    /// With --csv, print a row for each ballot behind each payment, in every group that took part
+    #[arg(long, requires = "csv")]
+    votes: bool,
     #[command(flatten)]
     chain: ChainArgs,
 }
@@ -56,35 +62,105 @@ struct Movements<'a> {
     rows: Vec<[String; COLUMNS.len()]>,
 }
 
-/// Reads a group's history from the node into a temporary journal. Also returns a formatter that knows the names of its
-/// payers and payees.
+/// A journal in a temporary folder, for one group and any others that its history leads to.
+struct Journal {
+    follower: Follower,
+    client: Client,
+    address: String,
+    followed: BTreeSet<String>,
+    _folder: TempDir,
+}
+
+impl Journal {
+    async fn open(chain: &ChainArgs, group: &str) -> Result<Self, CliError> {
+        let client = Client::connect(&chain.node).await?;
+        let address = Reader::new(&client, group).group().await?.address;
+        let folder = tempfile::tempdir()
+            .map_err(|error| CliError::other("can't create a temporary folder", error))?;
+        let store = Arc::new(SqlStore::open(&folder.path().join("journal")).await?);
+        Ok(Self {
+            follower: Follower::open(store, client.clone(), CONCURRENT_REQUESTS).await?,
+            client,
+            followed: BTreeSet::from([address.clone()]),
+            address,
+            _folder: folder,
+        })
+    }
+
+    /// Reads the followed groups. Returns them all, and the first one.
+    async fn read(&mut self) -> Result<(Model, Arc<Group>), CliError> {
+        self.follower.catch_up(&self.followed).await?;
+        let model = self.follower.model();
+        let group = model.groups.get(&self.address).cloned();
+        let group =
+            group.ok_or_else(|| CliError::Failed(model.unread.values().cloned().collect()))?;
+        Ok((model, group))
+    }
+
+    /// Returns a formatter that knows the names of the group's payers and payees.
+    async fn words(&self, group: &Group) -> Words {
+        let mut called = NameCache::default();
+        called.add_group(group);
+        let reader = Reader::new(&self.client, &self.address);
+        called.read_groups(&reader, &*group.history.movements).await;
+        called.words(&self.address)
+    }
+}
+
+/// Reads a group's history from the node. Also returns a formatter that knows the names of its payers and payees.
 pub async fn read_history(chain: &ChainArgs, group: &str) -> Result<(Arc<Group>, Words), CliError> {
-    let client = Client::connect(&chain.node).await?;
-    let reader = Reader::new(&client, group);
-    let address = reader.group().await?.address;
-    let folder = tempfile::tempdir()
-        .map_err(|error| CliError::other("can't create a temporary folder", error))?;
-    let mut follower = Follower::open(
-        Arc::new(SqlStore::open(&folder.path().join("journal")).await?),
-        client.clone(),
-        CONCURRENT_REQUESTS,
-    )
-    .await?;
-    follower
-        .catch_up(&BTreeSet::from([address.clone()]))
-        .await?;
-    let model = follower.model();
-    let group = model
+    let mut journal = Journal::open(chain, group).await?;
+    let (_, group) = journal.read().await?;
+    let words = journal.words(&group).await;
+    Ok((group, words))
+}
+
+fn payments(group: &Group) -> impl Iterator<Item = &Movement> {
+    group
+        .history
+        .movements
+        .iter()
+        .filter(|one| !one.is_incoming)
+}
+
+async fn print_votes(args: &MovementsArgs, output: &mut Output) -> Result<(), CliError> {
+    let mut journal = Journal::open(&args.chain, &args.group).await?;
+    // Each round finds the groups of the next level.
+    let (model, group) = loop {
+        let (model, group) = journal.read().await?;
+        let known = journal.followed.len();
+        for payment in payments(&group) {
+            let missing = PaymentVotes::missing_groups(&model, display::locale(), &group, payment);
+            journal.followed.extend(missing);
+        }
+        if journal.followed.len() == known {
+            break (model, group);
+        }
+    };
+    model.groups.keys().for_each(|address| look_in(address));
+    let words = journal.words(&group).await;
+    let rows = payments(&group).flat_map(|payment| {
+        PaymentVotes::rows(
+            &model,
+            &words,
+            &group,
+            payment,
+            &words.address(&payment.other),
+        )
+    });
+    output.line(csv(PaymentVotes::COLUMNS, rows).trim_end())?;
+    let gaps = model
         .groups
-        .get(&address)
-        .ok_or_else(|| CliError::Failed(model.unread.values().cloned().collect()))?;
-    let mut called = NameCache::default();
-    called.add_group(group);
-    called.read_groups(&reader, &*group.history.movements).await;
-    Ok((Arc::clone(group), called.words(&address)))
+        .values()
+        .filter_map(|group| group.history.missing_to);
+    gaps.max()
+        .map_or(Ok(()), |height| Err(CliError::Failed(missing(height))))
 }
 
 pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliError> {
+    if args.votes {
+        return Box::pin(print_votes(&args, output)).await;
+    }
     let (group, words) = read_history(&args.chain, &args.group).await?;
     let units = |amount: Option<cosmwasm_std::Uint256>| {
         amount.map(|amount| amount.to_string()).unwrap_or_default()

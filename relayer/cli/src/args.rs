@@ -131,13 +131,13 @@ pub struct SignArgs {
     pub dry_run: bool,
 }
 
-/// Options for acting as a member, either in a transaction or through a relayer with an Ethereum key.
+/// Options for acting as a member, through a relayer if one is known, and otherwise in a transaction.
 #[derive(Args, Debug, Clone)]
 pub struct ActingArgs {
     #[command(flatten)]
     /// Options for sending a transaction or doing a dry run.
     pub sign: SignArgs,
-    /// The relayer that submits the message when you sign with an Ethereum key or a key without an account, and the site that keeps a private group's texts
+    /// The relayer that submits the message and pays its fee, and the site that keeps a private group's texts
     #[arg(
         long,
         env = "FOLKMOOT_RELAYER",
@@ -148,6 +148,9 @@ pub struct ActingArgs {
     /// How long to wait for the relayer to submit the message
     #[arg(long, value_name = "DURATION", default_value = "60s", value_parser = parse::duration)]
     pub wait: Duration,
+    /// The member group to propose through, if you belong to a joint group through several
+    #[arg(long, value_name = "GROUP", value_parser = parse::address, hide = true)]
+    pub through: Option<String>,
 }
 
 impl ActingArgs {
@@ -157,6 +160,7 @@ impl ActingArgs {
             sign: sign.clone(),
             relayer: Some(site),
             wait: Duration::from_secs(60),
+            through: None,
         }
     }
 }

@@ -15,7 +15,7 @@ mod term;
 
 pub use action::{action_in, adopted_document, bylaws};
 pub use charter::{charter, other_deciders, procedure, rules, section};
-pub use locale::{denominations, locale, use_site_denominations};
+pub use locale::{denominations, locale, use_denominations};
 pub use numbers::{coins, count, instant, sums, treasury, until};
 pub use oversight::house;
 pub use proposal::{

@@ -102,9 +102,7 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let program = argv::prune(program, &arguments);
     let json = arguments.iter().any(|argument| argument == "--json");
     let site = Discovery::of(program.clone(), &arguments);
-    if let Some(denominations) = site.denominations() {
-        display::use_site_denominations(denominations);
-    }
+    display::use_denominations(site.denominations());
     let program = site.apply(help::with_sections(program));
     let matches = match argv::lenient(program.clone()).try_get_matches_from(&arguments) {
         Ok(matches) => matches,

@@ -23,7 +23,7 @@ use folkmoot_wallets::passkey;
 use self::error::invalid;
 use crate::{display, input};
 
-pub use amount::{coin, coin_or_none, coins, money};
+pub use amount::{coin, coin_or_none, coins, denom, money};
 pub use error::ParseError;
 pub use voting::{quorum, rule};
 
@@ -325,6 +325,7 @@ pub fn cycle(text: &str) -> Result<(String, u64), ParseError> {
     let (denom, end) = parts.ok_or_else(|| invalid("cycle", text, expected))?;
     let ends_at = end.parse().ok().or_else(|| start_of_day(end).ok());
     let ends_at = ends_at.ok_or_else(|| invalid("cycle", text, expected))?;
+    let denom = display::locale().denom_called(denom).unwrap_or(denom);
     Ok((denom.to_owned(), ends_at))
 }
 

@@ -20,6 +20,7 @@ use crate::CliError;
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// The timeout for a single request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
+const PROBE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The longest `Retry-After` that is honoured when the relayer rate-limits a request.
 const MAX_RETRY_DELAY: Duration = Duration::from_secs(10);
 /// How many times a rate-limited request is retried.
@@ -113,6 +114,13 @@ impl RelayerApi {
             url: url.trim_end_matches('/').to_owned(),
             http: http.map_err(|error| unreachable(url, &error))?,
         })
+    }
+
+    /// Whether the relayer is running.
+    pub async fn is_up(&self) -> bool {
+        let probe = self.http.get(format!("{}/healthz", self.url));
+        let response = probe.timeout(PROBE_TIMEOUT).send().await;
+        response.is_ok_and(|response| !response.status().is_server_error())
     }
 
     /// Posts JSON to a path below `/api/v1/`. Fails if the relayer is unreachable or rejects the request.

@@ -1,6 +1,7 @@
-//! Points commands at the site in their home folder, unless they name a node themselves.
+//! Points commands at the site or the relayer in their home folder, unless they name a node themselves.
 
 use std::ffi::OsString;
+use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 
 use clap::builder::ValueParser;
@@ -15,14 +16,19 @@ use folkmoot_words::Denomination;
 
 use crate::args::{ChainArgs, HomeArgs, SignArgs, SignerArgs};
 use crate::chain::nodes;
+use crate::relayer_api::RelayerApi;
 use crate::signing::site_login::site_of_node;
-use crate::{CliError, runtime};
+use crate::{CliError, display, runtime};
 
 /// The default node while the site is stopped. Nothing can listen there, so no command falls back
 /// on whichever chain has the usual port.
 pub const NO_NODE: &str = "http://127.0.0.1:0";
 /// These commands, and any with `--localnet`, are about a development chain, also when the home folder holds a site.
 const NOT_FOR_SITES: [&str; 2] = ["demo", "localnet"];
+/// These commands work without a node, or check the node themselves, so they don't ask it for the names of coins.
+const WITHOUT_COIN_NAMES: [&str; 7] = [
+    "sign", "verify", "carry", "doctor", "relay", "site", "simulate",
+];
 
 /// The site that a command line is about, if any.
 #[derive(Debug, Default)]
@@ -33,32 +39,58 @@ pub struct Discovery {
     /// Whether the command signs with the operator's key, because it names no other.
     is_operator: bool,
     running: Option<Running>,
-    /// The relayer's configuration, if the site has moved to a network.
-    moved: Option<Config>,
-    /// The node of that network that the command uses by default.
-    network_node: Option<String>,
+    /// The home folder's relayer, unless it belongs to a site that has its own chain.
+    network: Option<Network>,
+    /// Why the home folder's `relay.toml` can't be used.
+    config_error: Option<String>,
+    /// The node that can name the chain's coins.
+    coins_node: Option<String>,
+}
+
+/// The defaults that come from a `relay.toml`.
+#[derive(Debug)]
+struct Network {
+    config: Config,
+    /// Whether the relayer serves a site that has moved to this network.
+    is_moved_site: bool,
+    node: Option<String>,
+    /// `None` while the relayer is stopped, so that a member with coins can still act.
+    relayer: Option<String>,
 }
 
 impl Discovery {
     /// Looks at a command line without checking its values, because their meaning can depend on the site.
     pub fn of(program: Command, arguments: &[OsString]) -> Self {
-        let matches = unchecked(program).try_get_matches_from(arguments);
-        matches.as_ref().map(Self::of_matches).unwrap_or_default()
+        let mut program = unchecked(program);
+        match program.try_get_matches_from_mut(arguments) {
+            Ok(matches) => Self::of_matches(&program, &matches),
+            Err(_) => Self::default(),
+        }
     }
 
-    /// The names and decimals that the site gives its coins, if it has any.
-    pub fn denominations(&self) -> Option<Vec<Denomination>> {
-        let home = self.home.as_ref()?;
-        let own = || {
+    /// The names and decimals of coins: those that the site or the environment gives, and then the chain's.
+    pub fn denominations(&self) -> Vec<Denomination> {
+        let of_site = || {
+            let home = self.home.as_ref()?;
             Settings::read(home)
                 .ok()?
                 .relayer_config(home, NO_NODE)
                 .ok()
         };
-        Some(self.moved.clone().or_else(own)?.pages?.denominations)
+        let config = self.network.as_ref().map(|network| network.config.clone());
+        let configured = match config.or_else(of_site).and_then(|config| config.pages) {
+            Some(pages) => pages.denominations,
+            None => display::denominations().unwrap_or_default(),
+        };
+        let of_chain = self.coins_node.as_deref().and_then(|node| {
+            runtime::build()
+                .ok()?
+                .block_on(nodes::coin_names(node, &configured))
+        });
+        of_chain.unwrap_or(configured)
     }
 
-    fn of_matches(matches: &ArgMatches) -> Self {
+    fn of_matches(program: &Command, matches: &ArgMatches) -> Self {
         let levels = || std::iter::successors(Some(matches), |level| Some(level.subcommand()?.1));
         let command = matches.subcommand_name().unwrap_or_default();
         let has_flag =
@@ -69,47 +101,59 @@ impl Discovery {
         let named = levels().filter_map(|level| level.try_get_raw("home").ok()??.next());
         let named = named.last().map(ToOwned::to_owned);
         let named = named.or_else(|| std::env::var_os(HOME_VARIABLE));
-        let home = Home::find(named.as_deref().map(Path::new)).ok();
-        let folder = home.as_ref().map(|home| home.folder().to_owned());
-        let home = home.map(SiteHome::new).filter(SiteHome::is_site);
-        let moved = home.as_ref().and_then(moved_config);
-        let with_node = || levels().filter(|level| level.ids().any(|id| id == "node"));
-        let named_node = with_node()
-            .filter(|level| level.value_source("node") != Some(ValueSource::DefaultValue))
-            .find_map(|level| level.get_raw("node")?.next());
-        if let Some(node) = named_node {
-            return Self::of_named_node(&node.to_string_lossy(), moved);
-        }
-        let network_node = moved
+        let folder = Home::find(named.as_deref().map(Path::new)).ok();
+        let site = folder.clone().map(SiteHome::new).filter(SiteHome::is_site);
+        let has_relayer =
+            |home: &&Home| home.config().exists() && site.as_ref().is_none_or(has_moved);
+        let config = folder
             .as_ref()
-            .filter(|_| with_node().next().is_some())
-            .and_then(|config| runtime::build().ok()?.block_on(nodes::choose(config)));
-        Self {
-            searched: folder.filter(|_| home.is_none()),
-            is_operator: !levels().any(|level| level.ids().any(|id| id == "key")),
-            running: home.as_ref().and_then(SiteHome::running),
-            moved,
-            network_node,
-            home,
-        }
-    }
+            .filter(has_relayer)
+            .map(|home| Config::read(None, home));
+        let config_error = config.as_ref().and_then(|read| read.as_ref().err());
+        let config_error = config_error.map(ToString::to_string);
 
-    /// Keeps only the gas price of the site's network, if the node belongs to that network.
-    fn of_named_node(node: &str, moved: Option<Config>) -> Self {
-        let has_node = |config: &Config| {
-            runtime::build()
-                .is_ok_and(|runtime| runtime.block_on(nodes::is_on_network(config, node)))
+        let with_node = levels().find(|level| level.ids().any(|id| id == "node"));
+        let node = with_node.and_then(|level| level.get_raw("node")?.next());
+        let node = node.map(|node| node.to_string_lossy().into_owned());
+        let is_node_named = with_node
+            .is_some_and(|level| level.value_source("node") != Some(ValueSource::DefaultValue));
+        let network = config.and_then(Result::ok).and_then(|config| {
+            let mut network = Network::of(config, node.as_deref(), is_node_named)?;
+            network.is_moved_site = site.is_some();
+            if needs_relayer(program, matches) {
+                network.find_relayer();
+            }
+            Some(network)
+        });
+        let coins_node = match &network {
+            _ if WITHOUT_COIN_NAMES.contains(&command) => None,
+            Some(network) if !is_node_named => network.node.clone(),
+            // A site's own chain names no coins.
+            _ => node.filter(|_| is_node_named || site.is_none()),
         };
+        if is_node_named {
+            return Self {
+                network,
+                coins_node,
+                ..Self::default()
+            };
+        }
+        let searched = folder.filter(|_| site.is_none() && network.is_none());
         Self {
-            moved: moved.filter(has_node),
-            ..Self::default()
+            searched: searched.map(|home| home.folder().to_owned()),
+            is_operator: !levels().any(|level| level.ids().any(|id| id == "key")),
+            running: site.as_ref().and_then(SiteHome::running),
+            home: site,
+            network,
+            config_error,
+            coins_node,
         }
     }
 
-    /// Makes the site's addresses the defaults of `--node` and `--relayer`.
+    /// Makes the addresses of the site or the relayer the defaults of `--node` and `--relayer`.
     pub fn apply(&self, command: Command) -> Command {
-        if let Some(config) = &self.moved {
-            return with_network(command, config, self.network_node.as_deref());
+        if let Some(network) = &self.network {
+            return network.apply(command);
         }
         if self.home.is_none() {
             return command;
@@ -152,6 +196,11 @@ impl Discovery {
                 CliError::Chain(ChainError::NoNode { .. } | ChainError::Transport { .. }),
                 Some(folder),
             ) => {
+                if let Some(error) = &self.config_error {
+                    return Some(format!(
+                        "the home folder's relay.toml names no node, because it can't be read: {error}"
+                    ));
+                }
                 let folder = folder.display();
                 return Some(format!(
                     "there is no site in {folder}: name a site's folder with --home, or a node with --node"
@@ -189,28 +238,87 @@ pub fn has_moved(home: &SiteHome) -> bool {
     Settings::read(home).is_ok_and(|settings| settings.moved_at_height.is_some())
 }
 
-fn moved_config(home: &SiteHome) -> Option<Config> {
-    if !has_moved(home) {
-        return None;
+/// Whether the command takes `--relayer` as the address of the user's relayer, and hasn't been given one.
+fn needs_relayer(command: &Command, matches: &ArgMatches) -> bool {
+    if let Some((name, inner)) = matches.subcommand() {
+        // `group create` would take the relayer for a site that is to create the group.
+        let creates_group = (command.get_name(), name) == ("group", "create");
+        let subcommand = command.find_subcommand(name).filter(|_| !creates_group);
+        return subcommand.is_some_and(|subcommand| needs_relayer(subcommand, inner));
     }
-    Config::read(None, home.home()).ok()
+    let mut arguments = command.get_arguments();
+    arguments.any(|arg| arg.get_id() == "relayer" && arg.get_env().is_some())
+        && matches!(
+            matches.value_source("relayer"),
+            None | Some(ValueSource::DefaultValue)
+        )
 }
 
-/// Makes `node` and the relayer's gas price the defaults. A node does not publish a price of 0.
-fn with_network(command: Command, config: &Config, node: Option<&str>) -> Command {
-    let price = &config.fees.gas_price;
-    let command = command.mut_args(|arg| {
-        let default = match arg.get_id().as_str() {
-            "node" => node.map(str::to_owned),
-            "gas_price" => (price.to_string().strip_suffix(price.denom())).map(str::to_owned),
-            _ => None,
+impl Network {
+    /// Returns `None` if the command names a node of another network. `node` is `None` if the command needs none.
+    fn of(config: Config, node: Option<&str>, is_node_named: bool) -> Option<Self> {
+        let node = match node {
+            Some(named) if is_node_named => {
+                let is_on_network = nodes::is_on_network(&config, named);
+                if !runtime::build().ok()?.block_on(is_on_network) {
+                    return None;
+                }
+                None
+            }
+            Some(_) => runtime::build().ok()?.block_on(nodes::choose(&config)),
+            None => None,
         };
-        match default {
-            Some(default) => arg.default_value(&*default.leak()),
-            None => arg,
-        }
-    });
-    command.mut_subcommands(|command| with_network(command, config, node))
+        Some(Self {
+            config,
+            is_moved_site: false,
+            node,
+            relayer: None,
+        })
+    }
+
+    fn find_relayer(&mut self) {
+        let url = relayer_url(&self.config);
+        let is_up =
+            |api: RelayerApi| runtime::build().is_ok_and(|runtime| runtime.block_on(api.is_up()));
+        self.relayer = RelayerApi::at(&url).is_ok_and(is_up).then_some(url);
+    }
+
+    fn apply(&self, command: Command) -> Command {
+        let price = &self.config.fees.gas_price;
+        let command = command.mut_args(|arg| {
+            let default = match arg.get_id().as_str() {
+                // Only the shared options have variables. `sign --relayer` and a positional `denom` mean something else.
+                _ if arg.get_env().is_none() => None,
+                "node" => self.node.clone(),
+                "relayer" => self.relayer.clone(),
+                "prefix" => Some(self.config.prefix.clone()),
+                "denom" => Some(price.denom().to_owned()),
+                // A site's network may have a price of 0, which a node doesn't publish.
+                "gas_price" if self.is_moved_site => {
+                    (price.to_string().strip_suffix(price.denom())).map(str::to_owned)
+                }
+                _ => None,
+            };
+            match default {
+                Some(default) => arg.default_value(&*default.leak()),
+                None => arg,
+            }
+        });
+        command.mut_subcommands(|command| self.apply(command))
+    }
+}
+
+/// Returns the relayer's public address, or else the address that it listens on.
+fn relayer_url(config: &Config) -> String {
+    if !config.peers.own.is_empty() {
+        return config.peers.own.clone();
+    }
+    let scheme = config.tls.identity.as_ref().map_or("http", |_| "https");
+    let mut address = config.listen;
+    if address.ip().is_unspecified() {
+        address.set_ip(Ipv4Addr::LOCALHOST.into());
+    }
+    format!("{scheme}://{address}")
 }
 
 /// Returns the site in the home folder, if it is running and the command uses its chain.

@@ -21,6 +21,7 @@ mod cli {
     #[cfg(unix)]
     mod file_owners;
     mod founding;
+    mod groups_of_groups;
     pub mod harness;
     mod input;
     mod invitations;
@@ -52,6 +53,7 @@ mod cli {
     pub mod relay;
     mod relay_control;
     mod relay_missed;
+    mod relayers_home;
     mod releases;
     mod serve;
     mod subgroups;

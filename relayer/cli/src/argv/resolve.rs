@@ -12,7 +12,10 @@ use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
 use folkmoot_daemon::config::Home;
 
+use crate::args::HomeArgs;
 use crate::chain::code::CodeArgs;
+use crate::chain::nodes;
+use crate::commands::relay::ConfigArgs;
 use crate::names::address_book::{AddressBook, SEPARATORS, is_name, set_local_names};
 use crate::names::lookup::Lookup;
 use crate::{CliError, output, parse, private_texts};
@@ -102,6 +105,9 @@ impl<'a> CommandLine<'a> {
     /// Fails if a name is unknown or ambiguous, or an address belongs to another chain.
     pub async fn resolve_names(&self) -> Result<Vec<OsString>, CliError> {
         let mut lookup = self.lookup()?;
+        if lookup.node.is_none() && self.text("group").is_some_and(is_name) {
+            lookup.node = self.relayers_node().await;
+        }
         let named = SEAT_CONTEXT_ARGS.iter().find_map(|id| {
             let is_group = value_kind(self.arg(id)?.0) == Some((Kind::Group, None));
             self.text(id).filter(|_| is_group)
@@ -114,10 +120,11 @@ impl<'a> CommandLine<'a> {
             private_texts::look_in(group);
         }
         let mut line = Vec::new();
-        for (command, matches) in &self.levels {
+        for (depth, (command, matches)) in self.levels.iter().enumerate() {
             line.push(command.get_name().into());
             let mut positionals = Vec::new();
-            for arg in command.get_arguments() {
+            let arguments = command.get_arguments();
+            for arg in arguments.filter(|arg| !self.is_repeated_below(depth, arg)) {
                 for value in given_values(arg, matches) {
                     let value = match value_kind(arg).zip(value.to_str()) {
                         Some(((Kind::Group, None), text)) if Some(text) == named => {
@@ -146,6 +153,28 @@ impl<'a> CommandLine<'a> {
         let book = lookup.book.entries().map(|(name, address)| (address, name));
         set_local_names(book.chain(lookup.payees));
         Ok(line)
+    }
+
+    /// Whether a subcommand has the same option with the same values. clap copies a global option to every level, but a
+    /// command may refuse to have it in front of its subcommand.
+    fn is_repeated_below(&self, depth: usize, arg: &Arg) -> bool {
+        let mut levels = self.levels.iter().skip(depth);
+        let own = levels.next().map(|(_, matches)| given_values(arg, matches));
+        levels.any(|(command, matches)| {
+            let mut arguments = command.get_arguments();
+            arguments.any(|inner| inner.get_id() == arg.get_id())
+                && own == Some(given_values(arg, matches))
+        })
+    }
+
+    /// Returns a node from the configuration, for a command that takes `--config` instead of `--node`.
+    async fn relayers_node(&self) -> Option<String> {
+        self.arg("config")?;
+        let args = ConfigArgs {
+            config: self.setting("config").map(Into::into),
+            home: HomeArgs::at(self.setting("home").map(Into::into)),
+        };
+        nodes::choose(&args.read().ok()?).await
     }
 
     /// Rewrites the chain's error for a wrong address prefix. Addresses in files, for example, aren't checked in

@@ -1,11 +1,13 @@
-//! Chooses among the nodes in a relayer's configuration, for a command that uses only one.
+//! The requests that come before a command: it chooses among a relayer's nodes, and learns the names of coins.
 
 use std::time::Duration;
 
 use folkmoot_chain::{Client, Node, Status};
+use folkmoot_daemon::coin_names;
 use folkmoot_daemon::config::Config;
+use folkmoot_words::Denomination;
 
-/// How long a node may take to report its status.
+/// How long a node may take to answer.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Returns the first node that answers for the right chain and isn't catching up. If there is none, it returns the first
@@ -28,6 +30,15 @@ pub async fn choose(config: &Config) -> Option<String> {
 pub async fn is_on_network(config: &Config, node: &str) -> bool {
     config.nodes.iter().any(|listed| listed == node)
         || (config.chain_id.is_some() && status(config, node).await.is_some())
+}
+
+/// Adds the chain's names for its coins to `configured`. A failure is left for the command itself to report.
+pub async fn coin_names(node: &str, configured: &[Denomination]) -> Option<Vec<Denomination>> {
+    let request = async {
+        let client = Client::connect(node).await.ok()?;
+        coin_names::read(&client, configured).await.ok()
+    };
+    tokio::time::timeout(TIMEOUT, request).await.ok()?
 }
 
 /// Returns `None` if the node doesn't answer, or is on another chain.

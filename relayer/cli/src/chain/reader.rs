@@ -5,14 +5,17 @@ use std::ops::Deref;
 use async_trait::async_trait;
 use cosmwasm_std::Coin;
 use folkmoot_api::bylaws::{Bylaws, BylawsView, Formalities, Seating};
+use folkmoot_api::limits::MAX_BATCHED_QUERIES;
 use folkmoot_api::msg::{
     GroupView, KeysView, Origin, ProposalId, ProposalView, QueryMsg, SeatId, SeatView, TreasuryView,
 };
 use folkmoot_api::special_rules::SpecialRules;
-use folkmoot_chain::{ChainError, Client, Node};
+use folkmoot_chain::{ChainError, Client, Lane, Node};
 use folkmoot_journal::{Treasury, freezes_seat};
 use folkmoot_protocol::reader::{BoxReader, GroupReader, QueryError};
+use futures::future::try_join_all;
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 
 use crate::CliError;
 
@@ -92,6 +95,27 @@ impl<'a> Reader<'a> {
             Ok(Named { name }) => Ok(name),
             Err(error) => Err(CliError::from_failed_query(error, self.with_error()).await),
         }
+    }
+
+    /// Returns the answers to many queries of one kind, in their order, with few requests.
+    pub async fn query_all<R: DeserializeOwned>(
+        &self,
+        queries: Vec<QueryMsg>,
+    ) -> Result<Vec<R>, CliError> {
+        let mut answers = Vec::with_capacity(queries.len());
+        for chunk in queries.chunks(MAX_BATCHED_QUERIES) {
+            let batch = self
+                .with_error::<ChainError>()
+                .prefetch(chunk.to_vec())
+                .await;
+            let client = self.map_error(batch).await?;
+            let found = query_each(&client, chunk, async |client, query| {
+                self.map_error(client.smart(self.address(), query).await)
+                    .await
+            });
+            answers.extend(found.await?);
+        }
+        Ok(answers)
     }
 
     /// Like [`GroupReader::seat_of`], but fails if there is no seat.
@@ -214,6 +238,25 @@ impl<'a> Reader<'a> {
         found.retain(|view| all || is_live(view));
         Ok(found)
     }
+}
+
+/// Runs `query` for each item at once, so that the client joins the calls into JSON-RPC batches.
+pub async fn query_each<T, R>(
+    client: &Client,
+    items: &[T],
+    query: impl AsyncFn(&Client, &T) -> Result<R, CliError>,
+) -> Result<Vec<R>, CliError> {
+    let client = client.in_lane(Lane::Background);
+    try_join_all(items.iter().map(|item| query(&client, item))).await
+}
+
+/// Returns every group that runs a code.
+pub async fn groups_of_code(client: &Client, code: u64) -> Result<Vec<GroupView>, CliError> {
+    let addresses = client.contracts_by_code(code).await?;
+    query_each(client, &addresses, async |client, address| {
+        Reader::new(client, address).group().await
+    })
+    .await
 }
 
 /// Whether a site has a contract at the address, and doesn't let the user read it. It then withholds the label too.

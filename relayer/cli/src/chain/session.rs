@@ -18,13 +18,13 @@ use super::reader::Reader;
 use super::transaction::{Cost, DryRunResult, Sent};
 use super::{errors, events, preflight, secrecy};
 use crate::args::{ActingArgs, SignArgs};
-use crate::signing::draft::draft_order;
+use crate::output::print_stderr;
 use crate::signing::file::SignedFile;
-use crate::signing::relayed::{ORDER_LIFETIME, RelayedSigner};
+use crate::signing::relayed::{RelayedSigner, Relayer, can_be_relayed, draft, is_unavailable};
 use crate::signing::sealing::Sources;
 use crate::signing::web_app::SignInArgs;
 use crate::site_discovery::site_of_chain;
-use crate::{CliError, keystore};
+use crate::{CliError, display, keystore};
 
 /// The interval at which a transaction is polled. It is short because a user is waiting.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -39,16 +39,18 @@ pub struct Session {
     pub address: String,
     /// Whether messages are only simulated.
     pub dry_run: bool,
-    route: Route,
+    /// The member group that the signer has chosen to propose through.
+    pub through: Option<String>,
+    key: Key,
+    relayer: Option<Relayer>,
     /// The site that keeps private groups' texts.
     site: Option<Box<SignInArgs>>,
 }
 
-/// How messages reach the chain.
 #[derive(Debug)]
-enum Route {
-    Own(Box<Payer>),
-    Relayer(Box<RelayedSigner>),
+enum Key {
+    Paying(Box<Payer>),
+    Relayed(Box<RelayedSigner>),
 }
 
 /// An account that sends its own transactions.
@@ -72,10 +74,12 @@ impl Session {
         })
     }
 
-    /// Like [`Self::open`], for a member's own actions. These go through a relayer for an Ethereum key, and also for a
-    /// Cosmos key that has no account yet, if a relayer is given.
+    /// Like [`Self::open`], for a member's own actions. These go through the relayer, if one is known.
     pub async fn acting(args: &ActingArgs) -> Result<Self, CliError> {
-        let mut session = Self::choose_route(args).await?;
+        let mut session = Self::with_members_key(args).await?;
+        let relayer = args.relayer.as_deref();
+        session.relayer = relayer.map(|url| Relayer::at(url, args.wait)).transpose()?;
+        session.through.clone_from(&args.through);
         session.find_site(args.relayer.clone(), &args.sign);
         Ok(session)
     }
@@ -99,7 +103,7 @@ impl Session {
         }
     }
 
-    async fn choose_route(args: &ActingArgs) -> Result<Self, CliError> {
+    async fn with_members_key(args: &ActingArgs) -> Result<Self, CliError> {
         let sign = &args.sign;
         let (prefix, is_ethereum) = (&sign.chain.prefix, sign.signer.is_ethereum()?);
         if !is_ethereum && (args.relayer.is_none() || sign.signer.is_mnemonic()) {
@@ -116,7 +120,9 @@ impl Session {
             address,
             dry_run: sign.dry_run,
             site: None,
-            route: Route::Relayer(Box::new(RelayedSigner::new(key, args))),
+            through: None,
+            relayer: None,
+            key: Key::Relayed(Box::new(RelayedSigner::new(key, sign))),
         })
     }
 
@@ -145,7 +151,9 @@ impl Session {
             address: writer.address().to_owned(),
             dry_run: false,
             site: None,
-            route: Route::Own(Box::new(Payer {
+            through: None,
+            relayer: None,
+            key: Key::Paying(Box::new(Payer {
                 signer,
                 config,
                 writer,
@@ -166,41 +174,118 @@ impl Session {
             ExecuteMsg::BallotBox { request, .. } => Some(request),
             _ => None,
         };
-        match (&self.route, request) {
-            // A simulation would show the node a teller's data, or a signed order that it could submit.
-            (_, Some(Request::SecretVote { .. } | Request::KeyStep { .. } | Request::Share(_)))
-                if self.dry_run =>
-            {
-                Ok(Sent::Unsigned)
-            }
-            (Route::Own(payer), Some(Request::SecretVote { .. })) => {
-                self.send_as_order(payer, &reader, message).await
-            }
-            (Route::Own(_), _) => {
-                if let Some(proposal) = secrecy::open_vote_in(&message) {
-                    secrecy::check_public(&reader, proposal).await?;
-                }
-                let warnings = preflight::check_transaction(&reader, &self.address, &message).await;
-                let warnings = warnings.iter().flatten();
-                warnings
-                    .filter(|warning| !warning.is_reported)
-                    .for_each(preflight::print);
-                let call = execute(&self.address, group, &message, Vec::new())?;
-                self.send_as_member(call).await
-            }
-            (Route::Relayer(relayer), _) => {
-                let file = relayer.draft(&reader, &self.address, message).await?;
-                let mut warnings = preflight::check_order(&reader, &self.address, &file).await?;
-                // The command's report has the others, unless there is no transaction.
-                warnings.retain(|warning| self.dry_run || !warning.is_reported);
-                warnings.iter().for_each(preflight::print);
-                if self.dry_run {
-                    Ok(Sent::Unsigned)
-                } else {
-                    relayer.submit(&self.client, &file).await
-                }
-            }
+        let is_secret_vote = matches!(request, Some(Request::SecretVote { .. }));
+        let has_tellers_data = matches!(request, Some(Request::KeyStep { .. } | Request::Share(_)));
+        // A simulation would show the node a teller's data, or a signed order that it could submit.
+        if self.dry_run && (is_secret_vote || has_tellers_data) {
+            return Ok(Sent::Unsigned);
         }
+        if self.uses_relayer(&reader, &message).await? {
+            return Box::pin(self.relay(&reader, message)).await;
+        }
+        if is_secret_vote {
+            // Tellers can check an order's signature without trusting a node.
+            let file = draft(&reader, &self.address, message).await?;
+            let signature = self.sign(&file).await?;
+            return self.carry_in_own_transaction(file, signature).await;
+        }
+        self.act_by_transaction(&reader, &message).await
+    }
+
+    async fn uses_relayer(
+        &self,
+        reader: &Reader<'_>,
+        message: &ExecuteMsg,
+    ) -> Result<bool, CliError> {
+        match &self.key {
+            Key::Relayed(_) if can_be_relayed(message) => Ok(true),
+            Key::Relayed(key) => Err(key.no_transactions()),
+            // Simulating a transaction checks more than an unsigned ballot can.
+            Key::Paying(_) if self.dry_run && !self.lacks_account().await => Ok(false),
+            Key::Paying(_) => Ok(self.relayer.is_some()
+                && can_be_relayed(message)
+                && (message.outside_signer_for().is_some()
+                    || reader.seat_of(&self.address).await?.is_some())),
+        }
+    }
+
+    async fn act_by_transaction(
+        &self,
+        reader: &Reader<'_>,
+        message: &ExecuteMsg,
+    ) -> Result<Sent, CliError> {
+        if let Some(proposal) = secrecy::open_vote_in(message) {
+            secrecy::check_public(reader, proposal).await?;
+        }
+        let warnings = preflight::check_transaction(reader, &self.address, message).await;
+        let warnings = warnings.iter().flatten();
+        warnings
+            .filter(|warning| !warning.is_reported)
+            .for_each(preflight::print);
+        let call = execute(&self.address, reader.address(), message, Vec::new())?;
+        self.send_as_member(call).await
+    }
+
+    async fn relay(&self, reader: &Reader<'_>, message: ExecuteMsg) -> Result<Sent, CliError> {
+        let file = draft(reader, &self.address, message.clone()).await?;
+        let mut warnings = preflight::check_order(reader, &self.address, &file).await?;
+        // The command's report has the others, unless there is no transaction.
+        warnings.retain(|warning| self.dry_run || !warning.is_reported);
+        warnings.iter().for_each(preflight::print);
+        if self.dry_run {
+            return Ok(Sent::Unsigned);
+        }
+        // Fail before asking for the passphrase.
+        self.check_can_submit(&file)?;
+        let signature = self.sign(&file).await?;
+        if file.order.is_some() {
+            return self.carry_order(file, signature).await;
+        }
+        match self.try_relayer(&file, signature).await? {
+            Some(sent) => Ok(sent),
+            None => self.act_by_transaction(reader, &message).await,
+        }
+    }
+
+    fn check_can_submit(&self, file: &SignedFile) -> Result<(), CliError> {
+        match (&self.key, &self.relayer) {
+            (Key::Relayed(key), None) => Err(key.no_relayer(file)),
+            _ => Ok(()),
+        }
+    }
+
+    async fn sign(&self, file: &SignedFile) -> Result<WalletSignature, CliError> {
+        let payer = match &self.key {
+            Key::Relayed(key) => return key.sign(file).await,
+            Key::Paying(payer) => payer,
+        };
+        let signable = file
+            .signable()
+            .map_err(|error| CliError::refused(error.to_string()))?;
+        Ok(sign_adr036(&*payer.signer, &payer.config.prefix, &signable.text).await?)
+    }
+
+    /// Returns `None` if the signer's own account has to submit the file, because no relayer can.
+    async fn try_relayer(
+        &self,
+        file: &SignedFile,
+        signature: WalletSignature,
+    ) -> Result<Option<Sent>, CliError> {
+        let Some(relayer) = &self.relayer else {
+            return Ok(None);
+        };
+        let error = match relayer.submit(file, signature).await {
+            Ok(receipt) => return Ok(Some(relayer.result(&self.client, file, &receipt).await?)),
+            Err(error) => error,
+        };
+        if !is_unavailable(&error) || self.payer().is_err() || self.lacks_account().await {
+            return Err(error);
+        }
+        let reason = display::inline_text(&error.plain_text());
+        print_stderr(&format!(
+            "Sending it from your own account, because {reason}"
+        ));
+        Ok(None)
     }
 
     /// Like [`Self::send`], and points a member who has no account to the relayer.
@@ -224,22 +309,6 @@ impl Session {
         matches!(self.client.account(&self.address).await, Ok(None))
     }
 
-    /// Signs an order and submits it from the same account. Tellers can check an order's signature without trusting a node.
-    async fn send_as_order(
-        &self,
-        payer: &Payer,
-        reader: &Reader<'_>,
-        message: ExecuteMsg,
-    ) -> Result<Sent, CliError> {
-        let seat = reader.require_seat(&self.address).await?.seat;
-        let file = draft_order(reader, seat, message, None, ORDER_LIFETIME).await?;
-        let signable = file
-            .signable()
-            .map_err(|error| CliError::refused(error.to_string()))?;
-        let signature = sign_adr036(&*payer.signer, &payer.config.prefix, &signable.text).await?;
-        self.carry_order(file, signature).await
-    }
-
     /// Submits an order that any key has signed. A dry run sends nothing, because a node could submit what it simulates.
     pub async fn carry_order(
         &self,
@@ -249,12 +318,19 @@ impl Session {
         if self.dry_run {
             return Ok(Sent::Unsigned);
         }
-        if let Route::Relayer(relayer) = &self.route {
-            let api = relayer.api(&file)?;
-            return relayer
-                .submit_signed(api, &self.client, &file, signature)
-                .await;
+        self.check_can_submit(&file)?;
+        match self.try_relayer(&file, signature.clone()).await? {
+            Some(sent) => Ok(sent),
+            // The order runs only once, even if the relayer has kept it.
+            None => self.carry_in_own_transaction(file, signature).await,
         }
+    }
+
+    async fn carry_in_own_transaction(
+        &self,
+        file: SignedFile,
+        signature: WalletSignature,
+    ) -> Result<Sent, CliError> {
         let group = file.group.as_str();
         let orders: Vec<_> = file
             .order
@@ -280,9 +356,9 @@ impl Session {
     }
 
     fn payer(&self) -> Result<&Payer, CliError> {
-        match &self.route {
-            Route::Own(payer) => Ok(payer),
-            Route::Relayer(relayer) => Err(relayer.no_transactions()),
+        match &self.key {
+            Key::Paying(payer) => Ok(payer),
+            Key::Relayed(key) => Err(key.no_transactions()),
         }
     }
 

@@ -17,6 +17,8 @@ pub enum Sent {
         receipt: Receipt,
         /// The order's events, if the node provided them.
         events: Vec<Event>,
+        /// The gas of the whole transaction, which may include other members' ballots.
+        gas_used: Option<u64>,
     },
     /// A dry run of a relayed message. Nothing is signed or simulated, because anyone who sees a signed order can
     /// submit it.
@@ -69,7 +71,15 @@ pub enum Transaction {
         cost: Cost,
     },
     /// The message was submitted to a relayer.
-    Relayed { receipt: Receipt },
+    Relayed {
+        receipt: Receipt,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        hash: Option<String>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        height: Option<u64>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        gas_used: Option<u64>,
+    },
     /// The message would have been submitted to a relayer.
     Unsigned {
         /// Always true.
@@ -96,7 +106,7 @@ impl Transaction {
                 "Nothing was sent: the chain would accept it, for {} gas and a fee of {}.",
                 cost.gas, cost.fee
             ),
-            Self::Relayed { receipt } => receipt.words(),
+            Self::Relayed { receipt, .. } => receipt.words(),
             Self::Unsigned { .. } => {
                 "Nothing was signed or sent. The group checks it once it is signed.".to_owned()
             }
@@ -116,8 +126,13 @@ impl From<&Sent> for Transaction {
                 dry_run: true,
                 cost: tried.cost.clone(),
             },
-            Sent::Relayed { receipt, .. } => Self::Relayed {
+            Sent::Relayed {
+                receipt, gas_used, ..
+            } => Self::Relayed {
                 receipt: receipt.clone(),
+                hash: receipt.tx.clone(),
+                height: receipt.height,
+                gas_used: *gas_used,
             },
             Sent::Unsigned => Self::Unsigned { dry_run: true },
         }

@@ -10,7 +10,7 @@ use crate::chain::events::ProposalWarning;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
-use crate::commands::propose::ContentArgs;
+use crate::commands::propose::{ContentArgs, upstream};
 use crate::output::{Report, bold};
 use crate::{CliError, Output, display, parse};
 
@@ -56,15 +56,20 @@ pub async fn run(args: AmendArgs, output: &mut Output) -> Result<(), CliError> {
     let (proposal, before) = (args.proposal, reader.proposal(args.proposal).await?);
     let spec = args.content.spec(&reader).await?;
     let title = spec.title.clone();
-    let message = match &args.upstream {
+    let member_group = match args.upstream {
+        Some(_) => Some(args.group.clone()),
+        None => upstream::proposing_group(&reader, &before, &session.address).await?,
+    };
+    let message = match member_group {
         None => ExecuteMsg::Amend { proposal, spec },
-        Some(joint_group) => ExecuteMsg::AmendUpstream {
-            group: joint_group.clone(),
+        Some(_) => ExecuteMsg::AmendUpstream {
+            group: target.to_owned(),
             proposal,
             spec,
         },
     };
-    let sent = session.act(&args.group, message).await?;
+    let own = member_group.as_deref().unwrap_or(target);
+    let sent = session.act(own, message).await?;
     output.print(&Amended {
         group: target.to_owned(),
         group_name: reader.group().await?.name,

@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use crate::args::ChainArgs;
 use crate::chain::code::{CodeArgs, code_to_search};
-use crate::chain::reader::Reader;
+use crate::chain::reader::{Reader, query_each};
 use crate::commands::group::ViewerArgs;
 use crate::output::{Report, bold};
 use crate::{CliError, Output, display, private_texts};
@@ -59,12 +59,15 @@ pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
         .to_lowercase();
     let client = Client::connect(&args.chain.node).await?;
     let mut model = Model::default();
-    for group in client
-        .contracts_by_code(code_to_search(&client, &args.code).await?.id)
-        .await?
-    {
+    let code = code_to_search(&client, &args.code).await?;
+    let groups = client.contracts_by_code(code.id).await?;
+    let seats = query_each(&client, &groups, async |client, group| {
+        Reader::new(client, group).seat_of(&wallet).await
+    })
+    .await?;
+    for (group, seat) in groups.into_iter().zip(seats) {
         let reader = Reader::new(&client, &group);
-        if reader.seat_of(&wallet).await?.is_some() {
+        if seat.is_some() {
             private_texts::look_in(&group);
             let open = reader
                 .proposals(false)

@@ -10,8 +10,8 @@ use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
 use crate::commands::propose;
-use crate::output::Report;
-use crate::{CliError, Output, display, parse};
+use crate::output::{Report, print_stderr};
+use crate::{CliError, Output, display, input, parse};
 
 /// Leave a group, or propose that it leaves a joint group
 #[derive(Args, Debug)]
@@ -25,6 +25,9 @@ pub struct LeaveArgs {
     /// Instead of leaving yourself, propose that the group leaves this joint group
     #[arg(long = "group", value_name = "PARENT", value_parser = parse::address)]
     parent: Option<String>,
+    /// End your own membership without being asked to confirm it
+    #[arg(long)]
+    yes: bool,
     #[command(flatten)]
     sign: ActingArgs,
 }
@@ -48,7 +51,10 @@ pub async fn run(args: LeaveArgs, output: &mut Output) -> Result<(), CliError> {
     }
     let reader = Reader::new(&session.client, &args.group);
     let group = reader.group().await?;
-    let seat = reader.require_seat(&session.address).await?;
+    let seat = own_seat(&reader, &session.address).await?;
+    if !args.yes && !session.dry_run {
+        confirm(&reader, &group.name, &seat).await?;
+    }
     let sent = session.act(&args.group, ExecuteMsg::Leave {}).await?;
     output.print(&Left {
         group: args.group,
@@ -56,6 +62,43 @@ pub async fn run(args: LeaveArgs, output: &mut Output) -> Result<(), CliError> {
         seat,
         transaction: Transaction::from(&sent),
     })
+}
+
+/// Like [`Reader::require_seat`], with advice for a member of a member group.
+async fn own_seat(group: &Reader<'_>, wallet: &str) -> Result<SeatView, CliError> {
+    let error = match group.require_seat(wallet).await {
+        Err(error) if error.is_not_a_member() => error,
+        seat => return seat,
+    };
+    if group.group().await?.max_lead_time.is_none() {
+        return Err(error);
+    }
+    Err(CliError::refused(format!(
+        "{error}. To propose that your group leaves it, run `folkmoot leave YOUR_GROUP --group {}`",
+        group.address()
+    )))
+}
+
+async fn confirm(group: &Reader<'_>, name: &str, seat: &SeatView) -> Result<(), CliError> {
+    let mut warning = format!(
+        "This ends your own membership of {}, as {} (member {}). You can't undo it yourself.",
+        display::line(name),
+        display::line(&seat.name),
+        seat.seat
+    );
+    for link in group.uplinks().await? {
+        warning += &format!(
+            "\nTo propose instead that the group leaves a joint group, add --group {}.",
+            link.group
+        );
+    }
+    print_stderr(&warning);
+    if input::confirm("Leave the group?")? {
+        return Ok(());
+    }
+    Err(CliError::refused(
+        "you are still a member: to leave, confirm with --yes",
+    ))
 }
 
 impl Report for Left {

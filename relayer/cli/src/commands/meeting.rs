@@ -223,7 +223,7 @@ pub async fn run(args: MeetingArgs, output: &mut Output) -> Result<(), CliError>
         }
         Command::Amend(args) => {
             let (session, group, spec) = Box::pin(signed::amendment(args)).await?;
-            output.print(&Box::pin(propose::open(&session, &group, None, spec)).await?)
+            output.print(&Box::pin(propose::open(&session, &group, spec)).await?)
         }
         Command::Rules(args) => {
             let session = Session::acting(&args.acting.sign).await?;

@@ -1,31 +1,30 @@
 //! `folkmoot propose`.
 
+mod actions;
 pub mod denominations;
 mod oversight;
 mod payees;
 mod special_rules;
-mod upstream;
+pub mod upstream;
 mod voting_times;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::Args;
-use cosmwasm_std::Coin;
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::bylaws::Formalities;
-use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::charter::Procedure;
 use folkmoot_api::meetings::MeetingSpec;
-use folkmoot_api::msg::{
-    CharterView, ExecuteMsg, GroupView, ProposalSpec, SeatId, SeatSpec, Standing, Text,
-};
-use folkmoot_api::wallet::Holder;
+use folkmoot_api::msg::{ExecuteMsg, GroupView, ProposalSpec, SeatId, Text};
 use folkmoot_protocol::procedure::effective_procedure;
 use folkmoot_rules::ProposalId;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
+pub use self::actions::next_charter;
+use self::actions::{ActionArgs, actions};
 use self::oversight::HouseArgs;
 use self::payees::{Payee, aside, payees};
+use self::upstream::Route;
 use self::voting_times::schedule;
 use crate::args::ActingArgs;
 use crate::chain::conflicts;
@@ -40,6 +39,9 @@ use crate::names::NameCache;
 use crate::output::{Report, bold, indent};
 use crate::{CliError, Output, display, input, parse};
 
+/// The contract's errors for a member whose own seat can't open a proposal.
+const MAY_NOT_PROPOSE: [&str; 2] = ["permission.not_core", "permission.may_not_propose"];
+
 /// Open a proposal
 #[derive(Args, Debug)]
 #[command(
@@ -49,10 +51,10 @@ pub struct ProposeArgs {
     /// The group's address or name
     #[arg(value_parser = parse::address)]
     group: String,
-    /// Open the proposal in this joint group, as your group's representative. Add --by-decision to ask your group to vote on that
+    /// Open the proposal in this joint group, through GROUP. Unless you represent GROUP, it first votes on that
     #[arg(long, value_name = "GROUP", value_parser = parse::address)]
     upstream: Option<String>,
-    /// With --upstream, ask your group to vote on opening the proposal there
+    /// With --upstream, ask your group to vote on opening the proposal there, even if you represent it
     #[arg(long, requires = "upstream", hide = true)]
     by_decision: bool,
     /// Hold the vote until the meeting with this number on the group's site
@@ -102,54 +104,6 @@ impl ContentArgs {
     }
 }
 
-/// What it does once it has passed, in this order; without any it is a statement.
-#[derive(Args, Debug)]
-#[command(next_help_heading = "Actions")]
-struct ActionArgs {
-    /// Pay an address or a named member from the common fund; repeat for each payee
-    #[arg(long, value_name = "ADDRESS:AMOUNT", value_parser = parse::payment)]
-    spend: Vec<(String, Vec<Coin>)>,
-    /// Donate to another group's common fund
-    #[arg(long, value_name = "GROUP:AMOUNT", value_parser = parse::payment)]
-    contribute: Vec<(String, Vec<Coin>)>,
-    /// Take the payments and donations from this funding cycle's pool instead of the common fund
-    #[arg(long, value_name = "CYCLE")]
-    cycle: Option<u32>,
-    /// Open a funding cycle with all pledges, ending at the start of the given day, such as ustake@2027-03-31
-    #[arg(long, value_name = "DENOM@DAY", value_parser = parse::cycle)]
-    open_cycle: Vec<(String, u64)>,
-    /// Admit a core (voting) member: NAME=WALLET, NAME=group:ADDRESS@LEAD-TIME or NAME=contract:ADDRESS
-    #[arg(long, value_name = "NAME=WALLET", value_parser = parse::member)]
-    admit: Vec<(String, Holder)>,
-    /// Remove a member
-    #[arg(long, value_name = "SEAT")]
-    remove: Vec<SeatId>,
-    /// Appoint a member as a representative
-    #[arg(long, value_name = "SEAT")]
-    appoint: Vec<SeatId>,
-    /// End a representative's appointment
-    #[arg(long, value_name = "SEAT")]
-    release: Vec<SeatId>,
-    /// Replace the rules with those in this JSON file
-    #[arg(long, value_name = "FILE")]
-    amend_charter: Option<PathBuf>,
-    /// Adopt the document described in this JSON file
-    #[arg(long, value_name = "FILE")]
-    adopt_document: Vec<PathBuf>,
-    /// Create the subgroup described in this JSON file
-    #[arg(long, value_name = "FILE")]
-    found_subgroup: Vec<PathBuf>,
-    /// Cancel a waiting motion, or a passed proposal that hasn't been executed yet
-    #[arg(long, value_name = "PROPOSAL")]
-    rescind: Option<ProposalId>,
-    /// Call a contract. The JSON file gives the contract, `msg` and `funds`
-    #[arg(long, value_name = "FILE")]
-    call: Vec<PathBuf>,
-    /// Any action in the contract's JSON format
-    #[arg(long, value_name = "JSON", value_parser = parse::action)]
-    action: Vec<Action>,
-}
-
 pub async fn run(args: ProposeArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
     let target = args.upstream.as_deref().unwrap_or(&args.group);
@@ -167,41 +121,16 @@ pub async fn run(args: ProposeArgs, output: &mut Output) -> Result<(), CliError>
             .await?,
         );
     }
-    let Some(target) = args.upstream.clone() else {
-        return output.print(&open(&session, &args.group, None, proposal).await?);
-    };
-    let (above, proposal) = upstream::first_step(&reader.of(&args.group), target, proposal).await?;
-    let opened = if args.by_decision {
-        let request = upstream::request_to_propose(above, proposal);
-        open(&session, &args.group, None, request).await?
-    } else {
-        open(&session, &args.group, Some(&above), proposal).await?
+    let opened = match &args.upstream {
+        Some(target) => {
+            let own = reader.of(&args.group);
+            let mut route = Route::from_group(&own, target, &session.address).await?;
+            route.is_representative &= !args.by_decision;
+            open_along(&session, &route, proposal).await?
+        }
+        None => open(&session, &args.group, proposal).await?,
     };
     output.print(&opened)
-}
-
-/// The content of a `--call` file. The message is plain JSON, not yet encoded as bytes.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Call {
-    contract: String,
-    msg: serde_json::Value,
-    #[serde(default)]
-    funds: Vec<Coin>,
-}
-
-fn call(path: &Path) -> Result<Action, CliError> {
-    let Call {
-        contract,
-        msg,
-        funds,
-    } = input::read_json::<Call>(path, "call: contract, msg and funds")?;
-    let msg = serde_json::to_vec(&msg).map_err(CliError::Json)?;
-    Ok(Action::Call {
-        contract,
-        msg: msg.into(),
-        funds,
-    })
 }
 
 fn text(text: Option<String>, file: Option<PathBuf>, carry: bool) -> Result<Text, CliError> {
@@ -215,81 +144,6 @@ fn text(text: Option<String>, file: Option<PathBuf>, carry: bool) -> Result<Text
     } else {
         Text::Stored(text)
     })
-}
-
-/// Reads the charter that is to follow `current`.
-pub fn next_charter(current: &CharterView, path: &Path) -> Result<CharterSpec, CliError> {
-    let mut charter = input::read_charter(path)?;
-    // Without an heir, a contract before 0.5.0 falls back on the founder, which can be the relayer's account.
-    let nobody = current
-        .charter
-        .heir
-        .clone()
-        .filter(|heir| folkmoot_words::is_nobody(heir));
-    charter.heir = charter.heir.or(nobody);
-    Ok(charter)
-}
-
-async fn actions(args: ActionArgs, reader: &Reader<'_>) -> Result<Vec<Action>, CliError> {
-    let payments = args.spend.iter().chain(&args.contribute);
-    let paid = payments
-        .flat_map(|(_, coins)| coins)
-        .map(|coin| &*coin.denom);
-    let denoms = paid.chain(args.open_cycle.iter().map(|(denom, _)| &**denom));
-    denominations::check_exist(reader, denoms.collect()).await?;
-    let mut actions = Vec::new();
-    let spends = args.spend.into_iter();
-    let cycle = args.cycle;
-    actions.extend(spends.map(|(to, amount)| Action::Spend { to, amount, cycle }));
-    let gifts = args.contribute.into_iter();
-    actions.extend(gifts.map(|(group, amount)| Action::Contribute {
-        group,
-        amount,
-        cycle,
-    }));
-    let cycles = args.open_cycle.into_iter();
-    actions.extend(cycles.map(|(denom, ends_at)| Action::OpenCycle { denom, ends_at }));
-    actions.extend(
-        args.admit
-            .into_iter()
-            .map(|(name, holder)| Action::AdmitSeat {
-                seat: SeatSpec {
-                    name,
-                    holder,
-                    standing: Standing::Core,
-                    weight: None,
-                },
-            }),
-    );
-    actions.extend(
-        args.remove
-            .into_iter()
-            .map(|seat| Action::RemoveSeat { seat }),
-    );
-    actions.extend(args.appoint.into_iter().map(Action::appoint));
-    actions.extend(args.release.into_iter().map(Action::release));
-    if let Some(path) = args.amend_charter {
-        let current = reader.charter().await?;
-        let charter = next_charter(&current, &path)?;
-        actions.push(Action::AmendCharter {
-            version: current.version,
-            charter: Box::new(charter),
-        });
-    }
-    for path in args.adopt_document {
-        let document = input::read_json(&path, "document")?;
-        actions.push(Action::AdoptDocument(document));
-    }
-    for path in args.found_subgroup {
-        let subgroup = input::read_json(&path, "subgroup: name, charter and seats")?;
-        actions.push(Action::FoundSubgroup(subgroup));
-    }
-    for path in args.call {
-        actions.push(call(&path)?);
-    }
-    actions.extend(args.rescind.map(|proposal| Action::Rescind { proposal }));
-    actions.extend(args.action);
-    Ok(actions)
 }
 
 /// The report for a new proposal.
@@ -333,23 +187,53 @@ pub async fn open_with_action(
         actions: vec![action],
         parties: vec![],
     };
-    open(session, group, None, proposal).await
+    open(session, group, proposal).await
 }
 
-/// Opens a proposal in a group or, as its representative, in the joint group `upstream`.
+/// Opens a proposal in a group. If the signer can't do that herself, it goes through the member group that she belongs to.
 pub async fn open(
     session: &Session,
     group: &str,
-    upstream: Option<&str>,
     proposal: ProposalSpec,
 ) -> Result<Opened, CliError> {
-    open_in(
-        session,
-        group,
-        upstream.map_or(Destination::Own, Destination::Joint),
-        proposal,
-    )
-    .await
+    let (target, wallet) = (Reader::new(&session.client, group), &session.address);
+    if let Some(own) = session.through.as_deref().filter(|own| *own != group) {
+        let route = Route::from_group(&target.of(own), group, wallet).await?;
+        return open_along(session, &route, proposal).await;
+    }
+    let mut refusal = None;
+    if target.seat_of(wallet).await?.is_some() {
+        // A federation's officer can have a seat that proposes nothing, and still represent her own group.
+        match Box::pin(open_in(session, group, Destination::Own, proposal.clone())).await {
+            Err(error) if MAY_NOT_PROPOSE.iter().any(|code| error.has_code(code)) => {
+                refusal = Some(error);
+            }
+            opened => return opened,
+        }
+    }
+    match (Box::pin(Route::find(&target, wallet)).await?, refusal) {
+        (Some(route), _) => open_along(session, &route, proposal).await,
+        (None, Some(refusal)) => Err(refusal),
+        (None, None) => Box::pin(open_in(session, group, Destination::Own, proposal)).await,
+    }
+}
+
+/// A representative opens the proposal in the nearest joint group. Any other member asks her own group to do that.
+async fn open_along(
+    session: &Session,
+    route: &Route,
+    proposal: ProposalSpec,
+) -> Result<Opened, CliError> {
+    let (above, proposal) = route.first_step(proposal);
+    let (destination, proposal) = if route.is_representative {
+        (Destination::Joint(&above), proposal)
+    } else {
+        (
+            Destination::Own,
+            upstream::request_to_propose(above.clone(), proposal),
+        )
+    };
+    Box::pin(open_in(session, &route.own, destination, proposal)).await
 }
 
 /// Where a new proposal is decided.
@@ -391,9 +275,7 @@ async fn open_in(
             proposal,
         },
     };
-    let is_joint = view.max_lead_time.is_some();
-    let sent = session.act(group, message).await;
-    let sent = sent.map_err(|why| upstream::with_advice(why, is_joint.then_some(target)))?;
+    let sent = session.act(group, message).await?;
     let (number, deadline) = number_and_deadline(&sent, &view)?;
     let opened = deadline.map(|_| number);
     let procedure = special_rules::apply(&reader, procedure, &actions, opened).await;

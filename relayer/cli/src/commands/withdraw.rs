@@ -10,7 +10,8 @@ use crate::args::ActingArgs;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
-use crate::commands::propose;
+use crate::commands::propose::open_with_action;
+use crate::commands::propose::upstream::{is_representative, proposing_group};
 use crate::output::{Report, bold};
 use crate::{CliError, Output, display, parse};
 
@@ -25,7 +26,7 @@ pub struct WithdrawArgs {
     group: String,
     /// The proposal's number
     proposal: ProposalId,
-    /// Withdraw the proposal from this joint group, as a representative. It must have been opened by a representative
+    /// Withdraw the proposal from this joint group, through GROUP. Unless you represent GROUP, it first votes on that
     #[arg(long, value_name = "GROUP", value_parser = parse::address)]
     upstream: Option<String>,
     /// With --upstream, ask your group to vote on the withdrawal instead, whoever in the group opened the proposal
@@ -58,27 +59,31 @@ pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError
     let target = upstream.clone().unwrap_or_else(|| group.clone());
     let reader = Reader::new(&session.client, &target);
     let view = reader.proposal(proposal).await?;
-    let can_rescind = upstream.is_none()
+    let member_group = match upstream {
+        Some(_) => Some(group),
+        None => proposing_group(&reader, &view, &session.address).await?,
+    };
+    let can_rescind = member_group.is_none()
         && !view.origin.is_mirror()
         && matches!(view.status, Status::Passed | Status::ExecutionFailed);
     let title = view.title;
-    let message = match upstream {
-        Some(above) if by_decision => {
-            let action = Action::WithdrawUpstream {
-                group: above,
-                proposal,
-            };
-            let title = display::title_with(format!("Take back #{proposal}"), " ", &title);
-            let opened = propose::open_with_action(&session, &group, title, action).await?;
-            return output.print(&opened);
-        }
-        Some(above) => ExecuteMsg::WithdrawUpstream {
-            group: above,
+    let group = member_group.as_deref().unwrap_or(&target);
+    let message = if member_group.is_none() {
+        ExecuteMsg::Withdraw { proposal }
+    } else if by_decision || !is_representative(&reader.of(group), &session.address).await? {
+        let action = Action::WithdrawUpstream {
+            group: target.clone(),
             proposal,
-        },
-        None => ExecuteMsg::Withdraw { proposal },
+        };
+        let title = display::title_with(format!("Take back #{proposal}"), " ", &title);
+        return output.print(&open_with_action(&session, group, title, action).await?);
+    } else {
+        ExecuteMsg::WithdrawUpstream {
+            group: target.clone(),
+            proposal,
+        }
     };
-    let sent = match session.act(&group, message).await {
+    let sent = match session.act(group, message).await {
         Err(
             reason @ (CliError::Refused(_)
             | CliError::Contract { .. }

@@ -9,25 +9,23 @@ use crate::CliError;
 /// The variable that lists, separated by commas, the denominations to show with decimals and a name.
 const DENOMINATIONS: &str = "FOLKMOOT_DENOMINATIONS";
 
-static SITE: OnceLock<Vec<Denomination>> = OnceLock::new();
+static CHOSEN: OnceLock<Vec<Denomination>> = OnceLock::new();
 
-/// Reads and shows amounts as the site's web app does, for the rest of the program.
-pub fn use_site_denominations(denominations: Vec<Denomination>) {
-    SITE.get_or_init(|| denominations);
+/// Sets the names and decimals of coins, for the rest of the program.
+pub fn use_denominations(denominations: Vec<Denomination>) {
+    CHOSEN.get_or_init(|| denominations);
 }
 
-/// Returns this machine's formatter: English, the local time zone, and the denominations of the site or the
-/// environment.
+/// Returns this machine's formatter: English, the local time zone, and the chosen denominations.
 pub fn locale() -> &'static Words {
     // Finding the time zone lists every zone on the machine, and many commands need none.
     static LOCAL: LazyLock<Words> = LazyLock::new(|| Words {
         zone: TimeZone::try_system().unwrap_or(TimeZone::UTC),
-        denominations: denominations().unwrap_or_default().into(),
         ..Words::default()
     });
-    static ON_SITE: OnceLock<Words> = OnceLock::new();
-    match SITE.get() {
-        Some(denominations) => ON_SITE.get_or_init(|| Words {
+    static WITH_COINS: OnceLock<Words> = OnceLock::new();
+    match CHOSEN.get() {
+        Some(denominations) => WITH_COINS.get_or_init(|| Words {
             denominations: denominations.clone().into(),
             ..LOCAL.clone()
         }),

@@ -8,7 +8,7 @@ use folkmoot_protocol::reference::Reference;
 
 use super::address_book::AddressBook;
 use crate::chain::code::{CodeArgs, group_code};
-use crate::chain::reader::Reader;
+use crate::chain::reader::{Reader, groups_of_code};
 use crate::{CliError, display};
 
 /// The maximum number of candidates that an error lists.
@@ -58,10 +58,7 @@ impl Lookup {
             );
             CliError::other(what, error)
         })?;
-        let mut groups = Vec::new();
-        for address in client.contracts_by_code(code.id).await? {
-            groups.push(Reader::new(&client, &address).group().await?);
-        }
+        let groups = groups_of_code(&client, code.id).await?;
         let (exact, partial) = matching(&groups, name, |group| &group.name);
         let (what, candidates) = match exact.as_slice() {
             [only] if !is_signed => {

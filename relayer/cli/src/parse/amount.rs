@@ -1,5 +1,7 @@
 //! Amounts with their unit, such as `500ustake` or `12,50EUR`.
 
+use std::convert::Infallible;
+
 use cosmwasm_std::Coin;
 use folkmoot_api::limits::MAX_COINS;
 use folkmoot_chain::is_denom;
@@ -46,12 +48,20 @@ pub fn coins(text: &str) -> Result<Vec<Coin>, ParseError> {
     Ok(coins)
 }
 
-/// Reads one coin above zero, as `500ustake`, or as `12.50EUR` if the site or `FOLKMOOT_DENOMINATIONS` names that unit.
+/// Reads one coin above zero, as `500ustake`, or as `12.50EUR` if the chain, the site or `FOLKMOOT_DENOMINATIONS` names that unit.
 pub fn coin(text: &str) -> Result<Coin, ParseError> {
     match coin_or_none(text)? {
         coin if coin.amount.is_zero() => Err(invalid("amount", text, "it must be above 0")),
         coin => Ok(coin),
     }
+}
+
+/// Reads a denomination, or the name by which it is shown.
+pub fn denom(text: &str) -> Result<String, Infallible> {
+    Ok(display::locale()
+        .denom_called(text)
+        .unwrap_or(text)
+        .to_owned())
 }
 
 /// Like [`coin`], but allows zero.

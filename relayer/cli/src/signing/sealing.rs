@@ -113,7 +113,7 @@ async fn seal_on(
     let prepared = WebApp::with(site, work).await?;
     if prepared.group != group {
         return Err(CliError::refused(format!(
-            "you belong to this group through another: run `folkmoot propose YOUR_GROUP --upstream {group}`"
+            "nothing was signed, because you belong to group {group} only through another group"
         )));
     }
     let sealed_act = prepared.act;

@@ -53,7 +53,7 @@ fn an_ethereum_key_works_with_the_ordinary_commands() {
     let error = bob(&["treasury", "stake", &group, "5ustake"]).error();
     assert_has(&error, &["can't send the transaction that this needs"]);
     assert_has(
-        &bob(&["leave", &group]).text(),
+        &bob(&["leave", &group, "--yes"]).text(),
         &["Bob (member 2) has left"],
     );
     assert_has(&bob(&["leave", &group]).error(), &["is not a member of"]);
@@ -97,7 +97,12 @@ fn an_order_that_opens_a_joint_proposal_reports_its_number() {
 fn an_order_that_is_not_relayed_is_not_reported_as_done() {
     let net = Net::start();
     let group = prepared_with(&net, &[]);
-    let leave = |more: &[&str]| run(&net, &[&["leave", &group, "--key", "bob"], more].concat());
+    let leave = |more: &[&str]| {
+        run(
+            &net,
+            &[&["leave", &group, "--yes", "--key", "bob"], more].concat(),
+        )
+    };
     assert_has(&leave(&[]).error(), &["its signed action with --relayer"]);
     let error = leave(&["--relayer", "localhost:8080"]).error();
     assert_has(&error, &["such as http://localhost:8080"]);

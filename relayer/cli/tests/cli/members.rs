@@ -328,7 +328,7 @@ fn amending(net: Net) {
 
 fn leaving(net: Net) {
     let Group { net, address } = swim_buddies(net);
-    net.json(2, &["leave", &address]);
+    net.json(2, &["leave", &address, "--yes"]);
     let shown = net.json(0, &["group", "show", &address]);
     assert_eq!(shown["group"]["core_seats"], 2);
     assert!(shown["seats"][2]["left_at"].is_u64());

@@ -87,7 +87,7 @@ fn seats_and_payees_are_named_and_each_address_is_shown_once() {
         shown["not_voted"][0],
         serde_json::json!({"seat": 2, "name": "Gül"})
     );
-    net.json(1, &["leave", &group]);
+    net.json(1, &["leave", &group, "--yes"]);
     let error = propose(&["--spend", "Gül:1ustake"]).error();
     assert_has(&error, &["was member 2, who has left"]);
 }

@@ -21,7 +21,7 @@ fn former_members(net: Net) {
     let group = group.as_str();
     net.json(0, &["propose", group, "--title", "A race"]);
     net.json(0, &["vote", group, "1", "yes"]);
-    net.json(2, &["leave", group]);
+    net.json(2, &["leave", group, "--yes"]);
     let count = ["execute", group, "1", "--count-absent", "3"];
     let words = net.text(3, &[&count[..], &["--dry-run"]].concat());
     let does = "would stop waiting for members who have left";
@@ -62,7 +62,7 @@ fn above(net: Net) {
     let stake = ["treasury", "stake", committee, "40ustake", "--by", swim];
     let words = net.text(0, &[&stake[..], &["--dry-run"]].concat());
     for part in [
-        "Stake 40ustake in Committee would be open",
+        "Stake 40 ustake in Committee would be open",
         &format!("put a stake of 40 ustake into group “Committee” ({committee})"),
     ] {
         assert!(words.contains(part), "{part}: {words}");
@@ -85,16 +85,6 @@ fn above(net: Net) {
         ("65".into(), "35".into())
     );
     let upstream = ["--upstream", committee, "--by-decision"];
-    let alone = [
-        "propose",
-        swim,
-        "--title",
-        "A race",
-        "--upstream",
-        committee,
-    ];
-    let error = net.error(0, &alone);
-    assert!(error.contains("Add --by-decision"), "{error}");
     let propose = [&["propose", swim, "--title", "A race"], &upstream[..]].concat();
     let opened = net.json(0, &propose);
     pass_proposal(&net, &[0], swim, &opened);
@@ -107,11 +97,8 @@ fn above(net: Net) {
     assert!(shown.contains("withdrawn"), "{shown}");
     let shown = net.text(0, &["group", "show", swim, "--proposal", "1"]);
     assert!(shown.contains("What it did"), "{shown}");
-    let error = net.error(0, &["propose", committee, "--title", "Cake"]);
-    assert!(
-        error.contains(&format!("--upstream {committee}")),
-        "{error}"
-    );
+    let routed = net.json(0, &["propose", committee, "--title", "Cake", "--dry-run"]);
+    assert_eq!(routed["group"], swim);
     // Proposers can withdraw their own proposals without a vote.
     let own = net.json(1, &["propose", committee, "--title", "Cake"]);
     let number = own["proposal"].to_string();
@@ -121,7 +108,7 @@ fn above(net: Net) {
     let back = ["treasury", "take-back", swim, committee, "35ustake"];
     let error = net.error(3, &back);
     assert!(error.contains("the group is still active"), "{error}");
-    net.json(0, &["leave", swim]);
+    net.json(0, &["leave", swim, "--yes"]);
     let words = net.text(3, &[&back[..], &["--dry-run"]].concat());
     let does =
         format!("35 ustake that Swim Buddies staked in “Committee” ({committee}) returns to its");

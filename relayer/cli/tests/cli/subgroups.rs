@@ -138,7 +138,7 @@ fn subgroups(net: Net) {
         error.contains("is still active: it has voting members (1)"),
         "{error}"
     );
-    net.json(0, &["leave", below]);
+    net.json(0, &["leave", below, "--yes"]);
     let wound_up = net.text(1, &["group", "wind-up", below]);
     assert!(
         wound_up.contains("The money that Orchard has left after its debts is due to its heir"),

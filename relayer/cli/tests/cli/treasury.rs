@@ -84,9 +84,12 @@ fn from_stake_to_payment(net: Net) {
     let error = net.error(2, &["treasury", "take", group, "31ustake"]);
     let told = "this needs 31 ustake, but the free stake of member 3 has only 30 ustake";
     assert!(error.contains(told), "{error}");
-    net.json(2, &["leave", group]);
+    net.json(2, &["leave", group, "--yes"]);
     let claims = net.text(0, &["treasury", "claims", group]);
-    let due = format!("member 3 (Tony): 30 ustake, paid to {}", net.address(2));
+    let due = format!(
+        "member 3 (Tony): 30 ustake, not yet paid to {}",
+        net.address(2)
+    );
     assert!(claims.contains(&due), "{claims}");
     let error = net.error(0, &["treasury", "settle", group, "3", "ustake"]);
     assert!(

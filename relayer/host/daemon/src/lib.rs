@@ -4,6 +4,7 @@
 //! is a file in [`api`].
 
 pub mod api;
+pub mod coin_names;
 pub mod config;
 pub mod internal;
 pub mod log;

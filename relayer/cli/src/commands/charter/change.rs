@@ -14,7 +14,7 @@ use crate::chain::session::Session;
 use crate::commands::propose;
 use crate::{CliError, Output, parse};
 
-/// Propose a new quorum, voting rule or voting period, leaving the other rules unchanged
+/// Propose a new quorum, voting rule, voting period or relayer account, leaving the other rules unchanged
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot charter change wasm1… --procedure budget --quorum 3/5"
@@ -27,7 +27,7 @@ pub struct ChangeArgs {
     #[arg(long, value_name = "NAME")]
     procedure: Option<String>,
     /// The minimum turnout, such as 3/5 or 60%
-    #[arg(long, value_name = "SHARE", value_parser = parse::quorum, required_unless_present_any = ["rule", "period", "file"])]
+    #[arg(long, value_name = "SHARE", value_parser = parse::quorum, required_unless_present_any = ["rule", "period", "group_account", "file"])]
     quorum: Option<Ratio>,
     /// The voting rule, such as majority, two-thirds, 60% or consensus
     #[arg(long, value_parser = parse::rule)]
@@ -35,6 +35,9 @@ pub struct ChangeArgs {
     /// The voting period, such as 10d
     #[arg(long, value_parser = parse::period)]
     period: Option<Seconds>,
+    /// An account that a relayer operates for the group; repeat for each. They replace the present accounts
+    #[arg(long, value_name = "WALLET", value_parser = parse::address)]
+    group_account: Vec<String>,
     /// Change every rule that differs in this JSON charter
     #[arg(long)]
     file: Option<PathBuf>,
@@ -53,6 +56,9 @@ pub async fn run(args: ChangeArgs, output: &mut Output) -> Result<(), CliError> 
         Some(path) => propose::next_charter(&current, path)?,
         None => current.charter.clone(),
     };
+    if !args.group_account.is_empty() {
+        charter.group_accounts = args.group_account;
+    }
     let wanted = args.procedure.as_deref();
     let names: Vec<&str> = charter
         .procedures

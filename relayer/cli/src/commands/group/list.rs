@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::args::ChainArgs;
 use crate::chain::code::{CodeArgs, code_to_search};
-use crate::chain::reader::Reader;
+use crate::chain::reader::groups_of_code;
 use crate::output::{Report, bold, warn};
 use crate::{CliError, Output, display};
 
@@ -30,10 +30,7 @@ struct GroupList {
 pub async fn run(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let code = code_to_search(&client, &args.code).await?;
-    let mut groups = Vec::new();
-    for address in client.contracts_by_code(code.id).await? {
-        groups.push(Reader::new(&client, &address).group().await?);
-    }
+    let groups = groups_of_code(&client, code.id).await?;
     output.print(&GroupList {
         code_id: code.id,
         groups,

@@ -75,7 +75,7 @@ pub async fn run(args: AdmitArgs, output: &mut Output) -> Result<(), CliError> {
             actions: seats.map(|seat| Action::AdmitSeat { seat }).collect(),
             parties: vec![],
         };
-        let opened = propose::open(&session, &args.group, None, proposal).await;
+        let opened = propose::open(&session, &args.group, proposal).await;
         proposals.push(opened.map_err(|error| match part {
             1 => error,
             _ => CliError::other(format!("part {part} of {parts} was not opened"), error),

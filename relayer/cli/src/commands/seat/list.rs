@@ -2,7 +2,7 @@
 
 use clap::Args;
 use folkmoot_api::charter::Basis;
-use folkmoot_api::msg::{PayOutView, SeatView};
+use folkmoot_api::msg::{PayOutView, QueryMsg, SeatView};
 use folkmoot_chain::Client;
 use serde::Serialize;
 
@@ -43,13 +43,16 @@ struct Member {
 pub async fn run(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, &args.group);
-    let mut seats = Vec::new();
-    for seat in reader.seats().await? {
-        if seat.left_at.is_none() {
-            let pay_out = reader.pay_out(seat.seat).await?;
-            seats.push(Member { seat, pay_out });
-        }
-    }
+    let mut current = reader.seats().await?;
+    current.retain(|seat| seat.left_at.is_none());
+    let queries = current
+        .iter()
+        .map(|view| QueryMsg::PayOut { seat: view.seat });
+    let pay_outs: Vec<PayOutView> = reader.query_all(queries.collect()).await?;
+    let members = current.into_iter().zip(pay_outs);
+    let seats: Vec<Member> = members
+        .map(|(seat, pay_out)| Member { seat, pay_out })
+        .collect();
     if args.csv {
         let basis = reader.charter().await?.charter.weighting.basis;
         let rows = seats.iter();

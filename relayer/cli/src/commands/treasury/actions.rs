@@ -103,7 +103,7 @@ pub enum Command {
         /// The member's number or name
         seat: SeatId,
         /// The denomination of the funding cycle
-        #[arg(value_name = "DENOM")]
+        #[arg(value_name = "DENOM", value_parser = parse::denom)]
         coin: String,
     },
     /// Pay out the money owed to a member or an address. Anyone can do this
@@ -117,7 +117,7 @@ pub enum Command {
         #[arg(value_parser = parse::claimant)]
         claimant: Claimant,
         /// The denomination to pay, such as ustake
-        #[arg(value_name = "DENOM")]
+        #[arg(value_name = "DENOM", value_parser = parse::denom)]
         coin: String,
     },
     /// Set your payout address, or cancel a pending change. A new address applies after the waiting period
@@ -142,19 +142,19 @@ impl Command {
     fn group_proposal(&self) -> Option<GroupProposal<'_>> {
         let (by, sign, above, title, action) = match self {
             Self::Stake { of, .. } => {
-                let title = format!("Stake {}", of.amount);
+                let title = format!("Stake {}", display::locale().coin(&of.amount));
                 let (group, amount) = (of.group.clone(), vec![of.amount.clone()]);
                 let stake = Action::Stake { group, amount };
                 (&of.by, &of.sign, &of.group, title, stake)
             }
             Self::Take(of) => {
-                let title = format!("Take back {}", of.amount);
+                let title = format!("Take back {}", display::locale().coin(&of.amount));
                 let (group, amount) = (of.group.clone(), of.amount.clone());
                 let take = Action::TakeStake { group, amount };
                 (&of.by, &of.sign, &of.group, title, take)
             }
             Self::Pledge { deed, amount, by } => {
-                let title = format!("Pledge {amount}");
+                let title = format!("Pledge {}", display::locale().coin(amount));
                 let (group, amount) = (deed.group.clone(), amount.clone());
                 let pledge = Action::Pledge { group, amount };
                 (by, &deed.sign, &deed.group, title, pledge)
@@ -265,6 +265,16 @@ async fn send(
     message: ExecuteMsg,
     funds: Vec<Coin>,
 ) -> Result<ActionReport, CliError> {
+    let is_relayers_job = matches!(
+        message,
+        ExecuteMsg::Settle { .. } | ExecuteMsg::ReturnDeposit { .. } | ExecuteMsg::PayClaim { .. }
+    );
+    if is_relayers_job && let Err(error) = session.check_can_send() {
+        return Err(CliError::refused(format!(
+            "the group's relayer does this by itself once the money is due: see `folkmoot treasury claims {group}`. \
+             If you do it by hand, {error}"
+        )));
+    }
     let reader = Reader::new(&session.client, &group);
     let name = reader.group().await?.name;
     let named = match &message {
@@ -323,6 +333,7 @@ impl ActionReport {
             ),
             ExecuteMsg::Settle { seat, denom } => {
                 let seat = self.named.seat(*seat);
+                let denom = display::locale().denomination(denom);
                 format!("member {seat} of {name} is owed their share of the finished {denom} cycle")
             }
             ExecuteMsg::ReturnDeposit { proposal } => {
@@ -330,6 +341,7 @@ impl ActionReport {
             }
             ExecuteMsg::PayClaim { claimant, denom } => {
                 let claimant = display::claimant(&self.named, claimant);
+                let denom = display::locale().denomination(denom);
                 format!("{name} pays {claimant} the {denom} that it owes")
             }
             ExecuteMsg::NamePayOut { address } => format!(

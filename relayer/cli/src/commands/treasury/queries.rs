@@ -2,7 +2,7 @@
 
 use clap::{Args, Subcommand};
 use folkmoot_api::msg::{
-    ClaimView, Claimant, CycleView, PayOutView, SeatId, StakeView, TreasurySum,
+    ClaimView, Claimant, CycleView, PayOutView, QueryMsg, SeatId, StakeView, TreasurySum,
 };
 use folkmoot_chain::Client;
 use folkmoot_words::Words;
@@ -34,6 +34,7 @@ pub enum Command {
         #[arg(value_parser = parse::address)]
         group: String,
         /// Only cycles in this denomination [default: all]
+        #[arg(value_parser = parse::denom)]
         denom: Option<String>,
         #[command(flatten)]
         chain: ChainArgs,
@@ -172,10 +173,12 @@ async fn stakes(
         return output.print(&of(seat, reader.stakes(seat).await?).await?);
     }
     let mut seats = Vec::new();
-    for view in reader.seats().await? {
-        let stakes = reader.stakes(view.seat).await?;
+    let all: Vec<SeatId> = reader.seats().await?.iter().map(|view| view.seat).collect();
+    let queries = all.iter().map(|&seat| QueryMsg::Stakes { seat });
+    let stakes: Vec<Vec<StakeView>> = reader.query_all(queries.collect()).await?;
+    for (seat, stakes) in all.into_iter().zip(stakes) {
         if !stakes.is_empty() {
-            seats.push(of(view.seat, stakes).await?);
+            seats.push(of(seat, stakes).await?);
         }
     }
     output.print(&AllStakes { seats })
@@ -316,7 +319,7 @@ impl Report for Claims {
     fn words(&self) -> String {
         let line = |claim: &ClaimView| {
             let to = match &claim.pay_to {
-                Some(address) => format!("paid to {address}"),
+                Some(address) => format!("not yet paid to {address}"),
                 None => "waiting for the member to set a payout address".to_owned(),
             };
             let amount = display::coins(std::slice::from_ref(&claim.amount));

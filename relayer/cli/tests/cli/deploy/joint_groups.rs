@@ -122,7 +122,7 @@ fn a_joint_proposal_says_whose_vote_came_too_late() {
     assert!(late.len() == 1 && late[0].contains("Farm"), "{shown}");
 
     let error = net.error(0, &["propose", &stall, "--title", "Mine"]);
-    assert_has(&error, &["--upstream", "several levels below"]);
+    assert_has(&error, &["--through"]);
 }
 
 /// A member with a new key and no coins, whose variables name only her keystore.

@@ -9,6 +9,7 @@ use folkmoot_rules::ProposalId;
 use serde_json::{Value, json};
 
 use super::coop::{Coop, Tap, VOTERS};
+use crate::cli::groups_of_groups::rows_of;
 use crate::cli::harness::{CommandOutput, Daemon, assert_has};
 use crate::cli::relay::command;
 
@@ -185,6 +186,35 @@ fn no_command_reveals_a_choice_in_a_vote_that_is_or_may_become_secret() {
         &["4 yes, 2 no, 1 abstain"],
     );
     refuse_record_without_ballots(&coop);
+}
+
+#[test]
+fn an_auditor_gets_only_the_totals_of_a_secret_vote_on_a_payment() {
+    let coop = Coop::with_tellers(&json!({ "notice_for": ["spend"] }));
+    coop.run(1, "propose G --title Stamps --spend Cy:5ustake")
+        .text();
+    coop.run(5, "demand-secrecy G 3").text();
+    coop.wait("7d");
+    let choices = ["yes", "yes", "no", "yes", "yes", "yes"];
+    for (voter, choice) in VOTERS.into_iter().zip(choices) {
+        coop.run(voter, &format!("vote G 3 {choice}")).text();
+    }
+    coop.wait("7d");
+    count(&coop);
+    coop.wait("15d");
+    coop.run(1, "execute G 3").text();
+    let csv = coop.run(1, "treasury movements G --csv --votes").text();
+    let rows = rows_of(&csv);
+    let columns = ["choice", "weight", "member", "wallet", "transaction"];
+    let found: Vec<_> = rows
+        .iter()
+        .map(|row| columns.map(|column| row[column].as_str()))
+        .collect();
+    assert_eq!(
+        found,
+        [["yes", "5", "", "", ""], ["no", "1", "", "", ""]],
+        "{csv}"
+    );
 }
 
 /// The decision record of a secret vote has a tally and no ballots, so anybody could have made its figures up.

@@ -5,15 +5,19 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use folkmoot_chain::Client;
 use folkmoot_chain::clock::wait_for;
 use folkmoot_engine::{Handle, TaskGroup};
 use folkmoot_pages::{DatabaseError, Pages, Settings};
+use folkmoot_words::Denomination;
 use tokio_util::sync::CancellationToken;
+use tracing::warn;
 
 use super::indexer::Indexer;
 use super::{RelayError, commons, hosted_groups};
 use crate::api::{AppState, LocalClient};
-use crate::config::Config;
+use crate::coin_names;
+use crate::config::{Config, Site};
 
 const MAIL_INTERVAL: Duration = Duration::from_secs(60);
 
@@ -33,7 +37,7 @@ pub(super) async fn open(
         chain_id: context.client.chain_id().to_owned(),
         prefix: config.prefix.clone(),
         denom: context.accounts.denom().to_owned(),
-        denominations: site.denominations.as_slice().into(),
+        denominations: denominations(&context.client, site).await.into(),
         founders: site.founders.clone(),
         mail: site.mail.clone(),
         // The other half of the connections is reserved for voting.
@@ -82,6 +86,15 @@ pub(super) async fn open(
     state.checks = pages.checks().clone();
     state.journal = Some(Arc::clone(&indexer.progress));
     Ok(Some((pages, indexer)))
+}
+
+/// Returns the configured names of coins, and then the chain's own.
+async fn denominations(client: &Client, site: &Site) -> Vec<Denomination> {
+    let read = coin_names::read(client, &site.denominations).await;
+    read.unwrap_or_else(|error| {
+        warn!(%error, "the chain's names for its coins can't be read, and won't be shown until a restart");
+        site.denominations.clone()
+    })
 }
 
 /// Has the web app check what members submit.

@@ -1,5 +1,6 @@
 //! Tests of single functions and types.
 
 mod client_address;
+mod coin_names;
 mod home_folder;
 mod log;

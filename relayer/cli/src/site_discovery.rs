@@ -155,7 +155,7 @@ impl Discovery {
         if let Some(network) = &self.network {
             return network.apply(command);
         }
-        if self.home.is_none() {
+        if self.home.is_none() && self.config_error.is_none() {
             return command;
         }
         // `sign` gets no default relayer, because it can do more with a node.
@@ -179,12 +179,18 @@ impl Discovery {
         command.mut_subcommands(|command| self.apply(command))
     }
 
-    /// Replaces a failure to reach a stopped site with what to do about it.
+    /// Replaces a failure to reach a stopped site, or the node of a broken `relay.toml`, with what to do about it.
     pub fn explain(&self, error: CliError) -> CliError {
         let address = NO_NODE.trim_start_matches("http://");
-        match &self.home {
-            Some(home) if error.chain().contains(address) => not_running(home),
-            _ => error,
+        if !error.chain().contains(address) {
+            return error;
+        }
+        match (&self.home, &self.config_error) {
+            (Some(home), _) => not_running(home),
+            (None, Some(reason)) => CliError::refused(format!(
+                "the home folder's relay.toml can't be read, so fix it or name a node with --node: {reason}"
+            )),
+            (None, None) => error,
         }
     }
 
@@ -196,11 +202,6 @@ impl Discovery {
                 CliError::Chain(ChainError::NoNode { .. } | ChainError::Transport { .. }),
                 Some(folder),
             ) => {
-                if let Some(error) = &self.config_error {
-                    return Some(format!(
-                        "the home folder's relay.toml names no node, because it can't be read: {error}"
-                    ));
-                }
                 let folder = folder.display();
                 return Some(format!(
                     "there is no site in {folder}: name a site's folder with --home, or a node with --node"

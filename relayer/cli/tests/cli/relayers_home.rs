@@ -56,6 +56,14 @@ fn the_home_chooses_the_node_and_a_running_relayer_even_for_a_member_with_coins(
 }
 
 #[test]
+fn a_broken_relay_toml_is_reported_instead_of_using_the_usual_node() {
+    let net = Net::start();
+    std::fs::write(net.folder.path().join("relay.toml"), "nodes = [").unwrap();
+    let error = at_home(&net, &["group", "list"]).error();
+    assert_has(&error, &["relay.toml can't be read", "--node"]);
+}
+
+#[test]
 fn a_member_with_coins_pays_for_herself_if_the_relayer_does_not_serve_her_group() {
     let net = Net::start();
     prepared(&net);

@@ -81,13 +81,17 @@ pub struct ProposalWarning {
 }
 
 impl ProposalWarning {
+    pub fn repeats_veto(&self) -> bool {
+        self.what == folkmoot_api::msg::Hindrance::Vetoed.as_str()
+    }
+
     /// Describes the warning in one line.
     pub fn words(&self) -> String {
         let action = self.action;
         let reason = display::contract_reason(&self.reason);
         if self.what == folkmoot_api::msg::Hindrance::Stake.as_str() {
             format!("Warning: action {action} affects the current member's money: {reason}.")
-        } else if self.what == folkmoot_api::msg::Hindrance::Vetoed.as_str() {
+        } else if self.repeats_veto() {
             format!("Warning: action {action} needs the oversight group's approval: {reason}.")
         } else {
             format!("Warning: action {action} would fail if it were executed today: {reason}.")

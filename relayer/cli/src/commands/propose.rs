@@ -13,11 +13,11 @@ use std::path::PathBuf;
 use clap::Args;
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::bylaws::Formalities;
-use folkmoot_api::charter::Procedure;
+use folkmoot_api::charter::{Procedure, Stage};
 use folkmoot_api::meetings::MeetingSpec;
 use folkmoot_api::msg::{ExecuteMsg, GroupView, ProposalSpec, SeatId, Text};
 use folkmoot_protocol::procedure::effective_procedure;
-use folkmoot_rules::ProposalId;
+use folkmoot_rules::{ProposalId, ReviewMode};
 use serde::Serialize;
 
 pub use self::actions::next_charter;
@@ -278,7 +278,11 @@ async fn open_in(
     let sent = session.act(group, message).await?;
     let (number, deadline) = number_and_deadline(&sent, &view)?;
     let opened = deadline.map(|_| number);
-    let procedure = special_rules::apply(&reader, procedure, &actions, opened).await;
+    let mut procedure = special_rules::apply(&reader, procedure, &actions, opened).await;
+    let warnings = events::warnings(sent.events(), target);
+    if warnings.iter().any(ProposalWarning::repeats_veto) {
+        procedure.iter_mut().for_each(require_ratification);
+    }
     let payees = payees(&reader, &actions).await?;
     let (formalities, schedule) = schedule(&reader, number, deadline).await;
     Ok(Opened {
@@ -289,7 +293,7 @@ async fn open_in(
         deadline,
         formalities,
         schedule,
-        warnings: events::warnings(sent.events(), target),
+        warnings,
         transaction: Transaction::from(&sent),
         actions: actions
             .iter()
@@ -299,6 +303,17 @@ async fn open_in(
         procedure: procedure.map(|one| display::procedure(&called.words(target), &one)),
         other_deciders,
     })
+}
+
+/// The contract asks for a Yes on a repeat of a vetoed action, where the rules only allow a veto.
+fn require_ratification(procedure: &mut Procedure) {
+    for stage in &mut procedure.stages {
+        if let Stage::Refer(review) = stage
+            && review.mode == ReviewMode::Optimistic
+        {
+            review.mode = ReviewMode::Ratify;
+        }
+    }
 }
 
 fn number_and_deadline(

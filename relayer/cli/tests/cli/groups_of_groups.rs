@@ -234,8 +234,8 @@ fn a_payment_passes_through_three_levels_and_one_export_has_every_ballot() {
     }
 }
 
-#[test]
-fn the_export_shows_a_review_and_the_ballots_of_a_failed_veto() {
+/// Returns a team whose proposal 3 pays Mia, and its funders, whose proposal 2 would veto that.
+fn payment_with_a_veto_proposed() -> (Net, String, String) {
     let net = Net::start();
     let team = net.create_group("Team", &[format!("Mia={}", net.address(MIA))], &[]);
     let funders = net.create_group("Funders", &[format!("Finn={}", net.address(FINN))], &[]);
@@ -274,7 +274,28 @@ fn the_export_shows_a_review_and_the_ballots_of_a_failed_veto() {
         FINN,
         &format!("propose {funders} --title Stop {veto}"),
     );
+    (net, team, funders)
+}
+
+#[test]
+fn a_repeat_of_a_vetoed_payment_is_described_as_needing_approval() {
+    let (net, team, funders) = payment_with_a_veto_proposed();
+    run(&net, FINN, &format!("vote {funders} 2 yes"));
+    run(&net, FINN, &format!("execute {funders} 2"));
+    let repeat = text(
+        &net,
+        MIA,
+        &format!("propose {team} --title Gift --spend Mia:8ustake"),
+    );
+    assert_has(&repeat, &["which was vetoed", "approve it within"]);
+    assert!(!repeat.contains("may stop it"), "{repeat}");
+}
+
+#[test]
+fn the_export_shows_a_review_and_the_ballots_of_a_failed_veto() {
+    let (net, team, funders) = payment_with_a_veto_proposed();
     run(&net, FINN, &format!("vote {funders} 2 no"));
+    text(&net, MIA, "localnet mine 1000");
     text(&net, MIA, "localnet time forward 22d");
     run(&net, FINN, &format!("execute {funders} 2 --report-veto"));
     run(&net, MIA, &format!("execute {team} 3"));

@@ -32,6 +32,8 @@ struct WoundUp {
     name: String,
     /// How many contributions returned to their givers, if the group was still waiting for its voters.
     returned: usize,
+    #[serde(skip)]
+    has_inheritance: bool,
     #[serde(flatten)]
     transaction: Transaction,
 }
@@ -51,6 +53,8 @@ pub async fn run(args: WindUpArgs, output: &mut Output) -> Result<(), CliError> 
         .count();
     output.print(&WoundUp {
         returned,
+        has_inheritance: (sent.events().iter())
+            .any(|event| event.kind == "wasm-common_fund_bequeathed"),
         group: args.group,
         name,
         transaction: Transaction::from(&sent),
@@ -67,11 +71,13 @@ impl Report for WoundUp {
         }
         lines.push(if self.returned >= MAX_RETURNED_CONTRIBUTIONS as usize {
             "That is the most for one transaction. Run the command again for any others.".to_owned()
-        } else {
+        } else if self.has_inheritance {
             format!(
-                "The money that {} has left after its debts {is} due to its heir. Anyone can trigger the payment.",
+                "The money that {} has left after its debts {is} due to its heir. A relayer pays it, and so can anybody else.",
                 display::line(&self.name)
             )
+        } else {
+            format!("{} {is} wound up, and nothing goes to an heir.", display::line(&self.name))
         });
         lines.push(self.transaction.words());
         lines.join("\n")

@@ -1,6 +1,7 @@
 //! Identifies a proposal's payees, because a bare address means nothing to voters.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::msg::{LinkState, UplinkView};
 use folkmoot_chain::Node;
 use serde::Serialize;
 
@@ -58,8 +59,15 @@ async fn who(reader: &Reader<'_>, address: &str) -> Result<(String, Option<Strin
     if let Some(contract) = reader.client().contract_info(address).await? {
         return Ok(match reader.of(address).group().await {
             Ok(group) => {
-                let aside = "a group that is not a member".to_owned();
-                (format!("the group {}", group.name), Some(aside))
+                let uplinks = reader.uplinks().await?;
+                let is_above =
+                    |link: &UplinkView| link.group == address && link.state == LinkState::Linked;
+                let aside = if uplinks.iter().any(is_above) {
+                    "a joint group that this group belongs to"
+                } else {
+                    "a group that is not a member"
+                };
+                (format!("the group {}", group.name), Some(aside.to_owned()))
             }
             Err(_) if contract.label.is_empty() => ("a members-only group".to_owned(), None),
             Err(_) => (format!("a contract, '{}'", contract.label), None),

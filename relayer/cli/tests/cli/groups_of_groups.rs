@@ -64,7 +64,7 @@ impl Groups {
             format!("Mill=group:{mill}@2d"),
             format!("Farm=group:{farm}@2d"),
         ];
-        let options = ["--weighting=fixed", "--period=7d", "--upstream-period=5d"];
+        let options = ["--weighting=fixed", "--period=7d", "--upstream-period=7d"];
         let federation = net.create_group("Federation", &seats, &options);
         decide(
             &net,

@@ -9,6 +9,7 @@ mod cli {
     mod backup;
     mod barbecue;
     mod charters;
+    mod coin_names;
     mod commons;
     mod connection_words;
     mod count;

@@ -5,6 +5,7 @@
 //! - `town`: one relayer serving a thousand groups.
 //! - `small`: a relayer of five groups on a rate-limited node.
 //! - `requests [VENTURES]`: the requests of a relayer with the web app, and its first start under a rate limit.
+//! - `limits`: first starts and simultaneous batches of ballots behind rate limits, including one that blocks.
 //! - `crowd [SECONDS]`: voting during a flood of junk requests, for ten minutes by default.
 //! - `journal`, `pages`: building the journal, and serving the web app.
 //! - `history [PROPOSALS]`: the web app for a group with a long history.
@@ -25,7 +26,7 @@
 //! - `commons [EVENTS]`, `memory [EVENTS]`, `search [RESOURCES]`: the commons' event store, memory and search.
 //! - `tiny [NAME…]`: those benchmarks, or all, at a tiny size. It only checks that they work.
 //!
-//! `town`, `small`, `requests`, `crowd`, `pages` and `history` also run `FOLKMOOT`, as their relayer.
+//! `town`, `small`, `requests`, `limits`, `crowd`, `pages` and `history` also run `FOLKMOOT`, as their relayer.
 //!
 //! Votes are measured end to end. A transaction is sent over JSON-RPC, decoded, verified, executed and included in a
 //! block. A signed ballot is timed from its posting to the relayer until the contract has counted it. Each voter has
@@ -55,12 +56,13 @@ use scale::Scale;
 use vote_cost::Sizes;
 
 /// Each benchmark's name and arguments.
-const BENCHMARKS: [(&str, &str); 24] = [
+const BENCHMARKS: [(&str, &str); 25] = [
     ("throughput", ""),
     ("ballots", ""),
     ("town", ""),
     ("small", ""),
     ("requests", "[VENTURES]"),
+    ("limits", ""),
     ("crowd", "[SECONDS]"),
     ("journal", ""),
     ("pages", ""),
@@ -196,6 +198,7 @@ async fn run(words: &[&str], scale: Scale) -> Result<(), Failure> {
         ["small"] => relayer::measure_small(block_time).await,
         ["requests"] => relayer::measure_requests(scale.choose(17, 1), scale.choose(30, 1)).await,
         ["requests", ventures] => relayer::measure_requests(ventures.parse()?, 30).await,
+        ["limits"] => relayer::measure_limits(scale).await,
         ["ballots"] => ballots::measure_many(scale.choose(5_000, 20)).await,
         ["crowd"] => crowd::measure(Duration::from_secs(scale.choose(600, 2)), scale).await,
         ["crowd", seconds] => crowd::measure(Duration::from_secs(seconds.parse()?), scale).await,

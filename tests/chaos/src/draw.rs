@@ -12,6 +12,7 @@ use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 
 use crate::doubles::{KINDS, Kind};
+use crate::funding::Funding;
 use crate::trouble::Trouble;
 use crate::world::DAY;
 
@@ -36,6 +37,8 @@ pub struct Plan {
     pub relayers: usize,
     /// Whether the root group lacks the funds for its payment until long after approving it.
     pub poor: bool,
+    /// The limits on the relayers' fees.
+    pub funding: Funding,
 }
 
 /// One group's position in the tree, its rules and its members.
@@ -93,13 +96,16 @@ impl Plan {
             .collect();
         // One step for the fan-out, then the voting steps, then one for each level's deadline.
         let steps = 2 + VOTING + usize::try_from(levels[0]).unwrap_or_default();
+        let troubles = (0..steps).map(|_| Trouble::draw(&mut rng)).collect();
+        let funding = Funding::draw(&mut rng);
         Self {
             seed,
             groups,
-            troubles: (0..steps).map(|_| Trouble::draw(&mut rng)).collect(),
+            troubles,
             second_node: rng.gen_bool(0.2),
             relayers: if rng.gen_bool(0.2) { 2 } else { 1 },
-            poor: rng.gen_bool(0.25),
+            poor: rng.gen_bool(0.25) && !funding.is_scarce(),
+            funding,
         }
     }
 
@@ -113,6 +119,7 @@ impl Plan {
                 .map(Trouble::on_real_nodes)
                 .collect(),
             poor: false,
+            funding: Funding::Ample,
             ..self
         }
     }
@@ -154,7 +161,8 @@ impl Plan {
     /// Returns the distinct names of the run's faults.
     #[must_use]
     pub fn troubles(&self) -> BTreeSet<&'static str> {
-        self.troubles.iter().map(Trouble::name).collect()
+        let of_steps = self.troubles.iter().map(Trouble::name);
+        of_steps.chain(self.funding.name()).collect()
     }
 
     /// Returns the indexes of a group's direct member groups.
@@ -294,6 +302,9 @@ impl fmt::Display for Plan {
         }
         if self.second_node {
             writeln!(f, "with a second node")?;
+        }
+        if let Some(name) = self.funding.name() {
+            writeln!(f, "throughout: {name}")?;
         }
         if self.poor {
             writeln!(f, "without coins to pay with, until the end")?;

@@ -1,11 +1,11 @@
 //! Chaos tests for the relayer. A random tree of groups makes a joint decision while faults hit its relayer: crashes,
-//! lost or full disks, wrong clocks, chain rollbacks and misbehaving nodes. Afterwards, nothing may be lost,
+//! lost or full disks, wrong clocks, chain rollbacks, misbehaving nodes and scarce funds. Afterwards, nothing may be lost,
 //! duplicated, wrong or late. After an outage past the deadline, each lost vote must be reported instead. Each relayer
 //! is a separate process, so a crash is a real `kill -9`.
 //!
 //! A run has four stages:
 //!
-//! 1. [`Plan::draw`] generates the groups, the votes and one fault per step from a seed (`draw.rs`, `trouble.rs`).
+//! 1. [`Plan::draw`] generates the groups, the votes and one fault per step from a seed (`draw.rs`, `trouble.rs`, `funding.rs`).
 //! 2. The groups are created on a chain (`town.rs`, `world.rs`).
 //! 3. Each step injects its fault, lets the relayers work, clears the fault and waits for them to catch up (`run.rs`).
 //! 4. The chain's state is compared with the result that the pure voting rules give for the plan (`verdict.rs`).
@@ -20,6 +20,7 @@ mod chain_params;
 #[path = "../../../relayer/core/wallets/tests/doubles/mod.rs"]
 mod doubles;
 mod draw;
+mod funding;
 mod machine;
 mod process;
 mod real;
@@ -32,6 +33,7 @@ mod verdict;
 mod world;
 
 pub use draw::Plan;
+pub use funding::Funding;
 pub use real::Real;
 pub use run::Broken;
 use run::Run;

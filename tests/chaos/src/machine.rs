@@ -16,8 +16,6 @@ use crate::town::{CARRIER, Town, relayer_of};
 use crate::trouble::{Kind, Trouble, held, mute, refused};
 use crate::world::Stage;
 
-/// A relayer's daily fee budget for each group.
-pub const BUDGET: u64 = 20_000;
 /// The size of the fillable disk, which has room for several databases.
 const DISK: &str = "16m";
 
@@ -296,8 +294,9 @@ impl<'a> Machine<'a> {
             Some(_) => 10,
             None => 300,
         };
+        let funding = self.town.funding.settings(&self.town.world);
         let mut text = format!(
-            "nodes = {}\nprefix = \"{PREFIX}\"\ndenom = \"{DENOM}\"\ngas_price = \"{GAS_PRICE}\"\nbudget = {BUDGET}\n\
+            "nodes = {}\nprefix = \"{PREFIX}\"\ndenom = \"{DENOM}\"\ngas_price = \"{GAS_PRICE}\"\n{funding}\n\
              database = {:?}\nlisten = {:?}\nadmin_listen = \"127.0.0.1:0\"\npublic_url = {:?}\npeers = {}\npoll_interval_ms = {poll}\n\
              websocket = false\ncarrier = \"{CARRIER}\"\nlog = \"{log}\"\n",
             quoted(&nodes),

@@ -113,6 +113,13 @@ impl<'a> Run<'a> {
         }
         run.people_vote(VOTING).await?;
         run.settles("with the last ballots").await?;
+        if plan.funding.is_scarce() {
+            // Ballots may wait for the next day's budget.
+            for _ in 0..2 {
+                run.relayers.pass(DAY).await;
+                run.settles("with a new day's budget").await?;
+            }
+        }
         run.ballots_are_carried().await?;
 
         for _ in 0..=plan.groups[0].levels {
@@ -194,7 +201,7 @@ impl<'a> Run<'a> {
         self.relayers.first().is_struck();
         // A timeout is fine here, because the remaining jobs run after recovery.
         let _ = self.relayers.settle(TROUBLED).await;
-        if !self.one_unreadable || self.had_outage {
+        if !self.one_unreadable || self.had_outage || self.plan.funding.is_scarce() {
             return Ok(());
         }
         let unreadable = self.plan.groups.len() - 1;

@@ -14,6 +14,7 @@ use folkmoot_wallets::normalize_signature;
 use crate::chain_params::{DENOM, PREFIX};
 use crate::doubles::{Double, Kind};
 use crate::draw::{FOUNDER, GroupPlan, Means, Person, Plan};
+use crate::funding::{Funding, GRANTER};
 use crate::world::{FUNDS, Stage, World, account};
 
 /// The name of the account that submits ballots.
@@ -32,6 +33,7 @@ pub struct Town {
     /// The groups' addresses, in the plan's order.
     pub groups: Vec<String>,
     pub seed: u64,
+    pub funding: Funding,
     before: u128,
 }
 
@@ -47,8 +49,10 @@ pub fn relayer_of(group: usize) -> String {
 impl Town {
     /// Creates all the groups and links them.
     pub async fn found(stage: &Stage, plan: &Plan) -> Self {
-        let mut names = [FOUNDER, CARRIER, CATERER].map(str::to_owned).to_vec();
-        names.extend((0..plan.groups.len()).map(relayer_of));
+        let mut relaying = vec![CARRIER.to_owned()];
+        relaying.extend((0..plan.groups.len()).map(relayer_of));
+        let mut names = [FOUNDER, CATERER, GRANTER].map(str::to_owned).to_vec();
+        names.extend_from_slice(&relaying);
         let people = plan.groups.iter().flat_map(|group| &group.people);
         let voters =
             people.filter(|person| person.means == Means::Transaction && person.name != FOUNDER);
@@ -74,9 +78,11 @@ impl Town {
             world,
             groups,
             seed: plan.seed,
+            funding: plan.funding,
             before,
         };
         town.link(plan).await;
+        plan.funding.grant(&town.world, &relaying).await;
         town
     }
 

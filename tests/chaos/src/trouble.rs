@@ -61,7 +61,7 @@ const FORK: (&str, Sick) = ("node of a fork", |from, _| {
 
 const GONE: (&str, Sick) = ("node gone", |_, _| Rule::of(Fault::Gone));
 
-const NODES: [(&str, Sick); 28] = [
+const NODES: [(&str, Sick); 29] = [
     ("node gone now and then", |_, _| {
         Rule::of(Fault::Gone).odds(0.3)
     }),
@@ -72,6 +72,13 @@ const NODES: [(&str, Sick); 28] = [
     ("rate limit of nginx", |_, _| {
         Rule::of(Fault::Nginx { a_second: 10 })
     }),
+    ("rate limit with a long block", |_, _| {
+        Rule::of(Fault::Blocking {
+            requests: 20,
+            period: Duration::from_secs(10),
+            seconds: 15,
+        })
+    }),
     ("mempool full", |_, _| Rule::of(Fault::MempoolFull)),
     ("blocks pruned", |height, _| {
         Rule::of(Fault::Pruned { below: height + 3 })
@@ -81,7 +88,7 @@ const NODES: [(&str, Sick); 28] = [
     }),
     ("everything arrives twice", |_, _| Rule::of(Fault::Twice)),
     ("answers cut off", |_, _| Rule::of(Fault::Cut).odds(0.3)),
-    ("plan spent (429)", |_, _| {
+    ("rate limit of a spent plan (429)", |_, _| {
         Rule::of(Fault::Status(429)).odds(0.5)
     }),
     ("key expired (403)", |_, _| Rule::of(Fault::Status(403))),

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use folkmoot_api::msg::Verdict;
-use folkmoot_rules::{Outcome, Status};
+use folkmoot_api::msg::{ProposalView, Verdict};
+use folkmoot_rules::{Outcome, Signal, Status, UpstreamBallot, upstream_ballot};
 use serde_json::Value;
 
 use crate::draw::Plan;
-use crate::machine::BUDGET;
+use crate::funding::AMPLE_BUDGET;
 use crate::run::{Broken, Heard, Run};
 use crate::town::{PRICE, Town};
 use crate::trouble::{Kind, Trouble};
@@ -27,8 +27,11 @@ const ONCE: [&str; 5] = [
 /// Describes the first thing that was lost, duplicated, wrong or late.
 pub async fn check(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     counted_or_reported(plan, run).await?;
-    if !run.had_outage {
-        votes(plan, run).await?;
+    match (run.had_outage, plan.funding.is_scarce()) {
+        (false, false) => votes(plan, run).await?,
+        // Ballots that wait for a budget are lost with their database.
+        (false, true) if !may_forget(plan) => votes(&without_refused(plan, run), run).await?,
+        _ => {}
     }
     receipts(plan, run).await?;
     order(plan, run).await?;
@@ -36,7 +39,36 @@ pub async fn check(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     doubled(run).await
 }
 
-/// Checks that each group's vote either arrived in time or is reported as missed, and never both.
+/// Returns the plan without the votes that the relayers refused to pay for.
+fn without_refused(plan: &Plan, run: &Run<'_>) -> Plan {
+    let heard = run.heard();
+    let mut accepted = Plan::draw(plan.seed);
+    for (group, about) in accepted.groups.iter_mut().enumerate() {
+        for (place, person) in about.people.iter_mut().enumerate() {
+            person
+                .choice
+                .take_if(|_| !heard.contains_key(&(group, place)));
+        }
+    }
+    accepted
+}
+
+fn was_decided_before(view: &ProposalView, time: u64) -> bool {
+    view.facts.moved.is_some_and(|moved| moved.at < time)
+}
+
+/// Whether this group, or one above it, had decided before a time. It then needed no further votes from below.
+async fn had_decided(plan: &Plan, run: &Run<'_>, group: Option<usize>, time: u64) -> bool {
+    for group in std::iter::successors(group, |group| plan.groups[*group].above) {
+        let view = run.town.asked(plan, group, run.joint).await;
+        if view.is_some_and(|view| was_decided_before(&view, time)) {
+            return true;
+        }
+    }
+    false
+}
+
+/// Checks that a group's vote is reported as missed exactly if it was cast, was still needed, and didn't arrive in time.
 async fn counted_or_reported(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     for (group, about) in plan.groups.iter().enumerate() {
         let Some(above) = about.above else { continue };
@@ -45,15 +77,26 @@ async fn counted_or_reported(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broke
             continue;
         };
         let Some(mirror) = run.town.asked(plan, group, run.joint).await else {
-            if run.has_missed(above, joint.proposal, "fan_out").await? {
+            let is_needless = had_decided(plan, run, Some(above), joint.ask_until).await;
+            if is_needless || run.has_missed(above, joint.proposal, "fan_out").await? {
                 continue;
             }
             return Err(format!(
                 "group {group} was not asked, and that is not reported"
             ));
         };
-        let verdict = mirror.roll_up.map(|roll_up| roll_up.verdict);
-        let is_lost = verdict.is_none_or(|verdict| verdict == Verdict::Late);
+        let verdict = mirror.roll_up.as_ref().map(|roll_up| roll_up.verdict);
+        let ProposalView {
+            rule,
+            electorate,
+            tally,
+            outcome,
+            ..
+        } = &mirror;
+        let ballot = upstream_ballot(rule, &about.translation, electorate, tally, *outcome);
+        let is_lost = verdict.is_none_or(|verdict| verdict == Verdict::Late)
+            && ballot.is_ok_and(|ballot| ballot != UpstreamBallot::Signal(Signal::NotCast))
+            && !had_decided(plan, run, Some(above), joint.deadline).await;
         let is_reported = run.has_missed(group, mirror.proposal, "roll_up").await?;
         if is_lost != is_reported {
             return Err(format!(
@@ -125,7 +168,7 @@ async fn order(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     let Some((group, ..)) = plan.orderer() else {
         return Ok(());
     };
-    if run.had_outage && run.order.is_none() {
+    if (run.had_outage || plan.funding.is_scarce()) && run.order.is_none() {
         return Ok(());
     }
     let receipt = run.order.clone().ok_or("the order was never taken")?;
@@ -140,7 +183,8 @@ async fn order(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     }
 }
 
-/// Checks that every ballot with a receipt was either counted, or refused because voting had closed.
+/// Checks that every ballot with a receipt was counted, unless its vote ended early. Only an outage may lose a ballot,
+/// which must then be reported.
 async fn receipts(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
     for ((group, place), heard) in run.heard() {
         let Heard::Receipt(receipt) = heard else {
@@ -153,10 +197,19 @@ async fn receipts(plan: &Plan, run: &mut Run<'_>) -> Result<(), Broken> {
             }
             return Err(format!("the receipt of {who} is forgotten"));
         };
-        let reason = found["reason"].as_str().unwrap_or_default();
+        let view = run.town.asked(plan, group, run.joint).await;
+        let view = view.ok_or_else(|| format!("{who} has a receipt, but wasn't asked"))?;
+        let is_reported = run
+            .has_missed(group, view.proposal, "carry_ballots")
+            .await?;
+        if is_reported && !run.had_outage {
+            return Err(format!(
+                "group {group} reports lost ballots without an outage"
+            ));
+        }
         let ended = match found["state"].as_str() {
             Some("carried") => is_counted(run.town, &found).await,
-            Some("refused") => reason.contains("takes no ballots"),
+            Some("refused") => is_reported || was_decided_before(&view, view.deadline),
             _ => false,
         };
         if !ended {
@@ -177,7 +230,7 @@ async fn is_counted(town: &Town, receipt: &Value) -> bool {
 /// Checks that the fees spent for each group are within the budget.
 async fn spent(plan: &Plan, run: &Run<'_>) -> Result<(), Broken> {
     // Each relayer has its own budget, and one day's budget should cover a whole run.
-    let budget = u128::from(BUDGET) * plan.relayers as u128;
+    let budget = u128::from(AMPLE_BUDGET) * plan.relayers as u128;
     for group in 0..plan.groups.len() {
         let spent = run.town.spent(group).await;
         if spent > budget {

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
+use cosmos_sdk_proto::Any;
 use cosmwasm_std::{CanonicalAddr, instantiate2_address};
 use faults::Proxy;
 use folkmoot_api::action::Action;
@@ -295,6 +296,11 @@ impl World {
         let writer = &self.writers[by];
         let call = execute(writer.address(), group, message, vec![]).unwrap();
         writer.write(Job::of(vec![call])).await
+    }
+
+    /// Sends messages in one transaction, which must succeed.
+    pub async fn transact(&self, by: &str, messages: Vec<Any>) {
+        self.writers[by].write(Job::of(messages)).await.unwrap();
     }
 
     /// Contributes coins to a group's common fund.

@@ -39,6 +39,15 @@ async fn a_vote_that_an_outage_loses_is_reported() {
     }
 }
 
+#[tokio::test]
+async fn each_receipt_is_kept_while_funds_are_scarce() {
+    for funding in ["budget spent", "grant limited", "grant expired"] {
+        play_all(seeds_with(funding).take(cases(1, 3)))
+            .await
+            .unwrap();
+    }
+}
+
 #[test]
 fn a_seed_draws_the_same_run_each_time() {
     for seed in 0..200 {

@@ -134,6 +134,16 @@ impl Proxy {
         self.state.switches().spoilt
     }
 
+    /// Returns how often an active [`Blocking`](crate::Fault::Blocking) has begun to block the client.
+    pub fn blocks(&self) -> u32 {
+        self.state
+            .switches()
+            .rules
+            .iter()
+            .map(|rule| rule.blocks)
+            .sum()
+    }
+
     /// Returns the real node's height, regardless of the active faults.
     ///
     /// # Errors

@@ -21,6 +21,8 @@ pub struct Rule {
     passed: VecDeque<Instant>,
     /// When the last block of [`Fault::Blocking`] began.
     blocked_at: Option<Instant>,
+    /// How many blocks have begun.
+    pub(crate) blocks: u32,
 }
 
 impl From<Fault> for Rule {
@@ -41,6 +43,7 @@ impl Rule {
             left: None,
             passed: VecDeque::new(),
             blocked_at: None,
+            blocks: 0,
         }
     }
 
@@ -128,6 +131,7 @@ impl Rule {
         let is_beyond = self.passed.len() >= limit;
         if is_beyond {
             self.blocked_at = Some(now);
+            self.blocks += u32::from(matches!(self.fault, Fault::Blocking { .. }));
         } else {
             self.passed.push_back(now);
         }

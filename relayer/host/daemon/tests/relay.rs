@@ -15,6 +15,7 @@ mod relay {
     mod backup;
     mod ballot_box;
     mod ballots;
+    mod budgets;
     mod claims;
     mod decisions;
     mod disk;
@@ -24,6 +25,7 @@ mod relay {
     mod failing_transactions;
     mod faults;
     mod faulty_nodes;
+    mod fee_grants;
     mod fees;
     mod journal;
     mod large_groups;
@@ -42,6 +44,7 @@ mod relay {
     mod rate_limits;
     mod receipts;
     mod releases;
+    mod reloading;
     mod restarts;
     mod rollbacks;
     mod shared_node;

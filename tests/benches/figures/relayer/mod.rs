@@ -1,6 +1,7 @@
 //! Benchmarks one relayer that serves a thousand groups in two hundred joint ventures, through a node that is 20 ms
 //! away. It measures startup time, requests to the node, roll-up latency and memory.
 
+mod limits;
 mod requests;
 mod small;
 mod town;
@@ -16,6 +17,7 @@ use folkmoot_rules::ProposalId;
 
 use crate::common::{Failure, say};
 use crate::process::{Process, Task, seal};
+pub use limits::measure as measure_limits;
 pub use requests::measure as measure_requests;
 pub use small::measure as measure_small;
 use town::{MEMBERS, Town, rolled_up};

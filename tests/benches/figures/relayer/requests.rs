@@ -12,8 +12,8 @@ use crate::process::{Process, Task, seal};
 
 const BLOCK_TIME: Duration = Duration::from_secs(1);
 /// For the starts under a limit, whose time would otherwise go mostly to following the chain.
-const SLOW_BLOCK_TIME: Duration = Duration::from_secs(5);
-const LIMIT: u32 = 10;
+pub(super) const SLOW_BLOCK_TIME: Duration = Duration::from_secs(5);
+pub(super) const LIMIT: u32 = 10;
 
 /// What a proxy has received. A batch is one request with several calls.
 #[derive(Clone, Copy)]
@@ -34,14 +34,14 @@ impl Received {
 }
 
 /// The groups, and the chain that each relayer reaches through its own proxy.
-struct Setup {
-    groups: Vec<String>,
-    url: String,
+pub(super) struct Setup {
+    pub groups: Vec<String>,
+    pub url: String,
 }
 
 impl Setup {
     /// Starts a new relayer with the default settings, and returns once it is ready.
-    async fn first_start(
+    pub(super) async fn first_start(
         &self,
         fault: Option<Rule>,
     ) -> Result<(Process, Proxy, tempfile::TempDir), Failure> {

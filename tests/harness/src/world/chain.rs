@@ -1,11 +1,13 @@
 //! Helpers that act directly on the chain: time, rollbacks, accounts, groups and votes.
 
-use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::query::v1beta1::PageRequest;
-use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{BasicAllowance, MsgGrantAllowance};
+use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{
+    BasicAllowance, MsgGrantAllowance, MsgRevokeAllowance,
+};
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     QueryAllContractStateRequest, QueryAllContractStateResponse,
 };
+use cosmos_sdk_proto::{Any, Timestamp};
 use cosmwasm_std::{CanonicalAddr, instantiate2_address};
 use folkmoot_chain::{Included, Job, Node, WriteError, execute, instantiate2, send};
 use folkmoot_engine::contract::Contract;
@@ -17,7 +19,6 @@ use folkmoot_group::msg::{
 };
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{BallotFields, Choice, ProposalId};
-use prost::{Message, Name};
 use serde_json::{Value, json};
 
 use super::World;
@@ -167,21 +168,40 @@ impl World {
 
     /// Gives `grantee` an unlimited fee allowance from `granter`.
     pub async fn grant_fees(&self, granter: &str, grantee: &str) {
-        let allowance = BasicAllowance::default();
+        self.grant_fees_within(granter, grantee, None, None).await;
+    }
+
+    /// Like `grant_fees`, up to an amount and until a Unix time.
+    pub async fn grant_fees_within(
+        &self,
+        granter: &str,
+        grantee: &str,
+        limit: Option<u128>,
+        expires: Option<u64>,
+    ) {
+        let allowance = BasicAllowance {
+            spend_limit: Vec::from_iter(limit.map(|limit| folkmoot_chain::coin(limit, DENOM))),
+            expiration: expires.map(|time| Timestamp {
+                seconds: time.cast_signed(),
+                nanos: 0,
+            }),
+        };
         let grant = MsgGrantAllowance {
             granter: self.address(granter),
             grantee: self.address(grantee),
-            allowance: Some(Any {
-                type_url: BasicAllowance::type_url(),
-                value: allowance.encode_to_vec(),
-            }),
+            allowance: Some(Any::from_msg(&allowance).unwrap()),
         };
-        let message = Any {
-            type_url: MsgGrantAllowance::type_url(),
-            value: grant.encode_to_vec(),
+        self.transact(granter, vec![Any::from_msg(&grant).unwrap()])
+            .await;
+    }
+
+    pub async fn revoke_fees(&self, granter: &str, grantee: &str) {
+        let revocation = MsgRevokeAllowance {
+            granter: self.address(granter),
+            grantee: self.address(grantee),
         };
-        let writer = &self.writers[granter];
-        writer.write(Job::of(vec![message])).await.unwrap();
+        self.transact(granter, vec![Any::from_msg(&revocation).unwrap()])
+            .await;
     }
 
     pub fn contract<'a>(&'a self, group: &'a str) -> Contract<'a> {

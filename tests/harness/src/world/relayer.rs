@@ -48,20 +48,25 @@ impl World {
         self.start_relay(config, groups, Arc::new(NoFaults)).await
     }
 
+    /// Returns the keys of the carrier and of `groups`, which are given as names and addresses.
+    pub fn signers(groups: &[(&str, &str)]) -> Signers {
+        let mut signers = Signers::default().with_carrier(Arc::new(account("carrier")));
+        for (name, address) in groups {
+            let signer = Arc::new(account(&format!("{name}'s relayer")));
+            signers = signers.with_group(address, signer);
+        }
+        signers
+    }
+
     async fn start_relay(
         &self,
         config: &Config,
         groups: &[(&str, &str)],
         faults: Arc<dyn Faults>,
     ) -> Relay {
-        let mut signers = Signers::default().with_carrier(Arc::new(account("carrier")));
-        for (name, address) in groups {
-            let signer = Arc::new(account(&format!("{name}'s relayer")));
-            signers = signers.with_group(address, signer);
-        }
         start(
             config,
-            signers,
+            Self::signers(groups),
             Environment {
                 faults,
                 ..Environment::new(self.clock.clone())
@@ -145,6 +150,16 @@ impl World {
         let answer = self.http.get(url).send().await.unwrap();
         let status = answer.status().as_u16();
         (status, answer.json().await.unwrap())
+    }
+
+    /// Scrapes the metrics, and returns the value of a series such as `height` or `spendable{group="…"}`.
+    pub async fn metric(&self, relay: &Relay, series: &str) -> Option<f64> {
+        let url = format!("{}/metrics", relay.admin_url());
+        let answer = self.http.get(url).send().await.unwrap();
+        let text = answer.text().await.unwrap();
+        let start = format!("folkmoot_{series} ");
+        let value = text.lines().find_map(|line| line.strip_prefix(&start));
+        value.map(|value| value.parse().unwrap())
     }
 
     /// Signs a ballot, submits it to the relayer, and returns the receipt's id.

@@ -8,12 +8,14 @@ use std::sync::Arc;
 use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::bylaws::Method;
+use folkmoot_daemon::config::GroupSize;
 use folkmoot_journal::{NewsKind, PrivateTexts, Record};
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use harness::world::DAY;
 use serde_json::{Value, json};
 
 use self::cooperative::{Cooperative, act};
+use super::budgets::{HOUR, paying_config, settled_relay};
 use super::orders::submit;
 
 fn vote(seat: u32, revision: u32, candidate: u32) -> Request {
@@ -236,9 +238,40 @@ async fn a_secret_ballot_gets_a_receipt_only_if_the_budget_pays_for_it() {
         futures::future::join_all(orders.iter().map(|order| is_accepted(&coop, order))).await;
     let receipts = answers.into_iter().filter(|accepted| *accepted).count();
     // Ballots wait for up to an hour, so that they share a transaction.
-    coop.advance(3_600).await;
+    coop.advance(HOUR).await;
     assert_eq!(coop.proposal(id).await.box_ballots().len(), receipts);
     assert!((1..40).contains(&receipts), "{receipts}");
+}
+
+#[tokio::test]
+#[ignore = "slow: see a_secret_ballot_gets_a_receipt_only_if_the_budget_pays_for_it"]
+async fn goal_a_thousand_members_vote_in_secret_on_the_last_day() {
+    const MEMBERS: u32 = 1_000;
+    let mut coop = Cooperative::founded(MEMBERS, |_| {}).await;
+    coop.appoint_tellers().await;
+    let id = open_election(&coop).await;
+    coop.advance(6 * DAY).await;
+    let mut config = paying_config(&coop.world, None).await;
+    let size = GroupSize {
+        members: MEMBERS,
+        partners: 0,
+    };
+    config.fees.sizes.insert(coop.group.clone(), size);
+    coop.relay = settled_relay(&coop.world, &config, &[("shop", &coop.group)]).await;
+    let account = coop.world.address("shop's relayer");
+    let before = coop.world.balance(&account).await;
+    for seat in 1..=MEMBERS {
+        let ballot = coop.secret_ballot(seat, id, 0).await;
+        let order = coop.sign(seat, act(id, ballot)).await.unwrap();
+        assert!(is_accepted(&coop, &order).await, "member {seat}");
+        coop.advance(20 * HOUR / u64::from(MEMBERS)).await;
+    }
+    coop.advance(HOUR).await;
+    let counted = coop.proposal(id).await.box_ballots().len();
+    let spent = before - coop.world.balance(&account).await;
+    let budget = config.fees.budget_of(&coop.group);
+    println!("{counted} of {MEMBERS} secret ballots counted, for {spent} of a budget of {budget}");
+    assert!(counted == MEMBERS as usize && spent <= budget);
 }
 
 #[tokio::test]

@@ -5,15 +5,19 @@ use std::sync::Arc;
 use faults::{Fault, Proxy, Rule};
 use folkmoot_daemon::relay::Relay;
 use folkmoot_engine::faults::NoFaults;
+use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::ExecuteMsg;
-use folkmoot_rules::{Choice, ProposalId, Status};
+use folkmoot_journal::{Follower, SqlStore};
+use folkmoot_rules::{Choice, ProposalId, Seconds, Status};
 use folkmoot_store::{JobFilter, JobState, PageRequest};
-use harness::builders::spend;
+use harness::builders::{charter, spend};
 use harness::world::DAY;
 use serde_json::json;
+use tokio::sync::Semaphore;
 
-use super::orders;
+use super::receipts::Gate;
 use super::venture::Venture;
+use super::{ballots, orders};
 
 /// Returns the reasons of the missed jobs of one kind, in alphabetical order.
 pub(super) async fn failures(relay: &Relay, kind: &str) -> Vec<String> {
@@ -56,43 +60,28 @@ async fn asked_and_stopped(venture: &Venture) -> ProposalId {
     id
 }
 
+/// The report of south's yes, if north casts no vote.
+fn loss_of_south(id: ProposalId) -> String {
+    format!(
+        "joint #{id} lost the vote of south (yes): not submitted before the deadline; the proposal had no quorum, but \
+         would have passed with that vote"
+    )
+}
+
 #[tokio::test]
-async fn a_late_vote_is_reported_once_and_is_not_counted_as_done() {
+async fn a_late_vote_is_reported_with_its_effect_and_a_restart_keeps_the_alert() {
     let venture = Venture::new().await;
-    let world = &venture.world;
     let id = asked_and_stopped(&venture).await;
-    let mirror = venture.mirror(&venture.south, id).await.proposal;
-    world.vote("Bob", &venture.south, mirror, Choice::Yes).await;
-    let mut ballots = Vec::new();
-    for name in ["Sam", "Sue"] {
-        ballots.push(
-            world
-                .ballot(name, &venture.south, mirror, Choice::Yes)
-                .await,
-        );
+    venture.south_agrees(id).await;
+    for days in [8, 40] {
+        venture.world.advance(days * DAY).await;
+        let relay = settled_relay(&venture).await;
+        assert_eq!(failures(&relay, "roll_up").await, [loss_of_south(id)]);
+        assert_eq!(times_missed(&relay, &venture.south, "roll_up"), 1);
+        assert_eq!(times_missed(&relay, &venture.north, "roll_up"), 0);
+        assert_eq!(counter(&relay, "duties_done", "kind=\"roll_up\""), 0);
+        relay.stop().await.unwrap();
     }
-    let cast = ExecuteMsg::CastBallots {
-        proposal: mirror,
-        ballots,
-    };
-    world.call("founder", &venture.south, &cast).await.unwrap();
-    world.advance(8 * DAY).await;
-
-    let relay = settled_relay(&venture).await;
-    let reasons = failures(&relay, "roll_up").await;
-    let signer = world.address("south's relayer");
-    let late = format!(
-        "south voted yes in joint #{id}: not counted because it missed the deadline, signed by {signer}"
-    );
-    assert_eq!(reasons.get(1), Some(&late), "{reasons:?}");
-    assert_eq!(times_missed(&relay, &venture.south, "roll_up"), 1);
-    assert_eq!(counter(&relay, "duties_done", "kind=\"roll_up\""), 0);
-    relay.stop().await.unwrap();
-
-    world.advance(40 * DAY).await;
-    let relay = settled_relay(&venture).await;
-    assert_eq!(failures(&relay, "roll_up").await, reasons);
-    assert_eq!(times_missed(&relay, &venture.south, "roll_up"), 0);
 }
 
 #[tokio::test]
@@ -100,6 +89,7 @@ async fn a_late_vote_that_somebody_else_submitted_is_reported_without_the_old_da
     let venture = Venture::new().await;
     let world = &venture.world;
     let id = asked_and_stopped(&venture).await;
+    venture.south_agrees(id).await;
     for group in [&venture.north, &venture.south] {
         world.advance(4 * DAY).await;
         let mirror = venture.mirror(group, id).await.proposal;
@@ -108,18 +98,18 @@ async fn a_late_vote_that_somebody_else_submitted_is_reported_without_the_old_da
     }
     let relay = venture.relay_with("new.db", Arc::new(NoFaults)).await;
     relay.settle().await.unwrap();
-    let late = format!(
-        "south cast no vote in joint #{id}: not counted because it missed the deadline, signed by another account"
-    );
-    assert_eq!(failures(&relay, "roll_up").await, [late]);
+    assert_eq!(failures(&relay, "roll_up").await, [loss_of_south(id)]);
 }
 
 #[tokio::test]
-async fn a_vote_that_an_empty_account_loses_stays_missed() {
+async fn a_vote_that_empty_accounts_lose_stays_missed() {
     let venture = Venture::new().await;
     let world = &venture.world;
     let id = asked_and_stopped(&venture).await;
-    world.send_all("south's relayer", "caterer").await;
+    venture.south_agrees(id).await;
+    for name in ["south's relayer", "carrier"] {
+        world.send_all(name, "caterer").await;
+    }
     world.set_gas_price("0.01").await;
     let mut config = world.config("relay.db");
     config.fees.gas_price = "0.01ustake".parse().unwrap();
@@ -132,14 +122,49 @@ async fn a_vote_that_an_empty_account_loses_stays_missed() {
         relay.settle().await.unwrap();
     }
     let reasons = failures(&relay, "roll_up").await;
-    let lost = format!(
-        "the vote of south in joint #{id} was not submitted before the deadline; the last attempt failed: "
-    );
+    let lost = format!("{}; the last attempt failed: ", loss_of_south(id));
     assert!(
         reasons.len() == 1 && reasons[0].starts_with(&lost),
         "{reasons:?}"
     );
     assert_eq!(times_missed(&relay, &venture.south, "roll_up"), 1);
+}
+
+#[tokio::test]
+async fn after_a_joint_decision_nobody_is_asked_to_vote_and_no_vote_is_lost() {
+    let unanimous = CharterSpec::simple(folkmoot_rules::Rule::majority_of_all(), Seconds(7 * DAY));
+    let venture = Venture::by(charter(3), charter(3), unanimous).await;
+    let Venture {
+        world,
+        north,
+        south,
+        joint,
+    } = &venture;
+    let id = asked_and_stopped(&venture).await;
+    let store = SqlStore::open(&world.folder.path().join("journal")).await;
+    let journal = Follower::open(Arc::new(store.unwrap()), world.client.clone(), 4).await;
+    let mut journal = journal.unwrap();
+    let groups = [north, south, joint].map(String::clone).into();
+    let mut items_for_bob = async || {
+        journal.catch_up(&groups).await.unwrap();
+        journal.model().inbox(&world.address("Bob")).len()
+    };
+    assert_eq!(items_for_bob().await, 1);
+
+    let relay = settled_relay(&venture).await;
+    let mirror = venture.mirror(north, id).await.proposal;
+    for name in ["Eve", "Eli", "Eno"] {
+        world.cast(&relay, name, north, mirror, Choice::No).await;
+    }
+    relay.settle().await.unwrap();
+    relay.stop().await.unwrap();
+    assert_eq!(world.proposal(joint, id).await.status, Status::Rejected);
+    assert_eq!(items_for_bob().await, 0);
+
+    venture.south_agrees(id).await;
+    world.advance(8 * DAY).await;
+    let relay = settled_relay(&venture).await;
+    assert!(failures(&relay, "roll_up").await.is_empty());
 }
 
 #[tokio::test]
@@ -199,7 +224,33 @@ async fn ballots_that_miss_the_deadline_are_reported() {
     world.advance(4 * DAY).await;
 
     let relay = settled_relay(&venture).await;
-    let lost = format!("north #{id} lost 2 of its ballots: not submitted before the deadline");
+    let lost = format!(
+        "north #{id} lost 2 of its ballots: not submitted before the deadline; the proposal had no quorum, but would \
+         have passed with those votes"
+    );
+    assert_eq!(failures(&relay, "carry_ballots").await, [lost]);
+}
+
+#[tokio::test]
+async fn a_ballot_whose_deadline_passes_during_its_job_is_reported() {
+    let (world, north, id) = ballots::group(false).await;
+    let gate = Arc::new(Gate(Semaphore::new(0)));
+    let relay = world
+        .relay_with("relay.db", &[("north", &north)], gate.clone())
+        .await;
+    relay.settle().await.unwrap();
+    let receipt = world.cast(&relay, "Eve", &north, id, Choice::Yes).await;
+    relay.nudge().await.unwrap();
+    world.advance(4 * DAY).await;
+    gate.0.add_permits(100);
+    assert_eq!(
+        world.final_receipt(&relay, &receipt).await["state"],
+        "refused"
+    );
+    let lost = format!(
+        "north #{id} lost 1 of its ballots: not submitted before the deadline; the proposal had no quorum, and that \
+         vote would not have changed that"
+    );
     assert_eq!(failures(&relay, "carry_ballots").await, [lost]);
 }
 

@@ -44,15 +44,26 @@ pub async fn proposes(
     by: &str,
     proposal: Value,
 ) -> String {
+    let (status, answer) = offer_proposal(world, relay, group, by, proposal).await;
+    assert_eq!(status, 202, "{answer}");
+    answer["receipt"].as_str().unwrap().to_owned()
+}
+
+/// Like [`proposes`], but returns the relayer's status and answer.
+pub async fn offer_proposal(
+    world: &World,
+    relay: &Relay,
+    group: &str,
+    by: &str,
+    proposal: Value,
+) -> (u16, Value) {
     let act = json!({ "propose": { "proposal": proposal } });
     let wanted = json!({ "wallet": ethereum(by).address(), "act": act });
     let (status, form) = form(world, relay, group, &wanted).await;
     assert_eq!(status, 200, "{form}");
     let mut order = form["order"].clone();
     order["signatures"] = json!([sign(&form, by)]);
-    let (status, answer) = submit(world, relay, group, &order).await;
-    assert_eq!(status, 202, "{answer}");
-    answer["receipt"].as_str().unwrap().to_owned()
+    submit(world, relay, group, &order).await
 }
 
 #[tokio::test]

@@ -189,7 +189,7 @@ async fn a_crowd_of_voters_shares_queries_and_each_seat_still_counts_once() {
     let before = proxy.requests()["abci_query"];
     assert_eq!(world.submit(&relay, &north, id, &batch).await.0, 202);
     let queries = proxy.requests()["abci_query"] - before;
-    assert!(queries < 50, "{queries} queries for 50 ballots");
+    assert!(queries < 20, "{queries} queries for 50 ballots");
     relay.settle().await.unwrap();
 
     for name in ["Voter 58", "Voter 20"] {

@@ -97,12 +97,31 @@ impl Venture {
     }
 
     pub async fn relay_with(&self, database: &str, faults: Arc<dyn Faults>) -> Relay {
-        let groups = [
-            ("north", self.north.as_str()),
-            ("south", self.south.as_str()),
-            ("joint", self.joint.as_str()),
-        ];
-        self.world.relay_with(database, &groups, faults).await
+        self.world
+            .relay_with(database, &self.groups(), faults)
+            .await
+    }
+
+    /// Returns the names and addresses of all three groups.
+    pub fn groups(&self) -> [(&str, &str); 3] {
+        [
+            ("north", &self.north),
+            ("south", &self.south),
+            ("joint", &self.joint),
+        ]
+    }
+
+    /// Has south decide yes on a joint proposal, without the relayer, and without rolling its vote up.
+    pub async fn south_agrees(&self, joint: ProposalId) {
+        let world = &self.world;
+        let proposal = self.mirror(&self.south, joint).await.proposal;
+        world.vote("Bob", &self.south, proposal, Choice::Yes).await;
+        let mut ballots = Vec::new();
+        for name in ["Sam", "Sue"] {
+            ballots.push(world.ballot(name, &self.south, proposal, Choice::Yes).await);
+        }
+        let cast = ExecuteMsg::CastBallots { proposal, ballots };
+        world.call("founder", &self.south, &cast).await.unwrap();
     }
 
     /// Has north vote to open a proposal in the joint group. Returns the joint proposal's number.

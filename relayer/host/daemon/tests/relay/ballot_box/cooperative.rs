@@ -1,5 +1,6 @@
 //! A cooperative with bylaws, its relayer and its journal. Members are identified by their seat numbers.
 
+use std::num::NonZeroU32;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
@@ -48,7 +49,10 @@ impl Cooperative {
         adjust(&mut bylaws);
         let seats = (1..=members).map(|seat| signer(&name(seat))).collect();
         let group = create_group_with_bylaws(&world, "shop", charter, seats, &bylaws).await;
-        let relay = world.relay(&[("shop", &group)]).await;
+        let mut config = world.config("relay.db");
+        // All members share one network address here.
+        config.limits.max_requests_per_minute = NonZeroU32::MAX;
+        let relay = world.relay_from(&config, &[("shop", &group)]).await;
         relay.settle().await.unwrap();
         let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
         let journal = open_journal(&world, &proxy).await;
@@ -210,7 +214,8 @@ impl Cooperative {
         let asked = self.reader().vote(id).await.unwrap().question.unwrap();
         let question = Question::new(asked.id(), &asked.key, asked.marks(), asked.max_marks);
         let choice: Vec<bool> = (0..asked.marks()).map(|one| one == mark).collect();
-        let seed = [u8::try_from(seat).unwrap(); 32];
+        let mut seed = [0; 32];
+        seed[..4].copy_from_slice(&seat.to_be_bytes());
         let ballot = question.unwrap().encrypt(seat, 1, &choice, seed).unwrap();
         Request::SecretVote {
             seat: SeatId(seat),

@@ -242,3 +242,29 @@ fn a_new_relayer_pays_in_the_coin_that_its_operator_chose() {
         );
     }
 }
+
+#[test]
+fn relay_check_counts_votes_and_budgets_at_the_price_that_the_relayer_pays() {
+    let chain = Chain::charging("0.1", None);
+    let net = &chain.net;
+    operator::prepared(net);
+    operator::run(net, &["relay", "init"]).text();
+    let check = |budget: &str| {
+        let mut command = operator::command(net, &["relay", "check"]);
+        command.env("FOLKMOOT_GAS_PRICE", "0.001");
+        CommandOutput::of(&command.env("FOLKMOOT_BUDGET", budget).output().unwrap())
+    };
+    let said = check("3000000").text();
+    let (before, after) = said.split_once(" ustake: enough to submit ").unwrap();
+    let balance: u128 = before.rsplit(' ').next().unwrap().parse().unwrap();
+    // A vote takes 240,000 gas, at 110% of the chain's price.
+    assert!(
+        after.starts_with(&format!("{} ", balance / 26_400)),
+        "{said}"
+    );
+    assert_has(&said, &["can cost at most 3000000 ustake a day"]);
+
+    let said = check("20000");
+    assert_ne!(said.code, 0);
+    assert_has(&said.stdout, &["budget of 20000ustake", "raise `budget`"]);
+}

@@ -296,7 +296,8 @@ impl Metrics {
             *latest = job.missed_at.unwrap_or(0).max(*latest);
         }
         for ((group, kind), (count, latest)) in totals {
-            let (group, kind) = (group.clone(), kind.clone());
+            let group = group.clone();
+            let kind = kind.clone();
             let labels = MissedLabels { group, kind };
             let counter = self.jobs_missed.get_or_create(&labels);
             counter.inner().fetch_max(count, Ordering::Relaxed);

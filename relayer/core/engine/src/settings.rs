@@ -128,7 +128,8 @@ impl Fees {
 
     /// Returns the rule that turns the chain's gas price into the price to pay.
     pub fn prices(&self) -> Prices {
-        let (least, most) = (self.gas_price.clone(), self.max_gas_price.clone());
+        let least = self.gas_price.clone();
+        let most = self.max_gas_price.clone();
         Prices::between(least, most, self.gas_price_percent)
     }
 }

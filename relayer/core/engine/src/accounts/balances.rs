@@ -78,7 +78,8 @@ pub(crate) async fn watch(context: Context, stop: CancellationToken) -> Result<(
 
 /// Refreshes an account's grant if it has a granter, and otherwise its balance.
 async fn poll(context: &Context, address: &str) -> Result<(), ChainError> {
-    let (client, accounts) = (&context.client, &context.accounts);
+    let client = &context.client;
+    let accounts = &context.accounts;
     let denom = accounts.denom();
     if let Some(granter) = accounts.granter_of(address) {
         let grant = client.fee_grant(&granter, address, denom).await?;

@@ -242,7 +242,8 @@ impl<'a> Ledger<'a> {
         payer: &Payer,
     ) -> Result<(), Unpaid> {
         let budget = self.find_share(store, claim, Some(payer)).await?;
-        let (counters, key) = (order_counters(&budget), claim.key());
+        let counters = order_counters(&budget);
+        let key = claim.key();
         let mut payments = store.payments();
         payments.count(&counters, &key, claim.fee, self.now).await?;
         self.enqueue(&claim.group, claim.fee);

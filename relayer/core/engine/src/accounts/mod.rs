@@ -161,7 +161,8 @@ impl Accounts {
             if in_use.contains(address.as_str()) && !state.writers.contains_key(address) {
                 let mut config = self.config.clone();
                 config.fee_granter = granter.filter(|other| other != address).map(str::to_owned);
-                let (client, clock) = (self.client.for_writing(), Arc::clone(&self.clock));
+                let client = self.client.for_writing();
+                let clock = Arc::clone(&self.clock);
                 let writer = Writer::spawn(client, Arc::clone(signer), clock, config)?;
                 state.writers.insert(address.clone(), writer);
             }
@@ -213,7 +214,8 @@ impl Accounts {
     }
 
     pub(crate) fn tariff(&self) -> Result<Tariff, GasPriceTooHigh> {
-        let (price, gas_percent) = (self.prices.current()?, self.gas_percent());
+        let price = self.prices.current()?;
+        let gas_percent = self.gas_percent();
         Ok(Tariff { price, gas_percent })
     }
 

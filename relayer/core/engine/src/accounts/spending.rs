@@ -30,6 +30,8 @@ const MAX_PERCENT_FOR_ORDERS: u128 = 70;
 pub(crate) fn priority_of(kind: &str) -> Priority {
     match kind {
         CARRY_ORDERS | LINK_EXCESS => Priority::Order,
+        // A claim has no deadline, and a funding cycle can end with thousands.
+        _ if kind == Kind::PayClaims.as_str() => Priority::Order,
         _ if kind == VETO || kind == Kind::RollUp.as_str() => Priority::Reserve,
         _ => Priority::Vote,
     }

@@ -36,7 +36,8 @@ impl Payment {
             return Err(Problem::new(Code::NoCarrier, detail).with("group", group));
         };
         let tariff = context.accounts.tariff().map_err(|too_dear| {
-            let (limit, detail) = (Limit::Price, too_dear.to_string());
+            let limit = Limit::Price;
+            let detail = too_dear.to_string();
             context.refuse(group, Shortfall { limit, detail })
         })?;
         let account = writer.address();

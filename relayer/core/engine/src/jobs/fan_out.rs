@@ -16,8 +16,8 @@ use super::perform::{Done, Runnable};
 use crate::accounts::{Claim, Ledger, Priority, Unpaid, priority_of};
 use crate::context::Context;
 
-/// The budget is checked once for all seats, so that none is favoured by its number. Until the time for asking ends, seats that failed are retried whenever a simulation predicts that one of them will
-/// succeed.
+/// The budget is checked once for all seats, so that none is favoured by its number. Until the time for asking ends,
+/// seats that failed are retried whenever a simulation predicts that one of them will succeed.
 pub(super) struct FanOut {
     pub group: String,
     pub proposal: ProposalId,

@@ -77,7 +77,8 @@ pub(super) async fn report(
 }
 
 async fn missed(context: &Context, order: &StoredOrder) -> MissedJob {
-    let (chain, group) = (context.client.chain_id(), &order.group);
+    let chain = context.client.chain_id();
+    let group = &order.group;
     // After a restart, orders are handled before their groups have been read.
     let view = context.contract(group).group_view().await;
     let name = view.map_or_else(|_| group_name(context, group), |view| view.name);

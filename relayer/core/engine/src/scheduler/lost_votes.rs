@@ -134,7 +134,8 @@ fn late_ballot(mirror: &ProposalView) -> Option<UpstreamBallot> {
         (None, Origin::Review { .. }, _) => UpstreamBallot::Signal(Signal::No),
         (None, _, outcome) => {
             let translation = mirror.translation.unwrap_or_default();
-            let (rule, electorate) = (&mirror.rule, &mirror.electorate);
+            let rule = &mirror.rule;
+            let electorate = &mirror.electorate;
             upstream_ballot(rule, &translation, electorate, &mirror.tally, outcome).ok()?
         }
     };

@@ -52,7 +52,8 @@ impl<'a> Costs<'a> {
 
     /// Counts a new ballot against its group's funds and its seat's quota.
     pub(super) fn admit(&mut self, ballot: &Checked) -> Result<(), Problem> {
-        let (context, group) = (self.context, &ballot.group);
+        let context = self.context;
+        let group = &ballot.group;
         let payment = ballot.payment.as_ref().map_err(Problem::clone)?;
         let Some(ledger) = &mut self.ledger else {
             return self.quota.take(group, ballot.voter.seat.seat);

@@ -29,7 +29,8 @@ impl Costs<'_> {
         store: &mut dyn Repository,
         row: &NewOrder,
     ) -> Result<(), Problem> {
-        let (context, tariff) = (self.context, &self.payment.tariff);
+        let context = self.context;
+        let tariff = &self.payment.tariff;
         if tariff.is_free() {
             return Ok(());
         }

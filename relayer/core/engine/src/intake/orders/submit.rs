@@ -123,7 +123,8 @@ async fn save(
     wallets: &[String],
     receipt: &ReceiptId,
 ) -> Result<(), Problem> {
-    let (context, order) = (&intake.context, costs.order);
+    let context = &intake.context;
+    let order = costs.order;
     let new = NewOrder {
         receipt: receipt.clone(),
         group: group.to_owned(),

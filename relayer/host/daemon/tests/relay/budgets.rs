@@ -1,6 +1,10 @@
 //! Daily budgets: who pays, who is refused, and that each receipt is kept.
 //!
 //! The slow tests use the default budgets, and print the figures in docs/performance.md.
+#![expect(
+    clippy::print_stdout,
+    reason = "the figures are for docs/performance.md"
+)]
 
 use std::num::NonZeroU32;
 

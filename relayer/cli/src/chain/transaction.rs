@@ -72,7 +72,7 @@ pub enum Transaction {
     },
     /// The message was submitted to a relayer.
     Relayed {
-        receipt: Receipt,
+        receipt: Box<Receipt>,
         #[serde(skip_serializing_if = "Option::is_none")]
         hash: Option<String>,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -129,7 +129,7 @@ impl From<&Sent> for Transaction {
             Sent::Relayed {
                 receipt, gas_used, ..
             } => Self::Relayed {
-                receipt: receipt.clone(),
+                receipt: Box::new(receipt.clone()),
                 hash: receipt.tx.clone(),
                 height: receipt.height,
                 gas_used: *gas_used,

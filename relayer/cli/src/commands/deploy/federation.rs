@@ -121,11 +121,13 @@ fn check_relayer_keys(entry: &GroupEntry, has_relayer: bool) -> Result<(), CliEr
             "`notify` and `relayer_signs` need a [relayer] table",
         ));
     }
-    let is_url =
-        |text: &str| Url::parse(text).is_ok_and(|url| ["http", "https"].contains(&url.scheme()));
+    let is_url = |text: &str| {
+        let has_scheme = text.starts_with("https://") || text.starts_with("http://");
+        has_scheme && Url::parse(text).is_ok()
+    };
     match entry.notify.as_deref() {
         Some(text) if !is_url(text) && !text.starts_with("file:") => Err(CliError::refused(
-            "`notify` must be a URL that starts with https://, or file:NAME for a file in the relayer's folder",
+            "`notify` must be a URL that starts with https://, or file:PATH for a file that has the URL",
         )),
         _ => Ok(()),
     }

@@ -8,6 +8,7 @@ use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{
 use cosmos_sdk_proto::traits::Name;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::{ChainError, Client, FeeGrant, GasPrice, LocalSigner, Node};
+use folkmoot_engine::accounts::VOTE_GAS;
 
 use crate::CliError;
 use crate::args::SignArgs;
@@ -17,7 +18,6 @@ use crate::chain::session::Session;
 const GRANTS_PER_TRANSACTION: usize = 50;
 /// The gas that a grant must still pay for: 100 roll-ups. A periodic grant needs only one in each period.
 const MIN_GAS: u64 = 100 * 240_000;
-const MIN_GAS_IN_PERIOD: u64 = 500_000;
 /// A grant that expires within this many seconds is replaced.
 const MIN_LIFETIME: u64 = 14 * 86_400;
 
@@ -52,7 +52,7 @@ pub async fn find_unpaid(
 
 fn is_sufficient(grant: &FeeGrant, price: &GasPrice, now: u64) -> bool {
     let gas = if grant.period.is_some() {
-        MIN_GAS_IN_PERIOD
+        VOTE_GAS
     } else {
         MIN_GAS
     };

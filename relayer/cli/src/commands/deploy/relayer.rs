@@ -228,6 +228,15 @@ impl Relayer {
         pays_already || self.pays_for_others()
     }
 
+    /// A running relayer picks up every change, except that the commons re-encrypt their data only at a start.
+    pub fn needs_restart(&self) -> bool {
+        let has_commons = self
+            .config
+            .as_ref()
+            .is_some_and(|config| config.commons.is_some());
+        has_commons && !self.former_keys.is_empty()
+    }
+
     fn grants_fees(&self) -> bool {
         !self.own_accounts.is_empty() && self.can_pay_for_all()
     }

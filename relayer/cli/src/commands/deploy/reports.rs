@@ -43,8 +43,8 @@ pub enum Step {
         account: String,
         /// Whether that account has received coins for its fees.
         funded: bool,
-        /// Whether this run wrote its first configuration. A running relayer picks up later changes.
-        is_new: bool,
+        /// Whether a running relayer can't pick up this run's changes by itself.
+        needs_restart: bool,
         /// Only the run that writes the relayer's configuration has it.
         #[serde(skip_serializing_if = "Option::is_none")]
         restore_code: Option<String>,
@@ -180,12 +180,12 @@ impl Report for Step {
                 home,
                 account,
                 funded,
-                is_new,
+                needs_restart,
                 restore_code,
                 group_accounts,
             } => {
                 let mut lines: Vec<_> = group_accounts.iter().map(own_account_words).collect();
-                lines.push(relayer_words(home, account, *funded, *is_new));
+                lines.push(relayer_words(home, account, *funded, *needs_restart));
                 lines.extend(restore_code.as_deref().map(restore_code_words));
                 lines.join("\n")
             }
@@ -229,11 +229,11 @@ fn own_account_words(own: &OwnAccount) -> String {
     format!("The relayer signs for {group} as {}.", own.account)
 }
 
-fn relayer_words(home: &str, account: &str, is_funded: bool, is_new: bool) -> String {
-    let start = if is_new {
-        "Start it with"
+fn relayer_words(home: &str, account: &str, is_funded: bool, needs_restart: bool) -> String {
+    let start = if needs_restart {
+        "Restart it with"
     } else {
-        "If it is running, it picks up changes by itself. Otherwise start it with"
+        "Unless it is running, start it with"
     };
     let home = display::shell_word(home);
     let mut text =

@@ -158,7 +158,7 @@ impl Deployment<'_> {
             home: relayer.folder.display().to_string(),
             account: account.clone(),
             funded,
-            is_new: relayer.config.is_none(),
+            needs_restart: relayer.needs_restart(),
             restore_code: relayer.new_restore_code()?,
             group_accounts,
         };

@@ -30,10 +30,10 @@ fn the_relayer_is_set_up_once_and_serves_groups_that_are_added_later() {
 
     let first = deploy(&net, &[]);
     let relayer = steps_of_kind(&first, "relayer")[0];
-    assert_eq!(relayer["is_new"], true);
+    assert_eq!(relayer["needs_restart"], false);
     write_groups(&net, "7654321ustake", &["North", "South"]);
     let second = deploy(&net, &[]);
-    assert_eq!(steps_of_kind(&second, "relayer")[0]["is_new"], false);
+    assert_eq!(steps_of_kind(&second, "relayer")[0]["needs_restart"], false);
 
     let config = fs::read_to_string(home.join("relay.toml")).unwrap();
     for group in manifest(&net)["groups"].as_array().unwrap() {

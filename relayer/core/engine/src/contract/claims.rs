@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::is_booked;
-use folkmoot_api::charter::{CharterSpec, Proposers};
+use folkmoot_api::charter::Proposers;
 use folkmoot_api::limits::MAX_BATCHED_QUERIES;
 use folkmoot_api::msg::{
     ClaimView, Claimant, ExecuteMsg, Initiator, Origin, ProposalView, QueryMsg, TreasurySum,
@@ -15,6 +15,8 @@ use folkmoot_rules::{ProposalId, SeatId};
 use super::{Contract, Listed};
 
 /// The coins that a group holds for others, as far as anybody may send them.
+///
+/// If the node refuses a query, for example for its gas, nothing is due. That must not stop the group's other jobs.
 pub(crate) struct Debts<'a> {
     contract: Contract<'a>,
     sums: Vec<TreasurySum>,
@@ -23,7 +25,6 @@ pub(crate) struct Debts<'a> {
 impl<'a> Debts<'a> {
     pub(crate) async fn read(contract: Contract<'a>) -> Result<Self, ChainError> {
         let mut sums = match contract.treasury_view().await {
-            // A treasury that exceeds the node's gas limit must not stop the group's other jobs.
             Err(error) if error.refusal().is_some() => Vec::new(),
             read => read?.sums,
         };
@@ -33,6 +34,13 @@ impl<'a> Debts<'a> {
 
     /// Returns when the next payment is due, in Unix seconds. 0 means at once.
     pub(crate) async fn due_at(&self) -> Result<Option<u64>, ChainError> {
+        match self.earliest_payment().await {
+            Err(error) if error.refusal().is_some() => Ok(None),
+            read => read,
+        }
+    }
+
+    async fn earliest_payment(&self) -> Result<Option<u64>, ChainError> {
         let mut times: Vec<u64> = self.claims().await?.iter().map(|(at, _)| *at).collect();
         times.extend(self.first_cycle_end().await?);
         if !self.deposits().await?.is_empty() {
@@ -147,9 +155,8 @@ impl<'a> Debts<'a> {
         if self.sums.iter().all(|sum| sum.deposits.amount.is_zero()) {
             return Ok(Vec::new());
         }
-        let charter = self.contract.charter().await?.charter;
         let mut finished = Vec::new();
-        let mut held: BTreeMap<&str, Uint256> = BTreeMap::new();
+        let mut held: BTreeMap<String, Uint256> = BTreeMap::new();
         for listed in self.contract.proposals(ProposalId(0)).await? {
             let Listed::Known(view) = listed else {
                 continue;
@@ -159,8 +166,8 @@ impl<'a> Debts<'a> {
             }
             if view.status.is_final() {
                 finished.push(view.proposal);
-            } else if let Some(deposit) = deposit_of(&charter, &view) {
-                let total = held.entry(&deposit.denom).or_default();
+            } else if let Some(deposit) = self.deposit_of(&view).await? {
+                let total = held.entry(deposit.denom).or_default();
                 *total = total.saturating_add(deposit.amount);
             }
         }
@@ -174,13 +181,21 @@ impl<'a> Debts<'a> {
         finished.reverse();
         Ok(finished)
     }
-}
 
-fn deposit_of<'a>(charter: &'a CharterSpec, proposal: &ProposalView) -> Option<&'a Coin> {
-    let mut procedures = charter.procedures.iter();
-    let procedure = procedures.find(|procedure| procedure.name == proposal.procedure)?;
-    match &procedure.proposers {
-        Proposers::Anybody { deposit } => Some(deposit),
-        _ => None,
+    /// Returns the deposit that the rules required when the proposal opened.
+    async fn deposit_of(&self, proposal: &ProposalView) -> Result<Option<Coin>, ChainError> {
+        let mut rules = self.contract.charter().await?;
+        while rules.version > 1 && proposal.opened_height <= rules.since_height {
+            rules = self
+                .contract
+                .charter_version(Some(rules.version - 1))
+                .await?;
+        }
+        let mut procedures = rules.charter.procedures.into_iter();
+        let procedure = procedures.find(|procedure| procedure.name == proposal.procedure);
+        Ok(procedure.and_then(|procedure| match procedure.proposers {
+            Proposers::Anybody { deposit } => Some(deposit),
+            _ => None,
+        }))
     }
 }

@@ -7,8 +7,11 @@ use folkmoot_plan::Key;
 
 use super::error::JobError;
 use super::perform::{Done, Runnable};
+use super::transactions::call;
 use crate::context::Context;
 use crate::contract::Debts;
+
+const MESSAGES_PER_TRANSACTION: usize = 10;
 
 pub(super) struct PayClaims {
     pub group: String,
@@ -18,9 +21,7 @@ impl Runnable for PayClaims {
     async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
         let now = context.client.status().await?.time;
         let settlements = self.debts(context).await?.settlements(now).await?;
-        for message in &settlements {
-            self.try_to_send(context, key, message).await?;
-        }
+        let settling = self.send_all(context, key, &settlements).await?;
         for proposal in self.debts(context).await?.deposits().await? {
             let message = ExecuteMsg::ReturnDeposit { proposal };
             let refusal = self.try_to_send(context, key, &message).await?;
@@ -28,13 +29,16 @@ impl Runnable for PayClaims {
                 break;
             }
         }
-        let mut refusal = None;
-        for message in self.due_claims(context, now).await? {
-            refusal = self.try_to_send(context, key, &message).await?.or(refusal);
-        }
-        // A claim is also refused if somebody else has just paid it.
-        if let Some(refusal) = refusal
-            && !self.due_claims(context, now).await?.is_empty()
+        let claims = self.due_claims(context, now).await?;
+        let paying = self.send_all(context, key, &claims).await?;
+        // A message is also refused if somebody else has just sent it.
+        if let Some(refusal) = paying.or(settling)
+            && self
+                .debts(context)
+                .await?
+                .due_at()
+                .await?
+                .is_some_and(|at| at <= now)
         {
             return Err(refusal);
         }
@@ -51,6 +55,30 @@ impl PayClaims {
         let claims = self.debts(context).await?.claims().await?;
         let due = claims.into_iter().filter(|(at, _)| *at <= now);
         Ok(due.map(|(_, message)| message).collect())
+    }
+
+    /// Sends several messages in each transaction, and one at a time where that fails. Returns the last refusal.
+    async fn send_all(
+        &self,
+        context: &Context,
+        key: &Key,
+        messages: &[ExecuteMsg],
+    ) -> Result<Option<JobError>, JobError> {
+        let mut refusal = None;
+        for chunk in messages.chunks(MESSAGES_PER_TRANSACTION) {
+            let writer = context.any_writer(&self.group)?;
+            let calls = chunk
+                .iter()
+                .map(|message| call(&writer, &self.group, message));
+            let calls = calls.collect::<Result<Vec<_>, _>>()?;
+            if calls.len() > 1 && context.write(&writer, key, calls, Vec::new()).await.is_ok() {
+                continue;
+            }
+            for message in chunk {
+                refusal = self.try_to_send(context, key, message).await?.or(refusal);
+            }
+        }
+        Ok(refusal)
     }
 
     /// Returns the contract's refusal as a value, so that one claim can't hold up the others.

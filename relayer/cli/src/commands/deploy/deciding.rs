@@ -33,6 +33,11 @@ impl Decision {
         options: &MemberOptions,
     ) -> Result<Progress, CliError> {
         let reader = Reader::new(&session.client, &self.address);
+        if self.proposal.is_none()
+            && let Some(how) = self.how_to_vote_on_request(&reader, options).await?
+        {
+            return Ok((None, DecisionState::Waits(how)));
+        }
         let seat = reader.seat_of(&session.address).await?.filter(can_vote);
         let id = match self.proposal {
             Some(id) => id,

@@ -291,11 +291,12 @@ impl<'a> Deployment<'a> {
         let federation = self.federation;
         for (place, group) in federation.groups.iter().enumerate() {
             let record = &mut self.manifest.groups[place];
+            let recipient = Recipient::Group(&record.address);
+            record.deposits.resume(session, recipient).await?;
             let coins = record.deposits.due(&group.deposit);
             if coins.is_empty() || record.awaits_oversight() {
                 continue;
             }
-            let recipient = Recipient::Group(&record.address);
             let payment = record
                 .deposits
                 .begin(session, recipient, coins.clone())
@@ -308,7 +309,7 @@ impl<'a> Deployment<'a> {
             let group = group.name.clone();
             self.print(output, &Step::Deposit { group, coins })?;
         }
-        Ok(())
+        self.save_manifest()
     }
 
     pub fn has_pending_edits(&self) -> bool {

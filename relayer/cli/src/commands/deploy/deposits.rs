@@ -104,19 +104,23 @@ impl Deposits {
         }
     }
 
-    /// Counts an interrupted run's transfer if it arrived, and otherwise forgets it.
+    /// Counts an interrupted run's transfer if it has arrived. It may still be on its way, so call this again just
+    /// before the next transfer.
     pub async fn resume(
         &mut self,
         session: &Session,
         recipient: Recipient<'_>,
     ) -> Result<(), CliError> {
-        if let Some(transfer) = &self.sending
-            && sequence(session).await? > transfer.sequence
-            && recipient
-                .received(session, first_denom(&transfer.coins))
-                .await?
-                > transfer.received
-        {
+        let Some(transfer) = &self.sending else {
+            return Ok(());
+        };
+        if sequence(session).await? == transfer.sequence {
+            return Ok(());
+        }
+        let received = recipient
+            .received(session, first_denom(&transfer.coins))
+            .await?;
+        if received > transfer.received {
             self.finish();
         }
         self.sending = None;

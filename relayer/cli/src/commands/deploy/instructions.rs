@@ -123,14 +123,6 @@ impl Decision {
             return self.ask_a_member(options);
         }
         let below = groups_below(reader).await?;
-        for group in &below {
-            let member = reader.of(&group.address);
-            if let Some(request) = self.open_request(&member).await? {
-                let how = how_to_vote(&member, request, options).await?;
-                let name = display::line(&group.name);
-                return Ok(format!("{name} is deciding whether to propose it. {how}"));
-            }
-        }
         if !below.iter().any(|group| group.has_own_voters) {
             return Ok("First its own member groups must join it.".to_owned());
         }
@@ -138,6 +130,25 @@ impl Decision {
         Ok(format!(
             "A member of one of its groups needs to propose it, ideally a representative: {how}"
         ))
+    }
+
+    /// Says how to vote if a group below is already deciding whether to open the proposal.
+    pub(super) async fn how_to_vote_on_request(
+        &self,
+        reader: &Reader<'_>,
+        options: &MemberOptions,
+    ) -> Result<Option<String>, CliError> {
+        for group in groups_below(reader).await? {
+            let member = reader.of(&group.address);
+            if let Some(request) = self.open_request(&member).await? {
+                let how = how_to_vote(&member, request, options).await?;
+                let name = display::line(&group.name);
+                return Ok(Some(format!(
+                    "{name} is deciding whether to propose it. {how}"
+                )));
+            }
+        }
+        Ok(None)
     }
 
     pub(super) fn ask_a_member(&self, options: &MemberOptions) -> Result<String, CliError> {

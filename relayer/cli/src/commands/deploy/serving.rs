@@ -127,6 +127,12 @@ impl Deployment<'_> {
         let (Some(account), false) = (&relayer.account, session.dry_run) else {
             return Ok(());
         };
+        if let Some(record) = &mut self.manifest.relayer {
+            record
+                .deposits
+                .resume(session, Recipient::Relayer(account))
+                .await?;
+        }
         let due = self.due_to(relayer);
         let funded = relayer.is_funded || !due.is_empty();
         if let Some(record) = self.manifest.relayer.as_mut().filter(|_| !due.is_empty()) {

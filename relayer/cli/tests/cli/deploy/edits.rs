@@ -276,3 +276,22 @@ fn a_deployer_who_decides_alone_admits_many_members_and_appoints_one_in_a_single
     assert_eq!(steps.last().unwrap()["complete"], true);
     assert_eq!(names(&net, &address_of(&net, "Club")).len(), 22);
 }
+
+#[test]
+fn a_top_up_that_arrived_before_an_interruption_is_not_sent_again() {
+    let net = Net::start();
+    let club = deploy_club(&net);
+    let mut interrupted = super::manifest(&net);
+    edit_file(&net, "500ustake", "530ustake");
+    deploy(&net, &[]);
+    let coins = json!([{ "denom": "ustake", "amount": "30" }]);
+    interrupted["groups"][0]["deposits"]["sending"] =
+        json!({ "coins": coins, "sequence": 0, "received": "500" });
+    std::fs::write(
+        net.folder.path().join("federation.manifest.json"),
+        interrupted.to_string(),
+    )
+    .unwrap();
+    assert!(settled(&net, &[]).is_empty());
+    assert_eq!(net.funds(&club), "530");
+}

@@ -66,7 +66,7 @@ impl PayClaims {
     ) -> Result<Option<JobError>, JobError> {
         let mut refusal = None;
         for chunk in messages.chunks(MESSAGES_PER_TRANSACTION) {
-            let writer = context.any_writer(&self.group)?;
+            let writer = context.paying_writer(&self.group)?;
             let calls = chunk
                 .iter()
                 .map(|message| call(&writer, &self.group, message));

@@ -280,6 +280,11 @@ impl Config {
         if let Some(file) = &config.passphrase_file {
             config.passphrase_file = Some(place("passphrase_file", file)?);
         }
+        for url in config.groups.iter_mut().flat_map(|group| &mut group.notify) {
+            if let Some(name) = url.0.strip_prefix("file:") {
+                url.0 = format!("file:{}", home.place(Path::new(name))?.display());
+            }
+        }
         for file in config
             .tls
             .identity

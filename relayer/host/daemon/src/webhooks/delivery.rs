@@ -14,6 +14,8 @@ use crate::config::Secret;
 
 /// An event that is older than this is no longer sent.
 pub(super) const MAX_AGE: Seconds = Seconds::days(30);
+/// A round waits for every webhook, so a slow receiver with a long queue must leave the rest for later.
+const SECONDS_PER_ROUND: u64 = 5;
 const FIRST_PAUSE: Duration = Duration::from_secs(5);
 const LONGEST_PAUSE: Duration = Duration::from_secs(15 * 60);
 /// The receiver objects to the event itself, so another attempt would only hold up the later events.
@@ -47,7 +49,8 @@ impl Delivery {
         record: &mut WebhookRecord,
     ) -> Result<(), StoreError> {
         let clock = &context.clock;
-        while clock.now() >= self.not_before
+        let until = clock.now() + SECONDS_PER_ROUND;
+        while (self.not_before..until).contains(&clock.now())
             && let Some(event) = store.next(&record.group).await?
         {
             if MAX_AGE.after(event.happened_at) < context.stamp() {

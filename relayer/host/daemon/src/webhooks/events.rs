@@ -71,6 +71,7 @@ pub(super) fn between<'a>(
 
 fn votes<'a>(model: &Model, group: &'a Group, since: u64) -> Vec<Event<'a>> {
     let mut events = Vec::new();
+    // An open vote is among the news, however long ago it opened.
     for news in group.recent_news(None, since, u64::MAX) {
         let event = |step, vote| Event {
             key: news.key(),

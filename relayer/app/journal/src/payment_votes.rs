@@ -123,12 +123,16 @@ impl<'a> PaymentVotes<'a> {
             Some(proposal) => words.foreign(&proposal.view.title),
             None => words.foreign(&payment.cause.replace('_', " ")),
         };
+        // Exports have a decimal point in every language.
+        let amount = words
+            .amount(coin.amount, &coin.denom)
+            .replace(words.decimal_mark(), ".");
         let review = found.reviews.join("; ");
         let rows = found.votes.into_iter().map(|vote| {
             [
                 spreadsheet_time(payment.at),
                 payee.to_owned(),
-                words.amount(coin.amount, &coin.denom),
+                amount.clone(),
                 words.denomination(&coin.denom),
                 coin.amount.to_string(),
                 text_of(payment.tx),

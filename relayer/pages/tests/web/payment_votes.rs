@@ -13,7 +13,7 @@ async fn a_member_gets_her_own_clubs_ballots_and_only_the_vote_of_a_private_part
         .shows(200, "Votes behind each payment");
     sam.open(&download)
         .await
-        .shows(200, r#""Lakeside",500.00,"USD",50000"#)
+        .shows(200, r#"Lakeside”",500.00,"USD",50000"#)
         .shows(200, r#""Summer Committee > Swimmers""#)
         .shows(200, r#""Sam""#)
         .shows(200, &format!(r#""Hikers","{}","yes""#, site.hikers))

@@ -27,19 +27,19 @@ fn a_coin_gets_the_chains_name_unless_that_could_mislead() {
         (metadata("uatom", "atom", 6, ""), "25.00 ATOM"),
         (
             metadata("factory/thief/x", "usdc", 6, "USDC"),
-            "25,000,000 factory/thief/x",
+            "25000000 factory/thief/x",
         ),
         (
             metadata("ibc/0BAD", "transfer/channel-9/usdc", 0, "USDC"),
-            "25,000,000 ibc/0BAD",
+            "25000000 ibc/0BAD",
         ),
-        (metadata("ibc/AAAA", "dai", 6, "DAI"), "25,000,000 ibc/AAAA"),
-        (metadata("ibc/BBBB", "dai", 6, "Dai"), "25,000,000 ibc/BBBB"),
-        (metadata("ustake", "stake", 6, "STAKE"), "250,000.00 EUR"),
-        (metadata("ueur", "eur", 6, "EUR"), "25,000,000 ueur"),
-        (metadata("uodd", "odd", 6, "=1+1"), "25,000,000 uodd"),
-        (metadata("mega", "big", 6, "uodd"), "25,000,000 mega"),
-        (metadata("tiny", "huge", 99, "HUGE"), "25,000,000 tiny"),
+        (metadata("ibc/AAAA", "dai", 6, "DAI"), "25000000 ibc/AAAA"),
+        (metadata("ibc/BBBB", "dai", 6, "Dai"), "25000000 ibc/BBBB"),
+        (metadata("ustake", "stake", 6, "STAKE"), "250000.00 EUR"),
+        (metadata("ueur", "eur", 6, "EUR"), "25000000 ueur"),
+        (metadata("uodd", "odd", 6, "=1+1"), "25000000 uodd"),
+        (metadata("mega", "big", 6, "uodd"), "25000000 mega"),
+        (metadata("tiny", "huge", 99, "HUGE"), "25000000 tiny"),
     ];
     let configured: [Denomination; 1] = ["ustake:2:EUR".parse().unwrap()];
     let coins = cases.clone().map(|(coin, _)| coin);

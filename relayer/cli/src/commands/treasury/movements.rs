@@ -11,7 +11,7 @@ use serde::Serialize;
 use tempfile::TempDir;
 
 use crate::args::ChainArgs;
-use crate::chain::reader::Reader;
+use crate::chain::reader::{Reader, is_hidden};
 use crate::names::NameCache;
 use crate::output::{Report, warn};
 use crate::private_texts::{csv, look_in};
@@ -129,9 +129,13 @@ async fn print_votes(args: &MovementsArgs, output: &mut Output) -> Result<(), Cl
     let (model, group) = loop {
         let (model, group) = journal.read().await?;
         let known = journal.followed.len();
-        for payment in payments(&group) {
-            let missing = PaymentVotes::missing_groups(&model, display::locale(), &group, payment);
-            journal.followed.extend(missing);
+        let missing = payments(&group).flat_map(|payment| {
+            PaymentVotes::missing_groups(&model, display::locale(), &group, payment)
+        });
+        for address in missing.collect::<BTreeSet<String>>() {
+            if !is_hidden(&journal.client, &address).await {
+                journal.followed.insert(address);
+            }
         }
         if journal.followed.len() == known {
             break (model, group);

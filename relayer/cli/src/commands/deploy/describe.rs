@@ -52,8 +52,8 @@ pub fn describe(
             };
             either(
                 &format!("{owner} account {account}"),
-                "signs for the group",
-                "doesn't sign for the group",
+                "is added to its rules",
+                "is removed from its rules",
             )
         }
         Key::Rules(RuleKey::Code(checksum)) => either(
@@ -61,7 +61,7 @@ pub fn describe(
             "is trusted",
             "isn't trusted",
         ),
-        Key::Rules(_) => both,
+        Key::Rules(_) => rule_change(&in_words(from), &in_words(to)),
         Key::Member { id, detail } => {
             let name = file
                 .member(*id)
@@ -81,6 +81,13 @@ pub fn describe(
         }
     };
     display::line(&text)
+}
+
+/// Names the procedure only once, although both sentences start with it.
+fn rule_change(from: &str, to: &str) -> String {
+    let heading = from.split_inclusive(": ").next().unwrap_or_default();
+    let rest = to.strip_prefix(heading).filter(|_| heading.ends_with(": "));
+    format!("{from} → {}", rest.unwrap_or(to))
 }
 
 fn in_words(value: Option<&Value>) -> String {

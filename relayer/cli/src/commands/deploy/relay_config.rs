@@ -1,5 +1,6 @@
 //! Reads, writes and updates the configuration file of a deployment's relayer.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use folkmoot_chain::keystore::KeyName;
@@ -120,6 +121,8 @@ impl Settings<'_> {
         if !tables.is_empty() {
             document.insert("groups", Item::ArrayOfTables(tables));
         }
+        let mut seen = BTreeSet::new();
+        changes.retain(|change| seen.insert(change.clone()));
         changes
     }
 
@@ -137,10 +140,7 @@ impl Settings<'_> {
                 None => {}
             }
             if is_changed {
-                changes.push(format!(
-                    "it uses an account of the key {} for {name}",
-                    self.key
-                ));
+                changes.push(format!("its groups use accounts of the key {}", self.key));
             }
         }
         for (key, size) in [("members", group.members), ("partners", group.partners)] {

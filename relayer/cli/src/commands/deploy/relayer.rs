@@ -25,7 +25,7 @@ use crate::chain::session::Session;
 use crate::commands::relay::init;
 use crate::keystore::address_of;
 use crate::output::print_stderr;
-use crate::{CliError, parse};
+use crate::{CliError, display, parse};
 
 /// Stands for the accounts of a key that a dry run doesn't create.
 const NEW_ACCOUNT: &str = "of the new key";
@@ -374,17 +374,26 @@ impl Relayer {
             return Ok(Vec::new());
         }
         let (_, mut changes) = self.updated(&self.read_config()?, groups, dropped)?;
+        let mut without_grant = Vec::new();
         for unpaid in self.unpaid(session, sign, groups).await? {
             let own = self
                 .own_accounts
                 .iter()
                 .find(|own| own.account == unpaid.grantee);
             let name = own.map_or(&unpaid.grantee, |own| &own.group);
-            changes.push(if unpaid.has_grant {
-                format!("the fee grant for {name} is nearly spent or expired, and is replaced")
+            if unpaid.has_grant {
+                changes.push(format!(
+                    "the fee grant for {name} is nearly spent or expired, and is replaced"
+                ));
             } else {
-                format!("the account for {name} gets a fee grant")
-            });
+                without_grant.push(name.clone());
+            }
+        }
+        if !without_grant.is_empty() {
+            changes.push(format!(
+                "it grants the fees of {}",
+                display::locale().list(without_grant)
+            ));
         }
         Ok(changes)
     }

@@ -143,6 +143,9 @@ fn the_oversight_group_decides_on_removing_house_from_the_file() {
     );
     deploy(&net, &[]);
     net.text(0, &["localnet", "time", "forward", "15d"]);
+    // A relayer would do this, and so find that nobody has to review the change any more.
+    net.text(0, &["execute", &address(&net, 0), "2", "--refer"]);
+    net.text(0, &["localnet", "time", "forward", "2d"]);
     let steps = deploy(&net, &[]);
     assert_eq!(steps.last().unwrap()["complete"], true, "{steps:#?}");
 }

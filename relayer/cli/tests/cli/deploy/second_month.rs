@@ -1,6 +1,6 @@
 //! A federation's second month: its operator changes it by editing the file, while the relayer keeps running.
 
-use std::cell::Cell;
+use std::cell::{Cell, OnceCell};
 use std::fs;
 use std::thread::sleep;
 use std::time::Duration;
@@ -47,6 +47,8 @@ struct Tideway {
     /// The embedded chain can skip days, but wasmd has to live through each voting period.
     can_skip_time: bool,
     relayer_url: String,
+    /// The accounts of the key that has been replaced.
+    old_accounts: OnceCell<Vec<String>>,
     operator_commands: Cell<usize>,
 }
 
@@ -81,7 +83,7 @@ fn second_month(net: Net) {
         ),
         ("0".into(), "3000".into())
     );
-    let old_accounts = tideway.accounts_of(&federation);
+    tideway.old_accounts.set(tideway.all_accounts()).unwrap();
 
     let saltmarsh = "[[groups]]\nname = \"Saltmarsh\"\nseats = [@saltmarsh]\n\
         charter = { upstream_period = <2>, relay_buffer = <2> }\n\n[[groups]]";
@@ -142,7 +144,7 @@ fn second_month(net: Net) {
             ("Saltmarsh", 1)
         ]
     );
-    assert_ne!(tideway.accounts_of(&federation), old_accounts);
+    assert!(!tideway.has_old_account(&tideway.all_accounts()));
     assert_eq!(tideway.accounts_of(&eastside), [net.address(OWN_RELAYER)]);
     tideway.assert_groups_signed_their_last_votes(&federation);
     assert_eq!(
@@ -175,6 +177,7 @@ impl Tideway {
             runtime,
             client,
             relayer_url: String::new(),
+            old_accounts: OnceCell::new(),
             operator_commands: Cell::new(0),
         };
         for (_, key) in &MEMBERS[..10] {
@@ -189,6 +192,7 @@ impl Tideway {
         let mut relay = program(folder);
         relay
             .args(["relay", "--home", "relayer", "--json"])
+            .env("FOLKMOOT_LOG", "warn")
             .env("FOLKMOOT_POLL_INTERVAL_MS", "200")
             .env("FOLKMOOT_LISTEN", "127.0.0.1:0")
             .env("FOLKMOOT_ADMIN_LISTEN", "127.0.0.1:0");
@@ -290,8 +294,7 @@ impl Tideway {
                 Wait::Relayer => None,
             });
             if let Some(end) = ends.min().filter(|_| is_settled && self.can_skip_time) {
-                let now = self.runtime.block_on(self.client.status()).unwrap().time;
-                let skipped = format!("{}s", end.saturating_sub(now) + 1);
+                let skipped = format!("{}s", end.saturating_sub(self.now()) + 1);
                 self.net.text(0, &["localnet", "time", "forward", &skipped]);
             }
             is_settled && waits.is_empty()
@@ -325,7 +328,7 @@ impl Tideway {
                     self.net
                         .run(OWN_RELAYER, &["execute", address, &number, "--roll-up"]);
                 }
-                waits.push(wait_of(&view));
+                waits.push(self.wait_of(address, &view));
             }
         }
         waits
@@ -352,6 +355,44 @@ impl Tideway {
             matches!(status, Status::Open | Status::Referred { .. })
         };
         view.roll_up.is_none() && is_waiting()
+    }
+
+    fn wait_of(&self, group: &str, view: &ProposalView) -> Wait {
+        let lacks_votes = view.tally.seats.present() < u128::from(view.electorate.seats);
+        // While a group's rules name another account, the relayer gives that account the first chance to sign.
+        if let Origin::Mirror { deadline, .. } = view.origin
+            && !lacks_votes
+            && self.has_old_account(&self.accounts_of(group))
+            && self.now() < view.deadline.midpoint(deadline)
+        {
+            return Wait::Until(view.deadline.midpoint(deadline));
+        }
+        let ends_early = view.early_finish && view.outcome != Outcome::Undecided;
+        let has_people = view.group_electorate.seats == 0;
+        let is_asked = !has_people && view.asked.seats == view.group_electorate.seats;
+        match view.status {
+            Status::Open if (is_asked || !lacks_votes) && !ends_early => Wait::Until(view.deadline),
+            Status::Delayed { until } => Wait::Until(until),
+            Status::ExecutionFailed => panic!("{view:#?}"),
+            _ => Wait::Relayer,
+        }
+    }
+
+    fn now(&self) -> u64 {
+        self.runtime.block_on(self.client.status()).unwrap().time
+    }
+
+    fn has_old_account(&self, accounts: &[String]) -> bool {
+        let mut old = self.old_accounts.get().into_iter().flatten();
+        old.any(|account| accounts.contains(account))
+    }
+
+    fn all_accounts(&self) -> Vec<String> {
+        let manifest = manifest(&self.net);
+        let groups = manifest["groups"].as_array().unwrap().iter();
+        let accounts =
+            groups.flat_map(|group| self.accounts_of(group["address"].as_str().unwrap()));
+        accounts.collect()
     }
 
     fn accounts_of(&self, group: &str) -> Vec<String> {
@@ -394,15 +435,4 @@ impl Tideway {
 fn key_of(group: &Value) -> &'static str {
     let mut members = MEMBERS.iter();
     members.find(|(name, _)| group == name).unwrap().1
-}
-
-fn wait_of(view: &ProposalView) -> Wait {
-    let lacks_votes = view.tally.seats.present() < u128::from(view.electorate.seats);
-    let ends_early = view.early_finish && view.outcome != Outcome::Undecided;
-    match view.status {
-        Status::Open if !lacks_votes && !ends_early => Wait::Until(view.deadline),
-        Status::Delayed { until } => Wait::Until(until),
-        Status::ExecutionFailed => panic!("{view:#?}"),
-        _ => Wait::Relayer,
-    }
 }

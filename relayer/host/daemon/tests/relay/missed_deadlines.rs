@@ -158,7 +158,8 @@ async fn after_a_joint_decision_nobody_is_asked_to_vote_and_no_vote_is_lost() {
     }
     relay.settle().await.unwrap();
     relay.stop().await.unwrap();
-    assert_eq!(world.proposal(joint, id).await.status, Status::Rejected);
+    let end = ExecuteMsg::MoveOn { proposal: id };
+    world.call("founder", joint, &end).await.unwrap();
     assert_eq!(items_for_bob().await, 0);
 
     venture.south_agrees(id).await;

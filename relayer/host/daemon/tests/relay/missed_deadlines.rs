@@ -248,6 +248,7 @@ async fn a_ballot_whose_deadline_passes_during_its_job_is_reported() {
         world.final_receipt(&relay, &receipt).await["state"],
         "refused"
     );
+    relay.settle().await.unwrap();
     let lost = format!(
         "north #{id} lost 1 of its ballots: not submitted before the deadline; the proposal had no quorum, and that \
          vote would not have changed that"

@@ -96,8 +96,7 @@ async fn assemble(
         }
         site::spawn(config, pages, indexer, &handle, &mut tasks);
     }
-    let queue = engine.webhook_store();
-    let webhooks = webhooks::spawn(config, &state, site.as_ref(), queue, api, &mut tasks)?;
+    let webhooks = webhooks::spawn(config, &state, site.as_ref(), &engine, api, &mut tasks)?;
     engine.spawn(&mut tasks);
     let pages = site.as_ref().map(|(pages, _)| pages.clone());
     links::spawn(&state, pages.as_ref(), &mut tasks);

@@ -3,9 +3,8 @@
 use std::convert::Infallible;
 use std::net::SocketAddr;
 
-use folkmoot_engine::TaskGroup;
+use folkmoot_engine::{Engine, TaskGroup};
 use folkmoot_pages::Pages;
-use folkmoot_store::WebhookStore;
 use folkmoot_words::Words;
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
@@ -21,7 +20,7 @@ pub(super) fn spawn(
     config: &Config,
     state: &AppState,
     site: Option<&(Pages, Indexer)>,
-    store: WebhookStore,
+    engine: &Engine,
     listen: SocketAddr,
     tasks: &mut TaskGroup,
 ) -> Result<watch::Sender<Urls>, RelayError> {
@@ -43,7 +42,7 @@ pub(super) fn spawn(
     let webhooks = Webhooks::new(Sources {
         engine: state.engine.clone(),
         model,
-        store,
+        store: engine.webhook_store(),
         client: client(config)?,
         words: Words {
             denominations: denominations.cloned().collect(),

@@ -319,6 +319,12 @@ pub enum Action {
         /// The index of the person's invitation in that list.
         index: u32,
     },
+    /// Withdraws the block that this group's vote cast in a parent group, while that proposal is resolving. The group then
+    /// abstains. Skipped if the proposal has failed, or the group has been asked about it again.
+    WithdrawObjection {
+        /// The number, in this group, of the mirror whose result was the block.
+        mirror: ProposalId,
+    },
 }
 
 impl Action {
@@ -380,9 +386,9 @@ impl Action {
             | Self::ChangeRules { .. }
             | Self::SetMeetingRules(_)
             | Self::ChangeBylaws(_) => ActionKind::AmendCharter,
-            Self::ProposeUpstream { .. } | Self::WithdrawUpstream { .. } => {
-                ActionKind::ProposeUpstream
-            }
+            Self::ProposeUpstream { .. }
+            | Self::WithdrawUpstream { .. }
+            | Self::WithdrawObjection { .. } => ActionKind::ProposeUpstream,
             Self::OpenCycle { .. }
             | Self::TakeStake { .. }
             | Self::AcceptStake(_)

@@ -31,7 +31,13 @@ pub fn key_to_omit(key: &[u8], value: &[u8]) -> Option<Vec<u8>> {
     is_at_risk.then(|| SENT_NUMBERS.key(sent.hash().as_slice()).to_vec())
 }
 
-/// Only changes of the rules have gained variants, and a proposal to a federation can contain those.
+/// The changes of the rules have gained variants, and a proposal to a federation can contain any action.
 const fn may_be_new(action: &Action) -> bool {
-    action.touches_rules() || matches!(action, Action::ProposeUpstream { .. })
+    action.touches_rules()
+        || matches!(
+            action,
+            Action::ProposeUpstream { .. }
+                | Action::AppointInvited { .. }
+                | Action::WithdrawObjection { .. }
+        )
 }

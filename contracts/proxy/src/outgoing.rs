@@ -1,6 +1,7 @@
 //! Stores the local group's messages as statements. The group needs an answer at once, so it gets a provisional one.
 
 use cosmwasm_std::{HexBinary, StdResult, to_json_binary};
+use folkmoot_api::limits::MAX_VERSIONS;
 use folkmoot_api::msg::LinkSide::{Above, Below, House, Reviewed};
 use folkmoot_api::msg::{
     ExecuteMsg, HandshakeAnswer, HouseSays, NoticeAnswer, ProposalId, SignalAnswer, Verdict,
@@ -44,6 +45,13 @@ pub(crate) fn handle(cx: &mut Context, mut msg: ExecuteMsg) -> Result<(), ProxyE
         }
         (Below, ExecuteMsg::Amend { proposal, .. } | ExecuteMsg::Withdraw { proposal }) => {
             Some(proposing_statement(cx, *proposal)?)
+        }
+        (Below, ExecuteMsg::ResolveObjection { proposal, .. }) => {
+            let mut rounds = (1..=MAX_VERSIONS)
+                .rev()
+                .map(|version| round(version, false));
+            let latest = rounds.find(|round| QUESTIONS.has(cx.storage(), (proposal.0, *round)));
+            Some(answer_question(cx, proposal, latest.unwrap_or_default())?)
         }
         (Below, ExecuteMsg::ProposeUnder(under)) => {
             let body = Body::ProposeUnder(Box::new(under.clone()));

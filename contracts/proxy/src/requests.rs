@@ -131,6 +131,14 @@ fn translate(cx: &mut Context, request: &Request, msg: &mut ExecuteMsg) -> Resul
             Ok(Call::Plain)
         }
         (Below, ExecuteMsg::CountSignal(vote)) => count_signal(cx, request, ours, vote),
+        // Statements arrive in order, so this can't lift a block in a later version than the question's.
+        (Below, ExecuteMsg::ResolveObjection { proposal, .. }) => {
+            let Some(ExecuteMsg::OpenMirror(question)) = ours else {
+                return Err(Refusal::UnknownSubject.into());
+            };
+            *proposal = question.proposal;
+            Ok(Call::Plain)
+        }
         (Below, ExecuteMsg::Propose { .. }) => Ok(Call::Propose),
         (Below, ExecuteMsg::Amend { proposal, .. } | ExecuteMsg::Withdraw { proposal }) => {
             *proposal = earlier_proposal(cx, request)?;

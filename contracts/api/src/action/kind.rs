@@ -30,7 +30,7 @@ pub enum ActionKind {
     Links,
     /// `change_rules`, `change_bylaws`, `amend_charter`, `adopt_bylaws` and `set_meeting_rules`.
     AmendCharter,
-    /// `propose_upstream` and `withdraw_upstream`.
+    /// `propose_upstream`, `withdraw_upstream` and `withdraw_objection`.
     ProposeUpstream,
     /// `upgrade`, which replaces the contract's code.
     Upgrade,

@@ -56,7 +56,8 @@ pub enum ExecuteMsg {
         /// The complete new version. It must fall under the same procedure and name the same parties.
         spec: ProposalSpec,
     },
-    /// Ends the sender's own objection. The proposal is decided when the last objection ends.
+    /// Ends the sender's own objection. The proposal is decided when the last objection ends. A member group sends it too,
+    /// by the action `withdraw_objection`.
     #[permission(VotingSeat)]
     ResolveObjection {
         /// The number of a resolving proposal.

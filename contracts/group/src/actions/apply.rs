@@ -171,6 +171,11 @@ fn preflight_action(preflight: &Preflight<'_>, index: usize, action: &Action) ->
             settings::check_tellers(preflight.deps.storage, tellers).map_err(Obstacle::Permanent)
         }
         Action::AppointInvited { role, .. } => preflight.check_reservation(index, role),
+        Action::WithdrawObjection { mirror } => {
+            upstream::withdraw_objection(preflight.deps, *mirror)
+                .map(drop)
+                .map_err(Obstacle::Permanent)
+        }
         Action::Elect(election) => preflight.check_role_exists(&election.role),
         // These are checked when the proposal opens. Only a lack of funds could stop them later.
         Action::FoundSubgroup(_)
@@ -273,6 +278,9 @@ pub(crate) fn execute_action(
         Action::WithdrawUpstream { group, proposal } => {
             let msg = upstream::withdraw_by_decision(deps, &group, proposal)?;
             Ok(response.add_submessages(msg))
+        }
+        Action::WithdrawObjection { mirror } => {
+            Ok(response.add_submessages(upstream::withdraw_objection(deps.as_ref(), mirror)?))
         }
         Action::AdoptBylaws(bylaws) => settings::adopt_bylaws(deps, response, bylaws),
         Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {

@@ -243,6 +243,7 @@ fn check_action_without_state(
         | Action::SettleRecovery { .. }
         | Action::Rescind { .. }
         | Action::AmendMotion { .. }
+        | Action::WithdrawObjection { .. }
         | Action::SetMeetingRules(None)
         | Action::CloseVenture {}
         | Action::Upgrade { .. } => return Ok(()),

@@ -243,7 +243,7 @@ impl OpenProposal {
         let next = next_revision(last_revision, lapsed && self.phase == Phase::Fallback);
         let chosen = current_ballot
             .as_ref()
-            .and_then(StoredBallot::counted_choice);
+            .and_then(|stored| self.counted(stored));
         let own = chosen.filter(|chosen| !chosen.carried);
         let has_voted = current_ballot.is_some() && (own.is_some() || chosen.is_none());
         let revision = self.checked_next_revision(seat_id, has_voted, next, ballot.revision)?;
@@ -284,6 +284,15 @@ impl OpenProposal {
             .flatten()
             .map(Into::into)
             .collect())
+    }
+
+    /// Returns a ballot's entry in the tally. A member group replaces its ballot only to withdraw a block, which is never split.
+    fn counted(&self, stored: &StoredBallot) -> Option<Counted> {
+        let Cast::Upstream { ballot, .. } = &stored.cast else {
+            return stored.counted_choice();
+        };
+        let choice = ballot.choice_on(self.proposal.ballot_options_in(self.phase))?;
+        Some(Counted::own(choice, stored.weight))
     }
 
     /// Fails if the seat has no vote on this proposal.

@@ -4,14 +4,17 @@ use cosmwasm_std::{Deps, DepsMut, ReplyOn, SubMsg, WasmMsg};
 use folkmoot_rules::Status;
 
 use crate::client::GroupClient;
-use crate::error::{ContractError, LinkError, SpecialRuleError};
+use crate::error::{ContractError, LinkError, ProposalError, SpecialRuleError};
 use crate::joint_voting::upstream_proposals;
 use crate::json::binary;
-use crate::msg::{Awaited, ExecuteMsg, ProposalId, ProposalSpec, ProposeUnder};
+use crate::msg::{Awaited, ExecuteMsg, ProposalId, ProposalSpec, ProposeUnder, Resolution};
 use crate::state::checks::check_title;
 use crate::state::links::uplinks;
+use crate::state::proposals::proposal::StoredOrigin;
+use crate::state::proposals::proposal_store;
 use crate::state::querier;
 use crate::state::response::Response;
+use crate::wallet::written;
 
 /// Message from a representative: opens a proposal in a parent group.
 ///
@@ -97,10 +100,61 @@ pub(crate) fn withdraw_by_decision(
     proposal: ProposalId,
 ) -> Result<Option<SubMsg>, ContractError> {
     upstream_proposals::remove(deps.storage, group, proposal);
-    let withdraw = parent_msg(deps.as_ref(), group, &ExecuteMsg::Withdraw { proposal })?;
+    unless_undone(
+        deps.as_ref(),
+        group,
+        proposal,
+        &ExecuteMsg::Withdraw { proposal },
+    )
+}
+
+/// Action: withdraws the block that a mirror's result cast. A later mirror means that this block has lapsed, and the decision
+/// says nothing about the next one.
+///
+/// # Errors
+/// The proposal is no mirror, or there is no link with its group.
+#[inline(never)]
+pub(crate) fn withdraw_objection(
+    deps: Deps,
+    mirror: ProposalId,
+) -> Result<Option<SubMsg>, ContractError> {
+    let vote = proposal_store::load(deps.storage, mirror)?;
+    let &StoredOrigin::Mirror {
+        ref group,
+        proposal,
+        ..
+    } = vote.origin()
+    else {
+        return Err(ProposalError::NotAMirror { proposal: mirror }.into());
+    };
+    let group = written(group, deps.api)?;
+    if proposal_store::mirror_of(deps.storage, &group, proposal) != Some(mirror) {
+        return Ok(None);
+    }
+    let resolution = Resolution::Withdrawn;
+    unless_undone(
+        deps,
+        &group,
+        proposal,
+        &ExecuteMsg::ResolveObjection {
+            proposal,
+            resolution,
+        },
+    )
+}
+
+/// Returns no message if the parent group's proposal has ended without being executed.
+#[inline(never)]
+fn unless_undone(
+    deps: Deps,
+    group: &str,
+    proposal: ProposalId,
+    msg: &ExecuteMsg,
+) -> Result<Option<SubMsg>, ContractError> {
+    let msg = parent_msg(deps, group, msg)?;
     let undone = querier::proposal_status(&deps.querier, group, proposal)
         .is_ok_and(|status| status.is_final() && status != Status::Executed);
-    Ok((!undone).then_some(withdraw))
+    Ok((!undone).then_some(msg))
 }
 
 /// Builds a message that this group sends to a parent group as the holder of a seat there.

@@ -159,7 +159,9 @@ pub(crate) fn check_seat_may_send(
         Permission::CoreSeat | Permission::Proposer if !seat.has_joined() => {
             PermissionError::NotLinked { seat: seat_id }
         }
-        Permission::VotingSeat | Permission::OwnSeat if seat.is_group() => {
+        Permission::VotingSeat | Permission::OwnSeat
+            if seat.is_group() && !matches!(msg, ExecuteMsg::ResolveObjection { .. }) =>
+        {
             PermissionError::GroupSeat { seat: seat_id }
         }
         Permission::KeysSeat if seat.wallets().is_none() => {

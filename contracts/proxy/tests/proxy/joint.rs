@@ -2,7 +2,9 @@
 
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Basis, Round};
-use folkmoot_group::msg::{ExecuteMsg, Height, MirrorSpec, Origin, ProposalId, Verdict};
+use folkmoot_group::msg::{
+    ExecuteMsg, Height, MirrorSpec, Origin, ProposalId, Resolution, Verdict,
+};
 use folkmoot_proxy::limits::{FIRST_HANDLE, GROUP_GAS};
 use folkmoot_proxy::msg::{ProxyMsg, ProxyQuery, RemoteProposal, Stage, Subject};
 use folkmoot_proxy::statement::{Answer, Body, Profile, Refusal, hash};
@@ -154,6 +156,39 @@ fn only_a_decision_withdraws_what_the_group_decided_to_propose() {
     let view: serde_json::Value = farm.ask(&ProxyQuery::ProposalView { proposal: handle });
     assert_eq!(view["status"], "withdrawn");
     assert_eq!(view["content_hash"], joint.view().content_hash.to_hex());
+}
+
+#[test]
+fn a_partner_on_another_site_withdraws_its_block() {
+    let period = Seconds::days(7);
+    let fallback = Fallback::Rule {
+        rule: Rule::majority_of_all(),
+        period,
+    };
+    let consensus = Round {
+        resolving: Some(Resolving { period, fallback }),
+        ..Round::new(Rule::consensus(), period)
+    };
+    let venture = Venture::offered(&joint_rules().decides_in(consensus), |_| {}, |_| None).joined();
+    venture.bakers[0].proposes_upstream(&venture.bakery, &venture.joint.group, "A fair", vec![]);
+    let joint = venture.ask();
+    venture.sync();
+    let mirror = venture.farm_votes(false);
+    venture.sync();
+    joint.moves_on().ok();
+    let unasked = ExecuteMsg::ResolveObjection {
+        proposal: joint.id,
+        resolution: Resolution::Withdrawn,
+    };
+    let forged = venture.farm.forge(&venture.joint, None, message(unasked));
+    assert_eq!(refusal(&forged), Some(Refusal::UnknownSubject));
+    assert_eq!(joint.view().tally.seats.block, 1);
+
+    venture.farm_decides(vec![Action::WithdrawObjection { mirror: mirror.id }]);
+    venture.sync();
+    assert_eq!(joint.view().tally.seats.block, 0);
+    joint.executes();
+    assert_eq!(joint.status(), Status::Executed);
 }
 
 #[test]

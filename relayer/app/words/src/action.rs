@@ -94,6 +94,7 @@ impl Words {
             Action::ProposeUpstream { group, proposal } => {
                 say!(self, "do-propose-upstream", title = self.foreign(&proposal.title), group = at(group))
             }
+            Action::WithdrawObjection { mirror } => say!(self, "do-withdraw-objection", proposal = mirror),
             Action::WithdrawUpstream { group, proposal } => say!(self, "do-withdraw-upstream", proposal = proposal, group = at(group)),
             Action::AmendMotion { motion, wording } => say!(self, "do-amend-motion", proposal = motion, title = self.foreign(&wording.title)),
             Action::SetMeetingRules(Some(rules)) => say!(self, "do-set-meeting-rules", notice = self.time(rules.notice), voting = self.time(rules.voting)),

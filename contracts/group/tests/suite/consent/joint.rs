@@ -1,5 +1,6 @@
 //! Joint groups that decide by consent, and member groups that decide their mirrors by consent.
 
+use folkmoot_group::action::Action;
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{Cast, ObjectionState, Origin, Verdict};
 use folkmoot_rules::{
@@ -55,10 +56,7 @@ impl Joint {
         for (group, people) in [(&we, &ours), (&they, &theirs)] {
             let people: Vec<&Person> = people.iter().collect();
             let seat = people[0].seat_in(group);
-            let together = vec![
-                actions::join(&joint, lead),
-                folkmoot_group::action::Action::appoint(seat),
-            ];
+            let together = vec![actions::join(&joint, lead), Action::appoint(seat)];
             group.decides(&people, "Join", together);
         }
         joint.receives(100);
@@ -108,12 +106,69 @@ fn upstream_votes_become_consent_ballots_in_the_parent() {
     let they = venture.joint.seat_of_group(&venture.they).seat;
     let objection = joint.objection_views().remove(0);
     assert_eq!((objection.seat, objection.mirror), (they, Some(in_they.id)));
-    // A group's block ends only through a new version or the fallback. Neither the proposer nor a member can lift it.
+    // Only the group can lift its block, and none of its members can.
     joint.moves_on().ok();
     assert!(matches!(joint.status(), Status::Resolving { .. }));
     venture.theirs[0]
         .resolves(&joint, folkmoot_group::msg::Resolution::Withdrawn)
         .refused("holds no seat");
+}
+
+fn withdrawing(mirror: &Proposal) -> Vec<Action> {
+    vec![Action::WithdrawObjection { mirror: mirror.id }]
+}
+
+#[test]
+fn a_group_withdraws_its_own_block_by_a_decision() {
+    let venture = Joint::of_majorities();
+    let (ours, theirs) = (
+        Vec::from_iter(&venture.ours),
+        Vec::from_iter(&venture.theirs),
+    );
+    let joint = venture.proposes();
+    let (in_we, in_they) = venture.vote(&joint, Choice::Yes, Choice::No);
+    joint.moves_on().ok();
+    let without_block = venture.we.passes(&ours, "Withdraw", withdrawing(&in_we));
+    drop(without_block.execution());
+    assert_ne!(without_block.status(), Status::Executed);
+    venture.ours[0]
+        .tries_to_propose(&venture.we, spec("No mirror", withdrawing(&without_block)))
+        .refused("is not a mirror");
+    assert!(matches!(joint.status(), Status::Resolving { .. }));
+
+    venture
+        .they
+        .decides(&theirs, "Withdraw", withdrawing(&in_they));
+    let seats = joint.view().tally.seats;
+    assert_eq!((seats.yes, seats.abstain, seats.block), (1, 1, 0));
+    assert_eq!(
+        joint.objection_views().remove(0).state,
+        ObjectionState::Withdrawn
+    );
+    joint.executes();
+    assert_eq!(joint.status(), Status::Executed);
+}
+
+#[test]
+fn a_decision_to_withdraw_a_block_spares_the_block_of_a_later_version() {
+    let venture = Joint::of_majorities();
+    let joint = venture.proposes();
+    let (_, first) = venture.vote(&joint, Choice::Yes, Choice::No);
+    joint.moves_on().ok();
+    let decision = venture.they.passes(
+        &Vec::from_iter(&venture.theirs),
+        "Withdraw",
+        withdrawing(&first),
+    );
+    let dearer = vec![actions::spend(&venture.world.account("a caterer"), 90)];
+    venture.ours[0]
+        .amends_upstream(&venture.we, &joint, spec("Party", dearer))
+        .ok();
+    venture.vote(&joint, Choice::Yes, Choice::No);
+    joint.moves_on().ok();
+    decision.executes();
+    assert_eq!(decision.status(), Status::Executed);
+    assert_eq!(joint.view().tally.seats.block, 1);
 }
 
 #[test]

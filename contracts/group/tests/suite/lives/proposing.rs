@@ -32,6 +32,9 @@ const NAMED_CHANGES: [&str; 2] = ["change_rules", "change_bylaws"];
 /// `bylaws::promises::meetings` plays these actions.
 const ABOUT_MEETINGS: [&str; 2] = ["amend_motion", "set_meeting_rules"];
 
+/// The union in these stories doesn't decide by consent. `consent::joint` tests this action.
+const ABOUT_BLOCKS: [&str; 1] = ["withdraw_objection"];
+
 /// Returns an action's name in JSON.
 pub(super) fn name_of(action: &Action) -> String {
     match serde_json::to_value(action) {
@@ -55,6 +58,7 @@ pub(super) fn to_be_done() -> BTreeSet<String> {
         .chain(NAMED_CHANGES)
         .chain(ABOUT_MEETINGS)
         .chain(ABOUT_JOINING)
+        .chain(ABOUT_BLOCKS)
         .chain(crate::ventures::PLAYED_IN_HISTORIES)
         .chain(crate::funding::PLAYED_IN_HISTORIES)
         .chain(ABOUT_ELECTIONS)

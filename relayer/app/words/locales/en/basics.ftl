@@ -222,6 +222,7 @@ do-appoint-invited = appoint the person with invitation { $number } as { $role }
 do-release-representative = remove { $seat } as a representative
 do-release = remove { $seat } from the role { $role }
 do-propose-upstream = propose "{ $title }" in group { $group }:
+do-withdraw-objection = withdraw the block that the group cast in its vote { $proposal }, and abstain
 do-withdraw-upstream = withdraw the group's proposal { $proposal } in group { $group }
 do-amend-motion = give motion { $proposal } a new wording, with the title “{ $title }”
 do-set-meeting-rules = let voting on a motion close with its meeting, if members get { $notice } of notice and { $voting } to vote. Quorums and majorities stay the same

@@ -223,6 +223,7 @@ do-appoint-invited = nombrar a la persona con la invitación { $number } para el
 do-release-representative = cesar al miembro { $seat } como representante
 do-release = cesar al miembro { $seat } en el cargo { $role }
 do-propose-upstream = proponer «{ $title }» en el grupo { $group }:
+do-withdraw-objection = retirar el bloqueo que el grupo emitió en su votación { $proposal }, y abstenerse
 do-withdraw-upstream = retirar la propuesta { $proposal } presentada en el grupo { $group }
 do-amend-motion = dar a la moción { $proposal } una nueva redacción, con el título «{ $title }»
 do-set-meeting-rules = permitir que la votación de una moción se cierre con su reunión, si hay { $notice } de aviso y { $voting } para votar. Los cuórums y las mayorías no cambian

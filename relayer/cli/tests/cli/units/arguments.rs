@@ -237,8 +237,8 @@ fn every_action_has_a_command() {
         .flat_map(|kind| kind.unwrap().keys().cloned())
         .collect();
     let mut named: Vec<&str> = commands.iter().map(|(name, _)| *name).collect();
-    // Members propose this through the REST API.
-    named.push("appoint_invited");
+    // Members propose these in the web app, or with a file of actions.
+    named.extend(["appoint_invited", "withdraw_objection"]);
     let mut known: Vec<&str> = known.iter().map(String::as_str).collect();
     named.sort_unstable();
     known.sort_unstable();

@@ -31,7 +31,7 @@ pub enum Feature {
     WaitingForGroups,
     /// The last fifth of a term is measured on the holder's own term, if that is shorter than the role's.
     HoldersOwnTerms,
-    /// The message `hand_over` and the action `appoint_invited`.
+    /// The message `hand_over` and the actions `appoint_invited` and `withdraw_objection`.
     DelegateSuccession,
 }
 

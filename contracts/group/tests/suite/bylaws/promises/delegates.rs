@@ -5,10 +5,10 @@ use folkmoot_api::changes::RuleChange;
 use folkmoot_api::special_rules::{SpecialRule, SpecialRules, Topic};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Round;
-use folkmoot_group::msg::{ExecuteMsg, SeatId};
+use folkmoot_group::msg::{ExecuteMsg, Resolution, SeatId};
 use folkmoot_presets::officers::{CHAIR, Offices, TREASURER, add_offices};
 use folkmoot_presets::{DUES_FEDERATION, Preset, Setting};
-use folkmoot_rules::{Rule, Seconds};
+use folkmoot_rules::{Choice, Fallback, Resolving, Rule, Seconds};
 use test_support::dice::Dice;
 
 use super::search;
@@ -75,6 +75,7 @@ pub(super) fn attack(preset: Preset, _: &Dice, moves: &[u64]) -> Tale<String> {
     model.officers_replace_the_delegate();
     model.coops_elect_an_outsider(&Dice::new(0), &model.federation.person("The last winner"));
     model.an_envoy_votes_for_the_federation();
+    model.the_federation_withdraws_a_block();
     model.the_mill_joins_as_a_group();
     model.tale
 }
@@ -276,6 +277,43 @@ impl Model {
         federation.hands_over(&self.holder, MILL, &successor).ok();
         assert_eq!(voters(), [1, 1]);
         self.holder = successor;
+    }
+
+    /// No delegate lifts the federation's block alone.
+    fn the_federation_withdraws_a_block(&mut self) {
+        let federation = &self.federation;
+        let (group, world) = (federation.group(), &federation.coop.world);
+        let (period, lead_time) = (Seconds::days(60), Seconds::days(30));
+        let (host, fallback) = (
+            federation.person("Convener"),
+            Fallback::Rule {
+                rule: Rule::majority(),
+                period,
+            },
+        );
+        let consensus = Round {
+            resolving: Some(Resolving { period, fallback }),
+            ..Round::new(Rule::consensus(), period)
+        };
+        let rules = charter()
+            .decides_in(consensus)
+            .upstream(Rule::majority(), period);
+        let founding = world.group("Network").charter(&rules).people([&host]);
+        let parent = founding.group_seat(group, lead_time).found();
+        federation.decides(vec![actions::join(&parent, lead_time)]);
+        let joint = host.proposes(&parent, "Together", vec![]);
+        joint.fan_out().ok();
+        host.votes(&joint, Choice::Yes);
+        let mirror = group.mirror_of(&joint);
+        mirror.is_voted([], &federation.delegates[1..]);
+        world.advance(lead_time);
+        mirror.roll_up().ok();
+        world.advance(lead_time);
+        drop(self.holder.resolves(&joint, Resolution::Withdrawn));
+        assert_eq!(joint.view().tally.seats.block, 1);
+        federation.decides(vec![Action::WithdrawObjection { mirror: mirror.id }]);
+        assert_eq!(joint.view().tally.seats.block, 0);
+        self.note("Action::WithdrawObjection");
     }
 
     /// An offer of the seat ends with the delegate who made it.

@@ -195,6 +195,7 @@ every! { ACTIONS: Action, |any|
     Invite(any.batch()),
     CancelInvitations { batch: 1 },
     AppointInvited { role: any.role(), list: hash(), index: 0 },
+    WithdrawObjection { mirror: any.proposal() },
     AppointTellers(Tellers { seats: vec![any.own(), SeatId(1), SeatId(2)], threshold: 2 }),
     Elect(any.election().into()),
     PayShare { group: any.group(), amount: any.entry().amount },

@@ -260,6 +260,7 @@ fn action(visitor: &mut dyn Visitor, group: &str, action: &mut Action) {
         Action::Join { group: _, lead_time: _ }
         | Action::Leave { group: _ }
         | Action::WithdrawUpstream { group: _, proposal: _ }
+        | Action::WithdrawObjection { mirror: _ }
         | Action::AppointHouse { group: _, response_time: _ }
         | Action::DismissHouse { group: _ }
         | Action::BecomeHouse { group: _, response_time: _ }

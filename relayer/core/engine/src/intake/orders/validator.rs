@@ -305,22 +305,27 @@ fn not_an_act() -> Problem {
     Problem::new(Code::NotAnAct, detail)
 }
 
-/// Whether the message is `hand_over`, or proposes `appoint_invited`.
+/// Whether the message is `hand_over`, or proposes `appoint_invited` or `withdraw_objection`.
 fn is_about_succession(act: &ExecuteMsg) -> bool {
     match act {
         ExecuteMsg::Propose { proposal }
         | ExecuteMsg::ProposeMotion { proposal, .. }
         | ExecuteMsg::ProposeUpstream { proposal, .. }
         | ExecuteMsg::Amend { spec: proposal, .. }
-        | ExecuteMsg::AmendUpstream { spec: proposal, .. } => appoints_invited(&proposal.actions),
-        ExecuteMsg::ProposeUnder(under) => appoints_invited(&under.proposal.actions),
+        | ExecuteMsg::AmendUpstream { spec: proposal, .. } => {
+            has_federations_action(&proposal.actions)
+        }
+        ExecuteMsg::ProposeUnder(under) => has_federations_action(&under.proposal.actions),
         _ => matches!(act, ExecuteMsg::HandOver { .. }),
     }
 }
 
-fn appoints_invited(actions: &[Action]) -> bool {
+fn has_federations_action(actions: &[Action]) -> bool {
     actions.iter().any(|action| match action {
-        Action::ProposeUpstream { proposal, .. } => appoints_invited(&proposal.actions),
-        _ => matches!(action, Action::AppointInvited { .. }),
+        Action::ProposeUpstream { proposal, .. } => has_federations_action(&proposal.actions),
+        _ => matches!(
+            action,
+            Action::AppointInvited { .. } | Action::WithdrawObjection { .. }
+        ),
     })
 }

@@ -5,6 +5,7 @@ mod error;
 mod ground;
 mod kind;
 mod refusal;
+mod seat;
 
 use cosmwasm_std::{Binary, Coin, HexBinary};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
@@ -399,33 +400,6 @@ impl Action {
             Self::Upgrade { .. } => ActionKind::Upgrade,
             Self::Rescind { .. } | Self::AmendMotion { .. } => return None,
         })
-    }
-
-    /// Returns the number of the existing seat that the action affects, if any.
-    #[must_use]
-    pub const fn seat(&self) -> Option<SeatId> {
-        match self {
-            Self::RemoveSeat { seat }
-            | Self::ChangeSeat { seat, .. }
-            | Self::RecoverSeat { seat, .. }
-            | Self::SettleRecovery { seat, .. }
-            | Self::Appoint { seat, .. }
-            | Self::Release { seat, .. } => Some(*seat),
-            _ => None,
-        }
-    }
-
-    /// Like [`Self::seat`], for changing the number.
-    pub const fn seat_mut(&mut self) -> Option<&mut SeatId> {
-        match self {
-            Self::RemoveSeat { seat }
-            | Self::ChangeSeat { seat, .. }
-            | Self::RecoverSeat { seat, .. }
-            | Self::SettleRecovery { seat, .. }
-            | Self::Appoint { seat, .. }
-            | Self::Release { seat, .. } => Some(seat),
-            _ => None,
-        }
     }
 
     /// Returns true if the action changes the charter, the bylaws or the code, which every oversight group must review.

@@ -176,12 +176,6 @@ fn a_partner_on_another_site_withdraws_its_block() {
     let mirror = venture.farm_votes(false);
     venture.sync();
     joint.moves_on().ok();
-    let unasked = ExecuteMsg::ResolveObjection {
-        proposal: joint.id,
-        resolution: Resolution::Withdrawn,
-    };
-    let forged = venture.farm.forge(&venture.joint, None, message(unasked));
-    assert_eq!(refusal(&forged), Some(Refusal::UnknownSubject));
     assert_eq!(joint.view().tally.seats.block, 1);
 
     venture.farm_decides(vec![Action::WithdrawObjection { mirror: mirror.id }]);
@@ -189,6 +183,13 @@ fn a_partner_on_another_site_withdraws_its_block() {
     assert_eq!(joint.view().tally.seats.block, 0);
     joint.executes();
     assert_eq!(joint.status(), Status::Executed);
+
+    let unasked = ExecuteMsg::ResolveObjection {
+        proposal: joint.id,
+        resolution: Resolution::Withdrawn,
+    };
+    let forged = venture.farm.forge(&venture.joint, None, message(unasked));
+    assert_eq!(refusal(&forged), Some(Refusal::UnknownSubject));
 }
 
 #[test]

@@ -53,5 +53,5 @@ pub(super) fn describe(req: &RequestContext, group: &Group, kind: &str) -> Vec<S
     let sentences = actions
         .iter()
         .flat_map(|action| words.action_in_full(action));
-    sentences.collect()
+    sentences.map(|line| words.capitalised(&line)).collect()
 }

@@ -49,8 +49,8 @@ impl<H: Host> Host for RecordingHost<H> {
     }
 
     async fn submit(&self, by: &Account, messages: Vec<Message>) -> Result<Outcome, HostError> {
-        // Don't record `count_absent`, because on a fast host the relayer sends it before the story can.
-        let ours = !messages.iter().any(is_count_absent);
+        // Don't record what a real relayer sends before the story can.
+        let ours = !messages.iter().any(is_relayers_job);
         let name = by.name.clone();
         // Transactions may be concurrent, so reserve a slot now to keep them in the order of sending.
         let place = self.results.borrow().len();
@@ -114,8 +114,8 @@ impl<H: Host> Host for RecordingHost<H> {
     }
 }
 
-fn is_count_absent(message: &Message) -> bool {
-    matches!(message, Message::Call { msg, .. } if matches!(**msg, ExecuteMsg::CountAbsent { .. }))
+fn is_relayers_job(message: &Message) -> bool {
+    matches!(message, Message::Call { msg, .. } if matches!(**msg, ExecuteMsg::CountAbsent { .. } | ExecuteMsg::Settle { .. } | ExecuteMsg::PayClaim { .. }))
 }
 
 fn format_result(result: &Result<Outcome, HostError>) -> String {

@@ -14,7 +14,7 @@ use crate::output::Report;
 use crate::signing::file::SignedFile;
 use crate::{CliError, Output, display};
 
-/// Cancel a signed order, so that nobody can submit it later
+/// Cancel an order that you have signed, so that nobody can submit it. For a proposal, use `withdraw`
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot cancel order.json")]
 pub struct CancelArgs {

@@ -20,7 +20,7 @@ use crate::{CliError, Output};
 /// The commands of the commons.
 #[derive(Debug, Subcommand)]
 pub enum Commons {
-    /// Register cooperatives to share resources, and manage their members
+    /// Register a cooperative for shared resources. To manage a group, use `group`
     #[command(after_help = "Example:\n  folkmoot coop list")]
     Coop(Topic<coop::Command>),
     /// Offer and find shared resources, such as vans, rooms and tools
@@ -38,7 +38,7 @@ pub enum Commons {
     /// Record your work, or confirm someone else's
     #[command(after_help = "Example:\n  folkmoot labour list")]
     Labour(Topic<labour::Command>),
-    /// Read, add to or summarise the event log of shared resources
+    /// Read, add to or summarise the event log of shared resources. For the chain's events, use `journal`
     #[command(after_help = "Example:\n  folkmoot event report")]
     Event(Topic<event::Command>),
 }

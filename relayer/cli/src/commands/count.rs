@@ -14,7 +14,7 @@ use folkmoot_input::blt::{self, Election};
 use crate::{CliError, Output, input};
 use lot::Lot;
 
-/// Count an election from a ballot file, without a chain
+/// Count an election from a ballot file. For a proposal's tally, use `group show`
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot count board.blt --method scottish-stv\n  folkmoot count board.blt --method approval --lot 3,1,4,2"

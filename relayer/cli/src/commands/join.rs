@@ -10,7 +10,7 @@ use crate::chain::session::Session;
 use crate::commands::propose;
 use crate::{CliError, Output, display, parse};
 
-/// Propose that a group joins a joint group
+/// Propose that your group takes the seat that a joint group has offered it with `propose --admit`
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot join wasm1swimbuddies… wasm1committee… --lead-time 3d"

@@ -17,7 +17,7 @@ use crate::output::{Report, sanitize};
 use crate::signing::web_app::{OnSite, SignInArgs, WebApp};
 use crate::{CliError, Output, input};
 
-/// Export or move a group's private member register, or export or erase your own data
+/// Export or move a group's private list of members, or export or erase your own data
 #[derive(Args, Debug)]
 #[command(
     after_help = "The register is kept on the group's site. These commands sign in there with your key.\n\nExample:\n  folkmoot register export wasm1… --relayer https://vote.example.org"

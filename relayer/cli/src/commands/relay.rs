@@ -73,13 +73,13 @@ enum Command {
         #[command(flatten)]
         config: ConfigArgs,
     },
-    /// Show the relayer's progress
+    /// Show how far the relayer has come, and the deadlines that it has missed
     #[command(after_help = "Example:\n  folkmoot relay status --config relay.toml")]
     Status {
         #[command(flatten)]
         config: ConfigArgs,
     },
-    /// List the relayer's jobs, newest first
+    /// List the jobs in the relayer's database, newest first. `plan` asks the chain instead
     #[command(after_help = "Example:\n  folkmoot relay duties --state failed")]
     Duties {
         /// Only jobs in this state: planned, running, done, failed or missed

@@ -15,7 +15,7 @@ use crate::commands::propose::upstream::{is_representative, proposing_group};
 use crate::output::{Report, bold};
 use crate::{CliError, Output, display, parse};
 
-/// Withdraw your proposal before it is decided
+/// Withdraw your proposal before it is decided. After it has passed, use `propose --rescind`
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot withdraw wasm1… 4\n  folkmoot withdraw wasm1swimbuddies… 4 --upstream wasm1committee…"

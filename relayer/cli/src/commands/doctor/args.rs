@@ -7,7 +7,7 @@ use clap::Args;
 use crate::args::{ChainArgs, KeystoreArgs};
 use crate::chain::code::CodeArgs;
 
-/// Check a member's or relayer's setup, and suggest fixes
+/// Check this computer's set-up, and suggest fixes. For a relayer's fees and groups, use `relay check`
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot doctor --config relay.toml")]
 pub struct DoctorArgs {

@@ -87,7 +87,7 @@ pub enum Command {
         #[arg(value_parser = parse::coin)]
         amount: Coin,
     },
-    /// Release the deposit of a finished proposal, so that it can be paid back to the proposer. Anyone can do this
+    /// Release the deposit that an outsider paid to make a proposal. To give money, use `contribute`
     #[command(after_help = "Example:\n  folkmoot treasury deposit wasm1… 12")]
     Deposit {
         #[command(flatten)]
@@ -106,7 +106,7 @@ pub enum Command {
         #[arg(value_name = "DENOM", value_parser = parse::denom)]
         coin: String,
     },
-    /// Pay out the money owed to a member or an address. Anyone can do this
+    /// Pay a claim, such as a leaver's stake. Anyone can do this. To pay a supplier, use `propose --spend`
     #[command(
         after_help = "Example:\n  folkmoot treasury pay wasm1… 4 ustake\n  folkmoot treasury pay wasm1… wasm1heir… ustake"
     )]

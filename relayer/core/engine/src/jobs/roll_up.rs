@@ -1,5 +1,5 @@
-//! Casts a decided mirror's vote in the joint group. The group's own account signs, which makes it the group's own
-//! vote.
+//! Casts a decided mirror's vote in the joint group. The contract computes the vote, and the group's own account
+//! signs the transaction.
 
 use std::sync::Arc;
 

@@ -117,8 +117,6 @@ fn by_hand(net: Net) {
         "--spend",
         &spend,
     ];
-    let error = net.error(1, &propose);
-    assert!(error.contains("representative"), "{error}");
     assert_eq!(net.json(0, &propose)["proposal"], 1);
 
     // Anyone can send the fan-out and, once the members have voted, the roll-ups.

@@ -34,9 +34,11 @@ fn stopped_site() -> (Home, String) {
     let site = home.serve();
     let members = [format!("Joe={JOE}"), format!("Ann={OTHER}")];
     let group = home.create_group("Swim Buddies", "majority", &members);
-    home.operator(&["site", "issue", &group, "900ustake"]);
-    home.operator(&["keys", "fund", JOE, "50ustake"]);
+    home.operator(&["site", "issue", &group, "890ustake"]);
+    home.operator(&["keys", "fund", JOE, "60ustake"]);
     home.operator(&["keys", "fund", GOV, "3ustake"]);
+    // The relayer sends his proposal, so only this raises his sequence.
+    home.joe(&["treasury", "contribute", &group, "10ustake"]);
     home.joe(&["propose", &group, "--title", "Buy a tent"]);
     site.stop();
     home.write("template.json", TEMPLATE);

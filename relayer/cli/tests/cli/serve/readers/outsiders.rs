@@ -41,7 +41,7 @@ fn members_a_second_relayer_and_people_with_business_get_their_part() {
     );
 
     // A former member reads her own stake and claims.
-    club.json_as(2, "leave CLUB");
+    club.json_as(2, "leave CLUB --yes");
     assert_has(
         &run("hilda", "treasury stakes CLUB 3").text(),
         &["no stake"],

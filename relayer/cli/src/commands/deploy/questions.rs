@@ -14,16 +14,14 @@ pub struct Answers {
     /// Create a group although this account has created another of that name; may be repeated
     #[arg(long, value_name = "NAME")]
     create_again: Vec<String>,
-    /// What to do with a value that both the file and its group may have changed
+    /// If both may have changed a value: keep the group's, or propose the file's
     #[arg(long, value_name = "ANSWER", value_enum, ignore_case = true)]
     conflicts: Option<Resolution>,
 }
 
 #[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
 enum Resolution {
-    /// Keep the group's value
     Keep,
-    /// Propose the file's value
     Propose,
 }
 

@@ -122,7 +122,14 @@ async fn vote_openly(
     let proposal = if session.dry_run {
         would
     } else {
-        reader.proposal(args.on.proposal).await?
+        let latest = reader.proposal(args.on.proposal).await?;
+        // A relayer acts on a deciding ballot at once, and the report mustn't depend on which of the two is quicker.
+        let has_moved_on = latest.facts.moved != before.facts.moved;
+        if has_moved_on && latest.outcome == would.outcome {
+            would
+        } else {
+            latest
+        }
     };
     output.print(&Voted {
         named: NameCache::groups_in(&reader, &proposal.origin).await,

@@ -287,12 +287,15 @@ impl Model {
         let (host, fallback) = (
             federation.person("Convener"),
             Fallback::Rule {
-                rule: Rule::majority(),
+                rule: Rule::majority_of_all(),
                 period,
             },
         );
         let consensus = Round {
-            resolving: Some(Resolving { period, fallback }),
+            resolving: Some(Resolving {
+                period: Seconds::days(30),
+                fallback,
+            }),
             ..Round::new(Rule::consensus(), period)
         };
         let rules = charter()

@@ -254,8 +254,17 @@ impl Host for Rpc {
 
     async fn submit(&self, by: &Account, messages: Vec<Message>) -> Result<Outcome, HostError> {
         let messages = messages.into_iter().map(|message| self.encode(by, message));
-        let messages = messages.collect::<Result<_, _>>().map_err(host_error)?;
-        let written = self.writer(by)?.write(Job::of(messages)).await;
+        let messages: Vec<_> = messages.collect::<Result<_, _>>().map_err(host_error)?;
+        let writer = self.writer(by)?;
+        let mut written = writer.write(Job::of(messages.clone())).await;
+        // wasmd simulates at the height of its last block, and a group still waits in the block in which its voters joined.
+        let refusal = written.as_ref().err().and_then(WriteError::refusal);
+        let is_waiting =
+            refusal.is_some_and(|refusal| refusal.log.contains("group.waiting_for_voters"));
+        if is_waiting && matches!(self.clock, ChainClock::RealTime) {
+            self.next_block().await?;
+            written = writer.write(Job::of(messages)).await;
+        }
         let included = written.map_err(write_error)?;
         Ok(Outcome {
             height: included.height,

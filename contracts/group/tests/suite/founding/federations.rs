@@ -65,7 +65,7 @@ fn one_of_two_remaining_cooperatives_cannot_decide_while_the_other_is_silent() {
     let proposal = staying.proposes(&coop.group, "A grant for us", Vec::new());
     staying.votes(&proposal, Choice::Yes);
     coop.world.advance(Seconds::days(60));
-    assert_eq!(proposal.status(), Status::Rejected);
+    assert_eq!(proposal.status(), Status::NoQuorum);
 }
 
 #[test]

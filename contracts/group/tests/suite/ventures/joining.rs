@@ -3,8 +3,8 @@
 use folkmoot_api::founding::SetUp;
 use folkmoot_api::silence::Silence;
 use folkmoot_group::msg::{ExecuteMsg, QueryMsg};
-use folkmoot_presets::{DUES_FEDERATION, Setting};
-use folkmoot_rules::{Outcome, Status};
+use folkmoot_presets::{Adjustment, DUES_FEDERATION, Setting, deciding};
+use folkmoot_rules::{Outcome, Ratio, Status};
 
 use super::*;
 
@@ -12,12 +12,24 @@ const VENTURES_LEAD: Seconds = Seconds::days(45);
 
 /// Founds a group whose members are the venture and a bakery, and has both join it.
 fn join_with_a_bakery(venture: &Venture, terms: impl Fn(&Club) -> ExecuteMsg) -> (Group, Club) {
+    join_under(Adjustment::default(), venture, terms)
+}
+
+/// Like [`join_with_a_bakery`], with a change to each of the new group's votes.
+fn join_under(
+    adjustment: Adjustment,
+    venture: &Venture,
+    terms: impl Fn(&Club) -> ExecuteMsg,
+) -> (Group, Club) {
     let world = &venture.world;
     let bakery = Club::new(world, "Bakery", 2, charter().spec());
-    let rules = DUES_FEDERATION.charter(&Setting {
+    let mut rules = DUES_FEDERATION.charter(&Setting {
         max_lead_time: Some(VENTURES_LEAD),
         ..Setting::default()
     });
+    for round in rules.procedures.iter_mut().filter_map(deciding) {
+        adjustment.apply(round);
+    }
     let founding = world
         .group("Above")
         .charter_spec(rules)
@@ -76,7 +88,12 @@ fn a_venture_joins_another_venture() {
 #[test]
 fn skipping_a_vote_that_the_federation_has_decided_does_not_make_a_partner_silent() {
     let venture = Venture::funded(&[100, 200]);
-    let (federation, bakery) = join_with_a_bakery(&venture, |_| SetUp::default().into());
+    // With a quorum of half, the bakery's No decides the vote without the venture.
+    let half = Adjustment {
+        quorum: Some(Ratio::HALF),
+        ..Adjustment::default()
+    };
+    let (federation, bakery) = join_under(half, &venture, |_| SetUp::default().into());
     let joint = bakery.people[0].proposes_upstream(&bakery.group, &federation, "A fair", vec![]);
     joint.fan_out().ok();
     let ventures_vote = venture.group.mirror_of(&joint);

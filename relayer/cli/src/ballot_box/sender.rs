@@ -9,7 +9,7 @@ use serde::Serialize;
 use crate::args::{ActingArgs, ProposalArgs};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
-use crate::chain::transaction::Transaction;
+use crate::chain::transaction::{BALLOT_IS_WAITING, Transaction};
 use crate::output::{Report, print_stderr, sanitize};
 use crate::{CliError, Output, display};
 
@@ -155,7 +155,12 @@ fn past_tense(request: &Request) -> String {
 
 impl Report for Requested<'_> {
     fn words(&self) -> String {
-        let mut lines = vec![self.heading.clone()];
+        let mut lines = Vec::new();
+        // Any other request fails if the relayer doesn't submit it in time.
+        if self.transaction.is_waiting() {
+            lines.push(BALLOT_IS_WAITING.to_owned());
+        }
+        lines.push(self.heading.clone());
         lines.extend_from_slice(&self.details.lines);
         lines.push(self.transaction.words());
         lines.join("\n")

@@ -1,9 +1,13 @@
 //! The result of sending or simulating a transaction, and how it appears in a report.
 
 use folkmoot_chain::{Event, Included};
+use folkmoot_protocol::intake::ReceiptState;
 use serde::Serialize;
 
 use crate::relayer_api::Receipt;
+
+/// The first line of the report on a ballot that [is waiting](Transaction::is_waiting).
+pub const BALLOT_IS_WAITING: &str = "The ballot isn't counted yet. The relayer can keep it for up to an hour, to submit it with others. You needn't vote again.";
 
 /// The result of sending messages.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -91,6 +95,11 @@ impl Transaction {
     /// Whether this was a dry run.
     pub fn is_dry_run(&self) -> bool {
         matches!(self, Self::DryRun { .. } | Self::Unsigned { .. })
+    }
+
+    /// Whether a relayer has accepted the message, and hasn't submitted it yet.
+    pub fn is_waiting(&self) -> bool {
+        matches!(self, Self::Relayed { receipt, .. } if receipt.state == ReceiptState::Received)
     }
 
     /// Returns `would` for a dry run, and `did` otherwise.

@@ -15,7 +15,7 @@ use crate::ballot_box::sender::Sender;
 use crate::chain::reader::Reader;
 use crate::chain::secrecy::after_notice;
 use crate::chain::session::Session;
-use crate::chain::transaction::Transaction;
+use crate::chain::transaction::{BALLOT_IS_WAITING, Transaction};
 use crate::commands::group::warn_voter;
 use crate::names::NameCache;
 use crate::output::{Report, bold, indent};
@@ -50,7 +50,7 @@ struct Voted {
     seat: SeatId,
     name: String,
     choice: Choice,
-    /// The proposal with the ballot counted. In a dry run, this is a prediction.
+    /// The proposal with the ballot counted, unless the relayer still has the ballot. In a dry run, this is a prediction.
     proposal: ProposalView,
     #[serde(flatten)]
     transaction: Transaction,
@@ -215,16 +215,25 @@ impl Report for Voted {
         let group_name = display::line(&self.group_name);
         let title = bold(&display::proposal_title_in(&self.named, &self.proposal));
         let view = &self.proposal;
-        let mut lines = vec![
-            format!(
-                "{name}, member {} of {group_name}, {did} {choice} on {title}.",
-                self.seat
-            ),
-            indent(&display::tally(&view.rule, &view.electorate, &view.tally)),
-            format!("  {}", display::status(view, self.now)),
-        ];
-        let missing = display::locale().missing_yes(&view.rule, &view.electorate, &view.tally);
-        lines.extend(missing.map(|missing| format!("  {missing}")));
+        let heading = format!(
+            "{name}, member {} of {group_name}, {did} {choice} on {title}.",
+            self.seat
+        );
+        let mut lines = Vec::new();
+        if self.transaction.is_waiting() {
+            lines.push(BALLOT_IS_WAITING.to_owned());
+            lines.push(heading);
+        } else {
+            lines.push(heading);
+            lines.push(indent(&display::tally(
+                &view.rule,
+                &view.electorate,
+                &view.tally,
+            )));
+            lines.push(format!("  {}", display::status(view, self.now)));
+            let missing = display::locale().missing_yes(&view.rule, &view.electorate, &view.tally);
+            lines.extend(missing.map(|missing| format!("  {missing}")));
+        }
         lines.push(self.transaction.words());
         let revealed = private_texts::reveal(&lines.join("\n"));
         display::references::replace(&revealed, |_| "(private)".to_owned())

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
 use folkmoot_chain::keystore::{KeyInfo, KeyKind};
 use folkmoot_chain::{Client, TxResult};
@@ -143,7 +144,7 @@ impl Relayer {
     /// Waits for the relayer to put a submission on the chain.
     ///
     /// # Errors
-    /// Fails if the group rejects it, or an order isn't confirmed in time.
+    /// Fails if the group rejects it, or an order other than a vote isn't confirmed in time.
     pub async fn result(
         &self,
         client: &Client,
@@ -167,6 +168,10 @@ impl Relayer {
         }
         let events = match &file.order {
             None => Vec::new(),
+            // A relayer may hold a vote for a fuller batch.
+            Some(order) if is_box_vote(&order.act) && receipt.state == ReceiptState::Received => {
+                Vec::new()
+            }
             // A repeated ballot counts once, but rerunning the command would sign a second order.
             Some(order) if receipt.state != ReceiptState::Carried => {
                 return Err(CliError::refused(format!(
@@ -187,6 +192,16 @@ impl Relayer {
             gas_used,
         })
     }
+}
+
+fn is_box_vote(message: &ExecuteMsg) -> bool {
+    matches!(
+        message,
+        ExecuteMsg::BallotBox {
+            request: Request::Vote { .. } | Request::SecretVote { .. },
+            ..
+        }
+    )
 }
 
 fn noun(file: &SignedFile) -> &'static str {

@@ -25,7 +25,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
         accounts::check(config, client, &price, &unreadable, &mut found).await;
     }
     found.extend(peers::check(config).await);
-    found.extend(webhooks::check(config).await);
+    found.extend(webhooks::check(config, client.as_ref()).await);
     let chain = client.as_ref().map(|client| client.chain_id());
     found.push(checks::database(config, chain).await);
     found.push(disk::check(&config.database));

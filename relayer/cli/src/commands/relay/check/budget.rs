@@ -5,6 +5,7 @@ use folkmoot_daemon::config::{Config, GroupSize};
 use folkmoot_engine::Survey;
 use folkmoot_engine::accounts::{Funds, Priority};
 
+use super::groups::label;
 use crate::commands::doctor::report::Check;
 
 /// The gas limit of one roll-up, including the safety margin.
@@ -29,12 +30,20 @@ pub fn votes(price: &GasPrice, amount: u128) -> Option<(u128, u128)> {
 }
 
 /// Reports the budgets that are spent, or that their groups have outgrown.
-pub fn check(config: &Config, survey: &Survey, price: &GasPrice) -> Vec<Check> {
-    let problems = survey.funds.iter().flat_map(|funds| {
-        let spent = check_spending(funds, price);
-        spent.into_iter().chain(check_size(config, survey, funds))
-    });
-    let mut checks: Vec<Check> = problems.collect();
+pub async fn check(
+    config: &Config,
+    client: &Client,
+    survey: &Survey,
+    price: &GasPrice,
+) -> Vec<Check> {
+    let mut checks = Vec::new();
+    for funds in &survey.funds {
+        // A name costs a request, so it is read only for a group that is reported.
+        if !problems(config, survey, funds, price, &funds.group).is_empty() {
+            let group = label(client, &funds.group).await;
+            checks.extend(problems(config, survey, funds, price, &group));
+        }
+    }
     if checks.is_empty() && !survey.funds.is_empty() {
         let budgets = survey.funds.iter().map(|funds| funds.budget);
         let total = budgets.fold(0, u128::saturating_add);
@@ -47,27 +56,34 @@ pub fn check(config: &Config, survey: &Survey, price: &GasPrice) -> Vec<Check> {
     checks
 }
 
-fn check_spending(funds: &Funds, price: &GasPrice) -> Option<Check> {
+fn problems(
+    config: &Config,
+    survey: &Survey,
+    funds: &Funds,
+    price: &GasPrice,
+    name: &str,
+) -> Vec<Check> {
+    let spending = check_spending(funds, price, name);
+    let size = check_size(config, survey, funds, name);
+    spending.into_iter().chain(size).collect()
+}
+
+fn check_spending(funds: &Funds, price: &GasPrice, name: &str) -> Option<Check> {
     let fix =
         "raise `budget`, or `members` and `partners` in the group's table if `budget` isn't set";
     if let Err(shortfall) = funds.check(Priority::Vote, price.fee(ROLL_UP_GAS)) {
         return Some(Check::broken("budget", shortfall.detail, fix));
     }
-    let Funds {
-        group,
-        spent,
-        budget,
-        ..
-    } = funds;
+    let Funds { spent, budget, .. } = funds;
     let found = format!(
-        "{group} has spent {spent} of {budget} {} today, so its ballots wait for fuller batches",
+        "{name} has spent {spent} of {budget} {} today, so its ballots wait for fuller batches",
         price.denom()
     );
     funds.is_low().then(|| Check::warning("budget", found, fix))
 }
 
 /// A group that has grown by a quarter may have too little for its last day of voting.
-fn check_size(config: &Config, survey: &Survey, funds: &Funds) -> Option<Check> {
+fn check_size(config: &Config, survey: &Survey, funds: &Funds, name: &str) -> Option<Check> {
     let mut groups = survey.view.groups.iter();
     let group = groups.find(|group| group.address == funds.group)?;
     let partners = u32::try_from(group.seats.len()).ok()?;
@@ -76,8 +92,7 @@ fn check_size(config: &Config, survey: &Survey, funds: &Funds) -> Option<Check> 
         .saturating_sub(partners);
     let fitting = config.fees.budget_for(GroupSize { members, partners });
     let found = format!(
-        "{} has {members} members and {partners} partners, but its budget is meant for fewer",
-        funds.group
+        "{name} has {members} members and {partners} partners, but its budget is meant for fewer"
     );
     let fix = format!(
         "if you want to pay for them, write `members = {members}` and `partners = {partners}` in its [[groups]] table"

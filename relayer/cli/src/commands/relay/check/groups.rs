@@ -9,9 +9,18 @@ use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::survey;
 use folkmoot_engine::contract::Contract;
 
-use crate::CliError;
+use crate::chain::reader::Reader;
 use crate::commands::doctor::report::Check;
 use crate::commands::relay::watch_only::watch_only_signers;
+use crate::{CliError, display};
+
+/// Returns a group's name and address, or only its address if the name can't be read.
+pub async fn label(client: &Client, group: &str) -> String {
+    match Reader::new(client, group).group().await {
+        Ok(view) => format!("{} ({group})", display::line(&view.name)),
+        Err(_) => group.to_owned(),
+    }
+}
 
 /// Adds a failed check for each unreadable group, and returns their addresses. It also checks the budgets.
 pub async fn check(
@@ -26,7 +35,7 @@ pub async fn check(
     };
     let unread = match seen.await {
         Ok(seen) => {
-            checks.extend(super::budget::check(config, &seen, price));
+            checks.extend(super::budget::check(config, client, &seen, price).await);
             seen.unread
         }
         Err(error) => {

@@ -57,7 +57,7 @@ pub use model::remote::{Proxy, ProxyRequest, Remote, home_number};
 pub use model::routine::RoutineChanges;
 pub use model::seats::{Departure, SeatSet, Seats};
 pub use model::state::{About, Notice, Proposal, State, Treasury};
-pub use model::succession::Succession;
+pub use model::succession::{SeatHandover, Succession};
 pub use model::{Group, Model};
 pub use notifications::{News, NewsKind, reminder_time};
 pub use payment_votes::PaymentVotes;

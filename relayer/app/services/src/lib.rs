@@ -24,6 +24,7 @@ mod sites;
 
 pub use base::context::{Caller, Context};
 pub use base::error::Error;
+pub use base::people::delegates;
 pub use base::{
     addresses, api_tokens, backups, caches, chain_access, committees, database, devices,
     file_store, group_names, health, last_refresh, mail, member_names, membership, paging, paths,

@@ -227,7 +227,7 @@ fn former_voters<'a>(
         );
         Some(Text::link(
             name,
-            paths::proposal(group.address(), since.proposal),
+            paths::proposal(group.address(), since.proposal?),
         ))
     }
 }

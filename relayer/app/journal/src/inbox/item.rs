@@ -1,7 +1,7 @@
 //! The items of an inbox, and their kinds.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{Approval, Recovery, SeatView};
+use folkmoot_api::msg::{Approval, Initiator, Recovery, SeatView};
 use folkmoot_rules::{SeatId, Status};
 
 use crate::model::Group;
@@ -198,6 +198,7 @@ impl RecoveryNeed<'_> {
     pub(crate) const fn as_str(&self) -> &'static str {
         match self {
             Self::Own(one) if one.is_contested() => "recovery-contested",
+            Self::Own(one) if matches!(one.initiator, Initiator::Officers) => "recovery-handover",
             Self::Own(_) => "recovery",
             Self::Approve(_) => "recovery-approve",
             Self::Settle(_) => "recovery-settle",

@@ -25,6 +25,7 @@ use crate::model::paid_cost::PaidCost;
 use crate::model::private_texts::{MissingTexts, PrivateTexts};
 use crate::model::remote::{Proxy, Remote};
 use crate::model::state::State;
+use crate::model::succession::SeatHandover;
 use crate::model::terms::TermChange;
 
 /// A group's current state and its history.
@@ -69,6 +70,8 @@ pub struct History {
     pub(crate) claims: Arc<Vec<Claim>>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) seat_offers: Vec<(SeatId, SeatId)>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) seat_handovers: Vec<SeatHandover>,
     pub(crate) entries: Arc<Vec<RecordedEntry>>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) holder_changes: Vec<HolderChange>,
@@ -297,6 +300,7 @@ impl History {
             }
             "invitation_claimed" => Arc::make_mut(&mut self.claims).extend(Claim::of(event)),
             "seat_offered" => self.seat_offers.extend(claim::seat_offer(event)),
+            "seat_handed_over" => self.seat_handovers.extend(SeatHandover::of(event)),
             "entry_recorded" => Arc::make_mut(&mut self.entries).extend(RecordedEntry::of(event)),
             "entry_confirmed" | "entry_discarded" => {
                 books::end(Arc::make_mut(&mut self.entries).as_mut_slice(), event)
@@ -416,6 +420,7 @@ impl History {
         Arc::make_mut(&mut self.terms).retain(|change| change.height <= to);
         Arc::make_mut(&mut self.delegation_changes).retain(|_, (height, _)| *height <= to);
         Arc::make_mut(&mut self.claims).retain(|claim| claim.height <= to);
+        self.seat_handovers.retain(|handover| handover.height <= to);
         self.holder_changes.retain(|change| change.height <= to);
         Arc::make_mut(&mut self.settlements).roll_back(to);
         Arc::make_mut(&mut self.paid_costs).retain(|cost| cost.height <= to);

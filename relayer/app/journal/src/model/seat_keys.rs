@@ -18,7 +18,8 @@ pub(crate) struct SeatKeys {
 }
 
 fn deadline(keys: &KeysView) -> Option<(u64, SeatId)> {
-    let approvals = keys.approvals.iter().map(|approval| approval.until);
+    let approvals = keys.approvals.iter().chain(&keys.handovers);
+    let approvals = approvals.map(|approval| approval.until);
     let pending = keys.pending.iter().map(PendingChange::until);
     Some((pending.chain(approvals).min()?, keys.seat))
 }
@@ -53,7 +54,7 @@ impl SeatKeys {
     pub(crate) fn put(&mut self, keys: KeysView) {
         if self.all.get(keys.seat) != Some(&keys) {
             self.remove(keys.seat);
-            if keys.recovery.is_some() || !keys.approvals.is_empty() {
+            if keys.recovery.is_some() || !keys.approvals.is_empty() || !keys.handovers.is_empty() {
                 Arc::make_mut(&mut self.recovering).insert(keys.seat);
             }
             if let Some(deadline) = deadline(&keys) {

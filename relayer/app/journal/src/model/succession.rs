@@ -1,18 +1,44 @@
-//! Finds seats that a decision gave to a new holder. A seat keeps its number, and the contract stores only its current
-//! name.
+//! Finds seats that a decision or a handover gave to a new holder. A seat keeps its number, and the contract stores only
+//! its current name.
 
 use std::collections::BTreeMap;
 
 use folkmoot_api::action::Action;
 use folkmoot_rules::{ProposalId, SeatId, Status};
+use serde::{Deserialize, Serialize};
 
+use crate::event::Event;
 use crate::{Group, Proposal};
+
+/// The transfer of a co-op's seat to its next delegate. The seat's name, account and ballots are the co-op's, and stay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SeatHandover {
+    /// The co-op's seat.
+    pub seat: SeatId,
+    /// The key with which the successor took over.
+    pub wallet: String,
+    /// In Unix seconds.
+    pub at: u64,
+    /// The height of its block.
+    pub height: u64,
+}
+
+impl SeatHandover {
+    pub(super) fn of(event: &Event) -> Option<Self> {
+        Some(Self {
+            seat: event.number("seat")?,
+            wallet: event.text("wallet").to_owned(),
+            at: event.at,
+            height: event.height,
+        })
+    }
+}
 
 /// The transfer of a seat to a new holder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Succession {
-    /// The proposal that transferred the seat.
-    pub proposal: ProposalId,
+    /// The proposal that transferred the seat, or `None` for a [handover](SeatHandover).
+    pub proposal: Option<ProposalId>,
     /// When it was executed, in Unix seconds.
     pub at: u64,
     /// The height at which it was executed.
@@ -20,7 +46,34 @@ pub struct Succession {
 }
 
 impl Group {
-    /// Returns the latest succession of each seat, among those whose execution the journal has seen.
+    /// Returns the handovers of delegates' seats, oldest first.
+    pub fn seat_handovers(&self) -> &[SeatHandover] {
+        &self.history.seat_handovers
+    }
+
+    /// Like [`Self::successions`], with the handovers. Use it for what belongs to a person, and not to her co-op.
+    pub fn changes_of_person(&self) -> BTreeMap<SeatId, Succession> {
+        let mut all = self.successions();
+        for &SeatHandover {
+            seat, at, height, ..
+        } in self.seat_handovers()
+        {
+            if all.get(&seat).is_none_or(|other| other.height <= height) {
+                let proposal = None;
+                all.insert(
+                    seat,
+                    Succession {
+                        proposal,
+                        at,
+                        height,
+                    },
+                );
+            }
+        }
+        all
+    }
+
+    /// Returns the latest decision that transferred each seat, among those whose execution the journal has seen.
     pub fn successions(&self) -> BTreeMap<SeatId, Succession> {
         let mut all: Vec<(SeatId, Succession)> = Vec::new();
         let executed = self
@@ -39,7 +92,7 @@ impl Group {
                         .iter()
                         .rfind(|step| step.kind == "proposal_executed")
                 {
-                    let (proposal, at, height) = (view.proposal, step.at, step.height);
+                    let (proposal, at, height) = (Some(view.proposal), step.at, step.height);
                     all.push((
                         *seat,
                         Succession {

@@ -16,6 +16,7 @@ count-coops = { $count ->
     [one] 1 co-op
    *[other] { $count } co-ops
     }
+coop-with-delegate = { $coop } ({ $name })
 coop-state-group = Votes in its own group
 coop-state-delegate = Votes through a delegate
 coop-state-suspended = Its vote is suspended

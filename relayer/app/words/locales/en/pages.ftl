@@ -213,6 +213,7 @@ need-offer = A new sign-in method can be added to your account
 need-pay-out = Your payment details are changing
 need-recovery-plan = Your guardians or recovery code are changing
 need-recovery = Someone is recovering your account
+need-recovery-handover = Two officers are giving your co-op a new delegate
 need-recovery-approval = Someone has approved a new sign-in method for your account
 need-recovery-contested = Your account recovery is waiting for a decision
 need-recovery-approve = A recovery needs your approval

@@ -16,6 +16,7 @@ count-coops = { $count ->
     [one] 1 cooperativa
    *[other] { $count } cooperativas
     }
+coop-with-delegate = { $coop } ({ $name })
 coop-state-group = Vota en su propio grupo
 coop-state-delegate = Vota mediante un delegado
 coop-state-suspended = Su voto está suspendido

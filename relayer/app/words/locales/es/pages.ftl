@@ -213,6 +213,7 @@ need-offer = Se puede añadir una nueva forma de acceso a tu cuenta
 need-pay-out = Tus datos de cobro van a cambiar
 need-recovery-plan = Tus personas de confianza o tu código de recuperación van a cambiar
 need-recovery = Alguien está recuperando tu cuenta
+need-recovery-handover = Dos cargos van a cambiar a la persona delegada de tu cooperativa
 need-recovery-approval = Alguien ha aprobado una nueva forma de acceso para tu cuenta
 need-recovery-contested = La recuperación de tu cuenta espera una decisión
 need-recovery-approve = Una recuperación necesita tu aprobación

@@ -87,7 +87,7 @@ impl Members {
         // A steward, or a member who has only used the API or another server, may have no record here.
         let mut seats = group.state.seats.iter().map(|seat| seat.seat.0);
         let seat = registered.or_else(|| seats.find(|seat| Member::id(home, *seat) == member))?;
-        let successions = self.successions.get(group, Group::successions);
+        let successions = self.successions.get(group, Group::changes_of_person);
         let transferred_at = successions.get(&SeatId(seat)).map(|since| utc(since.at));
         transferred_at
             .is_none_or(|at| at < head.created_at)
@@ -273,12 +273,12 @@ impl Members {
         Ok(member)
     }
 
-    /// Resets a seat that a decision has transferred, so that the new holder inherits no profile, accounts or roles.
+    /// Resets a seat that has passed to another person, so that the new holder inherits no profile, accounts or roles.
     /// The caller must hold `key_lock`.
     async fn reset_if_transferred(&self, home: Uuid, seat: u32) -> Result<(), Refusal> {
         let (model, group) = (self.chain.model(), self.store.group_of(home)?);
-        let successions =
-            (model.groups.get(&group)).map(|group| self.successions.get(group, Group::successions));
+        let successions = (model.groups.get(&group))
+            .map(|group| self.successions.get(group, Group::changes_of_person));
         match successions.and_then(|all| all.get(&SeatId(seat)).copied()) {
             Some(since) => self.reset_seat(home, seat, since).await,
             None => Ok(()),
@@ -288,10 +288,11 @@ impl Members {
     /// Resets a transferred seat, once for each transfer. The caller must hold `key_lock`.
     async fn reset_seat(&self, home: Uuid, seat: u32, since: Succession) -> Result<(), Refusal> {
         let id = Member::id(home, seat);
-        let (key, roles) = (
-            format!("succeed {id} {}", since.proposal),
-            [Role::Member].into(),
-        );
+        let key = match since.proposal {
+            Some(proposal) => format!("succeed {id} {proposal}"),
+            None => format!("succeed {id} at {}", since.height),
+        };
+        let roles = [Role::Member].into();
         let reset = Command::new(
             Actor::server(home),
             &key,
@@ -366,7 +367,7 @@ impl Members {
             let Some(home) = self.store.cooperative_of(group.address()) else {
                 continue;
             };
-            let successions = self.successions.get(group, Group::successions);
+            let successions = self.successions.get(group, Group::changes_of_person);
             for (&SeatId(seat), &since) in successions.iter() {
                 let holder = group.state.seats.get(SeatId(seat));
                 let has_left = holder.is_some_and(|one| one.left_at.is_some());

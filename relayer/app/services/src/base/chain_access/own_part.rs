@@ -171,7 +171,8 @@ fn awaits(keys: &KeysView, access: &ChainAccess) -> bool {
         PendingChange::Plan { plan, .. } => plan.code.as_ref(),
         _ => None,
     });
-    let approved = keys.approvals.iter().map(|approval| &approval.wallet);
+    let approved = keys.approvals.iter().chain(&keys.handovers);
+    let approved = approved.map(|approval| &approval.wallet);
     let recovering = keys.recovery.iter().map(|recovery| &recovery.wallet);
     let mut wallets = pending
         .chain(approved)

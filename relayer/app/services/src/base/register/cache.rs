@@ -251,7 +251,7 @@ impl Registers {
     }
 
     /// Returns the version of a register that was loaded last, if it is still in memory.
-    pub(super) fn latest(&self, group: &str) -> Option<Arc<Register>> {
+    pub(crate) fn latest(&self, group: &str) -> Option<Arc<Register>> {
         lock(&self.loaded).get(group).cloned()
     }
 

@@ -3,6 +3,8 @@
 //! A correction is stored as a name of its member's seat, so it is exported, archived and erased like any other. The chain
 //! never refers to it, so its salt needn't be secret, and says which name it corrects. A decision that gives the seat
 //! another name therefore overrides it.
+//!
+//! The names of a federation's delegates aren't on the chain either, and are stored in the same way under [`DELEGATES`].
 
 use folkmoot_protocol::reference::Reference;
 use folkmoot_rules::SeatId;
@@ -12,6 +14,8 @@ use crate::base::secret::id_of;
 
 /// Starts the salt. A random salt has only hex digits.
 pub(super) const MARK: &str = "own-";
+/// No seat has this number. Each of its corrections is for a delegate's tenure, instead of a name on the chain.
+pub(super) const DELEGATES: SeatId = SeatId(u32::MAX);
 const TARGET_DIGITS: usize = 16;
 const NUMBER_DIGITS: usize = 6;
 

@@ -10,7 +10,7 @@ use folkmoot_rules::SeatId;
 use serde::de::DeserializeOwned;
 
 use super::author::{Author, Reader};
-use super::corrections::{self, Correction};
+use super::corrections::{self, Correction, DELEGATES};
 use super::members::stored::StoredList;
 use super::private_text::{PrivateText, TextKind};
 
@@ -171,7 +171,27 @@ impl Register {
     }
 
     pub(crate) fn corrected_seats(&self) -> impl Iterator<Item = SeatId> {
-        self.corrections.keys().copied()
+        self.corrections
+            .keys()
+            .copied()
+            .filter(|seat| *seat != DELEGATES)
+    }
+
+    /// Returns the names that were given for a delegate's tenure, oldest first.
+    pub(crate) fn delegate_names(&self, tenure: &str) -> Vec<Reference> {
+        let all = self.corrections.get(&DELEGATES).into_iter().flatten();
+        let own = all.filter(|name| name.corrects(tenure));
+        own.map(|name| name.text).collect()
+    }
+
+    /// Returns the text to store for a delegate's name.
+    pub(crate) fn new_delegate_name(&self, tenure: &str, name: &str) -> PrivateText {
+        corrections::text(DELEGATES, tenure, self.next_correction(DELEGATES), name)
+    }
+
+    fn next_correction(&self, seat: SeatId) -> u32 {
+        let latest = self.corrections.get(&seat).and_then(|own| own.last());
+        latest.map_or(0, |latest| latest.number + 1)
     }
 
     /// Returns the names that a member has given themselves since a Unix time, oldest first.
@@ -186,9 +206,7 @@ impl Register {
 
     /// Returns the text to store for a correction. `seat` must be as the chain has it.
     pub(crate) fn new_correction(&self, seat: &SeatView, name: &str) -> PrivateText {
-        let latest = self.corrections.get(&seat.seat).and_then(|own| own.last());
-        let number = latest.map_or(0, |latest| latest.number + 1);
-        corrections::text(seat.seat, &seat.name, number, name)
+        corrections::text(seat.seat, &seat.name, self.next_correction(seat.seat), name)
     }
 
     /// Returns every signed name, including those of invitees and former members.

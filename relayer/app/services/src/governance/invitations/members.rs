@@ -18,6 +18,18 @@ impl Invitee {
         group: &Group,
         seat: SeatId,
     ) -> Result<Option<Self>, sqlx::Error> {
+        if group.seat_handovers().iter().any(|one| one.seat == seat) {
+            return Ok(None);
+        }
+        Self::on_file(db, group, seat).await
+    }
+
+    /// Like [`Self::of_seat`], but a co-op keeps its address when it changes its delegate.
+    pub async fn on_file(
+        db: &Database,
+        group: &Group,
+        seat: SeatId,
+    ) -> Result<Option<Self>, sqlx::Error> {
         if group.successions().contains_key(&seat) {
             return Ok(None);
         }

@@ -81,7 +81,9 @@ fn require_eraser(cx: Context<'_>, group: &Group, subjects: &[Subject<'_>]) -> R
 
 fn is_being_recovered(subject: Subject<'_>) -> bool {
     let keys = subject.group.state.seats.keys(subject.seat.seat);
-    keys.is_some_and(|keys| keys.recovery.is_some() || !keys.approvals.is_empty())
+    keys.is_some_and(|keys| {
+        keys.recovery.is_some() || !keys.approvals.is_empty() || !keys.handovers.is_empty()
+    })
 }
 
 async fn erase_membership(

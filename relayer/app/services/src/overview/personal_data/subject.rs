@@ -15,7 +15,7 @@ pub(super) struct Subject<'a> {
     /// As the chain has it.
     pub(super) group: &'a Group,
     pub(super) seat: &'a SeatView,
-    /// The decision that gave this person the seat of somebody else.
+    /// The decision or handover that gave this person the seat of somebody else.
     pub(super) succession: Option<Succession>,
 }
 
@@ -23,7 +23,7 @@ impl<'a> Subject<'a> {
     /// Returns a key's memberships of a group, oldest first. Somebody who left and came back has several.
     pub(super) fn all_in(group: &'a Group, wallet: &str) -> Vec<Self> {
         let group = group.on_chain();
-        let successions = group.successions();
+        let successions = group.changes_of_person();
         let own = group.state.seats.with_key(wallet).into_iter();
         let subject = |seat: &'a SeatView| Self {
             group,

@@ -20,6 +20,7 @@ use super::subject::Subject;
 use super::types::OwnProposal;
 use crate::base::context::Context;
 use crate::base::database::Database;
+use crate::base::people::delegates;
 use crate::base::register::members::MemberList;
 use crate::base::register::{Privacy, Reference, TextKind, add_texts};
 use crate::overview::archive::references::shown_in;
@@ -64,6 +65,11 @@ pub(super) async fn find(
     }
     for (register, text) in objections_and_concerns(cx, subject) {
         found.extend(load(cx.db, register, text, TextKind::Text).await?);
+    }
+    let register = cx.registers.load(cx.db, subject.address()).await?;
+    let tenure = delegates::tenure_at(subject.group, subject.seat.seat, cx.now());
+    for name in register.delegate_names(&tenure) {
+        found.extend(load(cx.db, subject.address(), &name.to_string(), TextKind::Name).await?);
     }
     let successors = successors_names(subject);
     let mut of_seat = stored_with_seat(cx.db, subject).await?;
@@ -138,7 +144,7 @@ fn proposed_names(subject: Subject<'_>) -> BTreeSet<&str> {
     let mut names = BTreeSet::from_iter(admitted_as(subject));
     for proposal in subject.group.proposals() {
         let is_succession = (subject.succession)
-            .is_some_and(|succession| succession.proposal == proposal.view.proposal);
+            .is_some_and(|succession| succession.proposal == Some(proposal.view.proposal));
         for action in all_actions(subject.group, proposal) {
             match action {
                 Action::AdmitSeat { seat } if has_own_key(subject, &seat.holder) => {

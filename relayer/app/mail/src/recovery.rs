@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use folkmoot_services::federation::handover::is_being_handed_over;
 use folkmoot_services::invitations::Invitee;
 use folkmoot_services::secret::random_token;
 use folkmoot_services::subscriptions::mailed::Mailed;
@@ -23,7 +24,7 @@ pub(crate) async fn warn(site: &dyn Site, round: &mut Round<'_>) -> Result<(), E
             for (stage, wallet) in announced.chain(approved) {
                 let member = format!("{}/{}", group.address(), keys.seat);
                 let key = format!("recovery/{stage}/{wallet}");
-                let invitee = Invitee::of_seat(site.db(), group, keys.seat).await?;
+                let invitee = Invitee::on_file(site.db(), group, keys.seat).await?;
                 let Some(to) = invitee.filter(|one| !one.email.is_empty()) else {
                     continue;
                 };
@@ -37,7 +38,14 @@ pub(crate) async fn warn(site: &dyn Site, round: &mut Round<'_>) -> Result<(), E
                     continue;
                 }
                 let page = site.outbox().origin.clone() + &paths::seat(group.address(), keys.seat);
-                let (subject, body) = warning(group.name(), &site.short_code(wallet), &page);
+                let is_handover = stage == "announced" && is_being_handed_over(group, keys.seat);
+                let message = if is_handover {
+                    "mail-handover"
+                } else {
+                    "mail-recovery"
+                };
+                let (subject, body) =
+                    warning(message, group.name(), &site.short_code(wallet), &page);
                 let letter = Letter::new(&to.email, subject, body).with_id(&id);
                 round
                     .send_and_record(site.db(), &letter, &member, &[key], chain.now.at)
@@ -49,16 +57,17 @@ pub(crate) async fn warn(site: &dyn Site, round: &mut Round<'_>) -> Result<(), E
 }
 
 /// The register doesn't know the member's language, so the mail is in all of them.
-fn warning(group: &str, code: &str, page: &str) -> (String, String) {
+fn warning(message: &str, group: &str, code: &str, page: &str) -> (String, String) {
     let [english, spanish] = folkmoot_words::Language::ALL.map(|language| {
         let words = Words {
             language,
             ..Words::default()
         };
-        let subject = say!(words, "mail-recovery-subject", group = words.foreign(group));
+        let subject = format!("{message}-subject");
+        let subject = say!(words, subject, group = words.foreign(group));
         let body = format!(
             "{subject}\n\n{}\n{page}\n",
-            say!(words, "mail-recovery", code = code)
+            say!(words, message, code = code)
         );
         (subject, body)
     });

@@ -13,8 +13,10 @@ use folkmoot_services::notices::is_asked;
 use folkmoot_words::{Words, say};
 
 use crate::error::Refusal;
+use crate::federation::handover::{self, BY_DELEGATE};
 use crate::paths;
 use crate::recovery::code::USED_RECOVERY_CODE;
+use crate::recovery::lost::TAKE_OVER;
 use crate::recovery::progress;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::crossing::Crossing;
@@ -195,6 +197,11 @@ fn outcome(req: &RequestContext, group: Option<&Group>, act: &ExecuteMsg, name: 
             );
             sentences.join(" ")
         }
+        ExecuteMsg::HandOver { .. } if name == BY_DELEGATE => req.t("receipt-handed-over"),
+        ExecuteMsg::HandOver { seat, .. } => group
+            .and_then(|group| handover::status(req, group, *seat))
+            .unwrap_or_else(|| req.t(name)),
+        ExecuteMsg::CompleteRecovery { .. } if name == TAKE_OVER => req.t("receipt-taken-over"),
         ExecuteMsg::CompleteRecovery { .. } => req.t("receipt-recovered"),
         ExecuteMsg::SetRecoveryPlan { .. } => req.t("receipt-recovery-plan"),
         _ if name == "act-print-invitations" => req.t("print-ready"),

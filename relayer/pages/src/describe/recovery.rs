@@ -1,7 +1,7 @@
 //! Describes a recovery, and the proposal that settles it.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{Recovery, RecoveryState};
+use folkmoot_api::msg::{Initiator, Recovery, RecoveryState};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_words::{Words, say};
@@ -12,6 +12,9 @@ use crate::ui::Text;
 /// Says who started a recovery, and when its waiting period ends.
 pub(crate) fn started(req: &RequestContext, recovery: &Recovery) -> String {
     let key = match recovery.state {
+        RecoveryState::Announced if recovery.initiator == Initiator::Officers => {
+            "handover-state-announced"
+        }
         RecoveryState::Announced => "recovery-state-announced",
         RecoveryState::Contested(_) => "recovery-state-contested",
         RecoveryState::Upheld => "recovery-state-upheld",

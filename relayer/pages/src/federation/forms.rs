@@ -1,4 +1,4 @@
-//! The forms that propose a delegate or an officer, or to become a federation.
+//! The forms that propose to admit or remove a co-op, to admit an officer, or to become a federation.
 
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_journal::Group;
@@ -8,8 +8,9 @@ use folkmoot_services::books::accounts::Directory;
 use folkmoot_services::federation;
 use folkmoot_services::federation::routes::{FederationChange, NewDelegate};
 use folkmoot_services::permissions::{Office, Operation};
+use folkmoot_words::say;
 
-use super::{lost_votes, pass_vote};
+use super::{handover, lost_votes, pass_vote};
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Control, Form, FormScreen, Page, Text};
@@ -43,21 +44,27 @@ pub(crate) fn conversion_link(req: &RequestContext, group: &Group) -> Option<Tex
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let group = req.group()?;
-    req.services().require(group, Operation::PlanVenture)?;
     let name = req.segment("id");
+    match name {
+        "hand-over" => return Box::pin(handover::show(req, group)).await,
+        "own-name" => return Box::pin(handover::own_name(req, group)).await,
+        _ => req.services().require(group, Operation::PlanVenture)?,
+    }
     let mut form = Form::new(req, "review");
     let change = match name {
         "pass-vote" => return pass_vote::show(req, group).await,
         "admit" => delegate(&mut form, None),
         "replace" => {
-            let account = req.query_param("account").parse::<SeatId>();
-            let account = account.map_err(|_| Refusal::missing("coop-unknown"))?;
+            let account = account(req)?;
             form.preset(
                 "coop-name",
                 Directory::new(req.services(), group).plain_name(account),
             );
             delegate(&mut form, Some(account))
         }
+        "remove" => Some(FederationChange::RemoveFolded {
+            account: account(req)?,
+        }),
         "officer" => officer(&mut form),
         "volunteer" => Some(FederationChange::Volunteer {}),
         "become" => conversion(&mut form, group),
@@ -65,7 +72,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         _ => return Err(Refusal::missing("no-such-path")),
     };
     let mut page = Page::new(req, req.words.term("federation-form", name));
-    if let Ok(outgoing) = req.query_param("account").parse::<SeatId>() {
+    let mut subject = None;
+    if name == "remove" {
+        let coop = req.member_name(group, account(req)?);
+        subject = Some(say!(req.words, "federation-coop-has-left", coop = coop));
+    } else if let Ok(outgoing) = account(req) {
         if Office::Any.holders(group, req.now()).contains(&outgoing) {
             page.warning(req.t("federation-replaced-officer"));
         }
@@ -75,10 +86,17 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.attempt(Box::pin(propose(req, group, change)).await);
     }
     FormScreen::new(form)
+        .intro(subject)
         .intro([req.words.term("federation-about", name)])
         .intro(req.proposing_note(group))
         .show_on(&mut page);
     page.finish()
+}
+
+/// Returns the co-op that the form's address names.
+pub(super) fn account(req: &RequestContext) -> Result<SeatId, Refusal> {
+    let account = req.query_param("account").parse();
+    account.map_err(|_| Refusal::missing("coop-unknown"))
 }
 
 async fn propose(req: &RequestContext, group: &Group, change: FederationChange) -> Reply {

@@ -11,6 +11,7 @@ use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
 use super::forms::link;
+use super::handover::{self, handover_link};
 use crate::books::accounts::card::{AccountCard, describe_rate};
 use crate::describe::other_sites;
 use crate::error::Refusal;
@@ -132,6 +133,10 @@ fn offices_elsewhere(req: &RequestContext, group: &Group) -> Option<String> {
 fn row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
     let cx = req.services();
     let mut details = vec![req.words.term("coop-state", coop.state.as_str())];
+    let delegate = coop.delegate.as_ref().map(|name| req.words.foreign(name));
+    details.extend(delegate.map(|name| say!(req.words, "coop-delegate", name = name)));
+    details.extend((coop.votes > 1).then(|| say!(req.words, "count-votes", count = coop.votes)));
+    details.extend(handover::status(req, federation, coop.account));
     let own_group = coop
         .group
         .as_ref()
@@ -150,6 +155,19 @@ fn row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
     {
         let path = paths::below(federation.address(), &format!("invitations/{batch}"));
         links.push(req.link("federation-see-invitation", path));
+    } else if coop.state == CoopState::Left && coop.votes > 0 {
+        let removal = link(
+            req,
+            federation,
+            "remove",
+            &[("account", &coop.account.to_string())],
+        );
+        links.extend(
+            cx.may(federation, Operation::PlanVenture)
+                .then_some(removal),
+        );
+    } else if coop.state == CoopState::Delegate {
+        links.extend(handover_link(req, federation, coop.account));
     } else if !is_own_seat && cx.may(federation, Operation::ProposeInvitations) {
         links.push(link(
             req,
@@ -188,8 +206,11 @@ fn own_row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
         row.links.clear();
         if coop.state != CoopState::Suspended {
             row.detail = req.t("federation-you-vote");
+            row.links
+                .extend(handover_link(req, federation, coop.account));
             row.links.push(link(req, federation, "pass-vote", &[]));
         }
+        row.links.push(link(req, federation, "own-name", &[]));
         row.links
             .push(req.link("federation-leave", paths::below(address, "do/leave")));
         return row;

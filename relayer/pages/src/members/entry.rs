@@ -161,7 +161,7 @@ async fn change_forms<'a>(
         },
         EntryChange::Erase,
     ];
-    blanks.retain(|change| members::allows(entry, change));
+    blanks.retain(|change| members::allows(group, entry, change));
     let mut forms = Vec::new();
     for blank in blanks {
         let kind = blank.as_str();

@@ -154,7 +154,7 @@ pub(crate) fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard>
     let (words, roles) = (&req.words, group.state.about.roles.iter());
     let holders = roles.flat_map(|role| role.holders.iter().map(move |holder| (role, holder)));
     let cards = holders.map(|(role, holder)| {
-        let label = req.member_name(group, holder.seat);
+        let label = req.name_with_delegate(group, holder.seat);
         let until = holder.until.map(|_| terms::describe(req, holder));
         ProposalCard {
             avatar: Some(Avatar::person(&label)),

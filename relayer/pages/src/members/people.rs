@@ -178,7 +178,7 @@ fn card(
     let (words, about, label) = (
         &req.words,
         &group.state.about,
-        req.member_name(group, seat.seat),
+        req.name_with_delegate(group, seat.seat),
     );
     let roles = about
         .roles

@@ -16,6 +16,7 @@ use super::entry_card::seat_joined;
 use super::holdings::holdings;
 use crate::describe::cards::title_link;
 use crate::error::Refusal;
+use crate::federation::handover;
 use crate::paths;
 use crate::recovery::{progress, short_code};
 use crate::request::{Reply, RequestContext};
@@ -88,7 +89,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let seat = seat.ok_or_else(|| Refusal::missing("no-such-path"))?;
     let list = require_reader(req.services(), group).ok();
     let (name, keys) = (
-        req.member_name(group, seat.seat),
+        req.name_with_delegate(group, seat.seat),
         group.state.seats.keys(seat.seat),
     );
     let mut page = Page::new(req, name.clone());
@@ -191,7 +192,14 @@ fn actions(req: &RequestContext, group: &Group, seat: &SeatView, is_own: bool) -
     let is_person = seat.left_at.is_none() && matches!(seat.holder, Holder::Keys { .. });
     let restore = restore_link(req, group, seat.seat).filter(|_| is_person);
     let delegate = delegate_link(req, group, seat).filter(|_| is_person && may_delegate);
-    Buttons::new(own_pages.chain(actions).chain(delegate).chain(restore))
+    let handover = handover::handover_link(req, group, seat.seat);
+    Buttons::new(
+        own_pages
+            .chain(handover)
+            .chain(actions)
+            .chain(delegate)
+            .chain(restore),
+    )
 }
 
 /// Returns the link with which another member lets this one vote for them.

@@ -11,6 +11,7 @@ use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Standing, Text as Written, TextView};
 use folkmoot_journal::Group;
+use folkmoot_services::federation::own_coop;
 use folkmoot_words::say;
 
 use crate::describe::{deciders, partners, titles};
@@ -324,6 +325,9 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     if kind == "add-wallet" {
         return Box::pin(crate::devices::screen::show(req)).await;
     }
+    if let Some(own) = own_coop(req.services(), group).filter(|_| kind == "leave") {
+        return Box::pin(crate::federation::handover::leave(req, group, own)).await;
+    }
     if matches!(kind, "contribute" | "stake") {
         return pay_in::show(req, group, kind).await;
     }
@@ -380,7 +384,7 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-async fn warn_before_leaving(page: &mut Page<'_>, group: &Group) {
+pub(crate) async fn warn_before_leaving(page: &mut Page<'_>, group: &Group) {
     let req = page.req;
     let own = req.seat_in(group);
     if let Some(warning) = own.and_then(|own| partners::last_representative(req, group, own.seat)) {

@@ -1,17 +1,19 @@
 //! The page for a member who has lost their device. It asks for no name, so it reveals nobody's membership.
 
 use askama::Template;
-use folkmoot_api::msg::{ExecuteMsg, Recovery};
+use folkmoot_api::msg::{ExecuteMsg, Initiator, Recovery};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
-use super::{code, progress, reminder, short_code};
+use super::{code, progress, reminder, short_code, successor};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::{self, NewPasskey};
 use crate::ui::{Form, Icon, Page};
 
 pub(crate) const PATH: &str = crate::paths::RECOVER;
+/// The name of the order with which a successor completes the handover that officers began.
+pub(crate) const TAKE_OVER: &str = "submit-take-over";
 
 #[derive(Template)]
 #[template(path = "screens/recover.html")]
@@ -29,6 +31,9 @@ struct Screen<'a> {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
+    if req.query_param("as") == "delegate" {
+        return Box::pin(successor::show(req)).await;
+    }
     let (mut page, ask) = (Page::named(req, "recover"), Form::new(req, "ask-guardians"));
     let wallet = req.wallet.as_ref().filter(|_| req.signed_in().is_some());
     let found = wallet.map_or_else(Vec::new, |wallet| recoveries_for(req, wallet.key()));
@@ -64,7 +69,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 }
 
 /// Returns the recoveries, in every group, that would give this key a seat.
-fn recoveries_for<'a>(
+pub(super) fn recoveries_for<'a>(
     req: &'a RequestContext,
     key: &str,
 ) -> Vec<(&'a Group, SeatId, &'a Recovery)> {
@@ -76,24 +81,27 @@ fn recoveries_for<'a>(
     all
 }
 
-async fn under_way<'a>(
+pub(super) async fn under_way<'a>(
     page: &mut Page<'a>,
     wallet: &Wallet,
     found: &[(&Group, SeatId, &Recovery)],
 ) -> Vec<(String, Option<Form<'a>>)> {
     let (req, mut all) = (page.req, Vec::new());
     for &(group, seat, recovery) in found {
-        let form = Form::about(
+        let mut form = Form::about(
             req,
             "complete-recovery",
             format!("{}{seat}", group.address()),
         );
+        let name = if recovery.initiator == Initiator::Officers {
+            TAKE_OVER
+        } else {
+            "submit-complete-recovery"
+        };
+        form.relabel(req.t(name));
         let form = (recovery.from <= req.now() && !recovery.is_contested()).then_some(form);
         if form.as_ref().is_some_and(Form::is_sent) {
-            let (act, name) = (
-                ExecuteMsg::CompleteRecovery { seat },
-                "submit-complete-recovery",
-            );
+            let act = ExecuteMsg::CompleteRecovery { seat };
             page.attempt(match reminder::set(req, group).await {
                 Ok(()) => {
                     signing::order(req, group, wallet, act, name.to_owned(), Vec::new()).await

@@ -10,5 +10,6 @@ pub(crate) mod reminder;
 pub(crate) mod restore;
 pub(crate) mod settlement;
 pub(crate) mod short_code;
+pub(crate) mod successor;
 
 pub(crate) use short_code::{has_code_of, short_code};

@@ -2,7 +2,7 @@
 //! the member.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{Approval, Recovery};
+use folkmoot_api::msg::{Approval, Initiator, Recovery};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
@@ -59,12 +59,13 @@ pub(crate) fn after_approval(
 
 /// Tells the owner of the new key what to do next.
 pub(crate) fn for_new_key(req: &RequestContext, group: &Group, recovery: &Recovery) -> String {
-    let key = if recovery.is_contested() {
-        "recovery-is-contested"
-    } else if recovery.from <= req.now() {
-        "recovery-is-ready"
-    } else {
-        "recovery-is-waiting"
+    let is_handover = recovery.initiator == Initiator::Officers;
+    let key = match (recovery.is_contested(), is_handover) {
+        (true, true) => "handover-is-contested",
+        (true, false) => "recovery-is-contested",
+        _ if recovery.from <= req.now() => "recovery-is-ready",
+        (false, true) => "handover-is-waiting",
+        (false, false) => "recovery-is-waiting",
     };
     let at = req.words.moment(recovery.from, req.now());
     say!(
@@ -83,6 +84,14 @@ pub(super) fn before_start(req: &RequestContext, key: &str) -> Vec<String> {
         let seats = group.state.seats.recovering();
         let counts = seats.filter_map(|keys| approvals(req, group, keys.seat, key));
         all.extend(counts.map(|count| format!("{name} · {count}")));
+        let mut handovers = group
+            .state
+            .seats
+            .recovering()
+            .flat_map(|keys| &keys.handovers);
+        if handovers.any(|one| one.wallet.key() == key && one.until > req.now()) {
+            all.push(say!(words, "handover-needs-second", group = name.as_str()));
+        }
         let mut actions = group.unfinished().flat_map(|one| &one.content.actions);
         if actions
             .any(|one| matches!(one, Action::RecoverSeat { wallet, .. } if wallet.key() == key))

@@ -269,6 +269,11 @@ impl RequestContext {
         folkmoot_services::books::member_name(&self.words, group, seat)
     }
 
+    /// Like [`Self::member_name`], with the present delegate of a federation's co-op.
+    pub(crate) fn name_with_delegate(&self, group: &Group, seat: SeatId) -> String {
+        folkmoot_services::delegates::label_at(self.services(), group, seat, self.now())
+    }
+
     pub(crate) fn seat_link(&self, group: &Group, seat: SeatId) -> Text {
         // A person on another site has no page here.
         if group.remote().is_some() && group.state.seats.get(seat).is_none() {

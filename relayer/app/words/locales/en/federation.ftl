@@ -5,7 +5,7 @@ federation-shared-addresses = These rows have the same email address as another 
 federation-second-passkey = Your passkey already has a membership in this federation, and each membership needs its own. If this invitation is for you too, sign out, open the link again, and join with a new passkey as a separate account. If it is for somebody else, they can open it on their own device.
 invitation-heading-delegate = { $inviter } invites you to join { $group } as the delegate of { $coop }
 mail-invitation-delegate = { $inviter } invites you to join { $group } on Folkmoot as the delegate of { $coop }. You will cast its vote, and be notified of any dues that it owes. Open this link on the phone or computer that you want to use:
-join-as-delegate = You will vote for { $name } as its delegate, and appear under its name.
+join-as-delegate = You will vote for { $name } as its delegate.
 federation-wizard-dues = Each co-op pays this, and officers pay nothing. The treasurer can give a co-op its own rate later.
 
 ## The list of co-ops
@@ -17,6 +17,7 @@ count-coops = { $count ->
    *[other] { $count } co-ops
     }
 coop-with-delegate = { $coop } ({ $name })
+coop-delegate = Delegate: { $name }
 coop-state-group = Votes in its own group
 coop-state-delegate = Votes through a delegate
 coop-state-suspended = Its vote is suspended
@@ -33,7 +34,7 @@ federation-see-invitation = See the invitation
 federation-suspend = Suspend its vote
 federation-restore-vote = Give its vote back
 federation-our-membership = Our vote and our dues
-federation-you-vote = You cast this co-op's vote as its delegate. To hand over to another person, ask an officer to name a new delegate.
+federation-you-vote = You cast this co-op's vote as its delegate.
 federation-members-vote = Your members vote on each of the federation's decisions.
 federation-office-votes = Your vote is cast by: { $office }.
 federation-let-board-vote = Let our board cast our vote
@@ -56,7 +57,10 @@ federation-last-payment = Your last payment was requested on { $day }
 federation-form-admit = Invite a co-op through a delegate
 federation-about-admit = The co-op doesn't need to use Folkmoot. If the federation agrees, you send its delegate a link. The delegate then votes in the co-op's name.
 federation-form-replace = Name a new delegate
-federation-about-replace = If the federation agrees, the co-op's present delegate or group stops voting, and you send the new delegate a link. The co-op keeps its account, its dues and its reference.
+federation-about-replace = If the federation agrees, you send the new delegate a link, and she votes in place of any group that did. The co-op keeps its account, its dues and its reference.
+federation-form-remove = Remove a co-op that has left
+federation-coop-has-left = { $coop } has left, and is charged no dues.
+federation-about-remove = It counts towards the quorum until the federation agrees to remove it.
 federation-form-officer = Invite a future officer
 federation-about-officer = If the federation agrees, you send this person a link. They join without a vote, and the federation can then appoint them.
 federation-form-volunteer = Offer to serve as an officer
@@ -82,10 +86,46 @@ hint-dues-currency = A code such as EUR or USD.
 field-seat-offer = What happens
 submit-pass-vote = Continue
 
+## Changing a delegate
+
+federation-form-hand-over = Hand over to a new delegate
+handover-get-code = The new delegate opens { $address } on her own device, and reads you the short code that she gets there.
+handover-by-officers = The quickest way is for the present delegate to do this herself. Otherwise two officers each enter the code. The delegate and the co-op's address are then told, and she has { $time } to contest it.
+field-successor-name = Name of the new delegate
+act-hand-over = Hand over to the new delegate
+about-hand-over = She takes over at once. Your access to the federation ends, and so does any office that you hold. The co-op keeps its account and its vote on open proposals.
+act-approve-handover = Approve the new delegate
+about-approve-handover = Approve only a code that you have heard from the new delegate herself, and only if the co-op has chosen her.
+handover-approved-by = A new delegate has been approved by { $names }, and needs a second officer.
+handover-started = Two officers have approved a new delegate, who can take over after the waiting period.
+handover-state-announced = Two officers have approved a new delegate. From { $at }, she can take over, unless the present delegate contests it.
+receipt-handed-over = The new delegate has taken over.
+mail-handover-subject = Your co-op is getting a new delegate in { $group }
+mail-handover = Two officers have approved a new delegate, whose passkey has the short code { $code }. If your co-op didn't ask for that, its present delegate should sign in and contest it:
+page-successor = Become your co-op's delegate
+successor-first = First, create the passkey with which you will vote for your co-op.
+successor-about-code = You get a short code, and read it to your co-op's present delegate.
+successor-read-code = Read this code to your co-op's present delegate, or to two of the federation's officers if she can't be reached. They enter it under “Member co-ops”. The code works for a week. Come back to this page afterwards.
+successor-done = You are the delegate of { $coop } in { $group }
+handover-needs-second = One officer of { $group } has approved you. A second one must enter your code.
+handover-is-waiting = Two officers of { $group } have approved you. Come back to this page, on this device, after { $at }.
+handover-is-contested = The present delegate has contested the handover. { $group } will vote on it.
+submit-take-over = Take over as the delegate
+receipt-taken-over = You are now your co-op's delegate.
+federation-form-own-name = Give your own name
+federation-about-own-name = The federation's members see it beside { $coop }, on its pages and in its minutes. It isn't put on the chain.
+field-own-delegate-name = Your name
+submit-delegate-name = Save
+federation-coop-leaves = { $coop } leaves the federation
+federation-stepping-down = If only you are stepping down, your co-op can stay:
+act-leave-federation = Take the co-op out of the federation
+about-leave-federation = The whole co-op leaves at once, and can return only if the federation votes to admit it. It is charged no further dues, and still owes any arrears.
+
 ## Proposals
 
 federation-title-admit = Admit { $coop }
 federation-title-replace = A new delegate for { $coop }
+federation-title-remove = Remove { $coop }, which has left
 federation-title-officer = Admit a future officer, without a vote
 federation-title-become = Make { $group } a federation
 federation-title-end = Make { $group } an ordinary group
@@ -116,8 +156,13 @@ forming-about-takeover = It votes on every later decision
 
 need-offer-seat = Offer your vote to your co-op's group
 federation-news-delegate = You are the delegate of { $name }. If it uses Folkmoot, its own group can vote instead.
+federation-task-own-name = Give your own name, as the delegate of { $name }
+federation-task-hand-over = Approve the new delegate of { $name }
+federation-task-remove = Remove { $name }, which has left
+federation-news-handover = { $name } has a new delegate
 federation-news-appoint = { $name } has joined, and can now be appointed
 federation-news-expired = { $name } has no delegate, because the invitation has ended
+federation-news-ended = The officers have recorded that { $name } has left. If it hasn't, tell them, or cast its vote on any proposal
 federation-news-left = { $name } has left the federation, and is charged no further dues
 
 ## Problems
@@ -129,6 +174,10 @@ problem-dues-currency-unknown = The currency must be a code such as EUR or USD. 
 problem-coop-unknown = The federation has no such co-op. Choose one under Member co-ops.
 problem-coop-is-member = A co-op of this name is already a member, or is invited. It can get a new delegate, or its delegate can pass the vote to its own group.
 problem-delegate-only = Only the co-op's delegate can do this.
+problem-coop-has-no-delegate = This co-op has no voting delegate to hand over from. Choose one under Member co-ops.
+problem-handover-not-yours = Only the co-op's delegate or the federation's officers can hand over its vote.
+problem-delegate-needs-handover = This co-op has a delegate, so changing her needs no vote. She hands over to her successor, or two officers do.
+problem-delegate-renamed-often = This delegate's name has been changed too often. The limit is:
 problem-delegate-invited = This co-op's invitation is still open. Its inviter can send it to another address.
 problem-delegate-proposed = The federation is already deciding on a new delegate for this co-op.
 problem-own-successor = You couldn't send the link after leaving. Ask an officer or another delegate to propose your successor.

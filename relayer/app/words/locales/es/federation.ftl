@@ -5,7 +5,7 @@ federation-shared-addresses = Estas filas tienen la misma dirección de correo q
 federation-second-passkey = Tu llave de acceso ya corresponde a un miembro de esta federación, y cada miembro necesita la suya. Si esta invitación también es para ti, cierra la sesión, vuelve a abrir el enlace y únete con una llave nueva, en una cuenta aparte. Si es para otra persona, puede abrirla en su dispositivo.
 invitation-heading-delegate = { $inviter } te invita a unirte a { $group } como delegado de { $coop }
 mail-invitation-delegate = { $inviter } te invita a unirte a { $group } en Folkmoot como delegado de { $coop }. Emitirás su voto y recibirás los avisos de sus cuotas. Abre este enlace en el móvil o el ordenador que quieras usar:
-join-as-delegate = Votarás por { $name } como su delegado, y aparecerás con su nombre.
+join-as-delegate = Votarás por { $name } como su delegado.
 federation-wizard-dues = Cada cooperativa paga esto, y los cargos no pagan nada. La tesorería puede fijar después una cuota propia para una cooperativa.
 
 ## The list of co-ops
@@ -17,6 +17,7 @@ count-coops = { $count ->
    *[other] { $count } cooperativas
     }
 coop-with-delegate = { $coop } ({ $name })
+coop-delegate = Delegado: { $name }
 coop-state-group = Vota en su propio grupo
 coop-state-delegate = Vota mediante un delegado
 coop-state-suspended = Su voto está suspendido
@@ -33,7 +34,7 @@ federation-see-invitation = Ver la invitación
 federation-suspend = Suspender su voto
 federation-restore-vote = Devolverle el voto
 federation-our-membership = Nuestro voto y nuestras cuotas
-federation-you-vote = Emites el voto de esta cooperativa como su delegado. Para dar el relevo a otra persona, pide a un cargo que proponga un nuevo delegado.
+federation-you-vote = Emites el voto de esta cooperativa como su delegado.
 federation-members-vote = Vuestros miembros votan cada decisión de la federación.
 federation-office-votes = Vuestro voto lo emite: { $office }.
 federation-let-board-vote = Dejar que nuestra junta emita el voto
@@ -56,7 +57,10 @@ federation-last-payment = Vuestro último pago se solicitó el { $day }
 federation-form-admit = Invitar a una cooperativa mediante un delegado
 federation-about-admit = La cooperativa no necesita usar Folkmoot. Si la federación acepta, envías un enlace a su delegado, que votará en nombre de la cooperativa.
 federation-form-replace = Proponer un nuevo delegado
-federation-about-replace = Si la federación acepta, el delegado o el grupo actual de la cooperativa deja de votar, y envías un enlace al nuevo delegado. La cooperativa conserva su cuenta, sus cuotas y su referencia.
+federation-about-replace = Si la federación acepta, envías un enlace al nuevo delegado, que vota en lugar del grupo que lo hiciera. La cooperativa conserva su cuenta, sus cuotas y su referencia.
+federation-form-remove = Retirar a una cooperativa que ha salido
+federation-coop-has-left = { $coop } ha salido, y no se le cobran cuotas.
+federation-about-remove = Cuenta para el quórum hasta que la federación acepte retirarla.
 federation-form-officer = Invitar a un futuro cargo
 federation-about-officer = Si la federación acepta, envías un enlace a esta persona. Entra sin voto, y la federación puede nombrarla después.
 federation-form-volunteer = Ofrecerse para un cargo
@@ -82,10 +86,46 @@ hint-dues-currency = Un código como EUR o USD.
 field-seat-offer = Qué ocurre
 submit-pass-vote = Continuar
 
+## Changing a delegate
+
+federation-form-hand-over = Dar el relevo a un nuevo delegado
+handover-get-code = El nuevo delegado abre { $address } en su propio dispositivo, y te lee el código corto que obtiene allí.
+handover-by-officers = Lo más rápido es que lo haga el delegado actual. Si no, dos cargos escriben el código. Entonces se avisa al delegado y a la dirección de la cooperativa, y hay { $time } para impugnarlo.
+field-successor-name = Nombre del nuevo delegado
+act-hand-over = Dar el relevo al nuevo delegado
+about-hand-over = Toma el relevo de inmediato. Pierdes el acceso a la federación y cualquier cargo que ocupes. La cooperativa conserva su cuenta y su voto en las propuestas abiertas.
+act-approve-handover = Aprobar al nuevo delegado
+about-approve-handover = Aprueba solo un código que te haya leído el nuevo delegado en persona, y solo si la cooperativa lo ha elegido.
+handover-approved-by = Un nuevo delegado tiene la aprobación de { $names }, y necesita la de un segundo cargo.
+handover-started = Dos cargos han aprobado a un nuevo delegado, que podrá tomar el relevo tras el periodo de espera.
+handover-state-announced = Dos cargos han aprobado a un nuevo delegado. A partir de { $at } podrá tomar el relevo, salvo que el delegado actual lo impugne.
+receipt-handed-over = El nuevo delegado ha tomado el relevo.
+mail-handover-subject = Tu cooperativa va a tener un nuevo delegado en { $group }
+mail-handover = Dos cargos han aprobado a un nuevo delegado, cuya llave de acceso tiene el código corto { $code }. Si tu cooperativa no lo ha pedido, su delegado actual debe iniciar sesión e impugnarlo:
+page-successor = Ser el delegado de tu cooperativa
+successor-first = Primero, crea la llave de acceso con la que votarás por tu cooperativa.
+successor-about-code = Obtienes un código corto, y se lo lees al delegado actual de tu cooperativa.
+successor-read-code = Lee este código al delegado actual de tu cooperativa o, si no se le puede localizar, a dos cargos de la federación. Lo escriben en «Cooperativas miembro». El código vale una semana. Vuelve después a esta página.
+successor-done = Eres el delegado de { $coop } en { $group }
+handover-needs-second = Un cargo de { $group } te ha aprobado. Falta que otro escriba tu código.
+handover-is-waiting = Dos cargos de { $group } te han aprobado. Vuelve a esta página, en este dispositivo, después de { $at }.
+handover-is-contested = El delegado actual ha impugnado el relevo. { $group } lo votará.
+submit-take-over = Tomar el relevo como delegado
+receipt-taken-over = Ya eres el delegado de tu cooperativa.
+federation-form-own-name = Indicar tu propio nombre
+federation-about-own-name = Los miembros de la federación lo ven junto a { $coop }, en sus páginas y en sus actas. No se publica en la cadena.
+field-own-delegate-name = Tu nombre
+submit-delegate-name = Guardar
+federation-coop-leaves = { $coop } sale de la federación
+federation-stepping-down = Si solo lo dejas tú, tu cooperativa puede quedarse:
+act-leave-federation = Sacar a la cooperativa de la federación
+about-leave-federation = Toda la cooperativa sale de inmediato, y solo puede volver si la federación vota admitirla. No se le cobran más cuotas, y sigue debiendo los atrasos.
+
 ## Proposals
 
 federation-title-admit = Admitir a { $coop }
 federation-title-replace = Un nuevo delegado para { $coop }
+federation-title-remove = Retirar a { $coop }, que ha salido
 federation-title-officer = Admitir a un futuro cargo, sin voto
 federation-title-become = Convertir { $group } en una federación
 federation-title-end = Convertir { $group } en un grupo corriente
@@ -116,8 +156,13 @@ forming-about-takeover = Vota en todas las decisiones posteriores
 
 need-offer-seat = Ofrece tu voto al grupo de tu cooperativa
 federation-news-delegate = Eres el delegado de { $name }. Si usa Folkmoot, su propio grupo puede votar en tu lugar.
+federation-task-own-name = Indica tu propio nombre, como delegado de { $name }
+federation-task-hand-over = Aprueba al nuevo delegado de { $name }
+federation-task-remove = Retira a { $name }, que ha salido
+federation-news-handover = { $name } tiene un nuevo delegado
 federation-news-appoint = { $name } ha entrado, y ya puede recibir un cargo
 federation-news-expired = { $name } no tiene delegado, porque la invitación ha terminado
+federation-news-ended = Los cargos han registrado que { $name } ha salido. Si no es así, avísales o emitid su voto en cualquier propuesta
 federation-news-left = { $name } ha salido de la federación, y no se le cobran más cuotas
 
 ## Problems
@@ -129,6 +174,10 @@ problem-dues-currency-unknown = La moneda debe ser un código como EUR o USD. Ha
 problem-coop-unknown = La federación no tiene esa cooperativa. Elige una en Cooperativas miembro.
 problem-coop-is-member = Una cooperativa con este nombre ya es miembro o está invitada. Puede tener un nuevo delegado, o su delegado puede ceder el voto a su propio grupo.
 problem-delegate-only = Solo el delegado de la cooperativa puede hacerlo.
+problem-coop-has-no-delegate = Esta cooperativa no tiene un delegado con voto que pueda dar el relevo. Elige una en Cooperativas miembro.
+problem-handover-not-yours = Solo el delegado de la cooperativa o los cargos de la federación pueden traspasar su voto.
+problem-delegate-needs-handover = Esta cooperativa tiene delegado, así que cambiarlo no requiere votación. Da el relevo a quien le suceda, o lo hacen dos cargos.
+problem-delegate-renamed-often = El nombre de este delegado se ha cambiado demasiadas veces. El límite es:
 problem-delegate-invited = La invitación de esta cooperativa sigue abierta. Quien invita puede enviarla a otra dirección.
 problem-delegate-proposed = La federación ya está decidiendo sobre un nuevo delegado para esta cooperativa.
 problem-own-successor = No podrías enviar el enlace después de salir. Pide a un cargo o a otro delegado que proponga a quien te suceda.

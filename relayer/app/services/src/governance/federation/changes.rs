@@ -8,7 +8,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 
 use super::conversion;
-use super::coops::{list, require_federation, require_new_name};
+use super::coops::{folded, list, require_federation, require_new_name};
 use super::routes::{CoopState, FederationChange, NewDelegate};
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -39,6 +39,7 @@ pub async fn proposal(
             )))
         }
         FederationChange::Volunteer {} => volunteer(cx, group),
+        FederationChange::RemoveFolded { account } => remove_folded(cx, group, account),
         FederationChange::BecomeFederation { currency } => {
             conversion::proposal(cx, group, currency)
         }
@@ -111,6 +112,9 @@ async fn vacate(
     let coops = list(cx, federation).await?;
     let coop = coops.iter().find(|coop| coop.account == account);
     let coop = coop.ok_or_else(|| Error::missing("coop-unknown"))?;
+    if coop.state == CoopState::Delegate {
+        return Err(Error::conflict("delegate-needs-handover"));
+    }
     if coop.batch.is_some() {
         return Err(Error::conflict("delegate-invited"));
     }
@@ -124,7 +128,7 @@ async fn vacate(
     {
         return Err(Error::conflict("own-successor"));
     }
-    if matches!(coop.state, CoopState::Left | CoopState::Expired) {
+    if coop.votes == 0 && matches!(coop.state, CoopState::Left | CoopState::Expired) {
         require_new_name(cx, federation, &coop.name).await?;
     }
     // Removing a delegate also removes their offer to a group. A delegate who has resigned leaves the offer behind.
@@ -140,6 +144,18 @@ async fn vacate(
         .map(|held| Action::RemoveSeat { seat: held.seat })
         .into_iter()
         .collect())
+}
+
+fn remove_folded(cx: Context<'_>, federation: &Group, seat: SeatId) -> Result<ProposalSpec, Error> {
+    let coop = federation.state.seats.get(seat);
+    let coop = coop.filter(|_| folded(cx, federation).contains(&seat));
+    let coop = coop.ok_or_else(|| Error::conflict("nobody-to-remove"))?;
+    let words = Words {
+        isolates: false,
+        ..cx.words.clone()
+    };
+    let title = say!(words, "federation-title-remove", coop = coop.name.as_str());
+    Ok(titled((title, vec![Action::RemoveSeat { seat }])))
 }
 
 /// This needs no inviter, so it also works in a federation that has no people left.

@@ -1,5 +1,6 @@
 //! Lists a federation's co-ops, and its people who stand for none.
 
+use folkmoot_api::action::Action;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
@@ -8,12 +9,14 @@ use super::routes::{CoopState, MemberCoop};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::stands_for_coop;
+use crate::base::people::delegates;
 use crate::base::people::succession::Succession;
 use crate::base::permissions::{Office, Operation};
 use crate::base::query::simplified;
 use crate::base::register::members::MemberList;
 use crate::books::accounts::{Directory, DuesAccounts};
 use crate::books::denom;
+use crate::signing::deciding::offices;
 
 pub(super) fn require_federation(group: &Group) -> Result<(), Error> {
     if !group.is_federation() {
@@ -36,22 +39,32 @@ pub async fn list(cx: Context<'_>, federation: &Group) -> Result<Vec<MemberCoop>
             .filter(|entry| seat.is_none() && entry.standing.is_core());
         let own_batch = listed.and_then(|entry| entry.places.last()?.batch(federation));
         let batch = succession.invitation(account).or(own_batch);
+        let has_folded = list
+            .get(account)
+            .is_some_and(|entry| entry.awaits_removal());
         let open_batch = batch.filter(|batch| federation.is_open(batch, cx.now()));
         let state = match (open_batch, batch) {
             _ if listed.is_some_and(|entry| entry.left_at.is_some()) => Some(CoopState::Left),
             (Some(_), _) => Some(CoopState::Invited),
             (None, Some(_)) => Some(CoopState::Expired),
-            (None, None) => seat.and_then(|seat| state_of(federation, seat)),
+            (None, None) => seat.and_then(|seat| state_of(federation, seat, has_folded)),
         };
         let own_group = seat.filter(|seat| seat.holder.is_group() && batch.is_none());
-        all.extend(state.map(|state| MemberCoop {
-            account,
-            name: name.to_owned(),
-            state,
-            group: own_group.map(|seat| seat.holder.keys().concat()),
-            batch: open_batch.map(|batch| batch.batch),
-            rate: None,
-            owed: None,
+        all.extend(state.map(|state| {
+            MemberCoop {
+                account,
+                name: name.to_owned(),
+                state,
+                delegate: delegates::name_at(cx, federation, account, cx.now())
+                    .filter(|_| matches!(state, CoopState::Delegate | CoopState::Suspended)),
+                votes: seat
+                    .filter(|seat| seat.left_at.is_none() && state != CoopState::Invited)
+                    .map_or(0, |seat| seat.weight),
+                group: own_group.map(|seat| seat.holder.keys().concat()),
+                batch: open_batch.map(|batch| batch.batch),
+                rate: None,
+                owed: None,
+            }
         }));
     }
     if cx.may(federation, Operation::ReadArrears) && denom(cx, federation).is_some() {
@@ -69,13 +82,14 @@ pub async fn list(cx: Context<'_>, federation: &Group) -> Result<Vec<MemberCoop>
     Ok(all)
 }
 
-fn state_of(federation: &Group, seat: &SeatView) -> Option<CoopState> {
+fn state_of(federation: &Group, seat: &SeatView, has_folded: bool) -> Option<CoopState> {
     let is_group = seat.holder.is_group();
     if !stands_for_coop(federation, seat) {
         return (is_group && seat.left_at.is_none()).then_some(CoopState::Invited);
     }
     Some(match seat.left_at {
         Some(_) => CoopState::Left,
+        None if has_folded => CoopState::Left,
         None if !seat.standing.is_core() => CoopState::Suspended,
         None if is_group => CoopState::Group,
         None => CoopState::Delegate,
@@ -89,7 +103,7 @@ pub(crate) async fn require_new_name(
     name: &str,
 ) -> Result<(), Error> {
     let is_member = list(cx, federation).await?.iter().any(|coop| {
-        !matches!(coop.state, CoopState::Left | CoopState::Expired)
+        (coop.votes > 0 || !matches!(coop.state, CoopState::Left | CoopState::Expired))
             && simplified(&coop.name) == simplified(name.trim())
     });
     if is_member {
@@ -102,6 +116,26 @@ pub(crate) async fn require_new_name(
 pub fn own_delegate<'g>(cx: Context<'_>, group: &'g Group) -> Option<&'g SeatView> {
     let own = cx.member_of(group).ok()?;
     (group.is_federation() && own.standing.is_core()).then_some(own)
+}
+
+/// Like [`own_delegate`], even while the co-op's vote is suspended.
+pub fn own_coop<'g>(cx: Context<'_>, group: &'g Group) -> Option<&'g SeatView> {
+    let own = cx.member_of(group).ok()?;
+    (group.is_federation() && stands_for_coop(group, own)).then_some(own)
+}
+
+/// Returns the co-ops whose membership has ended, and whose seats nobody has proposed to remove.
+pub(super) fn folded(cx: Context<'_>, federation: &Group) -> Vec<SeatId> {
+    let is_proposed = |seat: SeatId| {
+        let removal = Action::RemoveSeat { seat };
+        offices::pending(federation).any(|proposal| proposal.content.actions.contains(&removal))
+    };
+    let list = MemberList::of(cx, federation);
+    let seats = list.awaiting_removal().filter_map(|entry| entry.seat);
+    seats
+        .filter(|seat| stands_for_coop(federation, seat) && !is_proposed(seat.seat))
+        .map(|seat| seat.seat)
+        .collect()
 }
 
 /// Returns the people who neither stand for a co-op nor hold an office.

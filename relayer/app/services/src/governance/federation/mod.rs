@@ -7,10 +7,11 @@
 mod changes;
 mod conversion;
 pub(crate) mod coops;
+pub mod handover;
 mod notices;
 pub mod routes;
 
 pub use changes::proposal;
 pub use conversion::check_can_become;
-pub use coops::{list, own_delegate, without_office};
+pub use coops::{list, own_coop, own_delegate, without_office};
 pub(crate) use notices::notices;

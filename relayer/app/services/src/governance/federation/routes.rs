@@ -40,6 +40,12 @@ pub struct MemberCoop {
     pub account: SeatId,
     pub name: String,
     pub state: CoopState,
+    /// Its delegate's name, if she has given one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub delegate: Option<String>,
+    /// Its number of votes. A co-op whose membership was ended keeps them until the federation removes it.
+    #[serde(default)]
+    pub votes: u64,
     /// The address of its own group, unless it has a delegate.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group: Option<String>,
@@ -93,6 +99,10 @@ pub enum FederationChange {
     },
     /// Admits the caller, who belongs to a member co-op on this site, without a vote.
     Volunteer {},
+    /// Removes the seat of a co-op whose membership has ended, so that it no longer counts towards the quorum.
+    RemoveFolded {
+        account: SeatId,
+    },
     /// `currency` is for a group that keeps no books yet.
     BecomeFederation {
         currency: Option<String>,
@@ -109,6 +119,6 @@ pub struct NewDelegate {
     pub delegate: String,
     /// Without an address, the link is printed.
     pub email: Option<String>,
-    /// The account of an existing co-op. The delegate replaces its present delegate or group.
+    /// The account of a co-op that has no voting delegate. One that has changes her with the order `hand_over`.
     pub account: Option<SeatId>,
 }

@@ -1,10 +1,12 @@
 //! Says who reads the list, and which changes fit an entry.
 
+use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::base::membership::has_joined;
 use crate::base::permissions::Operation;
 use crate::base::query::simplified;
 use crate::base::register::members::{
@@ -19,13 +21,16 @@ pub fn require_reader<'g>(cx: Context<'_>, group: &'g Group) -> Result<MemberLis
 }
 
 /// Whether a kind of change applies to an entry in its present state.
-pub fn allows(entry: &Entry<'_>, change: &EntryChange) -> bool {
+pub fn allows(group: &Group, entry: &Entry<'_>, change: &EntryChange) -> bool {
     let is_candidate = matches!(entry.status, Status::Invited | Status::Unconfirmed);
     match change {
         EntryChange::Detach => entry.seat.is_some() && entry.number != entry.account,
-        // A member group leaves by its own decision.
+        // A member group leaves by its own decision, which a federation's co-op can't take once it has folded.
         EntryChange::End if entry.seat.is_some() => {
-            entry.is_member() && entry.seat.is_some_and(|seat| !seat.holder.is_group())
+            let may_end = |seat: &SeatView| {
+                !seat.holder.is_group() || group.is_federation() && has_joined(seat)
+            };
+            entry.is_member() && entry.seat.is_some_and(may_end)
         }
         EntryChange::Restore if entry.seat.is_some() => entry.awaits_removal(),
         _ if entry.seat.is_some() || entry.is_erased => false,
@@ -55,7 +60,7 @@ pub(super) fn checked(
         let name = list.label(cx.words, member);
         Error::invalid("refused").because(say!(cx.words, key, name = name))
     };
-    if !allows(&entry, &change) {
+    if !allows(group, &entry, &change) {
         let suits_seats = matches!(change, EntryChange::End | EntryChange::Restore);
         return Err(refuse(if entry.seat.is_some() && !suits_seats {
             "fault-entry-signed-in"

@@ -1,0 +1,156 @@
+//! The forms with which a co-op gets its next delegate, a delegate gives her name, and a co-op leaves.
+
+use folkmoot_api::limits::MAX_NAME;
+use folkmoot_api::msg::{ExecuteMsg, SeatView};
+use folkmoot_api::wallet::Wallet;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_services::delegates;
+use folkmoot_services::federation::{handover, own_coop};
+use folkmoot_services::permissions::Office;
+use folkmoot_words::say;
+
+use super::forms::{account, link};
+use crate::error::Refusal;
+use crate::recovery::{short_code, successor};
+use crate::request::{Answer, Reply, RequestContext};
+use crate::ui::{Control, Form, FormScreen, Page, Text};
+use crate::{paths, signing};
+
+/// The name of the order that the outgoing delegate signs.
+pub(crate) const BY_DELEGATE: &str = "act-hand-over";
+const BY_OFFICER: &str = "act-approve-handover";
+
+/// Links to the handover of a co-op's seat, if the visitor could sign it.
+pub(crate) fn handover_link(req: &RequestContext, group: &Group, seat: SeatId) -> Option<Text> {
+    handover::seat_to_hand_over(req.services(), group, seat).ok()?;
+    Some(link(
+        req,
+        group,
+        "hand-over",
+        &[("account", &seat.to_string())],
+    ))
+}
+
+/// Says that a handover waits for a second officer, or is in its waiting period.
+pub(crate) fn status(req: &RequestContext, group: &Group, seat: SeatId) -> Option<String> {
+    let officers = handover::approving_officers(group, seat, req.now());
+    if officers.is_empty() {
+        let is_waiting = handover::is_being_handed_over(group, seat);
+        return is_waiting.then(|| req.t("handover-started"));
+    }
+    let names = officers
+        .into_iter()
+        .map(|seat| req.member_name(group, seat));
+    Some(say!(
+        req.words,
+        "handover-approved-by",
+        names = req.words.list(names)
+    ))
+}
+
+pub(super) async fn show(req: &RequestContext, group: &Group) -> Reply {
+    let words = &req.words;
+    let seat = handover::seat_to_hand_over(req.services(), group, account(req)?)?.seat;
+    let is_own = req.member_of(group)?.seat == seat;
+    let coop = req.member_name(group, seat);
+    let mut page = Page::new(
+        req,
+        say!(words, "federation-title-replace", coop = coop.as_str()),
+    );
+    if Office::Any.holders(group, req.now()).contains(&seat) {
+        page.warning(req.t("federation-replaced-officer"));
+    }
+    let mut form = Form::new(req, "review");
+    let name = form.line("successor-name", MAX_NAME);
+    let found = short_code::find(req, req.form_value("short-code")).await?;
+    let wallet = form.field("short-code", Control::Line(Vec::new()), |_| {
+        found.ok_or_else(|| req.t("fault-short-code"))
+    });
+    if let Some((name, wallet)) = form.submitted(name.zip(wallet)) {
+        let order = if is_own { BY_DELEGATE } else { BY_OFFICER };
+        page.attempt(Box::pin(prepare(req, group, seat, order, name, wallet)).await);
+    }
+    let address = format!("{}{}", req.site.settings.origin, successor::PATH);
+    let effect = if is_own {
+        req.t("about-hand-over")
+    } else {
+        say!(
+            words,
+            "handover-by-officers",
+            time = words.time(group.recovery_notice())
+        )
+    };
+    FormScreen::new(form)
+        .intro([say!(words, "handover-get-code", address = address), effect])
+        .intro(status(req, group, seat))
+        .show_on(&mut page);
+    page.finish()
+}
+
+/// Stores the name only once the contract has accepted the order in a dry run.
+async fn prepare(
+    req: &RequestContext,
+    group: &Group,
+    seat: SeatId,
+    order: &str,
+    name: String,
+    successor: Wallet,
+) -> Reply {
+    let signer = req
+        .wallet
+        .as_ref()
+        .ok_or_else(|| Refusal::forbidden("signed-out"))?;
+    let summary = vec![
+        ("coop-name", req.member_name(group, seat)),
+        ("successor-name", name.clone()),
+        ("short-code", short_code(&successor)),
+    ];
+    let wallet = successor.clone();
+    let act = ExecuteMsg::HandOver { seat, wallet };
+    let answer = signing::order(req, group, signer, act, order.to_owned(), summary).await?;
+    handover::name_successor(req.services(), group, seat, &successor, &name).await?;
+    Ok(answer)
+}
+
+pub(super) async fn own_name(req: &RequestContext, group: &Group) -> Reply {
+    let cx = req.services();
+    let own = own_coop(cx, group).ok_or_else(|| Refusal::forbidden("delegate-only"))?;
+    let mut page = Page::new(req, req.t("federation-form-own-name"));
+    let mut form = Form::new(req, "delegate-name");
+    if let Some(name) = delegates::name_at(cx, group, own.seat, req.now()) {
+        form.preset("own-delegate-name", name);
+    }
+    let name = form.line("own-delegate-name", MAX_NAME);
+    if let Some(name) = form.submitted(name) {
+        let stored = handover::name_own_delegate(cx, group, &name).await;
+        let next = Answer::redirect(paths::below(group.address(), "federation"));
+        page.attempt(stored.map(|()| next).map_err(Refusal::from));
+    }
+    let coop = req.member_name(group, own.seat);
+    FormScreen::new(form)
+        .intro([say!(req.words, "federation-about-own-name", coop = coop)])
+        .show_on(&mut page);
+    page.finish()
+}
+
+/// Takes the place of a person's form for leaving, because a delegate's signature takes her whole co-op out.
+pub(crate) async fn leave(req: &RequestContext, group: &Group, own: &SeatView) -> Reply {
+    let coop = req.member_name(group, own.seat);
+    let heading = say!(req.words, "federation-coop-leaves", coop = coop.as_str());
+    let mut page = Page::new(req, heading);
+    let form = Form::new(req, "review");
+    if let Some(wallet) = form.submitted(req.wallet.as_ref()) {
+        let (name, summary) = ("act-leave-federation".to_owned(), vec![("coop-name", coop)]);
+        page.attempt(signing::order(req, group, wallet, ExecuteMsg::Leave {}, name, summary).await);
+    }
+    crate::propose::warn_before_leaving(&mut page, group).await;
+    let mut screen = FormScreen::new(form);
+    if let Some(link) = handover_link(req, group, own.seat) {
+        screen = screen.intro([Text::from(req.t("federation-stepping-down")), link]);
+    }
+    screen
+        .intro([req.t("about-leave-federation")])
+        .show_on(&mut page);
+    page.finish()
+}

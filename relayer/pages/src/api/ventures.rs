@@ -158,6 +158,8 @@ async fn propose(
     )
     .await?;
     let plan = ventures::plan(cx, req.segment("id")).await?;
+    let chosen = (request.voter.unwrap_or_default(), request.representative);
+    folkmoot_services::federation::voters::add_to_joining(cx, &plan, group, chosen, &mut spec)?;
     add_to_joining(req, group, &plan, request.representative, &mut spec).await?;
     let act = ExecuteMsg::Propose { proposal: spec };
     let prepared = prepare_in(req, group.address(), act, Mode::Store).await?;

@@ -1,12 +1,13 @@
 //! The forms that propose to admit or remove a co-op, to admit an officer, or to become a federation.
 
-use folkmoot_api::limits::MAX_NAME;
+use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT};
 use folkmoot_journal::Group;
 use folkmoot_mail::public_address;
 use folkmoot_rules::SeatId;
 use folkmoot_services::books::accounts::Directory;
 use folkmoot_services::federation;
-use folkmoot_services::federation::routes::{FederationChange, NewDelegate};
+use folkmoot_services::federation::routes::{CoopVotes, FederationChange, NewDelegate};
+use folkmoot_services::federation::votes;
 use folkmoot_services::permissions::{Office, Operation};
 use folkmoot_words::say;
 
@@ -65,6 +66,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         "remove" => Some(FederationChange::RemoveFolded {
             account: account(req)?,
         }),
+        "votes" => coop_votes(&mut form, group, account(req)?),
+        "listed-votes" => Some(FederationChange::SetVotes(
+            votes::listed(req.services(), group).await?,
+        )),
         "officer" => officer(&mut form),
         "volunteer" => Some(FederationChange::Volunteer {}),
         "become" => conversion(&mut form, group),
@@ -72,11 +77,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         _ => return Err(Refusal::missing("no-such-path")),
     };
     let mut page = Page::new(req, req.words.term("federation-form", name));
-    let mut subject = None;
-    if name == "remove" {
-        let coop = req.member_name(group, account(req)?);
-        subject = Some(say!(req.words, "federation-coop-has-left", coop = coop));
-    } else if let Ok(outgoing) = account(req) {
+    let subject = subject(req, group, name, change.as_ref());
+    if let Some(outgoing) = account(req).ok().filter(|_| name == "replace") {
         if Office::Any.holders(group, req.now()).contains(&outgoing) {
             page.warning(req.t("federation-replaced-officer"));
         }
@@ -91,6 +93,47 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .intro(req.proposing_note(group))
         .show_on(&mut page);
     page.finish()
+}
+
+/// Names the co-ops that a form is about.
+fn subject(
+    req: &RequestContext,
+    group: &Group,
+    form: &str,
+    change: Option<&FederationChange>,
+) -> Vec<String> {
+    let words = &req.words;
+    match (form, account(req), change) {
+        ("remove", Ok(seat), _) => vec![say!(
+            words,
+            "federation-coop-has-left",
+            coop = req.member_name(group, seat)
+        )],
+        ("votes", Ok(seat), _) => vec![req.member_name(group, seat)],
+        (_, _, Some(FederationChange::SetVotes(all))) => {
+            let line = |one: &CoopVotes| {
+                say!(
+                    words,
+                    "coop-with-votes",
+                    coop = req.member_name(group, one.account),
+                    count = one.votes
+                )
+            };
+            all.iter().map(line).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn coop_votes(form: &mut Form<'_>, group: &Group, account: SeatId) -> Option<FederationChange> {
+    if let Some(seat) = group.state.seats.get(account) {
+        form.preset("weight", seat.weight);
+    }
+    let votes = form.number("weight", 1..=MAX_WEIGHT)?;
+    Some(FederationChange::SetVotes(vec![CoopVotes {
+        account,
+        votes,
+    }]))
 }
 
 /// Returns the co-op that the form's address names.

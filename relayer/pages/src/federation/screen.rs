@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_services::books::accounts::{account_path, own_accounts, own_dues};
 use folkmoot_services::federation;
 use folkmoot_services::federation::routes::{CoopState, MemberCoop};
+use folkmoot_services::federation::votes;
 use folkmoot_services::membership::filled_roles;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
@@ -59,6 +60,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let accounts = AccountCard::own(req, group).await?;
     let plans = open_plans(req, group).await?;
     let dues = Box::pin(usual_dues(req, group)).await?;
+    let has_listed_votes = !votes::listed(cx, group).await?.is_empty();
+    let listed_votes = has_listed_votes.then(|| link(req, group, "listed-votes", &[]));
     let mut page = Page::named(req, "federation");
     page.export("coops", ["member", "status"], &coops, |coop| {
         [
@@ -88,7 +91,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         unlisted: (group.remote().is_some() && delegates > 0)
             .then(|| say!(req.words, "federation-unlisted", count = delegates)),
         plans,
-        admissions: Buttons::new(as_group.into_iter().chain(by_delegate)),
+        admissions: Buttons::new([listed_votes, as_group, by_delegate].into_iter().flatten()),
         own,
         accounts,
         dues,
@@ -177,6 +180,17 @@ fn row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
         ));
     }
     links.extend(voting_link(req, federation, coop));
+    if matches!(coop.state, CoopState::Group | CoopState::Delegate)
+        && votes::are_by_size(federation)
+        && cx.may(federation, Operation::PlanVenture)
+    {
+        links.push(link(
+            req,
+            federation,
+            "votes",
+            &[("account", &coop.account.to_string())],
+        ));
+    }
     Row {
         avatar: Avatar::group(&coop.name),
         name: req.words.foreign(&coop.name),

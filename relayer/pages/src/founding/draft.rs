@@ -3,14 +3,14 @@
 use folkmoot_api::books;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::limits::{MAX_PLACES, MAX_TERM_SECONDS};
-use folkmoot_api::msg::Standing;
 use folkmoot_presets::{DUES_FEDERATION, officers};
 use folkmoot_rules::Seconds;
 use folkmoot_services::books::opening::OpeningMoney;
-use folkmoot_services::founding::{FounderChoices, Listed, NewGroup, Setup};
+use folkmoot_services::founding::{FounderChoices, NewGroup, Setup};
 use folkmoot_services::register::members::ListKind;
 use folkmoot_services::rules::Rulebook;
 
+use super::coop_rows::CoopRows;
 use super::group_fields::{self, ElectionBallots};
 use super::officer_rows::{OfficerRows, TERM_SLACK};
 use super::people::FoundingMembers;
@@ -32,6 +32,8 @@ pub(super) struct Draft {
 pub(super) struct Complete {
     pub(super) members: FoundingMembers,
     pub(super) officers: OfficerRows,
+    /// Empty unless the group is a federation.
+    pub(super) coops: CoopRows,
     /// The rules before the founder's edits.
     pub(super) base: Rulebook,
     pub(super) rules: Rulebook,
@@ -62,11 +64,17 @@ impl Draft {
         let known = editor::edited(req, &base_rules(form, &group.group.charter));
         let officers = OfficerRows::read(req, &members.all, &known.charter);
         fit_roles(req, &mut group.group.charter, &officers);
-        let base = base_rules(form, &group.group.charter);
-        let rules = editor::edited(req, &base);
+        let mut base = base_rules(form, &group.group.charter);
+        let mut rules = editor::edited(req, &base);
         let mut errors = officers.assign(req, &mut members.all, &rules.charter);
-        let federation_voters = is_federation(form).then(|| seat_federation(&mut group, &members));
-        errors.extend((federation_voters == Some(0)).then(|| req.t("fault-first-cooperatives")));
+        let mut coops = CoopRows::default();
+        if is_federation(form) {
+            coops = CoopRows::read(req, &mut group, &mut members.all);
+            errors.append(&mut coops.faults);
+            base.charter.weighting = group.group.charter.weighting;
+            rules = editor::edited(req, &base);
+        }
+        let federation_voters = is_federation(form).then(|| count_voters(&group));
         if !members.all.is_empty() && form.error_of("members").is_empty() {
             report(form, "first-officers", errors.join("\n"));
         }
@@ -91,6 +99,7 @@ impl Draft {
         let complete = Complete {
             members,
             officers,
+            coops,
             base,
             rules,
             denom,
@@ -184,20 +193,6 @@ fn fit_roles(req: &RequestContext, charter: &mut CharterSpec, rows: &OfficerRows
             ));
         }
     }
-}
-
-/// Only cooperatives vote in a federation, so its founder and its officers don't. Returns the number of cooperatives.
-fn seat_federation(group: &mut NewGroup, members: &FoundingMembers) -> u32 {
-    for member in &members.all {
-        let is_founder = member.details.person == Listed::Seat(0);
-        if is_founder || !member.details.offices.is_empty() {
-            match member.details.person {
-                Listed::Seat(index) => group.group.seats[index].standing = Standing::Contributor,
-                Listed::Invitee(index) => group.invitees[index].standing = Standing::Contributor,
-            }
-        }
-    }
-    count_voters(group)
 }
 
 fn count_voters(group: &NewGroup) -> u32 {

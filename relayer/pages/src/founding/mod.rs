@@ -1,6 +1,7 @@
 //! Wizards for creating groups: a form, a review of the plan, and then the creation. The relayer's account creates the
 //! group and pays for it. A founder has no more power in the group than any other member.
 
+mod coop_rows;
 pub(crate) mod creation;
 mod draft;
 mod founder_link;

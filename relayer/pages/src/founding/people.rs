@@ -40,6 +40,7 @@ impl FoundingMembers {
                     share: figures.share.unwrap_or_default(),
                     owed: figures.owed.unwrap_or_default(),
                     dues: figures.dues.map(i64::unsigned_abs),
+                    votes: None,
                 },
             }
         });

@@ -52,6 +52,7 @@ impl Review<'_> {
                 row.line,
                 &row.email,
                 row.standing,
+                row.weight,
                 joined_on,
                 share,
                 owed,

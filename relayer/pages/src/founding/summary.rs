@@ -135,6 +135,17 @@ impl Summary {
     }
 
     pub(super) fn add_officers_and_totals(&mut self, req: &RequestContext, draft: &Complete) {
+        if !draft.coops.voters.is_empty() {
+            let mut voters = draft.coops.voters.clone();
+            voters.extend(
+                draft
+                    .coops
+                    .has_listed_votes
+                    .then(|| req.t("federation-wizard-votes")),
+            );
+            self.lines
+                .push((req.t("federation-wizard-voters"), voters.join("\n")));
+        }
         let members = &draft.members.all;
         let officers = members
             .iter()

@@ -4,7 +4,8 @@ use askama::Template;
 use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::msg::{AskState, AskView, Cast, Verdict};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{Signal, UpstreamBallot};
+use folkmoot_rules::{Choice, SeatId, Signal, UpstreamBallot};
+use folkmoot_services::delegates::name_at;
 use folkmoot_services::remote::{self, Delivery};
 use folkmoot_words::say;
 
@@ -90,8 +91,16 @@ impl Builder<'_> {
         self.room -= asks.len();
         let mut card = GroupCard::of_vote(req, group, proposal, link(req, group, proposal));
         card.chip = Some(chip(req, group, proposal, card.is_own));
-        card.notes = notes(req, group, proposal, proposal.asks.len() - asks.len());
-        let mut facts = vec![members(req, proposal, card.is_own)];
+        let delegates = delegates(req, group, proposal, self.room);
+        self.room -= delegates.len();
+        card.notes = notes(
+            req,
+            group,
+            proposal,
+            proposal.asks.len() - asks.len(),
+            delegates.len(),
+        );
+        let mut facts = vec![members(req, group, proposal, card.is_own)];
         let meters = status::meters(words, proposal).into_iter();
         facts.extend(meters.map(|meter| {
             if meter.needs.is_empty() {
@@ -112,10 +121,11 @@ impl Builder<'_> {
             .iter()
             .map(|ask| {
                 let mut child = self.child(group, proposal, ask);
-                child.card.weight = weight(req, group, proposal, ask);
+                child.card.weight = weight(req, group, proposal, ask.seat);
                 child.facts.extend(child.card.weight.clone());
                 child
             })
+            .chain(delegates)
             .collect();
         Node {
             concerns_reader: is_current
@@ -158,11 +168,7 @@ impl Builder<'_> {
         card.chip = Some(match group.ballot(joint, ask.seat) {
             Some(ballot) => {
                 let vote = req.vote_label(&ballot.cast, joint.view.ballot_options);
-                let tone = match ballot.cast {
-                    Cast::Upstream { ballot, .. } => tone_of(ballot),
-                    _ => Tone::Neutral,
-                };
-                Chip::new(vote, tone)
+                Chip::new(vote, tone_of_cast(&ballot.cast))
             }
             None => Chip::new(req.t("no-vote-yet"), Tone::Neutral),
         });
@@ -176,15 +182,75 @@ impl Builder<'_> {
     }
 }
 
-/// Says how many votes a member group has, unless every group has one.
-fn weight(req: &RequestContext, group: &Group, joint: &Proposal, ask: &AskView) -> Option<String> {
+/// Returns up to `limit` of a federation's co-ops that vote through a delegate, if the visitor may read their ballots.
+fn delegates(req: &RequestContext, group: &Group, joint: &Proposal, limit: usize) -> Vec<Node> {
+    let readable = req.model.group(group.address());
+    let Some(group) = readable.filter(|group| group.is_federation() && !joint.asks.is_empty())
+    else {
+        return Vec::new();
+    };
+    let seats = group.state.seats.iter();
+    let voters =
+        seats.filter(|seat| !seat.holder.is_group() && joint.electorate.contains(seat.seat));
+    let nodes = voters.take(limit).map(|coop| {
+        let ballot = group.ballot(joint, coop.seat);
+        let at = ballot
+            .as_ref()
+            .map_or(joint.closes_at().min(req.now()), |ballot| ballot.at);
+        let how = match name_at(req.services(), group, coop.seat, at) {
+            Some(name) => say!(req.words, "coop-delegate", name = req.words.foreign(&name)),
+            None => req.t("coop-state-delegate"),
+        };
+        let (vote, tone) = match ballot {
+            Some(ballot) => {
+                let vote = req.vote_label(&ballot.cast, joint.view.ballot_options);
+                (
+                    say!(req.words, "group-voted", vote = vote),
+                    tone_of_cast(&ballot.cast),
+                )
+            }
+            None => (req.t("no-vote-yet"), Tone::Neutral),
+        };
+        let mut card = GroupCard::named(Link {
+            label: req.member_name(group, coop.seat),
+            href: paths::seat(group.address(), coop.seat),
+        });
+        card.is_own = req.seat_in(group).is_some_and(|own| own.seat == coop.seat);
+        card.weight = weight(req, group, joint, coop.seat);
+        card.notes.push(how.clone());
+        card.chip = Some(Chip::new(vote.clone(), tone));
+        Node {
+            concerns_reader: card.is_own,
+            facts: [how, vote].into_iter().chain(card.weight.clone()).collect(),
+            card,
+            translation: None,
+            children: Vec::new(),
+        }
+    });
+    nodes.collect()
+}
+
+const fn tone_of_cast(cast: &Cast) -> Tone {
+    match *cast {
+        Cast::Upstream { ballot, .. } => tone_of(ballot),
+        Cast::Choice(choice) | Cast::Carried { choice, .. } => match choice {
+            Choice::Yes => Tone::Good,
+            Choice::No | Choice::Block => Tone::Bad,
+            Choice::Abstain | Choice::StandAside => Tone::Neutral,
+        },
+        Cast::Absent {} => Tone::Neutral,
+    }
+}
+
+/// Says how many votes a member group or a co-op has, unless each has one.
+fn weight(req: &RequestContext, group: &Group, joint: &Proposal, seat: SeatId) -> Option<String> {
     let electorate = joint.view.electorate;
     if electorate.weight == u64::from(electorate.seats) {
         return None;
     }
-    let count = match group.ballot(joint, ask.seat) {
+    let count = match group.ballot(joint, seat) {
         Some(ballot) => ballot.weight,
-        None if joint.electorate.contains(ask.seat) => weight_of(group, joint, ask.seat)?,
+        None if joint.electorate.contains(seat) => weight_of(group, joint, seat)?,
         None => return None,
     };
     let votes = say!(req.words, "count-votes", count = count);
@@ -192,10 +258,12 @@ fn weight(req: &RequestContext, group: &Group, joint: &Proposal, ask: &AskView) 
     Some(say!(req.words, "flow-weight", votes = votes, group = group))
 }
 
-fn members(req: &RequestContext, proposal: &Proposal, is_own: bool) -> String {
+fn members(req: &RequestContext, group: &Group, proposal: &Proposal, is_own: bool) -> String {
     let count = proposal.view.electorate.seats;
     let key = if count as usize == proposal.asks.len() {
         "count-groups"
+    } else if group.is_federation() {
+        "count-coops"
     } else {
         "count-members"
     };
@@ -207,11 +275,18 @@ fn members(req: &RequestContext, proposal: &Proposal, is_own: bool) -> String {
     }
 }
 
-/// Returns what is unusual about a group's vote. `hidden` of its member groups aren't in the tree.
-fn notes(req: &RequestContext, group: &Group, proposal: &Proposal, hidden: usize) -> Vec<String> {
+/// Returns what is unusual about a group's vote. `hidden` of its member groups aren't in the tree, and `delegates` of
+/// its direct voters are.
+fn notes(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    hidden: usize,
+    delegates: usize,
+) -> Vec<String> {
     let words = &req.words;
     let voters = proposal.view.electorate.seats as usize;
-    let people = voters.saturating_sub(proposal.asks.len());
+    let people = voters.saturating_sub(proposal.asks.len() + delegates);
     let is_mixed = people > 0 && !proposal.asks.is_empty();
     let notes = [
         status::kind(words, proposal),

@@ -94,6 +94,7 @@ pub(super) fn read(
     };
     let mut offered = Vec::from(Meaning::ALL);
     offered.retain(|meaning| match meaning {
+        Meaning::Weight if super::members::founds_federation(req) => true,
         // Only a list that was written for this site has these.
         Meaning::Standing | Meaning::Weight | Meaning::Wallet => count(*meaning) > 0,
         _ => purpose.can_use(*meaning, has_books),

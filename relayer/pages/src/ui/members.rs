@@ -240,7 +240,9 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
         };
         let fault = match email {
             None => "fault-invitee-email",
-            Some(_) if row.weight.is_some_and(|weight| weight != 1) => "fault-invitee-weight",
+            Some(_) if row.weight.is_some_and(|weight| weight != 1) && !founds_federation(req) => {
+                "fault-invitee-weight"
+            }
             // People who share an address each get an invitation.
             Some(ref email)
                 if !answered.is_reviewed
@@ -277,10 +279,14 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
     })
 }
 
+pub(super) fn founds_federation(req: &RequestContext) -> bool {
+    req.form_value("preset") == DUES_FEDERATION.name()
+}
+
 /// In a new federation, an officer who is also a co-op's delegate needs both rows.
 fn repeat_warning(req: &RequestContext, notice: &Notice) -> String {
     match notice {
-        Notice::SharedAddresses(lines) if req.form_value("preset") == DUES_FEDERATION.name() => {
+        Notice::SharedAddresses(lines) if founds_federation(req) => {
             let rows = req.words.list(lines.iter().map(usize::to_string));
             say!(req.words, "federation-shared-addresses", rows = rows)
         }

@@ -3,8 +3,9 @@
 use askama::Template;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
-use folkmoot_protocol::site_api::ventures::PlanStage;
+use folkmoot_protocol::site_api::ventures::{CoopVoter, PlanStage};
 use folkmoot_rules::SeatId;
+use folkmoot_services::federation::voters;
 use folkmoot_services::ventures::{self, Plan, PlanKind, Topic};
 use folkmoot_words::say;
 
@@ -123,8 +124,15 @@ pub(super) fn is_offer(req: &RequestContext, plan: &Plan, group: &Group) -> bool
     )
 }
 
-/// Makes a form ask a group to vote, and returns the chosen representative if the group can have one.
-pub(super) fn ask_to_vote(form: &mut Form<'_>, plan: &Plan, group: &Group) -> Option<SeatId> {
+/// Who acts for a group once it has joined.
+#[derive(Clone, Copy)]
+pub(super) struct Spokespeople {
+    representative: Option<SeatId>,
+    voter: CoopVoter,
+}
+
+/// Makes a form ask a group to vote, and returns its answers if the group can have a representative.
+pub(super) fn ask_to_vote(form: &mut Form<'_>, plan: &Plan, group: &Group) -> Option<Spokespeople> {
     let req = form.req;
     if is_offer(req, plan, group) {
         form.relabel(req.t("act-offer-seat"));
@@ -140,9 +148,18 @@ pub(super) fn ask_to_vote(form: &mut Form<'_>, plan: &Plan, group: &Group) -> Op
         plan.kind() != PlanKind::Oversight && plan.venture.as_deref() != Some(group.address());
     let own = own.filter(|own| is_joining && ventures::can_represent(own))?;
     form.preset(REPRESENTATIVE, own.seat);
-    let chosen = form.seat_in(REPRESENTATIVE, group, ventures::can_represent);
+    let representative = form.seat_in(REPRESENTATIVE, group, ventures::can_represent);
     form.lay_out(Layout::Plain);
-    chosen
+    let options = voters::options(req.services(), plan, group);
+    let mut voter = None;
+    if options.len() > 1 {
+        form.preset("coop-voter", CoopVoter::default().as_str());
+        voter = form.term("coop-voter", &options, CoopVoter::as_str);
+    }
+    Some(Spokespeople {
+        representative,
+        voter: voter.unwrap_or_default(),
+    })
 }
 
 /// Redirects to the page on which the visitor signs their group's proposal.
@@ -150,7 +167,7 @@ pub(super) async fn propose(
     req: &RequestContext,
     group: &Group,
     plan: &Plan,
-    representative: Option<SeatId>,
+    chosen: Option<Spokespeople>,
 ) -> Reply {
     if let Some(seat) = ventures::seat_offer(req.services(), group, plan)? {
         let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
@@ -169,8 +186,17 @@ pub(super) async fn propose(
         )
         .await;
     }
+    let representative = chosen.and_then(|chosen| chosen.representative);
+    let voter = chosen.map(|chosen| chosen.voter).unwrap_or_default();
     let mut spec =
         ventures::proposal(req.services(), &*req.site, group, &plan.id, representative).await?;
+    voters::add_to_joining(
+        req.services(),
+        plan,
+        group,
+        (voter, representative),
+        &mut spec,
+    )?;
     add_to_joining(req, group, plan, representative, &mut spec).await?;
     signing::propose(req, group, spec).await
 }

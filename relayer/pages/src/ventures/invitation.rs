@@ -184,14 +184,14 @@ async fn answer<'a>(page: &mut Page<'a>, plan: &Plan, number: usize, group: &Gro
         "forming-answer",
         group = req.words.foreign(group.name())
     ));
-    let representative = can_vote
+    let chosen = can_vote
         .then(|| ask_to_vote(&mut form, plan, group))
         .flatten();
     if form.submitted(Some(())).is_some() {
         let accepted =
             ventures::accept(req.services(), &*req.site, group, req.segment("token")).await;
         page.attempt(match accepted {
-            Ok(plan) if can_vote => propose(req, group, &plan, representative).await,
+            Ok(plan) if can_vote => propose(req, group, &plan, chosen).await,
             Ok(plan) => Ok(Answer::redirect(components::path(&plan))),
             Err(refusal) => Err(refusal),
         });

@@ -201,9 +201,9 @@ async fn proposal_forms<'a>(
             page.warning(say!(req.words, "forming-not-carried-out", group = name));
         }
         let mut form = form_for(req, plan, "agree", number);
-        let representative = ask_to_vote(&mut form, plan, group);
+        let chosen = ask_to_vote(&mut form, plan, group);
         if form.submitted(Some(())).is_some() {
-            page.attempt(propose(req, group, plan, representative).await);
+            page.attempt(propose(req, group, plan, chosen).await);
         }
         page.check(&form);
         proposals.push(ProposalForm {

@@ -1,11 +1,21 @@
 ## Founding
 
-federation-wizard-people = List each member co-op with the email address of its contact, who becomes its delegate. A co-op that uses Folkmoot, on any site, can then take over that vote. List each officer in a row of their own, with their office. You and the officers have no vote.
+federation-wizard-people = List each member co-op with the email address of its contact, who becomes its delegate. A co-op that uses Folkmoot, on any site, can then take over that vote. Put an office in its co-op's row, or give the officer a row of their own, which has no vote. You have no vote either.
 federation-shared-addresses = These rows have the same email address as another row: { $rows }. If you or an officer are also a co-op's delegate, keep both rows. Each row needs its own passkey.
 federation-second-passkey = Your passkey already has a membership in this federation, and each membership needs its own. If this invitation is for you too, sign out, open the link again, and join with a new passkey as a separate account. If it is for somebody else, they can open it on their own device.
 invitation-heading-delegate = { $inviter } invites you to join { $group } as the delegate of { $coop }
 mail-invitation-delegate = { $inviter } invites you to join { $group } on Folkmoot as the delegate of { $coop }. You will cast its vote, and be notified of any dues that it owes. Open this link on the phone or computer that you want to use:
 join-as-delegate = You will vote for { $name } as its delegate.
+federation-wizard-voters = Voting co-ops
+federation-wizard-votes = Each co-op has one vote until the federation has agreed to these numbers.
+federation-votes = How many votes has each co-op?
+federation-votes-hint = For votes by size, give the list a column named “Votes”.
+federation-votes-equal = One vote each
+federation-votes-listed = The votes in the list
+fault-no-votes-column = The list has no column of votes. Add one named “Votes”, or mark a column as “Number of votes”.
+federation-row = { $name } has an office. Is that a person or a co-op?
+federation-row-person = A person, who has no vote and pays no dues
+federation-row-coop = A co-op, which votes. Its delegate has the office
 federation-wizard-dues = Each co-op pays this, and officers pay nothing. The treasurer can give a co-op its own rate later.
 
 ## The list of co-ops
@@ -18,6 +28,10 @@ count-coops = { $count ->
     }
 coop-with-delegate = { $coop } ({ $name })
 coop-delegate = Delegate: { $name }
+coop-with-votes = { $coop }: { $count ->
+    [one] 1 vote
+   *[other] { $count } votes
+    }
 coop-state-group = Votes in its own group
 coop-state-delegate = Votes through a delegate
 coop-state-suspended = Its vote is suspended
@@ -61,6 +75,10 @@ federation-about-replace = If the federation agrees, you send the new delegate a
 federation-form-remove = Remove a co-op that has left
 federation-coop-has-left = { $coop } has left, and is charged no dues.
 federation-about-remove = It counts towards the quorum until the federation agrees to remove it.
+federation-form-votes = Change its votes
+federation-about-votes = The new number applies to proposals that are made after the federation has agreed.
+federation-form-listed-votes = Give the co-ops their votes
+federation-about-listed-votes = These numbers are from the founder's list. Each co-op has one vote until the federation agrees to them.
 federation-form-officer = Invite a future officer
 federation-about-officer = If the federation agrees, you send this person a link. They join without a vote, and the federation can then appoint them.
 federation-form-volunteer = Offer to serve as an officer
@@ -126,6 +144,7 @@ about-leave-federation = The whole co-op leaves at once, and can return only if 
 federation-title-admit = Admit { $coop }
 federation-title-replace = A new delegate for { $coop }
 federation-title-remove = Remove { $coop }, which has left
+federation-title-votes = Set the co-ops' votes
 federation-title-officer = Admit a future officer, without a vote
 federation-title-become = Make { $group } a federation
 federation-title-end = Make { $group } an ordinary group
@@ -143,6 +162,15 @@ federation-terms-no-dues = The federation can charge dues, but hasn't set any ye
 federation-terms-private = Only its officers and its co-ops can see the federation. It can't read your discussions or touch your money.
 federation-terms-public = Anybody can see the federation. It can't read your discussions or touch your money.
 federation-terms-leaving = A co-op can leave at any time. Its dues aren't refunded, and the reserves stay with the federation.
+field-coop-voter = Who casts our vote
+hint-coop-voter = A board or a representative can vote as your own meeting has decided.
+coop-voter-members = All our members
+coop-voter-board = Our board
+coop-voter-representative = Our representative
+federation-text-voter-board = Our board will cast our vote in the federation.
+federation-text-voter-representative = Our representative will cast our vote in the federation, in a new office that lasts until we replace or recall its holder.
+federation-voter-office = federation delegate
+federation-voter-duties = casts the group's vote in its federation
 federation-awaits-delegate = Waiting for the delegate
 act-offer-seat = Offer our vote to this group
 forming-step-answer = The co-op's group answers the link
@@ -173,6 +201,9 @@ problem-federation-needs-account = A federation needs its own bank account, so a
 problem-dues-currency-unknown = The currency must be a code such as EUR or USD. You entered:
 problem-coop-unknown = The federation has no such co-op. Choose one under Member co-ops.
 problem-coop-is-member = A co-op of this name is already a member, or is invited. It can get a new delegate, or its delegate can pass the vote to its own group.
+problem-voter-unavailable = Only a co-op that joins a federation chooses who casts its vote, and it can choose a board only if it has one. You chose:
+problem-votes-are-equal = This federation's rules don't give each co-op its own number of votes.
+problem-no-votes-to-set = No co-op is waiting for its votes.
 problem-delegate-only = Only the co-op's delegate can do this.
 problem-coop-has-no-delegate = This co-op has no voting delegate to hand over from. Choose one under Member co-ops.
 problem-handover-not-yours = Only the co-op's delegate or the federation's officers can hand over its vote.

@@ -1,11 +1,21 @@
 ## Founding
 
-federation-wizard-people = Anota cada cooperativa con el correo de su contacto, que será su delegado. Una cooperativa que use Folkmoot, en cualquier sitio, puede asumir después ese voto. Anota a cada cargo en una fila propia, con su puesto. Ni tú ni los cargos tenéis voto.
+federation-wizard-people = Anota cada cooperativa con el correo de su contacto, que será su delegado. Una cooperativa que use Folkmoot, en cualquier sitio, puede asumir después ese voto. Pon cada cargo en la fila de su cooperativa, o en una fila propia, que no tiene voto. Tú tampoco tienes voto.
 federation-shared-addresses = Estas filas tienen la misma dirección de correo que otra fila: { $rows }. Si tú o un cargo sois también delegados de una cooperativa, deja las dos filas. Cada fila necesita su propia llave de acceso.
 federation-second-passkey = Tu llave de acceso ya corresponde a un miembro de esta federación, y cada miembro necesita la suya. Si esta invitación también es para ti, cierra la sesión, vuelve a abrir el enlace y únete con una llave nueva, en una cuenta aparte. Si es para otra persona, puede abrirla en su dispositivo.
 invitation-heading-delegate = { $inviter } te invita a unirte a { $group } como delegado de { $coop }
 mail-invitation-delegate = { $inviter } te invita a unirte a { $group } en Folkmoot como delegado de { $coop }. Emitirás su voto y recibirás los avisos de sus cuotas. Abre este enlace en el móvil o el ordenador que quieras usar:
 join-as-delegate = Votarás por { $name } como su delegado.
+federation-wizard-voters = Cooperativas con voto
+federation-wizard-votes = Cada cooperativa tiene un voto hasta que la federación acepte estas cifras.
+federation-votes = ¿Cuántos votos tiene cada cooperativa?
+federation-votes-hint = Para votar según el tamaño, añade a la lista una columna llamada «Votos».
+federation-votes-equal = Un voto cada una
+federation-votes-listed = Los votos de la lista
+fault-no-votes-column = La lista no tiene una columna de votos. Añade una llamada «Votos», o marca una columna como «Número de votos».
+federation-row = { $name } tiene un cargo. ¿Es una persona o una cooperativa?
+federation-row-person = Una persona, que no vota ni paga cuotas
+federation-row-coop = Una cooperativa, que vota. Su delegado tiene el cargo
 federation-wizard-dues = Cada cooperativa paga esto, y los cargos no pagan nada. La tesorería puede fijar después una cuota propia para una cooperativa.
 
 ## The list of co-ops
@@ -18,6 +28,10 @@ count-coops = { $count ->
     }
 coop-with-delegate = { $coop } ({ $name })
 coop-delegate = Delegado: { $name }
+coop-with-votes = { $coop }: { $count ->
+    [one] 1 voto
+   *[other] { $count } votos
+    }
 coop-state-group = Vota en su propio grupo
 coop-state-delegate = Vota mediante un delegado
 coop-state-suspended = Su voto está suspendido
@@ -61,6 +75,10 @@ federation-about-replace = Si la federación acepta, envías un enlace al nuevo 
 federation-form-remove = Retirar a una cooperativa que ha salido
 federation-coop-has-left = { $coop } ha salido, y no se le cobran cuotas.
 federation-about-remove = Cuenta para el quórum hasta que la federación acepte retirarla.
+federation-form-votes = Cambiar sus votos
+federation-about-votes = El nuevo número se aplica a las propuestas que se presenten después de que la federación lo acepte.
+federation-form-listed-votes = Dar sus votos a las cooperativas
+federation-about-listed-votes = Estas cifras proceden de la lista de quien fundó la federación. Cada cooperativa tiene un voto hasta que la federación las acepte.
 federation-form-officer = Invitar a un futuro cargo
 federation-about-officer = Si la federación acepta, envías un enlace a esta persona. Entra sin voto, y la federación puede nombrarla después.
 federation-form-volunteer = Ofrecerse para un cargo
@@ -126,6 +144,7 @@ about-leave-federation = Toda la cooperativa sale de inmediato, y solo puede vol
 federation-title-admit = Admitir a { $coop }
 federation-title-replace = Un nuevo delegado para { $coop }
 federation-title-remove = Retirar a { $coop }, que ha salido
+federation-title-votes = Fijar los votos de las cooperativas
 federation-title-officer = Admitir a un futuro cargo, sin voto
 federation-title-become = Convertir { $group } en una federación
 federation-title-end = Convertir { $group } en un grupo corriente
@@ -143,6 +162,15 @@ federation-terms-no-dues = La federación puede cobrar cuotas, pero aún no las 
 federation-terms-private = Solo sus cargos y sus cooperativas pueden ver la federación. Esta no puede leer vuestros debates ni tocar vuestro dinero.
 federation-terms-public = Cualquiera puede ver la federación. Esta no puede leer vuestros debates ni tocar vuestro dinero.
 federation-terms-leaving = Una cooperativa puede salir en cualquier momento. No se le devuelven las cuotas, y las reservas se quedan en la federación.
+field-coop-voter = Quién emite nuestro voto
+hint-coop-voter = Una junta o un representante puede votar lo que haya decidido vuestra propia reunión.
+coop-voter-members = Todos nuestros miembros
+coop-voter-board = Nuestra junta
+coop-voter-representative = Nuestro representante
+federation-text-voter-board = Nuestra junta emitirá nuestro voto en la federación.
+federation-text-voter-representative = Nuestro representante emitirá nuestro voto en la federación, en un cargo nuevo que dura hasta que lo sustituyamos o lo destituyamos.
+federation-voter-office = delegado en la federación
+federation-voter-duties = emite el voto del grupo en su federación
 federation-awaits-delegate = A la espera del delegado
 act-offer-seat = Ofrecer nuestro voto a este grupo
 forming-step-answer = El grupo de la cooperativa responde al enlace
@@ -173,6 +201,9 @@ problem-federation-needs-account = Una federación necesita su propia cuenta ban
 problem-dues-currency-unknown = La moneda debe ser un código como EUR o USD. Has escrito:
 problem-coop-unknown = La federación no tiene esa cooperativa. Elige una en Cooperativas miembro.
 problem-coop-is-member = Una cooperativa con este nombre ya es miembro o está invitada. Puede tener un nuevo delegado, o su delegado puede ceder el voto a su propio grupo.
+problem-voter-unavailable = Solo una cooperativa que entra en una federación elige quién emite su voto, y solo puede elegir a la junta si la tiene. Has elegido:
+problem-votes-are-equal = Las reglas de esta federación no dan a cada cooperativa su propio número de votos.
+problem-no-votes-to-set = Ninguna cooperativa está esperando sus votos.
 problem-delegate-only = Solo el delegado de la cooperativa puede hacerlo.
 problem-coop-has-no-delegate = Esta cooperativa no tiene un delegado con voto que pueda dar el relevo. Elige una en Cooperativas miembro.
 problem-handover-not-yours = Solo el delegado de la cooperativa o los cargos de la federación pueden traspasar su voto.

@@ -53,6 +53,7 @@ pub async fn run(args: &ProposeArgs) -> Result<Proposed, CliError> {
         let id = find_plan(app, &args.plan).await?.id;
         let request = VentureProposalRequest {
             representative: args.representative,
+            voter: None,
         };
         let prepared = app
             .call(&ventures::PROPOSE, &[&args.group, &id], &request)

@@ -222,6 +222,29 @@ pub struct VentureProposalRequest {
     /// Default: the caller. A group of groups names no representative.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub representative: Option<SeatId>,
+    /// Who casts the group's vote, if it is joining a federation. Default: all its members.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub voter: Option<CoopVoter>,
+}
+
+/// Who casts a co-op's vote in a federation.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum CoopVoter {
+    #[default]
+    Members,
+    Board,
+    Representative,
+}
+
+impl CoopVoter {
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Members => "members",
+            Self::Board => "board",
+            Self::Representative => "representative",
+        }
+    }
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

@@ -172,6 +172,8 @@ pub(crate) enum Setting {
     /// The secret behind the links in mail to members who haven't signed in. It stays on this site.
     LinkKey,
     JoiningDates,
+    /// The votes that a federation's founder listed for its co-ops.
+    ListedVotes,
     /// Where replies to the group's mail go.
     ReplyAddress,
 }
@@ -193,6 +195,7 @@ impl Setting {
             Self::Founding => "founding",
             Self::LinkKey => "link-key",
             Self::JoiningDates => "joining-dates",
+            Self::ListedVotes => "listed-votes",
             Self::ReplyAddress => "reply-address",
         }
     }

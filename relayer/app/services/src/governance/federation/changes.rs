@@ -7,9 +7,9 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 
-use super::conversion;
 use super::coops::{folded, list, require_federation, require_new_name};
 use super::routes::{CoopState, FederationChange, NewDelegate};
+use super::{conversion, votes};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::people::succession::account_in;
@@ -39,6 +39,7 @@ pub async fn proposal(
             )))
         }
         FederationChange::Volunteer {} => volunteer(cx, group),
+        FederationChange::SetVotes(wanted) => votes::proposal(cx, group, &wanted),
         FederationChange::RemoveFolded { account } => remove_folded(cx, group, account),
         FederationChange::BecomeFederation { currency } => {
             conversion::proposal(cx, group, currency)
@@ -150,11 +151,11 @@ fn remove_folded(cx: Context<'_>, federation: &Group, seat: SeatId) -> Result<Pr
     let coop = federation.state.seats.get(seat);
     let coop = coop.filter(|_| folded(cx, federation).contains(&seat));
     let coop = coop.ok_or_else(|| Error::conflict("nobody-to-remove"))?;
-    let words = Words {
-        isolates: false,
-        ..cx.words.clone()
-    };
-    let title = say!(words, "federation-title-remove", coop = coop.name.as_str());
+    let title = say!(
+        cx.words,
+        "federation-title-remove",
+        coop = coop.name.as_str()
+    );
     Ok(titled((title, vec![Action::RemoveSeat { seat }])))
 }
 

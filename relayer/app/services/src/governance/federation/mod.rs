@@ -10,6 +10,8 @@ pub(crate) mod coops;
 pub mod handover;
 mod notices;
 pub mod routes;
+pub mod voters;
+pub mod votes;
 
 pub use changes::proposal;
 pub use conversion::check_can_become;

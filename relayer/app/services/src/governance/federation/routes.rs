@@ -19,7 +19,7 @@ pub const COOPS: Route<PageQuery, Paged<MemberCoop>> = Route::get(
 pub const PROPOSE: Route<FederationChange, PreparedAct> = Route::post(
     "/api/v1/groups/{group}/federation/proposal",
     "federationProposal",
-    "Prepare a proposal to invite a delegate or an officer, or to become a federation",
+    "Prepare a proposal that changes a federation's co-ops or officers, or makes a group a federation",
 );
 
 pub const PASS_VOTE: Route<Done, VenturePlan> = Route::post(
@@ -99,6 +99,8 @@ pub enum FederationChange {
     },
     /// Admits the caller, who belongs to a member co-op on this site, without a vote.
     Volunteer {},
+    /// Needs fixed weights. One proposal takes up to 20 co-ops.
+    SetVotes(Vec<CoopVotes>),
     /// Removes the seat of a co-op whose membership has ended, so that it no longer counts towards the quorum.
     RemoveFolded {
         account: SeatId,
@@ -121,4 +123,11 @@ pub struct NewDelegate {
     pub email: Option<String>,
     /// The account of a co-op that has no voting delegate. One that has changes her with the order `hand_over`.
     pub account: Option<SeatId>,
+}
+
+#[derive(Debug, Clone, Copy, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CoopVotes {
+    pub account: SeatId,
+    pub votes: u64,
 }

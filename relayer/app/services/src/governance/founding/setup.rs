@@ -13,8 +13,10 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::people::invited;
 use crate::base::register::{Privacy, PrivateText, Profile, TextKind, add_texts};
+use crate::books::Setting;
 use crate::books::accounts::{AccountAmount, Fund};
 use crate::books::opening::{self, OpeningMoney};
+use crate::governance::federation::routes::CoopVotes;
 
 /// Where the people of a founder's lists are on the chain.
 pub(super) struct Positions<'a> {
@@ -47,6 +49,7 @@ pub(super) struct SealedSetup {
     accounts: Vec<AccountAmount>,
     own_dues: Vec<AccountAmount>,
     dates: JoiningDates,
+    votes: Vec<CoopVotes>,
     texts: Vec<PrivateText>,
 }
 
@@ -63,6 +66,7 @@ impl SealedSetup {
             accounts: Vec::new(),
             own_dues: Vec::new(),
             dates: JoiningDates::default(),
+            votes: Vec::new(),
             texts: Vec::new(),
         };
         sealed.message.meetings = setup.meetings;
@@ -96,6 +100,9 @@ impl SealedSetup {
         }
         if let Some(day) = &details.joined_on {
             self.dates.insert(cx, account, day)?;
+        }
+        if let Some(votes) = details.votes {
+            self.votes.push(CoopVotes { account, votes }.checked()?);
         }
         if let Some(dues) = details.dues {
             let amount = i64::try_from(dues).unwrap_or(i64::MAX);
@@ -151,6 +158,12 @@ impl SealedSetup {
         };
         record.save_in(db, group).await?;
         self.dates.save_in(db, group).await?;
+        if self.votes.is_empty() {
+            Setting::ListedVotes.delete(&mut *db, group).await?;
+        } else {
+            let votes = serde_json::json!(self.votes);
+            Setting::ListedVotes.save_in(&mut *db, group, votes).await?;
+        }
         opening::store(cx, db, group, &self.money, &self.accounts, &self.own_dues).await
     }
 }

@@ -67,6 +67,9 @@ pub struct PersonDetails {
     /// The amount that the person pays for each period of the usual dues. It is a draft for the treasurer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub dues: Option<u64>,
+    /// A co-op's votes in a federation with fixed weights. It joins with one, and the federation then decides on these.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub votes: Option<u64>,
 }
 
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]

@@ -85,6 +85,7 @@ async fn of_seat(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> {
     all.extend(admissions::notices(cx, group, seat).await?);
     all.extend(Box::pin(crate::governance::members::notices(cx, group)).await?);
     all.extend(Box::pin(crate::governance::founding::notices(cx, group)).await?);
+    all.extend(Box::pin(crate::governance::federation::votes::task(cx, group)).await?);
     all.extend(Box::pin(books::opening::task(cx, group)).await?);
     all.extend(crate::governance::delegations::notices(cx, group, seat));
     all.extend(crate::forum::subscriptions::reach::notices(cx, group).await?);

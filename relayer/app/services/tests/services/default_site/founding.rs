@@ -179,6 +179,7 @@ fn officers(club: &NewClub) -> Vec<PersonDetails> {
             share: 0,
             owed: 0,
             dues: None,
+            votes: None,
         })
         .collect()
 }

@@ -20,6 +20,7 @@ export async function january() {
       "Swimmers;sam@example.org;",
       "Mill;milo@example.org;",
     ],
+    officers: ["Sol"],
     money: { balance: "6000", "bank-details": "Valley, 33334444", dues: "120", "dues-every": "year", "dues-from": "2025-02-01" },
   });
 }

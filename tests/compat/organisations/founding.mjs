@@ -1,4 +1,5 @@
 // Takes a group through the wizard, and on until its books are open.
+import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 
 import { eventually } from "./member.mjs";
@@ -11,6 +12,7 @@ import { eventually } from "./member.mjs";
  * @property {string} preset
  * @property {Fields} [options] The fields under "More options".
  * @property {string[]} list Its first person is the founder and treasurer.
+ * @property {string[]} [officers] In a federation, the other rows with an office that are people.
  * @property {Fields} money
  * @property {Fields} [boardPowers]
  */
@@ -19,13 +21,14 @@ import { eventually } from "./member.mjs";
  * @param {Group} group
  * @param {Answers} answers
  */
-async function create(group, { name, preset, options, list, money, boardPowers }) {
+async function create(group, { name, preset, options, list, officers = [], money, boardPowers }) {
   const founder = group.treasurer;
   const members = list.join("\n");
   await founder.send(readFileSync(`${group.key}.link`, "utf8").trim());
   await founder.submit("new-group", { name, preset, currency: "USD", ...options, button: "next" });
   await founder.submit("new-group", { "own-name": list[1].split(";")[0], "own-email": founder.email, members, button: "next" });
-  await founder.submit("new-group", { button: "next" });
+  const people = officers.map((officer) => [`first-officer-row-${createHash("sha256").update(officer).digest("hex")}`, "person"]);
+  await founder.submit("new-group", { ...Object.fromEntries(people), button: "next" });
   if (boardPowers) {
     await founder.submit("new-group", { "edit-rules": "table" });
     await founder.submit("edit-rules", { "edit-rules": "new-power" });

@@ -1,7 +1,7 @@
-//! The forms with which a co-op gets its next delegate, a delegate gives her name, and a co-op leaves.
+//! The forms with which a co-op gets its next delegate, and a delegate gives her name.
 
 use folkmoot_api::limits::MAX_NAME;
-use folkmoot_api::msg::{ExecuteMsg, SeatView};
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
@@ -10,27 +10,16 @@ use folkmoot_services::federation::{handover, own_coop};
 use folkmoot_services::permissions::Office;
 use folkmoot_words::say;
 
-use super::forms::{account, link};
+use super::forms::account;
 use crate::error::Refusal;
 use crate::recovery::{short_code, successor};
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Control, Form, FormScreen, Page, Text};
+use crate::ui::{Control, Form, FormScreen, Page};
 use crate::{paths, signing};
 
 /// The name of the order that the outgoing delegate signs.
 pub(crate) const BY_DELEGATE: &str = "act-hand-over";
 const BY_OFFICER: &str = "act-approve-handover";
-
-/// Links to the handover of a co-op's seat, if the visitor could sign it.
-pub(crate) fn handover_link(req: &RequestContext, group: &Group, seat: SeatId) -> Option<Text> {
-    handover::seat_to_hand_over(req.services(), group, seat).ok()?;
-    Some(link(
-        req,
-        group,
-        "hand-over",
-        &[("account", &seat.to_string())],
-    ))
-}
 
 /// Says that a handover waits for a second officer, or is in its waiting period.
 pub(crate) fn status(req: &RequestContext, group: &Group, seat: SeatId) -> Option<String> {
@@ -130,27 +119,6 @@ pub(super) async fn own_name(req: &RequestContext, group: &Group) -> Reply {
     let coop = req.member_name(group, own.seat);
     FormScreen::new(form)
         .intro([say!(req.words, "federation-about-own-name", coop = coop)])
-        .show_on(&mut page);
-    page.finish()
-}
-
-/// Takes the place of a person's form for leaving, because a delegate's signature takes her whole co-op out.
-pub(crate) async fn leave(req: &RequestContext, group: &Group, own: &SeatView) -> Reply {
-    let coop = req.member_name(group, own.seat);
-    let heading = say!(req.words, "federation-coop-leaves", coop = coop.as_str());
-    let mut page = Page::new(req, heading);
-    let form = Form::new(req, "review");
-    if let Some(wallet) = form.submitted(req.wallet.as_ref()) {
-        let (name, summary) = ("act-leave-federation".to_owned(), vec![("coop-name", coop)]);
-        page.attempt(signing::order(req, group, wallet, ExecuteMsg::Leave {}, name, summary).await);
-    }
-    crate::propose::warn_before_leaving(&mut page, group).await;
-    let mut screen = FormScreen::new(form);
-    if let Some(link) = handover_link(req, group, own.seat) {
-        screen = screen.intro([Text::from(req.t("federation-stepping-down")), link]);
-    }
-    screen
-        .intro([req.t("about-leave-federation")])
         .show_on(&mut page);
     page.finish()
 }

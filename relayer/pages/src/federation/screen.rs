@@ -12,11 +12,12 @@ use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
 use super::forms::link;
-use super::handover::{self, handover_link};
+use super::handover;
 use crate::books::accounts::card::{AccountCard, describe_rate};
 use crate::describe::other_sites;
 use crate::error::Refusal;
 use crate::members::list::officers;
+use crate::members::seats::handover_link;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Buttons, Page, Pager, ProposalCard, Text};

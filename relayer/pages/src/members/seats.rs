@@ -8,6 +8,7 @@ use folkmoot_api::msg::{KeysView, PendingChange, Recovery, RecoveryPlan, Recover
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_services::federation::handover::seat_to_hand_over;
 use folkmoot_services::members::require_reader;
 use folkmoot_words::say;
 
@@ -16,7 +17,6 @@ use super::entry_card::seat_joined;
 use super::holdings::holdings;
 use crate::describe::cards::title_link;
 use crate::error::Refusal;
-use crate::federation::handover;
 use crate::paths;
 use crate::recovery::{progress, short_code};
 use crate::request::{Reply, RequestContext};
@@ -192,7 +192,7 @@ fn actions(req: &RequestContext, group: &Group, seat: &SeatView, is_own: bool) -
     let is_person = seat.left_at.is_none() && matches!(seat.holder, Holder::Keys { .. });
     let restore = restore_link(req, group, seat.seat).filter(|_| is_person);
     let delegate = delegate_link(req, group, seat).filter(|_| is_person && may_delegate);
-    let handover = handover::handover_link(req, group, seat.seat);
+    let handover = handover_link(req, group, seat.seat);
     Buttons::new(
         own_pages
             .chain(handover)
@@ -215,6 +215,16 @@ fn delegate_link(req: &RequestContext, group: &Group, seat: &SeatView) -> Option
         say!(req.words, "member-delegate-to", name = name),
         form.href,
     ))
+}
+
+/// Links to the handover of a co-op's seat, if the visitor could sign it.
+pub(crate) fn handover_link(req: &RequestContext, group: &Group, seat: SeatId) -> Option<Text> {
+    seat_to_hand_over(req.services(), group, seat).ok()?;
+    let path = paths::below(
+        group.address(),
+        &format!("federation/hand-over?account={seat}"),
+    );
+    Some(req.link("federation-form-hand-over", path))
 }
 
 /// Returns the link with which another member helps this one back in.

@@ -1,6 +1,7 @@
 //! The forms with which members make proposals, or act without a vote.
 
 mod actions;
+mod coop_leaving;
 mod direct;
 mod links;
 mod menu;
@@ -326,7 +327,7 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
         return Box::pin(crate::devices::screen::show(req)).await;
     }
     if let Some(own) = own_coop(req.services(), group).filter(|_| kind == "leave") {
-        return Box::pin(crate::federation::handover::leave(req, group, own)).await;
+        return Box::pin(coop_leaving::show(req, group, own)).await;
     }
     if matches!(kind, "contribute" | "stake") {
         return pay_in::show(req, group, kind).await;
@@ -384,7 +385,7 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-pub(crate) async fn warn_before_leaving(page: &mut Page<'_>, group: &Group) {
+async fn warn_before_leaving(page: &mut Page<'_>, group: &Group) {
     let req = page.req;
     let own = req.seat_in(group);
     if let Some(warning) = own.and_then(|own| partners::last_representative(req, group, own.seat)) {

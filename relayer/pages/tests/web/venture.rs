@@ -321,7 +321,10 @@ impl Venture {
     pub(super) async fn press_agree(&self, member: &mut Browser, path: &str) {
         let id = form(member.open(path).await.shows(200, "form-agree"), "agree");
         self.club
-            .while_polling(member.send(&id, &[("our-representative", "1")]))
+            .while_polling(member.send(
+                &id,
+                &[("our-representative", "1"), ("coop-voter", "members")],
+            ))
             .await;
     }
 

@@ -49,9 +49,9 @@ async fn a_coop_whose_vote_is_suspended_stays_a_member_and_owes_its_dues() {
 #[tokio::test]
 async fn an_officers_coop_leaves_in_arrears_and_pays_later() {
     let (site, mut valley, ..) = Valley::founded().await;
-    let [page, replace, leave, account] = [
+    let [page, handover, leave, account] = [
         "federation",
-        "federation/replace?account=5",
+        "federation/hand-over?account=5",
         "do/leave",
         "dues/accounts/5",
     ]
@@ -65,7 +65,7 @@ async fn an_officers_coop_leaves_in_arrears_and_pays_later() {
     valley.agree(&site, 0).await;
     valley
         .cora
-        .open(&replace)
+        .open(&handover)
         .await
         .shows(200, "The present delegate holds an office");
 

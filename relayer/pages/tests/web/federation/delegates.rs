@@ -58,10 +58,10 @@ async fn coops_owe_different_dues_and_one_that_leaves_gets_nothing_back() {
 }
 
 #[tokio::test]
-async fn one_proposal_replaces_a_delegate_and_the_coop_keeps_its_account() {
+async fn one_proposal_readmits_a_coop_that_left_and_it_keeps_its_account() {
     let (site, mut valley, ..) = Valley::founded().await;
     let route = valley.api("federation/proposal");
-    let [page, old_account] = ["federation", "dues/accounts/4"].map(|page| valley.at(page));
+    let page = valley.at("federation");
     let reference = valley.reference(BAKERY).await;
     let again = bakery_delegate(Some(BAKERY));
     assert_refused(
@@ -78,7 +78,16 @@ async fn one_proposal_replaces_a_delegate_and_the_coop_keeps_its_account() {
         "coop-unknown",
     )
     .await;
-    assert_refused(&valley.delegates[0], &route, again.clone(), "own-successor").await;
+    assert_refused(
+        &valley.cora,
+        &route,
+        again.clone(),
+        "delegate-needs-handover",
+    )
+    .await;
+    let leave = valley.at("do/leave");
+    site.act(&mut valley.delegates[0], &leave, "review", &[])
+        .await;
     valley.propose(&site, REPLACE, &DIRK).await;
     assert_refused(&valley.tess, &route, again.clone(), "delegate-proposed").await;
     valley.agree(&site, 1).await;
@@ -87,7 +96,6 @@ async fn one_proposal_replaces_a_delegate_and_the_coop_keeps_its_account() {
         valley.coops().await,
         ["Bakery invited", "Hikers delegate", "Mill delegate"]
     );
-    valley.delegates[0].open(&old_account).await.shows(403, "");
 
     let mut dirk = valley.welcome(&site, 2, "Dirk").await;
     assert_eq!(site.view(&valley.address).await.electorate.seats, 3);

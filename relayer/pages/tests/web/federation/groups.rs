@@ -13,7 +13,7 @@ use crate::{Browser, between};
 
 const FAIR: [(&str, &str); 1] = [("title", "Hold a fair")];
 
-async fn has_passed(site: &Venture, group: &str) -> bool {
+pub(super) async fn has_passed(site: &Venture, group: &str) -> bool {
     let newest = ProposalId(site.view(group).await.proposals);
     let reader = GroupReader::new(&site.club.world.client, group);
     reader.proposal(newest).await.unwrap().status == Status::Executed
@@ -31,7 +31,7 @@ async fn clubs_agree(site: &Venture, hikers: &mut [Browser], swimmers: &mut [Bro
 }
 
 /// Has a delegate choose her own group, and sign the offer. Returns the plan's page.
-async fn offer_to_hikers(site: &Venture, valley: &Valley, hana: &mut Browser) -> String {
+pub(super) async fn offer_to_hikers(site: &Venture, valley: &Valley, hana: &mut Browser) -> String {
     hana.open(&valley.at("federation/pass-vote")).await;
     hana.send("pass-vote", &[("coop-group", &site.hikers)])
         .await;

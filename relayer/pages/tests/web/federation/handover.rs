@@ -9,15 +9,11 @@ use crate::remote_steps::save_page;
 const LOSES_VOTE: &str = "The successor can";
 
 #[tokio::test]
-async fn changing_a_delegate_warns_of_the_votes_that_the_coop_would_lose() {
+async fn passing_the_vote_to_a_group_warns_of_the_votes_that_the_coop_would_lose() {
     let (site, mut valley, ..) = Valley::founded().await;
-    let forms = [
-        "federation/replace?account=4",
-        "federation/pass-vote",
-        "propose/statement",
-    ];
-    let [replace, pass_vote, propose] = forms.map(|page| valley.at(page));
-    valley.cora.open(&replace).await.lacks(LOSES_VOTE);
+    let [pass_vote, propose] =
+        ["federation/pass-vote", "propose/statement"].map(|page| valley.at(page));
+    valley.delegates[0].open(&pass_vote).await.lacks(LOSES_VOTE);
 
     let start = site.club.world.now().await + 30 * DAY;
     let meeting = json!({ "title": "Annual meeting", "at": start });
@@ -40,23 +36,20 @@ async fn changing_a_delegate_warns_of_the_votes_that_the_coop_would_lose() {
         &[("title", "A new logo")],
     )
     .await;
-    valley.cora.open(&replace).await.shows(200, "A new logo");
+    valley.delegates[0]
+        .open(&pass_vote)
+        .await
+        .shows(200, "A new logo");
     site.decide(&valley.address, &mut valley.delegates[..1], "yes")
         .await;
 
-    for (member, form) in [
-        (&mut valley.cora, replace),
-        (&mut valley.delegates[0], pass_vote),
-    ] {
-        member
-            .open(&form)
-            .await
-            .shows(200, LOSES_VOTE)
-            .shows(200, "The budget")
-            .shows(200, "vote first")
-            .lacks("A new logo");
-    }
-    save_page(&valley.cora, "new-delegate");
+    valley.delegates[0]
+        .open(&pass_vote)
+        .await
+        .shows(200, LOSES_VOTE)
+        .shows(200, "The budget")
+        .shows(200, "vote first")
+        .lacks("A new logo");
     save_page(&valley.delegates[0], "pass-vote");
 }
 

@@ -1,5 +1,6 @@
 //! What a federation's founder and its invitees are told.
 
+use super::valley::row_question;
 use crate::between;
 use crate::joining::link_in;
 use crate::remote_steps::save_page;
@@ -14,12 +15,14 @@ Bakery;fern@example.org;";
 async fn a_founder_keeps_her_coops_row_and_is_invited_as_its_delegate() {
     let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
     let mut fern = site.signed_in("Fern").await;
+    let tess = row_question("Tess");
     let fields = |stage, button| {
         [
             ("name", "Valley"),
             ("preset", "federation-with-dues"),
             ("own-name", "Fern"),
             ("members", PEOPLE),
+            (tess.as_str(), "person"),
             ("currency", "USD"),
             ("privacy", "members"),
             ("stage", stage),

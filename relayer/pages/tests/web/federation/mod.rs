@@ -3,9 +3,12 @@
 mod arrears;
 mod becoming;
 pub(crate) mod delegates;
+mod founding;
 pub(crate) mod groups;
 mod handover;
 mod inviting;
 mod meetings;
 mod releases;
+pub(crate) mod successors;
 mod valley;
+mod voters;

@@ -1,6 +1,7 @@
 //! The Valley Federation. Fern founded it, Tess is its treasurer and Cora its chair. Dana is the delegate of the Bakery,
 //! Milo of the Mill, and Hana of the Hikers. Each co-op owes $120 a year, apart from the Bakery's $300.
 
+use folkmoot_services::secret::id_of;
 use harness::club::NewClub;
 use serde_json::{Value, json};
 
@@ -53,6 +54,11 @@ impl Parts for Founded {
     }
 }
 
+/// Returns the wizard's field that asks whether a row with an office is a person or a co-op.
+pub(super) fn row_question(name: &str) -> String {
+    format!("first-officer-row-{}", id_of(name))
+}
+
 /// Has a REST route prepare an action, and the member sign it.
 pub(super) async fn sign_prepared(site: &Venture, member: &Browser, path: &str, body: Value) {
     let (status, prepared) = member.api_post(path, &body).await;
@@ -92,7 +98,13 @@ impl Valley {
     /// Founds it without a vote, with reserves of $6,000.
     pub(super) async fn found(site: &Venture) -> Self {
         let mut fern = site.signed_in("Fern").await;
-        let answers = [("preset", "federation-with-dues"), ("members", PEOPLE)];
+        let [tess, cora] = ["Tess", "Cora"].map(row_question);
+        let answers = [
+            ("preset", "federation-with-dues"),
+            ("members", PEOPLE),
+            (&tess, "person"),
+            (&cora, "person"),
+        ];
         let federation = NewClub::new("Valley Federation", &["Fern"]).with(&answers);
         let address = site.club.create(&federation, &mut fern).await;
         let people = ["Tess", "Cora", "Dana", "Milo", "Hana"];

@@ -88,6 +88,8 @@ stories! {
         => crate::names::a_member_group_can_be_admitted_and_renamed_as_bikes_at_work;
     replacing_a_delegate: ["federation/replace"]
         => crate::federation::groups::a_delegate_votes_until_her_coop_has_decided_to_take_over;
+    handing_over: ["federation/hand-over"]
+        => crate::federation::successors::a_delegate_hands_over_with_one_signature_and_the_coop_keeps_everything;
     admitting_a_coop: ["federation/admit"]
         => crate::federation::delegates::a_later_coop_owes_dues_and_a_later_officer_has_neither_dues_nor_a_vote;
     a_coop_leaves_its_federation: ["propose/leave-group"]

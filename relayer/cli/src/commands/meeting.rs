@@ -242,7 +242,7 @@ pub async fn run(args: MeetingArgs, output: &mut Output) -> Result<(), CliError>
                 AttendanceChange {
                     present,
                     absent,
-                    home: None,
+                    ..AttendanceChange::default()
                 },
             );
             let work = async |app: &WebApp| {

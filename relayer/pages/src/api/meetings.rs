@@ -4,6 +4,7 @@ use folkmoot_api::msg::ProposalSpec;
 use folkmoot_protocol::site_api::Done;
 use folkmoot_services::deletion::delete_post_in;
 use folkmoot_services::discussion::Kind;
+use folkmoot_services::invitations;
 use folkmoot_services::meetings::room::routes::{
     ItemKey, RecordChange, RoomNomination, RoomRecord,
 };
@@ -17,6 +18,7 @@ use folkmoot_services::meetings::{self, MeetingRecord, demands};
 use folkmoot_services::paging::{PageQuery, PageRequest, Paged};
 use serde_json::Value;
 
+use super::founding::read_email;
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
 use crate::meetings::{minutes, notice};
@@ -206,8 +208,11 @@ async fn withdraw_question(req: &RequestContext, item: ItemKey) -> Result<RoomRe
     show_record(req, ()).await
 }
 
-async fn nominate(req: &RequestContext, nomination: RoomNomination) -> Result<RoomRecord, Refusal> {
-    room::nominate(req.services(), req.group()?, req.id()?, nomination).await?;
+async fn nominate(req: &RequestContext, mut nomination: RoomNomination) -> Result<RoomRecord, Refusal> {
+    if let Some(invitee) = &mut nomination.invitee {
+        invitee.email = invitee.email.as_deref().map(read_email).transpose()?;
+    }
+    invitations::nominate(req.services(), req.group()?, req.id()?, nomination).await?;
     show_record(req, ()).await
 }
 

@@ -3,6 +3,7 @@
 use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
 use folkmoot_services::handover::{self, RoleChange};
+use folkmoot_services::invitations::name_on_list;
 use folkmoot_words::say;
 
 use crate::request::RequestContext;
@@ -33,6 +34,15 @@ fn line(req: &RequestContext, group: &Group, change: &RoleChange) -> String {
             let names = words.list(seats.iter().map(|seat| req.member_name(group, *seat)));
             parts.push(say!(words, key, names = names, count = seats.len()));
         }
+    }
+    if !change.invited.is_empty() {
+        let names = change.invited.iter().map(|(list, index)| {
+            let name = name_on_list(req.services(), group.address(), list, *index);
+            name.map_or_else(|| req.t("holders-somebody"), |name| words.foreign(&name))
+        });
+        let count = change.invited.len();
+        let invited = say!(words, "holders-invited", names = words.list(names), count = count);
+        parts.insert(0, invited);
     }
     let role = words.foreign(&words.capitalised(&words.preset_text(&change.role)));
     format!("{role}: {}", parts.join(" "))

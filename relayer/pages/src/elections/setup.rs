@@ -52,7 +52,12 @@ pub(super) fn obstacle(group: &Group) -> Option<&'static str> {
     {
         return Some("elections-need-upgrade");
     }
-    (view.group_electorate.seats > 0).then_some("elections-need-people")
+    let key = if group.is_federation() {
+        "elections-need-room"
+    } else {
+        "elections-need-people"
+    };
+    (view.group_electorate.seats > 0).then_some(key)
 }
 
 /// Returns the message for an obstacle that an election by open ballot wouldn't have.

@@ -147,7 +147,7 @@ async fn propose(req: &RequestContext, group: &Group, change: FederationChange) 
     signing::propose(req, group, proposal).await
 }
 
-fn email(form: &mut Form<'_>) -> Option<String> {
+pub(crate) fn newcomer_email(form: &mut Form<'_>) -> Option<String> {
     let req = form.req;
     let read = |text: &str| public_address(text).ok_or_else(|| req.t("fault-mail"));
     let address =
@@ -158,7 +158,7 @@ fn email(form: &mut Form<'_>) -> Option<String> {
 fn delegate(form: &mut Form<'_>, account: Option<SeatId>) -> Option<FederationChange> {
     let coop = form.line("coop-name", MAX_NAME);
     let delegate = form.line("delegate-name", MAX_NAME);
-    let email = email(form);
+    let email = newcomer_email(form);
     Some(FederationChange::InviteDelegate(NewDelegate {
         coop: coop?,
         delegate: delegate?,
@@ -169,7 +169,7 @@ fn delegate(form: &mut Form<'_>, account: Option<SeatId>) -> Option<FederationCh
 
 fn officer(form: &mut Form<'_>) -> Option<FederationChange> {
     let name = form.member_name();
-    let email = email(form);
+    let email = newcomer_email(form);
     Some(FederationChange::InviteOfficer { name: name?, email })
 }
 

@@ -3,13 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use askama::Template;
+use folkmoot_api::limits::MAX_NAME;
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_services::discussion::Author;
 use folkmoot_services::meetings::room::routes::RecordChange;
-use folkmoot_services::meetings::room::{self, Proxy};
+use folkmoot_services::meetings::room::{self, Proxy, Speaker};
 use folkmoot_services::meetings::routes::AttendanceChange;
-use folkmoot_services::meetings::{self, Meeting, MeetingRecord, Roll};
-use folkmoot_services::membership::has_partners;
+use folkmoot_services::meetings::{self, CoopAttendance, Meeting, MeetingRecord, Roll};
+use folkmoot_services::membership::{has_joined, stands_for_coop};
 use folkmoot_services::register::members::MemberList;
 use folkmoot_words::say;
 
@@ -29,10 +31,12 @@ pub(super) struct Attendance<'a> {
     heading: String,
     quorum: Option<Chip>,
     bar: Option<Bar>,
-    names: String,
+    /// In a federation, a line for each co-op. Otherwise one line for everybody.
+    names: Vec<String>,
     /// Says which total the quorum counts.
     sentences: Vec<String>,
     proxies: Option<Form<'a>>,
+    speaker: Option<Form<'a>>,
     is_joint: bool,
     check_in: Option<Form<'a>>,
     roll: Option<Form<'a>>,
@@ -51,20 +55,18 @@ impl<'a> Attendance<'a> {
     ) -> Result<Option<Self>, Refusal> {
         let req = page.req;
         let check_in = check_in(page, group, meeting, record).await;
-        let roll_call = roll_call(page, group, meeting, record).await?;
+        let coops = meetings::coop_attendance(req.services(), group, meeting, record).await?;
+        let roll_call = roll_call(page, group, meeting, record, coops.as_ref()).await?;
+        let speaker = speaker(page, group, meeting, record).await;
         let proxies = proxies(page, group, meeting, record).await;
         let count = record.present.len();
         if count == 0 && check_in.is_none() && roll_call.is_none() && proxies.is_none() {
             return Ok(None);
         }
-        let named =
-            meetings::attendee_names(req.services(), group, meeting, record, MAX_NAMED).await?;
-        let more = (count > MAX_NAMED).then(|| "…".to_owned());
-        let names: Vec<_> = named
-            .into_iter()
-            .map(|(_, name)| name)
-            .chain(more)
-            .collect();
+        let names = match &coops {
+            Some(attendance) => wording::of_coops(req, attendance),
+            None => Vec::from_iter(names(req, group, meeting, record).await?),
+        };
         let is_among_own =
             !meeting.is_shared && group.state.seats.held_by_groups().next().is_none();
         // The number of members changes afterwards.
@@ -80,16 +82,20 @@ impl<'a> Attendance<'a> {
             },
             quorum: quorum.filter(|_| all.is_some()),
             bar: all.map(|all| Bar::new(&[("yes", count as u128)], all as u128)),
-            names: names.join(", "),
-            is_joint: !is_among_own,
+            names,
+            speaker,
+            is_joint: !is_among_own && (req.seat_in(group).is_none() || !meetings::uses_member_list(group, meeting)),
             check_in,
             roll: roll_call,
             proxies,
             sentences: Vec::new(),
         };
         // Signed minutes have the figures of the day.
-        if meeting.is_in_room() && !record.is_final(group) {
+        if (meeting.is_in_room() || coops.is_some()) && !record.is_final(group) {
             card.count_room(group, meeting, roll);
+        } else if let Some(CoopAttendance { coops, .. }) = &coops {
+            card.heading = say!(req.words, "attendance-count", count = coops.len());
+            card.bar = None;
         } else if all.is_some() {
             card.sentences.extend(wording::totals(req, group, meeting));
         }
@@ -110,6 +116,55 @@ impl<'a> Attendance<'a> {
         self.bar = Some(bar.with_mark(roll.quorum as u128, all));
         self.sentences = wording::of_roll(req, group, meeting, roll);
     }
+}
+
+async fn names(
+    req: &RequestContext,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Result<Option<String>, Refusal> {
+    let named = meetings::attendee_names(req.services(), group, meeting, record, MAX_NAMED).await?;
+    let more = (record.present.len() > MAX_NAMED).then(|| "…".to_owned());
+    let names = named.into_iter().map(|(_, name)| name).chain(more);
+    let names: Vec<_> = names.collect();
+    Ok((!names.is_empty()).then(|| names.join(", ")))
+}
+
+/// Lets an editor name the person who speaks for a co-op.
+async fn speaker<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Option<Form<'a>> {
+    let req = page.req;
+    let cx = req.services();
+    if !meetings::counts_coops(group, meeting) {
+        return None;
+    }
+    let mut form = Form::new(req, "speaker");
+    let permission = meetings::require_editor(cx, group, meeting, record)
+        .and_then(|()| meetings::require_roll_keeper(cx, group, meeting, record));
+    page.permitted(&form, permission)?;
+    let list = MemberList::of(cx, group);
+    let is_voting_coop = |member: SeatId| {
+        list.get(member).is_some_and(|entry| {
+            entry.is_voter() && entry.seat.is_none_or(|seat| stands_for_coop(group, seat))
+        })
+    };
+    let coop = form.listed_member("speaker-coop", group, is_voting_coop);
+    let name = form.line("speaker-name", MAX_NAME);
+    if let Some((coop, name)) = form.submitted(coop.zip(name)) {
+        let change = AttendanceChange {
+            speakers: vec![Speaker { coop, name }],
+            ..AttendanceChange::default()
+        };
+        let saved = meetings::take_attendance(cx, group, meeting.id, change).await;
+        page.redirect_after(saved.map(|()| req.uri.path()));
+    }
+    page.check(&form);
+    Some(form)
 }
 
 fn quorum_chip(req: &RequestContext, is_met: bool) -> Chip {
@@ -189,6 +244,7 @@ async fn roll_call<'a>(
     group: &Group,
     meeting: &Meeting,
     record: &MeetingRecord,
+    coops: Option<&CoopAttendance>,
 ) -> Result<Option<Form<'a>>, Refusal> {
     let req = page.req;
     let cx = req.services();
@@ -197,41 +253,19 @@ async fn roll_call<'a>(
     let Some(keeper) = page.permitted(&form, keeper) else {
         return Ok(None);
     };
-    let own = req.group_at(keeper.home.address())?;
-    let home = Author::of(&keeper).home;
-    let is_present = |seat| {
-        record.present.contains(&Author {
-            home: home.clone(),
-            seat,
-        })
-    };
-    let (present, absent) = if meeting.is_shared || has_partners(group) {
-        let present = form.any_seats("present", own, |seat| {
-            !seat.holder.is_group() && !is_present(seat.seat)
-        });
-        let absent = form.any_seats("absent", own, |seat| is_present(seat.seat));
-        (present, absent)
+    let mut guests = meetings::known_guests(cx, group, meeting, record).await?;
+    let is_editor = meetings::require_editor(cx, group, meeting, record).is_ok();
+    let (home, change) = if is_editor && meetings::uses_member_list(group, meeting) {
+        guests.retain(|(guest, _)| !guest.is_direct());
+        (String::new(), list_change(&mut form, group, record, coops))
     } else {
-        let list = MemberList::of(cx, group);
-        let here: BTreeSet<_> = record
-            .present
-            .iter()
-            .map(|person| list.account(person.seat))
-            .collect();
-        let present = form.listed_members("present", group, |member| !here.contains(&member));
-        let absent = form.listed_members("absent", group, |member| here.contains(&member));
-        (present, absent)
+        let home = Author::of(&keeper).home;
+        let own = req.group_at(keeper.home.address())?;
+        let change = seats_change(&mut form, own, &home, record);
+        (home, change)
     };
-    let guests = meetings::known_guests(cx, group, meeting, record).await?;
     let mut changes = guest_changes(&mut form, record, &guests);
-    changes.insert(
-        home,
-        AttendanceChange {
-            present,
-            absent,
-            home: None,
-        },
-    );
+    changes.insert(home, change);
     if let Some(changes) = form.submitted(Some(changes)) {
         let mut saved = Ok(());
         for (home, mut change) in changes {
@@ -242,6 +276,51 @@ async fn roll_call<'a>(
         page.redirect_after(saved.map(|()| req.uri.path()));
     }
     Ok(Some(form))
+}
+
+/// Adds the fields for everybody on the member list.
+fn list_change(
+    form: &mut Form<'_>,
+    group: &Group,
+    record: &MeetingRecord,
+    coops: Option<&CoopAttendance>,
+) -> AttendanceChange {
+    let list = MemberList::of(form.req.services(), group);
+    let own = record.present.iter().filter(|person| person.is_direct());
+    let coops = coops.iter().flat_map(|attendance| &attendance.coops);
+    let here: BTreeSet<_> = own
+        .map(|person| list.account(person.seat))
+        .chain(coops.map(|coop| coop.account))
+        .collect();
+    let can_arrive = |member: SeatId| {
+        let seat = group.state.seats.get(member);
+        !here.contains(&member) && seat.is_none_or(|seat| !seat.holder.is_group() || has_joined(seat))
+    };
+    AttendanceChange {
+        present: form.listed_members("present", group, can_arrive),
+        absent: form.listed_members("absent", group, |member| here.contains(&member)),
+        ..AttendanceChange::default()
+    }
+}
+
+/// Adds the fields for the people with seats in one group. `home` names that group in the attendance.
+fn seats_change(
+    form: &mut Form<'_>,
+    own: &Group,
+    home: &str,
+    record: &MeetingRecord,
+) -> AttendanceChange {
+    let is_present = |seat| {
+        let home = home.to_owned();
+        record.present.contains(&Author { home, seat })
+    };
+    AttendanceChange {
+        present: form.any_seats("present", own, |seat| {
+            !seat.holder.is_group() && !is_present(seat.seat)
+        }),
+        absent: form.any_seats("absent", own, |seat| is_present(seat.seat)),
+        ..AttendanceChange::default()
+    }
 }
 
 /// Adds the fields for the members of other groups, and returns the changes by group.

@@ -4,7 +4,7 @@ use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
 use folkmoot_api::meetings::MIN_VOTING;
 use folkmoot_journal::Group;
 use folkmoot_services::meetings::{
-    MAX_AGENDA, MAX_DISTANCE, MAX_MINUTES, USUAL_MINUTES, earliest_start, own_boards,
+    MAX_AGENDA, MAX_DISTANCE, MAX_MINUTES, USUAL_MINUTES, can_vote_in_room, earliest_start, own_boards,
 };
 use folkmoot_services::members;
 use folkmoot_services::membership::has_partners;
@@ -113,14 +113,15 @@ pub(super) fn check_notice(form: &mut Form<'_>, group: &Group, start: Option<u64
     }
 }
 
-/// Asks whether a new meeting votes in the room, unless it is one of several groups. The room is preselected if some
-/// voters couldn't vote on the site.
+/// Asks whether a new meeting votes in the room, if it can. The room is preselected if some voters couldn't vote on its
+/// motions on the site, as member groups can't.
 pub(super) fn new_in_room(form: &mut Form<'_>, group: &Group) -> bool {
-    if has_partners(group) || group.remote().is_some() {
+    if !can_vote_in_room(group) {
         return false;
     }
     let counts = members::counts(form.req.services(), group).unwrap_or_default();
-    in_room(form, counts.signed_in_voters < counts.voters).unwrap_or_default()
+    let is_preset = has_partners(group) || counts.signed_in_voters < counts.voters;
+    in_room(form, is_preset).unwrap_or_default()
 }
 
 pub(super) fn in_room(form: &mut Form<'_>, is_preset: bool) -> Option<bool> {

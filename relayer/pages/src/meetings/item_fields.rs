@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use folkmoot_journal::Group;
 use folkmoot_services::meetings::AgendaEntry;
-use folkmoot_services::meetings::listed_name;
 use folkmoot_services::meetings::room::routes::{ItemChange, RecordChange};
 use folkmoot_services::meetings::room::{
     self, CandidateVotes, MAX_COUNT, Method, Outcome, RoomItem, RoomResult,
@@ -65,7 +64,7 @@ impl<'a> ItemFields<'a> {
         self.add("method", Some(result.method.as_str()));
         self.add("outcome", result.outcome.map(Outcome::as_str));
         for member in &item.candidates {
-            let label = listed_name(req.services(), group, *member);
+            let label = room::candidate_name(req.services(), group, item, *member);
             let counted = result.votes.iter().find(|other| other.member == *member);
             let count = format!("votes-{member}");
             let checkbox = format!("elected-{member}");

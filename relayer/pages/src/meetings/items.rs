@@ -2,9 +2,11 @@
 
 use askama::Template;
 use axum::http::StatusCode;
+use folkmoot_api::limits::MAX_NAME;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_services::meetings::room::routes::{ItemChange, RecordChange, RoomNomination};
+use folkmoot_services::invitations;
+use folkmoot_services::meetings::room::routes::{ItemChange, NewInvitee, RecordChange, RoomNomination};
 use folkmoot_services::meetings::room::{self, Decision, Method, Outcome, RoomItem};
 use folkmoot_services::meetings::{self, Meeting, MeetingRecord, Roll, listed_name};
 use folkmoot_services::register::members::MemberList;
@@ -13,6 +15,7 @@ use folkmoot_words::say;
 use super::item_fields::ItemFields;
 use super::wording;
 use crate::error::Refusal;
+use crate::federation::forms::newcomer_email;
 use crate::paths;
 use crate::request::{Answer, RequestContext};
 use crate::ui::{Chip, Form, Link, Page, Tone};
@@ -190,6 +193,7 @@ impl Sitting<'_> {
                 card.forms
                     .extend(self.nomination(page, item, withdraw).await);
             }
+            card.forms.extend(self.invitee(page, item).await);
             card.forms.extend(self.outgoing(page, item).await);
         }
         // Editors remove a question like any other item of the agenda.
@@ -283,29 +287,53 @@ impl Sitting<'_> {
             }
             let options = standing
                 .iter()
-                .map(|member| (*member, member.to_string(), listed_name(cx, group, *member)));
+                .map(|member| (*member, member.to_string(), room::candidate_name(cx, group, item, *member)));
             form.choice("room-candidate", options)
         } else {
             form.listed_member("room-candidate", group, |member| {
-                !standing.contains(&member)
+                let seat = group.state.seats.get(member);
+                !standing.contains(&member) && seat.is_none_or(|seat| !seat.holder.is_group())
             })
         };
         if let Some(member) = form.submitted(member) {
-            let key = item.key.clone();
-            let saved = room::nominate(
-                cx,
-                group,
-                meeting.id,
-                RoomNomination {
-                    key,
-                    member,
-                    withdraw,
-                },
-            )
-            .await;
-            page.redirect_after(saved.map(|()| format!("{}#{}", req.uri.path(), item.key)));
+            let nomination = RoomNomination {
+                key: item.key.clone(),
+                member: Some(member),
+                invitee: None,
+                withdraw,
+            };
+            self.nominate(page, nomination).await;
         }
         page.check(&form);
         Some((req.t(kind), form))
+    }
+
+    /// Lets a federation nominate somebody who isn't on its member list.
+    async fn invitee<'a>(&self, page: &mut Page<'a>, item: &RoomItem) -> Option<(String, Form<'a>)> {
+        let req = page.req;
+        let mut form = Form::about(req, "room-invitee", &item.key);
+        let permission =
+            room::require_open_to_invitees(req.services(), self.group, self.meeting, self.record);
+        page.permitted(&form, permission)?;
+        let name = form.line("room-invitee-name", MAX_NAME);
+        let email = newcomer_email(&mut form);
+        if let Some(name) = form.submitted(name) {
+            let nomination = RoomNomination {
+                key: item.key.clone(),
+                member: None,
+                invitee: Some(NewInvitee { name, email }),
+                withdraw: false,
+            };
+            self.nominate(page, nomination).await;
+        }
+        page.check(&form);
+        Some((req.t("room-invitee"), form))
+    }
+
+    async fn nominate(&self, page: &mut Page<'_>, nomination: RoomNomination) {
+        let req = page.req;
+        let card = format!("{}#{}", req.uri.path(), nomination.key);
+        let saving = invitations::nominate(req.services(), self.group, self.meeting.id, nomination);
+        page.redirect_after(Box::pin(saving).await.map(|()| card));
     }
 }

@@ -160,16 +160,17 @@ fn attendance(req: &RequestContext, group: &Group, content: &MinutesContent<'_>)
         .iter()
         .map(|(_, name)| name.as_str())
         .collect();
-    let present = match names.len() {
-        0 => req.t("minutes-no-attendance"),
-        count => say!(
+    let mut lines = vec![req.t("meeting-attendance")];
+    match (names.len(), &content.coops) {
+        (0, _) => lines.push(req.t("minutes-no-attendance")),
+        (_, Some(attendance)) => lines.extend(wording::of_coops(req, attendance)),
+        (count, None) => lines.push(say!(
             req.words,
             "minutes-present",
             count = count,
             names = names.join(", ")
-        ),
-    };
-    let mut lines = vec![req.t("meeting-attendance"), present];
+        )),
+    }
     if let Some(roll) = content.roll.as_ref().filter(|_| !names.is_empty()) {
         lines.extend(wording::of_roll(req, group, content.meeting, roll));
         lines.extend((!roll.has_quorum()).then(|| req.t("room-no-quorum")));

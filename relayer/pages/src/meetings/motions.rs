@@ -61,6 +61,8 @@ impl<'a> MotionPanel<'a> {
     /// Sets a room's result beside the proposal that confirms or contradicts it.
     async fn of_room(req: &'a RequestContext, group: &Group, proposal: &Proposal) -> Option<Self> {
         let cx = req.services();
+        // The members of a co-op's group vote on a mirror of the federation's proposal.
+        let (group, proposal) = req.model.original(group, proposal)?;
         let mut panel = Self {
             req,
             parent: None,
@@ -85,7 +87,9 @@ impl<'a> MotionPanel<'a> {
             Relation::Confirms => say!(req.words, "room-confirms", count = backing.decisions.len()),
             Relation::Replaces => req.t("room-replaces"),
             Relation::Repeats => req.t("room-repeats"),
-            Relation::Other(step) => room::describe_step(cx, group, step),
+            Relation::Other(step) => {
+                room::describe_step(cx, group, &backing.decisions.first()?.item, step)
+            }
         });
         if let Some(role) = meeting.office() {
             panel.sentences.push(say!(

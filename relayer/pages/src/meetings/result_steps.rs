@@ -7,6 +7,7 @@ use folkmoot_api::special_rules::Topic;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId, Status};
 use folkmoot_services::books::require_statement;
+use folkmoot_services::handover::filled_role;
 use folkmoot_services::invitations::{self, Invitable};
 use folkmoot_services::meetings::listed_name;
 use folkmoot_services::meetings::room::{self, FollowUp, Step};
@@ -18,6 +19,7 @@ use folkmoot_words::say;
 use super::items::invitation_link;
 use crate::describe::{cards, holders, status};
 use crate::elections::Panel;
+use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::signing;
 use crate::ui::{Form, Link, Page, ProposalCard};
@@ -48,7 +50,7 @@ impl<'a> StepView<'a> {
         let key = &decision.item.key;
         let proposal = step.proposal().and_then(|id| group.proposal(id));
         let mut view = Self {
-            sentences: vec![room::describe_step(cx, group, step)],
+            sentences: vec![room::describe_step(cx, group, &decision.item, step)],
             proposal: proposal.map(|proposal| cards::proposal(req, group, proposal)),
             ..Self::default()
         };
@@ -76,7 +78,19 @@ impl<'a> StepView<'a> {
             (Step::Failed(_) | Step::Contradicted(_), Some(proposal)) => {
                 view.sentences.extend(site_result(req, proposal));
             }
-            (Step::SignIn(member), _) => view.link = Some(invitation_link(req, group, *member)),
+            (Step::Invite(spec), _) => {
+                // An election can have several such winners.
+                let place = follow_up.steps.iter().take_while(|one| *one != step).count();
+                let form = Form::about(req, "room-invite-winner", format!("{key}-{place}"));
+                view.yes = propose(page, group, form, spec, &[]).await;
+            }
+            (Step::SignIn(member), _) if decision.item.invitee(*member).is_none() => {
+                view.link = req.seat_in(group).map(|_| invitation_link(req, group, *member));
+            }
+            (Step::Unconfirmed(_), _) if req.seat_in(group).is_some() => {
+                let path = paths::below(group.address(), "officers");
+                view.link = Some(req.nav_link("need-confirm-officers", path));
+            }
             (Step::SetDues, _) if require_statement(cx, group).is_ok() => {
                 let path = room::dues_path(&req.words, group, &decision.decided.matter);
                 view.link = path.map(|path| req.nav_link("room-enter-dues", path));
@@ -130,6 +144,7 @@ fn winners_to_invite(
     let cx = form.req.services();
     let admits = |action: &Action| Topic::of(action) == Some(&Topic::Admit);
     if !spec.actions.iter().any(admits)
+        || spec.actions.iter().any(|action| filled_role(action).is_some())
         || spec.actions.len() >= MAX_ACTIONS
         || !cx.may(group, Operation::ProposeInvitations)
     {

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use folkmoot_journal::Group;
-use folkmoot_services::meetings::room::{self, FollowUp, Step};
+use folkmoot_services::meetings::room::{self, FollowUp, RoomItem, Step};
 use folkmoot_services::meetings::{Meeting, MeetingRecord};
 use folkmoot_words::say;
 
@@ -71,7 +71,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         for step in &follow_up.steps {
             card.steps
                 .push(match shared.iter().find(|one| one.step == *step) {
-                    Some(shared) => shared.pointer(req, group),
+                    Some(shared) => shared.pointer(req, group, &follow_up.decision.item),
                     None => {
                         let view = StepView::handle(&mut page, group, &follow_ups, follow_up, step);
                         Box::pin(view).await
@@ -132,9 +132,9 @@ impl<'a> Shared<'a> {
     }
 
     /// Returns what each of its results shows in place of the forms.
-    fn pointer(&self, req: &RequestContext, group: &Group) -> StepView<'a> {
+    fn pointer(&self, req: &RequestContext, group: &Group, item: &RoomItem) -> StepView<'a> {
         StepView {
-            sentences: vec![room::describe_step(req.services(), group, &self.step)],
+            sentences: vec![room::describe_step(req.services(), group, item, &self.step)],
             link: Some(req.nav_link("room-see-shared", format!("#{}", self.id))),
             ..StepView::default()
         }

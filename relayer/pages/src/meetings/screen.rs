@@ -258,10 +258,10 @@ fn motions(
     meeting: &Meeting,
     record: &MeetingRecord,
 ) -> Option<Motions> {
-    req.seat_in(group)?;
     let permission = if meeting.is_in_room() {
         room::require_open(req.services(), group, meeting, record)
     } else {
+        req.seat_in(group)?;
         meeting.require_open_to_motions(req.services(), group)
     };
     permission.ok()?;

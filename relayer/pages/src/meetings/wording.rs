@@ -6,7 +6,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Outcome, SeatId};
 use folkmoot_services::meetings::room::{self, Question, RoomItem};
 use folkmoot_services::meetings::{
-    AgendaEntry, Meeting, Roll, Subject, counts_of_day, listed_name,
+    AgendaEntry, CoopAttendance, Meeting, Roll, Subject, Votes, counts_coops, counts_of_day, listed_name,
 };
 use folkmoot_words::say;
 
@@ -187,7 +187,7 @@ pub(super) fn of_question(
         let names = item
             .candidates
             .iter()
-            .map(|member| listed_name(req.services(), group, *member));
+            .map(|member| room::candidate_name(req.services(), group, item, *member));
         all.push(say!(
             req.words,
             "room-candidates",
@@ -205,16 +205,22 @@ pub(super) fn of_roll(
     roll: &Roll,
 ) -> Vec<String> {
     let words = &req.words;
+    let key = match meeting.office() {
+        Some(_) => "room-quorum-office",
+        None if counts_coops(group, meeting) => "room-quorum-coops",
+        None => "room-quorum-list",
+    };
     let mut lines = vec![say!(
         words,
-        meeting
-            .office()
-            .map_or("room-quorum-list", |_| "room-quorum-office"),
+        key,
         present = roll.present,
         proxies = roll.proxies.len(),
         quorum = roll.quorum,
         voters = roll.voters
     )];
+    if let Some(Votes { represented, total }) = roll.votes {
+        lines.push(say!(words, "room-votes-present", count = represented, all = total));
+    }
     if !roll.proxies.is_empty() {
         let names: Vec<_> = roll
             .proxies
@@ -235,6 +241,26 @@ pub(super) fn of_roll(
                 most = most
             ));
         }
+    }
+    lines
+}
+
+/// Names the co-ops that are present, who speaks for each, and the other attendees.
+pub(super) fn of_coops(req: &RequestContext, attendance: &CoopAttendance) -> Vec<String> {
+    let words = &req.words;
+    let mut lines = Vec::new();
+    for coop in &attendance.coops {
+        let key = if coop.speakers.is_empty() {
+            "room-coop-unnamed"
+        } else {
+            "room-coop-present"
+        };
+        let names = words.list(coop.speakers.iter().cloned());
+        lines.push(say!(words, key, coop = coop.name.as_str(), names = names));
+    }
+    if !attendance.others.is_empty() {
+        let names = attendance.others.join(", ");
+        lines.push(say!(words, "room-also-present", names = names));
     }
     lines
 }

@@ -42,10 +42,12 @@ pub(crate) async fn order(
     summary: Vec<(&'static str, String)>,
 ) -> Reply {
     let act: ExecuteMsg = act.into();
-    if let Ok(id) = req.form_value(paths::MEETING).parse()
-        && Meeting::read(req.services(), group, id).await?.is_in_room()
-    {
-        return Box::pin(leave_to_room(req, group, wallet, id, act)).await;
+    if let Ok(id) = req.form_value(paths::MEETING).parse() {
+        // A co-op's representative signs in the co-op's group, and the meeting is the federation's.
+        let meeting_group = req.group()?;
+        if Meeting::read(req.services(), meeting_group, id).await?.is_in_room() {
+            return Box::pin(leave_to_room(req, group, wallet, id, act)).await;
+        }
     }
     if act.proposal().is_some() && waiting_notice(req, group).is_some() {
         return Err(Refusal::conflict("founders-awaited"));
@@ -78,22 +80,27 @@ pub(crate) async fn order(
     store_and_redirect(req, kind, Some(group), wallet, message, form.signatures).await
 }
 
-/// Puts a proposal on the agenda of a meeting that votes in the room. That needs no signature.
+/// Puts a proposal on the agenda of a meeting that votes in the room. That needs no signature. `act` is the message that
+/// the proposer would otherwise sign in `home`.
 async fn leave_to_room(
     req: &RequestContext,
-    group: &Group,
+    home: &Group,
     wallet: &Wallet,
     meeting: i64,
     act: ExecuteMsg,
 ) -> Reply {
     let cx = req.services();
-    let spec = act
-        .proposal()
-        .ok_or_else(|| Refusal::conflict("motion-needs-vote"))?;
+    let group = req.group()?;
+    let spec = if home.address() == group.address() {
+        act.proposal().ok_or_else(|| Refusal::conflict("motion-needs-vote"))?
+    } else {
+        let (_, spec) = act.upstream_proposal().ok_or_else(|| Refusal::forbidden("room-representatives-only"))?;
+        spec
+    };
     let question = room::Question::from(spec.clone());
     // The room shouldn't vote on something that the contract would refuse afterwards.
     if !question.actions().is_empty() && waiting_notice(req, group).is_none() {
-        preflight::check(cx, &req.relayer(), group, wallet, act, Mode::DryRun).await?;
+        preflight::check(cx, &req.relayer(), home, wallet, act, Mode::DryRun).await?;
     }
     room::add_question(cx, group, meeting, question).await?;
     Ok(Answer::redirect(paths::meeting(group.address(), meeting)))

@@ -4,6 +4,7 @@
 //! A handover releases holders near the end of their terms, and appoints their successors. It counts as an election, and not
 //! as a recall.
 
+use cosmwasm_std::HexBinary;
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{RoleHolder, RoleView};
 use folkmoot_api::special_rules::Topic;
@@ -25,6 +26,14 @@ pub fn appointment(action: &Action) -> Option<(SeatId, &str)> {
             apprentice: false,
         } => Some((*seat, role)),
         _ => None,
+    }
+}
+
+/// Returns the role that an action fills, with a member or with somebody whom the same proposal invites.
+pub fn filled_role(action: &Action) -> Option<&str> {
+    match action {
+        Action::AppointInvited { role, .. } => Some(role),
+        _ => appointment(action).map(|(_, role)| role),
     }
 }
 
@@ -54,9 +63,14 @@ pub(crate) fn holders<'g>(group: &Group, role: &'g RoleView, now: u64) -> Vec<&'
 
 /// Whether the group's contract takes every release for a recall, and its rules have another vote for that.
 pub(crate) fn needs_upgrade(group: &Group) -> bool {
+    !group.has(Feature::Handovers) && has_own_vote(group)
+}
+
+/// Whether elections or recalls have a rule of their own, so that the two may take different votes.
+pub(crate) fn has_own_vote(group: &Group) -> bool {
     let rules = group.special_rules();
     let has_own_rule = |topic: &Topic| rules.members_rule(topic).is_some();
-    !group.has(Feature::Handovers) && (has_own_rule(&Topic::Elect) || has_own_rule(&Topic::Recall))
+    has_own_rule(&Topic::Elect) || has_own_rule(&Topic::Recall)
 }
 
 /// Returns the Unix time at which the last fifth of a holder's term begins, unless the term has no end.
@@ -103,13 +117,17 @@ pub(crate) fn appointments_if_handover<'a>(
         .iter()
         .position(|action| release(action).is_none())?;
     let (releases, rest) = actions.split_at(first);
-    let appointed: Vec<_> = rest.iter().map(appointment).collect::<Option<_>>()?;
+    let may_invite = group.has(Feature::DelegateSuccession);
+    let appointments = rest
+        .iter()
+        .filter(|action| !(may_invite && matches!(action, Action::Invite(_))));
+    let filled: Vec<_> = appointments.map(filled_role).collect::<Option<_>>()?;
     for (seat, name) in releases.iter().filter_map(release) {
         let role = role_named(group, name)?;
         let holder = role.holders.iter().find(|holder| holder.seat == seat);
         let is_due = holder
             .is_none_or(|holder| releasable_from(group, role, holder).is_some_and(|at| at <= now));
-        if !is_due || appointed.iter().all(|(_, filled)| *filled != name) {
+        if !is_due || !filled.contains(&name) {
             return None;
         }
     }
@@ -123,6 +141,8 @@ pub struct RoleChange {
     /// Includes the holders whose terms are renewed.
     pub staying: Vec<SeatId>,
     pub joining: Vec<SeatId>,
+    /// The list and the index of each invitation for which a place is reserved.
+    pub invited: Vec<(HexBinary, u32)>,
     /// The appointees for whom no place is free, so that the proposal would fail.
     pub without_place: Vec<SeatId>,
 }
@@ -130,8 +150,8 @@ pub struct RoleChange {
 /// Returns a change for each role to which the actions appoint somebody.
 pub fn changes(group: &Group, actions: &[Action], now: u64) -> Vec<RoleChange> {
     let is_filled = |role: &&RoleView| {
-        let mut appointed = actions.iter().filter_map(appointment);
-        appointed.any(|(_, name)| name == role.role.name)
+        let mut filled = actions.iter().filter_map(filled_role);
+        filled.any(|name| name == role.role.name)
     };
     let roles = group.state.about.roles.iter().filter(is_filled);
     roles
@@ -144,27 +164,31 @@ fn change(group: &Group, role: &RoleView, actions: &[Action], now: u64) -> RoleC
     let before = holders(group, role, now);
     let mut waiting = before.clone();
     let mut appointed = Vec::new();
+    let mut invited = Vec::new();
     let mut without_place = Vec::new();
     for action in actions {
         if let Some((seat, _)) = release(action).filter(|(_, from)| *from == name) {
             waiting.retain(|holder| holder.seat != seat);
         }
-        let Some((seat, _)) = appointment(action).filter(|(_, to)| *to == name) else {
+        if filled_role(action) != Some(name) {
             continue;
-        };
-        waiting.retain(|holder| holder.seat != seat);
-        appointed.retain(|other| *other != seat);
-        let is_full =
-            |others: &[&RoleHolder]| others.len() + appointed.len() >= role.role.places as usize;
+        }
+        let seat = appointment(action).map(|(seat, _)| seat);
+        waiting.retain(|holder| Some(holder.seat) != seat);
+        appointed.retain(|other| Some(*other) != seat);
+        let taken = appointed.len() + invited.len();
+        let is_full = |others: &[&RoleHolder]| others.len() + taken >= role.role.places as usize;
         while is_full(&waiting)
             && let Some(displaced) = next_displaced(group, name, &waiting, now)
         {
             waiting.retain(|holder| holder.seat != displaced);
         }
-        if is_full(&waiting) {
-            without_place.push(seat);
+        if let Action::AppointInvited { list, index, .. } = action {
+            invited.push((list.clone(), *index));
+        } else if is_full(&waiting) {
+            without_place.extend(seat);
         } else {
-            appointed.push(seat);
+            appointed.extend(seat);
         }
     }
     let stays = |seat: &SeatId| {
@@ -178,6 +202,7 @@ fn change(group: &Group, role: &RoleView, actions: &[Action], now: u64) -> RoleC
         leaving,
         staying,
         joining: appointed,
+        invited,
         without_place,
     }
 }

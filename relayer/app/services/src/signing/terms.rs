@@ -97,6 +97,7 @@ pub fn pending_choice<'g>(group: &'g Group, name: &str) -> Option<&'g Proposal> 
         Action::Appoint {
             role, apprentice, ..
         } => !apprentice && role.as_deref() == Some(name),
+        Action::AppointInvited { role, .. } => role == name,
         _ => false,
     };
     offices::pending(group).rfind(|proposal| proposal.content.actions.iter().any(fills_role))

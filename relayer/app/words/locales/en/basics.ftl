@@ -219,6 +219,7 @@ do-appoint-representative = appoint { $seat } as a representative, who can make 
 do-apprentice = make { $seat } a trainee for the role { $role }
 do-appoint = appoint { $seat } as { $role }
 do-appoint-invited = appoint the person with invitation { $number } as { $role }, once members have confirmed who joined
+do-appoint-invitee = appoint { $name } as { $role }, once members have confirmed who joined
 do-release-representative = remove { $seat } as a representative
 do-release = remove { $seat } from the role { $role }
 do-propose-upstream = propose "{ $title }" in group { $group }:

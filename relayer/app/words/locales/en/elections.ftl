@@ -256,6 +256,7 @@ elections-step-key = The tellers' key
 elections-why-key = Once appointed, each teller prints a code and takes three short steps.
 elections-need-upgrade = This group's software is too old for elections. The group must update it first: ask the site's host how.
 elections-need-people = A group that has other groups as members can't hold elections. Appoint people to its roles with a proposal instead.
+elections-need-room = A federation with member groups elects at its meetings. Schedule a meeting that votes in the room, and add each election to its agenda.
 elections-need-five = Your election rules make elections secret. That needs at least 5 voters, and the group has { $count }. Invite more members, or switch to open elections.
 elections-need-tellers = Your election rules make elections secret, and the group doesn't have enough tellers to count them. Appoint tellers below, or switch to open elections.
 elections-need-key = Your election rules make elections secret, and the tellers haven't set up their key yet. Ask them to finish, or switch to open elections.

@@ -23,7 +23,7 @@ problem-meeting-not-own-board = Only a holder of a role with several places can 
 problem-meeting-in-room = This meeting votes in the room. Add your motion on its page.
 problem-meeting-not-in-room = This meeting votes on the site, and not in the room.
 problem-meeting-record-kept = This is part of a meeting's record. Change it on the meeting's page.
-problem-room-joint = A meeting of several groups votes on the site.
+problem-room-joint = A meeting of several groups votes on the site, unless it is a federation's and is called on that federation's own site.
 problem-meeting-votes-fixed = Where a meeting votes can change only while it has no motions and no minutes. Officers always vote in the room.
 
 ## Questions and candidates
@@ -52,6 +52,14 @@ submit-room-outgoing = Save the list
 field-room-candidate = Candidate
 room-nominate = Nominate a member
 submit-room-nominate = Add candidate
+room-invitee = Nominate somebody else
+field-room-invitee-name = Their name
+hint-room-invitee-name = For somebody who isn't on the federation's own list, such as a member of a co-op. If they win, the confirmation also invites them.
+submit-room-invitee = Add candidate
+problem-room-invitee-listed = Somebody with this name is on the member list. Choose “Nominate a member” instead.
+problem-room-candidate-group = A group can't hold an office. Nominate one of its members by name.
+problem-room-one-candidate = A nomination needs either a member's number or a new name. Withdrawing one needs the number.
+problem-room-representatives-only = Only your co-op's representative can add to the agenda in its name.
 room-stand-down = Withdraw a nomination
 submit-room-stand-down = Remove candidate
 room-invite = Invite { $name }
@@ -70,6 +78,18 @@ why-room-item = the agenda has no such item as { $key }
 
 room-quorum-list = Present: { $present }. By proxy: { $proxies }. The quorum is { $quorum } of the { $voters } voting members on the list.
 room-quorum-office = Present: { $present }. By proxy: { $proxies }. The quorum is { $quorum } of the { $voters } who hold the role.
+room-quorum-coops = Co-ops present: { $present }. By proxy: { $proxies }. The quorum is { $quorum } of the { $voters } voting co-ops.
+room-votes-present = The co-ops that are present or represented have { $count } of the { $all } votes.
+room-coop-present = { $coop }, represented by { $names }
+room-coop-unnamed = { $coop }, with no speaker named
+room-also-present = Also present: { $names }
+room-speaker = Name who speaks for a co-op
+field-speaker-coop = Co-op
+field-speaker-name = Who speaks for it?
+hint-speaker-name = This also marks the co-op as present.
+submit-speaker = Save the name
+problem-room-no-coops = This is possible only at a meeting of a federation's co-ops.
+problem-room-not-a-coop = Choose a co-op that had a vote when the meeting began.
 room-no-quorum = The meeting had no quorum.
 attendance-totals = Members on the list: { $members }. Votes on the site, and their quorums, count only the voting members who have signed in: { $voters }.
 room-proxies = Record a proxy
@@ -116,6 +136,7 @@ room-warn-quorum = The rules require { $needed ->
     } for this vote. Present or represented: { $count }.
 room-warn-votes = There are more votes ({ $votes }) than members who are present or represented ({ $count }).
 room-warn-election-votes = The candidates have { $votes } votes in all, but the { $count } members who are present or represented can give only { $most }.
+room-warn-weighted-votes = The count has { $votes } votes, but the co-ops that are present or represented can give only { $most }.
 room-warn-few-places = This election has more places to fill ({ $places }) than are vacant or up for election ({ $count }).
 room-warn-many-places = More holders' places are up ({ $count }) than this election fills ({ $places }). The other places become vacant.
 room-warn-count = Under the group's rules, these figures give a different result.
@@ -163,6 +184,10 @@ room-step-failed = This confirmation ended without taking effect.
 room-step-contradicted = The meeting rejected this, but it has been proposed on the site.
 room-step-dues = The treasurer needs to enter the new dues.
 room-step-sign-in = { $name } needs to sign in before taking office here.
+room-step-invite = A winner must join first, and is appointed by a second vote. A voting member needs to propose the invitation.
+submit-room-invite-winner = Yes, propose the invitation
+room-step-unconfirmed = { $name } has joined, and takes office once two members have confirmed who they are.
+room-step-not-joined = The invitation for { $name } ended unused, so the place is vacant.
 room-step-occupied-until = The confirmation for { $names } can start on { $day }.
 room-step-still-held = A place that was up for election is still held.
 room-step-occupied = No place is free for { $names } until a holder resigns or is removed.
@@ -187,6 +212,11 @@ holders-joining = { $count ->
     [one] { $names } takes office.
    *[other] { $names } take office.
     }
+holders-invited = { $count ->
+    [one] { $names } is invited, and takes office after joining.
+   *[other] { $names } are invited, and take office after joining.
+    }
+holders-somebody = A new person
 holders-staying = { $count ->
     [one] { $names } stays.
    *[other] { $names } stay.

@@ -220,6 +220,7 @@ do-appoint-representative = nombrar representante al miembro { $seat }, que podr
 do-apprentice = nombrar al miembro { $seat } aprendiz del cargo { $role }
 do-appoint = nombrar al miembro { $seat } para el cargo { $role }
 do-appoint-invited = nombrar a la persona con la invitación { $number } para el cargo { $role }, cuando los miembros confirmen quién se ha unido
+do-appoint-invitee = nombrar a { $name } para el cargo { $role }, cuando los miembros confirmen quién se ha unido
 do-release-representative = cesar al miembro { $seat } como representante
 do-release = cesar al miembro { $seat } en el cargo { $role }
 do-propose-upstream = proponer «{ $title }» en el grupo { $group }:

@@ -256,6 +256,7 @@ elections-step-key = La clave de los escrutadores
 elections-why-key = Tras su nombramiento, cada escrutador imprime un código y da tres pasos breves.
 elections-need-upgrade = El software de este grupo es demasiado antiguo para celebrar elecciones. El grupo debe actualizarlo antes: pregunta a quien administra el sitio.
 elections-need-people = Un grupo que tiene otros grupos como miembros no puede celebrar elecciones. Cubre sus cargos con una propuesta de nombramiento.
+elections-need-room = Una federación con grupos miembros elige en sus reuniones. Programa una reunión que vote en la sala, y añade cada elección a su orden del día.
 elections-need-five = Las reglas electorales exigen elecciones secretas. Hacen falta al menos 5 votantes, y el grupo tiene { $count }. Invita a más miembros o propón elecciones con voto público.
 elections-need-tellers = Las reglas electorales exigen elecciones secretas, y faltan escrutadores para el recuento. Nómbralos más abajo o propón elecciones con voto público.
 elections-need-key = Las reglas electorales exigen elecciones secretas, y los escrutadores aún no han creado su clave. Pídeles que terminen o propón elecciones con voto público.

@@ -23,7 +23,7 @@ problem-meeting-not-own-board = Solo quien ocupa un cargo con varias plazas pued
 problem-meeting-in-room = Esta reunión vota en la sala. Añade tu moción en su página.
 problem-meeting-not-in-room = Esta reunión vota en el sitio, y no en la sala.
 problem-meeting-record-kept = Esto forma parte del registro de una reunión. Cámbialo en la página de la reunión.
-problem-room-joint = Una reunión de varios grupos vota en el sitio.
+problem-room-joint = Una reunión de varios grupos vota en el sitio, salvo que sea de una federación y se convoque en el sitio de esa federación.
 problem-meeting-votes-fixed = Solo se puede cambiar dónde se vota mientras la reunión no tenga mociones ni acta. Los cargos siempre votan en la sala.
 
 ## Questions and candidates
@@ -52,6 +52,14 @@ submit-room-outgoing = Guardar la lista
 field-room-candidate = Candidatura
 room-nominate = Proponer a un miembro
 submit-room-nominate = Añadir candidatura
+room-invitee = Proponer a otra persona
+field-room-invitee-name = Su nombre
+hint-room-invitee-name = Para alguien que no está en la lista de la federación, como un miembro de una cooperativa. Si gana, la confirmación también le invita.
+submit-room-invitee = Añadir candidatura
+problem-room-invitee-listed = Ya hay alguien con este nombre en la lista de miembros. Propón a esa persona desde la lista.
+problem-room-candidate-group = Un grupo no puede ocupar un cargo. Propón a uno de sus miembros por su nombre.
+problem-room-one-candidate = Una candidatura necesita el número de un miembro o un nombre nuevo. Para retirarla hace falta el número.
+problem-room-representatives-only = Solo quien representa a tu cooperativa puede añadir puntos al orden del día en su nombre.
 room-stand-down = Retirar una candidatura
 submit-room-stand-down = Quitar candidatura
 room-invite = Invitar a { $name }
@@ -70,6 +78,18 @@ why-room-item = el orden del día no tiene el punto { $key }
 
 room-quorum-list = Presentes: { $present }. Con representación: { $proxies }. El cuórum es de { $quorum } de los { $voters } miembros con voto de la lista.
 room-quorum-office = Presentes: { $present }. Con representación: { $proxies }. El cuórum es de { $quorum } de las { $voters } personas que ocupan el cargo.
+room-quorum-coops = Cooperativas presentes: { $present }. Con representación: { $proxies }. El cuórum es de { $quorum } de las { $voters } cooperativas con voto.
+room-votes-present = Las cooperativas presentes o representadas tienen { $count } de los { $all } votos.
+room-coop-present = { $coop }, representada por { $names }
+room-coop-unnamed = { $coop }, sin portavoz indicado
+room-also-present = También asisten: { $names }
+room-speaker = Indicar quién habla por una cooperativa
+field-speaker-coop = Cooperativa
+field-speaker-name = ¿Quién habla en su nombre?
+hint-speaker-name = Esto también marca la cooperativa como presente.
+submit-speaker = Guardar el nombre
+problem-room-no-coops = Esto solo es posible en una reunión de las cooperativas de una federación.
+problem-room-not-a-coop = Elige una cooperativa que tuviera voto al empezar la reunión.
 room-no-quorum = La reunión no tuvo cuórum.
 attendance-totals = Miembros en la lista: { $members }. Las votaciones en el sitio, y sus cuórums, solo cuentan a los miembros con voto que han iniciado sesión: { $voters }.
 room-proxies = Anotar una representación
@@ -116,6 +136,7 @@ room-warn-quorum = Las reglas exigen { $needed ->
     } para esta votación. Presentes o con representación: { $count }.
 room-warn-votes = Hay más votos ({ $votes }) que miembros presentes o con representación ({ $count }).
 room-warn-election-votes = Las candidaturas suman { $votes } votos, pero los { $count } miembros presentes o con representación solo pueden dar { $most }.
+room-warn-weighted-votes = El recuento tiene { $votes } votos, pero las cooperativas presentes o representadas solo pueden dar { $most }.
 room-warn-few-places = Esta elección tiene más plazas por cubrir ({ $places }) que las que están vacantes o se renuevan ({ $count }).
 room-warn-many-places = Se renuevan más plazas ({ $count }) de las que cubre esta elección ({ $places }). Las demás quedan vacantes.
 room-warn-count = Según las reglas del grupo, estas cifras dan otro resultado.
@@ -163,6 +184,10 @@ room-step-failed = Esta confirmación terminó sin surtir efecto.
 room-step-contradicted = La reunión lo rechazó, pero se ha propuesto en el sitio.
 room-step-dues = La tesorería debe introducir las nuevas cuotas.
 room-step-sign-in = { $name } debe iniciar sesión antes de ocupar aquí el cargo.
+room-step-invite = Una persona elegida debe unirse primero, y se la nombra en una segunda votación. Un miembro con voto tiene que proponer la invitación.
+submit-room-invite-winner = Sí, proponer la invitación
+room-step-unconfirmed = { $name } se ha unido, y asumirá el cargo cuando dos miembros confirmen quién es.
+room-step-not-joined = La invitación de { $name } terminó sin usarse, así que el puesto está vacante.
 room-step-occupied-until = La confirmación de { $names } puede empezar el { $day }.
 room-step-still-held = Sigue ocupada una plaza que se renovaba.
 room-step-occupied = No hay plaza libre para { $names } hasta que alguien dimita o sea destituido.
@@ -187,6 +212,11 @@ holders-joining = { $count ->
     [one] Entra { $names }.
    *[other] Entran { $names }.
     }
+holders-invited = { $count ->
+    [one] { $names } recibe una invitación, y asume el cargo después de unirse.
+   *[other] { $names } reciben una invitación, y asumen el cargo después de unirse.
+    }
+holders-somebody = Una persona nueva
 holders-staying = { $count ->
     [one] Sigue { $names }.
    *[other] Siguen { $names }.

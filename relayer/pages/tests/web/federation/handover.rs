@@ -60,6 +60,6 @@ async fn passing_the_first_vote_to_a_group_warns_that_meetings_take_no_more_moti
     valley.delegates[0]
         .open(&form)
         .await
-        .shows(200, "can no longer put motions to its meetings")
+        .shows(200, "vote and elect only in the room")
         .shows(200, "stay as the delegate");
 }

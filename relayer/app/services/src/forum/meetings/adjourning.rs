@@ -145,6 +145,10 @@ async fn copy_questions(
                 sheet.outgoing.insert(key.clone(), outgoing.clone());
             }
             sheet.candidates.insert(key, item.candidates.clone());
+            // Every election has the invitees of the whole meeting.
+            if !item.invitees.is_empty() {
+                sheet.invitees.clone_from(&item.invitees);
+            }
         }
     });
     saved.await

@@ -3,14 +3,18 @@
 use std::collections::BTreeSet;
 
 use folkmoot_api::changes::quorum_of;
+use folkmoot_api::limits::MAX_NAME;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::say;
 
+use super::coops::counts_coops;
 use super::editing::require_editor;
+use super::list_of_day::ListOfDay;
 use super::meeting::Meeting;
 use super::record::{Entry, MeetingRecord};
 use super::roll::delegations;
+use super::room::types::Speaker;
 use super::routes::AttendanceChange;
 use super::signers::known_names;
 use crate::base::context::Context;
@@ -20,7 +24,7 @@ use crate::base::permissions::Operation;
 use crate::base::posts::post::Author;
 use crate::base::register::members::MemberList;
 use crate::forum::discussion::attendee;
-use crate::forum::discussion::text::malformed;
+use crate::forum::discussion::text::{self, malformed};
 
 /// How long before a meeting's start attendance can be taken, in seconds.
 const EARLY_ARRIVAL: u64 = 60 * 60;
@@ -32,9 +36,16 @@ fn require_arrivals(cx: Context<'_>, meeting: &Meeting) -> Result<(), Error> {
     Ok(())
 }
 
+/// Whether attendance is taken from the member list. Other groups' members may not see who is on it without a seat, but
+/// a federation's co-ops know each other.
+pub fn uses_member_list(group: &Group, meeting: &Meeting) -> bool {
+    !meeting.is_shared && (group.is_federation() || !has_partners(group))
+}
+
 /// Returns the caller's membership, if they can mark their own group's members as present or absent now.
 ///
 /// The editors of a joint meeting can't see the other groups' member lists, so any member calls their own group's roll.
+/// Only an editor marks the people on a list that the meeting [uses](uses_member_list).
 pub fn require_roll_keeper<'a>(
     cx: Context<'a>,
     group: &Group,
@@ -42,8 +53,8 @@ pub fn require_roll_keeper<'a>(
     record: &MeetingRecord,
 ) -> Result<Membership<'a>, Error> {
     let member = attendee(cx, group, Operation::CallMeeting)?;
-    let is_joint = meeting.is_shared || has_partners(group);
-    if !is_joint || meeting.is_elsewhere || meeting.is_cancelled || record.is_final(group) {
+    let marks_list = member.is_direct() && uses_member_list(group, meeting);
+    if marks_list || meeting.is_elsewhere || meeting.is_cancelled || record.is_final(group) {
         require_editor(cx, group, meeting, record)?;
     }
     require_arrivals(cx, meeting)?;
@@ -118,9 +129,10 @@ pub async fn take_attendance(
     let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
     let keeper = require_roll_keeper(cx, group, &meeting, &record)?;
     let AttendanceChange {
-        present,
+        mut present,
         absent,
         home,
+        mut speakers,
     } = change;
     let home = home
         .filter(|home| home != group.address())
@@ -138,9 +150,10 @@ pub async fn take_attendance(
             "`home` must be your own group, or the group of somebody who has taken part",
         ));
     }
+    check_speakers(cx, group, &meeting, &home, &mut speakers)?;
+    present.extend(speakers.iter().map(|speaker| speaker.coop));
     let list = MemberList::of(cx, group);
-    // Other groups' members may not see who is on the list without a seat.
-    let uses_list = home.is_empty() && !meeting.is_shared && !has_partners(group);
+    let uses_list = home.is_empty() && uses_member_list(group, &meeting);
     let was_member = |seat: &&SeatId| match roll {
         Some(_) if uses_list => list
             .get(**seat)
@@ -159,7 +172,8 @@ pub async fn take_attendance(
         return Ok(());
     }
     if home.is_empty() {
-        return mark_own(cx, group, &meeting, &record, &present, &absent).await;
+        mark_own(cx, group, &meeting, &record, &present, &absent).await?;
+        return name_speakers(cx, group, id, &speakers).await;
     }
     let entry = Entry::Attendance {
         present,
@@ -169,6 +183,50 @@ pub async fn take_attendance(
     };
     let text = say!(cx.words, "meeting-attendance");
     record.save(cx, group, text, &entry).await
+}
+
+/// Also trims the names.
+fn check_speakers(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    home: &str,
+    speakers: &mut [Speaker],
+) -> Result<(), Error> {
+    if speakers.is_empty() {
+        return Ok(());
+    }
+    if !home.is_empty() || !counts_coops(group, meeting) {
+        return Err(Error::conflict("room-no-coops"));
+    }
+    let day = ListOfDay::of(cx, group, meeting);
+    let coops = day.coops();
+    for speaker in speakers {
+        speaker.name = text::line("the speaker's name", &speaker.name, MAX_NAME)?;
+        if !coops.contains_key(&day.list.account(speaker.coop)) {
+            return Err(Error::invalid("room-not-a-coop"));
+        }
+    }
+    Ok(())
+}
+
+async fn name_speakers(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    speakers: &[Speaker],
+) -> Result<(), Error> {
+    if speakers.is_empty() {
+        return Ok(());
+    }
+    let record = MeetingRecord::load(cx, group, id).await?;
+    let saved = record.change_sheet(cx, group, |sheet| {
+        for speaker in speakers {
+            sheet.speakers.retain(|other| other.coop != speaker.coop);
+            sheet.speakers.push(speaker.clone());
+        }
+    });
+    saved.await
 }
 
 /// Marks the group's own members, by any number that they have had.
@@ -187,6 +245,8 @@ async fn mark_own(
     let mut gone: Vec<_> = own
         .map(|person| person.seat)
         .chain(present.iter().copied())
+        // A member group can be present through its members alone.
+        .chain(group.state.seats.of_groups().map(|seat| seat.seat))
         .collect();
     gone.retain(|member| absent.contains(&list.account(*member)));
     let delegated = delegations(group, meeting);
@@ -198,6 +258,7 @@ async fn mark_own(
         sheet.present.extend(&present);
         sheet.absent.retain(|member| !present.contains(member));
         sheet.absent.extend(&gone);
+        sheet.speakers.retain(|speaker| !absent.contains(&list.account(speaker.coop)));
     });
     saved.await
 }

@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::{ProposalId, Seconds};
 
 use super::agenda::{AgendaEntry, Subject, check_count, checked_topic};
+use super::coops::{CoopAttendance, acting_seat, coop_attendance};
 use super::meeting::Meeting;
 use super::minutes::Office;
 use super::record::{Entry, MeetingRecord};
@@ -38,7 +39,9 @@ pub struct MinutesContent<'a> {
     pub chair: String,
     pub secretary: String,
     pub notes: Option<&'a str>,
-    /// Only for a meeting that votes in the room.
+    /// Only for a meeting of a federation's co-ops.
+    pub coops: Option<CoopAttendance>,
+    /// Only for a meeting that votes in the room, or counts co-ops.
     pub roll: Option<Roll>,
     pub decisions: &'a [Decision],
 }
@@ -61,7 +64,7 @@ pub fn require_editor(
                 .contains(&caller.seat)
     };
     let is_overdue = meeting.is_in_room()
-        && cx.member_of(group).is_ok_and(|own| own.standing.is_core())
+        && acting_seat(cx, group).is_some_and(|own| own.standing.is_core())
         && meeting.invites_caller(cx, group)
         && cx.has_reached(OFFICERS_TIME.after(meeting.ends_at().max(meeting.announced_at)));
     let is_editor = meeting.organiser == caller
@@ -282,6 +285,7 @@ pub async fn draw_up_minutes(
     let chair_name = checked_name(cx, group, &record, &chair).await?;
     let secretary_name = checked_name(cx, group, &record, &secretary).await?;
     let present = attendee_names(cx, group, &meeting, &record, usize::MAX).await?;
+    let coops = Box::pin(coop_attendance(cx, group, &meeting, &record)).await?;
     let agenda = record.agenda(group, &meeting);
     let roll = Roll::of(cx, group, &meeting, &record);
     let questions = agenda.iter().filter_map(|entry| entry.room.as_ref());
@@ -290,7 +294,8 @@ pub async fn draw_up_minutes(
         .collect();
     let codes = check_codes(cx.words, &agenda, &decisions);
     let mut text = write(&MinutesContent {
-        roll: meeting.is_in_room().then_some(roll),
+        roll: (meeting.is_in_room() || coops.is_some()).then_some(roll),
+        coops,
         decisions: &decisions,
         meeting: &meeting,
         agenda,

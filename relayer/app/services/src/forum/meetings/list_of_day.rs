@@ -9,6 +9,7 @@ use folkmoot_rules::SeatId;
 use super::meeting::Meeting;
 use super::rules_of_day::executed_after;
 use crate::base::context::Context;
+use crate::base::membership::has_joined;
 use crate::base::register::members::{Counts, Day, Entry, EntryChange, MemberList};
 
 pub(super) struct ListOfDay<'a> {
@@ -81,6 +82,21 @@ impl<'a> ListOfDay<'a> {
     /// A member whose membership the officers have ended keeps her vote for as long as she has a seat.
     pub(super) fn could_vote(&self, entry: &Entry<'_>) -> bool {
         (self.was_member(entry) || self.had_seat(entry)) && self.had_voting_standing(entry)
+    }
+
+    /// Returns the co-ops that had a vote in a federation, by account, each with its number of votes.
+    pub(super) fn coops(&self) -> BTreeMap<SeatId, u64> {
+        let mut coops = BTreeMap::new();
+        for entry in self.list.starting_at(SeatId(0)) {
+            let is_only_offer = entry
+                .seat
+                .is_some_and(|seat| seat.holder.is_group() && !has_joined(seat));
+            if self.is_counted(&entry) && !is_only_offer {
+                let votes = entry.seat.map_or(1, |seat| seat.weight.max(1));
+                coops.insert(self.list.account(entry.account), votes);
+            }
+        }
+        coops
     }
 
     pub(super) fn counts(&self) -> Counts {

@@ -8,6 +8,7 @@ mod agenda;
 mod alternatives;
 mod attendance;
 mod calling;
+mod coops;
 pub mod demands;
 mod editing;
 mod list_of_day;
@@ -32,9 +33,10 @@ pub use adjourning::{adjourn, continuation, motions_to_repeat};
 pub use agenda::{AgendaEntry, MAX_AGENDA, Subject};
 pub use alternatives::{awaits_wording, describe_motion, original_wording, title_with_amount};
 pub use attendance::{
-    arriving, check_in, has_quorum, known_guests, require_roll_keeper, take_attendance,
+    arriving, check_in, has_quorum, known_guests, require_roll_keeper, take_attendance, uses_member_list,
 };
 pub use calling::{earliest_start, may_call, own_boards, supporters_needed};
+pub use coops::{CoopAttendance, PresentCoop, coop_attendance, counts_coops};
 pub(crate) use editing::erase;
 pub use editing::{
     ItemEdit, MAX_NOTES, MinutesContent, add_topic, draw_up_minutes, edit_item, replace_agenda,
@@ -50,10 +52,10 @@ pub use motions::{
 pub use notice::{unreached_by_results, unreached_members};
 pub use record::MeetingRecord;
 pub(crate) use record::imported_details;
-pub use roll::{Roll, listed_name};
+pub use roll::{Roll, Votes, listed_name};
 pub use room::{Results, results};
 pub use scheduling::{
-    MAX_DISTANCE, MAX_MINUTES, MAX_REASON, call, cancel, change, require_choice_of_voting,
+    MAX_DISTANCE, MAX_MINUTES, MAX_REASON, call, can_vote_in_room, cancel, change, require_choice_of_voting,
     send_notice_again,
 };
 pub(crate) use sharing::{details_to_share, received_details};

@@ -24,7 +24,7 @@ use crate::forum::discussion::text::{self, malformed};
 
 /// Returns the meetings for which the caller can propose a motion now, earliest first.
 pub async fn open_to_motions(cx: Context<'_>, group: &Group) -> Result<Vec<Meeting>, Error> {
-    if cx.member_of(group).is_err() {
+    if cx.member_of(group).is_err() && !group.is_federation() {
         return Ok(Vec::new());
     }
     let mut open = Vec::new();

@@ -12,7 +12,7 @@ use sha2::{Digest, Sha256};
 use super::agenda::{AgendaEntry, Item, Subject, topic_key};
 use super::meeting::Meeting;
 use super::minutes::{Minutes, Office, Signature};
-use super::room::types::{Decision, Proxy, Question, RoomItem, RoomMinutes, RoomResult};
+use super::room::types::{Decision, Invitee, Proxy, Question, RoomItem, RoomMinutes, RoomResult};
 use super::sheet::Sheet;
 use crate::base::context::Context;
 use crate::base::error::Error;
@@ -209,7 +209,12 @@ impl MeetingRecord {
             .candidates
             .get(key)
             .filter(|_| stored.question.is_election());
+        let stands = |invitee: &&Invitee| {
+            let mut all = self.sheet.candidates.values().flatten();
+            stored.question.is_election() && all.any(|number| *number == invitee.number)
+        };
         Some(RoomItem {
+            invitees: self.sheet.invitees.iter().filter(stands).cloned().collect(),
             key: key.to_owned(),
             question: stored.question.clone(),
             proposer: stored.proposer,
@@ -249,7 +254,13 @@ impl MeetingRecord {
             .map(|entry| (entry.key(), entry.notes, entry.room))
             .collect();
         let present: Vec<_> = self.present.iter().map(|person| person.seat).collect();
-        let entered = json!([items, present, self.sheet.proxies, meeting.adjourned_to()]);
+        let mut entered = json!([items, present, self.sheet.proxies, meeting.adjourned_to()]);
+        // Stored minutes keep their digest, so only a record that has these includes them.
+        let groups = group.state.seats.of_groups().map(|seat| seat.seat);
+        let absent: Vec<_> = groups.filter(|seat| self.sheet.absent.contains(seat)).collect();
+        if !absent.is_empty() || !self.sheet.speakers.is_empty() {
+            entered = json!([entered, absent, self.sheet.speakers]);
+        }
         hex::encode(Sha256::digest(entered.to_string()))
     }
 
@@ -270,15 +281,14 @@ impl MeetingRecord {
 
     /// Whether the caller signs the minutes, or is the group's chair or secretary today.
     pub fn is_responsible(&self, cx: Context<'_>, group: &Group) -> bool {
-        let Ok(own) = cx.member_of(group) else {
+        let Ok(member) = cx.membership_in(group) else {
             return false;
         };
+        let caller = Author::of(&member);
         let mut signers = self.minutes.iter().flat_map(|minutes| &minutes.signers);
         signers.any(|(office, signer)| {
-            *signer == Author::direct(own.seat)
-                || group
-                    .holders_of(office.as_str(), cx.now())
-                    .contains(&own.seat)
+            let holders = group.holders_of(office.as_str(), cx.now());
+            *signer == caller || (caller.is_direct() && holders.contains(&caller.seat))
         })
     }
 

@@ -1,4 +1,4 @@
-//! Counts the people in a room against the member list and the rules of the meeting's day.
+//! Counts the people or the co-ops in a room against the member list and the rules of the meeting's day.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,6 +10,7 @@ use folkmoot_rules::{Ratio, SeatId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::coops::{self, counts_coops};
 use super::list_of_day::ListOfDay;
 use super::meeting::Meeting;
 use super::record::MeetingRecord;
@@ -22,7 +23,7 @@ use crate::base::register::members::MemberList;
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "RoomRoll")]
 pub struct Roll {
-    /// The voting members on the list, or the holders of the office that meets.
+    /// The voting members on the list, which in a federation are co-ops, or the holders of the office that meets.
     pub voters: usize,
     /// How many of them are present.
     pub present: usize,
@@ -30,15 +31,62 @@ pub struct Roll {
     pub proxies: Vec<Proxy>,
     /// How many must be present or represented for a general decision.
     pub quorum: usize,
+    /// Only in a federation in which a co-op has several votes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub votes: Option<Votes>,
+}
+
+#[derive(Debug, Clone, Copy, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "RoomVotes")]
+pub struct Votes {
+    /// Those of the co-ops that are present or represented.
+    pub represented: u64,
+    pub total: u64,
+}
+
+/// Keeps the proxies that count, and returns everybody who is present or represented. `voter` returns the number by which
+/// `present` names a member, if the member has a vote.
+fn apply_proxies(
+    proxies: &mut Vec<Proxy>,
+    present: &BTreeSet<SeatId>,
+    voter: impl Fn(SeatId) -> Option<SeatId>,
+) -> BTreeSet<SeatId> {
+    let mut represented = present.clone();
+    proxies.retain(|proxy| {
+        voter(proxy.holder).is_some_and(|holder| present.contains(&holder))
+            && voter(proxy.member).is_some_and(|member| represented.insert(member))
+    });
+    represented
 }
 
 impl Roll {
     pub fn of(cx: Context<'_>, group: &Group, meeting: &Meeting, record: &MeetingRecord) -> Self {
         let day = ListOfDay::of(cx, group, meeting);
         let holders = RulesOfDay::of(group, meeting).officers();
+        let mut proxies = record.proxies().to_vec();
+        if holders.is_none() {
+            proxies.extend(&record.sheet.delegations);
+            proxies.extend(delegations(group, meeting));
+        }
+        let mut roll = if counts_coops(group, meeting) {
+            let present = coops::present(cx, group, meeting, record, &day);
+            Self::of_coops(&day, &present.into_keys().collect(), proxies)
+        } else {
+            Self::of_people(&day, holders.as_deref(), record, proxies)
+        };
+        roll.quorum = roll.quorum_for(group, meeting, &[]);
+        roll
+    }
+
+    fn of_people(
+        day: &ListOfDay<'_>,
+        holders: Option<&[SeatId]>,
+        record: &MeetingRecord,
+        mut proxies: Vec<Proxy>,
+    ) -> Self {
         let voter = |number: SeatId| {
             let entry = day.list.get(number)?;
-            let has_vote = match &holders {
+            let has_vote = match holders {
                 Some(holders) => holders.contains(&entry.account),
                 None => day.could_vote(&entry),
             };
@@ -46,30 +94,46 @@ impl Roll {
         };
         let own = record.present.iter().filter(|person| person.is_direct());
         let present: BTreeSet<_> = own.filter_map(|person| voter(person.seat)).collect();
-        let mut represented = present.clone();
-        let mut proxies = record.proxies().to_vec();
-        if holders.is_none() {
-            proxies.extend(&record.sheet.delegations);
-            proxies.extend(delegations(group, meeting));
-        }
-        proxies.retain(|proxy| {
-            voter(proxy.holder).is_some_and(|holder| present.contains(&holder))
-                && voter(proxy.member).is_some_and(|member| represented.insert(member))
-        });
-        let voters = holders.as_ref().map(Vec::len).unwrap_or_else(|| {
+        let represented = apply_proxies(&mut proxies, &present, voter);
+        let voters = holders.map(<[SeatId]>::len).unwrap_or_else(|| {
             let entries = represented
                 .iter()
                 .filter_map(|number| day.list.get(*number));
             day.counts().voters + entries.filter(|entry| !day.is_counted(entry)).count()
         });
-        let mut roll = Self {
+        Self {
             voters,
             present: present.len(),
             proxies,
             quorum: 0,
+            votes: None,
+        }
+    }
+
+    fn of_coops(day: &ListOfDay<'_>, present: &BTreeSet<SeatId>, mut proxies: Vec<Proxy>) -> Self {
+        let coops = day.coops();
+        let voter = |number| Some(day.list.account(number)).filter(|one| coops.contains_key(one));
+        let represented = apply_proxies(&mut proxies, present, voter);
+        let in_room = represented.iter().filter_map(|account| coops.get(account));
+        let votes = Votes {
+            represented: in_room.copied().fold(0, u64::saturating_add),
+            total: coops.values().copied().fold(0, u64::saturating_add),
         };
-        roll.quorum = roll.quorum_for(group, meeting, &[]);
-        roll
+        Self {
+            voters: coops.len(),
+            present: present.len(),
+            proxies,
+            quorum: 0,
+            votes: coops.values().any(|votes| *votes > 1).then_some(votes),
+        }
+    }
+
+    /// Each member has one vote, unless [`Self::votes`] says otherwise.
+    pub(super) fn votes(&self) -> Votes {
+        self.votes.unwrap_or_else(|| Votes {
+            represented: self.represented() as u64,
+            total: self.voters as u64,
+        })
     }
 
     pub const fn represented(&self) -> usize {

@@ -9,6 +9,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::room::types::Speaker;
 use crate::base::paging::{PageQuery, Paged};
 use crate::base::posts::post::Author;
 use crate::forum::subscriptions::reach::Unreached;
@@ -260,6 +261,9 @@ pub struct AttendanceChange {
     /// In a joint meeting, the address of the group in which they have these seats. Omit it for the group's own members.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub home: Option<String>,
+    /// In a federation, who speaks for a co-op. This also marks the co-op as present.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub speakers: Vec<Speaker>,
 }
 
 /// Omitted fields keep the motion's values.

@@ -30,6 +30,12 @@ pub const MAX_MINUTES: u32 = 7 * 24 * 60;
 /// The longest reason for a cancellation, in bytes.
 pub const MAX_REASON: usize = 500;
 
+/// A venture's partners have no common member list to count a room against. A federation's list has its co-ops. Only a
+/// group's own site can record results.
+pub fn can_vote_in_room(group: &Group) -> bool {
+    group.remote().is_none() && (group.is_federation() || !has_partners(group))
+}
+
 /// Returns the new meeting's ID. The same meeting within ten minutes is stored once.
 pub async fn call(cx: Context<'_>, group: &Group, meeting: NewMeeting) -> Result<i64, Error> {
     announce(cx, group, meeting, None).await
@@ -48,7 +54,7 @@ pub(super) async fn announce(
     if is_shared && overseers(cx.chain, group).is_empty() {
         return Err(Error::conflict("oversight-missing"));
     }
-    let is_joint = is_shared || has_partners(group) || group.remote().is_some();
+    let is_joint = is_shared || !can_vote_in_room(group);
     if meeting.in_room && is_joint {
         return Err(Error::conflict("room-joint"));
     }
@@ -214,7 +220,7 @@ pub fn require_choice_of_voting(
     meeting: &Meeting,
     record: &MeetingRecord,
 ) -> Result<(), Error> {
-    if meeting.is_shared || has_partners(group) || group.remote().is_some() {
+    if meeting.is_shared || !can_vote_in_room(group) {
         return Err(Error::conflict("room-joint"));
     }
     let has_motions = !record.questions.is_empty() || !meeting.standing_motions(group).is_empty();

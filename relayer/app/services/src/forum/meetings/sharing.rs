@@ -31,6 +31,8 @@ pub(crate) fn details_to_share(
     Some(json!(Plan {
         at: meeting.at,
         is_cancelled: meeting.is_cancelled,
+        // The other site gets the room's questions only as topics.
+        is_in_room: false,
         reason: meeting.cancellation_reason().unwrap_or_default().to_owned(),
         agenda: without_notes.take(MAX_AGENDA).collect(),
         leaves_demand_open: meeting.plan.demanded_at.is_some()

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 
-use super::room::types::{Proxy, RoomResult};
+use super::room::types::{Invitee, Proxy, RoomResult, Speaker};
 
 /// Its JSON form is stored, and is part of a group's archive. Items are named by their keys, and members by their numbers.
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -21,7 +21,11 @@ pub(super) struct Sheet {
     /// The holders whose places are up, for each election in which an editor has chosen them.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub outgoing: BTreeMap<String, Vec<SeatId>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub invitees: Vec<Invitee>,
     pub present: BTreeSet<SeatId>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub speakers: Vec<Speaker>,
     /// Overrides the members' own word that they are present.
     pub absent: BTreeSet<SeatId>,
     pub proxies: Vec<Proxy>,

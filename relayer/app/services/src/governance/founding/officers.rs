@@ -1,6 +1,7 @@
-//! Shows the officers whom a founder has named, and lets members confirm them.
+//! Shows the officers whom a founder has named or a decision has invited, and lets members confirm them.
 
 use folkmoot_api::founding::{ConfirmOfficers, Person, Reservation};
+use folkmoot_api::invitation::Batch;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
@@ -56,18 +57,20 @@ struct Names<'a> {
     invited: Vec<String>,
 }
 
+fn names_in(register: &Register, batch: &Batch) -> Vec<String> {
+    let list = Reference::from_bytes(batch.spec.list.as_slice());
+    let record = list.and_then(|list| register.record::<ListRecord>(list));
+    record.map(|record| record.names).unwrap_or_default()
+}
+
 impl<'a> Names<'a> {
     fn new(group: &'a Group, register: &'a Register) -> Self {
-        let list = group
-            .batches()
-            .first()
-            .and_then(|batch| Reference::from_bytes(batch.spec.list.as_slice()));
+        let founding = group.batches().first();
         Self {
             group: group.on_chain(),
             register,
-            invited: list
-                .and_then(|list| register.record::<ListRecord>(list))
-                .map(|record| record.names)
+            invited: founding
+                .map(|batch| names_in(register, batch))
                 .unwrap_or_default(),
         }
     }
@@ -84,6 +87,13 @@ impl<'a> Names<'a> {
                 .invited
                 .get(place as usize)
                 .map(|name| listed_name(self.register, name)),
+            Person::Elected { batch, index, .. } => {
+                let mut batches = self.group.batches().iter();
+                let approved = batches.find(|other| other.batch == batch);
+                let names = approved.map(|batch| names_in(self.register, batch));
+                let name = names.and_then(|names| names.into_iter().nth(index as usize));
+                name.map(|name| listed_name(self.register, &name))
+            }
             _ => None,
         };
         name.unwrap_or_default()

@@ -230,18 +230,24 @@ pub fn about_list(cx: Context<'_>, group: &str, list: &[u8]) -> Vec<String> {
 
 /// Returns the names on a list, sorted. Anybody who can read the group's register can read a signed list.
 pub fn names_on_list(cx: Context<'_>, group: &str, list: &[u8]) -> Option<Vec<String>> {
-    let record = record_of(cx, group, list)?;
-    let resolver = cx.resolver();
-    let mut names: Vec<_> = record
-        .names
-        .iter()
-        .map(|name| {
-            let public = Reference::parse(name).and_then(|name| cx.record::<String>(group, name));
-            public.unwrap_or_else(|| resolver.shown(name))
-        })
-        .collect();
+    let mut names = names_by_place(cx, group, list)?;
     names.sort_by_cached_key(|name| simplified(name));
     Some(names)
+}
+
+/// Like [`names_on_list`], for the person with one invitation.
+pub fn name_on_list(cx: Context<'_>, group: &str, list: &[u8], index: u32) -> Option<String> {
+    names_by_place(cx, group, list)?.into_iter().nth(index as usize)
+}
+
+fn names_by_place(cx: Context<'_>, group: &str, list: &[u8]) -> Option<Vec<String>> {
+    let record = record_of(cx, group, list)?;
+    let resolver = cx.resolver();
+    let names = record.names.iter().map(|name| {
+        let public = Reference::parse(name).and_then(|name| cx.record::<String>(group, name));
+        public.unwrap_or_else(|| resolver.shown(name))
+    });
+    Some(names.collect())
 }
 
 /// Whether approving a batch would make its inviter the keeper of the register, in somebody else's place.

@@ -7,6 +7,7 @@
 mod absent;
 mod batch;
 mod cache;
+mod candidates;
 mod claim;
 mod continuing;
 mod issuing;
@@ -26,13 +27,14 @@ pub(crate) use absent::{count_expired, yet_to_join};
 pub(crate) use batch::count_undelivered;
 pub use batch::{BatchView, batches, cancel};
 pub use cache::InvitationCache;
+pub use candidates::nominate;
 pub use claim::{Opened, READING_TEXT, Usability, is_usable, open};
 pub use continuing::Invitable;
 pub use issuing::{Draft, Medium, choose, issue};
 pub use keys::Seed;
 pub use lists::{
     ProposedList, about_list, hands_over_register, invite_members, is_membership_officer,
-    names_on_list, order_may_reveal_names, own_list, propose_list, propose_list_of,
+    name_on_list, names_on_list, order_may_reveal_names, own_list, propose_list, propose_list_of,
 };
 pub use mailings::{Mailings, Registration};
 pub use retention::forget_unclaimed;

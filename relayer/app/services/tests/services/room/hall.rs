@@ -16,7 +16,7 @@ use folkmoot_services::meetings::room::{self, Question, Step};
 use folkmoot_services::notices::{self, Notice, Reader, Texts};
 use folkmoot_services::register::members::MemberList;
 use folkmoot_services::rules::{self, Edit};
-use folkmoot_services::{Context, Error, books, meetings};
+use folkmoot_services::{Context, Error, books, invitations, meetings};
 use harness::club::NewClub;
 use harness::keys::Passkey;
 use serde_json::{Value, json};
@@ -361,7 +361,7 @@ impl Sitting<'_> {
                 input(json!({ "key": key, "member": self.hall.number(*candidate).await }));
             self.hall
                 .act(2, async |cx, group| {
-                    room::nominate(cx, group, self.id, nomination)
+                    invitations::nominate(cx, group, self.id, nomination)
                         .await
                         .unwrap()
                 })

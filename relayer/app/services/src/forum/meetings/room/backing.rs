@@ -15,7 +15,7 @@ use crate::base::error::Error;
 use crate::base::register::Reference;
 use crate::base::register::members::MemberList;
 use crate::forum::meetings::meeting::{self, Meeting};
-use crate::signing::handover::{appointment, release};
+use crate::signing::handover::{appointment, filled_role, release};
 
 /// How long after a meeting a payment is compared with the results that have been confirmed. A bill that comes every month
 /// must not mention the meeting for ever.
@@ -46,7 +46,7 @@ pub async fn backing(
     group: &Group,
     proposal: &Proposal,
 ) -> Result<Option<Backing>, Error> {
-    cx.member_of(group)?;
+    cx.membership_in(group)?;
     let opened_at = proposal.view.opened_at;
     let mut meetings = held_since(cx, group, opened_at.saturating_sub(FOLLOWED_FOR.0)).await?;
     meetings.retain(|held| held.meeting.at <= opened_at);
@@ -111,17 +111,24 @@ async fn recent_meetings(cx: Context<'_>, group: &Group) -> Result<Vec<Held>, Er
     held_among(cx, group, meetings).await
 }
 
-/// Whether the actions appoint somebody, and do nothing but appoint a meeting's winners and release holders.
+/// Whether the actions appoint somebody, and do nothing but appoint a meeting's winners, invite and release.
 fn only_seats_winners(list: &MemberList<'_>, held: &Held, actions: &[Action]) -> bool {
     let is_winner = |action: &Action| {
         let mut decisions = held.follow_ups.iter().map(|one| &one.decision);
         decisions.any(|decision| appoints_winner(list, decision, action))
     };
-    let mut others = actions.iter().filter(|action| release(action).is_none());
+    let mut others = actions
+        .iter()
+        .filter(|action| release(action).is_none() && !matches!(action, Action::Invite(_)));
     others.clone().next().is_some() && others.all(is_winner)
 }
 
 fn appoints_winner(list: &MemberList<'_>, decision: &Decision, action: &Action) -> bool {
+    if let Action::AppointInvited { role, list: invited, .. } = action {
+        let mut winners = decision.invitees();
+        return decision.decided.role() == Some(role.as_str())
+            && winners.any(|winner| winner.invitation.list == *invited);
+    }
     appointment(action).is_some_and(|(seat, role)| {
         let mut winners = decision.winners.iter();
         decision.decided.role() == Some(role) && winners.any(|one| list.account(*one) == seat)
@@ -134,7 +141,7 @@ pub async fn confirms_elections(
     group: &Group,
     actions: &[Action],
 ) -> Result<bool, Error> {
-    if actions.iter().all(|action| appointment(action).is_none()) {
+    if actions.iter().all(|action| filled_role(action).is_none()) {
         return Ok(false);
     }
     let meetings = recent_meetings(cx, group).await?;
@@ -154,7 +161,7 @@ pub async fn confirms_elections(
 fn is_unique(action: &Action) -> bool {
     match action {
         Action::Spend { to, .. } => Reference::from_address(to).is_some(),
-        Action::Invite(_) => true,
+        Action::Invite(_) | Action::AppointInvited { .. } => true,
         _ => false,
     }
 }

@@ -47,7 +47,9 @@ impl Batch {
             }
         }
         if self.kind == Kind::Elections {
-            actions.sort_by_key(|action| release(action).is_none());
+            actions.sort_by_cached_key(place_in_handover);
+            // The winner of several elections is invited once.
+            actions.dedup();
         }
         actions
     }
@@ -71,6 +73,15 @@ impl Batch {
             && vote == members_vote(cx, group, &self.actions(&[]))
             && can_change_rules(group, &together)
             && is_affordable(group, &together)
+    }
+}
+
+/// Releases come first. Each reserved office must follow the invitation that it names.
+fn place_in_handover(action: &Action) -> (Vec<u8>, bool) {
+    match action {
+        Action::Invite(spec) => (spec.list.to_vec(), false),
+        Action::AppointInvited { list, .. } => (list.to_vec(), true),
+        _ => (Vec::new(), release(action).is_none()),
     }
 }
 

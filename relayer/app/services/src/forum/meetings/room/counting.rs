@@ -79,7 +79,7 @@ fn by_count(rule: Rule, roll: &Roll, result: &RoomResult) -> Option<Outcome> {
         Rule::Threshold(vote) => {
             let whole = match vote.base {
                 Base::Cast => yes + no,
-                Base::Eligible => roll.voters as u128,
+                Base::Eligible => roll.votes().total.into(),
             };
             if vote.strict {
                 vote.threshold.exceeded_by(yes, whole)
@@ -157,12 +157,13 @@ pub fn warnings(
             needed = needed
         ));
     }
-    warnings.extend(excess_votes(words, decision, count));
+    warnings.extend(excess_votes(words, decision, roll));
     warnings
 }
 
-/// Each of the `count` members has one vote on a motion, and one for each place in an election.
-fn excess_votes(words: &Words, decision: &Decision, count: usize) -> Option<String> {
+/// Each vote in the room counts once on a motion, and once for each place in an election.
+fn excess_votes(words: &Words, decision: &Decision, roll: &Roll) -> Option<String> {
+    let count = usize::try_from(roll.votes().represented).unwrap_or(usize::MAX);
     if count == 0 {
         return None;
     }
@@ -174,20 +175,24 @@ fn excess_votes(words: &Words, decision: &Decision, count: usize) -> Option<Stri
         .iter()
         .map(|candidate| candidate.votes as usize);
     let votes = candidates.clone().fold(on_motion, usize::max);
+    let warn = |key: &str, votes: usize, most: usize| {
+        let key = roll.votes.map_or(key, |_| "room-warn-weighted-votes");
+        say!(words, key, votes = votes, count = count, most = most)
+    };
     if votes > count {
-        return Some(say!(words, "room-warn-votes", votes = votes, count = count));
+        return Some(warn("room-warn-votes", votes, count));
     }
     let Matter::Election { places, .. } = decision.decided.matter else {
         return None;
     };
     let votes: usize = candidates.sum();
-    let most = count * places as usize;
+    let most = count.saturating_mul(places as usize);
     let key = if places == 1 {
         "room-warn-votes"
     } else {
         "room-warn-election-votes"
     };
-    (votes > most).then(|| say!(words, key, votes = votes, count = count, most = most))
+    (votes > most).then(|| warn(key, votes, most))
 }
 
 fn motion_problem(rule: Rule, roll: &Roll, decision: &Decision) -> Option<&'static str> {

@@ -10,7 +10,7 @@ use super::types::Outcome;
 use crate::base::context::Context;
 use crate::forum::meetings::meeting::Meeting;
 use crate::signing::deciding::offices::office_of;
-use crate::signing::handover::{appointment, release};
+use crate::signing::handover::{filled_role, release};
 
 /// One role, with the proposals that have tried to fill it.
 struct Progress<'a> {
@@ -21,9 +21,7 @@ struct Progress<'a> {
 
 impl Progress<'_> {
     fn waiting_in(&self, actions: &[Action]) -> Vec<SeatId> {
-        let appointed = actions.iter().filter_map(appointment);
-        let own = appointed.filter(|(_, role)| *role == self.seating.name());
-        let seats = own.map(|(seat, _)| seat);
+        let seats = actions.iter().filter_map(|action| self.seating.appointee(action));
         let unappointed = &self.seating.unappointed;
         seats.filter(|seat| unappointed.contains(seat)).collect()
     }
@@ -113,7 +111,7 @@ fn claim<'a>(roles: &mut [Progress<'a>], meeting: &Meeting, proposal: &'a Propos
     is_claimed
 }
 
-/// Whether a proposal does nothing but appoint the meeting's winners, and release the holders whom they replace.
+/// Whether a proposal does nothing but invite and appoint the meeting's winners, and release the holders whom they replace.
 fn is_supported(roles: &[Progress<'_>], meeting: &Meeting, proposal: &Proposal) -> bool {
     let actions = &proposal.content.actions;
     let seating = |name: &str| {
@@ -128,11 +126,12 @@ fn is_supported(roles: &[Progress<'_>], meeting: &Meeting, proposal: &Proposal) 
         if let Some((seat, role)) = release(action) {
             return seating(role).is_some_and(|seating| !is_open || seating.may_release(seat));
         }
-        let Some((seat, role)) = appointment(action) else {
-            return false;
-        };
-        seating(role).is_some_and(|seating| {
-            seating.winners.contains(&seat)
+        if let Action::Invite(spec) = action {
+            return roles.iter().any(|role| role.seating.invites_winner(spec));
+        }
+        filled_role(action).and_then(seating).is_some_and(|seating| {
+            let appointee = seating.appointee(action);
+            appointee.is_some_and(|seat| seating.winners.contains(&seat))
                 && (seating.has_older_minutes()
                     || !is_open
                     || (is_for_members && !seating.displaces_others(actions)))

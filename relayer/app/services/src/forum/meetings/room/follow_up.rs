@@ -86,8 +86,14 @@ pub enum Step {
     Contradicted(ProposalId),
     /// The treasurer has yet to enter the new dues.
     SetDues,
+    /// This proposal invites a winner whose office can't be reserved. She can be appointed once she has joined.
+    Invite(ProposalSpec),
     /// This winner must sign in before taking office.
     SignIn(SeatId),
+    /// This winner has joined, and takes office once other members have confirmed who she is.
+    Unconfirmed(SeatId),
+    /// This winner's invitation ended before she joined.
+    NotJoined(SeatId),
     /// This winner has left the group.
     Left(SeatId),
     /// Holders whose places were up are still in office, or these winners must wait for another reason.
@@ -121,7 +127,9 @@ impl Step {
             Self::Ready(_)
                 | Self::Confirming(_)
                 | Self::SetDues
+                | Self::Invite(_)
                 | Self::SignIn(_)
+                | Self::Unconfirmed(_)
                 | Self::Occupied { .. }
         )
     }

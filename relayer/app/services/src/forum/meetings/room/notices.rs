@@ -4,7 +4,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::special_rules::Topic;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_presets::room_elections;
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{SeatId, Seconds};
 use folkmoot_words::{Words, say};
 
 use super::confirming::{FOLLOWED_FOR, Held, held_since};
@@ -18,6 +18,7 @@ use crate::base::notices::notice::{Delivery, Notice, RECENT};
 use crate::base::paths;
 use crate::base::register::members::MemberList;
 use crate::books::require_statement;
+use crate::forum::meetings::coops::{acting_seat, nearest_seat};
 use crate::forum::meetings::editing::require_editor;
 use crate::forum::meetings::meeting::Meeting;
 use crate::forum::meetings::record::MeetingRecord;
@@ -42,9 +43,9 @@ pub(crate) async fn notices(
     for meeting in past.take(ANNOUNCED_MEETINGS) {
         all.extend(announcement(cx, group, meeting).await?);
     }
-    let Ok(own) = cx.member_of(group) else {
+    if cx.membership_in(group).is_err() {
         return Ok(all);
-    };
+    }
     let since = cx.now().saturating_sub(FOLLOWED_FOR.0);
     let meetings = if called.iter().any(Meeting::is_in_room) {
         held_since(cx, group, since).await?
@@ -61,7 +62,9 @@ pub(crate) async fn notices(
             all.extend(steps.filter_map(|step| task(cx, group, held, follow_up, step)));
         }
     }
-    if room_elections::is_used(group.special_rules()) {
+    if let Ok(own) = nearest_seat(cx, group)
+        && room_elections::is_used(group.special_rules())
+    {
         for proposal in group.unfinished() {
             if needs_minutes(group, proposal) && proposal.electorate.contains(own.seat) {
                 all.push(appointment(cx, group, proposal, &meetings));
@@ -190,21 +193,25 @@ fn task(
     follow_up: &FollowUp,
     step: &Step,
 ) -> Option<Notice> {
-    let own = cx.member_of(group).ok().filter(|_| step.is_pending())?;
+    if !step.is_pending() {
+        return None;
+    }
+    let own = acting_seat(cx, group);
+    let is_own = |member: SeatId| own.is_some_and(|own| own.seat == member);
     let decision = &follow_up.decision;
     let list = MemberList::of(cx, group);
     let is_winner = decision
         .winners
         .iter()
-        .any(|member| list.account(*member) == own.seat);
+        .any(|member| is_own(list.account(*member)));
     let is_treasurer = *step == Step::SetDues && require_statement(cx, group).is_ok();
-    let is_overdue = matches!(step, Step::Ready(_))
-        && own.standing.is_core()
+    let is_overdue = matches!(step, Step::Ready(_) | Step::Invite(_))
+        && own.is_some_and(|own| own.standing.is_core())
         && held.meeting.invites_caller(cx, group)
         && cx.has_reached(GRACE.after(held.record.signed_at));
     let is_concerned = is_treasurer
         || is_overdue
-        || decision.item.proposer == own.seat
+        || is_own(decision.item.proposer)
         || held.record.is_responsible(cx, group);
     if !is_winner && (follow_up.is_set_aside || !is_concerned) {
         return None;
@@ -218,15 +225,15 @@ fn task(
             path = dues_path(cx.words, group, &decision.decided.matter)?;
             ("room-dues", None)
         }
-        Step::Ready(_) => ("room-confirm", attempt.map(|id| id.to_string())),
+        Step::Ready(_) | Step::Invite(_) => ("room-confirm", attempt.map(|id| id.to_string())),
         Step::SignIn(member) => ("room-sign-in", Some(member.to_string())),
         _ => ("room-waiting", step.proposal().map(|id| id.to_string())),
     };
     let id = format!("{}/{}", first.decision.item.key, stage.unwrap_or_default());
     let about = cx.words.foreign(&title);
     let mut notice = Notice::need(cx, group, what, &id, about, path);
-    notice.details.push(describe_step(cx, group, step));
-    if matches!(step, Step::Confirming(_) | Step::Occupied { .. }) {
+    notice.details.push(describe_step(cx, group, &decision.item, step));
+    if matches!(step, Step::Confirming(_) | Step::Unconfirmed(_) | Step::Occupied { .. }) {
         notice.mail.delivery = Delivery::Never;
     }
     Some(notice)

@@ -1,4 +1,4 @@
-//! Adds and withdraws the questions that a room votes on, and their candidates.
+//! Adds and withdraws the questions that a room votes on.
 
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::msg::{ExecuteMsg, Text};
@@ -6,18 +6,17 @@ use folkmoot_journal::Group;
 use jiff::civil::Date;
 use serde_json::json;
 
-use super::routes::RoomNomination;
 use super::types::{Matter, Question, RoomItem, RoomResult};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
-use crate::base::register::members::MemberList;
 use crate::base::register::unsigned::Prepared;
 use crate::books::first_day_of_dues;
 use crate::books::require_running;
 use crate::forum::discussion::text::malformed;
 use crate::forum::discussion::{Posts, attendee};
 use crate::forum::meetings::agenda::{check_count, checked_topic, topic_key};
+use crate::forum::meetings::coops::{acting_seat, nearest_seat};
 use crate::forum::meetings::editing::{edit_agenda, require_editor};
 use crate::forum::meetings::meeting::Meeting;
 use crate::forum::meetings::record::{Entry, MeetingRecord};
@@ -25,7 +24,6 @@ use crate::forum::meetings::saving::MAX_ATTEMPTS;
 use crate::signing::preflight::{check_texts, require_proposer};
 
 const MAX_QUESTIONS: usize = 30;
-const MAX_CANDIDATES: usize = 60;
 /// In bytes of JSON.
 const MAX_QUESTION: usize = 128 * 1024;
 
@@ -37,7 +35,7 @@ pub fn require_open(
     record: &MeetingRecord,
 ) -> Result<(), Error> {
     attendee(cx, group, Operation::CallMeeting)?;
-    cx.member_of(group)?;
+    cx.membership_in(group)?;
     if !meeting.is_in_room() {
         return Err(Error::conflict("meeting-not-in-room"));
     }
@@ -45,6 +43,8 @@ pub fn require_open(
     let is_over = meeting.is_cancelled || meeting.has_ended(cx) || record.minutes.is_some();
     if as_editor.is_ok() || is_over || !meeting.invites_caller(cx, group) {
         as_editor
+    } else if acting_seat(cx, group).is_none() {
+        Err(Error::forbidden("room-representatives-only"))
     } else {
         require_proposer(cx, group)
     }
@@ -72,7 +72,7 @@ pub async fn add_question(
     check(cx, group, &question)?;
     // A payment's details were stored as if for a signature.
     let texts = Prepared::of(cx, &question).await?;
-    let proposer = cx.member_of(group)?.seat;
+    let proposer = nearest_seat(cx, group)?.seat;
     for _ in 0..MAX_ATTEMPTS {
         match record.room_item(&topic_key(&question.title)) {
             Some(same) if same.question == question => return Ok(()),
@@ -157,7 +157,8 @@ pub fn require_withdrawable(
     item: &RoomItem,
 ) -> Result<(), Error> {
     attendee(cx, group, Operation::CallMeeting)?;
-    if cx.member_of(group)?.seat != item.proposer || meeting.has_begun(cx) {
+    let is_proposer = acting_seat(cx, group).is_some_and(|own| own.seat == item.proposer);
+    if !is_proposer || meeting.has_begun(cx) {
         require_editor(cx, group, meeting, record)?;
     }
     if item.result != RoomResult::default() || item.is_adjourned {
@@ -188,51 +189,4 @@ pub async fn withdraw(cx: Context<'_>, group: &Group, id: i64, key: &str) -> Res
 
 pub(super) fn unknown_item(key: &str) -> Error {
     malformed(format!("the agenda has no such item as {key:?}"))
-}
-
-pub async fn nominate(
-    cx: Context<'_>,
-    group: &Group,
-    id: i64,
-    nomination: RoomNomination,
-) -> Result<(), Error> {
-    let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
-    require_open(cx, group, &meeting, &record)?;
-    let RoomNomination {
-        key,
-        member,
-        withdraw,
-    } = nomination;
-    let item = record
-        .room_item(&key)
-        .filter(|item| item.question.is_election());
-    let item = item.ok_or_else(|| unknown_item(&key))?;
-    let list = MemberList::of(cx, group);
-    let entry = list
-        .get(member)
-        .filter(|entry| withdraw || entry.is_member());
-    let entry = entry.ok_or_else(|| malformed(format!("the group has no member {member}")))?;
-    // Once the vote has been entered, a change of the candidates can change the winners.
-    let has_result = item.result != RoomResult::default();
-    if has_result || (withdraw && entry.account != cx.member_of(group)?.seat) {
-        require_editor(cx, group, &meeting, &record)?;
-    }
-    let mut listed = item.candidates.iter().copied();
-    let earlier = listed.find(|other| list.account(*other) == entry.account);
-    let member = earlier.unwrap_or(entry.number);
-    if !withdraw && item.candidates.len() >= MAX_CANDIDATES {
-        return Err(Error::conflict("room-candidates-full"));
-    }
-    let saved = record.change_sheet(cx, group, |sheet| {
-        let candidates = sheet.candidates.entry(key.clone()).or_default();
-        if withdraw {
-            candidates.retain(|other| *other != member);
-            let result = sheet.results.entry(key.clone()).or_default();
-            result.votes.retain(|other| other.member != member);
-            result.elected.retain(|other| *other != member);
-        } else if !candidates.contains(&member) {
-            candidates.push(member);
-        }
-    });
-    saved.await
 }

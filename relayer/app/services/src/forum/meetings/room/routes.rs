@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::follow_up::FollowUp;
 use super::types::{Proxy, Question, RoomResult};
+use crate::forum::meetings::coops::CoopAttendance;
 use crate::forum::meetings::roll::Roll;
 
 const RECORD_PATH: &str = "/api/v1/groups/{group}/meetings/{id}/record";
@@ -40,7 +41,7 @@ pub const WITHDRAW_QUESTION: Route<ItemKey, RoomRecord> = Route::post(
 pub const NOMINATE: Route<RoomNomination, RoomRecord> = Route::post(
     "/api/v1/groups/{group}/meetings/{id}/nominations",
     "nominateInRoom",
-    "Nominate a listed member for an election in the room, or withdraw a nomination",
+    "Nominate somebody for an election in the room, or withdraw a nomination",
 );
 
 pub const SET_ASIDE: Route<ItemKey, RoomRecord> = Route::post(
@@ -52,6 +53,9 @@ pub const SET_ASIDE: Route<ItemKey, RoomRecord> = Route::post(
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct RoomRecord {
     pub roll: Roll,
+    /// Only at a meeting of a federation's co-ops.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub attendance: Option<CoopAttendance>,
     /// In the agenda's order. They have no steps until the minutes are signed.
     pub questions: Vec<FollowUp>,
     /// The figures that contradict the rules, in the caller's language.
@@ -97,9 +101,24 @@ pub struct ItemKey {
 pub struct RoomNomination {
     /// The election's key.
     pub key: String,
-    /// A number on the member list. The member needn't have signed in.
-    pub member: SeatId,
+    /// A number on the member list, or that of one of the meeting's invitees. The member needn't have signed in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub member: Option<SeatId>,
+    /// In place of `member`, at a meeting of a federation's co-ops: somebody who is invited if she wins.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub invitee: Option<NewInvitee>,
     /// Only the candidate and the meeting's editors can withdraw a nomination.
     #[serde(default)]
     pub withdraw: bool,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+#[schemars(rename = "NewRoomInvitee")]
+pub struct NewInvitee {
+    /// The same name in another election of the meeting means the same person.
+    pub name: String,
+    /// Without one, the inviter passes the link on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
 }

@@ -1,6 +1,7 @@
 //! Finds the releases and appointments that put the winners of one role's election into office.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::limits::MAX_ACTIONS;
 use folkmoot_api::msg::{ProposalSpec, RoleHolder, RoleView};
 use folkmoot_journal::{Group, Proposal};
@@ -9,12 +10,12 @@ use folkmoot_rules::SeatId;
 use super::counting::appointments;
 use super::follow_up::{FollowUp, Step};
 use super::places::{self, came_later};
-use super::types::Decision;
+use super::types::{Decision, Invitee};
 use crate::base::context::Context;
-use crate::base::register::members::MemberList;
+use crate::base::register::members::{MemberList, Status};
 use crate::forum::meetings::meeting::Meeting;
 use crate::signing::deciding::offices::{self, office_of};
-use crate::signing::handover::{self, last_fifth, release};
+use crate::signing::handover::{self, appointment, filled_role, last_fifth, release};
 use crate::signing::terms::latest_appointment;
 
 /// All of a meeting's elections to one role.
@@ -32,6 +33,8 @@ pub(super) struct Seating<'a> {
     pub unappointed: Vec<SeatId>,
     /// The holders whose places were up.
     outgoing: Vec<SeatId>,
+    /// The winners who weren't on the member list, each after her number in `winners`.
+    invitees: Vec<(SeatId, Invitee)>,
 }
 
 /// The unappointed winners, by what each needs.
@@ -51,7 +54,7 @@ impl Waiting {
 
     fn awaits_sign_in(&self) -> bool {
         let mut steps = self.unable.iter();
-        steps.any(|step| matches!(step, Step::SignIn(_)))
+        steps.any(|step| matches!(step, Step::Invite(_) | Step::SignIn(_)))
     }
 }
 
@@ -87,11 +90,15 @@ impl<'a> Seating<'a> {
             winners: Vec::new(),
             unappointed: Vec::new(),
             outgoing: Vec::new(),
+            invitees: Vec::new(),
         };
         for decision in decisions {
-            for winner in decision.winners.iter().map(|member| list.account(*member)) {
+            for &number in &decision.winners {
+                let invitee = decision.item.invitee(number);
+                let winner = invitee.map_or_else(|| list.account(number), |one| one.account(&list, group));
                 if !seating.winners.contains(&winner) {
                     seating.winners.push(winner);
+                    seating.invitees.extend(invitee.map(|one| (winner, one.clone())));
                 }
             }
             let outgoing = places::of_decision(&list, group, meeting, role, decision);
@@ -114,6 +121,40 @@ impl<'a> Seating<'a> {
         self.decision.outgoing.is_none()
     }
 
+    /// Returns whom an action appoints to this role. Of the invited people, it knows only the winners.
+    pub(super) fn appointee(&self, action: &Action) -> Option<SeatId> {
+        filled_role(action).filter(|role| *role == self.name())?;
+        let Action::AppointInvited { list, .. } = action else {
+            return appointment(action).map(|(seat, _)| seat);
+        };
+        let mut invitees = self.invitees.iter();
+        let (winner, _) = invitees.find(|(_, one)| one.invitation.list == *list)?;
+        Some(*winner)
+    }
+
+    pub(super) fn invites_winner(&self, spec: &BatchSpec) -> bool {
+        self.invitees.iter().any(|(_, one)| one.is_invited_by(spec))
+    }
+
+    /// Finds a winner whose invitation hasn't been approved.
+    fn uninvited(&self, winner: SeatId) -> Option<&Invitee> {
+        let mut invitees = self.invitees.iter();
+        let (_, invitee) = invitees.find(|(number, one)| *number == winner && one.number == winner)?;
+        Some(invitee)
+    }
+
+    /// A winner who must be invited takes two actions.
+    fn actions_for(&self, winners: &[SeatId]) -> usize {
+        let uninvited = winners.iter().filter_map(|winner| self.uninvited(*winner));
+        winners.len() + uninvited.count()
+    }
+
+    fn fit(&self, appointed: &mut Vec<SeatId>, released: &[SeatId]) {
+        while !appointed.is_empty() && released.len() + self.actions_for(appointed) > MAX_ACTIONS {
+            appointed.pop();
+        }
+    }
+
     fn is_holder(&self, seat: SeatId) -> bool {
         self.holders.iter().any(|holder| holder.seat == seat)
     }
@@ -126,13 +167,17 @@ impl<'a> Seating<'a> {
         seats.iter().map(release).collect()
     }
 
-    /// A board that chooses a role's holders can replace them at any time, so its own meeting needn't wait.
+    /// A board that chooses a role's holders can replace them at any time, so its own meeting needn't wait. Neither does
+    /// a federation whose recalls take the same vote as its appointments.
     fn releasable_from(&self, holder: &RoleHolder) -> Option<u64> {
         let release = self.releases(&[holder.seat]);
         let is_own_power = offices::all(self.group).any(|(rule, _)| {
             rule.office.as_deref() == self.meeting.office() && rule.has_topics_of(&release)
         });
-        if is_own_power {
+        let is_same_vote = self.group.is_federation()
+            && self.outgoing.contains(&holder.seat)
+            && !handover::has_own_vote(self.group);
+        if is_own_power || is_same_vote {
             return Some(0);
         }
         handover::releasable_from(self.group, self.role, holder)
@@ -205,16 +250,38 @@ impl<'a> Seating<'a> {
         let list = MemberList::of(self.cx, self.group);
         let mut waiting = Waiting::default();
         for &member in &self.unappointed {
-            match list.get(member).filter(|entry| entry.is_member()) {
-                None => waiting.unable.push(Step::Left(member)),
-                Some(entry) if entry.seat.is_none() => {
-                    waiting.unable.push(Step::SignIn(entry.number));
-                }
-                Some(_) if self.is_holder(member) => waiting.renewed.push(member),
-                Some(_) => waiting.newcomers.push(member),
+            match self.obstacle(&list, member) {
+                Some(step) => waiting.unable.push(step),
+                None if self.is_holder(member) => waiting.renewed.push(member),
+                None => waiting.newcomers.push(member),
             }
         }
         waiting
+    }
+
+    /// Says why no proposal can appoint a winner now.
+    fn obstacle(&self, list: &MemberList<'_>, winner: SeatId) -> Option<Step> {
+        let Self { cx, group, .. } = *self;
+        if let Some(invitee) = self.uninvited(winner) {
+            return invitee.first_step(cx, group, self.name());
+        }
+        let Some(entry) = list.get(winner) else {
+            return Some(Step::Left(winner));
+        };
+        let Some(seat) = entry.seat else {
+            let can_join = entry.is_member() || entry.open_place(group, cx.now()).is_some();
+            return Some(match entry.status {
+                _ if can_join => Step::SignIn(entry.number),
+                Status::Invited => Step::NotJoined(winner),
+                _ => Step::Left(winner),
+            });
+        };
+        // The meeting elected a delegate, and not whoever has her co-op's seat next.
+        let successions = group.successions();
+        let handover = successions.get(&winner);
+        let is_replaced =
+            seat.holder.is_group() || handover.is_some_and(|one| one.at > self.meeting.at);
+        (is_replaced || !entry.is_member()).then_some(Step::Left(winner))
     }
 
     /// Returns the Unix time until which the whole role waits, because its outgoing holders are in the last fifth of their
@@ -263,6 +330,12 @@ impl<'a> Seating<'a> {
         }
         follow_up.steps.extend(self.occupied(rest));
         follow_up.steps.extend(waiting.unable);
+        for (winner, invitee) in &self.invitees {
+            if !self.unappointed.contains(winner) && !self.is_holder(*winner) {
+                let step = invitee.last_step(self.cx, self.group, self.name());
+                follow_up.steps.extend(step);
+            }
+        }
     }
 
     /// A role has one confirmation at a time, because a second could be executed first.
@@ -358,7 +431,7 @@ impl<'a> Seating<'a> {
     fn handover(&self, waiting: &Waiting, leaving: &[&RoleHolder]) -> (Vec<SeatId>, Vec<SeatId>) {
         let releasable = leaving.iter().filter(|holder| self.is_releasable(holder));
         let mut released: Vec<_> = releasable.map(|holder| holder.seat).collect();
-        let room_for_releases = MAX_ACTIONS.saturating_sub(waiting.able().len());
+        let room_for_releases = MAX_ACTIONS.saturating_sub(self.actions_for(&waiting.able()));
         released.truncate(room_for_releases.max(MAX_ACTIONS / 2));
         let remaining = self.holders.len() - released.len();
         let free = self.places().saturating_sub(remaining);
@@ -367,7 +440,7 @@ impl<'a> Seating<'a> {
         if remaining > self.places() {
             appointed.clear();
         }
-        appointed.truncate(MAX_ACTIONS - released.len());
+        self.fit(&mut appointed, &released);
         if appointed.is_empty() {
             released.clear();
         }
@@ -386,17 +459,21 @@ impl<'a> Seating<'a> {
         let (renewed, newcomers): (Vec<SeatId>, Vec<SeatId>) =
             winners.iter().partition(|seat| self.is_holder(**seat));
         let appointed = renewed.into_iter().chain(newcomers.into_iter().take(free));
-        let appointed: Vec<_> = appointed.take(MAX_ACTIONS - released.len()).collect();
+        let mut appointed: Vec<_> = appointed.collect();
+        self.fit(&mut appointed, &released);
         self.spec(&released, &appointed)
     }
 
     fn spec(&self, released: &[SeatId], appointed: &[SeatId]) -> ProposalSpec {
-        let actions = [
-            self.releases(released),
-            appointments(self.name(), appointed),
-        ];
+        let mut seats = appointed.to_vec();
+        seats.retain(|winner| self.uninvited(*winner).is_none());
+        let mut actions = self.releases(released);
+        actions.extend(appointments(self.name(), &seats));
+        for invitee in appointed.iter().filter_map(|winner| self.uninvited(*winner)) {
+            actions.extend(invitee.appointment(self.cx, self.group, self.name()));
+        }
         ProposalSpec {
-            actions: actions.concat(),
+            actions,
             ..self.decision.decided.spec()
         }
     }

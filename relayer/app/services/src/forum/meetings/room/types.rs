@@ -2,6 +2,7 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
+use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::msg::{ProposalSpec, Text};
 use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
@@ -230,6 +231,9 @@ pub struct RoomItem {
     pub proposer: SeatId,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub candidates: Vec<SeatId>,
+    /// In an election, the candidates of the whole meeting who aren't on the member list.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub invitees: Vec<Invitee>,
     /// In an election, the holders whose places are up, if an editor has chosen them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub outgoing: Option<Vec<SeatId>>,
@@ -237,6 +241,23 @@ pub struct RoomItem {
     /// Whether it has moved to a later meeting.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_adjourned: bool,
+}
+
+impl RoomItem {
+    pub fn invitee(&self, number: SeatId) -> Option<&Invitee> {
+        self.invitees.iter().find(|one| one.number == number)
+    }
+}
+
+/// A candidate who is invited to a federation if she wins.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "RoomInvitee")]
+pub struct Invitee {
+    /// Stands for her in this meeting, in place of a number on the member list.
+    pub number: SeatId,
+    pub name: String,
+    /// A list that has only her, without a vote.
+    pub invitation: BatchSpec,
 }
 
 /// The room's decision on one question. The minutes keep a copy, so later changes of the rules don't affect it.
@@ -255,11 +276,19 @@ pub struct Decision {
 }
 
 impl Decision {
+    /// Returns the winners who weren't on the member list.
+    pub(super) fn invitees(&self) -> impl Iterator<Item = &Invitee> {
+        let winners = self.winners.iter();
+        winners.filter_map(|number| self.item.invitee(*number))
+    }
+
     /// Returns the hash with which the minutes name the exact effects, if there are any.
     pub fn fingerprint(&self) -> Option<String> {
         let matter = &self.decided.matter;
         let has_effects = self.outcome == Outcome::Passed && *matter != Matter::Actions(Vec::new());
+        let lists: Vec<_> = self.invitees().map(|one| &one.invitation.list).collect();
         let effects = match &self.outgoing {
+            _ if !lists.is_empty() => json!([matter, self.winners, self.outgoing, lists]),
             Some(outgoing) => json!([matter, self.winners, outgoing]),
             None => json!([matter, self.winners]),
         };
@@ -274,6 +303,16 @@ impl Decision {
 pub struct Proxy {
     pub member: SeatId,
     pub holder: SeatId,
+}
+
+/// The person who speaks for a co-op at a federation's meeting.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+#[schemars(rename = "RoomSpeaker")]
+pub struct Speaker {
+    /// The co-op's number on the member list.
+    pub coop: SeatId,
+    pub name: String,
 }
 
 /// The data that the minutes of a meeting in the room keep besides their text.

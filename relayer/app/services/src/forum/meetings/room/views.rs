@@ -10,15 +10,17 @@ use super::routes::RoomRecord;
 use super::wording::{describe_with_title, names};
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::forum::meetings::coops::coop_attendance;
 use crate::forum::meetings::meeting::Meeting;
 use crate::forum::meetings::record::MeetingRecord;
 use crate::forum::meetings::roll::Roll;
 
 pub async fn show(cx: Context<'_>, group: &Group, id: i64) -> Result<RoomRecord, Error> {
     let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
-    cx.member_of(group)?;
+    cx.membership_in(group)?;
     let mut shown = RoomRecord {
         roll: Roll::of(cx, group, &meeting, &record),
+        attendance: Box::pin(coop_attendance(cx, group, &meeting, &record)).await?,
         questions: Vec::new(),
         warnings: Vec::new(),
     };

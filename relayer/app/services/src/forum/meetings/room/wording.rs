@@ -5,7 +5,8 @@ use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::{Words, say};
 
 use super::follow_up::{FollowUp, Step};
-use super::types::{Decision, Matter, Method, Outcome};
+use super::invitees::candidate_name;
+use super::types::{Decision, Matter, Method, Outcome, RoomItem};
 use crate::base::context::Context;
 use crate::forum::meetings::agenda::AgendaEntry;
 use crate::forum::meetings::roll::listed_name;
@@ -41,6 +42,11 @@ pub fn describe_matter(words: &Words, matter: &Matter) -> Option<String> {
 pub(super) fn names(cx: Context<'_>, group: &Group, members: &[SeatId]) -> String {
     cx.words
         .list(members.iter().map(|member| listed_name(cx, group, *member)))
+}
+
+fn candidate_names(cx: Context<'_>, group: &Group, item: &RoomItem, numbers: &[SeatId]) -> String {
+    let names = numbers.iter().map(|number| candidate_name(cx, group, item, *number));
+    cx.words.list(names)
 }
 
 /// Says whose places are up in an election.
@@ -108,7 +114,7 @@ pub fn describe_result(cx: Context<'_>, group: &Group, decision: &Decision) -> S
     let result = &decision.item.result;
     let mut parts = vec![match decision.winners.as_slice() {
         [] => outcome_label(words, decision),
-        winners => say!(words, "room-elected", names = names(cx, group, winners)),
+        winners => say!(words, "room-elected", names = candidate_names(cx, group, &decision.item, winners)),
     }];
     if result.method != Method::Count && decision.outcome != Outcome::NotReached {
         parts.push(words.term("room-method", result.method.as_str()));
@@ -117,7 +123,7 @@ pub fn describe_result(cx: Context<'_>, group: &Group, decision: &Decision) -> S
     for candidate in &result.votes {
         counts.push(format!(
             "{}: {}",
-            listed_name(cx, group, candidate.member),
+            candidate_name(cx, group, &decision.item, candidate.member),
             candidate.votes
         ));
     }
@@ -157,8 +163,11 @@ pub fn describe_with_title(cx: Context<'_>, group: &Group, decision: &Decision) 
 }
 
 /// Says what has happened, or what is missing. It never depends on an open vote's tally.
-pub fn describe_step(cx: Context<'_>, group: &Group, step: &Step) -> String {
+pub fn describe_step(cx: Context<'_>, group: &Group, item: &RoomItem, step: &Step) -> String {
     let words = cx.words;
+    let about = |key: &str, member: &SeatId| {
+        say!(words, key, name = candidate_name(cx, group, item, *member))
+    };
     match step {
         Step::Finished => say!(words, "room-step-finished"),
         Step::Ready(_) => say!(words, "room-step-ready"),
@@ -176,11 +185,10 @@ pub fn describe_step(cx: Context<'_>, group: &Group, step: &Step) -> String {
         Step::Failed(_) => say!(words, "room-step-failed"),
         Step::Contradicted(_) => say!(words, "room-step-contradicted"),
         Step::SetDues => say!(words, "room-step-dues"),
-        Step::SignIn(member) => say!(
-            words,
-            "room-step-sign-in",
-            name = listed_name(cx, group, *member)
-        ),
+        Step::Invite(_) => say!(words, "room-step-invite"),
+        Step::SignIn(member) => about("room-step-sign-in", member),
+        Step::Unconfirmed(member) => about("room-step-unconfirmed", member),
+        Step::NotJoined(member) => about("room-step-not-joined", member),
         Step::Left(member) => say!(
             words,
             "winner-has-left",
@@ -188,7 +196,7 @@ pub fn describe_step(cx: Context<'_>, group: &Group, step: &Step) -> String {
         ),
         Step::Occupied { winners, .. } if winners.is_empty() => say!(words, "room-step-still-held"),
         Step::Occupied { winners, until, .. } => {
-            let names = names(cx, group, winners);
+            let names = candidate_names(cx, group, item, winners);
             match until {
                 Some(at) => say!(
                     words,

@@ -208,7 +208,10 @@ async fn withdraw_question(req: &RequestContext, item: ItemKey) -> Result<RoomRe
     show_record(req, ()).await
 }
 
-async fn nominate(req: &RequestContext, mut nomination: RoomNomination) -> Result<RoomRecord, Refusal> {
+async fn nominate(
+    req: &RequestContext,
+    mut nomination: RoomNomination,
+) -> Result<RoomRecord, Refusal> {
     if let Some(invitee) = &mut nomination.invitee {
         invitee.email = invitee.email.as_deref().map(read_email).transpose()?;
     }

@@ -16,7 +16,7 @@ use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{ProposalId, Status};
 use folkmoot_services::deciding::offices::is_outdated;
-use folkmoot_services::invitations::{about_list, hands_over_register, name_on_list};
+use folkmoot_services::invitations::{about_list, hands_over_register};
 use folkmoot_services::rules::Rulebook;
 use folkmoot_services::{books, group_names};
 use folkmoot_words::say;
@@ -197,7 +197,8 @@ impl<'a> Effect<'a> {
         let mut effect = Self::payment(req, group, action)
             .or_else(|| Self::of_bylaws(req, group, action))
             .unwrap_or_else(|| Self {
-                summary: words.action_summary(action),
+                summary: invited_names::appointment(req, group, action)
+                    .unwrap_or_else(|| words.action_summary(action)),
                 ..Self::default()
             });
         match action {
@@ -215,12 +216,6 @@ impl<'a> Effect<'a> {
             Action::ProposeUpstream { group, proposal } => {
                 let effects = Effects::listing(req, group, &proposal.actions);
                 effect.proposes = Some((Description::quoted(req, &proposal.text), effects));
-            }
-            Action::AppointInvited { role, list, index } => {
-                let name = name_on_list(req.services(), group, list, *index);
-                let role = words.foreign(&words.preset_text(role));
-                let named = |name: String| say!(words, "do-appoint-invitee", name = words.foreign(&name), role = role);
-                effect.summary = name.map_or(effect.summary, named);
             }
             Action::AmendMotion { wording, .. } => {
                 let effects = Effects::listing(req, group, &wording.actions);

@@ -41,7 +41,12 @@ fn line(req: &RequestContext, group: &Group, change: &RoleChange) -> String {
             name.map_or_else(|| req.t("holders-somebody"), |name| words.foreign(&name))
         });
         let count = change.invited.len();
-        let invited = say!(words, "holders-invited", names = words.list(names), count = count);
+        let invited = say!(
+            words,
+            "holders-invited",
+            names = words.list(names),
+            count = count
+        );
         parts.insert(0, invited);
     }
     let role = words.foreign(&words.capitalised(&words.preset_text(&change.role)));

@@ -1,8 +1,9 @@
-//! The names on a list that is too long for a proposal's page.
+//! The names on a list of invited people. A long list has a page of its own.
 
 use askama::Template;
+use folkmoot_api::action::Action;
 use folkmoot_api::invitation::BatchSpec;
-use folkmoot_services::invitations::names_on_list;
+use folkmoot_services::invitations::{name_on_list, names_on_list};
 use folkmoot_words::say;
 
 use crate::error::Refusal;
@@ -33,6 +34,17 @@ pub(crate) fn summary(req: &RequestContext, group: &str, spec: &BatchSpec) -> Op
     let label = say!(words, "invitees-see-all", count = spec.count);
     let is_readable = cx.readable.contains_key(group);
     is_readable.then(|| Text::link(label, path))
+}
+
+/// Describes an action that reserves an office, if the visitor may read the invited person's name.
+pub(super) fn appointment(req: &RequestContext, group: &str, action: &Action) -> Option<String> {
+    let Action::AppointInvited { role, list, index } = action else {
+        return None;
+    };
+    let words = &req.words;
+    let name = words.foreign(&name_on_list(req.services(), group, list, *index)?);
+    let role = words.foreign(&words.preset_text(role));
+    Some(say!(words, "do-appoint-invitee", name = name, role = role))
 }
 
 pub(crate) fn show(req: &RequestContext) -> Reply {

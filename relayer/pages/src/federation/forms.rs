@@ -13,6 +13,7 @@ use folkmoot_words::say;
 
 use super::{handover, lost_votes, pass_vote};
 use crate::error::Refusal;
+use crate::meetings::motions::add_meeting_field;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Control, Form, FormScreen, Page, Text};
 use crate::{paths, signing};
@@ -76,6 +77,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         "end" => Some(FederationChange::BecomeOrdinaryGroup {}),
         _ => return Err(Refusal::missing("no-such-path")),
     };
+    if matches!(name, "admit" | "officer" | "remove") {
+        form.preset(paths::MEETING, req.query_param(paths::MEETING));
+        add_meeting_field(&mut form, group).await;
+    }
     let mut page = Page::new(req, req.words.term("federation-form", name));
     let subject = subject(req, group, name, change.as_ref());
     if let Some(outgoing) = account(req).ok().filter(|_| name == "replace") {

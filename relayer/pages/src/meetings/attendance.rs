@@ -84,7 +84,8 @@ impl<'a> Attendance<'a> {
             bar: all.map(|all| Bar::new(&[("yes", count as u128)], all as u128)),
             names,
             speaker,
-            is_joint: !is_among_own && (req.seat_in(group).is_none() || !meetings::uses_member_list(group, meeting)),
+            is_joint: !is_among_own
+                && (req.seat_in(group).is_none() || !meetings::uses_member_list(group, meeting)),
             check_in,
             roll: roll_call,
             proxies,
@@ -294,7 +295,8 @@ fn list_change(
         .collect();
     let can_arrive = |member: SeatId| {
         let seat = group.state.seats.get(member);
-        !here.contains(&member) && seat.is_none_or(|seat| !seat.holder.is_group() || has_joined(seat))
+        !here.contains(&member)
+            && seat.is_none_or(|seat| !seat.holder.is_group() || has_joined(seat))
     };
     AttendanceChange {
         present: form.listed_members("present", group, can_arrive),

@@ -4,7 +4,8 @@ use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
 use folkmoot_api::meetings::MIN_VOTING;
 use folkmoot_journal::Group;
 use folkmoot_services::meetings::{
-    MAX_AGENDA, MAX_DISTANCE, MAX_MINUTES, USUAL_MINUTES, can_vote_in_room, earliest_start, own_boards,
+    MAX_AGENDA, MAX_DISTANCE, MAX_MINUTES, USUAL_MINUTES, can_vote_in_room, earliest_start,
+    own_boards,
 };
 use folkmoot_services::members;
 use folkmoot_services::membership::has_partners;

@@ -6,7 +6,9 @@ use folkmoot_api::limits::MAX_NAME;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_services::invitations;
-use folkmoot_services::meetings::room::routes::{ItemChange, NewInvitee, RecordChange, RoomNomination};
+use folkmoot_services::meetings::room::routes::{
+    ItemChange, NewInvitee, RecordChange, RoomNomination,
+};
 use folkmoot_services::meetings::room::{self, Decision, Method, Outcome, RoomItem};
 use folkmoot_services::meetings::{self, Meeting, MeetingRecord, Roll, listed_name};
 use folkmoot_services::register::members::MemberList;
@@ -285,9 +287,13 @@ impl Sitting<'_> {
             if standing.is_empty() {
                 return None;
             }
-            let options = standing
-                .iter()
-                .map(|member| (*member, member.to_string(), room::candidate_name(cx, group, item, *member)));
+            let options = standing.iter().map(|member| {
+                (
+                    *member,
+                    member.to_string(),
+                    room::candidate_name(cx, group, item, *member),
+                )
+            });
             form.choice("room-candidate", options)
         } else {
             form.listed_member("room-candidate", group, |member| {
@@ -309,7 +315,11 @@ impl Sitting<'_> {
     }
 
     /// Lets a federation nominate somebody who isn't on its member list.
-    async fn invitee<'a>(&self, page: &mut Page<'a>, item: &RoomItem) -> Option<(String, Form<'a>)> {
+    async fn invitee<'a>(
+        &self,
+        page: &mut Page<'a>,
+        item: &RoomItem,
+    ) -> Option<(String, Form<'a>)> {
         let req = page.req;
         let mut form = Form::about(req, "room-invitee", &item.key);
         let permission =

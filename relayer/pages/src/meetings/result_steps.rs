@@ -80,12 +80,18 @@ impl<'a> StepView<'a> {
             }
             (Step::Invite(spec), _) => {
                 // An election can have several such winners.
-                let place = follow_up.steps.iter().take_while(|one| *one != step).count();
+                let place = follow_up
+                    .steps
+                    .iter()
+                    .take_while(|one| *one != step)
+                    .count();
                 let form = Form::about(req, "room-invite-winner", format!("{key}-{place}"));
                 view.yes = propose(page, group, form, spec, &[]).await;
             }
             (Step::SignIn(member), _) if decision.item.invitee(*member).is_none() => {
-                view.link = req.seat_in(group).map(|_| invitation_link(req, group, *member));
+                view.link = req
+                    .seat_in(group)
+                    .map(|_| invitation_link(req, group, *member));
             }
             (Step::Unconfirmed(_), _) if req.seat_in(group).is_some() => {
                 let path = paths::below(group.address(), "officers");
@@ -144,7 +150,10 @@ fn winners_to_invite(
     let cx = form.req.services();
     let admits = |action: &Action| Topic::of(action) == Some(&Topic::Admit);
     if !spec.actions.iter().any(admits)
-        || spec.actions.iter().any(|action| filled_role(action).is_some())
+        || spec
+            .actions
+            .iter()
+            .any(|action| filled_role(action).is_some())
         || spec.actions.len() >= MAX_ACTIONS
         || !cx.may(group, Operation::ProposeInvitations)
     {

@@ -6,7 +6,8 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Outcome, SeatId};
 use folkmoot_services::meetings::room::{self, Question, RoomItem};
 use folkmoot_services::meetings::{
-    AgendaEntry, CoopAttendance, Meeting, Roll, Subject, Votes, counts_coops, counts_of_day, listed_name,
+    AgendaEntry, CoopAttendance, Meeting, Roll, Subject, Votes, counts_coops, counts_of_day,
+    listed_name,
 };
 use folkmoot_words::say;
 
@@ -219,7 +220,12 @@ pub(super) fn of_roll(
         voters = roll.voters
     )];
     if let Some(Votes { represented, total }) = roll.votes {
-        lines.push(say!(words, "room-votes-present", count = represented, all = total));
+        lines.push(say!(
+            words,
+            "room-votes-present",
+            count = represented,
+            all = total
+        ));
     }
     if !roll.proxies.is_empty() {
         let names: Vec<_> = roll

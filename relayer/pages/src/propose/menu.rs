@@ -91,11 +91,19 @@ fn follow_ups(
         }
     }
     let meeting = req.query_param(paths::MEETING);
-    if !meeting.is_empty() && !group.is_federation() && needs_vote(req, group) {
-        let form = paths::below(group.address(), "invitations");
-        let form = paths::with(&form, &[(paths::MEETING, meeting)]);
-        let link = req.link("room-admit", form);
-        choices.push((Icon::Person, link.noted(req.t("room-admit-about"))));
+    if !meeting.is_empty() && needs_vote(req, group) {
+        let (page, label, about) = if group.is_federation() {
+            (
+                "federation/admit",
+                "federation-form-admit",
+                "room-admit-coop-about",
+            )
+        } else {
+            ("invitations", "room-admit", "room-admit-about")
+        };
+        let form = paths::below(group.address(), page);
+        let link = req.link(label, paths::with(&form, &[(paths::MEETING, meeting)]));
+        choices.push((Icon::Person, link.noted(req.t(about))));
     }
     choices
 }

@@ -45,7 +45,10 @@ pub(crate) async fn order(
     if let Ok(id) = req.form_value(paths::MEETING).parse() {
         // A co-op's representative signs in the co-op's group, and the meeting is the federation's.
         let meeting_group = req.group()?;
-        if Meeting::read(req.services(), meeting_group, id).await?.is_in_room() {
+        if Meeting::read(req.services(), meeting_group, id)
+            .await?
+            .is_in_room()
+        {
             return Box::pin(leave_to_room(req, group, wallet, id, act)).await;
         }
     }
@@ -92,9 +95,12 @@ async fn leave_to_room(
     let cx = req.services();
     let group = req.group()?;
     let spec = if home.address() == group.address() {
-        act.proposal().ok_or_else(|| Refusal::conflict("motion-needs-vote"))?
+        act.proposal()
+            .ok_or_else(|| Refusal::conflict("motion-needs-vote"))?
     } else {
-        let (_, spec) = act.upstream_proposal().ok_or_else(|| Refusal::forbidden("room-representatives-only"))?;
+        let (_, spec) = act
+            .upstream_proposal()
+            .ok_or_else(|| Refusal::forbidden("room-representatives-only"))?;
         spec
     };
     let question = room::Question::from(spec.clone());

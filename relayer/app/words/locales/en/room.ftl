@@ -32,6 +32,7 @@ room-motions-about = The room votes on it. No vote opens on the site before the 
 room-add-motion = Add to the agenda
 room-admit = Admit new members
 room-admit-about = The meeting votes on a list of people.
+room-admit-coop-about = The meeting votes on admitting a co-op.
 room-add-election = Add an election
 submit-room-election = Add the election
 field-room-places = Places to fill

@@ -32,6 +32,7 @@ room-motions-about = Se vota en la sala. No se abre ninguna votación en el siti
 room-add-motion = Añadir al orden del día
 room-admit = Admitir a nuevos miembros
 room-admit-about = La reunión vota sobre una lista de personas.
+room-admit-coop-about = La reunión vota sobre la admisión de una cooperativa.
 room-add-election = Añadir una elección
 submit-room-election = Añadir la elección
 field-room-places = Plazas por cubrir

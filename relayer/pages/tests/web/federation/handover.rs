@@ -54,12 +54,11 @@ async fn passing_the_vote_to_a_group_warns_of_the_votes_that_the_coop_would_lose
 }
 
 #[tokio::test]
-async fn passing_the_first_vote_to_a_group_warns_that_meetings_take_no_more_motions() {
+async fn passing_the_first_vote_to_a_group_warns_that_meetings_vote_only_in_the_room() {
     let (_site, mut valley, ..) = Valley::founded().await;
     let form = valley.at("federation/pass-vote");
     valley.delegates[0]
         .open(&form)
         .await
-        .shows(200, "vote and elect only in the room")
-        .shows(200, "stay as the delegate");
+        .shows(200, "vote and elect only in the room");
 }

@@ -258,7 +258,9 @@ async fn mark_own(
         sheet.present.extend(&present);
         sheet.absent.retain(|member| !present.contains(member));
         sheet.absent.extend(&gone);
-        sheet.speakers.retain(|speaker| !absent.contains(&list.account(speaker.coop)));
+        sheet
+            .speakers
+            .retain(|speaker| !absent.contains(&list.account(speaker.coop)));
     });
     saved.await
 }

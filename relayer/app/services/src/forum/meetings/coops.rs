@@ -150,8 +150,11 @@ pub async fn coop_attendance(
         let mut entered = record.sheet.speakers.iter();
         let entered = entered.rfind(|speaker| day.list.account(speaker.coop) == account);
         let own = people.iter().find(|person| person.is_direct());
-        let delegate = || delegates::name_at(cx, group, day.list.get(own?.seat)?.account, meeting.at);
-        let name = entered.map(|speaker| speaker.name.clone()).or_else(delegate);
+        let delegate =
+            || delegates::name_at(cx, group, day.list.get(own?.seat)?.account, meeting.at);
+        let name = entered
+            .map(|speaker| speaker.name.clone())
+            .or_else(delegate);
         let mut speakers: Vec<_> = name.iter().map(|name| cx.words.foreign(name)).collect();
         if speakers.is_empty() {
             for member in speaking_members(cx, &people) {

@@ -219,6 +219,7 @@ impl MeetingRecord {
             question: stored.question.clone(),
             proposer: stored.proposer,
             candidates: candidates.cloned().unwrap_or_default(),
+            held_at: None,
             outgoing: self.sheet.outgoing.get(key).cloned(),
             result: self.sheet.results.get(key).cloned().unwrap_or_default(),
             is_adjourned: self.sheet.adjourned.contains(key),
@@ -257,7 +258,9 @@ impl MeetingRecord {
         let mut entered = json!([items, present, self.sheet.proxies, meeting.adjourned_to()]);
         // Stored minutes keep their digest, so only a record that has these includes them.
         let groups = group.state.seats.of_groups().map(|seat| seat.seat);
-        let absent: Vec<_> = groups.filter(|seat| self.sheet.absent.contains(seat)).collect();
+        let absent: Vec<_> = groups
+            .filter(|seat| self.sheet.absent.contains(seat))
+            .collect();
         if !absent.is_empty() || !self.sheet.speakers.is_empty() {
             entered = json!([entered, absent, self.sheet.speakers]);
         }

@@ -18,6 +18,7 @@ use super::room::types::Proxy;
 use super::rules_of_day::RulesOfDay;
 use crate::base::context::Context;
 use crate::base::member_names::member_name;
+use crate::base::people::delegates;
 use crate::base::register::members::MemberList;
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
@@ -194,5 +195,14 @@ pub fn listed_name(cx: Context<'_>, group: &Group, number: SeatId) -> String {
     match list.get(number) {
         Some(entry) if entry.seat.is_none() => list.label(cx.words, number),
         _ => member_name(cx.words, group, list.account(number)),
+    }
+}
+
+/// Like [`listed_name`], where a person is meant. A co-op's name is followed by that of its delegate at a Unix time.
+pub(super) fn person_name(cx: Context<'_>, group: &Group, number: SeatId, at: u64) -> String {
+    let list = MemberList::of(cx, group);
+    match list.get(number).and_then(|entry| entry.seat) {
+        Some(seat) if group.is_federation() => delegates::label_at(cx, group, seat.seat, at),
+        _ => listed_name(cx, group, number),
     }
 }

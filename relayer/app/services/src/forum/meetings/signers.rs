@@ -9,7 +9,7 @@ use folkmoot_journal::Group;
 
 use super::meeting::Meeting;
 use super::record::MeetingRecord;
-use super::roll::listed_name;
+use super::roll::person_name;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::memberships;
@@ -58,7 +58,10 @@ pub async fn attendee_names(
             // A member who signs in at the door may be present under two numbers.
             let account = list.account(person.seat);
             if named.insert(account) {
-                attendees.push((Author::direct(account), listed_name(cx, group, account)));
+                attendees.push((
+                    Author::direct(account),
+                    person_name(cx, group, account, meeting.at),
+                ));
             }
         } else {
             names.add(cx, person, meeting.at).await?;
@@ -163,7 +166,11 @@ pub(super) async fn checked_name(
     if !is_known || !can_sign(cx, group, signer) {
         return Err(Error::invalid("signer-unknown"));
     }
-    Ok(names.full_name(cx.words, group, signer))
+    Ok(if signer.is_direct() {
+        person_name(cx, group, signer.seat, cx.now())
+    } else {
+        names.full_name(cx.words, group, signer)
+    })
 }
 
 /// Whether a person still takes part in the group with this seat.

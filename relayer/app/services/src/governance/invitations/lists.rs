@@ -237,7 +237,9 @@ pub fn names_on_list(cx: Context<'_>, group: &str, list: &[u8]) -> Option<Vec<St
 
 /// Like [`names_on_list`], for the person with one invitation.
 pub fn name_on_list(cx: Context<'_>, group: &str, list: &[u8], index: u32) -> Option<String> {
-    names_by_place(cx, group, list)?.into_iter().nth(index as usize)
+    names_by_place(cx, group, list)?
+        .into_iter()
+        .nth(index as usize)
 }
 
 fn names_by_place(cx: Context<'_>, group: &str, list: &[u8]) -> Option<Vec<String>> {

@@ -124,7 +124,12 @@ fn only_seats_winners(list: &MemberList<'_>, held: &Held, actions: &[Action]) ->
 }
 
 fn appoints_winner(list: &MemberList<'_>, decision: &Decision, action: &Action) -> bool {
-    if let Action::AppointInvited { role, list: invited, .. } = action {
+    if let Action::AppointInvited {
+        role,
+        list: invited,
+        ..
+    } = action
+    {
         let mut winners = decision.invitees();
         return decision.decided.role() == Some(role.as_str())
             && winners.any(|winner| winner.invitation.list == *invited);

@@ -46,7 +46,10 @@ pub fn decide(
         }),
     };
     Decision {
-        item: item.clone(),
+        item: RoomItem {
+            held_at: group.is_federation().then_some(meeting.at),
+            ..item.clone()
+        },
         decided,
         outcome: outcome.unwrap_or(Outcome::NotReached),
         winners,

@@ -21,7 +21,9 @@ struct Progress<'a> {
 
 impl Progress<'_> {
     fn waiting_in(&self, actions: &[Action]) -> Vec<SeatId> {
-        let seats = actions.iter().filter_map(|action| self.seating.appointee(action));
+        let seats = actions
+            .iter()
+            .filter_map(|action| self.seating.appointee(action));
         let unappointed = &self.seating.unappointed;
         seats.filter(|seat| unappointed.contains(seat)).collect()
     }
@@ -129,12 +131,14 @@ fn is_supported(roles: &[Progress<'_>], meeting: &Meeting, proposal: &Proposal) 
         if let Action::Invite(spec) = action {
             return roles.iter().any(|role| role.seating.invites_winner(spec));
         }
-        filled_role(action).and_then(seating).is_some_and(|seating| {
-            let appointee = seating.appointee(action);
-            appointee.is_some_and(|seat| seating.winners.contains(&seat))
-                && (seating.has_older_minutes()
-                    || !is_open
-                    || (is_for_members && !seating.displaces_others(actions)))
-        })
+        filled_role(action)
+            .and_then(seating)
+            .is_some_and(|seating| {
+                let appointee = seating.appointee(action);
+                appointee.is_some_and(|seat| seating.winners.contains(&seat))
+                    && (seating.has_older_minutes()
+                        || !is_open
+                        || (is_for_members && !seating.displaces_others(actions)))
+            })
     })
 }

@@ -16,7 +16,7 @@ use super::types::{Invitee, RoomItem};
 use crate::base::context::Context;
 use crate::base::people::invited;
 use crate::base::register::members::MemberList;
-use crate::forum::meetings::roll::listed_name;
+use crate::forum::meetings::roll::person_name;
 use crate::signing::deciding::offices;
 use crate::signing::deciding::prediction::predict;
 
@@ -27,7 +27,7 @@ pub(super) const FIRST_NUMBER: u32 = invited::FIRST.0 - 1_000;
 pub fn candidate_name(cx: Context<'_>, group: &Group, item: &RoomItem, number: SeatId) -> String {
     match item.invitee(number) {
         Some(invitee) => cx.words.foreign(&invitee.name),
-        None => listed_name(cx, group, number),
+        None => person_name(cx, group, number, item.held_at.unwrap_or(cx.now())),
     }
 }
 
@@ -47,7 +47,9 @@ impl Invitee {
 
     /// Returns her account. Until the group has approved her invitation, it is her number in the meeting.
     pub(super) fn account(&self, list: &MemberList<'_>, group: &Group) -> SeatId {
-        let listed = self.batch(group).and_then(|batch| invited::number(batch, 0));
+        let listed = self
+            .batch(group)
+            .and_then(|batch| invited::number(batch, 0));
         listed.map_or(self.number, |number| list.account(number))
     }
 

@@ -232,8 +232,13 @@ fn task(
     let id = format!("{}/{}", first.decision.item.key, stage.unwrap_or_default());
     let about = cx.words.foreign(&title);
     let mut notice = Notice::need(cx, group, what, &id, about, path);
-    notice.details.push(describe_step(cx, group, &decision.item, step));
-    if matches!(step, Step::Confirming(_) | Step::Unconfirmed(_) | Step::Occupied { .. }) {
+    notice
+        .details
+        .push(describe_step(cx, group, &decision.item, step));
+    if matches!(
+        step,
+        Step::Confirming(_) | Step::Unconfirmed(_) | Step::Occupied { .. }
+    ) {
         notice.mail.delivery = Delivery::Never;
     }
     Some(notice)

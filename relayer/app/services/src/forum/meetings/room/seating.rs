@@ -95,10 +95,13 @@ impl<'a> Seating<'a> {
         for decision in decisions {
             for &number in &decision.winners {
                 let invitee = decision.item.invitee(number);
-                let winner = invitee.map_or_else(|| list.account(number), |one| one.account(&list, group));
+                let winner =
+                    invitee.map_or_else(|| list.account(number), |one| one.account(&list, group));
                 if !seating.winners.contains(&winner) {
                     seating.winners.push(winner);
-                    seating.invitees.extend(invitee.map(|one| (winner, one.clone())));
+                    seating
+                        .invitees
+                        .extend(invitee.map(|one| (winner, one.clone())));
                 }
             }
             let outgoing = places::of_decision(&list, group, meeting, role, decision);
@@ -139,7 +142,8 @@ impl<'a> Seating<'a> {
     /// Finds a winner whose invitation hasn't been approved.
     fn uninvited(&self, winner: SeatId) -> Option<&Invitee> {
         let mut invitees = self.invitees.iter();
-        let (_, invitee) = invitees.find(|(number, one)| *number == winner && one.number == winner)?;
+        let (_, invitee) =
+            invitees.find(|(number, one)| *number == winner && one.number == winner)?;
         Some(invitee)
     }
 
@@ -277,7 +281,7 @@ impl<'a> Seating<'a> {
             });
         };
         // The meeting elected a delegate, and not whoever has her co-op's seat next.
-        let successions = group.successions();
+        let successions = group.changes_of_person();
         let handover = successions.get(&winner);
         let is_replaced =
             seat.holder.is_group() || handover.is_some_and(|one| one.at > self.meeting.at);
@@ -469,7 +473,10 @@ impl<'a> Seating<'a> {
         seats.retain(|winner| self.uninvited(*winner).is_none());
         let mut actions = self.releases(released);
         actions.extend(appointments(self.name(), &seats));
-        for invitee in appointed.iter().filter_map(|winner| self.uninvited(*winner)) {
+        for invitee in appointed
+            .iter()
+            .filter_map(|winner| self.uninvited(*winner))
+        {
             actions.extend(invitee.appointment(self.cx, self.group, self.name()));
         }
         ProposalSpec {

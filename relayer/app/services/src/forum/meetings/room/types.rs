@@ -237,6 +237,9 @@ pub struct RoomItem {
     /// In an election, the holders whose places are up, if an editor has chosen them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub outgoing: Option<Vec<SeatId>>,
+    /// In a federation's decision, the start of the meeting in Unix seconds. A co-op's number means its delegate of that time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub held_at: Option<u64>,
     pub result: RoomResult,
     /// Whether it has moved to a later meeting.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

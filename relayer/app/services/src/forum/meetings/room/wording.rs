@@ -9,7 +9,7 @@ use super::invitees::candidate_name;
 use super::types::{Decision, Matter, Method, Outcome, RoomItem};
 use crate::base::context::Context;
 use crate::forum::meetings::agenda::AgendaEntry;
-use crate::forum::meetings::roll::listed_name;
+use crate::forum::meetings::roll::person_name;
 use crate::signing::deciding::offices::office_of;
 
 /// Returns `None` for a proposal's actions, which the web app describes.
@@ -40,12 +40,17 @@ pub fn describe_matter(words: &Words, matter: &Matter) -> Option<String> {
 }
 
 pub(super) fn names(cx: Context<'_>, group: &Group, members: &[SeatId]) -> String {
-    cx.words
-        .list(members.iter().map(|member| listed_name(cx, group, *member)))
+    cx.words.list(
+        members
+            .iter()
+            .map(|member| person_name(cx, group, *member, cx.now())),
+    )
 }
 
 fn candidate_names(cx: Context<'_>, group: &Group, item: &RoomItem, numbers: &[SeatId]) -> String {
-    let names = numbers.iter().map(|number| candidate_name(cx, group, item, *number));
+    let names = numbers
+        .iter()
+        .map(|number| candidate_name(cx, group, item, *number));
     cx.words.list(names)
 }
 
@@ -114,7 +119,11 @@ pub fn describe_result(cx: Context<'_>, group: &Group, decision: &Decision) -> S
     let result = &decision.item.result;
     let mut parts = vec![match decision.winners.as_slice() {
         [] => outcome_label(words, decision),
-        winners => say!(words, "room-elected", names = candidate_names(cx, group, &decision.item, winners)),
+        winners => say!(
+            words,
+            "room-elected",
+            names = candidate_names(cx, group, &decision.item, winners)
+        ),
     }];
     if result.method != Method::Count && decision.outcome != Outcome::NotReached {
         parts.push(words.term("room-method", result.method.as_str()));
@@ -192,7 +201,7 @@ pub fn describe_step(cx: Context<'_>, group: &Group, item: &RoomItem, step: &Ste
         Step::Left(member) => say!(
             words,
             "winner-has-left",
-            names = listed_name(cx, group, *member)
+            names = candidate_name(cx, group, item, *member)
         ),
         Step::Occupied { winners, .. } if winners.is_empty() => say!(words, "room-step-still-held"),
         Step::Occupied { winners, until, .. } => {

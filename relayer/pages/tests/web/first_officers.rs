@@ -30,7 +30,7 @@ pub(super) async fn role(site: &Venture, group: &str, name: &str) -> RoleView {
         .unwrap()
 }
 
-async fn holders(site: &Venture, group: &str, name: &str) -> Vec<u32> {
+pub(super) async fn holders(site: &Venture, group: &str, name: &str) -> Vec<u32> {
     let view = role(site, group, name).await;
     let mut seats: Vec<_> = view.holders.iter().map(|holder| holder.seat.0).collect();
     seats.sort_unstable();

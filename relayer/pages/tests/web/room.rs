@@ -33,13 +33,17 @@ pub(super) async fn from_paper(coop: &Coop) -> (Browser, String) {
 }
 
 /// Returns the key of an item on the page, counting from 1.
-fn key(browser: &Browser, item: usize) -> String {
+pub(super) fn key(browser: &Browser, item: usize) -> String {
     let rest = browser.html.split("data-item=").nth(item).unwrap();
     between(rest, "\"", "\"").to_owned()
 }
 
 /// Posts the form for the minutes. Each entry has an item's number, a field and its value.
-async fn enter(browser: &mut Browser, entries: &[(usize, &str, &str)], more: &[(&str, &str)]) {
+pub(super) async fn enter(
+    browser: &mut Browser,
+    entries: &[(usize, &str, &str)],
+    more: &[(&str, &str)],
+) {
     let named: Vec<_> = entries
         .iter()
         .map(|(item, field, value)| (format!("{}-{field}", key(browser, *item)), *value))

@@ -13,6 +13,7 @@ mod coverage;
 mod delegates;
 mod directors;
 mod federation;
+mod federation_room;
 mod first_partner;
 mod founder;
 mod meetings;

@@ -1,6 +1,7 @@
 //! Federations that live on dues.
 
 mod arrears;
+mod assembly;
 mod becoming;
 pub(crate) mod delegates;
 mod founding;

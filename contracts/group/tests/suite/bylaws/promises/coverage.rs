@@ -9,8 +9,8 @@ use folkmoot_rules::Status;
 use super::arena::Arena;
 use super::cooperative::Defence;
 use super::{
-    board, cooperative, delegates, directors, first_partner, founder, meetings, minority, moves,
-    play_attacks, room, succession, theft,
+    board, cooperative, delegates, directors, federation_room, first_partner, founder, meetings,
+    minority, moves, play_attacks, room, succession, theft,
 };
 use crate::world::Tale;
 
@@ -49,6 +49,11 @@ fn no_promise_breaks_in_a_long_search_in_which_every_kind_of_move_succeeds() {
     reached.extend(play_attacks(board::presets(), 100, board::attack));
     reached.extend(play_attacks(delegates::presets(), 100, delegates::attack));
     reached.extend(play_attacks(room::presets(), 100, room::attack));
+    reached.extend(play_attacks(
+        federation_room::presets(),
+        100,
+        federation_room::attack,
+    ));
     for attack in [directors::few_directors, directors::outgoing_board] {
         reached.extend(play_attacks(directors::presets(), 25, attack));
     }

@@ -10,6 +10,7 @@ mod handover;
 mod inviting;
 mod meetings;
 mod releases;
+mod room;
 pub(crate) mod successors;
 mod valley;
 mod voters;

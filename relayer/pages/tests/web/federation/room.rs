@@ -127,40 +127,43 @@ async fn one_joint_proposal_confirms_every_election_and_invites_a_winner() {
             .open(&results)
             .await
             .shows(200, "Hedy needs to sign in");
-
-        assembly.valley.welcome(&assembly.site, 2, "Hedy").await;
-        assembly
-            .valley
-            .cora
-            .open(&results)
-            .await
-            .shows(200, "Hedy has joined");
-        let (_, officers) = assembly
-            .valley
-            .cora
-            .api_get(&assembly.valley.api("first-officers"))
-            .await;
-        assert_eq!(officers["waiting"][0]["name"], "Hedy");
-        for delegate in &assembly.valley.delegates[..2] {
-            let path = assembly.valley.api("first-officers/confirm");
-            sign_prepared(
-                &assembly.site,
-                delegate,
-                &path,
-                json!({ "members": [NEWCOMER] }),
-            )
-            .await;
-        }
-        assert_eq!(assembly.holders("treasurer").await, [NEWCOMER]);
-        assert_eq!(assembly.holders("board").await, [TESS, MILL, NEWCOMER]);
-        assembly
-            .valley
-            .cora
-            .open(&results)
-            .await
-            .lacks("Hedy has joined")
-            .lacks("start the confirmation");
+        Box::pin(hedy_takes_office(&mut assembly, &results)).await;
     }
+}
+
+async fn hedy_takes_office(assembly: &mut Assembly, results: &str) {
+    assembly.valley.welcome(&assembly.site, 2, "Hedy").await;
+    assembly
+        .valley
+        .cora
+        .open(results)
+        .await
+        .shows(200, "Hedy has joined");
+    let (_, officers) = assembly
+        .valley
+        .cora
+        .api_get(&assembly.valley.api("first-officers"))
+        .await;
+    assert_eq!(officers["waiting"][0]["name"], "Hedy");
+    for delegate in &assembly.valley.delegates[..2] {
+        let path = assembly.valley.api("first-officers/confirm");
+        sign_prepared(
+            &assembly.site,
+            delegate,
+            &path,
+            json!({ "members": [NEWCOMER] }),
+        )
+        .await;
+    }
+    assert_eq!(assembly.holders("treasurer").await, [NEWCOMER]);
+    assert_eq!(assembly.holders("board").await, [TESS, MILL, NEWCOMER]);
+    assembly
+        .valley
+        .cora
+        .open(results)
+        .await
+        .lacks("Hedy has joined")
+        .lacks("start the confirmation");
 }
 
 #[tokio::test]

@@ -7,7 +7,7 @@ import { markAsPaid } from './lib/barbecue.mjs';
 import { foundWithMoney, founderLink, vote } from './lib/clubs.mjs';
 import { setUp, step } from './lib/cooperative.mjs';
 import { confirmIncome, importStatement, recordIncome } from './lib/dues.mjs';
-import { BAKERY, FARM, FEDERATION, IBAN, MILL, bakeryTakesOver, foundFederation, foundWithOfficers, opensCoops } from './lib/federation.mjs';
+import { BAKERY, FARM, FEDERATION, IBAN, MILL, foundFederation, foundWithOfficers, opensCoops, takeOver, takeOverElsewhere } from './lib/federation.mjs';
 import { confirmOfficers } from './lib/founding.mjs';
 import { hosted } from './lib/site.mjs';
 import { Visitor, log } from './lib/visitor.mjs';
@@ -72,7 +72,7 @@ step('the federation starts with a treasurer, reserves and different dues', asyn
 });
 
 step('the bakery takes over its vote, and gives it to its board', async () => {
-  await bakeryTakesOver([bea, ben]);
+  await takeOver(BAKERY, [bea, ben]);
   await bea.sees(`${BAKERY} owes $300`, references[BAKERY]);
   await bea.follows('Let our board cast our vote', 'Keep this change');
   const title = await propose(bea);
@@ -84,21 +84,7 @@ step('the bakery takes over its vote, and gives it to its board', async () => {
 });
 
 step('the mill takes over its vote on its own site', async () => {
-  await opensCoops(max);
-  await max.follows('Let our own group vote', 'Continue');
-  await milo.opens(await max.page.locator('.well .code').innerText());
-  await milo.presses('Our group is on another site', "Your site's address");
-  await milo.types({ "Your site's address": river.site });
-  await milo.follows('Continue', /^Go to/, 'Show the invitation');
-  await milo.waitsFor('The dues are $200 a year');
-  await milo.follows(`Answer for ${MILL}`);
-  await max.takesUp('Offer your vote');
-  await max.follows('Offer our vote to this group');
-  await max.signs();
-  await milo.takesUp('Ask your group to vote');
-  await milo.follows(`Ask ${MILL} to vote`);
-  await milo.signs();
-  await vote(`Join ${FEDERATION}`, 'yes', millers);
+  await takeOverElsewhere(MILL, max, millers, 'The dues are $200 a year');
 });
 
 step('each co-op pays its own dues', async () => {

@@ -7,7 +7,7 @@ import { SHOP, SHOP_MEMBERS, moveIn, requestPayment } from './lib/board.mjs';
 import { confirmEntry, createAndInvite, found, foundWithMoney, founderLink, linkIn, vote } from './lib/clubs.mjs';
 import { linkFor, mail, setUp } from './lib/cooperative.mjs';
 import { duesReference, importStatement, setDues } from './lib/dues.mjs';
-import { BAKERY, bakeryTakesOver, foundFederation, opensCoops } from './lib/federation.mjs';
+import { BAKERY, foundFederation, opensCoops, takeOver } from './lib/federation.mjs';
 import { createComplete } from './lib/founding.mjs';
 import { callMeeting, openMeeting, proposeMotion, waitForMeeting } from './lib/meetings.mjs';
 import { VOTE, browser } from './lib/person.mjs';
@@ -318,7 +318,7 @@ async function openAsStranger(invitation) {
 async function runFederation(host, [tess, dana, milo, finn]) {
   await found(BAKERY, [dana], founderLink(host, BAKERY));
   await foundFederation(host, tess, [dana, milo, finn]);
-  await bakeryTakesOver([dana]);
+  await takeOver(BAKERY, [dana]);
   await opensCoops(finn);
   await saveDownTo(finn.page, 'federation', 'main .card.focus');
 }

@@ -21,7 +21,10 @@ export const IBAN = 'DE89 3704 0044 0532 0130 00';
 export async function foundWithOfficers(host, { name, kind, money }, people) {
   const [founder, ...others] = people.map(({ visitor }) => visitor);
   const rows = people.map((row) => [row.name ?? row.visitor.name, row.visitor.email, row.office].join('\t'));
-  await createComplete(founder, { name, kind, money, link: founderLink(host, name), list: ['Name\tEmail\tOffice', ...rows].join('\n') });
+  const atOfficers = async () => {
+    for (const answer of await founder.page.getByLabel('A person, who has no vote').all()) await answer.check();
+  };
+  await createComplete(founder, { name, kind, money, atOfficers, link: founderLink(host, name), list: ['Name\tEmail\tOffice', ...rows].join('\n') });
   for (const member of others) {
     await member.opens(linkIn(await mail.mailTo(member.email, /invites you to join/, name), '/join/'));
     await member.presses(/^\s*Join/, 'You have joined');
@@ -50,20 +53,47 @@ export async function foundFederation(host, treasurer, delegates) {
 export const opensCoops = (member) => member.follows(FEDERATION, /^People$/, 'Member co-ops');
 
 /**
- * Passes the bakery's vote to its group on the same site.
+ * Passes a co-op's vote to its group on the same site.
+ * @param {string} coop
  * @param {Visitor[]} majority The delegate comes first.
  */
-export async function bakeryTakesOver(majority) {
+export async function takeOver(coop, majority) {
   const [delegate] = majority;
   await opensCoops(delegate);
   await delegate.follows('Let our own group vote');
-  await delegate.person.fill({ 'coop-group': BAKERY });
+  await delegate.person.fill({ 'coop-group': coop });
   await delegate.follows('Continue', 'Offer our vote to this group');
   await delegate.signs();
   await delegate.takesUp('Ask your group to vote');
-  await delegate.follows(`Ask ${BAKERY} to vote`);
+  await delegate.follows(`Ask ${coop} to vote`);
   await delegate.signs();
   await vote(`Join ${FEDERATION}`, 'yes', majority);
   await opensCoops(delegate);
   await delegate.waitsFor('Your members vote');
+}
+
+/**
+ * Passes a co-op's vote to its group on another site.
+ * @param {string} coop
+ * @param {Visitor} delegate
+ * @param {Visitor[]} majority The first becomes the representative.
+ * @param {string} terms A text that the invitation must show.
+ */
+export async function takeOverElsewhere(coop, delegate, majority, terms) {
+  const [member] = majority;
+  await opensCoops(delegate);
+  await delegate.follows('Let our own group vote', 'Continue');
+  await member.opens(await delegate.page.locator('.well .code').innerText());
+  await member.presses('Our group is on another site', "Your site's address");
+  await member.types({ "Your site's address": member.person.site });
+  await member.follows('Continue', /^Go to/, 'Show the invitation');
+  await member.waitsFor(terms);
+  await member.follows(`Answer for ${coop}`);
+  await delegate.takesUp('Offer your vote');
+  await delegate.follows('Offer our vote to this group');
+  await delegate.signs();
+  await member.takesUp('Ask your group to vote');
+  await member.follows(`Ask ${coop} to vote`);
+  await member.signs();
+  await vote(`Join ${FEDERATION}`, 'yes', majority);
 }

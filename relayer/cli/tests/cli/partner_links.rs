@@ -19,7 +19,7 @@ fn a_partners_link_is_read_replaced_and_cancelled() {
     };
 
     let start = "venture start CLUB --name Picnic --partner Swimmers=20.50";
-    refuses(&format!("{start} --share 4x"), "the share \"4x\"");
+    refuses(&format!("{start} --share 4x"), "the amount \"4x\"");
     refuses(
         &format!("{start} --account-holder Rowers"),
         "exactly one --partner",

@@ -5,12 +5,14 @@
 
 use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::charter::LaterStage;
+use folkmoot_api::limits::MAX_OPEN_NOTICES;
 use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
 use folkmoot_rules::{Choice, ReviewMode, Rule, SeatId, Status};
 use folkmoot_services::deciding::offices::is_outdated;
 pub(crate) use folkmoot_services::groups::progress::{
     election, has_tally, is_secret, result, stage, turnout,
 };
+use folkmoot_services::groups::reviews;
 pub(crate) use folkmoot_services::groups::wording::{
     abstains, abstains_after, abstention, is_outvoted, kind, may_propose, opens_at, outcome,
     own_vote,
@@ -138,6 +140,7 @@ fn status_key(group: &Group, proposal: &Proposal) -> Option<(&'static str, Tone)
         }
         _ if is_outdated(proposal) => ("board-status-outdated", Tone::Neutral),
         _ if proposal.is_in_notice() => ("status-notice", Tone::Info),
+        _ if reviews::unsent(proposal).is_some() => ("status-awaits-review", Tone::Warn),
         _ if has_lapsed_unreviewed(proposal) => ("status-unreviewed", Tone::Neutral),
         _ if has_vetoed(proposal) => ("status-veto-carried", Tone::Bad),
         _ if may_propose(proposal)
@@ -154,9 +157,29 @@ fn status_key(group: &Group, proposal: &Proposal) -> Option<(&'static str, Tone)
     })
 }
 
-/// Like [`Proposal::until`], but `None` while a decision waits for another site, however long that takes.
+/// Like [`Proposal::until`], but `None` while a decision waits for another site, or for its review to begin.
 pub(crate) fn deadline(proposal: &Proposal) -> Option<u64> {
-    proposal.until().filter(|_| held_by(proposal).is_none())
+    proposal
+        .until()
+        .filter(|_| held_by(proposal).is_none() && reviews::unsent(proposal).is_none())
+}
+
+/// Says why a decision's review hasn't begun.
+pub(crate) fn why_unsent(
+    req: &RequestContext,
+    team: &Group,
+    decision: &Proposal,
+) -> Option<String> {
+    reviews::unsent(decision)?;
+    Some(if reviews::waits_for_place(team, decision) {
+        say!(
+            req.words,
+            "review-waits-for-place",
+            count = MAX_OPEN_NOTICES
+        )
+    } else {
+        req.t("review-being-sent")
+    })
 }
 
 /// Names the oversight group on another site that a decision waits for.

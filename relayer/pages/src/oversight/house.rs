@@ -6,8 +6,9 @@ use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::ConcernView;
 use folkmoot_journal::{Group, Notice};
 use folkmoot_rules::{ReviewMode, Status};
+use folkmoot_services::books::vetoed_before;
 use folkmoot_services::groups::reviews;
-use folkmoot_services::oversight::{overseen_by, overseers};
+use folkmoot_services::oversight::{SMALL_PAYMENTS, overseen_by, overseers};
 use folkmoot_services::preflight::may_propose;
 use folkmoot_words::say;
 
@@ -109,7 +110,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         tour: Tour::on_oversight(req, group),
         groups: links.iter().map(|link| link.card(req, group)).collect(),
-        money: links.iter().filter_map(|link| link.money(req)).collect(),
+        money: (links.iter().filter_map(|link| link.money(req)))
+            .chain(small_payments_vacancy(req, group))
+            .collect(),
         meetings,
         nothing_open: (open.is_empty() && (reviews_others || !is_reviewed))
             .then(|| empty("oversight-nothing-open")),
@@ -121,6 +124,17 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     };
     page.screen(&screen);
     page.finish()
+}
+
+/// The decision that starts oversight can create this role, but can't fill it.
+fn small_payments_vacancy(req: &RequestContext, team: &Group) -> Option<Link> {
+    let mut roles = team.state.about.charter.charter.roles.iter();
+    let is_vacant = roles.any(|role| role.name == SMALL_PAYMENTS)
+        && team.holders_of(SMALL_PAYMENTS, req.now()).is_empty();
+    (is_vacant && req.proposer_in(team).is_ok()).then(|| Link {
+        label: req.t("oversight-choose-payer"),
+        href: paths::below(team.address(), "roles"),
+    })
 }
 
 /// Returns the meetings with the group's oversight groups, and those with each team that it oversees.
@@ -231,6 +245,7 @@ fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
         let avatar = Some(Avatar::group(&name));
         let time = until.map(|at| req.instant(at).text);
         let end = time.map(|time| say!(req.words, "oversight-until", time = time));
+        let end = end.or_else(|| status::why_unsent(req, group, one));
         let details = [name].into_iter().chain(end).collect();
         ProposalCard {
             avatar,
@@ -276,6 +291,7 @@ impl Review {
         let waits_for_silence =
             notice.is_open() && view.mode == ReviewMode::Optimistic && !is_overdue;
         let notes = [
+            earlier_veto(req, house, notice),
             waits_for_silence.then(|| {
                 say!(
                     words,
@@ -314,6 +330,19 @@ impl Review {
             actions,
         }
     }
+}
+
+fn earlier_veto(req: &RequestContext, house: &Group, notice: &Notice) -> Option<String> {
+    let open = notice.is_open().then_some(notice)?;
+    let vetoed = &vetoed_before(req.services(), house, open)?.view;
+    let words = &req.words;
+    let day = words.full_date(vetoed.opened_at);
+    Some(say!(
+        words,
+        "veto-of-same-payee-title",
+        title = words.quoted(&vetoed.title),
+        day = day
+    ))
 }
 
 impl Concern {

@@ -3,9 +3,11 @@
 use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::{LaterStage, Refer};
+use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{Origin, StageView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{HouseWord, ReviewFacts, ReviewMode, Status};
+use folkmoot_services::groups::reviews;
 use folkmoot_words::say;
 
 use crate::describe::status;
@@ -63,12 +65,24 @@ impl ReviewLine {
     }
 }
 
-/// Returns the decision that a veto or a ratification is about, if the visitor may read it.
+/// Returns the decision that a veto or a ratification is about, if the visitor may read it. `vote` can also be a member
+/// group's vote on one.
 pub(crate) fn subject_of<'r>(
     req: &'r RequestContext,
-    overseer: &Group,
+    group: &Group,
     vote: &Proposal,
 ) -> Option<(&'r Group, &'r Proposal)> {
+    let mirrors = std::iter::successors(Some((group, vote)), |(_, below)| {
+        let Origin::Mirror {
+            group, proposal, ..
+        } = &below.view.origin
+        else {
+            return None;
+        };
+        let joint = req.model.group(group)?;
+        Some((joint, joint.proposal(*proposal)?))
+    });
+    let (overseer, vote) = mirrors.take(usize::from(MAX_DEPTH) + 1).last()?;
     let (team, id) = match &vote.view.origin {
         Origin::Review {
             group, proposal, ..
@@ -104,6 +118,10 @@ impl<'a> Reviewed<'a> {
 
     fn is_running(&self) -> bool {
         self.is_current && matches!(self.decision.view.status, Status::Referred { .. })
+    }
+
+    fn is_unsent(&self) -> bool {
+        self.is_current && reviews::unsent(self.decision).is_some()
     }
 
     fn needs_approval(&self) -> bool {
@@ -149,6 +167,10 @@ impl<'a> Reviewed<'a> {
             _ if status == Status::Lapsed => (Progress::Stopped, "review-not-approved"),
             Some(HouseWord::Yes { .. }) => (Progress::Done, "review-approved"),
             Some(HouseWord::Released { .. }) => (Progress::Done, "review-skipped"),
+            _ if self.is_unsent() => {
+                details.extend(status::why_unsent(self.req, self.team, self.decision));
+                (Progress::Now, "review-not-begun")
+            }
             _ if self.is_running() => {
                 details = self.running_details();
                 (Progress::Now, self.running_key())
@@ -241,6 +263,7 @@ impl<'a> Reviewed<'a> {
     fn deadline(&self) -> String {
         let req = self.req;
         match status::deadline(self.decision) {
+            None if self.is_unsent() => req.t("review-date-unknown"),
             None => req.t("remote-waits-for-answer"),
             Some(_) if self.is_running() && self.vetoes().any(Proposal::is_undecided) => {
                 req.t("review-if-veto-fails")

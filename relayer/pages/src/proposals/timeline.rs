@@ -91,6 +91,7 @@ fn past(
     for (place, step) in steps.iter().enumerate() {
         let (progress, label) = match step.kind {
             RESPONSE if Some(place) != last_response => continue,
+            "proposal_referred" if was_refused(proposal, step.at) => continue,
             RESPONSE => verdict(req, proposal),
             "rolled_up" if is_late => (Progress::Stopped, req.t("step-rolled_up-late")),
             "proposal_executed" if unpaid.is_some() => (Progress::Done, req.t("payment-booked")),
@@ -116,6 +117,20 @@ fn past(
         );
     }
     past.into_iter().map(|(_, row)| row).collect()
+}
+
+/// Whether a request for a review at this time started none, as when the oversight group has no free place.
+fn was_refused(proposal: &Proposal, at: u64) -> bool {
+    let mut stages = proposal.view.stages.iter();
+    let stage = stages.rfind(|stage| stage.begun.is_some_and(|begun| begun <= at));
+    stage.is_some_and(|stage| {
+        let facts = stage.review.unwrap_or_default();
+        let is_before_start = match facts.asked {
+            Some(asked) => at < asked.at,
+            None => facts.word.is_none(),
+        };
+        is_before_start && facts.unanswered.is_none()
+    })
 }
 
 fn verdict(req: &RequestContext, proposal: &Proposal) -> (Progress, String) {
@@ -160,6 +175,7 @@ fn deadlines(
                 let detail = [req.t("remote-waits-for-answer"), site.unwrap_or_default()];
                 Some((status::waiting_for(req, proposal)?, detail.join(" ")))
             }),
+        status::why_unsent(req, group, proposal).map(|why| (req.t("next-review-begins"), why)),
         awaits_count.then(|| {
             (
                 req.t("later-count"),

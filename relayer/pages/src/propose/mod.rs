@@ -12,6 +12,7 @@ use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Standing, Text as Written, TextView};
 use folkmoot_journal::Group;
+use folkmoot_services::books::summary_for_other_sites;
 use folkmoot_services::federation::own_coop;
 use folkmoot_words::say;
 
@@ -299,8 +300,12 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         .then(|| form.optional(|form| form.line("payee-name", MAX_TITLE)))
         .flatten()
         .map(|name| say!(form.req.words, "payee-is", name = name));
+    let cx = form.req.services();
+    let vetoed =
+        (actions.as_deref()).and_then(|actions| summary_for_other_sites(cx, group, actions));
     let text = payee
         .into_iter()
+        .chain(vetoed)
         .chain(form.optional(|form| form.lines("text", MAX_TEXT)))
         .reduce(|payee, text| format!("{payee}\n\n{text}"))
         .map_or(Written::None, Written::Stored);

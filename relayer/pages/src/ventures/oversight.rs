@@ -2,10 +2,12 @@
 
 use askama::Template;
 use axum::http::StatusCode;
+use cosmwasm_std::Uint128;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{NewOversight, OversightSide, PlanStage};
 use folkmoot_services::permissions::Operation;
 use folkmoot_services::ventures::{self, Issued, PlanKind, REVIEW_DAYS};
+use folkmoot_words::say;
 
 use super::components::steps;
 use super::new::{choose_group, deliver};
@@ -26,6 +28,8 @@ struct Screen<'a> {
     email: Input,
     has_funders: bool,
     days: Input,
+    /// `None` if the group keeps no books.
+    small_payments: Option<Input>,
     steps: Timeline,
 }
 
@@ -74,6 +78,11 @@ impl<'a> Screen<'a> {
             email: input("email", "forming-email", "email"),
             has_funders: is_blank || !typed(req, "funders").is_empty(),
             days: input("days", "oversight-days", "numeric"),
+            small_payments: req.books_denom(group).map(|denom| {
+                let currency = req.words.denomination(&denom);
+                let label = say!(req.words, "oversight-small-payments", currency = currency);
+                Input::new(req, "small-payments".to_owned(), label, "decimal")
+            }),
             steps: steps(req, PlanKind::Oversight, PlanStage::Inviting),
         }
     }
@@ -83,7 +92,13 @@ impl<'a> Screen<'a> {
         let other = self.other.read_name(req);
         let email = self.email.check_email(req);
         let days = self.days.read_days(req, REVIEW_DAYS);
-        let (Some(other), Some(()), Some(review_days)) = (other, email, days) else {
+        let total = match (&mut self.small_payments, req.books_denom(self.group)) {
+            (Some(input), Some(denom)) => input.read_share(req, &denom),
+            _ => Some(Uint128::zero()),
+        };
+        let (Some(other), Some(()), Some(review_days), Some(small_payments)) =
+            (other, email, days, total)
+        else {
             return Err(Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"));
         };
         let terms = NewOversight {
@@ -91,9 +106,15 @@ impl<'a> Screen<'a> {
             other,
             review_days,
             funders: self.has_funders,
+            small_payments,
         };
         let key = Some(self.key.as_str());
         Ok(ventures::start_oversight(req.services(), &*req.site, self.group, terms, key).await?)
+    }
+
+    fn has_more(&self) -> bool {
+        let mut inputs = self.small_payments.iter().chain([&self.days]);
+        inputs.any(|input| !input.value.is_empty())
     }
 
     /// Returns each side, and whether it is chosen.

@@ -89,7 +89,7 @@ impl Input {
         })
     }
 
-    fn read_share(&mut self, req: &RequestContext, denom: &str) -> Option<Uint128> {
+    pub(super) fn read_share(&mut self, req: &RequestContext, denom: &str) -> Option<Uint128> {
         self.read(|text| {
             if text.is_empty() {
                 return Ok(Uint128::zero());

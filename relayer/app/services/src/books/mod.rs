@@ -73,6 +73,7 @@ pub(crate) use payments::request::erase_payee_names;
 pub use payments::request::{
     allowances, can_pay_group, payment_proposal, receipt_warning, request_payment,
 };
+pub use payments::under_review::{summary_for_other_sites, vetoed_before};
 pub use recording::differences::{enter_difference, propose_paying_claim, propose_write_off};
 pub use recording::discards::discard_with_reason;
 pub use recording::entries::{confirm_entry, discard_entry};

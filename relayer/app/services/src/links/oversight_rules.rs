@@ -1,12 +1,18 @@
 //! Adds and removes the reviews in a team's rules. The voting rules stay as they are.
 
+use cosmwasm_std::Coin;
 use folkmoot_api::action::ActionKind;
-use folkmoot_api::charter::{CharterSpec, Covers, Procedure, Refer, Stage};
+use folkmoot_api::charter::{
+    Allowance, CharterSpec, Covers, Filling, Procedure, Refer, Role, Stage,
+};
 use folkmoot_journal::Group;
 use folkmoot_presets::deciding;
 use folkmoot_rules::{Fallback, ReviewMode, Seconds};
 
 const MIN_RESPONSE_TIME: Seconds = Seconds::days(7);
+/// The role whose allowance pays for a team's small payments, which aren't reviewed.
+pub const SMALL_PAYMENTS: &str = "small payments";
+pub(crate) const SMALL_PAYMENTS_PERIOD: Seconds = Seconds::days(30);
 
 /// Whether any procedure sends decisions to the group with this address.
 pub fn names_overseer(charter: &CharterSpec, overseer: &str) -> bool {
@@ -55,6 +61,29 @@ pub fn add_review(charter: &mut CharterSpec, kind: ActionKind, name: &str, stage
         if action_kinds(procedure).contains(&kind) {
             add_stage(procedure, stage);
         }
+    }
+}
+
+/// Adds a role whose holder can pay up to `total` a month without a vote, and so without a review. The treasurer can't
+/// have that allowance, because she stays in office after her term.
+pub(crate) fn allow_small_payments(charter: &mut CharterSpec, total: &Coin) {
+    let allowance = Some(Allowance {
+        amount: total.clone(),
+        period: SMALL_PAYMENTS_PERIOD,
+    });
+    let mut roles = charter.roles.iter_mut();
+    match roles.find(|role| role.name == SMALL_PAYMENTS) {
+        Some(role) => role.allowance = allowance,
+        None => charter.roles.push(Role {
+            name: SMALL_PAYMENTS.to_owned(),
+            duties: String::new(),
+            commitment: String::new(),
+            term: None,
+            places: 1,
+            filling: Filling::Decision,
+            apprentice: false,
+            allowance,
+        }),
     }
 }
 

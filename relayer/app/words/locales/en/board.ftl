@@ -20,6 +20,7 @@ board-above-admissions = This is above the yearly limit on admissions by the { $
 board-above-removals = This is above the yearly limit on suspensions and expulsions by the { $office }, which has { $limit } left.
 board-cannot-act = The { $office } can't decide anything until the members have filled more than half of the places. They have filled { $chosen } of { $places }.
 board-own-money = { $name } is the only { $office }, and would receive this money.
+board-needs-payees-members = The { $office } can't approve this without members of the group that would receive the money.
 board-needs-payee = The { $office } can't approve this without { $name }, who would receive the money.
 own-vote = Also vote Yes
 own-vote-about = One signature makes the proposal and casts your vote.

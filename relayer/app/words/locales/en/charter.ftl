@@ -221,6 +221,7 @@ preset-text-own-matters = own matters
 preset-text-veto = veto
 preset-text-chair = chair
 preset-text-secretary = secretary
+preset-text-small-payments = small payments
 preset-text-treasurer = treasurer
 preset-text-caretaker = caretaker
 preset-text-facilitator = facilitator

@@ -180,6 +180,12 @@ deciding-fails = With { $choice }, it fails.
 
 ## The line of a review
 
+status-awaits-review = waiting for its review
+next-review-begins = The review begins
+review-not-begun = { $group } will review it
+review-waits-for-place = Waiting for a free place, because { $count } reviews are open
+review-being-sent = It hasn't been sent yet
+review-date-unknown = No date until the review begins
 review-heading = Review
 review-team-decided = { $group } decided
 review-team-blocked = Blocked in { $group }

@@ -384,6 +384,10 @@ ask-never = This group wasn't asked in time, so it can't vote on this.
 what-a-house-is = An oversight group reviews another group's decisions. It can raise concerns and stop a decision, but it can't force one.
 window-extended = The review was extended because of concerns.
 unanswered = none yet
+veto-about = This veto would stop the decision { $title } of { $team }.
+veto-about-payment = It pays { $amount } to { $payee }.
+veto-of-same-payee = A payment to the same payee was vetoed recently.
+veto-of-same-payee-title = A payment to the same payee was vetoed: { $title }, proposed on { $day }.
 veto-title = Stop decision { $proposal }
 
 ## Treasury

@@ -20,6 +20,7 @@ board-above-admissions = Supera el límite anual de admisiones del cargo «{ $of
 board-above-removals = Supera el límite anual de suspensiones y expulsiones del cargo «{ $office }». Disponibles: { $limit }.
 board-cannot-act = El cargo «{ $office }» no puede decidir nada hasta que los miembros cubran más de la mitad de las plazas. Han cubierto { $chosen } de { $places }.
 board-own-money = { $name } es la única persona en el cargo «{ $office }», y recibiría este dinero.
+board-needs-payees-members = Sin miembros del grupo que recibiría este dinero, no puede aprobarlo este cargo: { $office }.
 board-needs-payee = Sin { $name }, que recibiría este dinero, no puede aprobarlo este cargo: { $office }.
 own-vote = Votar también Sí
 own-vote-about = Una sola firma presenta la propuesta y emite tu voto.

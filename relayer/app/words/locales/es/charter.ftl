@@ -220,6 +220,7 @@ preset-text-own-matters = asuntos propios
 preset-text-veto = veto
 preset-text-chair = presidencia
 preset-text-secretary = secretaría
+preset-text-small-payments = pagos pequeños
 preset-text-treasurer = tesorería
 preset-text-caretaker = mantenimiento
 preset-text-facilitator = facilitación

@@ -180,6 +180,12 @@ deciding-fails = Con { $choice }, no se aprueba.
 
 ## The line of a review
 
+status-awaits-review = a la espera de su revisión
+next-review-begins = Empieza la revisión
+review-not-begun = { $group } la revisará
+review-waits-for-place = Espera a que quede un hueco, porque hay { $count } revisiones abiertas
+review-being-sent = Aún no se ha enviado
+review-date-unknown = No hay fecha hasta que empiece la revisión
 review-heading = Revisión
 review-team-decided = { $group } decidió
 review-team-blocked = Bloqueada en { $group }

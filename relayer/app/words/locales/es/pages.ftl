@@ -384,6 +384,10 @@ ask-never = No se consultó a tiempo a este grupo, así que no puede votar.
 what-a-house-is = Un grupo supervisor revisa las decisiones de otro grupo. Puede plantear inquietudes y vetar una decisión, pero no imponerla.
 window-extended = La revisión se ha ampliado por las inquietudes planteadas.
 unanswered = ninguna todavía
+veto-about = Este veto detendría la decisión { $title } de { $team }.
+veto-about-payment = Paga { $amount } a { $payee }.
+veto-of-same-payee = Hace poco se vetó un pago al mismo destinatario.
+veto-of-same-payee-title = Se vetó un pago al mismo destinatario: { $title }, propuesto el { $day }.
 veto-title = Vetar la decisión { $proposal }
 
 ## Treasury

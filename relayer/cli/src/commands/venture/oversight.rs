@@ -3,6 +3,7 @@
 use clap::Args;
 use folkmoot_protocol::site_api::ventures::{self, NewOversight, OversightSide};
 
+use super::start::{denom_of, share};
 use crate::signing::web_app::{OnSite, WebApp};
 use crate::{CliError, Output};
 
@@ -31,6 +32,9 @@ pub struct OversightArgs {
     /// Make the oversight group's members observers in the team, so that they can put in money
     #[arg(long)]
     funders: bool,
+    /// The total that the team can pay in 30 days without a review, in the currency of your books
+    #[arg(long, value_name = "AMOUNT")]
+    small_payments: Option<String>,
 }
 
 pub async fn run(args: &OversightArgs, output: &mut Output) -> Result<(), CliError> {
@@ -38,13 +42,16 @@ pub async fn run(args: &OversightArgs, output: &mut Output) -> Result<(), CliErr
         Some(overseer) => (OversightSide::Team, overseer.clone()),
         None => (OversightSide::Overseer, args.of.clone().unwrap_or_default()),
     };
-    let terms = NewOversight {
-        side,
-        other,
-        review_days: args.days,
-        funders: args.funders,
-    };
     let start = async |app: &WebApp| {
+        let denom = denom_of(app, &args.site.group).await?;
+        let total = args.small_payments.as_deref().unwrap_or_default();
+        let terms = NewOversight {
+            side,
+            other: other.clone(),
+            review_days: args.days,
+            funders: args.funders,
+            small_payments: share(total, denom.as_deref())?,
+        };
         app.call(&ventures::START_OVERSIGHT, &[&args.site.group], &terms)
             .await
     };

@@ -88,7 +88,7 @@ pub async fn invite(args: &InviteArgs, output: &mut Output) -> Result<(), CliErr
     args.site.report(output, invite).await
 }
 
-async fn denom_of(app: &WebApp, group: &str) -> Result<Option<String>, CliError> {
+pub(super) async fn denom_of(app: &WebApp, group: &str) -> Result<Option<String>, CliError> {
     Ok(app
         .call(&ventures::LIST, &[], &())
         .await?
@@ -104,12 +104,12 @@ fn partner(text: &str, denom: Option<&str>) -> Result<NewPartner, CliError> {
     })
 }
 
-fn share(text: &str, denom: Option<&str>) -> Result<Uint128, CliError> {
+pub(super) fn share(text: &str, denom: Option<&str>) -> Result<Uint128, CliError> {
     if text.is_empty() {
         return Ok(Uint128::zero());
     }
     let refused =
-        |reason: &str| CliError::refused(format!("the share {text:?} can't be used: {reason}"));
+        |reason: &str| CliError::refused(format!("the amount {text:?} can't be used: {reason}"));
     let denom =
         denom.ok_or_else(|| refused("the group keeps no books, or your key has no vote in it"))?;
     let coin = Words::default()

@@ -181,6 +181,9 @@ pub struct NewOversight {
     /// Whether the oversight group's members become observers in the team, so that they can put in money.
     #[serde(default)]
     pub funders: bool,
+    /// The total that the team can pay in 30 days without a review, in the smallest unit of the inviting group's books.
+    #[serde(default, skip_serializing_if = "Uint128::is_zero")]
+    pub small_payments: Uint128,
 }
 
 #[derive(Serialize, Deserialize, JsonSchema)]

@@ -77,6 +77,13 @@ fn table(page: &mut Page<'_>, group: &Group, view: &MemberAccount, fund: Fund) -
     )
 }
 
+/// Returns the day from which a new rate changes nothing that has been charged, and brings no later rate forward.
+fn next_unbilled_day(view: &MemberAccount) -> Option<Date> {
+    let own_start = view.own_rate.as_ref().map(|rate| &rate.first_day);
+    let next_day = view.next_day.as_ref()?;
+    own_start.unwrap_or(next_day).max(next_day).parse().ok()
+}
+
 /// `suggested_start` is the first day that the forms for a rate offer, if it isn't their usual one.
 fn add_forms(
     corrections: &mut Corrections<'_>,
@@ -181,11 +188,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         let dues = Box::pin(accounts::own_dues(cx, group)).await?;
         let usual_rates = dues.terms.map(|terms| terms.rates).unwrap_or_default();
         let awaits_rate = view.as_ref().is_some_and(|view| view.awaits_rate);
-        // The seller of a newcomer's flat has been charged for the running period.
-        let suggested_start = if awaits_rate {
-            Box::pin(accounts::next_period(cx, group)).await?
-        } else {
-            None
+        let suggested_start = match &view {
+            Some(view) if !awaits_rate => next_unbilled_day(view),
+            // The seller of a newcomer's flat has been charged for the running period.
+            _ => Box::pin(accounts::next_period(cx, group)).await?,
         };
         add_forms(
             &mut corrections,

@@ -105,22 +105,23 @@ fn last_departure(joint: &Group, partner: &Group) -> Option<u64> {
     own.filter_map(|seat| seat.left_at).max()
 }
 
-/// Returns a group and those whose texts can appear in it: the joint groups above it, and both sides of its oversight.
-/// Its members may read their registers. A link counts only if the other group reports it, because any group can claim one.
+/// Returns a group and those whose texts can appear in it: the joint groups above it, both sides of its oversight, and
+/// the teams on whose vetoes it votes in a joint group. Its members may read their registers. A link counts only if the
+/// other group reports it, because any group can claim one.
 pub(crate) fn quoted_by<'a>(chain: &'a Model, own: &'a Group) -> BTreeSet<&'a str> {
     let mut found = BTreeSet::from([own.address()]);
     let mut partners = vec![own];
+    let mut overseen = Vec::new();
     while let Some(partner) = partners.pop() {
         partners
             .extend(joint_groups_of(chain, partner).filter(|joint| found.insert(joint.address())));
+        let links = partner.state.about.reviewed.iter();
+        let teams = links.filter_map(|link| chain.group(&link.group));
+        overseen.extend(teams.filter(|team| {
+            let mut houses = team.state.about.houses.iter();
+            houses.any(|house| house.group == partner.address() && house.state == LinkState::Linked)
+        }));
     }
-    let links = own.state.about.reviewed.iter();
-    let overseen = links
-        .filter_map(|link| chain.group(&link.group))
-        .filter(|other| {
-            let mut houses = other.state.about.houses.iter();
-            houses.any(|house| house.group == own.address() && house.state == LinkState::Linked)
-        });
     let links = own
         .state
         .about
@@ -133,6 +134,6 @@ pub(crate) fn quoted_by<'a>(chain: &'a Model, own: &'a Group) -> BTreeSet<&'a st
             let mut reviewed = other.state.about.reviewed.iter();
             reviewed.any(|link| link.group == own.address())
         });
-    found.extend(overseen.chain(overseers).map(Group::address));
+    found.extend(overseen.into_iter().chain(overseers).map(Group::address));
     found
 }

@@ -32,7 +32,8 @@ pub async fn next_period(cx: Context<'_>, group: &Group) -> Result<Option<Date>,
     Ok(ledger.rates.next_day(None, ledger.offset.day_of(cx.now())))
 }
 
-/// Compares each amount with the rate that applies to its account on `first_day`.
+/// Compares each amount with the rate that applies to its account on `first_day`. If that is the [`next_period`], a member
+/// who has her own schedule changes on her next due day instead, so that no paid period is charged again.
 pub async fn rate_differences(
     cx: Context<'_>,
     group: &Group,
@@ -42,10 +43,14 @@ pub async fn rate_differences(
     require_books(cx, group)?;
     cx.require(group, Operation::ReadArrears)?;
     let ledger = load(cx, group, Purpose::Balances).await?;
+    let today = ledger.offset.day_of(cx.now());
+    let is_next_period = ledger.rates.next_day(None, today) == Some(first_day);
     let mut seen = BTreeSet::new();
     let mut all = Vec::new();
     for part in listed {
         let account = members::account(cx, group, part.account);
+        let own_day = ledger.rates.next_day(Some(account), today);
+        let first_day = own_day.filter(|_| is_next_period).unwrap_or(first_day);
         let Some(current) = ledger.rates.current(account, first_day) else {
             continue;
         };

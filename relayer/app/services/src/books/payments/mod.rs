@@ -6,3 +6,4 @@ pub(super) mod debts;
 pub(super) mod paying;
 pub(super) mod repeats;
 pub(super) mod request;
+pub(super) mod under_review;

@@ -62,10 +62,7 @@ impl Request {
             return payee.joint_books().is_none().then_some(request);
         }
         let payment = Payment::find(cx, group, address).filter(|payment| !payment.is_write_off)?;
-        request.payee_key = match &payment.payee {
-            Party::Member(number) => members::account(cx, group, *number).to_string(),
-            other => name_key(&other.plain_name(cx, group)),
-        };
+        request.payee_key = party_key(cx, group, &payment.payee);
         request.payee = Payee::Party(payment.payee);
         request.receipt_digest = payment.receipt_digest;
         request.description = payment.description;
@@ -115,6 +112,22 @@ impl Request {
                 amount = amount
             ),
         })
+    }
+}
+
+/// Returns a key that is the same for each of a group's payments to one member, supplier, group or account.
+pub(super) fn payee_key(cx: Context<'_>, group: &Group, address: &str) -> String {
+    let payment = Payment::find(cx, group, address);
+    payment.map_or_else(
+        || address.to_owned(),
+        |payment| party_key(cx, group, &payment.payee),
+    )
+}
+
+fn party_key(cx: Context<'_>, group: &Group, party: &Party) -> String {
+    match party {
+        Party::Member(number) => members::account(cx, group, *number).to_string(),
+        other => name_key(&other.plain_name(cx, group)),
     }
 }
 

@@ -2,14 +2,51 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
-use folkmoot_journal::{Group, Model, Notice};
-use folkmoot_rules::ReviewMode;
+use folkmoot_api::charter::{LaterStage, Refer};
+use folkmoot_api::limits::MAX_OPEN_NOTICES;
+use folkmoot_journal::{Group, Model, Notice, Proposal};
+use folkmoot_rules::{ReviewFacts, ReviewMode, Status};
 use folkmoot_words::{Words, say};
 
 /// Returns an oversight group's optimistic reviews, including those that have ended.
 pub fn of(overseer: &Group) -> impl Iterator<Item = &Notice> {
     let notices = overseer.state.notices.iter();
     notices.filter(|notice| notice.view.mode == ReviewMode::Optimistic)
+}
+
+/// Returns the review that a decision is waiting for or undergoing.
+fn current_review(decision: &Proposal) -> Option<(&Refer, ReviewFacts)> {
+    let stages = &decision.view.stages;
+    let stage = stages.iter().rfind(|stage| stage.begun.is_some())?;
+    match (decision.view.status, &stage.stage) {
+        (Status::Referred { .. }, LaterStage::Refer(review)) => {
+            Some((review, stage.review.unwrap_or_default()))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the review that a decision needs next, if it hasn't begun. The decision's status then has no meaningful date.
+pub fn unsent(decision: &Proposal) -> Option<&Refer> {
+    let (review, facts) = current_review(decision)?;
+    (facts.asked.is_none() && facts.unanswered.is_none()).then_some(review)
+}
+
+/// Whether a decision's review can't begin until one of the team's other reviews has ended.
+pub fn waits_for_place(team: &Group, decision: &Proposal) -> bool {
+    let takes_place = |(review, facts): &(&Refer, ReviewFacts)| {
+        review.mode == ReviewMode::Optimistic || facts.asleep
+    };
+    let Some((own, _)) = current_review(decision).filter(takes_place) else {
+        return false;
+    };
+    let running = team
+        .unfinished()
+        .filter_map(current_review)
+        .filter(takes_place);
+    let running =
+        running.filter(|(other, facts)| other.house == own.house && facts.asked.is_some());
+    unsent(decision).is_some() && running.count() >= MAX_OPEN_NOTICES
 }
 
 /// Identifies a review among its oversight group's news.

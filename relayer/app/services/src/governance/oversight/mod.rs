@@ -7,5 +7,6 @@ pub use crate::links::overseers::{
     state_as_team,
 };
 pub use crate::links::oversight_rules::{
-    action_kinds, add_review, add_stage, names_overseer, response_time, rules_to_amend,
+    SMALL_PAYMENTS, action_kinds, add_review, add_stage, names_overseer, response_time,
+    rules_to_amend,
 };

@@ -13,6 +13,7 @@ mod host;
 mod links;
 mod names;
 mod oversight;
+mod oversight_terms;
 mod pairing;
 mod planned_names;
 mod progress;

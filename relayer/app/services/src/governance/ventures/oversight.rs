@@ -3,9 +3,10 @@
 //! The oversight group votes first. The team's one decision then completes the link, adds the reviews to its rules and
 //! admits the funders, so its rules never promise a review that nobody has agreed to.
 
+use cosmwasm_std::Coin;
 use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::changes::apply_rules;
-use folkmoot_api::charter::{Refer, Stage};
+use folkmoot_api::charter::{Allowance, Refer, Stage};
 use folkmoot_api::limits::MAX_ACTIONS;
 use folkmoot_api::msg::{HouseView, LinkState, SeatSpec, SeatView, Standing};
 use folkmoot_journal::{Group, Model};
@@ -19,7 +20,9 @@ use crate::base::error::Error;
 use crate::base::membership::has_partners;
 use crate::base::register::Reference;
 use crate::links::overseers::{ReviewState, review_state, state_as_team};
-use crate::links::oversight_rules::{add_review, names_overseer, response_time, rules_to_amend};
+use crate::links::oversight_rules::{
+    SMALL_PAYMENTS, add_review, allow_small_payments, names_overseer, response_time, rules_to_amend,
+};
 use crate::links::ventures::plan::{INVITER, Plan};
 
 /// The most funders that the team's decision can admit, besides making the link and changing the rules.
@@ -114,6 +117,14 @@ impl<'m> Sides<'m> {
         time.unwrap_or(Seconds::ZERO)
     }
 
+    /// Returns the allowances that the team's rules have already, apart from that for small payments.
+    pub(super) fn allowances(self) -> Vec<&'m Allowance> {
+        let team = self.team.group.into_iter();
+        let roles = team.flat_map(|team| &team.state.about.charter.charter.roles);
+        let others = roles.filter(|role| role.name != SMALL_PAYMENTS);
+        others.filter_map(|role| role.allowance.as_ref()).collect()
+    }
+
     pub(super) fn offer(self) -> Action {
         Action::BecomeHouse {
             group: self.team.address.to_owned(),
@@ -130,7 +141,11 @@ impl<'m> Sides<'m> {
 
     /// Returns the change that sends every payment for review. It asks for no minimum number of blocks, so a review
     /// ends on the date that members see.
-    pub(super) fn rule_change(self, period: Seconds) -> Option<Action> {
+    pub(super) fn rule_change(
+        self,
+        period: Seconds,
+        small_payments: Option<&Coin>,
+    ) -> Option<Action> {
         let team = self.team.group?;
         let review = Stage::Refer(Refer {
             house: self.overseer.address.to_owned(),
@@ -141,6 +156,9 @@ impl<'m> Sides<'m> {
         let about = &team.state.about;
         let mut charter = rules_to_amend(team);
         add_review(&mut charter, ActionKind::Spend, "payments", &review);
+        if let Some(total) = small_payments {
+            allow_small_payments(&mut charter, total);
+        }
         Some(charter_action(&about.group, &about.charter, charter))
     }
 
@@ -163,11 +181,15 @@ impl<'m> Sides<'m> {
         })
     }
 
-    /// Whether the team's one decision can admit all the funders. A joint group admits no people.
+    /// Whether the team's one decision can admit all the funders. A joint group admits no people, and the people who have
+    /// seats in a federation aren't its funders.
     pub(super) fn can_admit_funders(self) -> bool {
         let both = self.team.group.zip(self.overseer.group);
         both.is_some_and(|(team, overseer)| {
-            overseer.state.seats.held_count() <= MAX_FUNDERS && !has_partners(team)
+            overseer.state.seats.held_count() <= MAX_FUNDERS
+                && !has_partners(team)
+                && !has_partners(overseer)
+                && !overseer.is_federation()
         })
     }
 

@@ -226,7 +226,9 @@ fn action(plan: &Plan, chain: &Model, number: usize, step: Step) -> Option<Actio
     Some(match step {
         Step::Oversee => sides?.offer(),
         Step::AppointOverseer => sides?.appointment(),
-        Step::AddReviews => sides?.rule_change(plan.oversight?.review_period)?,
+        Step::AddReviews => {
+            sides?.rule_change(plan.oversight?.review_period, plan.small_payments.as_ref())?
+        }
         Step::Join if plan.original.is_some() => Action::Join {
             group: plan.venture.clone()?,
             lead_time: plan.link_with(INVITER)?.terms.period,

@@ -25,6 +25,7 @@ use crate::base::register::Privacy;
 use crate::base::secret::{id_of, random_token};
 use crate::books;
 use crate::governance::federation::coops;
+use crate::links::oversight_rules::response_time;
 use crate::links::status::spans_sites;
 use crate::links::ventures::plan::{
     Dues, FederationTerms, INVITER, Issued, MAX_INVITED, Oversight, Partner, Plan,
@@ -221,12 +222,22 @@ pub async fn start_oversight(
     let days = terms.review_days.unwrap_or(USUAL_REVIEW_DAYS);
     let (least, most) = REVIEW_DAYS.into_inner();
     check_range("the number of days to review", days, least, most)?;
+    let mut review_period = Seconds::days(days);
     let team = match terms.side {
         OversightSide::Team => INVITER,
         OversightSide::Overseer => {
             check_overseer(group)?;
+            review_period = review_period.max(response_time(group));
             INVITER + 1
         }
+    };
+    let total = terms.small_payments;
+    let what = "the total of small payments in the currency's smallest unit";
+    check_range(what, total.u128(), 0, MAX_WEIGHT.into())?;
+    let small_payments = match books::denom(cx, group) {
+        _ if total.is_zero() => None,
+        Some(denom) => Some(Coin::new(total, denom)),
+        None => return Err(Error::conflict("plan-needs-books")),
     };
     let other = NewPartner {
         name: terms.other,
@@ -234,10 +245,11 @@ pub async fn start_oversight(
     };
     let plan = Plan {
         denom: None,
+        small_payments,
         deadline: TIME_TO_ADMIT.after(cx.now()),
         oversight: Some(Oversight {
             team,
-            review_period: Seconds::days(days),
+            review_period,
             has_funders: terms.funders,
         }),
         ..new_plan(cx, group, Uint128::zero(), vec![other], key)?
@@ -295,6 +307,7 @@ fn new_plan(
         deadline: TIME_TO_ANSWER.after(cx.now()),
         cancelled_at: None,
         oversight: None,
+        small_payments: None,
         original: None,
         sharing: None,
         federation: None,

@@ -8,13 +8,13 @@ use folkmoot_protocol::site_api::ventures::{PlanPartner, VenturePlan, VentureVot
 use folkmoot_rules::Seconds;
 use folkmoot_words::{Words, say};
 
-use super::oversight::Sides;
+use super::oversight_terms::oversight_terms;
 use super::progress::{NEWCOMER, Progress};
 use super::voting_time;
 use crate::base::group_names;
 use crate::base::membership::group_in_seat;
 use crate::books::newcomer_fraction;
-use crate::links::ventures::plan::{FederationTerms, INVITER, Oversight, Plan, PlanKind};
+use crate::links::ventures::plan::{FederationTerms, INVITER, Plan, PlanKind};
 
 #[derive(Debug, Clone, Copy)]
 pub enum Topic {
@@ -55,50 +55,12 @@ pub fn invitation_line(words: &Words, chain: &Model, plan: &Plan, invited: &str)
     )
 }
 
-fn oversight_terms(
-    words: &Words,
-    chain: &Model,
-    plan: &Plan,
-    oversight: Oversight,
-) -> [(Topic, String); 4] {
-    let sides = Sides::of(plan, chain);
-    let period = oversight.review_period;
-    let period = sides.map_or(period, |sides| period.max(sides.response_time()));
-    let (money, privacy) = if plan.crosses_sites() {
-        ("oversight-terms-no-money", "pairing-terms-reading")
-    } else if !oversight.has_funders {
-        ("oversight-terms-no-money", "oversight-terms-reading")
-    } else if sides.is_none_or(Sides::can_admit_funders) {
-        ("oversight-terms-funders", "oversight-terms-observers")
-    } else {
-        ("oversight-terms-many-funders", "oversight-terms-reading")
-    };
-    let sentences = [
-        (Topic::Votes, "oversight-terms-review"),
-        (Topic::Money, money),
-        (Topic::Privacy, privacy),
-        (Topic::Leaving, "oversight-terms-ending"),
-    ];
-    sentences.map(|(topic, key)| {
-        let sentence = say!(
-            words,
-            key,
-            team = words.foreign(plan.name_of(chain, oversight.team)),
-            overseer = words.foreign(plan.name_of(chain, oversight.overseer())),
-            time = words.time(period)
-        );
-        (topic, sentence)
-    })
-}
-
 pub fn terms(words: &Words, chain: &Model, plan: &Plan) -> Vec<(Topic, String)> {
-    let mut terms = Vec::from(match plan.oversight {
-        Some(oversight) => oversight_terms(words, chain, plan, oversight),
-        None => match &plan.federation {
-            Some(terms) => federation_terms(words, chain, plan, terms),
-            None => venture_terms(words, chain, plan),
-        },
-    });
+    let mut terms = match (plan.oversight, &plan.federation) {
+        (Some(oversight), _) => oversight_terms(words, chain, plan, oversight),
+        (None, Some(terms)) => federation_terms(words, chain, plan, terms).into(),
+        (None, None) => venture_terms(words, chain, plan).into(),
+    };
     terms.extend(newcomer_terms(words, chain, plan));
     terms.extend(sharing_terms(words, plan));
     if plan.crosses_sites() {

@@ -38,6 +38,9 @@ pub struct Plan {
     /// Set if one of the two partners will oversee the other. Such a plan creates no venture.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub oversight: Option<Oversight>,
+    /// The total that an overseen team can pay each month without a review.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub small_payments: Option<Coin>,
     /// Set if this is a copy of a plan on the inviting group's site. `venture` is then the joint group's proxy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub original: Option<Original>,

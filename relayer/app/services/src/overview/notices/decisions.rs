@@ -9,6 +9,7 @@ use crate::base::context::Context;
 use crate::base::notices::notice::{Kind, Notice};
 use crate::base::notices::reader::Reader;
 use crate::base::paths;
+use crate::books::vetoed_before;
 use crate::governance::groups::wording;
 use crate::signing::deciding::offices::is_outdated;
 use crate::signing::deciding::payees::is_own_bill;
@@ -72,6 +73,13 @@ fn task(reader: Reader<'_>, need: &InboxItem<'_>) -> Notice {
         let details = &mut notice.details;
         details.push(about);
         details.extend(deadline.map(|at| say!(words, "until", at = at)));
+    }
+    if let Topic::Notice(review) = need.topic
+        && vetoed_before(cx, need.group, review).is_some()
+    {
+        let warning = say!(words, "veto-of-same-payee");
+        notice.mail.facts.insert(0, warning.clone());
+        notice.details.push(warning);
     }
     let action = match need.topic {
         Topic::Vote(_) => "cast-vote",

@@ -54,7 +54,7 @@ pub async fn try_with(
     }
     let payees = payees::of_new(cx, group, &message.proposal.actions).await?;
     let seat = group.state.seats.of(wallet.key());
-    if seat.is_none_or(|seat| payees.contains(&seat.seat)) {
+    if seat.is_none_or(|seat| payees.include(cx, group, seat.seat)) {
         return Ok(None);
     }
     message.vote = true;

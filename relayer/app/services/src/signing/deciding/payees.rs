@@ -1,4 +1,6 @@
 //! Recognises a payment to one of its own voters. The contract can't, because a payee in the books is a hash.
+//!
+//! A member of a group that receives the money counts as a payee.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::changes::quorum_of;
@@ -12,6 +14,7 @@ use super::offices::office_of;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::member_names::member_name;
+use crate::base::membership::{group_in_seat, memberships};
 use crate::base::register::{Reference, members};
 
 /// The part of a payment's record that names a member. The record of any other payee doesn't parse as this.
@@ -25,7 +28,33 @@ struct Payee {
     member: SeatId,
 }
 
-/// Explains why an office isn't asked, if it could approve a payment only with the payee's own vote.
+/// The members and the groups that a proposal pays.
+#[derive(Default)]
+pub(super) struct Payees {
+    seats: Vec<SeatId>,
+    groups: Vec<String>,
+}
+
+impl Payees {
+    /// Whether a member of the paying group would receive any of the money.
+    pub(super) fn include(&self, cx: Context<'_>, payer: &Group, seat: SeatId) -> bool {
+        let wallets = payer.state.seats.get(seat).map(|seat| seat.holder.keys());
+        // Every member belongs to the payer's own joint groups, so that alone makes nobody a payee.
+        let belongs_to = |wallet: &str, payee: &String| {
+            memberships(cx.chain, wallet, payee)
+                .iter()
+                .any(|membership| {
+                    let mut groups = membership.path.iter().chain([&membership.home]);
+                    groups.all(|group| group.address() != payer.address())
+                })
+        };
+        let mut wallets = wallets.into_iter().flatten();
+        self.seats.contains(&seat)
+            || wallets.any(|wallet| self.groups.iter().any(|payee| belongs_to(wallet, payee)))
+    }
+}
+
+/// Explains why an office isn't asked, if it could approve a payment only with a payee's own vote.
 pub(super) async fn obstacle(
     cx: Context<'_>,
     group: &Group,
@@ -34,26 +63,33 @@ pub(super) async fn obstacle(
     actions: &[Action],
 ) -> Result<Option<String>, Error> {
     let holders = group.holders_of(&office.office, cx.now());
+    let payees = of_new(cx, group, actions).await?;
+    let mut paid = holders.clone();
+    paid.retain(|holder| payees.include(cx, group, *holder));
     let applied = rounds::of_office(rule, rule.round.clone(), office.places, holders.len());
-    if can_spare_one(&applied.round.rule, holders.len() as u128) {
+    let others = (holders.len() - paid.len()) as u128;
+    if paid.is_empty() || can_pass(&applied.round.rule, others, holders.len() as u128) {
         return Ok(None);
     }
-    let payees = of_new(cx, group, actions).await?;
-    let Some(holder) = holders.iter().find(|holder| payees.contains(holder)) else {
-        return Ok(None);
+    let office = cx.words.preset_label(&office.office);
+    // Who belongs to another group may be private, so such a payee isn't named.
+    let Some(holder) = paid.iter().find(|holder| payees.seats.contains(holder)) else {
+        return Ok(Some(say!(
+            cx.words,
+            "board-needs-payees-members",
+            office = office
+        )));
     };
     let key = match holders.len() {
         1 => "board-own-money",
         _ => "board-needs-payee",
     };
     let name = member_name(cx.words, group, *holder);
-    let office = cx.words.preset_label(&office.office);
     Ok(Some(say!(cx.words, key, name = name, office = office)))
 }
 
-/// Whether all the voters but one can pass a proposal.
-fn can_spare_one(rule: &Rule, voters: u128) -> bool {
-    let others = voters.saturating_sub(1);
+/// Whether `others` of the voters can pass a proposal without the rest.
+fn can_pass(rule: &Rule, others: u128, voters: u128) -> bool {
     let has_quorum = quorum_of(rule).is_none_or(|quorum| quorum.reached_by(others, voters));
     let has_support = match rule {
         Rule::Threshold(vote) if vote.base == Base::Cast => true,
@@ -73,41 +109,53 @@ pub(crate) fn is_own_bill(
 ) -> bool {
     let read = |reference| cx.record(group.address(), reference);
     office_of(proposal).is_some()
-        && members_paid(cx, group, &proposal.content.actions, read).contains(&seat)
+        && payees_of(cx, group, &proposal.content.actions, read).include(cx, group, seat)
 }
 
-/// Returns the members whom a proposal that the caller is preparing would pay.
+/// Returns the payees of a proposal that the caller is preparing.
 pub(super) async fn of_new(
     cx: Context<'_>,
     group: &Group,
     actions: &[Action],
-) -> Result<Vec<SeatId>, Error> {
-    let is_payment = |action: &Action| matches!(action, Action::Spend { .. });
-    if !actions.iter().any(is_payment) {
-        return Ok(Vec::new());
+) -> Result<Payees, Error> {
+    if actions.iter().all(|action| paid_address(action).is_none()) {
+        return Ok(Payees::default());
     }
     // The request that stored the record still has the register from before that.
     cx.registers.refresh(cx.db).await?;
     let register = cx.registers.load(cx.db, group.address()).await?;
     let read = |reference| register.record_for(cx.readable.reader(), reference);
-    Ok(members_paid(cx, group, actions, read))
+    Ok(payees_of(cx, group, actions, read))
 }
 
-fn members_paid(
+/// Returns the address that an action pays.
+pub(crate) fn paid_address(action: &Action) -> Option<&str> {
+    match action {
+        Action::Spend { to, .. } | Action::Contribute { group: to, .. } => Some(to),
+        _ => None,
+    }
+}
+
+fn payees_of(
     cx: Context<'_>,
     group: &Group,
     actions: &[Action],
     read: impl Fn(Reference) -> Option<PaymentToMember>,
-) -> Vec<SeatId> {
-    let payee = |action: &Action| {
-        let Action::Spend { to, .. } = action else {
-            return None;
-        };
-        if let Some(seat) = group.state.seats.of(to) {
-            return Some(seat.seat);
-        }
-        let payment = read(Reference::from_address(to)?)?;
-        Some(members::account(cx, group, payment.payee.member))
-    };
-    actions.iter().filter_map(payee).collect()
+) -> Payees {
+    let mut payees = Payees::default();
+    for address in actions.iter().filter_map(paid_address) {
+        let seat = group.state.seats.of(address).map(|seat| seat.seat);
+        let seat = seat.or_else(|| {
+            let payment = read(Reference::from_address(address)?)?;
+            Some(members::account(cx, group, payment.payee.member))
+        });
+        let view = seat.and_then(|seat| group.state.seats.get(seat));
+        let member_group = view.and_then(|view| group_in_seat(cx.chain, view));
+        let receiver = member_group.or_else(|| cx.chain.group(address));
+        payees.seats.extend(seat);
+        payees
+            .groups
+            .extend(receiver.map(|group| group.address().to_owned()));
+    }
+    payees
 }

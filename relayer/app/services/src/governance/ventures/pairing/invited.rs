@@ -102,6 +102,7 @@ pub fn copy(cx: Context<'_>, site: &str, offer: &Offer, status: &Status) -> Plan
         deadline: expires,
         cancelled_at: None,
         oversight: offer.oversight,
+        small_payments: offer.small_payments.clone(),
         sharing: None,
         federation: status.federation.clone(),
         original: Some(Original {

@@ -130,6 +130,7 @@ pub fn offer(plan: &Plan, number: usize) -> Offer {
         voting_period: plan.voting_period,
         is_public: plan.is_public,
         oversight: plan.oversight.map(without_funders),
+        small_payments: plan.small_payments.clone(),
         places: places.collect(),
         number,
         expires: invited.map_or(0, |partner| partner.link_expires),

@@ -1,6 +1,6 @@
 //! The notes that two sites exchange. Other releases read them, so they can only gain optional fields.
 
-use cosmwasm_std::Uint128;
+use cosmwasm_std::{Coin, Uint128, Uint256};
 use folkmoot_api::books;
 use folkmoot_api::limits::MAX_WEIGHT;
 use folkmoot_protocol::links::{Party, Signature, Terms, wallet_signature};
@@ -96,6 +96,9 @@ pub struct Offer {
     pub voting_period: Seconds,
     pub is_public: bool,
     pub oversight: Option<Oversight>,
+    /// A release that doesn't know this term computes another hash, and so can't accept the offer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub small_payments: Option<Coin>,
     /// The inviting group comes first.
     pub places: Vec<Place>,
     /// The invited group's index in `places`.
@@ -312,6 +315,12 @@ impl Offer {
         let is_place =
             |place: &Place| is_name(&place.name) && place.share.u128() <= u128::from(MAX_WEIGHT);
         let is_oversight = |terms: Oversight| terms.team < count && is_period(terms.review_period);
+        let is_total = |total: &Coin| {
+            self.oversight.is_some()
+                && is_denom(&total.denom)
+                && !total.amount.is_zero()
+                && total.amount <= Uint256::from(MAX_WEIGHT)
+        };
         count <= most
             && (1..count).contains(&self.number)
             && self.account_holder < count
@@ -321,6 +330,7 @@ impl Offer {
             && self.denom.as_deref().is_none_or(is_denom)
             && self.oversight.is_some() == (self.kind == PlanKind::Oversight)
             && self.oversight.is_none_or(is_oversight)
+            && self.small_payments.as_ref().is_none_or(is_total)
     }
 }
 

@@ -127,6 +127,7 @@ mod remote_steps;
 mod restored_payments;
 mod restores;
 mod retried_requests;
+mod review_terms;
 mod role_changes;
 mod rollbacks;
 mod room;

@@ -221,3 +221,25 @@ async fn an_archive_of_the_last_release_brings_the_same_debts() {
         .await
         .shows(200, "Count as €20 of dues from Ada Quill");
 }
+
+#[tokio::test]
+async fn a_new_rate_is_suggested_from_the_members_next_due_day() {
+    let mut books = with_dues().await;
+    let account = books.coop.at("dues/accounts/2");
+    let assert_suggests = |treasurer: &Browser, form: &str, day: &str| {
+        let html = between(&treasurer.html, &format!("id=\"form-{form}\""), "</form>");
+        assert!(html.contains(&format!("value=\"{day}\"")), "{html}");
+    };
+    let eve = books.coop.eve.open(&account).await;
+    assert_suggests(eve, "own-rate", "2027-01-01");
+    let own = [
+        ("own-amount", "200"),
+        ("dues-every", "year"),
+        ("dues-from", "2026-02-01"),
+        REASON,
+    ];
+    eve.send("own-rate", &own).await.shows(200, "€200 a year");
+    for form in ["own-rate", "usual-rate"] {
+        assert_suggests(eve, form, "2026-02-01");
+    }
+}

@@ -7,6 +7,7 @@ mod journal;
 pub(crate) mod membership;
 mod officers;
 mod outdated;
+mod payees;
 mod replacing;
 mod representatives;
 mod sole_officer;

@@ -9,6 +9,7 @@ pub(crate) mod groups;
 mod handover;
 mod inviting;
 mod meetings;
+mod overseeing;
 mod releases;
 mod room;
 pub(crate) mod successors;

@@ -1,0 +1,129 @@
+//! What the terms of oversight promise, and what a review says about itself.
+
+use super::DAY;
+use super::remote_steps::save_page;
+use super::venture::{Venture, at};
+
+#[tokio::test]
+async fn a_decision_that_waits_for_a_place_says_so_and_has_no_date() {
+    let (site, mut team, _) = Venture::overseen().await;
+    let mut sixth = String::new();
+    for amount in ["10", "20", "30", "40", "50", "60"] {
+        sixth = site
+            .pay_supplier(&site.hikers, &mut team, "Planks", amount)
+            .await;
+    }
+    let waiting = "Waiting for a free place, because 5 reviews are open";
+    team[0]
+        .open(&sixth)
+        .await
+        .shows(200, waiting)
+        .shows(200, "No date until the review begins")
+        .lacks("Sent to the oversight group")
+        .lacks("can stop it")
+        .lacks("days left");
+    save_page(&team[0], "review-waits-for-place");
+    team[0]
+        .open(&at(&site.hikers, "house"))
+        .await
+        .shows(200, waiting);
+
+    site.wait(15 * DAY).await;
+    site.wait(1).await;
+    team[0]
+        .open(&sixth)
+        .await
+        .shows(200, "Swimmers can stop it")
+        .lacks(waiting);
+}
+
+#[tokio::test]
+async fn a_review_names_a_recent_veto_of_the_same_payee() {
+    let (site, mut team, mut overseers) = Venture::overseen().await;
+    site.pay_supplier(&site.hikers, &mut team, "A hot tub", "400")
+        .await;
+    let notice = format!(
+        "{}-{}",
+        site.hikers,
+        site.view(&site.hikers).await.proposals
+    );
+    let veto = [
+        ("title", "No tub"),
+        ("notice", &notice),
+        ("ground", "misaligned_with_purpose"),
+    ];
+    site.submit(&mut overseers[0], &site.swimmers, "veto", &veto)
+        .await;
+    site.decide(&site.swimmers, &mut overseers, "yes").await;
+
+    let warning = "A payment to the same payee was vetoed";
+    for (supplier, is_same) in [("Lakeside", false), ("TIMBER-YARD", true)] {
+        let request = [("title", "A lid"), ("amount", "90"), ("supplier", supplier)];
+        let form = at(&site.hikers, "payments/new?payee=supplier");
+        site.act(&mut team[0], &form, "review", &request).await;
+        let decision = site.decide(&site.hikers, &mut team, "yes").await;
+        for page in ["/", &decision, &at(&site.swimmers, "house")] {
+            let html = &overseers[1].open(page).await.html;
+            assert_eq!(html.contains(warning), is_same, "{supplier} on {page}");
+        }
+    }
+    overseers[1].shows(200, "was vetoed: “A hot tub”");
+}
+
+#[tokio::test]
+async fn small_payments_skip_the_review_up_to_the_agreed_total() {
+    let (site, mut team, mut overseers) = Venture::clubs().await;
+    let terms = [
+        ("side", "team"),
+        ("other", "Swimmers"),
+        ("small-payments", "50"),
+    ];
+    let plan = site
+        .plan_oversight(&mut team[0], &site.hikers, &terms)
+        .await;
+    overseers[0]
+        .open(&plan.links[0])
+        .await
+        .shows(200, "without a vote or a review, up to $50 in 30 days")
+        .shows(200, "each review is longer too");
+    site.agree(&mut overseers[0], &plan.links[0]).await;
+    let offer = site.decide(&site.swimmers, &mut overseers, "yes").await;
+    overseers[0]
+        .open(&offer)
+        .await
+        .shows(200, "up to $50")
+        .lacks("each review is longer too");
+    site.agree(&mut team[0], &plan.page).await;
+    site.decide_on_rules(&site.hikers, &mut team, "yes").await;
+
+    team[0]
+        .open(&at(&site.hikers, "house"))
+        .await
+        .shows(200, "Choose who makes small payments");
+    let appointment = [
+        ("title", "A payer"),
+        ("role", "small payments"),
+        ("seat", "1"),
+    ];
+    site.submit(&mut team[0], &site.hikers, "appoint", &appointment)
+        .await;
+    site.decide_on_rules(&site.hikers, &mut team, "yes").await;
+    let form = at(&site.hikers, "payments/new?payee=supplier");
+    let request = [
+        ("title", "Nails"),
+        ("amount", "30"),
+        ("supplier", "Timber Yard"),
+        ("pay-from", "small payments"),
+    ];
+    site.act(&mut team[0], &form, "review", &request).await;
+    team[0]
+        .open(&at(&site.hikers, "books"))
+        .await
+        .shows(200, "Pay $30");
+    team[0]
+        .open(&form)
+        .await
+        .send("review", &request)
+        .await
+        .shows(422, "$20");
+}

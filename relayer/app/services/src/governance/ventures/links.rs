@@ -169,7 +169,7 @@ pub fn check_partner(cx: Context<'_>, plan: &Plan, group: &Group) -> Result<(), 
     if plan.oversight.is_some() || !access::takes_forwarded_answers(group) {
         check_ready(group)?;
     }
-    oversight::check_answer(cx.chain, plan, group)?;
+    oversight::check_answer(cx, plan, group)?;
     if plan.denom.is_some() && group.budget().is_some() {
         return Err(Error::conflict("plan-committee"));
     }

@@ -19,6 +19,7 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::has_partners;
 use crate::base::register::Reference;
+use crate::books;
 use crate::links::overseers::{ReviewState, review_state, state_as_team};
 use crate::links::oversight_rules::{
     SMALL_PAYMENTS, add_review, allow_small_payments, names_overseer, response_time, rules_to_amend,
@@ -117,11 +118,12 @@ impl<'m> Sides<'m> {
         time.unwrap_or(Seconds::ZERO)
     }
 
-    /// Returns the allowances that the team's rules have already, apart from that for small payments.
-    pub(super) fn allowances(self) -> Vec<&'m Allowance> {
+    /// Returns the allowances that the team's rules have already, apart from one that the plan sets.
+    pub(super) fn allowances(self, plan: &Plan) -> Vec<&'m Allowance> {
         let team = self.team.group.into_iter();
         let roles = team.flat_map(|team| &team.state.about.charter.charter.roles);
-        let others = roles.filter(|role| role.name != SMALL_PAYMENTS);
+        let others =
+            roles.filter(|role| role.name != SMALL_PAYMENTS || plan.small_payments.is_none());
         others.filter_map(|role| role.allowance.as_ref()).collect()
     }
 
@@ -241,11 +243,17 @@ pub(super) fn check_overseer(group: &Group) -> Result<(), Error> {
 }
 
 /// Checks that a group could take the side of a plan that its link offers.
-pub(super) fn check_answer(chain: &Model, plan: &Plan, group: &Group) -> Result<(), Error> {
+pub(super) fn check_answer(cx: Context<'_>, plan: &Plan, group: &Group) -> Result<(), Error> {
     let Some(oversight) = plan.oversight else {
         return Ok(());
     };
-    let Some(inviter) = plan.group_of(chain, INVITER) else {
+    if let Some(total) = &plan.small_payments
+        && !oversight.is_asked_by_team()
+        && books::denom(cx, group).as_ref() != Some(&total.denom)
+    {
+        return Err(Error::conflict("oversight-other-currency"));
+    }
+    let Some(inviter) = plan.group_of(cx.chain, INVITER) else {
         return if oversight.is_asked_by_team() {
             check_overseer(group)
         } else {

@@ -6,6 +6,7 @@ use folkmoot_words::{Words, say};
 
 use super::oversight::Sides;
 use super::terms::Topic;
+use crate::base::membership::has_partners;
 use crate::links::oversight_rules::SMALL_PAYMENTS_PERIOD;
 use crate::links::ventures::plan::{Oversight, Plan};
 
@@ -57,7 +58,7 @@ pub(super) fn oversight_terms(
             SMALL_PAYMENTS_PERIOD,
         )
     });
-    let existing = sides.into_iter().flat_map(Sides::allowances);
+    let existing = sides.into_iter().flat_map(|sides| sides.allowances(plan));
     let existing = existing.map(|one| ("oversight-terms-allowance", &one.amount, one.period));
     for (key, total, time) in small.chain(existing) {
         let amount = words.money(total);
@@ -73,7 +74,14 @@ pub(super) fn oversight_terms(
     terms.extend([
         (Topic::Money, sentence(money, period)),
         (Topic::Privacy, sentence(privacy, period)),
-        (Topic::Leaving, sentence("oversight-terms-ending", period)),
     ]);
+    let overseeing = plan.group_of(chain, oversight.overseer());
+    if overseeing.is_some_and(|group| group.is_federation() || has_partners(group)) {
+        terms.push((
+            Topic::Privacy,
+            sentence("oversight-terms-member-groups", period),
+        ));
+    }
+    terms.push((Topic::Leaving, sentence("oversight-terms-ending", period)));
     terms
 }

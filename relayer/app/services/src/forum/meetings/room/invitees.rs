@@ -15,13 +15,14 @@ use super::follow_up::Step;
 use super::types::{Invitee, RoomItem};
 use crate::base::context::Context;
 use crate::base::people::invited;
+use crate::base::query::simplified;
 use crate::base::register::members::MemberList;
 use crate::forum::meetings::roll::person_name;
 use crate::signing::deciding::offices;
 use crate::signing::deciding::prediction::predict;
 
 /// The number of a meeting's first invitee. Seats have lower numbers, and the member list has higher ones.
-pub(super) const FIRST_NUMBER: u32 = invited::FIRST.0 - 1_000;
+pub(super) const FIRST_NUMBER: u32 = invited::FIRST.0 - 1_000_000;
 
 /// Returns the name of a candidate or of anybody on the member list, ready for display.
 pub fn candidate_name(cx: Context<'_>, group: &Group, item: &RoomItem, number: SeatId) -> String {
@@ -32,6 +33,10 @@ pub fn candidate_name(cx: Context<'_>, group: &Group, item: &RoomItem, number: S
 }
 
 impl Invitee {
+    pub(super) fn is_named(&self, name: &str) -> bool {
+        simplified(&self.name) == simplified(name)
+    }
+
     /// Any member can send the invitation, so its inviter doesn't matter.
     pub(super) fn is_invited_by(&self, spec: &BatchSpec) -> bool {
         let own = &self.invitation;

@@ -89,7 +89,7 @@ impl Election {
     ) -> Result<(), Error> {
         require_open_to_invitees(cx, group, &self.meeting, &self.record)?;
         self.require_space()?;
-        if self.record.sheet.invitees.len() >= MAX_CANDIDATES {
+        if self.item.invitees.len() >= MAX_CANDIDATES {
             return Err(Error::conflict("room-candidates-full"));
         }
         let list = MemberList::of(cx, group);
@@ -103,7 +103,7 @@ impl Election {
     /// Finds an invitee who is a candidate in any of the meeting's elections.
     pub(crate) fn invitee_named(&self, name: &str) -> Option<SeatId> {
         let mut invitees = self.item.invitees.iter();
-        let found = invitees.find(|other| simplified(&other.name) == simplified(name))?;
+        let found = invitees.find(|other| other.is_named(name))?;
         Some(found.number)
     }
 
@@ -118,8 +118,16 @@ impl Election {
         // The list was stored as if for a signature.
         Prepared::of(cx, &invitation).await?.publish(cx.db).await?;
         let saved = self.record.change_sheet(cx, group, |sheet| {
+            // Another editor may just have nominated her.
+            let standing: Vec<_> = sheet.candidates.values().flatten().copied().collect();
+            let mut invitees = sheet.invitees.iter();
+            let same = invitees.find(|one| standing.contains(&one.number) && one.is_named(name));
+            if let Some(number) = same.map(|one| one.number) {
+                return add_candidate(sheet, &self.item.key, number);
+            }
             let last = sheet.invitees.last();
             let number = SeatId(last.map_or(FIRST_NUMBER, |last| last.number.0 + 1));
+            sheet.invitees.retain(|one| standing.contains(&one.number));
             sheet.invitees.push(Invitee {
                 number,
                 name: name.to_owned(),
@@ -171,7 +179,7 @@ pub(crate) async fn nominate(
             return Err(Error::invalid("room-candidate-group"));
         }
     }
-    if !withdraw {
+    if !withdraw && !item.candidates.contains(&number) {
         election.require_space()?;
     }
     let saved = record.change_sheet(cx, group, |sheet| {

@@ -35,8 +35,8 @@ pub use books::account_lines::dues_cache;
 pub use books::history::cache as ledger_cache;
 pub use forum::{deletion, discussion, meetings, subscriptions};
 pub use governance::{
-    borrowers, delegations, federation, founding, groups, invitations, members, oversight, rules,
-    updates, ventures,
+    blocks, borrowers, delegations, federation, founding, groups, invitations, members, oversight,
+    rules, updates, ventures,
 };
 pub use overview::{
     archive, hosting, letters, link_health, notices, personal_data, storage, submission,

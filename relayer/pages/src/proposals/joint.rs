@@ -146,7 +146,16 @@ impl Builder<'_> {
                     && let Some(mirror) = below.mirror_of(group.address(), joint.view.proposal)
                     && (below.remote().is_none() || agrees(group, joint, ask, mirror))
                 {
-                    return self.node(below, mirror);
+                    let mut node = self.node(below, mirror);
+                    // Only a withdrawn block gives a group a ballot that isn't its mirror's result.
+                    if let Some(cast @ Cast::Choice(_)) =
+                        group.ballot(joint, ask.seat).map(|ballot| ballot.cast)
+                    {
+                        let label = req.t("block-withdrawn");
+                        node.card.chip = Some(Chip::new(label.clone(), tone_of_cast(&cast)));
+                        node.facts.push(label);
+                    }
+                    return node;
                 }
                 ("ask-elsewhere", None)
             }

@@ -5,7 +5,8 @@ use folkmoot_api::limits::MAX_VERSIONS;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
-use folkmoot_services::proposal_content;
+use folkmoot_services::membership::all_memberships;
+use folkmoot_services::{blocks, proposal_content};
 
 use crate::describe::status;
 use crate::paths;
@@ -14,9 +15,10 @@ use crate::ui::Text;
 
 /// Returns the buttons for the proposer and for members who have objected.
 pub(super) fn buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Text> {
-    let joint = joint_button(req, group, proposal);
+    let mut joint = Vec::from_iter(joint_button(req, group, proposal));
+    joint.extend(block_buttons(req, group, proposal));
     let Some(seat) = req.seat_in(group).map(|own| own.seat) else {
-        return joint.into_iter().collect();
+        return joint;
     };
     let view = &proposal.view;
     let id = view.proposal.to_string();
@@ -38,6 +40,27 @@ pub(super) fn buttons(req: &RequestContext, group: &Group, proposal: &Proposal) 
         buttons.push(req.action_link(group, "resolve", &[("proposal", &id)]));
     }
     buttons.retain(|button| !button.text.is_empty());
+    buttons
+}
+
+/// Returns a button for each of the visitor's groups that blocks this proposal, or did so by this vote.
+fn block_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Text> {
+    let Some(wallet) = req.signed_in() else {
+        return Vec::new();
+    };
+    let is_shown = |home: &Group, vote: &Proposal| {
+        home.address() == group.address() && vote.view.proposal == proposal.view.proposal
+    };
+    let mut buttons = Vec::new();
+    for membership in all_memberships(&req.model, wallet) {
+        let own = membership.group();
+        for block in blocks::standing(req.services(), own) {
+            if is_shown(block.joint, block.blocked) || is_shown(own, block.mirror) {
+                let path = req.proposal_link(block.joint, block.blocked).href;
+                buttons.extend(req.offer(own, blocks::FORM, &[("proposal", &path)]));
+            }
+        }
+    }
     buttons
 }
 

@@ -7,6 +7,7 @@ use folkmoot_api::msg::{Origin, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::ProposalId;
+use folkmoot_services::blocks;
 use folkmoot_services::deciding::appeals;
 use folkmoot_services::meetings::can_rescind;
 use folkmoot_words::say;
@@ -63,6 +64,7 @@ pub(super) const KINDS: &[Kind] = &[
     ("pledge", |form, own| above_here(form, own).zip(form.coin(own)).map(|(group, amount)| Action::Pledge { group, amount })),
     ("take-stake", |form, own| above_here(form, own).zip(form.coin(own)).map(|(group, amount)| Action::TakeStake { group, amount })),
     ("withdraw-upstream", withdraw_upstream),
+    (blocks::FORM, withdraw_objection),
     ("leave-group", |form, own| Some(Action::Leave { group: above(form, own)? })),
 
     ("veto", veto),
@@ -343,6 +345,17 @@ pub(super) fn withdraw_upstream(form: &mut Form<'_>, own: &Group) -> Option<Acti
                 )
             })
     });
+    form.choice("proposal", options)
+}
+
+fn withdraw_objection(form: &mut Form<'_>, own: &Group) -> Option<Action> {
+    let req = form.req;
+    let options = blocks::standing(req.services(), own)
+        .into_iter()
+        .map(|block| {
+            let link = req.proposal_link(block.joint, block.blocked);
+            (block.withdrawal(), link.href, link.text)
+        });
     form.choice("proposal", options)
 }
 

@@ -800,7 +800,7 @@ async fn each_link_of_a_group_leads_to_a_page_and_no_empty_form_breaks_one() {
     let mut pages = club.while_polling(eve.crawl(&group)).await;
     // No page links to the proposals that don't apply to this group.
     let unlisted = "rescind appoint apprentice release representative leave-group stake pledge take-stake \
-                    withdraw-upstream veto end-review answer guard dismiss-house";
+                    withdraw-upstream withdraw-objection veto end-review answer guard dismiss-house";
     for kind in unlisted.split(' ') {
         pages += eve.crawl(&club.at(&format!("propose/{kind}"))).await;
     }

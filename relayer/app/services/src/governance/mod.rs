@@ -1,5 +1,6 @@
 //! Founds groups, admits their members, changes their rules and joins them into ventures and federations.
 
+pub mod blocks;
 pub mod borrowers;
 pub mod delegations;
 pub mod federation;

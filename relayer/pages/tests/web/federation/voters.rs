@@ -1,5 +1,7 @@
-//! A co-op says who casts its vote when it joins, and the picture shows how every co-op voted.
+//! A co-op says who casts its vote when it joins, and can withdraw its block. The picture shows how every co-op voted.
 
+use folkmoot_api::charter::Round;
+use folkmoot_rules::{Fallback, Resolving, Rule, Seconds};
 use serde_json::json;
 
 use super::groups::{has_passed, offer_to_hikers};
@@ -7,7 +9,7 @@ use super::valley::{Valley, assert_refused, sign_prepared};
 use crate::joint_picture::card;
 use crate::remote_steps::save_page;
 use crate::venture::{Venture, at};
-use crate::{Browser, between};
+use crate::{Browser, DAY, between};
 
 /// The Hikers take over their vote with one decision, and the chair then proposes a fair.
 async fn join(
@@ -120,4 +122,68 @@ async fn a_board_casts_the_vote_if_the_coop_has_one() {
     hikers[2].open(&vote).await.lacks("id=\"form-vote\"");
     Box::pin(site.decide(&site.hikers, &mut hikers[1..2], "yes")).await;
     assert!(has_passed(&site, &valley.address).await);
+}
+
+/// The delegates make the federation decide its everyday business by consensus.
+async fn adopt_consensus(site: &Venture, valley: &mut Valley) {
+    let period = Seconds::days(14);
+    let fallback = Fallback::Rule {
+        rule: Rule::two_thirds(),
+        period,
+    };
+    let round = Round {
+        resolving: Some(Resolving { period, fallback }),
+        ..Round::new(Rule::consensus(), period)
+    };
+    let edits = json!({ "edits": [{ "procedure": { "name": "ordinary", "round": round } }] });
+    let (_, built) = valley
+        .cora
+        .api_post(&valley.api("rules/proposal"), &edits)
+        .await;
+    let act = json!({ "act": { "propose": { "proposal": built["proposal"] } } });
+    sign_prepared(site, &valley.cora, &valley.api("prepare"), act).await;
+    valley.agree(site, 0).await;
+    site.wait(15 * DAY).await;
+    assert!(has_passed(site, &valley.address).await);
+}
+
+#[tokio::test]
+async fn a_coop_that_votes_in_its_own_group_withdraws_its_block() {
+    const TASK: &str = "block in Valley Federation is still open";
+    let (site, mut valley, mut hikers, _) = Valley::founded().await;
+    Box::pin(adopt_consensus(&site, &mut valley)).await;
+    let plan = offer_to_hikers(&site, &valley, &mut hikers[0]).await;
+    Box::pin(site.agree(&mut hikers[1], &plan)).await;
+    Box::pin(site.decide(&site.hikers, &mut hikers, "yes")).await;
+    valley
+        .propose(&site, "propose/statement", &[("title", "Hold a fair")])
+        .await;
+    let fair = Box::pin(site.decide(&valley.address, &mut valley.delegates[..2], "yes")).await;
+    let own_vote = Box::pin(site.decide(&site.hikers, &mut hikers, "no")).await;
+    site.wait(1).await;
+    assert!(!has_passed(&site, &valley.address).await);
+    valley.delegates[0]
+        .open(&fair)
+        .await
+        .lacks("withdraw-objection");
+
+    let hugo = &mut hikers[1];
+    hugo.open("/").await.shows(200, TASK);
+    hugo.open(&own_vote).await.shows(200, "withdraw-objection");
+    hugo.open(&fair).await.shows(200, "withdraw-objection");
+    save_page(hugo, "blocked");
+    let form = hugo.link("s block");
+    save_page(hugo.open(&form).await, "withdraw-block");
+    site.act(hugo, &form, "review", &[("proposal", &fair)])
+        .await;
+    hugo.open("/").await.lacks(TASK);
+    Box::pin(site.decide(&site.hikers, &mut hikers, "yes")).await;
+    site.wait(1).await;
+    assert!(has_passed(&site, &valley.address).await);
+    hikers[0]
+        .open(&fair)
+        .await
+        .shows(200, "Hold a fair")
+        .lacks("withdraw-objection");
+    save_page(&hikers[0], "block-withdrawn");
 }

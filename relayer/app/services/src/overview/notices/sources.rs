@@ -110,6 +110,7 @@ async fn of_group(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Error> 
     all.extend(silence::notices(cx, group));
     all.extend(low_shares::task(cx, group));
     all.extend(crate::governance::federation::notices(cx, group));
+    all.extend(crate::governance::blocks::tasks(cx, group));
     all.extend(crate::links::releases::gap_notices(cx, group));
     Ok(all)
 }

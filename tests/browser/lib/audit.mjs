@@ -14,7 +14,7 @@ const MAX_BYTES = { first: 150_000, later: 30_000 };
 const SCREENSHOTS = fileURLToPath(new URL('../../../artifacts/screenshots', import.meta.url));
 
 /** Between them, the two languages show a phone and a laptop in both themes. */
-async function photograph(page, name, language) {
+export async function photograph(page, name, language) {
   for (const [device, width, height] of [['phone', 390, 780], ['laptop', 1280, 800]]) {
     const colorScheme = (language === 'en') === (device === 'laptop') ? 'light' : 'dark';
     await page.emulateMedia({ colorScheme });

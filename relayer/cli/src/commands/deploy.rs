@@ -150,7 +150,7 @@ struct Run<'a> {
 }
 
 struct Plan {
-    /// What the relayer's configuration should have for each group.
+    /// Each group's settings in the relayer's configuration.
     groups: Vec<GroupSettings>,
     is_empty: bool,
 }
@@ -219,11 +219,12 @@ impl Run<'_> {
             let founded = deployment.found(group, &code, output).await;
             founded.map_err(|error| in_group(&group.name, &error))?;
         }
+        let mut relayer_lacks_coins = false;
         if let Some(relayer) = self.relayer {
             let served = deployment
                 .serve(relayer, &plan.groups, &self.args.sign, output)
                 .await;
-            served.map_err(|error| in_relayer(&error))?;
+            relayer_lacks_coins = served.map_err(|error| in_relayer(&error))?;
         }
         let mut complete = plan.is_empty;
         if !session.dry_run {
@@ -236,6 +237,7 @@ impl Run<'_> {
             manifest: deployment.end(),
             complete,
             dry_run: session.dry_run,
+            relayer_lacks_coins,
         })
     }
 

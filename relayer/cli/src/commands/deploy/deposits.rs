@@ -24,7 +24,7 @@ struct Transfer {
     coins: Vec<Coin>,
     /// The deployer's sequence number before the transfer.
     sequence: u64,
-    /// What the recipient had received before, in the first coin's denomination.
+    /// The amount that the recipient had received before, in the first coin's denomination.
     received: Uint256,
 }
 

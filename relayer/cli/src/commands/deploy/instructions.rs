@@ -25,7 +25,7 @@ const MAX_LINK: usize = 6_000;
 pub struct MemberOptions {
     /// The options that name the chain, with their leading spaces.
     reading: String,
-    /// Those, and the ones that pay for a transaction.
+    /// The same options, and the ones that pay for a transaction.
     acting: String,
     /// The web app's address, if there is one.
     web_app: Option<String>,

@@ -14,7 +14,7 @@ use crate::args::SignArgs;
 use crate::chain::session::Session;
 use crate::commands::relay::init;
 
-/// What a group's table should have.
+/// The settings that a group's table should have.
 pub struct GroupSettings {
     pub name: String,
     pub address: String,
@@ -38,12 +38,12 @@ pub enum Signing {
     Never,
 }
 
-/// What the configuration should have.
+/// The settings that the whole configuration should have.
 pub struct Settings<'a> {
     pub key: &'a KeyName,
     /// The keys that `key` replaces.
     pub former_keys: &'a [KeyName],
-    /// Those of them that the commons still need, to read its members' data.
+    /// The former keys that the commons still need, to read members' data.
     pub keys_for_commons: Vec<&'a KeyName>,
     pub granter: Option<&'a str>,
     pub groups: &'a [GroupSettings],

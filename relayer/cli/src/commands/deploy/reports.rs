@@ -71,6 +71,9 @@ pub enum Step {
         complete: bool,
         /// Whether this was a dry run.
         dry_run: bool,
+        /// The step `relayer` has this as `funded`.
+        #[serde(skip)]
+        relayer_lacks_coins: bool,
     },
 }
 
@@ -128,7 +131,7 @@ impl Difference {
     }
 }
 
-/// What this run did for a group.
+/// Whether a group existed before this run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FoundingState {
@@ -179,13 +182,13 @@ impl Report for Step {
             Self::Relayer {
                 home,
                 account,
-                funded,
                 needs_restart,
                 restore_code,
                 group_accounts,
+                ..
             } => {
                 let mut lines: Vec<_> = group_accounts.iter().map(own_account_words).collect();
-                lines.push(relayer_words(home, account, *funded, *needs_restart));
+                lines.push(relayer_words(home, account, *needs_restart));
                 lines.extend(restore_code.as_deref().map(restore_code_words));
                 lines.join("\n")
             }
@@ -198,17 +201,31 @@ impl Report for Step {
             Self::Done {
                 manifest,
                 complete,
-                dry_run,
-            } => match (complete, dry_run) {
-                (true, true) => "Nothing needs to change.".to_owned(),
-                (false, true) => "Nothing was sent or written.".to_owned(),
-                (true, false) => format!("Everything is done. Addresses are in {manifest}."),
-                (false, false) => format!(
-                    "The groups must decide the remaining steps. Run this again to continue. Addresses are in {manifest}."
-                ),
-            },
+                dry_run: false,
+                relayer_lacks_coins,
+            } => closing_words(manifest, *complete, *relayer_lacks_coins),
+            Self::Done { complete: true, .. } => "Nothing needs to change.".to_owned(),
+            Self::Done { .. } => "Nothing was sent or written.".to_owned(),
         }
     }
+}
+
+fn closing_words(manifest: &str, is_complete: bool, relayer_lacks_coins: bool) -> String {
+    let mut remaining = Vec::new();
+    if relayer_lacks_coins {
+        remaining.push(warn(
+            "The relayer can't pay fees yet: send coins to its account, or set its `deposit`.",
+        ));
+    }
+    if !is_complete {
+        remaining.push(
+            "The groups must decide the remaining steps. Run this again to continue.".to_owned(),
+        );
+    }
+    if remaining.is_empty() {
+        return format!("Everything is done. Addresses are in {manifest}.");
+    }
+    format!("{} Addresses are in {manifest}.", remaining.join("\n"))
 }
 
 fn group_words(name: &str, address: &str, seats: usize, state: FoundingState) -> String {
@@ -229,21 +246,14 @@ fn own_account_words(own: &OwnAccount) -> String {
     format!("The relayer signs for {group} as {}.", own.account)
 }
 
-fn relayer_words(home: &str, account: &str, is_funded: bool, needs_restart: bool) -> String {
+fn relayer_words(home: &str, account: &str, needs_restart: bool) -> String {
     let start = if needs_restart {
         "Restart it with"
     } else {
         "Unless it is running, start it with"
     };
     let home = display::shell_word(home);
-    let mut text =
-        format!("The relayer pays all fees from {account}. {start}: folkmoot relay --home {home}");
-    if !is_funded {
-        let advice =
-            "The relayer can't pay fees yet: send coins to its account, or set its `deposit`.";
-        text.push_str(&format!("\n{}", warn(advice)));
-    }
-    text
+    format!("The relayer pays all fees from {account}. {start}: folkmoot relay --home {home}")
 }
 
 fn decision_words(group: &str, title: &str, state: &DecisionState) -> String {

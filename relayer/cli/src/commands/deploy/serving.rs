@@ -115,17 +115,18 @@ impl Deployment<'_> {
             .collect())
     }
 
-    /// Funds the relayer, and then writes its configuration, which a running relayer acts on at once.
+    /// Funds the relayer, and then writes its configuration, which a running relayer acts on at once. Returns whether
+    /// its account still lacks coins.
     pub async fn serve(
         &mut self,
         relayer: &Relayer,
         groups: &[GroupSettings],
         sign: &SignArgs,
         output: &mut Output,
-    ) -> Result<(), CliError> {
+    ) -> Result<bool, CliError> {
         let session = self.session;
         let (Some(account), false) = (&relayer.account, session.dry_run) else {
-            return Ok(());
+            return Ok(false);
         };
         if let Some(record) = &mut self.manifest.relayer {
             record
@@ -168,7 +169,8 @@ impl Deployment<'_> {
             restore_code: relayer.new_restore_code()?,
             group_accounts,
         };
-        self.print(output, &step)
+        self.print(output, &step)?;
+        Ok(!funded)
     }
 
     /// A payment goes ahead if its oversight group stays silent, so that group has to hear of it.

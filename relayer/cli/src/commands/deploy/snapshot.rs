@@ -1,4 +1,4 @@
-//! What the file says about one group. The manifest keeps it, so that the next run can tell what has been edited.
+//! The file's values for one group. The manifest keeps them, so that the next run can tell what has been edited.
 
 use std::mem;
 

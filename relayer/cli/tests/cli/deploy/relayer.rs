@@ -52,6 +52,20 @@ fn the_relayer_is_set_up_once_and_serves_groups_that_are_added_later() {
 }
 
 #[test]
+fn a_deployment_is_not_called_done_while_its_relayer_has_no_coins() {
+    let net = Net::start();
+    write_groups(&net, "7654321ustake", &["North"]);
+    edit_file(&net, "deposit =", "# deposit =");
+    let said = net.text(0, &["deploy", "federation.toml"]);
+    assert_has(&said, &["The relayer can't pay fees yet"]);
+    assert!(!said.contains("Everything is done"), "{said}");
+
+    edit_file(&net, "# deposit =", "deposit =");
+    let said = net.text(0, &["deploy", "federation.toml"]);
+    assert_has(&said, &["Everything is done"]);
+}
+
+#[test]
 fn the_relayers_deposit_counts_among_the_deposits() {
     let net = Net::start();
     write_groups(&net, "2000000000000ustake", &["North"]);

@@ -32,7 +32,7 @@ pub struct CharterTable {
     budget_above: Option<String>,
     #[serde(alias = "budget_preset")]
     budget_rule: Option<String>,
-    #[serde(alias = "upstream_preset", alias = "upstream_threshold")]
+    #[serde(alias = "upstream_preset")]
     upstream_rule: Option<String>,
     upstream_quorum: Option<String>,
     upstream_period: Option<String>,

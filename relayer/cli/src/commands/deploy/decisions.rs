@@ -17,9 +17,12 @@ use super::manifest::GroupRecord;
 use super::members::Member;
 use super::rules::RuleKey;
 use super::snapshot::Snapshot;
-use crate::CliError;
 use crate::chain::session::Session;
 use crate::commands::first_bylaws::first_bylaws;
+use crate::{CliError, display};
+
+/// A title of more bytes names only the first change, because lists show titles on one line.
+const READABLE_TITLE: usize = 80;
 
 /// A proposal that a group has to pass, so that it matches the file.
 #[derive(Debug, Clone)]
@@ -147,10 +150,20 @@ fn title(parts: &[Part]) -> String {
         .filter_map(|part| part.title.as_deref())
         .collect();
     let whole = titles.join("; ");
-    if (1..=MAX_TITLE).contains(&whole.len()) {
+    if (1..=READABLE_TITLE).contains(&whole.len()) {
         return whole;
     }
-    format!("Make {} changes from the federation's plan", parts.len())
+    let summary = match titles.as_slice() {
+        [] | [_] => whole,
+        [first, others @ ..] => {
+            let others = display::count(others.len() as u128, "other change");
+            format!("{first}, and {others}")
+        }
+    };
+    if (1..=MAX_TITLE).contains(&summary.len()) {
+        return summary;
+    }
+    "Follow the federation's plan".to_owned()
 }
 
 /// Returns the actions for some edits of one group. An edit that has to wait for another gets none yet.
@@ -292,27 +305,31 @@ fn seat_parts(member: &Member, details: &[Detail], state: &GroupState) -> Vec<Pa
     }
     let is_edited = |detail| details.contains(&detail);
     let mut parts = Vec::new();
-    if [
+    let weight = spec.weight.unwrap_or(1);
+    let mut edited = vec![
         Detail::Name,
         Detail::Holder,
         Detail::Standing,
         Detail::Weight,
-    ]
-    .into_iter()
-    .any(is_edited)
-    {
+    ];
+    edited.retain(|detail| is_edited(*detail));
+    let title = match edited.as_slice() {
+        [] => None,
+        [Detail::Name] => Some(format!("Correct the name of {name}")),
+        [Detail::Holder] => Some(format!("Change the wallet of {name}")),
+        [Detail::Weight] => Some(format!("Give {name} {}", display::count(weight, "vote"))),
+        _ => Some(format!("Change the membership of {name}")),
+    };
+    if let Some(title) = title {
         let change = Action::ChangeSeat {
             seat: seat.seat,
             revision: seat.revision,
             name: is_edited(Detail::Name).then(|| name.clone()),
             standing: is_edited(Detail::Standing).then_some(spec.standing),
             holder: is_edited(Detail::Holder).then(|| spec.holder.clone()),
-            weight: is_edited(Detail::Weight).then_some(spec.weight.unwrap_or(1)),
+            weight: is_edited(Detail::Weight).then_some(weight),
         };
-        parts.push(Part::new(
-            change,
-            format!("Change the membership of {name}"),
-        ));
+        parts.push(Part::new(change, title));
     }
     if is_edited(Detail::Representative) {
         parts.push(if member.is_representative {

@@ -2,6 +2,8 @@
 
 use std::slice;
 
+use folkmoot_api::changes::RuleChange;
+use folkmoot_api::charter::Delegating;
 use folkmoot_api::wallet::Holder;
 
 use super::chain_state::ChainState;
@@ -61,6 +63,7 @@ pub fn describe(
             "is trusted",
             "isn't trusted",
         ),
+        Key::Rules(RuleKey::General(name)) if name == "delegation" => format!("{name}: {both}"),
         Key::Rules(_) => rule_change(&in_words(from), &in_words(to)),
         Key::Member { id, detail } => {
             let name = file
@@ -97,7 +100,13 @@ fn in_words(value: Option<&Value>) -> String {
         Some(Value::Yes) => "yes".to_owned(),
         Some(Value::ResponseTime(time)) => time.to_string(),
         Some(Value::Order(names)) => names.join(", "),
-        Some(Value::Rule(change)) => words.rule_changes(slice::from_ref(&**change)).concat(),
+        Some(Value::Rule(change)) => match &**change {
+            // The full rule takes several sentences.
+            RuleChange::Delegation(Delegating::Nowhere) => "nowhere".to_owned(),
+            RuleChange::Delegation(Delegating::InVotes) => "in votes".to_owned(),
+            RuleChange::Delegation(Delegating::Everywhere) => "everywhere".to_owned(),
+            change => words.rule_changes(slice::from_ref(change)).concat(),
+        },
         Some(Value::Name(name)) => words.quoted(name),
         Some(Value::Holder(Holder::Group { lead_time, .. })) => {
             format!("a lead time of {lead_time}")

@@ -119,6 +119,21 @@ fn edits_of_members_and_rules_become_one_proposal_that_is_opened_once() {
 }
 
 #[test]
+fn edits_get_short_lines_and_titles() {
+    let net = Net::start();
+    deploy_club(&net);
+    let title = || steps_of_kind(&deploy(&net, &[]), "decision")[0]["title"].clone();
+    edit_file(&net, "\"Ann\"", "\"Anne-Marie Oyelaran\"");
+    assert_eq!(title(), "Correct the name of Anne-Marie Oyelaran");
+
+    edit_file(&net, "\"Ben\"", "\"Benedict Szczepanski\"");
+    edit_file(&net, "rule =", "delegation = \"in-votes\", rule =");
+    assert_eq!(title(), "Change the rules, and 2 other changes");
+    let listed = net.text(0, &["deploy", "federation.toml", "--dry-run"]);
+    assert_has(&listed, &["Club: delegation: nowhere → in votes."]);
+}
+
+#[test]
 fn a_rejected_edit_is_not_proposed_again_but_the_next_edit_is() {
     let net = Net::start();
     let club = deploy_club(&net);

@@ -230,7 +230,7 @@ async fn open_along(
     } else {
         (
             Destination::Own,
-            upstream::request_to_propose(above.clone(), proposal),
+            folkmoot_services::membership::request_to_propose(&above, proposal),
         )
     };
     Box::pin(open_in(session, &route.own, destination, proposal)).await

@@ -49,23 +49,24 @@ impl<'m> Membership<'m> {
             return ExecuteMsg::Propose { proposal };
         };
         for joint in higher.iter().rev() {
-            proposal = request_to_propose(joint, proposal);
+            proposal = request_to_propose(joint.address(), proposal);
         }
         if self.is_representative() {
             let group = nearest.address().to_owned();
             return ExecuteMsg::ProposeUpstream { group, proposal };
         }
-        let proposal = request_to_propose(nearest, proposal);
+        let proposal = request_to_propose(nearest.address(), proposal);
         ExecuteMsg::Propose { proposal }
     }
 }
 
-fn request_to_propose(joint: &Group, proposal: ProposalSpec) -> ProposalSpec {
+/// Wraps a proposal in a member group's vote on opening it in the group at the address `joint`.
+pub fn request_to_propose(joint: &str, proposal: ProposalSpec) -> ProposalSpec {
     ProposalSpec {
         title: proposal.title.clone(),
         text: Text::None,
         actions: vec![Action::ProposeUpstream {
-            group: joint.address().to_owned(),
+            group: joint.to_owned(),
             proposal: Box::new(proposal),
         }],
         parties: Vec::new(),

@@ -4,7 +4,7 @@
 //! proposal. It executes a proposal that has passed.
 
 use folkmoot_api::msg::{
-    ExecuteMsg, LinkState, ProposalId, ProposalSpec, ProposalView, SeatView, Standing, Text,
+    ExecuteMsg, ProposalId, ProposalSpec, ProposalView, SeatView, Standing, Text,
 };
 use folkmoot_api::wallet::Holder;
 use folkmoot_chain::execute;
@@ -19,6 +19,7 @@ use crate::chain::events::attribute;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Sent;
+use crate::commands::propose::upstream::{if_readable, member_groups};
 use crate::output::print_stderr;
 use crate::{CliError, display};
 
@@ -178,19 +179,11 @@ impl Decision {
 
 /// Returns the address of a member group whose representative has this wallet.
 async fn represented_group(joint: &Reader<'_>, wallet: &str) -> Result<Option<String>, CliError> {
-    for seat in joint.seats().await? {
-        let is_linked = seat.link == Some(LinkState::Linked) && seat.left_at.is_none();
-        let (Holder::Group { address, .. }, true) = (seat.holder, is_linked) else {
-            continue;
-        };
-        // A private group, or one on another site, doesn't answer.
-        let representatives = joint
-            .of(&address)
-            .representatives()
-            .await
-            .unwrap_or_default();
+    for address in member_groups(joint).await? {
+        let representatives = if_readable(joint.of(&address).representatives().await)?;
         if representatives
             .iter()
+            .flatten()
             .any(|seat| seat.holder.keys().contains(&wallet))
         {
             return Ok(Some(address));

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{LinkState, ProposalId, SeatView};
+use folkmoot_api::msg::{ProposalId, SeatView};
 use folkmoot_api::wallet::Holder;
 use folkmoot_services::paths;
 use reqwest::Url;
@@ -15,6 +15,7 @@ use super::decisions::Decision;
 use super::wait::is_waiting;
 use crate::args::{DEFAULT_DENOM, DEFAULT_NODE, DEFAULT_PREFIX, SignArgs};
 use crate::chain::reader::Reader;
+use crate::commands::propose::upstream::{if_readable, member_groups};
 use crate::{CliError, display};
 
 /// Web servers commonly refuse a request line of more than 8 kB, and signing in makes a link longer.
@@ -142,7 +143,7 @@ impl Decision {
             let member = reader.of(&group.address);
             if let Some(request) = self.open_request(&member).await? {
                 let how = how_to_vote(&member, request, options).await?;
-                let name = display::line(&group.name);
+                let name = display::line(&member.name().await?);
                 return Ok(Some(format!(
                     "{name} is deciding whether to propose it. {how}"
                 )));
@@ -204,7 +205,6 @@ pub(super) async fn how_to_vote(
 
 /// A group through which a proposal can reach the one above it.
 struct Below {
-    name: String,
     address: String,
     has_own_voters: bool,
 }
@@ -219,16 +219,11 @@ async fn groups_below(top: &Reader<'_>) -> Result<Vec<Below>, CliError> {
         if is_waiting(&joint).await {
             continue;
         }
-        for seat in joint.seats().await? {
-            let Holder::Group { address, .. } = seat.holder else {
-                continue;
-            };
-            let is_known = found.iter().any(|group| group.address == address);
-            if is_known || seat.left_at.is_some() || seat.link != Some(LinkState::Linked) {
+        for address in member_groups(&joint).await? {
+            if found.iter().any(|group| group.address == address) {
                 continue;
             }
-            // A proxy for a group on another site has no seats here.
-            let Ok(seats) = top.of(&address).seats().await else {
+            let Some(seats) = if_readable(top.of(&address).seats().await)? else {
                 continue;
             };
             let has_own_voters = has_own_voters(&seats);
@@ -236,7 +231,6 @@ async fn groups_below(top: &Reader<'_>) -> Result<Vec<Below>, CliError> {
                 joint_groups.push_back(address.clone());
             }
             found.push(Below {
-                name: seat.name,
                 address,
                 has_own_voters,
             });

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use folkmoot_api::action::Action;
-use folkmoot_api::msg::{LinkState, Origin, ProposalSpec, ProposalView, SeatView, Standing, Text};
+use folkmoot_api::msg::{LinkState, Origin, ProposalSpec, ProposalView, SeatView, Standing};
 use folkmoot_api::wallet::Holder;
+use folkmoot_services::membership::request_to_propose;
 
 use crate::chain::reader::{Reader, query_each};
 use crate::{CliError, display};
@@ -100,22 +100,10 @@ impl Route {
     pub fn first_step(&self, mut proposal: ProposalSpec) -> (String, ProposalSpec) {
         let mut target = self.target.clone();
         for between in self.between.iter().rev() {
-            proposal = request_to_propose(target, proposal);
+            proposal = request_to_propose(&target, proposal);
             target = between.clone();
         }
         (target, proposal)
-    }
-}
-
-pub fn request_to_propose(group: String, proposal: ProposalSpec) -> ProposalSpec {
-    ProposalSpec {
-        title: proposal.title.clone(),
-        text: Text::None,
-        actions: vec![Action::ProposeUpstream {
-            group,
-            proposal: Box::new(proposal),
-        }],
-        parties: Vec::new(),
     }
 }
 
@@ -160,7 +148,7 @@ async fn groups_between(own: &Reader<'_>, target: &str) -> Result<Vec<String>, C
 }
 
 /// Lists the groups that have joined `joint`. It doesn't read the seats of a group that has only people.
-async fn member_groups(joint: &Reader<'_>) -> Result<Vec<String>, CliError> {
+pub async fn member_groups(joint: &Reader<'_>) -> Result<Vec<String>, CliError> {
     let view = if_readable(joint.group().await)?;
     if view.is_none_or(|view| view.max_lead_time.is_none()) {
         return Ok(Vec::new());
@@ -176,7 +164,7 @@ async fn member_groups(joint: &Reader<'_>) -> Result<Vec<String>, CliError> {
 }
 
 /// Returns `None` for a group that is private or on another site, where the member can't have a seat to use.
-fn if_readable<T>(answer: Result<T, CliError>) -> Result<Option<T>, CliError> {
+pub fn if_readable<T>(answer: Result<T, CliError>) -> Result<Option<T>, CliError> {
     match answer {
         Ok(answer) => Ok(Some(answer)),
         Err(CliError::Chain(error)) if error.is_retry() => Err(CliError::Chain(error)),

@@ -4,7 +4,7 @@ use std::io;
 use std::path::PathBuf;
 
 use folkmoot_api::action::ActionError;
-use folkmoot_api::error::{has_code, with_sentence};
+use folkmoot_api::error::{CodedError, has_code, with_sentence};
 use folkmoot_chain::keystore::KeystoreError;
 use folkmoot_chain::{ChainError, GasPriceError, SignerError, WriteError};
 use folkmoot_daemon::config::{ConfigError, HomeError};
@@ -284,7 +284,23 @@ impl CliError {
         let causes = causes(self)
             .into_iter()
             .map(|cause| self.with_sentence(cause));
-        json!({ "error": self.with_sentence(self.to_string()), "causes": Vec::from_iter(causes) })
+        let causes: Vec<String> = causes.collect();
+        let mut object = json!({ "error": self.with_sentence(self.to_string()), "causes": causes });
+        if let Some(code) = self.code() {
+            object["code"] = code.into();
+        }
+        object
+    }
+
+    /// Returns the code with which a group rejected the request.
+    fn code(&self) -> Option<&'static str> {
+        let text = match self {
+            Self::Contract { log, .. } => log.clone(),
+            Self::Other { source, .. } => return source.downcast_ref::<Self>()?.code(),
+            Self::Chain(_) | Self::Write(_) => self.to_string(),
+            _ => return None,
+        };
+        CodedError::find(&text).map(|(_, error)| error.code())
     }
 }
 

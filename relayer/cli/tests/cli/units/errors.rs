@@ -23,6 +23,14 @@ fn a_non_member_is_recognised_by_type_by_code_or_by_an_older_contracts_sentence(
 }
 
 #[test]
+fn a_groups_refusal_has_its_code_in_json() {
+    let refusal = CliError::contract("", "permission.not_a_member sender=\"wasm1a\"");
+    assert_eq!(refusal.json()["code"], "permission.not_a_member");
+    let wrapped = CliError::other("part 1 of 2 was not opened", refusal);
+    assert_eq!(wrapped.json()["code"], "permission.not_a_member");
+}
+
+#[test]
 fn an_error_lists_its_causes_without_repetition() {
     let error = CliError::other("the relayer stopped", "port 8080 is taken");
     assert_eq!(error.chain(), "the relayer stopped: port 8080 is taken");

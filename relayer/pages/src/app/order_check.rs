@@ -20,7 +20,7 @@ type Check = Box<
 >;
 
 impl Pages {
-    /// Returns the function with which the relayer checks each new entry and proposal.
+    /// Returns the function with which the relayer checks each new entry, proposal and payment.
     pub fn order_check(&self) -> Check {
         // The web app holds the relayer, so a strong pointer would keep both alive.
         let site = Arc::downgrade(&self.0);
@@ -68,5 +68,13 @@ async fn keys_of(
     };
     let words = Words::default();
     let signer = RequestContext::on_behalf_of(site, signature.wallet.key(), &words).await?;
-    Ok(submission::check(signer.services(), group, &order.act).await?)
+    let mut keys = submission::check(signer.services(), group, &order.act).await?;
+    if let Some(hub) = site.commons() {
+        let costs = hub.check_payment(group, &order.act);
+        let repeated = |refusal: folkmoot_commons::Refusal| {
+            Refusal::conflict("entry-recorded").because(refusal.detail)
+        };
+        keys.extend(costs.map_err(repeated)?);
+    }
+    Ok(keys)
 }

@@ -31,6 +31,8 @@ pub struct Transaction {
     pub is_fee: bool,
     /// The bank's unique ID for it. Empty if the file has none.
     pub bank_id: String,
+    /// Its line in the file, if the balance shows that transactions are missing before it.
+    pub gap_line: Option<usize>,
 }
 
 /// The result of reading a file that has no error.
@@ -159,6 +161,7 @@ impl Transaction {
             party,
             is_fee: false,
             bank_id: String::new(),
+            gap_line: None,
         }
     }
 

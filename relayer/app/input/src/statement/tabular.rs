@@ -352,6 +352,7 @@ fn transactions(entries: &[Entry<'_>], solution: &Solution) -> Vec<Transaction> 
     for &index in &solution.fit.order {
         let transaction = Transaction {
             amount: solution.amounts[index],
+            gap_line: Some(entries[index].row.line).filter(|line| solution.gaps.contains(line)),
             ..entries[index].transaction.clone()
         };
         let texts = [transaction.description.as_str()];

@@ -178,14 +178,32 @@ impl Aggregate {
         .then_some((request.resource_id, request.period))
     }
 
-    /// Returns the amount to show to members: `None` for a booking that was cancelled or lapsed without a fee.
-    /// `head.amount` can still hold its price, because stored events repeat that amount.
-    pub fn effective_amount(&self) -> Option<Money> {
+    /// Returns what each cooperative pays for a booking. The owner pays nothing. Until the booking ends, the cost is its
+    /// price. Afterwards it is what was charged, with any damage or the fee for cancelling.
+    pub fn booking_costs(&self) -> Vec<(Uuid, Money)> {
         let head = &self.head;
-        let is_called_off = self.kind() == Kind::Booking
-            && matches!(head.status, Status::Cancelled | Status::Lapsed);
-        let is_charged = !head.paid.is_empty() || !head.owed().is_empty();
-        head.amount.filter(|_| is_charged || !is_called_off)
+        let Some(booking) = self.booking() else {
+            return Vec::new();
+        };
+        if self.slot().is_some() || head.status == Status::Waiting {
+            let mut costs = booking.charges(head.initiator.cooperative, head.amount, None);
+            costs.retain(|(payer, amount)| *payer != head.home && amount.cents > 0);
+            return costs;
+        }
+        let payments = head.paid.iter().chain(head.owed());
+        payments
+            .map(|payment| (payment.from, payment.amount))
+            .collect()
+    }
+
+    /// Returns the amount to show to members. For a booking, that is the total of [`Self::booking_costs`], or `None` if
+    /// nobody pays. `head.amount` keeps the price, because stored events repeat that amount.
+    pub fn effective_amount(&self) -> Option<Money> {
+        if self.kind() != Kind::Booking {
+            return self.head.amount;
+        }
+        let amounts = self.booking_costs().into_iter().map(|(_, amount)| amount);
+        amounts.reduce(|total, next| total.currency.cents(total.cents.saturating_add(next.cents)))
     }
 
     /// Returns the resource and the days that an exchange reserves.

@@ -123,7 +123,8 @@ impl Booking {
     }
 
     fn apply_mandates(&self, ctx: &mut Context<'_>, price: Option<Money>) -> Result<(), Refusal> {
-        let (most, owner) = (self.charges(ctx, price, self.deposit()), ctx.head.home);
+        let most = self.charges(ctx.head.initiator.cooperative, price, self.deposit());
+        let owner = ctx.head.home;
         ctx.apply_mandates(|id| {
             most.iter()
                 .find(|(payer, _)| *payer == id && id != owner)
@@ -312,7 +313,8 @@ impl Booking {
                 .cents(price.cents * i64::from(rule.fee_percent) / 100)
         });
         ctx.transition_to(Status::Cancelled);
-        ctx.charge(ctx.head.home, self.charges(ctx, ctx.head.amount, None));
+        let charges = self.charges(ctx.head.initiator.cooperative, ctx.head.amount, None);
+        ctx.charge(ctx.head.home, charges);
         Ok(())
     }
 
@@ -337,7 +339,8 @@ impl Booking {
             self.damage = damage;
         }
         if ctx.confirm()? {
-            let is_owed = ctx.charge(ctx.head.home, self.charges(ctx, ctx.head.amount, damage));
+            let charges = self.charges(ctx.head.initiator.cooperative, ctx.head.amount, damage);
+            let is_owed = ctx.charge(ctx.head.home, charges);
             ctx.head.status = if is_owed {
                 Status::Executed
             } else {
@@ -352,13 +355,12 @@ impl Booking {
     }
 
     /// Splits the price by shares. The booker alone pays for damage.
-    fn charges(
+    pub(crate) fn charges(
         &self,
-        ctx: &Context<'_>,
+        booker: Uuid,
         price: Option<Money>,
         damage: Option<Money>,
     ) -> Vec<(Uuid, Money)> {
-        let booker = ctx.head.initiator.cooperative;
         let mut charges = price
             .map(|price| Share::of(price, &self.request.shares))
             .unwrap_or_default();

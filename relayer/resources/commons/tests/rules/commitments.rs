@@ -185,6 +185,28 @@ fn a_period_that_is_too_long_or_reversed_is_refused_in_local_time() {
 }
 
 #[test]
+fn a_booking_costs_what_is_owed_with_agreed_damage_and_without_the_owners_part() {
+    let mut scene = Scene::new();
+    let van = scene.van(json!({})).unwrap();
+    let cost = |scene: &Scene, id: Uuid| json!(scene.state.get(id).unwrap().effective_amount());
+    let own = scene.book(0, van, hours(3, 4), json!({})).unwrap();
+    assert_eq!(cost(&scene, own), Value::Null);
+
+    let id = scene.book(1, van, hours(1, 2), json!({})).unwrap();
+    for by in [1, 0] {
+        scene.step(by, "booking_handed_over", id).unwrap();
+    }
+    let damage = json!({ "damage": eur(2_000) });
+    for (by, cents) in [(0, 1_001), (1, 3_001)] {
+        let returned = scene.tell(by, "booking_returned", id, damage.clone());
+        returned.unwrap();
+        assert_eq!(cost(&scene, id), eur(cents));
+    }
+    assert_eq!(scene.adopt(id, &[1]), Ok("settled"));
+    assert_eq!(cost(&scene, id), eur(3_001));
+}
+
+#[test]
 fn a_cancelled_booking_shows_an_amount_only_if_it_has_a_fee() {
     let mut scene = Scene::new();
     let van = scene.van(json!({})).unwrap();

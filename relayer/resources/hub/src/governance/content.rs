@@ -3,7 +3,7 @@
 use cosmwasm_std::HexBinary;
 use folkmoot_api::action::Action;
 use folkmoot_api::document::DocumentKind;
-use folkmoot_api::msg::{ContentView, TextView};
+use folkmoot_api::msg::{ContentView, ExecuteMsg, Text, TextView};
 use folkmoot_api::reserved::is_payment_limit;
 use folkmoot_commons::Motion;
 use uuid::Uuid;
@@ -50,4 +50,20 @@ pub(super) fn linked_hash(content: &ContentView) -> Option<&HexBinary> {
         TextView::Linked { sha256, .. } => Some(sha256),
         _ => None,
     }
+}
+
+/// Returns the content of the proposal that a message would open, if its text is a link.
+pub(super) fn linked_content(act: &ExecuteMsg) -> Option<ContentView> {
+    let upstream = act.upstream_proposal().map(|(_, spec)| spec);
+    let spec = act.proposal().or(upstream)?;
+    let Text::Linked { uri, sha256 } = &spec.text else {
+        return None;
+    };
+    Some(ContentView {
+        text: TextView::Linked {
+            uri: uri.clone(),
+            sha256: sha256.clone(),
+        },
+        actions: spec.actions.clone(),
+    })
 }

@@ -14,10 +14,10 @@ use folkmoot_journal::{GroupCache, Proposal};
 use folkmoot_rules::{Outcome, Status};
 use uuid::Uuid;
 
-use super::content::{adopted_motion, linked_hash};
+use super::content::{adopted_motion, linked_content, linked_hash};
 use super::proposal_index::ProposalIndex;
 use super::proposals::proposal_id;
-use super::settlement::{self, SettledCost, short_hash};
+use super::settlement::{self, SettledCost, claimed_costs, short_hash};
 use super::titles::proposal_title;
 use crate::chain::ChainReader;
 use crate::event_store::EventStore;
@@ -76,22 +76,7 @@ impl Motions {
             .as_ref()
             .filter(|motion| motion.deciders.contains(&cooperative));
         let motion = motion.ok_or_else(|| self.no_decision_needed(head, cooperative))?;
-        if let Some(earlier) = self
-            .deciding(motion, cooperative)
-            .filter(|one| is_alive(one))
-        {
-            let ProposalView {
-                proposal, status, ..
-            } = earlier.view;
-            return Err(Rule::Duplicate.because(format!(
-                "proposal {proposal} already covers this, and is {status}"
-            )));
-        }
-        ensure!(
-            self.paid_within_limit(motion, cooperative).is_none(),
-            Duplicate,
-            "this cost has already been paid"
-        );
+        self.require_undecided(motion, cooperative)?;
         let title = self.store.read(|state| {
             let Some(about) = state.get(head.id) else {
                 return Ok(None);
@@ -132,6 +117,55 @@ impl Motions {
             actions: self.spend_actions(&own)?,
             parties: Vec::new(),
         })
+    }
+
+    fn require_undecided(&self, motion: &Motion, cooperative: Uuid) -> Result<(), Refusal> {
+        let earlier = self.deciding(motion, cooperative);
+        if let Some(earlier) = earlier.filter(|one| is_alive(one)) {
+            return Err(already_proposed(&earlier));
+        }
+        ensure!(
+            self.paid_within_limit(motion, cooperative).is_none(),
+            Duplicate,
+            "this cost has already been paid"
+        );
+        Ok(())
+    }
+
+    /// Returns the short hash of each cost that a message would pay. Fails if its group has paid one, or is voting on it.
+    pub fn check_payment(&self, group: &str, act: &ExecuteMsg) -> Result<Vec<String>, Refusal> {
+        let model = self.chain.model();
+        let Some((payer, group)) = self.store.cooperative_of(group).zip(model.group(group)) else {
+            return Ok(Vec::new());
+        };
+        if let ExecuteMsg::SpendAllowance { role, reason, .. } = act
+            && role.as_str() == PAYMENT_LIMIT
+        {
+            let hash = short_hash(reason).to_owned();
+            for proposal in group.proposals().filter(|one| is_alive(one)) {
+                let claimed = claimed_costs(&proposal.content);
+                if claimed.iter().any(|(_, other)| *other == hash) {
+                    return Err(already_proposed(proposal));
+                }
+            }
+            return Ok(vec![hash]);
+        }
+        let claimed = linked_content(act).map(|content| claimed_costs(&content));
+        let mut hashes = Vec::new();
+        for (id, hash) in claimed.unwrap_or_default() {
+            let head = self.store.read(|state| Some(state.get(id)?.head.clone()));
+            let Some(head) = head else { continue };
+            let is_paid = head.proofs.iter().any(|proof| {
+                proof.cooperative == payer && short_hash(&proof.sha256) == hash.as_str()
+            });
+            ensure!(!is_paid, Duplicate, "this cost has already been paid");
+            let motion = head.motion.as_deref();
+            if let Some(motion) = motion.filter(|motion| motion.sha256.starts_with(&hash)) {
+                self.require_undecided(motion, payer)?;
+            }
+            hashes.push(hash);
+        }
+        Ok(hashes)
     }
 
     /// Returns the payee's group and the amount, if a cooperative owes one payment under a motion.
@@ -360,6 +394,15 @@ impl Motions {
         };
         motion.deciders.iter().map(decision).collect()
     }
+}
+
+fn already_proposed(earlier: &Proposal) -> Refusal {
+    let ProposalView {
+        proposal, status, ..
+    } = earlier.view;
+    Rule::Duplicate.because(format!(
+        "proposal {proposal} already covers this, and is {status}"
+    ))
 }
 
 fn payments_of(motion: &Motion, payer: Uuid) -> Vec<Payment> {

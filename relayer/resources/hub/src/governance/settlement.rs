@@ -6,10 +6,13 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use folkmoot_api::action::Action;
 use folkmoot_api::msg::{ContentView, Text, TextView};
 use folkmoot_commons::Motion;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
+
+use super::content::cited;
 
 const PATH: &str = "/commons/costs/";
 /// The length of an item without its amount.
@@ -67,6 +70,21 @@ impl SettledCost {
         self.short_hash == short_hash(&motion.sha256)
             && serde_json::from_str(&motion.text).is_ok_and(|terms: Terms| terms.about == self.id)
     }
+}
+
+/// Returns the aggregate and the short hash of each cost that a proposal claims to pay, alone or with others.
+pub(super) fn claimed_costs(content: &ContentView) -> Vec<(Uuid, String)> {
+    let mut actions = content.actions.iter();
+    if !actions.any(|action| matches!(action, Action::Spend { .. })) {
+        return Vec::new();
+    }
+    let together = SettledCost::all_in(content);
+    if together.is_empty() {
+        let only = cited(content).map(|(id, sha256)| (id, short_hash(&sha256).to_owned()));
+        return only.into_iter().collect();
+    }
+    let costs = together.into_iter();
+    costs.map(|cost| (cost.id, cost.short_hash)).collect()
 }
 
 /// Returns the link that lists costs, after dropping the last ones until it fits in a proposal.

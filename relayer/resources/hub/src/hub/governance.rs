@@ -80,6 +80,14 @@ impl Hub {
         self.governance.motions.payment_within_limit(head, payer)
     }
 
+    /// Returns a key for each cost that a message in a group would pay. Two messages conflict if they share a key.
+    ///
+    /// # Errors
+    /// The group has paid one of those costs, or is voting on it.
+    pub fn check_payment(&self, group: &str, act: &ExecuteMsg) -> Result<Vec<String>, Refusal> {
+        self.governance.motions.check_payment(group, act)
+    }
+
     /// Lists the proposals of the caller's group after a proposal number, oldest first.
     ///
     /// # Errors

@@ -30,10 +30,10 @@ pub(in crate::intake) struct Gate {
     locks: [Mutex<()>; LOCKS],
 }
 
-/// Returns the group in which an order records an entry or opens a proposal. `home` is the signer's own group.
+/// Returns the group in which an order records an entry, opens a proposal or pays without a vote. `home` is the signer's own group.
 fn target<'a>(home: &'a str, act: &'a ExecuteMsg) -> Option<&'a str> {
     match act {
-        ExecuteMsg::RecordEntry(_) => Some(home),
+        ExecuteMsg::RecordEntry(_) | ExecuteMsg::SpendAllowance { .. } => Some(home),
         ExecuteMsg::JointEntry { path, .. } => path.last().map(String::as_str),
         _ if act.proposal().is_some() => Some(home),
         _ => act.upstream_proposal().map(|(joint, _)| joint),
@@ -41,7 +41,7 @@ fn target<'a>(home: &'a str, act: &'a ExecuteMsg) -> Option<&'a str> {
 }
 
 impl Intake {
-    /// Has `check` approve each new entry and proposal before it is stored. Only the first call has an effect.
+    /// Has `check` approve each new entry, proposal and payment before it is stored. Only the first call has an effect.
     pub fn check_orders_with(&self, check: Check) {
         self.gate.check.get_or_init(|| check);
     }

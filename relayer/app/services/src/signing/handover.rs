@@ -67,7 +67,7 @@ pub(crate) fn needs_upgrade(group: &Group) -> bool {
 }
 
 /// Whether elections or recalls have a rule of their own, so that the two may take different votes.
-pub(crate) fn has_own_vote(group: &Group) -> bool {
+fn has_own_vote(group: &Group) -> bool {
     let rules = group.special_rules();
     let has_own_rule = |topic: &Topic| rules.members_rule(topic).is_some();
     has_own_rule(&Topic::Elect) || has_own_rule(&Topic::Recall)

@@ -11,9 +11,11 @@ use folkmoot_services::meetings::room::Step;
 use folkmoot_services::notices::Delivery;
 use folkmoot_services::oversight::add_review;
 use folkmoot_services::rules::{self, Edit, Rulebook};
+use harness::club::NewClub;
+use serde_json::json;
 
 use super::hall::{DAY, Hall, OLD_BOARD, WINNERS, appoint, board_of, board_powers, name, spec};
-use crate::default_site::SWIMMERS;
+use crate::default_site::{DefaultSite, SWIMMERS};
 
 impl Hall {
     /// A director objects, and the members then vote.
@@ -66,6 +68,56 @@ async fn without_the_option_seven_members_cannot_seat_the_winners() {
     }
     sitting.confirm(0, 12).await;
     assert_eq!(hall.holders("board").await, WINNERS);
+}
+
+#[tokio::test]
+async fn with_the_wizards_defaults_one_proposal_replaces_officers_in_mid_term() {
+    let names: Vec<_> = (1..=8).map(name).collect();
+    let names: Vec<_> = names.iter().map(String::as_str).collect();
+    let site = DefaultSite::empty().await;
+    let club = site.found(&NewClub::new("Rowers", &names), 8).await;
+    let hall = Hall { site, club };
+    hall.wait_days(60).await;
+    let winners = [("chair", 4), ("secretary", 1), ("treasurer", 5)];
+    let sitting = hall.meet().await;
+    for (role, winner) in winners {
+        let key = sitting.add_election_to(role, 1, &[winner]).await;
+        let agreed = json!({ "method": "agreed" });
+        sitting.enter(&key, agreed).await.unwrap();
+    }
+    sitting.sign().await;
+    let ready = [Step::Ready(sitting.prepared(0).await)];
+    for item in 0..3 {
+        assert_eq!(sitting.steps(item).await, ready);
+    }
+    sitting.confirm(0, 8).await;
+    for (role, winner) in winners {
+        assert_eq!(hall.holders(role).await, [winner], "{role}");
+    }
+}
+
+#[tokio::test]
+async fn a_winner_without_a_majority_causes_a_warning() {
+    let hall = Hall::new().await;
+    let sitting = hall.meet().await;
+    let key = sitting.add_election_to("chair", 1, &[4, 5, 6]).await;
+    sitting.attend(1..=20).await;
+    for (counts, is_plurality) in [([8, 7, 3], true), ([10, 5, 3], false)] {
+        let mut votes = Vec::new();
+        for (member, count) in (4..).zip(counts) {
+            votes.push(json!({ "member": hall.number(member).await, "votes": count }));
+        }
+        sitting
+            .enter(&key, json!({ "votes": votes }))
+            .await
+            .unwrap();
+        let warnings = sitting.show().await.warnings.concat();
+        assert_eq!(
+            warnings.contains("more than half"),
+            is_plurality,
+            "{warnings}"
+        );
+    }
 }
 
 #[tokio::test]

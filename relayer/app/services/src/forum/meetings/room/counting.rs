@@ -234,7 +234,17 @@ fn election_problem(decision: &Decision, places: usize) -> Option<&'static str> 
             .count(),
         _ => decision.item.candidates.len(),
     };
-    (winners.len() < places.min(contenders)).then_some("room-warn-tie")
+    if winners.len() < places.min(contenders) {
+        return Some("room-warn-tie");
+    }
+    // With several places, the counts don't show how many members voted.
+    let counts = result
+        .votes
+        .iter()
+        .map(|candidate| u64::from(candidate.votes));
+    let (most, all) = (counts.clone().max()?, counts.sum::<u64>());
+    let is_plurality = places == 1 && result.method == Method::Count && most > 0 && 2 * most <= all;
+    is_plurality.then_some("room-warn-plurality")
 }
 
 pub(super) fn appointments(role: &str, seats: &[SeatId]) -> Vec<Action> {

@@ -172,7 +172,7 @@ pub(crate) async fn nominate(
             require_editor(cx, group, meeting, record)?;
         }
     } else if let Some(entry) = list.get(member) {
-        if !entry.is_member() {
+        if !entry.may_stand(meeting.at) {
             return Err(malformed(format!("the group has no member {member}")));
         }
         if entry.seat.is_some_and(|seat| seat.holder.is_group()) {

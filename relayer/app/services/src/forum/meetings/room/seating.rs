@@ -15,6 +15,7 @@ use crate::base::context::Context;
 use crate::base::register::members::{MemberList, Status};
 use crate::forum::meetings::meeting::Meeting;
 use crate::signing::deciding::offices::{self, office_of};
+use crate::signing::deciding::prediction::predict;
 use crate::signing::handover::{self, appointment, filled_role, last_fifth, release};
 use crate::signing::terms::latest_appointment;
 
@@ -171,20 +172,28 @@ impl<'a> Seating<'a> {
         seats.iter().map(release).collect()
     }
 
-    /// A board that chooses a role's holders can replace them at any time, so its own meeting needn't wait. Neither does
-    /// a federation whose recalls take the same vote as its appointments.
+    /// A board that chooses a role's holders can replace them at any time, so its own meeting needn't wait. Neither do
+    /// the members, if a recall takes the same vote as an appointment.
     fn releasable_from(&self, holder: &RoleHolder) -> Option<u64> {
         let release = self.releases(&[holder.seat]);
         let is_own_power = offices::all(self.group).any(|(rule, _)| {
             rule.office.as_deref() == self.meeting.office() && rule.has_topics_of(&release)
         });
-        let is_same_vote = self.group.is_federation()
-            && self.outgoing.contains(&holder.seat)
-            && !handover::has_own_vote(self.group);
-        if is_own_power || is_same_vote {
+        let is_up = self.outgoing.contains(&holder.seat);
+        if is_own_power || (is_up && self.recall_takes_same_vote(holder)) {
             return Some(0);
         }
         handover::releasable_from(self.group, self.role, holder)
+    }
+
+    fn recall_takes_same_vote(&self, holder: &RoleHolder) -> bool {
+        let vote = |actions: &[Action]| {
+            predict(self.group, actions, None, self.cx.now()).map(|vote| vote.procedure)
+        };
+        let appointment = appointments(self.name(), &[holder.seat]);
+        let mut replacement = self.releases(&[holder.seat]);
+        replacement.extend_from_slice(&appointment);
+        vote(&appointment).is_some_and(|usual| vote(&replacement) == Some(usual))
     }
 
     fn is_releasable(&self, holder: &RoleHolder) -> bool {
@@ -314,8 +323,9 @@ impl<'a> Seating<'a> {
     ) {
         let waiting = self.waiting();
         let leaving = self.leaving();
-        follow_up.needs_upgrade =
-            open.is_none() && !leaving.is_empty() && handover::needs_upgrade(self.group);
+        follow_up.needs_upgrade = open.is_none()
+            && handover::needs_upgrade(self.group)
+            && leaving.iter().any(|holder| !self.is_releasable(holder));
         let rest = if let Some(proposal) = open {
             self.rest_after(proposal, &waiting, leaving)
         } else if let Some(at) = self.common_start(&waiting, &leaving, others_wait_until) {

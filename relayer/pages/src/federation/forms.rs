@@ -2,7 +2,6 @@
 
 use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT};
 use folkmoot_journal::Group;
-use folkmoot_mail::public_address;
 use folkmoot_rules::SeatId;
 use folkmoot_services::books::accounts::Directory;
 use folkmoot_services::federation;
@@ -15,7 +14,7 @@ use super::{handover, lost_votes, pass_vote};
 use crate::error::Refusal;
 use crate::meetings::motions::add_meeting_field;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Control, Form, FormScreen, Page, Text};
+use crate::ui::{Form, FormScreen, Page, Text};
 use crate::{paths, signing};
 
 /// `name` is the last segment of the form's path.
@@ -152,18 +151,10 @@ async fn propose(req: &RequestContext, group: &Group, change: FederationChange) 
     signing::propose(req, group, proposal).await
 }
 
-pub(crate) fn newcomer_email(form: &mut Form<'_>) -> Option<String> {
-    let req = form.req;
-    let read = |text: &str| public_address(text).ok_or_else(|| req.t("fault-mail"));
-    let address =
-        form.optional(|form| form.field("newcomer-email", Control::Line(Vec::new()), read));
-    address.map(|address| address.to_string())
-}
-
 fn delegate(form: &mut Form<'_>, account: Option<SeatId>) -> Option<FederationChange> {
     let coop = form.line("coop-name", MAX_NAME);
     let delegate = form.line("delegate-name", MAX_NAME);
-    let email = newcomer_email(form);
+    let email = form.newcomer_email();
     Some(FederationChange::InviteDelegate(NewDelegate {
         coop: coop?,
         delegate: delegate?,
@@ -174,7 +165,7 @@ fn delegate(form: &mut Form<'_>, account: Option<SeatId>) -> Option<FederationCh
 
 fn officer(form: &mut Form<'_>) -> Option<FederationChange> {
     let name = form.member_name();
-    let email = newcomer_email(form);
+    let email = form.newcomer_email();
     Some(FederationChange::InviteOfficer { name: name?, email })
 }
 

@@ -40,7 +40,7 @@ pub(super) struct Complete {
     /// `None` if the group keeps no books.
     pub(super) denom: Option<String>,
     money: OpeningMoney,
-    federation_voters: Option<u32>,
+    pub(super) federation_voters: Option<u32>,
     list_kind: Option<ListKind>,
 }
 

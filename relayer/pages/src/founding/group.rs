@@ -52,13 +52,14 @@ pub(crate) async fn group(req: &RequestContext) -> Reply {
     if shows_errors {
         page.check(&form);
     }
+    let is_reviewed = review.is_some() && !needs_review;
     let review = review.filter(|_| stage == Stage::People);
     let mut summary = None;
     if stage == Stage::Money {
         let group = group.ok_or_else(|| Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"))?;
         summary = Some(conclude(&mut page, &form, (group, complete), mode, &permission).await?);
     }
-    if review.is_some() || summary.is_some() {
+    if summary.is_some() && !is_reviewed {
         page.member_notices();
     }
     page.screen(&Screen {

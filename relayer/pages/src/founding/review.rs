@@ -1,6 +1,6 @@
 //! Shows the founder how the list of members was read, and asks who the officers are.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use askama::Template;
 use folkmoot_input::members::ListedOffice;
@@ -12,10 +12,12 @@ use folkmoot_words::say;
 use super::draft::Complete;
 use super::people::FoundingMember;
 use crate::request::RequestContext;
-use crate::ui::list_totals;
+use crate::ui::{People, list_totals};
 
 /// The table adds up the rest in one row.
-const MAX_ROWS: usize = 12;
+const MAX_ROWS: usize = 8;
+/// How many later rows the table also shows, because they repeat a name or an address.
+const MAX_REPEATS: usize = 100;
 /// With more people, an officer's name is typed and completed instead of chosen.
 const MAX_OPTIONS: usize = 200;
 
@@ -97,13 +99,55 @@ impl Review<'_> {
         sentences
     }
 
+    /// Says what was left out of the whole list, or assumed about it.
+    fn notices(&self) -> Vec<String> {
+        People::posted(self.req).notices
+    }
+
+    /// Returns a warning for each member who has another row's name or address. The others get an empty text.
+    fn repeats(&self) -> Vec<String> {
+        let all = &self.draft.members.all;
+        let mut counts = HashMap::<String, usize>::new();
+        for member in all {
+            for value in [&member.row.name].into_iter().chain(&member.row.email) {
+                *counts.entry(value.to_lowercase()).or_default() += 1;
+            }
+        }
+        let is_repeated = |value: &String| counts[&value.to_lowercase()] > 1;
+        // An officer who is also a co-op's delegate needs both rows.
+        let same_address = match self.draft.federation_voters {
+            Some(_) => "federation-shared-address",
+            None => "wizard-same-address",
+        };
+        let warning = |member: &FoundingMember| {
+            if is_repeated(&member.row.name) {
+                self.req.t("wizard-same-name")
+            } else if member.row.email.as_ref().is_some_and(is_repeated) {
+                self.req.t(same_address)
+            } else {
+                String::new()
+            }
+        };
+        all.iter().map(warning).collect()
+    }
+
     /// Returns the columns that have content.
     fn columns(&self) -> Vec<Column> {
         let words = &self.req.words;
-        let all = &self.draft.members.all;
-        let (shown, rest) = all.split_at(all.len().min(MAX_ROWS));
+        let (mut shown, mut rest) = (Vec::new(), Vec::new());
+        let mut warnings = Vec::new();
+        for (member, warning) in self.draft.members.all.iter().zip(self.repeats()) {
+            let limit = MAX_ROWS + if warning.is_empty() { 0 } else { MAX_REPEATS };
+            if shown.len() < limit {
+                shown.push(member);
+                warnings.push(warning);
+            } else {
+                rest.push(member);
+            }
+        }
+        warnings.extend((!rest.is_empty()).then(String::new));
         let column = |name: &str, cell: &dyn Fn(&FoundingMember) -> String, last: String| {
-            let mut cells: Vec<_> = shown.iter().map(cell).collect();
+            let mut cells: Vec<_> = shown.iter().copied().map(cell).collect();
             cells.extend((!rest.is_empty()).then_some(last));
             Column {
                 heading: words.term("wizard-column", name),
@@ -129,7 +173,11 @@ impl Review<'_> {
             ),
             column(
                 "email",
-                &|member| words.foreign(member.row.email.as_deref().unwrap_or_default()),
+                &|member| match (&member.row.email, &member.details.person) {
+                    (Some(email), _) => words.foreign(email),
+                    (None, Listed::Invitee(_)) => say!(words, "wizard-on-paper"),
+                    (None, _) => String::new(),
+                },
                 String::new(),
             ),
             column(
@@ -142,13 +190,13 @@ impl Review<'_> {
             money("dues", |details| {
                 details.dues.unwrap_or_default().cast_signed()
             }),
+            Column {
+                heading: words.term("wizard-column", "check"),
+                cells: warnings,
+            },
         ];
         columns.retain(|column| column.cells.iter().any(|cell| !cell.is_empty()));
         columns
-    }
-
-    fn row_count(&self) -> usize {
-        self.draft.members.all.len().min(MAX_ROWS + 1)
     }
 
     fn day(&self, day: &str) -> String {

@@ -6,7 +6,7 @@ use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE, MAX_WALLETS};
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
 use folkmoot_input::members::{
-    Fault, ListFileError, Member, MemberList, Notice, decode_list, split_wallets,
+    Fault, ListFileError, Member, MemberList, decode_list, split_wallets,
 };
 use folkmoot_input::{DecodeError, WorkbookError};
 use folkmoot_mail::public_address;
@@ -17,7 +17,7 @@ use sha2::{Digest, Sha256};
 
 use super::list_reading::AnsweredList;
 use super::list_rows::{Lines, row_number};
-use super::{Figures, Form, LIST_ANSWER, Layout, ListQuestions, Page};
+use super::{Control, Figures, Form, LIST_ANSWER, Layout, ListQuestions, Page};
 use crate::request::{RequestContext, Submission};
 
 const FIELD: &str = "members";
@@ -45,6 +45,12 @@ pub(crate) struct People {
 }
 
 impl People {
+    /// Reads the posted list again. It is empty if the list has errors.
+    pub(crate) fn posted(req: &RequestContext) -> Self {
+        let text = req.form_value(FIELD).trim_start_matches(['\r', '\n']);
+        read_people(req, AnsweredList::new(req, text)).unwrap_or_default()
+    }
+
     /// Names the people on these rows who can only be invited on paper.
     pub(crate) fn paper_notice<'r>(
         req: &RequestContext,
@@ -81,6 +87,15 @@ impl From<Vec<SeatSpec>> for People {
 }
 
 impl Form<'_> {
+    /// Adds the optional address of one person who is to be invited.
+    pub(crate) fn newcomer_email(&mut self) -> Option<String> {
+        let req = self.req;
+        let read = |text: &str| public_address(text).ok_or_else(|| req.t("fault-mail"));
+        let address =
+            self.optional(|form| form.field("newcomer-email", Control::Line(Vec::new()), read));
+        address.map(|address| address.to_string())
+    }
+
     /// Adds the list of members. The next page must call [`Page::member_notices`].
     pub(crate) fn members(&mut self) -> Option<Vec<SeatSpec>> {
         let req = self.req;
@@ -161,8 +176,7 @@ impl RequestContext {
 impl Page<'_> {
     /// Warns of anything that was left out of the posted list of members, or assumed about it.
     pub(crate) fn member_notices(&mut self) {
-        let text = self.req.form_value(FIELD).trim_start_matches(['\r', '\n']);
-        let people = read_people(self.req, AnsweredList::new(self.req, text)).unwrap_or_default();
+        let people = People::posted(self.req);
         let on_paper = People::paper_notice(self.req, people.rows.iter());
         let notices = people
             .notices
@@ -275,23 +289,15 @@ fn read_people(req: &RequestContext, answered: AnsweredList<'_>) -> Result<Peopl
         notices,
         figures: answered.figures,
         line_count: text.lines().count(),
-        repeats: repeats.iter().map(|one| repeat_warning(req, one)).collect(),
+        repeats: repeats
+            .iter()
+            .map(|one| req.words.list_notice(one))
+            .collect(),
     })
 }
 
 pub(super) fn founds_federation(req: &RequestContext) -> bool {
     req.form_value("preset") == DUES_FEDERATION.name()
-}
-
-/// In a new federation, an officer who is also a co-op's delegate needs both rows.
-fn repeat_warning(req: &RequestContext, notice: &Notice) -> String {
-    match notice {
-        Notice::SharedAddresses(lines) if founds_federation(req) => {
-            let rows = req.words.list(lines.iter().map(usize::to_string));
-            say!(req.words, "federation-shared-addresses", rows = rows)
-        }
-        _ => req.words.list_notice(notice),
-    }
 }
 
 /// `no_wallet` is the key of the message for a row that has no wallet.

@@ -52,7 +52,8 @@ async fn unknown_columns_can_be_read_and_ask_nothing_until_then() {
         Jo Kerr;n/a;Treasurer;19/08/2019;;4;€1,200;no\n\
         Al Bell;al@example.org;;1990;17/02/98;7;35;yes";
     let mut eve = paste(&site, list).await;
-    eve.shows(200, "Your list has 3 names").lacks("What does");
+    eve.shows(200, "3 names, including yours")
+        .lacks("What does");
     let meanings = [
         ("“Duty", "office"),
         ("“On the roll", "joined"),
@@ -68,7 +69,7 @@ async fn unknown_columns_can_be_read_and_ask_nothing_until_then() {
         &[("“Struck off", "left-on"), ("Value of one share", "10")],
     )
     .await
-    .shows(200, "Your list has 2 names")
+    .shows(200, "2 names, including yours")
     .shows(200, "1 March 2011")
     .shows(200, "0 by email and 1 on paper")
     .shows(200, "The shares total €60.")
@@ -111,7 +112,7 @@ async fn the_founder_chooses_her_own_row() {
     let site = site().await;
     let list = "Name;Email;Office\nEvelyn Oakes;eve@example.org;Secretary\nJo;jo@example.org;";
     let mut eve = paste(&site, list).await;
-    eve.shows(200, "Your list has 2 names")
+    eve.shows(200, "2 names, including yours")
         .shows(200, "Evelyn Oakes has your email address");
     choose(&mut eve, &[])
         .await
@@ -119,7 +120,7 @@ async fn the_founder_chooses_her_own_row() {
     press(&mut eve, "back", &[]).await;
     choose(&mut eve, &[("Which one", "nobody")])
         .await
-        .shows(200, "Your list has 3 names");
+        .shows(200, "3 names, including yours");
     choose(&mut eve, &[])
         .await
         .shows(200, "Evelyn Oakes: secretary");

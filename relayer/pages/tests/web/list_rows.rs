@@ -31,7 +31,7 @@ async fn a_row_that_is_left_out_is_quoted_and_a_tick_includes_it() {
     let list = "Unit;Name;Email;Share;Left\n#1;Eve Oakes;eve@example.org;10;\n#2;Jo Kerr;;10;\n\
         #3;Al Bell;;10;2019\n#4;Total Mobility;;10;\n#5;;;10;";
     let mut eve = paste(&site, list).await;
-    eve.shows(200, "Your list has 2 names")
+    eve.shows(200, "2 names, including yours")
         .shows(
             200,
             "2 people were read from the list, and 3 rows were left out",
@@ -41,7 +41,7 @@ async fn a_row_that_is_left_out_is_quoted_and_a_tick_includes_it() {
     let ticks = ["Al Bell", "Total Mobility"].map(|name| tick_of(&eve, name));
     press(&mut eve, "next", &[(&ticks[0], "on"), (&ticks[1], "on")])
         .await
-        .shows(200, "Your list has 4 names")
+        .shows(200, "4 names, including yours")
         .shows(200, "The shares total €40.")
         .lacks("Left out: ");
 }
@@ -52,7 +52,7 @@ async fn a_numbered_row_with_a_line_break_in_a_cell_is_one_person() {
     let list = "Unit;Name;Street;Share\n#1;Jo Kerr;\"Mill Lane\nLeeds\";10\n#2;Al Bell;;15";
     paste(&site, list)
         .await
-        .shows(200, "Your list has 3 names")
+        .shows(200, "3 names, including yours")
         .shows(200, "The shares total €25.");
 }
 
@@ -119,7 +119,7 @@ async fn namesakes_found_a_group_and_a_later_joining_date_outweighs_an_earlier_l
     let mut eve = paste(&site, list).await;
     choose(&mut eve, &[("Some people", "different")])
         .await
-        .shows(200, "Your list has 3 names")
+        .shows(200, "3 names, including yours")
         .shows(200, "joined after the day on which they left");
     choose(&mut eve, &[]).await;
     let dues = |first_day| [("dues", "9"), ("dues-from", first_day)];
@@ -217,8 +217,27 @@ async fn the_site_reads_its_own_download_without_a_question_or_a_change() {
     let site = site().await;
     paste(&site, &file)
         .await
-        .shows(200, "Your list has 4 names")
+        .shows(200, "4 names, including yours")
         .shows(200, "14 March 2011")
         .shows(200, "1 January 1999")
         .lacks("will not be saved");
+}
+
+#[tokio::test]
+async fn warnings_are_beside_their_rows_and_the_last_step_does_not_repeat_them() {
+    let site = site().await;
+    let others = (1..=20).map(|number| format!("Walker {number};w{number}@example.org\n"));
+    let list = format!(
+        "Name;Email\nDot Ames;\n{}Jon Smith;jon@example.org\nJon Smith;jon2@example.org\nTotal;23",
+        others.collect::<String>()
+    );
+    let mut eve = paste(&site, &list).await;
+    eve.shows(200, "24 names, including yours");
+    assert!(between(&eve.html, "Dot Ames</td>", "</tr>").contains("on paper"));
+    assert!(between(&eve.html, "jon2@example.org</td>", "</tr>").contains("Same name"));
+    choose(&mut eve, &[])
+        .await
+        .shows(200, "Create group")
+        .lacks("same name")
+        .lacks("Invite them on paper");
 }

@@ -88,7 +88,7 @@ async fn back_keeps_every_answer_and_the_site_inherits_nothing() {
     let people = [("own-name", "Eve"), ("members", "Jo <b>\tjo@example.org")];
     press(&mut eve, "next", &people)
         .await
-        .shows(200, "Your list has 2 names")
+        .shows(200, "2 names, including yours")
         .lacks("also has")
         .lacks("<b>");
     press(
@@ -141,7 +141,7 @@ async fn the_founders_own_row_may_spell_her_name_differently() {
     ];
     press(&mut eve, "next", &people)
         .await
-        .shows(200, "Your list has 2 names")
+        .shows(200, "2 names, including yours")
         .shows(200, "€75");
 }
 

@@ -180,14 +180,24 @@ pub fn guess(
     doubtful
 }
 
-/// Whether a row adds up the others. It would otherwise be a member who owns every share again.
-pub(crate) fn is_total(meanings: &Meanings, row: &Row) -> bool {
+/// Whether a row adds up the others' amounts, or counts the people. It would otherwise become a member.
+pub(crate) fn is_total(meanings: &Meanings, row: &Row, may_count_people: bool) -> bool {
     let is_amount =
         |(column, meaning): &(usize, Meaning)| meaning.is_money() && row.cell(*column).is_some();
     let others = (0..row.cells.len()).filter(|column| !meanings.of(*column).is_money());
-    let mut labels = others.filter_map(|column| row.cell(column));
-    meanings.0.iter().any(is_amount)
-        && labels.all(|label| !label.contains(char::is_alphabetic) || names_total(label))
+    let (labels, numbers): (Vec<&str>, Vec<&str>) = others
+        .filter_map(|column| row.cell(column))
+        .partition(|cell| cell.contains(char::is_alphabetic));
+    let is_count = |cell: &&str| !cell.starts_with('0') && cell.parse::<u16>().is_ok();
+    let is_only_total = |label: &&str| {
+        let word = label.trim_end_matches(|character: char| !character.is_alphabetic());
+        word.eq_ignore_ascii_case("total")
+    };
+    let counts_people = may_count_people
+        && !labels.is_empty()
+        && (numbers.iter().any(is_count) || labels.iter().all(is_only_total));
+    (counts_people || meanings.0.iter().any(is_amount))
+        && labels.iter().all(|label| names_total(label))
 }
 
 pub fn read(meanings: &Meanings, row: &Row) -> Details {

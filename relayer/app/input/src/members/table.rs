@@ -108,7 +108,9 @@ fn take_people(
         } else if is_marked && !is_numbered && (can_ask || !has_address) {
             Some(SkipReason::Comment)
         } else {
-            details::is_total(&columns.meanings, row).then_some(SkipReason::Total)
+            // In a list of wallets, a row without one is an error anyway.
+            details::is_total(&columns.meanings, row, columns.wallet.is_none())
+                .then_some(SkipReason::Total)
         }
     });
     let mut lines: Vec<_> = body.skipped.iter().map(|(row, _)| row.line).collect();

@@ -99,6 +99,18 @@ fn totals_are_skipped_with_a_notice() {
 }
 
 #[test]
+fn a_row_that_counts_the_people_is_no_member() {
+    for total in ["Total,2", "Total members,2", "TOTAL: 2,", "Total,"] {
+        let list = format!("Name,Email\nJo,jo@example.org\nSuma,suma@example.org\n{total}");
+        let (members, notices) = guessed(&list).members().unwrap();
+        assert_eq!(members.len(), 2, "{total}");
+        assert!(notices.contains(&Notice::SkippedLines(vec![4])), "{total}");
+    }
+    let people = guessed("Name,Email\nJo,jo@example.org\nSuma,\nTotal Mobility,");
+    assert_eq!(people.people().count(), 3);
+}
+
+#[test]
 fn a_date_may_be_a_month_or_a_year() {
     for cell in [
         "31.05.2028",

@@ -238,7 +238,6 @@ async fn visit(
     let now = cx.now();
     let mut notices = news::of_member(view.reader(), |_| mailing::horizon(to, now));
     notices.extend(view.notices(cached_db).await?);
-    folkmoot_services::members::drop_routine_mail(cx, &mut notices);
     notices.extend(offers::notices(cx, to).await?);
     for notice in &mut notices {
         money_titles::hide(view.reader(), notice);

@@ -53,8 +53,8 @@ fn create(form: &mut Form<'_>, parent: &Group) -> Option<(String, Vec<Action>)> 
     let req = form.req;
     let name = form.line("name", MAX_NAME);
     form.mark_public("public-field");
-    let is_person = |seat: &SeatView| !seat.holder.is_group();
-    let members = form.any_seats(MEMBERS, parent, is_person);
+    let can_serve = |seat: &SeatView| req.can_serve(parent, seat);
+    let members = form.any_seats(MEMBERS, parent, can_serve);
     if members.is_empty() {
         form.add_error(MEMBERS, req.t("fault-no-committee"));
     }

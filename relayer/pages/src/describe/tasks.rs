@@ -16,8 +16,9 @@ use crate::ui::{Chip, Link, ProposalCard, Tone};
 /// The most tasks on a meeting's page.
 const MAX_LISTED: usize = 100;
 
-pub(crate) fn chip(req: &RequestContext, task: &Task) -> Chip {
+pub(crate) fn chip(req: &RequestContext, group: &Group, task: &Task) -> Chip {
     let (state, tone) = match task.state {
+        TaskState::Open if lacks_assignee(req, group, task) => ("unassigned", Tone::Warn),
         TaskState::Open if task.due.is_some_and(|due| due < req.now()) => ("overdue", Tone::Bad),
         TaskState::Open => ("open", Tone::Info),
         TaskState::Done => ("done", Tone::Good),
@@ -26,13 +27,22 @@ pub(crate) fn chip(req: &RequestContext, task: &Task) -> Chip {
     Chip::new(req.words.term("task-is", state), tone)
 }
 
+/// Only the group's own members can read its list.
+fn lacks_assignee(req: &RequestContext, group: &Group, task: &Task) -> bool {
+    let cx = req.services();
+    tasks::may_give(cx, group) && !tasks::can_be_assigned(cx, group, &task.assignee)
+}
+
 /// Says who is to do a task, by when, and for how much.
 pub(crate) fn facts(req: &RequestContext, group: &Group, task: &Task) -> Vec<String> {
     let words = &req.words;
-    let name = match &task.assignee {
+    let mut name = match &task.assignee {
         Assignee::Member(number) => MemberList::of(req.services(), group).label(words, *number),
         Assignee::Subgroup(address) => req.group_link(address).text,
     };
+    if task.is_open() && lacks_assignee(req, group, task) {
+        name = say!(words, "dues-name-former", name = name);
+    }
     let mut facts = vec![say!(words, "task-for", name = name)];
     if let Some(due) = task.due {
         facts.push(say!(words, "task-due", day = words.day(due, req.now())));
@@ -88,7 +98,7 @@ fn card(req: &RequestContext, group: &Group, thread: &Thread, task: &Task) -> Pr
     };
     ProposalCard {
         details: facts(req, group, task),
-        chip: Some(chip(req, task)),
+        chip: Some(chip(req, group, task)),
         ..ProposalCard::new(title)
     }
 }

@@ -59,7 +59,9 @@ pub(crate) async fn give(req: &RequestContext) -> Reply {
 
 fn assignee(form: &mut Form<'_>, group: &Group) -> Option<Assignee> {
     let req = form.req;
-    let member = |form: &mut Form<'_>| form.listed_member("task-member", group, |_| true);
+    let is_member =
+        |number| tasks::can_be_assigned(req.services(), group, &Assignee::Member(number));
+    let member = |form: &mut Form<'_>| form.listed_member("task-member", group, is_member);
     let subgroups = tasks::subgroups(req.services(), group);
     if subgroups.is_empty() {
         return member(form).map(Assignee::Member);
@@ -85,6 +87,7 @@ fn assignee(form: &mut Form<'_>, group: &Group) -> Option<Assignee> {
 pub(super) struct TaskCard<'a> {
     req: &'a RequestContext,
     facts: Vec<String>,
+    reassign: Option<Form<'a>>,
     end: Option<Form<'a>>,
     payment: Option<Link>,
 }
@@ -113,10 +116,32 @@ impl<'a> TaskCard<'a> {
         Some(Self {
             req,
             facts: describe::tasks::facts(req, group, &task),
+            reassign: Box::pin(reassign(page, group, thread, &task)).await,
             end: may_end.then_some(form),
             payment: payment_link(req, group, thread, &task),
         })
     }
+}
+
+async fn reassign<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    thread: &Thread,
+    task: &Task,
+) -> Option<Form<'a>> {
+    let req = page.req;
+    let cx = req.services();
+    let mut form = Form::new(req, "reassign-task");
+    if !tasks::may_reassign(cx, group, thread, task) {
+        return None;
+    }
+    let chosen = assignee(&mut form, group);
+    if let Some(chosen) = form.submitted(chosen) {
+        let saved = tasks::reassign(cx, group, thread.post.id, chosen).await;
+        page.redirect_after(saved.map(|()| req.local_url()));
+    }
+    page.check(&form);
+    Some(form)
 }
 
 /// The form reads the title and the amount from the thread, because they must not appear in a URL.

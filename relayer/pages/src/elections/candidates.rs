@@ -5,6 +5,7 @@ use folkmoot_api::ballot_box::{Candidate, Request, VoteStage};
 use folkmoot_api::limits::MAX_STATEMENT;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{SeatId, visible};
+use folkmoot_services::register::members::has_ended;
 use folkmoot_services::terms;
 use folkmoot_words::say;
 
@@ -161,7 +162,11 @@ impl<'a> Forms<'a> {
         let staying = status::election(proposal)
             .map(|election| terms::staying(group, election, proposal.view.opened_at))
             .unwrap_or_default();
-        let can_stand = |seat| proposal.electorate.contains(seat) && !staying.contains(&seat);
+        let can_stand = |seat| {
+            proposal.electorate.contains(seat)
+                && !staying.contains(&seat)
+                && !has_ended(req.services(), group, seat)
+        };
         let (mut stand, mut decline) =
             (Form::new(req, "stand"), Form::new(req, "decline-candidacy"));
         let heading = match find(own).map(|one| &one.statement) {

@@ -173,7 +173,8 @@ fn outgoing(form: &mut Form<'_>, group: &Group, role: &RoleView, preset: &[SeatI
 }
 
 fn tellers(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let seats = form.any_seats("tellers", group, |seat| !seat.holder.is_group());
+    let req = form.req;
+    let seats = form.any_seats("tellers", group, |seat| req.can_serve(group, seat));
     if !(MIN_TELLERS..=MAX_TELLERS).contains(&seats.len()) {
         let error = say!(
             form.req.words,

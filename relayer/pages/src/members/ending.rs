@@ -38,7 +38,8 @@ impl<'a> Ending<'a> {
             form
         };
         if !entry.awaits_removal() {
-            let may_end = is_keeper && !is_own && members::allows(group, entry, &EntryChange::End);
+            let may_end = members::may_end(req.services(), group)
+                && members::allows(group, entry, &EntryChange::End);
             return may_end.then(|| Self {
                 req,
                 status: None,

@@ -64,6 +64,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     match req.form_value("form") {
         "" => {}
         "invite-member" => cx.require(group, Operation::ProposeInvitations)?,
+        "change-entry-end" if members::may_end(cx, group) => {}
         _ => cx.require(group, Operation::DownloadRegister)?,
     }
     let name = list.label(&req.words, entry.number);
@@ -76,15 +77,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         let account = account_path(group, entry.account);
         links.extend((!balance.is_empty()).then(|| req.link("entry-open-account", account)));
     }
-    let mut changes = Vec::new();
     if cx.may(group, Operation::DownloadRegister) {
         facts.extend((!entry.email.is_empty()).then(|| entry.email.to_owned()));
         links.push(req.link(
             "entry-download",
             format!("{}?download=data", req.uri.path()),
         ));
-        changes = Box::pin(change_forms(&mut page, group, &entry)).await;
     }
+    let changes = Box::pin(change_forms(&mut page, group, &entry)).await;
     let invitation = Box::pin(invitation(&mut page, group, &entry)).await;
     let bouncing = Bouncing::of(&mut page, group, &entry).await;
     page.screen(&Screen {
@@ -161,7 +161,14 @@ async fn change_forms<'a>(
         },
         EntryChange::Erase,
     ];
-    blanks.retain(|change| members::allows(group, entry, change));
+    let cx = req.services();
+    blanks.retain(|change| {
+        let is_permitted = match change {
+            EntryChange::End => members::may_end(cx, group),
+            _ => cx.may(group, Operation::DownloadRegister),
+        };
+        is_permitted && members::allows(group, entry, change)
+    });
     let mut forms = Vec::new();
     for blank in blanks {
         let kind = blank.as_str();

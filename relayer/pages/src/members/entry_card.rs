@@ -22,6 +22,13 @@ fn joined(req: &RequestContext, entry: &Entry<'_>) -> String {
         Some(day) => words
             .read_date(day)
             .map_or_else(|| day.to_owned(), |at| words.full_date(at)),
+        None if entry.seat.is_none() => {
+            return say!(
+                words,
+                "people-listed",
+                day = words.day(entry.since, req.now())
+            );
+        }
         None => words.day(entry.since, req.now()),
     };
     say!(words, "member-joined", day = day)

@@ -97,19 +97,28 @@ impl<'a> People<'a> {
 
     fn card(&self, number: SeatId) -> Option<ProposalCard> {
         let list = self.list.as_ref();
-        if let Some(seat) = self.group.state.seats.get(number) {
-            return Some(card(self.req, self.group, seat, list));
-        }
-        let entry = self.entry(number)?;
-        let action = if entry.email.is_empty() {
-            "people-print-invitation"
-        } else {
-            "people-invite"
+        let mut card = match self.group.state.seats.get(number) {
+            Some(seat) => card(self.req, self.group, seat, list),
+            None => self.card_without_seat(list?, &self.entry(number)?),
         };
-        Some(ProposalCard {
-            action: (self.may_invite && entry.is_member()).then(|| self.req.t(action)),
-            ..entry_card::card(self.req, self.group, list?, &entry)
-        })
+        let address = members::namesakes_address(self.req.services(), self.group, number);
+        card.details.extend(address);
+        Some(card)
+    }
+
+    fn card_without_seat(&self, list: &MemberList<'_>, entry: &Entry<'_>) -> ProposalCard {
+        let req = self.req;
+        let mut card = entry_card::card(req, self.group, list, entry);
+        if entry.open_place(self.group, req.now()).is_some() {
+            card.chip = Some(Chip::new(req.t("people-can-sign-in"), Tone::Neutral));
+        } else if self.may_invite && entry.is_member() {
+            card.action = Some(req.t(if entry.email.is_empty() {
+                "people-print-invitation"
+            } else {
+                "people-invite"
+            }));
+        }
+        card
     }
 
     fn name(&self, number: SeatId) -> Text {

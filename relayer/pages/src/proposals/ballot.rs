@@ -33,6 +33,8 @@ pub(super) struct VotePanel<'a> {
     /// The receipt of a vote that was just cast in place.
     receipt: Option<Link>,
     deciding: Option<DecidingVote>,
+    /// Says that voting would resume an ended membership.
+    warning: Option<String>,
     ballot: Option<Ballot>,
     /// Replaces `ballot` during a notice period, in an election and in a secret vote.
     pub(super) formal: Option<Panel<'a>>,
@@ -92,6 +94,7 @@ impl<'a> VotePanel<'a> {
             receipt: is_receipt
                 .then(|| req.nav_link("see-receipt", format!("/receipts/{receipt}"))),
             deciding: DecidingVote::of(req, group, proposal),
+            warning: None,
             ballot: None,
             formal: None,
             refusal: None,
@@ -120,9 +123,11 @@ impl<'a> VotePanel<'a> {
                 panel.refusal = Some(req.t("motion-being-amended"));
             }
             Some((own, one, seat)) if Panel::applies(one) => {
+                panel.warning = req.warning_before_vote(own).filter(|_| one.is_undecided());
                 panel.formal = Some(Panel::handle(page, own, one, *seat).await)
             }
             Some((own, one, seat)) => {
+                panel.warning = req.warning_before_vote(own);
                 panel.ballot = Some(Ballot::handle(page, own, one, *seat).await)
             }
             None if !panel.cast.is_empty() => {}

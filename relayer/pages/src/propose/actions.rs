@@ -41,7 +41,7 @@ pub(super) const KINDS: &[Kind] = &[
     ("remove", |form, group| Some(Action::RemoveSeat { seat: form.seat(group, |_| true)? })),
     ("appoint", |form, group| appoint(form, group, false)),
     ("apprentice", |form, group| appoint(form, group, true)),
-    ("representative", |form, group| form.seat(group, |seat| !seat.holder.is_group()).map(Action::appoint)),
+    ("representative", |form, group| form.serving_seat(group).map(Action::appoint)),
     ("release", release),
     ("cancel-invitations", cancel_invitations),
     ("settle-recovery", settlement::read),
@@ -299,7 +299,7 @@ fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 }
 
 fn appoint(form: &mut Form<'_>, group: &Group, apprentice: bool) -> Option<Action> {
-    let seat = form.seat(group, |seat| !seat.holder.is_group());
+    let seat = form.serving_seat(group);
     let (seat, role) = seat.zip(form.role(group))?;
     Some(Action::Appoint {
         seat,

@@ -28,7 +28,7 @@ pub(super) const ORDERS: &[Kind] = &[
     ("withdraw-concern", |form, house| notice(form, house).map(|(group, proposal)| Act::WithdrawConcern { group, proposal })),
     ("delegate", delegate),
     ("undelegate", |_, _| Some(Act::Delegate { to: None, procedures: Vec::new(), until: 0 })),
-    ("nominate", |form, group| form.role(group).zip(form.seat(group, |_| true)).map(|(role, seat)| Act::Nominate { role, seat })),
+    ("nominate", |form, group| form.role(group).zip(form.serving_seat(group)).map(|(role, seat)| Act::Nominate { role, seat })),
     ("object-nomination", object_nomination),
     ("resign", |form, group| Some(Act::Resign { role: Some(form.role(group)?) })),
     ("pass-turn", |form, group| Some(Act::Resign { role: Some(own_turn(form, group)?) })),
@@ -50,7 +50,7 @@ pub(super) const ORDERS: &[Kind] = &[
 pub(super) const CALLS: &[Kind] = &[
     ("rotate", |form, group| Some(Act::Rotate { role: form.role(group)? })),
     ("start-turn", |form, group| Some(Act::Rotate { role: own_turn(form, group)? })),
-    ("acclaim", |form, group| form.role(group).zip(form.seat(group, |_| true)).map(|(role, seat)| Act::Acclaim { role, seat })),
+    ("acclaim", |form, group| form.role(group).zip(form.serving_seat(group)).map(|(role, seat)| Act::Acclaim { role, seat })),
     ("settle", settle),
     ("pay-claim", pay_claim),
 ];
@@ -109,9 +109,10 @@ fn concern(form: &mut Form<'_>, house: &Group) -> Option<Act> {
 }
 
 fn delegate(form: &mut Form<'_>, group: &Group) -> Option<Act> {
-    let own = form.req.seat_in(group).map(|own| own.seat);
+    let req = form.req;
+    let own = req.seat_in(group).map(|own| own.seat);
     let to = form.seat(group, |seat| {
-        seat.standing.is_core() && !seat.holder.is_group() && Some(seat.seat) != own
+        seat.standing.is_core() && req.can_serve(group, seat) && Some(seat.seat) != own
     });
     if let Some(error) = to.and_then(|to| cap_error(form.req, group, to)) {
         form.add_error("seat", error);

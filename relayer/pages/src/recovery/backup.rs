@@ -118,7 +118,7 @@ fn read_guardians(
                 .map(ToString::to_string)
                 .unwrap_or_default(),
         );
-        let others = |seat: &SeatView| seat.seat != own.seat && !seat.holder.is_group();
+        let others = |seat: &SeatView| seat.seat != own.seat && req.can_serve(group, seat);
         match form.optional(|form| form.seat_in(name, group, others)) {
             Some(seat) if chosen.contains(&seat) => form.add_error(name, req.t("fault-guardians")),
             seat => chosen.extend(seat),

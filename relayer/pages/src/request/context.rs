@@ -13,6 +13,7 @@ use folkmoot_services::api_tokens::Grant;
 use folkmoot_services::database::Database;
 use folkmoot_services::membership::{Membership, all_memberships};
 use folkmoot_services::notices::MailHints;
+use folkmoot_services::register::members::has_ended;
 use folkmoot_services::register::{Privacy, Readable, Registers};
 use folkmoot_services::site_names::SiteNames;
 use folkmoot_services::{Caller, Context};
@@ -378,6 +379,17 @@ impl RequestContext {
     /// Returns the seat that the visitor's wallet holds in a group.
     pub(crate) fn seat_in<'g>(&self, group: &'g Group) -> Option<&'g SeatView> {
         group.state.seats.of(self.wallet.as_ref()?.key())
+    }
+
+    /// Whether a seat is a person's whose membership hasn't ended, so that she can be given an office or a duty.
+    pub(crate) fn can_serve(&self, group: &Group, seat: &SeatView) -> bool {
+        !seat.holder.is_group() && !has_ended(self.services(), group, seat.seat)
+    }
+
+    /// Warns a visitor whose membership has ended that a vote undoes the ending.
+    pub(crate) fn warning_before_vote(&self, group: &Group) -> Option<String> {
+        let own = self.seat_in(group)?;
+        has_ended(self.services(), group, own.seat).then(|| self.t("ended-before-voting"))
     }
 
     /// Returns the visitor's seat in a group, if they are signed in.

@@ -5,6 +5,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, visible};
 use folkmoot_services::meetings::listed_name;
 use folkmoot_services::member_names;
+use folkmoot_services::members::namesakes_address;
 use folkmoot_services::query::simplified;
 use folkmoot_services::register::members::{Entry, MemberList};
 use folkmoot_words::say;
@@ -34,7 +35,8 @@ struct Person<'a> {
 /// Where a field finds its members, with the test of those whom it allows.
 enum Source<'a> {
     Seats(&'a dyn Fn(&SeatView) -> bool),
-    List(&'a MemberList<'a>, &'a dyn Fn(SeatId) -> bool),
+    /// The list with the people who could attend a meeting at a Unix time.
+    List(&'a MemberList<'a>, u64, &'a dyn Fn(SeatId) -> bool),
 }
 
 fn from_seat<'a>(seat: &'a SeatView, may_be: &dyn Fn(&SeatView) -> bool) -> Option<Person<'a>> {
@@ -44,10 +46,12 @@ fn from_seat<'a>(seat: &'a SeatView, may_be: &dyn Fn(&SeatView) -> bool) -> Opti
     })
 }
 
-fn from_entry<'a>(entry: &Entry<'a>, may_be: &dyn Fn(SeatId) -> bool) -> Option<Person<'a>> {
-    // Until her seat is removed, a former member can still attend and vote.
-    let has_vote = entry.is_member() || entry.awaits_removal();
-    (has_vote && may_be(entry.account)).then_some(Person {
+fn from_entry<'a>(
+    entry: &Entry<'a>,
+    at: u64,
+    may_be: &dyn Fn(SeatId) -> bool,
+) -> Option<Person<'a>> {
+    (entry.may_attend(at) && may_be(entry.account)).then_some(Person {
         seat: entry.account,
         name: entry.name,
     })
@@ -71,11 +75,15 @@ impl<'a> Choices<'a> {
                     .filter_map(|seat| from_seat(seat, may_be))
                     .collect()
             }),
-            Source::List(list, may_be) => (list.counts().members <= MAX_LISTED).then(|| {
+            Source::List(list, at, may_be) => (list.counts().members <= MAX_LISTED).then(|| {
+                // A co-op is listed only with its latest seat.
+                let former = list
+                    .former()
+                    .filter(|entry| list.account(entry.account) == entry.account);
                 let mut all: Vec<_> = list
                     .members()
-                    .chain(list.awaiting_removal())
-                    .filter_map(|entry| from_entry(&entry, may_be))
+                    .chain(former)
+                    .filter_map(|entry| from_entry(&entry, at, may_be))
                     .collect();
                 all.sort_by_cached_key(|person| simplified(person.name));
                 all
@@ -87,7 +95,7 @@ impl<'a> Choices<'a> {
         let number = number.parse().ok()?;
         match self.source {
             Source::Seats(may_be) => from_seat(self.group.state.seats.get(number)?, may_be),
-            Source::List(list, may_be) => from_entry(&list.get(number)?, may_be),
+            Source::List(list, at, may_be) => from_entry(&list.get(number)?, at, may_be),
         }
     }
 
@@ -102,9 +110,9 @@ impl<'a> Choices<'a> {
                 .filter_map(|seat| from_seat(seat, may_be))
                 .take(MAX_COMPARED)
                 .collect(),
-            Source::List(list, may_be) => list
+            Source::List(list, at, may_be) => list
                 .search(&query)
-                .filter_map(|entry| from_entry(&entry, may_be))
+                .filter_map(|entry| from_entry(&entry, at, may_be))
                 .take(MAX_COMPARED)
                 .collect(),
         };
@@ -113,9 +121,13 @@ impl<'a> Choices<'a> {
     }
 
     fn label(&self, person: &Person<'_>) -> String {
-        match self.source {
+        let name = match self.source {
             Source::Seats(_) => self.req.member_name(self.group, person.seat),
             Source::List(..) => listed_name(self.req.services(), self.group, person.seat),
+        };
+        match namesakes_address(self.req.services(), self.group, person.seat) {
+            Some(address) => format!("{name}, {address}"),
+            None => name,
         }
     }
 
@@ -148,6 +160,12 @@ impl Form<'_> {
         self.seat_in("seat", group, may_be)
     }
 
+    /// Chooses somebody who can be given an office.
+    pub(crate) fn serving_seat(&mut self, group: &Group) -> Option<SeatId> {
+        let req = self.req;
+        self.seat(group, |seat| req.can_serve(group, seat))
+    }
+
     /// Like [`Form::seat`], with another name for the field. The field always accepts a member's number.
     pub(crate) fn seat_in(
         &mut self,
@@ -167,9 +185,22 @@ impl Form<'_> {
         group: &Group,
         may_be: impl Fn(SeatId) -> bool,
     ) -> Option<SeatId> {
+        // A seat that ended in the latest block still counts at that block's time.
+        let after_now = self.req.now() + 1;
+        self.attendee(name, group, after_now, may_be)
+    }
+
+    /// Like [`Form::listed_member`], and includes the people who have left since a meeting began at the Unix time `at`.
+    pub(crate) fn attendee(
+        &mut self,
+        name: &'static str,
+        group: &Group,
+        at: u64,
+        may_be: impl Fn(SeatId) -> bool,
+    ) -> Option<SeatId> {
         let req = self.req;
         let list = MemberList::of(req.services(), group);
-        let source = Source::List(&list, &may_be);
+        let source = Source::List(&list, at, &may_be);
         self.pick_one(name, &Choices { req, group, source })
     }
 
@@ -197,16 +228,17 @@ impl Form<'_> {
         self.pick_several(name, &Choices { req, group, source })
     }
 
-    /// Like [`Form::listed_member`], for any number of members.
-    pub(crate) fn listed_members(
+    /// Like [`Form::attendee`], for any number of members.
+    pub(crate) fn attendees(
         &mut self,
         name: &'static str,
         group: &Group,
+        at: u64,
         may_be: impl Fn(SeatId) -> bool,
     ) -> Vec<SeatId> {
         let req = self.req;
         let list = MemberList::of(req.services(), group);
-        let source = Source::List(&list, &may_be);
+        let source = Source::List(&list, at, &may_be);
         self.pick_several(name, &Choices { req, group, source })
     }
 

@@ -81,6 +81,7 @@ mod minimum_release;
 mod minutes;
 mod motions;
 mod names;
+mod namesakes;
 mod navigation;
 mod new_group;
 mod new_wallets;

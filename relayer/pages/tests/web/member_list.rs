@@ -332,6 +332,15 @@ async fn the_log_says_that_a_vote_has_undone_an_ending() {
     let title = [("title", "Open on Sundays")];
     coop.act(&mut bo, "propose/statement", "review", &title)
         .await;
+    ada.open(&coop.at("proposals/1"))
+        .await
+        .shows(200, "If you vote, you become a member again");
+    for form in ["threads/task", "propose/appoint"] {
+        bo.open(&coop.at(form))
+            .await
+            .shows(200, "Evelyn Oakes")
+            .lacks("Ada Quill");
+    }
     coop.act(&mut ada, "proposals/1", "vote1", &[("choice", "no")])
         .await;
     bo.open(&changes).await.shows(

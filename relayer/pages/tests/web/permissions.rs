@@ -47,6 +47,7 @@ const TABLE: &str = "
     JoinSharedDiscussion     .       .       x       x       x       x            x             x       x      .
     CorrectOwnName           .       .       x       x       x       .            .             .       .      .
     ReadFormerNames          .       .       .       .       x       .            .             .       .      .
+    EndMembership            .       .       .       .       x       .            .             .       .      .
     DownloadRegister         .       .       .       .       x       .            .             .       .      .
     MoveGroup                .       .       .       .       x       .            .             .       .      .
     EraseOwnData             .       .       x       x       x       .            .             .       .      x
@@ -406,7 +407,9 @@ impl Site {
             Operation::PlanVenture => Probe(start("ventures"), 200, "form-terms"),
             Operation::PlanOversight => Probe(start("oversight"), 200, "form-terms"),
             // Pages leave these forms out for other roles, and so have nothing to refuse.
-            Operation::AgreeToPlan | Operation::PairWithSite => return None,
+            Operation::AgreeToPlan | Operation::PairWithSite | Operation::EndMembership => {
+                return None;
+            }
             Operation::JoinSharedDiscussion => Probe(self.page(&shared), 200, "Site visit"),
             Operation::DownloadRegister => Probe(
                 self.page("privacy?table=register&format=csv"),
@@ -494,6 +497,14 @@ impl Site {
                 "name-invalid",
             ),
             Operation::ReadFormerNames => Probe(self.get("former-names"), 200, "items"),
+            Operation::EndMembership => {
+                let ending = json!({ "changes": [{ "member": 99, "change": "end" }] });
+                Probe(
+                    self.post("member-list/changes", ending),
+                    404,
+                    "no-such-account",
+                )
+            }
             Operation::MoveGroup => Probe(self.get("archive"), 200, "Ada Quill"),
             Operation::EraseOwnData => {
                 Probe(self.post("my-data/erase", json!({})), 200, "member_numbers")

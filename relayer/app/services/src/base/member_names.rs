@@ -169,10 +169,14 @@ impl Index {
 
 /// Whether another current member has this seat's name, apart from case.
 pub(crate) fn has_namesake(group: &Group, seat: &SeatView) -> bool {
-    let hash = hash_of(&seat.name);
+    count_named(group, &seat.name) > usize::from(seat.left_at.is_none())
+}
+
+/// Counts the held seats with this name, apart from case.
+pub(crate) fn count_named(group: &Group, name: &str) -> usize {
+    let hash = hash_of(name);
     let index = Index::of(group);
-    let count: usize = index.parts.iter().map(|part| part.count(hash)).sum();
-    count > usize::from(seat.left_at.is_none())
+    index.parts.iter().map(|part| part.count(hash)).sum()
 }
 
 /// Whether a current member has exactly this name.

@@ -32,3 +32,20 @@ pub(crate) fn is_known(group: &Group, number: SeatId) -> bool {
     let mut batches = group.batches().iter();
     batches.any(|batch| batch.batch == wanted && place < batch.spec.count)
 }
+
+/// Writes a number for members to read: `7` for a seat, and `2-15` for the 15th person on list 2.
+pub(crate) fn short_form(number: SeatId) -> String {
+    match invitation(number) {
+        Some((batch, place)) => format!("{batch}-{}", place + 1),
+        None => number.to_string(),
+    }
+}
+
+/// Reads a number in full, or in its [short form](short_form).
+pub(crate) fn parse(text: &str) -> Option<SeatId> {
+    let Some((batch, position)) = text.split_once('-') else {
+        return text.parse().ok().map(SeatId);
+    };
+    let place = position.parse::<u32>().ok()?.checked_sub(1)?;
+    number(batch.parse().ok()?, place).filter(|_| place < MAX_INVITATIONS)
+}

@@ -16,6 +16,7 @@ pub use table::{Operation, Permission};
 
 use super::context::Context;
 use super::error::Error;
+use super::register::members::has_ended;
 
 impl Operation {
     /// Whether members can perform it in a joint group on another site. Its logo is changed only there.
@@ -83,9 +84,12 @@ impl Context<'_> {
         {
             return Ok(());
         }
+        let own = self.member_of(group);
+        let is_ended = own.is_ok_and(|own| has_ended(self, group, own.seat));
         Err(match (role, permission.office) {
             (Role::Visitor | Role::Invited | Role::Former, _) => Error::members_only(),
             (Role::Frozen, _) => Error::forbidden("account-frozen"),
+            _ if is_ended => Error::forbidden("membership-ended"),
             _ if operation.is_planning() => Error::forbidden("plan-voters-only"),
             (_, Some(Office::Treasurer)) => Error::forbidden("treasurer-only"),
             (_, Some(Office::Secretary)) => Error::forbidden("secretary-only"),

@@ -8,6 +8,7 @@ use folkmoot_rules::SeatId;
 
 use crate::base::context::Context;
 use crate::base::membership::{Membership, last_membership, memberships, offers_to};
+use crate::base::register::members::has_ended;
 
 /// The preset role that keeps the register.
 const SECRETARY_ROLE: &str = "secretary";
@@ -19,7 +20,7 @@ pub enum Role {
     Visitor,
     /// A member of a group that has been offered a seat. A person's invitation link gives no more than this.
     Invited,
-    /// A member without a vote: an observer or a contributor.
+    /// An observer, a contributor, or somebody whose membership has ended although she still has a seat.
     Observer,
     Member,
     /// A member who holds the [`Office`] that the operation needs.
@@ -68,7 +69,7 @@ impl Role {
             return Self::Visitor;
         };
         if let Some(seat) = group.state.seats.of(wallet) {
-            return Self::of_seat(group, seat, office, cx.now());
+            return Self::of_seat(cx, group, seat, office);
         }
         let address = group.address();
         let found = memberships(cx.chain, wallet, address);
@@ -89,9 +90,18 @@ impl Role {
     }
 
     /// Returns the role of a current member.
-    pub fn of_seat(group: &Group, seat: &SeatView, office: Option<Office>, now: u64) -> Self {
+    pub fn of_seat(
+        cx: Context<'_>,
+        group: &Group,
+        seat: &SeatView,
+        office: Option<Office>,
+    ) -> Self {
+        let now = cx.now();
         if group.is_frozen(seat.seat, now) {
             Self::Frozen
+        } else if has_ended(cx, group, seat.seat) {
+            // Her office passes to nobody, because two members could otherwise take its powers by ending her membership.
+            Self::Observer
         } else if office.is_some_and(|office| office.is_held_by(group, seat, now)) {
             Self::Officer
         } else if acts_as_member(group, seat, now) {
@@ -143,6 +153,13 @@ impl Office {
             Self::Treasurer if group.is_federation() && !seat.standing.is_core() => is_stand_in(),
             _ => seat.standing.is_core(),
         }
+    }
+
+    /// Like [`Self::holders`], without those whose membership has ended.
+    pub(crate) fn serving(self, cx: Context<'_>, group: &Group) -> Vec<SeatId> {
+        let mut holders = self.holders(group, cx.now());
+        holders.retain(|seat| !has_ended(cx, group, *seat));
+        holders
     }
 
     /// Returns the members who hold the office by name. If there are none, every core member is treasurer or secretary.

@@ -137,6 +137,8 @@ table! {
     CorrectOwnName => anyone_of(&[Observer, Member, Officer]),
     ReadFormerNames => only(Office::Any),
     DownloadRegister => SECRETARY,
+    /// Ask to end one membership, which the list's keeper can too. A second member confirms it.
+    EndMembership => only(Office::Any),
     /// Export or import the archive, and delete former members' unused files. A joint group without people is moved by
     /// those who may move a partner.
     MoveGroup => SECRETARY,

@@ -200,7 +200,7 @@ impl<'a> Directory<'a> {
             .and_then(|rest| rest.rsplit_once('('));
         let (name, number) = in_brackets.unwrap_or(("", typed));
         // A number that was left behind when the name was typed over must not decide.
-        let number = number.parse().map(SeatId).ok().filter(|number| {
+        let number = invited::parse(number).filter(|number| {
             name.is_empty() || simplified(name.trim()) == simplified(self.plain_name(*number))
         });
         let mut found = match (number, by_name.get(&simplified(typed))) {

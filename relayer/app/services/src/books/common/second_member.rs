@@ -149,7 +149,7 @@ impl<'g> Endorsements<'g> {
         let Ok(seat) = require_voter(cx, self.group) else {
             return false;
         };
-        let mut officers = Office::Any.holders(self.group, self.now);
+        let mut officers = Office::Any.serving(cx, self.group);
         officers.retain(|officer| self.answer_of(*officer).is_none());
         self.may_endorse(cx)
             && !self.objectors().contains(&seat)

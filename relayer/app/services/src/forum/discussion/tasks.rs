@@ -16,7 +16,7 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::notices::notice::{Delivery, Notice};
 use crate::base::paths;
-use crate::base::permissions::{Office, Role};
+use crate::base::permissions::{Office, Operation, Role};
 use crate::base::posts::post::Kind;
 use crate::base::register::members::MemberList;
 
@@ -74,7 +74,8 @@ pub async fn give(cx: Context<'_>, group: &Group, new: NewTask) -> Result<i64, E
     Posts(cx.db).add(&post).await
 }
 
-fn can_be_assigned(cx: Context<'_>, group: &Group, assignee: &Assignee) -> bool {
+/// False for a former member, and for a subgroup that has ended.
+pub fn can_be_assigned(cx: Context<'_>, group: &Group, assignee: &Assignee) -> bool {
     match assignee {
         Assignee::Member(number) => {
             let list = MemberList::of(cx, group);
@@ -109,6 +110,41 @@ pub fn may_end(cx: Context<'_>, group: &Group, thread: &Thread, task: &Task) -> 
     is_assigned(cx, group, task)
         || is_own(cx, &thread.post)
         || Role::of(cx, group, Some(Office::Any)) == Role::Officer
+}
+
+/// Whether the caller can pass on an open task, because its member has left or its subgroup has ended.
+pub fn may_reassign(cx: Context<'_>, group: &Group, thread: &Thread, task: &Task) -> bool {
+    task.is_open()
+        && !can_be_assigned(cx, group, &task.assignee)
+        && may_give(cx, group)
+        && may_end(cx, group, thread, task)
+}
+
+pub async fn reassign(
+    cx: Context<'_>,
+    group: &Group,
+    id: i64,
+    assignee: Assignee,
+) -> Result<(), Error> {
+    cx.require(group, Operation::Comment)?;
+    let thread = threads::read(cx, group, id).await?;
+    let task = thread.task().filter(Task::is_open);
+    let mut task = task.ok_or_else(|| Error::conflict("task-ended"))?;
+    if !may_reassign(cx, group, &thread, &task) {
+        return Err(Error::forbidden("task-not-passable"));
+    }
+    if !can_be_assigned(cx, group, &assignee) {
+        return Err(Error::invalid("task-assignee"));
+    }
+    task.assignee = assignee;
+    let details = json!(task).to_string();
+    let is_saved = Posts(cx.db)
+        .replace_details(id, &thread.post.details, &details)
+        .await?;
+    if !is_saved {
+        return Err(Error::conflict("task-not-passable"));
+    }
+    Ok(())
 }
 
 /// Ends an open task with a reply in its thread. The reply records who did so, and notifies the task's author.

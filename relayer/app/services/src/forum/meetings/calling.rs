@@ -7,6 +7,7 @@ use folkmoot_rules::Seconds;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::filled_roles;
+use crate::base::register::members::serving;
 
 fn rule_of(group: &Group) -> Option<&Calling> {
     group.special_rules().calling.as_ref()
@@ -21,10 +22,12 @@ pub fn may_call(cx: Context<'_>, group: &Group) -> bool {
     roles.retain(|role| rule.callers.contains(role));
     let callers: Vec<_> = roles
         .iter()
-        .flat_map(|role| group.holders_of(role, cx.now()))
+        .flat_map(|role| serving(cx, group, role))
         .collect();
     let own = cx.member_of(group);
-    roles.is_empty() || own.is_ok_and(|own| callers.contains(&own.seat))
+    // A copy of another site's group knows only which roles are filled.
+    let is_vacant = roles.is_empty() || (callers.is_empty() && group.remote().is_none());
+    is_vacant || own.is_ok_and(|own| callers.contains(&own.seat))
 }
 
 /// Returns the caller's roles that have several places. Their holders can meet without the members' notice period.
@@ -34,9 +37,7 @@ pub fn own_boards<'g>(cx: Context<'_>, group: &'g Group) -> Vec<&'g str> {
     };
     let roles = group.state.about.roles.iter().map(|view| &view.role);
     roles
-        .filter(|role| {
-            role.places > 1 && group.holders_of(&role.name, cx.now()).contains(&own.seat)
-        })
+        .filter(|role| role.places > 1 && serving(cx, group, &role.name).contains(&own.seat))
         .map(|role| role.name.as_str())
         .collect()
 }

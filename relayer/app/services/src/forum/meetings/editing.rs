@@ -21,6 +21,7 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
 use crate::base::posts::post::{Author, Post};
+use crate::base::register::members::serving;
 use crate::forum::discussion::text::{self, malformed};
 use crate::forum::discussion::{Posts, attendee};
 
@@ -59,9 +60,7 @@ pub fn require_editor(
     let holds = |office: Office| {
         admits_officers
             && caller.is_direct()
-            && group
-                .holders_of(office.as_str(), cx.now())
-                .contains(&caller.seat)
+            && serving(cx, group, office.as_str()).contains(&caller.seat)
     };
     let is_overdue = meeting.is_in_room()
         && acting_seat(cx, group).is_some_and(|own| own.standing.is_core())
@@ -268,10 +267,8 @@ pub async fn draw_up_minutes(
 ) -> Result<(), Error> {
     let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
     require_minutes_editor(cx, group, &meeting, &record)?;
-    if minutes
-        .revision
-        .is_some_and(|seen| seen != record.revision())
-    {
+    let revision = record.revision();
+    if minutes.revision.is_some_and(|seen| seen != revision) {
         return Err(Error::conflict("minutes-edited"));
     }
     let chair = Author::from(minutes.chair);

@@ -17,6 +17,7 @@ use super::sheet::Sheet;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::posts::post::{Author, Kind, Post};
+use crate::base::register::members::serving;
 use crate::forum::discussion::Posts;
 
 /// The details of a post. Its JSON form is stored, and is part of a group's archive.
@@ -290,7 +291,7 @@ impl MeetingRecord {
         let caller = Author::of(&member);
         let mut signers = self.minutes.iter().flat_map(|minutes| &minutes.signers);
         signers.any(|(office, signer)| {
-            let holders = group.holders_of(office.as_str(), cx.now());
+            let holders = serving(cx, group, office.as_str());
             *signer == caller || (caller.is_direct() && holders.contains(&caller.seat))
         })
     }

@@ -194,6 +194,13 @@ pub fn listed_name(cx: Context<'_>, group: &Group, number: SeatId) -> String {
     let list = MemberList::of(cx, group);
     match list.get(number) {
         Some(entry) if entry.seat.is_none() => list.label(cx.words, number),
+        // The list also knows the names that the caller may not read.
+        Some(entry)
+            if entry.seat.is_some_and(|seat| seat.name == entry.name)
+                && list.has_namesake(&entry) =>
+        {
+            list.label(cx.words, number)
+        }
         _ => member_name(cx.words, group, list.account(number)),
     }
 }

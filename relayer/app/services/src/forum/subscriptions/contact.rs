@@ -9,6 +9,7 @@ use crate::base::database::Database;
 use crate::base::error::Error;
 use crate::base::member_names::member_name;
 use crate::base::permissions::{Office, Operation};
+use crate::base::register::members::serving;
 use crate::books::Setting;
 
 #[derive(Clone, Copy)]
@@ -50,10 +51,10 @@ pub fn whom_to_ask(
         Subject::Other => "secretary",
     };
     let mut sentences = Vec::new();
-    if let Some(&holder) = group.holders_of(role, cx.now()).first() {
+    if let Some(&holder) = serving(cx, group, role).first() {
         let name = member_name(words, group, holder);
         sentences.push(say!(words, format!("letter-contact-{role}"), name = name));
-    } else if let Some(&officer) = Office::Any.holders(group, cx.now()).first() {
+    } else if let Some(&officer) = Office::Any.serving(cx, group).first() {
         let name = member_name(words, group, officer);
         sentences.push(say!(words, "letter-contact-officer", name = name));
     }

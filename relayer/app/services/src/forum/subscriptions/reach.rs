@@ -20,7 +20,7 @@ use crate::base::member_names::member_name;
 use crate::base::membership::memberships;
 use crate::base::notices::notice::{Notice, RECENT};
 use crate::base::paths;
-use crate::base::register::members::MemberList;
+use crate::base::register::members::{MemberList, serving};
 use crate::base::secret::id_of;
 use crate::forum::discussion::is_own;
 use crate::forum::discussion::threads::Thread;
@@ -200,7 +200,7 @@ pub(crate) async fn for_caller(
 /// Whether a member is the secretary. Without one, the chair stands in, and then the longest-standing member.
 pub(crate) fn acts_as_secretary(cx: Context<'_>, group: &Group, seat: SeatId) -> bool {
     for office in [Office::Secretary, Office::Chair] {
-        let holders = group.holders_of(office.as_str(), cx.now());
+        let holders = serving(cx, group, office.as_str());
         if !holders.is_empty() {
             return holders.contains(&seat);
         }

@@ -30,7 +30,7 @@ pub fn seat_to_hand_over<'g>(
         group.is_federation() && is_delegate && coop.left_at.is_none()
     });
     let coop = coop.ok_or_else(|| Error::missing("coop-has-no-delegate"))?;
-    if own != seat && !Office::Any.holders(group, cx.now()).contains(&own) {
+    if own != seat && !Office::Any.serving(cx, group).contains(&own) {
         return Err(Error::forbidden("handover-not-yours"));
     }
     Ok(coop)

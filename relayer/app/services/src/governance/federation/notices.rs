@@ -31,7 +31,7 @@ pub(crate) fn notices(cx: Context<'_>, group: &Group) -> Vec<Notice> {
         task.mail.delivery = Delivery::Never;
         all.push(task);
     }
-    if Office::Any.holders(group, cx.now()).contains(&own.seat) {
+    if Office::Any.serving(cx, group).contains(&own.seat) {
         let folded = folded(cx, group)
             .into_iter()
             .filter(|seat| *seat != own.seat);

@@ -203,6 +203,11 @@ pub async fn request(
     }
 }
 
+/// Whether the caller can ask to end a membership.
+pub fn may_end(cx: Context<'_>, group: &Group) -> bool {
+    cx.may(group, Operation::EndMembership) || cx.may(group, Operation::DownloadRegister)
+}
+
 fn permission_for(cx: Context<'_>, group: &Group, changes: &[ListChange]) -> Operation {
     let [ListChange { member, change }] = changes else {
         return Operation::DownloadRegister;
@@ -213,6 +218,7 @@ fn permission_for(cx: Context<'_>, group: &Group, changes: &[ListChange]) -> Ope
         // Detaching takes effect only with a removal, which any voter can propose.
         EntryChange::Detach => Operation::ProposeInvitations,
         EntryChange::Restore if is_own => Operation::ReadInvitations,
+        EntryChange::End if !cx.may(group, Operation::DownloadRegister) => Operation::EndMembership,
         _ => Operation::DownloadRegister,
     }
 }
@@ -261,7 +267,7 @@ pub async fn answer(
     group: &Group,
     answer: ListAnswer,
 ) -> Result<ListChanged, Error> {
-    if !cx.may(group, Operation::DownloadRegister) {
+    if !may_end(cx, group) {
         require_voter(cx, group)?;
     }
     require_session(cx)?;

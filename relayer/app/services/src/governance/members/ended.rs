@@ -1,4 +1,4 @@
-//! The members who still have a seat although their membership has ended: their mail, and the removal of their seats.
+//! The members who still have a seat although their membership has ended: their notices, and the removal of their seats.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::limits::MAX_ACTIONS;
@@ -13,7 +13,7 @@ use crate::base::error::Error;
 use crate::base::notices::notice::{Delivery, Kind, Notice, RECENT};
 use crate::base::paths;
 use crate::base::permissions::Operation;
-use crate::base::register::members::MemberList;
+use crate::base::register::members::{MemberList, has_ended};
 use crate::signing::deciding::offices::is_outdated;
 
 /// The seats that await removal, without those that a proposal would remove already.
@@ -93,13 +93,12 @@ pub(super) fn notices(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>, Err
 }
 
 /// Keeps only the notices that protect the caller's vote, in each group that has ended her membership.
-pub fn drop_routine_mail(cx: Context<'_>, notices: &mut Vec<Notice>) {
+pub(crate) fn drop_routine_notices(cx: Context<'_>, notices: &mut Vec<Notice>) {
     let Some(wallet) = cx.caller.wallet() else {
         return;
     };
     for (group, seat) in cx.chain.seats_of(wallet) {
-        let list = MemberList::of(cx, group);
-        if list.get(seat.seat).is_some_and(|own| own.awaits_removal()) {
+        if has_ended(cx, group, seat.seat) {
             notices.retain(|notice| {
                 notice.group.as_deref() != Some(group.address())
                     || is_essential(group, seat.seat, notice)

@@ -12,9 +12,12 @@ pub mod routes;
 mod views;
 mod wording;
 
-pub use changes::{answer, request, waiting};
+pub use changes::{answer, may_end, request, waiting};
 pub use checks::{allows, require_reader};
-pub use ended::{Removal, drop_routine_mail, pending_removal};
+pub(crate) use ended::drop_routine_notices;
+pub use ended::{Removal, pending_removal};
 pub(crate) use erasure::erase_entry;
 pub(crate) use notices::notices;
-pub use views::{LogLine, counts, export, log, log_page, lost_names, page, person};
+pub use views::{
+    LogLine, counts, export, log, log_page, lost_names, namesakes_address, page, person,
+};

@@ -30,6 +30,16 @@ fn shown(entry: &Entry<'_>, is_keeper: bool) -> ListEntry {
     }
 }
 
+/// Returns the email address of a member who has a namesake, ready for display. Only the list's keeper gets one.
+pub fn namesakes_address(cx: Context<'_>, group: &Group, number: SeatId) -> Option<String> {
+    let list = MemberList::of(cx, group);
+    let entry = list.get(number)?;
+    let is_shown = !entry.email.is_empty()
+        && list.has_namesake(&entry)
+        && cx.may(group, Operation::DownloadRegister);
+    is_shown.then(|| cx.words.foreign(entry.email))
+}
+
 pub fn counts(cx: Context<'_>, group: &Group) -> Result<Counts, Error> {
     Ok(require_reader(cx, group)?.counts())
 }

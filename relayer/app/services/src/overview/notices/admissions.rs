@@ -81,7 +81,7 @@ fn answers_requests(cx: Context<'_>, group: &Group, seat: &SeatView) -> bool {
     }
     asked.retain(|number| {
         let holder = group.state.seats.get(*number);
-        holder.is_some_and(|holder| Role::of_seat(group, holder, None, now) == Role::Member)
+        holder.is_some_and(|holder| Role::of_seat(cx, group, holder, None) == Role::Member)
     });
     asked.is_empty() || asked.contains(&seat.seat)
 }

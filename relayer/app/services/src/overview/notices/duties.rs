@@ -31,7 +31,7 @@ fn is_officer(cx: Context<'_>, group: &Group, seat: SeatId) -> bool {
 
 /// Every voter is asked to confirm an entry if no officer besides its recorder can.
 fn handles_entries(cx: Context<'_>, group: &Group) -> bool {
-    let mut officers = Office::Any.holders(group, cx.now());
+    let mut officers = Office::Any.serving(cx, group);
     officers.dedup();
     let may_be_asked = officers.len() < 2 && cx.may(group, Operation::ConfirmEntry);
     denom(cx, group).is_some() && (may_be_asked || cx.may(group, Operation::KeepBooks))

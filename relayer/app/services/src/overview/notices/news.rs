@@ -10,13 +10,16 @@ use crate::base::notices::reader::Reader;
 use crate::base::paths;
 use crate::forum::subscriptions::held_seats;
 use crate::governance::groups::{reviews, wording};
+use crate::governance::members::drop_routine_notices;
 use crate::signing::deciding::offices::{is_outdated, office_of};
 
 /// Like [`of_group`], for each group in which the reader has a seat.
 pub fn of_member(reader: Reader<'_>, since: impl Fn(&Group) -> u64) -> Vec<Notice> {
-    held_seats(reader.cx.model, reader.wallet)
+    let mut all = held_seats(reader.cx.model, reader.wallet)
         .flat_map(|(group, seat)| of_group(reader, group, Some(seat.seat), since(group)))
-        .collect()
+        .collect();
+    drop_routine_notices(reader.cx, &mut all);
+    all
 }
 
 /// Leaves out the proposals that ended before the Unix time `since`. With a seat, it includes that seat's reminders.

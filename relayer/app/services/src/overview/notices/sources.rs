@@ -15,6 +15,7 @@ use crate::base::membership::{Membership, all_memberships};
 use crate::base::notices::notice::{Delivery, Notice};
 use crate::base::notices::reader::Reader;
 use crate::books;
+use crate::governance::members::drop_routine_notices;
 use crate::governance::updates;
 use crate::governance::ventures::current_plans;
 use crate::links::overseers::overseen_by;
@@ -39,6 +40,7 @@ pub async fn all(reader: Reader<'_>) -> Result<Vec<Notice>, Error> {
         }
     }
     all.extend(after_leaving(cx).await?);
+    drop_routine_notices(cx, &mut all);
     let mut keys = HashSet::new();
     all.retain(|notice| keys.insert(notice.key.clone()));
     Ok(all)

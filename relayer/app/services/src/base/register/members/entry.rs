@@ -118,9 +118,13 @@ impl Entry<'_> {
     }
 
     /// Whether she can be marked as present at a meeting that starts at this Unix time. A seat is enough for that.
-    pub(crate) fn may_attend(&self, at: u64) -> bool {
-        let had_seat = self.seat.is_some_and(|seat| was_held_at(seat, at));
-        self.is_member() || self.was_member_at(at) || had_seat
+    pub fn may_attend(&self, at: u64) -> bool {
+        self.may_stand(at) || self.seat.is_some_and(|seat| was_held_at(seat, at))
+    }
+
+    /// Whether she can be a candidate at a meeting that starts at this Unix time, which may be entered afterwards.
+    pub fn may_stand(&self, at: u64) -> bool {
+        self.is_member() || self.was_member_at(at)
     }
 
     /// Returns the entry whose address she keeps if this one is joined to `other`.

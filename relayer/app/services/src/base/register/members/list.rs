@@ -42,6 +42,32 @@ pub(crate) fn account(cx: Context<'_>, group: &Group, number: SeatId) -> SeatId 
     MemberList::of(cx, group).account(number)
 }
 
+/// Whether the list has ended the membership of somebody who still holds this seat. She keeps her vote, but the site gives
+/// her no duties, no powers of an office and no routine notices.
+pub fn has_ended(cx: Context<'_>, group: &Group, seat: SeatId) -> bool {
+    // Most lists have no changes, and every permission check asks this.
+    let register = register_of(cx, group);
+    if register.list.changes.is_empty() {
+        return false;
+    }
+    let index = cx.registers.lists.index(group, &register);
+    index.awaiting_removal.binary_search(&seat).is_ok()
+}
+
+/// Returns a role's holders, without those whose membership [has ended](has_ended).
+pub(crate) fn serving(cx: Context<'_>, group: &Group, role: &str) -> Vec<SeatId> {
+    let mut holders = group.holders_of(role, cx.now());
+    holders.retain(|seat| !has_ended(cx, group, *seat));
+    holders
+}
+
+fn register_of(cx: Context<'_>, group: &Group) -> Arc<Register> {
+    let address = group.address();
+    let register = cx.registers.latest(address);
+    let register = register.or_else(|| cx.readable.get(address).cloned());
+    register.unwrap_or_else(|| Arc::clone(&NO_REGISTER))
+}
+
 /// Returns the name of the person that any number belongs to, as the caller may read it.
 pub(crate) fn name(cx: Context<'_>, group: &Group, number: SeatId) -> String {
     let list = MemberList::of(cx, group);
@@ -57,14 +83,7 @@ pub(crate) fn name(cx: Context<'_>, group: &Group, number: SeatId) -> String {
 impl<'a> MemberList<'a> {
     /// Makes no query. If the caller can't read the group's register, the list may have only the seats.
     pub fn of(cx: Context<'_>, group: &'a Group) -> Self {
-        let address = group.address();
-        let register = cx.registers.latest(address);
-        let register = register.or_else(|| cx.readable.get(address).cloned());
-        Self::new(
-            cx.registers,
-            group,
-            register.unwrap_or_else(|| Arc::clone(&NO_REGISTER)),
-        )
+        Self::new(cx.registers, group, register_of(cx, group))
     }
 
     /// Returns the whole and latest list, for a task without a caller or after a change.
@@ -337,11 +356,31 @@ impl<'a> MemberList<'a> {
         own.filter_map(ChangeRow::parsed).collect()
     }
 
-    /// Returns an entry's name for a sentence, or says why it has none.
+    /// Whether a current member has the name of another.
+    pub(crate) fn has_namesake(&self, entry: &Entry<'_>) -> bool {
+        if !entry.is_member() {
+            return false;
+        }
+        let mut without_seats = self.named(entry.name).into_iter();
+        // A co-op has two seats while its vote passes from a delegate to its group.
+        let may_have_two = self.group.is_federation() && entry.seat.is_some();
+        let own_seats = usize::from(entry.seat.is_some());
+        without_seats.any(|other| other.number != entry.number)
+            || (!may_have_two && member_names::count_named(self.group, entry.name) > own_seats)
+    }
+
+    /// Returns an entry's name for a sentence, or says why it has none. Namesakes get their numbers.
     pub fn label(&self, words: &Words, number: SeatId) -> String {
         match self.get(number) {
             Some(entry) if entry.has_lost_name() => say!(words, "people-name-lost"),
-            Some(entry) if !entry.name.is_empty() => words.foreign(entry.name),
+            Some(entry) if !entry.name.is_empty() => {
+                let name = words.foreign(entry.name);
+                if self.has_namesake(&entry) {
+                    format!("{name} ({})", invited::short_form(entry.account))
+                } else {
+                    name
+                }
+            }
             _ => say!(words, "member-number", seat = number.to_string()),
         }
     }

@@ -3,8 +3,11 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, SeatId, Status};
+use folkmoot_services::discussion::tasks::{self, NewTask};
+use folkmoot_services::discussion::threads::{self, Assignee};
 use folkmoot_services::members::{self, Removal};
 use folkmoot_services::notices::{self, Reader};
+use folkmoot_services::permissions::Operation;
 use serde_json::json;
 
 use super::Club;
@@ -58,7 +61,6 @@ impl Club {
         };
         let mut all = notices::news::of_member(reader, |_| 0);
         all.extend(Box::pin(notices::all(reader)).await.unwrap());
-        members::drop_routine_mail(cx, &mut all);
         let headlines: Vec<_> = all.into_iter().map(|notice| notice.headline).collect();
         headlines.join("\n")
     }
@@ -145,6 +147,8 @@ async fn an_ended_member_is_mailed_only_what_protects_his_vote() {
     }
     assert!(!mail.contains("hut") && !mail.contains("50"), "{mail}");
     assert!(club.mailable("Hedy").await.contains("Sell the hut"));
+    assert!(!club.has_task("Hugo", "Sell the hut").await);
+    assert!(club.has_task("Hugo", "Keep our chair").await);
 }
 
 #[tokio::test]
@@ -158,4 +162,54 @@ async fn an_officers_dues_stop_at_once_but_her_removal_waits_until_she_has_left_
     club.resign("Hedy", "chair").await;
     let removal = club.removal().await;
     assert_eq!(removal.actions, [Action::RemoveSeat { seat: HEDY }]);
+}
+
+#[tokio::test]
+async fn the_chair_ends_the_secretarys_membership_and_nobody_inherits_her_powers() {
+    let (club, _) = Club::with_absent_members().await;
+    let hana = SeatId(1);
+    assert!(club.ask("Hedy", hana, json!("end")).await.unwrap());
+    club.answer_list("Hana", true).await.unwrap();
+    assert_eq!(club.names().await, "Hugo, Hedy, Nora, Walt");
+
+    for name in ["Hana", "Hugo", "Hedy"] {
+        let visit = club.site.visit(name).await;
+        let (cx, group) = visit.in_group(&club.address);
+        assert!(!cx.may(group, Operation::KeepBooks), "{name}");
+        assert!(!cx.may(group, Operation::DownloadRegister), "{name}");
+        assert_eq!(threads::may_announce_to_list(cx, group), name == "Hedy");
+        assert_eq!(cx.may(group, Operation::ConfirmEntry), name != "Hana");
+    }
+    let refusal = club.ask("Hana", HUGO, json!("end")).await.unwrap_err();
+    assert_eq!(refusal.code, "membership-ended");
+    assert!(!club.ask("Hana", hana, json!("restore")).await.unwrap());
+    assert!(club.ask("Hana", hana, json!("end")).await.unwrap());
+}
+
+#[tokio::test]
+async fn an_ended_members_task_can_be_passed_on() {
+    let (club, nora) = Club::with_absent_members().await;
+    let pass_to = async |id, member| {
+        let visit = club.site.visit("Hana").await;
+        let (cx, group) = visit.in_group(&club.address);
+        Box::pin(tasks::reassign(cx, group, id, Assignee::Member(member))).await
+    };
+    let task = NewTask {
+        title: "Fix the slipway".to_owned(),
+        text: String::new(),
+        assignee: Assignee::Member(HUGO),
+        due: None,
+        amount: None,
+    };
+    let visit = club.site.visit("Hana").await;
+    let (cx, group) = visit.in_group(&club.address);
+    let id = Box::pin(tasks::give(cx, group, task)).await.unwrap();
+    assert_eq!(pass_to(id, HEDY).await.unwrap_err().status, 403);
+
+    club.change(HUGO, json!("end")).await;
+    club.change(nora, json!("end")).await;
+    assert!(!club.has_task("Hugo", "Fix the slipway").await);
+    assert_eq!(pass_to(id, nora).await.unwrap_err().code, "task-assignee");
+    pass_to(id, HEDY).await.unwrap();
+    assert!(club.has_task("Hedy", "Fix the slipway").await);
 }

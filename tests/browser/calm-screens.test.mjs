@@ -11,6 +11,7 @@ const CLUB = 'Riverside Food Co-op';
 const PARTNER = 'Hilltop Bakery';
 const VENTURE = 'Market Stall';
 const MAX_WORDS_TO_JOIN = 170;
+const MAX_MEETING_HEIGHT = 1700;
 
 const host = await hosted();
 after(host.stop);
@@ -54,4 +55,50 @@ test(`the vote to join a venture and its page for signing each have at most ${MA
   await onPhone(nils, 'join-venture', isCalm);
   await nils.page.locator('summary', { hasText: 'Full terms' }).click();
   assert.match(await nils.person.text(), /Nobody transfers money until every group has agreed/);
+});
+
+test(`a running meeting with four items is at most ${MAX_MEETING_HEIGHT} pixels high, also once it has minutes`, async (t) => {
+  /** @param {import('./lib/calm.mjs').Measures} measures */
+  const isCalm = ({ language, height, text, scrollsSideways, mainButtons }) => {
+    t.diagnostic(`${language}: ${height} pixels`);
+    assert.ok(height <= MAX_MEETING_HEIGHT, `${height} pixels in ${language}:\n${text}`);
+    for (const fact of [/Row on Sunday mornings/, /Buy a freezer/, /Nils Berg/]) assert.match(text, fact);
+    assert.doesNotMatch(text, /[0-9a-f]{64}/);
+    assert.equal(scrollsSideways, false);
+    assert.ok(mainButtons.length <= 1, mainButtons.join(', '));
+  };
+
+  const { page, person } = irene;
+  await irene.follows(CLUB, /^Meetings$/);
+  const meetings = new URL(page.url()).pathname;
+  const session = (await person.context.cookies()).find(({ name }) => name.endsWith('folkmoot-session'));
+  const post = async (path, data) => {
+    const response = await page.request.post(`/api/v1${path}`, { headers: { authorization: `Bearer ${session?.value}` }, data });
+    assert.ok(response.ok(), await response.text());
+    return response.json();
+  };
+  const { id } = await post(meetings, { title: 'Annual meeting', at: Math.floor(Date.now() / 1000) - 600, already_held: true, in_room: true });
+  const meeting = `${meetings}/${id}`;
+  const election = (role) => ({ title: `Elect a ${role}`, matter: { election: { role, places: 1 } } });
+  const motion = (title) => ({ title, matter: { actions: [] } });
+  const keys = [];
+  for (const question of [motion('Row on Sunday mornings'), election('chair'), election('treasurer'), motion('Buy a freezer')]) {
+    const { questions } = await post(`${meeting}/questions`, question);
+    keys.push(questions.at(-1).decision.item.key);
+  }
+  for (const key of keys.slice(1, 3)) for (const member of [1, 2]) await post(`${meeting}/nominations`, { key, member });
+  await post(`${meeting}/attendance`, { present: [1, 2] });
+  const votes = [{ member: 1, votes: 0 }, { member: 2, votes: 2 }];
+  await post(`${meeting}/record`, { items: [{ key: keys[0], result: { yes: 2, no: 0 } }, { key: keys[1], result: { votes } }] });
+  await irene.opens(`${host.site}${meeting}`);
+  await onPhone(irene, 'running-meeting', isCalm);
+
+  await page.getByRole('textbox', { name: 'Irene Vance' }).fill('2');
+  await irene.sees('Elected: Irene Vance', 'Everything is saved');
+  await page.getByRole('link', { name: 'Next item' }).click();
+  await page.getByRole('textbox', { name: 'Against' }).waitFor();
+  assert.equal(await page.locator('.meeting-item > details[open]').count(), 1);
+  await post(`${meeting}/minutes`, { chair: { seat: 1 }, secretary: { seat: 2 } });
+  await irene.opens(`${host.site}${meeting}`);
+  await onPhone(irene, 'running-meeting-with-minutes', isCalm);
 });

@@ -54,6 +54,7 @@ async function setsQuorum(percent) {
 
 async function limitsProxies(count) {
   await nia.open(`${group}/propose/bylaws`);
+  await nia.clicks(nia.page.getByText('More options'));
   await nia.fill({ 'max-proxies': count });
   await nia.press('Keep this change');
 }

@@ -105,6 +105,7 @@ step('a new co-op has bylaws, and is led to appoint tellers', async () => {
   for (const name of NAMES.slice(0, 3)) await tick(maya, name);
   const appointment = await maya.proposes();
   await maya.open(`${group}/propose/bylaws`);
+  await maya.clicks(maya.page.getByText('More options'));
   await maya.clicks(maya.page.locator('[name=secret-for-statement]'));
   await maya.clicks(maya.page.locator('[name=notice-for-statement]'));
   await maya.press('Keep this change');

@@ -96,6 +96,7 @@ async function hold(days, chair, counts = {}) {
   await room.takeAttendance(secretary, (name) => attending.includes(name));
   await secretary.sees('Quorum met');
   await room.recordResults(secretary, counts);
+  await meetings.unfold(secretary, 'Write the minutes');
   for (const [office, { name }] of /** @type {const} */ ([['Chair', chair], ['Secretary', secretary]])) {
     await room.pick(secretary.page.getByRole('group', { name: `${office} of the meeting` }), name);
   }
@@ -180,7 +181,7 @@ step('the first meeting takes twelve signatures, and has taken effect after eigh
   await secretary.selects('How often?', 'Every year');
   await secretary.follows('Add the new dues');
   for (const name of ['Quentin Roy', 'Remy Stone']) await room.addAdmission(secretary, withEmail(name));
-  await secretary.presses('Change whose places are up', 'Whose places are up?');
+  await room.openChange(secretary, BOARD, 'Change whose places are up');
   await inspect(secretary, 'election-places');
 
   const signed = signatures();

@@ -68,6 +68,7 @@ async function gather({ title, days }, ticked) {
   await saul.presses('Take attendance', 'Tick everybody');
   for (const coop of ticked) await saul.page.locator('#form-attendance').getByLabel(coop).check();
   await saul.follows('Save attendance');
+  await meetings.unfold(saul, 'Take attendance');
   await saul.presses('Name who speaks for a co-op', 'Who speaks for it?');
   await room.pick(saul.page.locator('#form-speaker'), MILL);
   await saul.types({ 'Who speaks for it?': 'Mia Wheeler' });
@@ -175,8 +176,7 @@ step('the annual assembly elects three officers as the board', async () => {
     await room.addElection(saul, role, candidates);
   }
   for (const role of ['treasurer', 'board']) {
-    const fold = room.card(saul, `Election: ${role}`).locator('details', { hasText: 'Nominate somebody else' });
-    await fold.locator('summary').click();
+    const fold = await room.openChange(saul, `Election: ${role}`, 'Nominate somebody else');
     await fold.getByLabel('Their name').fill(ben.name);
     await fold.getByLabel('Their email address').fill(ben.email);
     await room.submit(saul, fold, 'Add candidate');

@@ -9,6 +9,7 @@ import { linkFor, mail, setUp, step } from './lib/cooperative.mjs';
 import { confirmIncome, importStatement, recordIncome } from './lib/dues.mjs';
 import { confirmOfficers, createComplete, openBooks } from './lib/founding.mjs';
 import * as meetings from './lib/meetings.mjs';
+import * as room from './lib/room.mjs';
 import { hosted, inDays } from './lib/site.mjs';
 import { Visitor } from './lib/visitor.mjs';
 
@@ -225,7 +226,7 @@ step('the annual meeting gets its agenda, and all 32 get its notice', async () =
   await luis.ticks(/^\s*board\s*$/i);
   await luis.follows('Add the election');
   for (const { name } of [bea, carl, luis, wanda, nora]) {
-    await luis.presses('Nominate a member', name);
+    await room.openChange(luis, ELECTION, 'Nominate a member');
     await luis.ticks(name);
     await luis.follows('Add candidate');
   }
@@ -240,6 +241,7 @@ step('too few come, and the meeting is adjourned', async () => {
   await secretary.page.reload();
   await meetings.takeAttendance(secretary, [...helpers, ...onPaper]);
   await secretary.sees('9 of 32', 'No quorum yet');
+  await meetings.unfold(secretary, 'Add an item');
   await secretary.presses('Adjourn the meeting', 'The undecided items');
   await secretary.types({ When: `${inDays(SECOND_SITTING)}T19:00` });
   await secretary.follows('Adjourn and notify members', 'Go to the next sitting');
@@ -252,8 +254,9 @@ step('the secretary records the second sitting on a phone, and loses nothing whe
   await meetings.waitForMeeting(host, secretary, SECOND_SITTING, 10);
   await page.setViewportSize({ width: 390, height: 780 });
   await page.reload();
-  await item(secretary, "Treasurer's report").getByLabel('Notes').fill('The accounts were read.');
+  await (await room.openItem(secretary, "Treasurer's report")).getByLabel('Notes').fill('The accounts were read.');
   await meetings.takeAttendance(secretary, [...helpers, ...onPaper, ...byEmail, bea]);
+  await meetings.unfold(secretary, 'Take attendance');
   await secretary.presses('Record a proxy', 'Absent member');
   await secretary.selects('Absent member', carl.name);
   await secretary.selects('Represented by', bea.name);
@@ -269,18 +272,21 @@ step('the secretary records the second sitting on a phone, and loses nothing whe
     [ELECTION]: { [bea.name]: 6, [carl.name]: 5, [luis.name]: 14, [wanda.name]: 15, [nora.name]: 17 },
   };
   for (const [title, votes] of Object.entries(counts)) {
+    await room.openItem(secretary, title);
     for (const [name, count] of Object.entries(votes)) await item(secretary, title).getByRole('textbox', { name }).fill(String(count));
   }
   await secretary.sees('Not saved yet');
   await context.setOffline(false);
   await page.reload();
-  await item(secretary, ROOF).getByLabel('How was it decided?').selectOption('Agreed without a vote');
-  await item(secretary, 'New dues').getByText('Amend the motion').click();
+  await (await room.openItem(secretary, ROOF)).getByLabel('How was it decided?').selectOption('Agreed without a vote');
+  await (await room.openItem(secretary, 'New dues')).getByText('Amend the motion').click();
   await item(secretary, 'New dues').getByLabel('Amount').fill('60');
   await secretary.sees('Lost. For: 4, Against: 16', 'Amended to $60', 'Everything is saved');
 
   // A note from a page that was opened before the counts leaves them alone, and that page then shows them.
   const freezer = otherTab.locator('.meeting-item', { hasText: FREEZER });
+  await room.unfold(freezer.locator('> details'));
+  await freezer.getByText('Add a note').click();
   await freezer.getByLabel('Notes').fill('Nobody has room for it.');
   await freezer.getByText('Lost. For: 4, Against: 16').waitFor();
   assert.equal(await freezer.getByRole('textbox', { name: 'Against' }).inputValue(), '16');

@@ -28,7 +28,8 @@ let queue = Promise.resolve();
 let isSubmitting = false;
 
 /** @param {HTMLElement} part */
-const fieldsOf = (part) => [.../** @type {NodeListOf<Field>} */ (part.querySelectorAll('[name]:not([type=hidden])'))];
+const fieldsOf = (part) =>
+  [.../** @type {NodeListOf<Field>} */ (part.querySelectorAll('[name]:not([type=hidden])'))].filter((field) => field.form === form);
 
 /** @param {HTMLElement} part */
 const storageKey = (part) => `changes ${location.pathname} ${part.dataset.item ?? ''}`;
@@ -161,7 +162,10 @@ function restore(part) {
 report(unsaved.size === 0 ? 'saved' : 'refused');
 closingNotes.dataset.item = 'closing';
 for (const part of parts) {
-  part.addEventListener('input', ({ target }) => markChanged(part, /** @type {Field} */ (target)));
+  part.addEventListener('input', (event) => {
+    const field = /** @type {Field} */ (event.target);
+    if (field.form === form) markChanged(part, field);
+  });
   part.addEventListener('focusout', () => saveAfter(0));
   restore(part);
   // After Back, the browser would itself put older values over those that the site has.
@@ -188,5 +192,13 @@ document.addEventListener('submit', async (event) => {
   isSubmitting = false;
 });
 
+/** Older browsers don't unfold the item that the address names. */
+function openNamedItem() {
+  const fold = document.getElementById(location.hash.slice(1))?.closest('details');
+  if (fold) fold.open = true;
+}
+
+openNamedItem();
+addEventListener('hashchange', openNamedItem);
 addEventListener('online', () => saveAfter(0));
 document.addEventListener('visibilitychange', () => saveAfter(0));

@@ -35,7 +35,7 @@ function fieldsOf(form) {
   return fields.filter((field) => {
     const isSecret = field.closest('[data-secret]') || secretFields.split(' ').some((end) => field.name.endsWith(end));
     // A meeting's items save themselves.
-    return !isSecret && !field.closest('[data-item]') && !/^(hidden|password|file|submit)$/.test(field.type) && field.name !== 'kept-file';
+    return !isSecret && !(field.closest('[data-item]') && field.form?.id === 'form-minutes') && !/^(hidden|password|file|submit)$/.test(field.type) && field.name !== 'kept-file';
   });
 }
 

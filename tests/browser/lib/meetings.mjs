@@ -19,7 +19,7 @@ export async function openMeeting(member, club, title) {
  * @param {Visitor} member
  * @param {string} label
  */
-async function unfold(member, label) {
+export async function unfold(member, label) {
   const summary = member.page.locator('details:not([open]) > summary').filter({ hasText: label });
   if ((await summary.count()) > 0) await summary.first().click();
 }
@@ -132,6 +132,7 @@ export async function takeAttendance(secretary, members) {
  * @param {string} notes
  */
 export async function signMinutes(editor, chair, secretary, notes) {
+  await unfold(editor, 'Write the minutes');
   for (const [office, { name }] of /** @type {[string, Visitor][]} */ ([['Chair', chair], ['Secretary', secretary]])) {
     await editor.page.getByRole('group', { name: `${office} of the meeting` }).getByLabel(name).check();
   }

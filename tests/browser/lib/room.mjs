@@ -12,6 +12,35 @@ import * as meetings from './meetings.mjs';
 export const card = (member, title) => member.page.getByRole('region', { name: title });
 
 /**
+ * Unfolds an item of a meeting in the room, and returns it.
+ * @param {Visitor} member
+ * @param {string | RegExp} title
+ */
+export async function openItem(member, title) {
+  await unfold(card(member, title).locator('> details'));
+  return card(member, title);
+}
+
+/**
+ * Unfolds an item's rare changes, and one of their forms. Returns that form's fold.
+ * @param {Visitor} member
+ * @param {string | RegExp} title
+ * @param {string} label
+ */
+export async function openChange(member, title, label) {
+  const changes = (await openItem(member, title)).locator('.item-changes');
+  await unfold(changes);
+  const fold = changes.locator('details', { hasText: label });
+  await unfold(fold);
+  return fold;
+}
+
+/** @param {import('playwright-core').Locator} fold */
+export async function unfold(fold) {
+  if ((await fold.getAttribute('open')) === null) await fold.locator('> summary').click();
+}
+
+/**
  * Clicks a button that leads to another page.
  * @param {Visitor} member
  * @param {import('playwright-core').Locator} within
@@ -38,12 +67,12 @@ export async function pick(field, name) {
  * @param {string[]} candidates
  */
 export async function addElection(secretary, role, candidates) {
+  await meetings.unfold(secretary, 'Add an item');
   await secretary.presses('Add an election', 'Places to fill');
   await secretary.ticks(new RegExp(`^\\s*${role}\\s*$`, 'i'));
   await secretary.follows('Add the election');
   for (const name of candidates) {
-    const fold = card(secretary, `Election: ${role}`).locator('details', { hasText: 'Nominate a member' });
-    await fold.locator('summary').click();
+    const fold = await openChange(secretary, `Election: ${role}`, 'Nominate a member');
     await pick(fold, name);
     await submit(secretary, fold, 'Add candidate');
   }
@@ -87,9 +116,12 @@ export async function takeAttendance({ person, page }, hasCome) {
  * @param {Record<string, Record<string, number>>} counts By the election's title, and then by name.
  */
 export async function recordResults(secretary, counts) {
-  for (const method of await secretary.page.getByLabel('How was it decided?').all()) await method.selectOption('Agreed without a vote');
+  for (const item of await secretary.page.locator('.meeting-item > details:has([name$=-method])').all()) {
+    await unfold(item);
+    await item.getByLabel('How was it decided?').selectOption('Agreed without a vote');
+  }
   for (const [title, votes] of Object.entries(counts)) {
-    const election = card(secretary, title);
+    const election = await openItem(secretary, title);
     await election.getByLabel('How was it decided?').selectOption('By a count');
     for (const [name, count] of Object.entries(votes)) await election.getByRole('textbox', { name }).fill(String(count));
   }

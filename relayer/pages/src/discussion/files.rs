@@ -164,7 +164,15 @@ impl Attachment {
                 label: req.words.foreign(&post.text),
                 href: path_of(post),
             },
-            size: say!(req.words, "bytes", count = bytes),
+            size: if bytes < MEGABYTE {
+                say!(req.words, "host-kilobytes", count = bytes.div_ceil(1_000))
+            } else {
+                say!(
+                    req.words,
+                    "host-megabytes",
+                    count = (bytes + MEGABYTE / 2) / MEGABYTE
+                )
+            },
             sha256,
         })
     }

@@ -163,6 +163,16 @@ impl<'a> Discussion<'a> {
         })
     }
 
+    /// Removes a post that the page shows elsewhere, unless it has replies. Returns whether it did.
+    pub(super) fn leave_out(&mut self, id: i64) -> bool {
+        self.thread.as_mut().is_some_and(|thread| {
+            let count = thread.comments.len();
+            let comments = &mut thread.comments;
+            comments.retain(|(comment, replies)| comment.id != id || !replies.is_empty());
+            comments.len() < count
+        })
+    }
+
     pub(super) fn has_spoken(&self, seat: SeatId) -> bool {
         (self.thread.as_ref()).is_some_and(|thread| thread.speakers.contains(&Author::direct(seat)))
     }

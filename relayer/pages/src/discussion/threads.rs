@@ -6,7 +6,7 @@ use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::Group;
 use folkmoot_services::deletion::delete_post;
 use folkmoot_services::discussion::comments::readers_of;
-use folkmoot_services::discussion::files::{NewFile, start_thread_with};
+use folkmoot_services::discussion::files::{NewFile, of_announcement, start_thread_with};
 use folkmoot_services::discussion::threads::routes::NewThread;
 use folkmoot_services::discussion::threads::{self, Activity, MAX_TEXT, Thread};
 use folkmoot_services::discussion::{is_own, topics};
@@ -17,7 +17,7 @@ use folkmoot_services::register::members::MemberList;
 use folkmoot_services::subscriptions::{contact, reach};
 use folkmoot_words::say;
 
-use super::files::{self, Destination};
+use super::files::{self, Attachment, Destination};
 use super::kinds;
 use super::tasks::TaskCard;
 use super::thread::Discussion;
@@ -44,6 +44,10 @@ struct Screen<'a> {
     unreached: Option<UnreachedMembers>,
     task: Option<TaskCard<'a>>,
     text: Option<Prose>,
+    /// The file that was sent with an announcement.
+    enclosure: Option<Attachment>,
+    /// Deletes that file.
+    remove_enclosure: Option<Form<'a>>,
     /// The proposals that came from the thread.
     proposals: Vec<ProposalCard>,
     /// The links to a plain motion, and to the other kinds of proposal.
@@ -185,18 +189,28 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let text = text.map(|text| Prose::formatted(text, &|name| is_member_name(group, name)));
     let unreached = reach::of_announcement(req.services(), group, &thread).await?;
     let path = paths::thread(group.address(), post.id);
+    let file = of_announcement(req.services(), group, &thread).await?;
+    let mut discussion = Discussion::of_post(&mut page, group, &visitor, post).await?;
+    let file = file.filter(|file| discussion.leave_out(file.id));
+    let own_file = file.as_ref().filter(|file| is_own(req.services(), file));
     let screen = Screen {
         req,
         unreached: unreached.map(|found| UnreachedMembers::new(&mut page, group, &path, &found)),
         is_announcement: thread.is_announcement(),
         task: Box::pin(TaskCard::of(&mut page, group, &thread)).await,
         title,
-        chip: chip(req, &thread),
+        chip: chip(req, group, &thread),
         byline: say!(req.words, "started-by", name = name, day = day),
         text,
+        enclosure: file.as_ref().and_then(|file| Attachment::of(req, file)),
+        remove_enclosure: own_file.map(|file| {
+            let mut form = Form::about(req, "delete", file.id);
+            form.relabel(req.t("delete-enclosure"));
+            form
+        }),
         proposals,
         propose: propose_links(req, group, &thread),
-        discussion: Discussion::of_post(&mut page, group, &visitor, post).await?,
+        discussion,
         upload: files::upload_form(&mut page, group, Destination::Thread(post.id)).await,
         delete: (!thread.is_deleted() && is_own(req.services(), post)).then_some(delete),
     };
@@ -204,9 +218,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-fn chip(req: &RequestContext, thread: &Thread) -> Option<Chip> {
+fn chip(req: &RequestContext, group: &Group, thread: &Thread) -> Option<Chip> {
     if let Some(task) = thread.task() {
-        return Some(tasks::chip(req, &task));
+        return Some(tasks::chip(req, group, &task));
     }
     let chip = || Chip::new(req.t("is-announcement"), Tone::Warn);
     thread.is_announcement().then(chip)
@@ -214,7 +228,7 @@ fn chip(req: &RequestContext, thread: &Thread) -> Option<Chip> {
 
 /// The links have only the thread's ID, because its private text must not appear in a URL.
 fn propose_links(req: &RequestContext, group: &Group, thread: &Thread) -> Option<(Link, Link)> {
-    if thread.task().is_some() {
+    if thread.task().is_some() || thread.is_announcement() {
         return None;
     }
     req.proposer_in(group).ok()?;
@@ -301,7 +315,7 @@ fn card(
     ProposalCard {
         avatar: Some(names.avatar(&author)),
         details,
-        chip: chip(req, thread),
+        chip: chip(req, group, thread),
         ..ProposalCard::new(link(req, group, thread))
     }
 }

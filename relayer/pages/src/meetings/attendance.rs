@@ -35,8 +35,8 @@ pub(super) struct Attendance<'a> {
     names: Vec<String>,
     /// Says which total the quorum counts.
     sentences: Vec<String>,
-    proxies: Option<Form<'a>>,
-    speaker: Option<Form<'a>>,
+    /// The forms for speakers and proxies, each after the label of its fold.
+    others: Vec<(String, Form<'a>)>,
     is_joint: bool,
     check_in: Option<Form<'a>>,
     roll: Option<Form<'a>>,
@@ -45,7 +45,7 @@ pub(super) struct Attendance<'a> {
 impl askama::filters::HtmlSafe for Attendance<'_> {}
 
 impl<'a> Attendance<'a> {
-    /// Handles the posted forms. Returns `None` while there is nothing to show or record.
+    /// Handles the posted forms. Returns `None` while there is nothing to show or record, and once signed minutes have it all.
     pub(super) async fn handle(
         page: &mut Page<'a>,
         group: &Group,
@@ -60,9 +60,14 @@ impl<'a> Attendance<'a> {
         let speaker = speaker(page, group, meeting, record).await;
         let proxies = proxies(page, group, meeting, record).await;
         let count = record.present.len();
-        if count == 0 && check_in.is_none() && roll_call.is_none() && proxies.is_none() {
+        let has_forms = check_in.is_some() || roll_call.is_some() || proxies.is_some();
+        if record.is_final(group) || (count == 0 && !has_forms) {
             return Ok(None);
         }
+        let others = [("room-speaker", speaker), ("room-proxies", proxies)];
+        let others = others
+            .into_iter()
+            .filter_map(|(label, form)| Some((req.t(label), form?)));
         let names = match &coops {
             Some(attendance) => wording::of_coops(req, attendance),
             None => Vec::from_iter(names(req, group, meeting, record).await?),
@@ -83,24 +88,24 @@ impl<'a> Attendance<'a> {
             quorum: quorum.filter(|_| all.is_some()),
             bar: all.map(|all| Bar::new(&[("yes", count as u128)], all as u128)),
             names,
-            speaker,
+            others: others.collect(),
             is_joint: !is_among_own
                 && (req.seat_in(group).is_none() || !meetings::uses_member_list(group, meeting)),
             check_in,
             roll: roll_call,
-            proxies,
             sentences: Vec::new(),
         };
-        // Signed minutes have the figures of the day.
-        if (meeting.is_in_room() || coops.is_some()) && !record.is_final(group) {
+        if meeting.is_in_room() || coops.is_some() {
             card.count_room(group, meeting, roll);
-        } else if let Some(CoopAttendance { coops, .. }) = &coops {
-            card.heading = say!(req.words, "attendance-count", count = coops.len());
-            card.bar = None;
         } else if all.is_some() {
             card.sentences.extend(wording::totals(req, group, meeting));
         }
         Ok(Some(card))
+    }
+
+    fn is_in_use(&self) -> bool {
+        let others = self.others.iter().map(|(_, form)| form);
+        self.roll.iter().chain(others).any(Form::is_in_use)
     }
 
     fn count_room(&mut self, group: &Group, meeting: &Meeting, roll: &Roll) {
@@ -151,10 +156,12 @@ async fn speaker<'a>(
     let list = MemberList::of(cx, group);
     let is_voting_coop = |member: SeatId| {
         list.get(member).is_some_and(|entry| {
-            entry.is_voter() && entry.seat.is_none_or(|seat| stands_for_coop(group, seat))
+            entry.may_stand(meeting.at)
+                && entry.standing.is_core()
+                && entry.seat.is_none_or(|seat| stands_for_coop(group, seat))
         })
     };
-    let coop = form.listed_member("speaker-coop", group, is_voting_coop);
+    let coop = form.attendee("speaker-coop", group, meeting.at, is_voting_coop);
     let name = form.line("speaker-name", MAX_NAME);
     if let Some((coop, name)) = form.submitted(coop.zip(name)) {
         let change = AttendanceChange {
@@ -189,8 +196,8 @@ async fn proxies<'a>(
     }
     let mut form = Form::new(req, "proxies");
     page.permitted(&form, meetings::require_editor(cx, group, meeting, record))?;
-    let member = form.optional(|form| form.listed_member("proxy-member", group, |_| true));
-    let holder = form.optional(|form| form.listed_member("proxy-holder", group, |_| true));
+    let member = form.optional(|form| form.attendee("proxy-member", group, meeting.at, |_| true));
+    let holder = form.optional(|form| form.attendee("proxy-holder", group, meeting.at, |_| true));
     match (member, holder) {
         (Some(_), None) => form.add_error("proxy-holder", req.t("fault-empty")),
         (None, Some(_)) => form.add_error("proxy-member", req.t("fault-empty")),
@@ -258,7 +265,10 @@ async fn roll_call<'a>(
     let is_editor = meetings::require_editor(cx, group, meeting, record).is_ok();
     let (home, change) = if is_editor && meetings::uses_member_list(group, meeting) {
         guests.retain(|(guest, _)| !guest.is_direct());
-        (String::new(), list_change(&mut form, group, record, coops))
+        (
+            String::new(),
+            list_change(&mut form, group, meeting, record, coops),
+        )
     } else {
         let home = Author::of(&keeper).home;
         let own = req.group_at(keeper.home.address())?;
@@ -283,6 +293,7 @@ async fn roll_call<'a>(
 fn list_change(
     form: &mut Form<'_>,
     group: &Group,
+    meeting: &Meeting,
     record: &MeetingRecord,
     coops: Option<&CoopAttendance>,
 ) -> AttendanceChange {
@@ -299,8 +310,8 @@ fn list_change(
             && seat.is_none_or(|seat| !seat.holder.is_group() || has_joined(seat))
     };
     AttendanceChange {
-        present: form.listed_members("present", group, can_arrive),
-        absent: form.listed_members("absent", group, |member| here.contains(&member)),
+        present: form.attendees("present", group, meeting.at, can_arrive),
+        absent: form.attendees("absent", group, meeting.at, |member| here.contains(&member)),
         ..AttendanceChange::default()
     }
 }

@@ -141,6 +141,28 @@ impl<'a> ItemFields<'a> {
         self.values.contains_key(field)
     }
 
+    /// Returns the value and the label of each way to decide.
+    pub(super) fn methods(&self) -> Vec<(String, String)> {
+        let option = |method: Method| self.option("room-method", method.as_str());
+        Method::ALL.map(option).into()
+    }
+
+    /// Like [`Self::methods`]. An election has winners, and neither passes nor is lost.
+    pub(super) fn outcomes(&self) -> Vec<(String, String)> {
+        let mut options = vec![(String::new(), self.req.t("room-outcome-automatic"))];
+        for outcome in Outcome::ALL {
+            let is_stored = self.value("outcome") == outcome.as_str();
+            if self.has("yes") || outcome == Outcome::NotReached || is_stored {
+                options.push(self.option("room-outcome", outcome.as_str()));
+            }
+        }
+        options
+    }
+
+    fn option(&self, prefix: &str, value: &str) -> (String, String) {
+        (value.to_owned(), self.req.words.term(prefix, value))
+    }
+
     pub(super) fn is_changed(&self) -> bool {
         !self.unsaved.is_empty()
     }

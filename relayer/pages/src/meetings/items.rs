@@ -1,4 +1,4 @@
-//! A card for each item of a meeting, with its wording, its candidates and the secretary's fields.
+//! A row for each item of a meeting, which unfolds to its wording, its candidates and the secretary's fields.
 
 use askama::Template;
 use axum::http::StatusCode;
@@ -9,7 +9,7 @@ use folkmoot_services::invitations;
 use folkmoot_services::meetings::room::routes::{
     ItemChange, NewInvitee, RecordChange, RoomNomination,
 };
-use folkmoot_services::meetings::room::{self, Decision, Method, Outcome, RoomItem};
+use folkmoot_services::meetings::room::{self, Decision, Outcome, RoomItem};
 use folkmoot_services::meetings::{self, Meeting, MeetingRecord, Roll, listed_name};
 use folkmoot_services::register::members::MemberList;
 use folkmoot_words::say;
@@ -17,7 +17,6 @@ use folkmoot_words::say;
 use super::item_fields::ItemFields;
 use super::wording;
 use crate::error::Refusal;
-use crate::federation::forms::newcomer_email;
 use crate::paths;
 use crate::request::{Answer, RequestContext};
 use crate::ui::{Chip, Form, Link, Page, Tone};
@@ -26,6 +25,8 @@ use crate::ui::{Chip, Form, Link, Page, Tone};
 #[template(path = "components/meeting_items.html")]
 pub(super) struct Items<'a> {
     req: &'a RequestContext,
+    /// Only one item is then unfolded at a time.
+    is_in_room: bool,
     cards: Vec<Card<'a>>,
 }
 
@@ -46,6 +47,46 @@ struct Card<'a> {
     fields: Option<ItemFields<'a>>,
     /// Each form follows the label of its fold.
     forms: Vec<(String, Form<'a>)>,
+    is_election: bool,
+    lacks_candidates: bool,
+    is_open: bool,
+    /// The key of the item that an editor records next.
+    next: Option<String>,
+}
+
+impl Card<'_> {
+    fn has_errors(&self) -> bool {
+        let fields = self.fields.as_ref();
+        fields.is_some_and(|fields| !fields.errors.is_empty())
+    }
+
+    fn needs_check(&self) -> bool {
+        self.has_errors() || !self.warnings.is_empty()
+    }
+
+    fn is_in_use(&self) -> bool {
+        self.has_errors() || self.forms.iter().any(|(_, form)| form.is_in_use())
+    }
+
+    fn is_recorded(&self) -> bool {
+        let notes = self.fields.as_ref().map(|fields| fields.value("notes"));
+        self.chip.is_some() || notes.is_some_and(|notes| !notes.is_empty())
+    }
+
+    /// Returns the message that labels the fold with the rare changes, if there are any.
+    fn changes_label(&self) -> Option<&'static str> {
+        let has_result = self
+            .fields
+            .as_ref()
+            .is_some_and(|fields| fields.has("method"));
+        match (has_result, self.is_election) {
+            (true, true) => Some("room-change-election"),
+            (true, false) => Some("room-amend"),
+            _ if self.forms.is_empty() => None,
+            (false, true) => Some("room-change-candidates"),
+            (false, false) => Some("wizard-options"),
+        }
+    }
 }
 
 /// The meeting whose cards are built.
@@ -68,6 +109,7 @@ impl<'a> Items<'a> {
         let cx = req.services();
         let mut items = Self {
             req,
+            is_in_room: meeting.is_in_room(),
             cards: Vec::new(),
         };
         let is_editor = meetings::require_minutes_editor(cx, group, meeting, record).is_ok();
@@ -85,6 +127,7 @@ impl<'a> Items<'a> {
                     .proposal()
                     .filter(|_| meeting.is_in_room())
                     .map(|proposal| paths::proposal(group.address(), proposal.view.proposal)),
+                is_open: !meeting.is_in_room(),
                 ..Card::default()
             };
             let mut fields = ItemFields::new(req, group, &entry);
@@ -98,10 +141,15 @@ impl<'a> Items<'a> {
             if let Some(item) = &entry.room {
                 sitting.describe(req, &mut card, roll, item);
                 sitting.add_forms(page, &mut card, item).await;
+            } else if card.fields.is_none() && card.href.is_none() {
+                card.wording.push(req.t("agenda-no-vote"));
             }
             if meeting.is_in_room() || card.fields.is_some() {
                 items.cards.push(card);
             }
+        }
+        if items.is_in_room {
+            items.open_current(is_editor && record.minutes.is_none());
         }
         if items.has_errors() {
             page.refusal(&Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"));
@@ -111,23 +159,43 @@ impl<'a> Items<'a> {
         items
     }
 
+    /// Unfolds the item whose form was sent. While the meeting is recorded, that is otherwise the one that comes next.
+    fn open_current(&mut self, is_recording: bool) {
+        let cards = &mut self.cards;
+        let mut current = cards.iter().position(Card::is_in_use);
+        if is_recording {
+            let recorded = cards.iter().rposition(Card::is_recorded);
+            current = current.or(Some(recorded.map_or(0, |last| last + 1)));
+            let mut next = None;
+            for card in cards.iter_mut().rev() {
+                card.next = next.replace(card.key.clone());
+            }
+        }
+        if let Some(card) = current.and_then(|position| cards.get_mut(position)) {
+            card.is_open = true;
+        }
+    }
+
     pub(super) const fn is_empty(&self) -> bool {
         self.cards.is_empty()
     }
 
     pub(super) fn has_errors(&self) -> bool {
-        let mut fields = self.cards.iter().filter_map(|card| card.fields.as_ref());
-        fields.any(|fields| !fields.errors.is_empty())
+        self.cards.iter().any(Card::has_errors)
     }
 }
 
-pub(super) fn outcome_chip(req: &RequestContext, decision: &Decision) -> Chip {
+fn outcome_chip(req: &RequestContext, group: &Group, decision: &Decision) -> Chip {
     let tone = match decision.outcome {
         Outcome::Passed => Tone::Good,
         Outcome::Lost => Tone::Bad,
         Outcome::NotReached => Tone::Neutral,
     };
-    Chip::new(room::outcome_label(&req.words, decision), tone)
+    let label = match decision.winners[..] {
+        [winner] => room::candidate_name(req.services(), group, &decision.item, winner),
+        _ => room::outcome_label(&req.words, decision),
+    };
+    Chip::new(label, tone)
 }
 
 pub(super) fn invitation_link(req: &RequestContext, group: &Group, member: SeatId) -> Link {
@@ -154,11 +222,21 @@ impl Sitting<'_> {
         let decision = signed.unwrap_or_else(|| room::decide(cx, group, meeting, roll, item));
         let outgoing = decision.outgoing.as_deref();
         card.wording = wording::of_question(req, group, item, &decision.decided, outgoing);
+        card.is_election = item.question.is_election();
+        card.lacks_candidates = card.is_election && item.candidates.is_empty();
+        // The last line names the candidates, and so do an editor's fields.
+        if card
+            .fields
+            .as_ref()
+            .is_some_and(|fields| !fields.winners.is_empty())
+        {
+            card.wording.pop();
+        }
         if decision.outcome != Outcome::NotReached {
             card.result = Some(room::describe_result(cx, group, &decision));
         }
         if is_signed || item.is_adjourned || card.result.is_some() {
-            card.chip = Some(outcome_chip(req, &decision));
+            card.chip = Some(outcome_chip(req, group, &decision));
         }
         if is_signed || item.is_adjourned {
             return;
@@ -296,9 +374,12 @@ impl Sitting<'_> {
             });
             form.choice("room-candidate", options)
         } else {
-            form.listed_member("room-candidate", group, |member| {
-                let seat = group.state.seats.get(member);
-                !standing.contains(&member) && seat.is_none_or(|seat| !seat.holder.is_group())
+            form.attendee("room-candidate", group, meeting.at, |member| {
+                let can_stand = list.get(member).is_some_and(|entry| {
+                    entry.may_stand(meeting.at)
+                        && entry.seat.is_none_or(|seat| !seat.holder.is_group())
+                });
+                can_stand && !standing.contains(&member)
             })
         };
         if let Some(member) = form.submitted(member) {
@@ -326,7 +407,7 @@ impl Sitting<'_> {
             room::require_open_to_invitees(req.services(), self.group, self.meeting, self.record);
         page.permitted(&form, permission)?;
         let name = form.line("room-invitee-name", MAX_NAME);
-        let email = newcomer_email(&mut form);
+        let email = form.newcomer_email();
         if let Some(name) = form.submitted(name) {
             let nomination = RoomNomination {
                 key: item.key.clone(),

@@ -129,6 +129,7 @@ impl<'a> StepView<'a> {
             page.attempt(signing::ballot(req, group, proposal, choice, &reason).await);
         }
         page.check(&no);
+        self.sentences.extend(req.warning_before_vote(group));
         self.yes = Some(yes);
         self.no = Some(no);
     }

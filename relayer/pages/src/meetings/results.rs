@@ -2,18 +2,17 @@
 
 use askama::Template;
 use folkmoot_journal::Group;
-use folkmoot_services::meetings::room::{self, FollowUp, RoomItem, Step};
+use folkmoot_services::meetings::room::{self, FollowUp, Step};
 use folkmoot_services::meetings::{Meeting, MeetingRecord};
 use folkmoot_words::say;
 
-use super::items::outcome_chip;
 use super::result_steps::StepView;
 use super::wording;
 use crate::describe::ended_seats::RemovalOffer;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::signing::author::require_author;
-use crate::ui::{Chip, Form, Link, Page};
+use crate::ui::{Form, Link, Page};
 
 #[derive(Template)]
 #[template(path = "screens/meeting_results.html")]
@@ -24,29 +23,29 @@ struct Screen<'a> {
     about: String,
     shared: Vec<Shared<'a>>,
     cards: Vec<Card<'a>>,
+    /// The title of each result whose reminders the visitor can stop, and the form for that.
+    set_aside: Vec<(String, Form<'a>)>,
     removal: Option<RemovalOffer<'a>>,
 }
 
 /// One proposal that confirms several results.
 struct Shared<'a> {
-    id: String,
     title: String,
     step: Step,
-    results: Vec<Link>,
+    /// Lists their titles.
+    results: String,
     view: StepView<'a>,
 }
 
 struct Card<'a> {
     key: String,
     title: String,
-    chip: Chip,
     wording: Vec<String>,
     result: String,
     steps: Vec<StepView<'a>>,
     /// Says what else keeps an election from taking full effect.
     delays: Vec<String>,
     delay_links: Vec<Link>,
-    set_aside: Option<Form<'a>>,
     is_set_aside: bool,
 }
 
@@ -66,19 +65,17 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let follow_ups = room::follow_ups(cx, group, &meeting).await?;
     let shared = Box::pin(Shared::all(&mut page, group, &follow_ups)).await;
     let mut cards = Vec::new();
+    let mut stoppable = Vec::new();
     for follow_up in &follow_ups {
         let mut card = Card::new(req, group, follow_up);
         for step in &follow_up.steps {
-            card.steps
-                .push(match shared.iter().find(|one| one.step == *step) {
-                    Some(shared) => shared.pointer(req, group, &follow_up.decision.item),
-                    None => {
-                        let view = StepView::handle(&mut page, group, &follow_ups, follow_up, step);
-                        Box::pin(view).await
-                    }
-                });
+            if *step != Step::Finished && shared.iter().all(|one| one.step != *step) {
+                let view = StepView::handle(&mut page, group, &follow_ups, follow_up, step);
+                card.steps.push(Box::pin(view).await);
+            }
         }
-        card.set_aside = set_aside(&mut page, group, &meeting, &record, follow_up).await;
+        let form = set_aside(&mut page, group, &meeting, &record, follow_up).await;
+        stoppable.extend(form.map(|form| (card.title.clone(), form)));
         cards.push(card);
     }
     let about = if !record.is_final(group) {
@@ -96,6 +93,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         about: req.t(about),
         shared,
         cards,
+        set_aside: stoppable,
         removal: RemovalOffer::of(req, group).filter(|_| is_offered),
     });
     page.finish()
@@ -115,14 +113,15 @@ impl<'a> Shared<'a> {
                     _ => None,
                 };
                 let sharing = follow_ups.iter().filter(|one| one.steps.contains(step));
-                let results: Vec<_> = sharing.map(|one| link_to_card(req, one)).collect();
+                let results: Vec<_> = sharing
+                    .map(|one| req.words.foreign(&one.decision.decided.title))
+                    .collect();
                 let is_new = results.len() > 1 && all.iter().all(|one| one.step != *step);
                 if let Some(title) = title.filter(|_| is_new) {
                     all.push(Self {
-                        id: format!("confirmation-{}", all.len() + 1),
                         title,
                         step: step.clone(),
-                        results,
+                        results: req.words.list(results),
                         view: StepView::handle(page, group, follow_ups, first, step).await,
                     });
                 }
@@ -130,41 +129,26 @@ impl<'a> Shared<'a> {
         }
         all
     }
-
-    /// Returns what each of its results shows in place of the forms.
-    fn pointer(&self, req: &RequestContext, group: &Group, item: &RoomItem) -> StepView<'a> {
-        StepView {
-            sentences: vec![room::describe_step(req.services(), group, item, &self.step)],
-            link: Some(req.nav_link("room-see-shared", format!("#{}", self.id))),
-            ..StepView::default()
-        }
-    }
-}
-
-fn link_to_card(req: &RequestContext, follow_up: &FollowUp) -> Link {
-    let decision = &follow_up.decision;
-    Link {
-        label: req.words.foreign(&decision.decided.title),
-        href: format!("#{}", decision.item.key),
-    }
 }
 
 impl Card<'_> {
     fn new(req: &RequestContext, group: &Group, follow_up: &FollowUp) -> Self {
         let cx = req.services();
         let decision = &follow_up.decision;
-        let outgoing = decision.outgoing.as_deref();
         let is_pending = follow_up.steps.iter().any(Step::is_pending);
         Self {
             key: decision.item.key.clone(),
             title: req.words.foreign(&decision.decided.title),
-            chip: outcome_chip(req, decision),
-            wording: wording::of_question(req, group, &decision.item, &decision.decided, outgoing),
+            // An election's result names its candidates.
+            wording: if decision.decided.is_election() {
+                Vec::new()
+            } else {
+                wording::of_question(req, group, &decision.item, &decision.decided, None)
+            },
             result: room::describe_result(cx, group, decision),
             steps: Vec::new(),
             delays: room::describe_delay(cx, group, follow_up),
             delay_links: delay_links(req, group, follow_up),
-            set_aside: None,
             is_set_aside: is_pending && follow_up.is_set_aside,
         }
     }

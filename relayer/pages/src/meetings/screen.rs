@@ -38,14 +38,15 @@ struct Screen<'a> {
     when: String,
     link: Text,
     remarks: Vec<String>,
-    /// False for a cancelled meeting, and for one whose minutes are kept on another site.
-    takes_minutes: bool,
     has_notice: bool,
     unreached: Option<UnreachedMembers>,
     without_results: Option<UnreachedMembers>,
     has_open_votes: bool,
     agenda: Live,
     is_in_room: bool,
+    /// Whether a meeting in the room has begun and has items. Everything else is then folded away.
+    is_running: bool,
+    is_final: bool,
     /// On a narrow screen, the attendance then comes before the agenda.
     is_attendance_first: bool,
     /// Leads to the results, and to the next sitting.
@@ -53,12 +54,16 @@ struct Screen<'a> {
     motions: Option<Motions>,
     tasks: Option<OpenTasks<'a>>,
     attendance: Option<Attendance<'a>>,
-    /// Each section's heading and text.
-    minutes: Option<Vec<(&'a str, &'a str)>>,
+    minutes: Option<Vec<Section<'a>>>,
+    /// The last section, if it has the decisions' check codes.
+    codes: Option<Section<'a>>,
     signers: Vec<Signer>,
     sign_form: Option<Form<'a>>,
     editing: Editing<'a>,
 }
+
+/// A heading of the minutes, and its text.
+type Section<'a> = (&'a str, &'a str);
 
 /// A signer's avatar, name, office and progress.
 type Signer = (Avatar, String, String, Chip);
@@ -96,13 +101,23 @@ impl<'a> Editing<'a> {
             adjourn: Box::pin(changes::adjourn(page, group, meeting, record)).await,
         })
     }
+
+    /// Whether one of the forms that a running meeting folds away was sent.
+    fn is_in_use(&self) -> bool {
+        let questions = self.questions.iter().map(|(_, form)| form);
+        let others = [&self.change, &self.cancel, &self.adjourn];
+        questions
+            .chain(others.into_iter().flatten())
+            .any(Form::is_in_use)
+            || self.agenda.as_ref().is_some_and(AgendaForms::is_open)
+    }
 }
 
 /// Invites a member to propose a motion.
 struct Motions {
     propose: Link,
-    /// Says how long the vote on a new motion would last.
-    about: String,
+    /// Says how long the vote on a new motion would last on the site.
+    about: Option<String>,
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -140,6 +155,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut editing = Editing::handle(&mut page, group, &meeting, &record, &roll).await?;
     let next = meetings::continuation(cx, group, &meeting).await?;
     editing.adjourn.take_if(|_| next.is_some());
+    let (sections, codes) = minutes_sections(&record);
     let screen = Screen {
         req,
         title: page.title.clone(),
@@ -147,7 +163,6 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         when: time_and_place(req, &meeting),
         link: Text::uri(&meeting.link),
         remarks: remarks(req, group, &meeting),
-        takes_minutes: !meeting.is_cancelled && !meeting.is_elsewhere,
         has_notice: !meeting.is_entered_afterwards(),
         without_results: without_results
             .map(|found| UnreachedMembers::of_meeting(&mut page, group, meeting.id, &found)),
@@ -156,6 +171,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         has_open_votes,
         agenda,
         is_in_room: meeting.is_in_room(),
+        is_running: meeting.is_in_room() && meeting.has_begun(cx) && !editing.items.is_empty(),
+        is_final: record.is_final(group),
         is_attendance_first: meeting.is_in_room() || !meeting.has_ended(cx),
         links: links(req, group, &record, next),
         motions: motions(req, group, &meeting, &record),
@@ -164,15 +181,24 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             &mut page, group, &meeting, &record, &roll,
         ))
         .await?,
-        minutes: record.minutes.as_ref().map(|written| {
-            minutes::sections(&written.text, written.notes_start(), written.codes_start)
-        }),
+        minutes: sections,
+        codes,
         signers,
         editing,
         sign_form: sign(&mut page, group, &meeting, &record, &visitor).await,
     };
     page.screen(&screen);
     page.finish()
+}
+
+/// Returns the sections of the minutes, and apart from them the check codes.
+fn minutes_sections(record: &MeetingRecord) -> (Option<Vec<Section<'_>>>, Option<Section<'_>>) {
+    let Some(written) = &record.minutes else {
+        return (None, None);
+    };
+    let mut sections = minutes::sections(&written.text, written.notes_start(), written.codes_start);
+    let codes = written.codes_start.and_then(|_| sections.pop());
+    (Some(sections), codes)
 }
 
 fn time_and_place(req: &RequestContext, meeting: &Meeting) -> String {
@@ -268,7 +294,6 @@ fn motions(
     let menu = paths::below(group.address(), "propose");
     let rules = group.meeting_rules();
     let about = match rules {
-        _ if meeting.is_in_room() => req.t("room-motions-about"),
         Some(rules) if rules.are_met_by(&meeting.spec(), req.now()) => {
             req.t("motions-close-with-meeting")
         }
@@ -285,7 +310,7 @@ fn motions(
             "motion-propose",
             paths::with(&menu, &[(paths::MEETING, &meeting.id.to_string())]),
         ),
-        about,
+        about: (!meeting.is_in_room()).then_some(about),
     })
 }
 

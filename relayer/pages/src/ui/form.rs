@@ -29,6 +29,8 @@ pub(crate) struct Form<'v> {
     is_filter: bool,
     /// Whether the page's live region is refreshed as the visitor types.
     pub(crate) is_checked_live: bool,
+    /// The name of the field from which all are in one fold. It is usually empty.
+    pub(crate) first_folded: &'static str,
     fields: Vec<Field>,
     hidden: Values,
     /// The value and label of each button.
@@ -106,6 +108,7 @@ impl<'v> Form<'v> {
             action: req.local_url().to_owned(),
             is_filter: false,
             is_checked_live: false,
+            first_folded: "",
             fields: Vec::new(),
             buttons: Vec::new(),
             is_optional: false,

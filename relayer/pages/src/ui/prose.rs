@@ -39,13 +39,13 @@ impl Prose {
             let markup = match event {
                 Event::Start(tag) => match tags(tag.to_end()) {
                     Some((open, _)) => open,
-                    // Anything else, such as a link, an image or HTML, is shown as it was typed.
+                    // Anything else, such as an image or HTML, is shown as it was typed.
                     None => {
                         let is_inline = matches!(tag, Tag::Link { .. } | Tag::Image { .. });
                         events.find(|(event, end)| {
                             *event == Event::End(tag.to_end()) && *end == range
                         });
-                        pending.push_str(&text[range]);
+                        pending.push_str(&without_link_marks(&text[range]));
                         if is_inline { continue } else { "<p></p>" }
                     }
                 },
@@ -107,6 +107,15 @@ impl Prose {
             }
             self.0.push(Piece::Text(rest.to_owned()));
         }
+    }
+}
+
+/// Turns `[plan](https://…)` into `plan (https://…)`, so that the address stays visible.
+fn without_link_marks(typed: &str) -> String {
+    let inside = typed.strip_prefix('[');
+    match inside.and_then(|rest| rest.rsplit_once("](http")) {
+        Some((label, address)) => format!("{label} (http{address}"),
+        None => typed.to_owned(),
     }
 }
 

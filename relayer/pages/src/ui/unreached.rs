@@ -17,8 +17,9 @@ const MAX_NAMED: usize = 200;
 #[derive(Template)]
 #[template(path = "components/unreached.html")]
 pub(crate) struct UnreachedMembers {
-    /// Each list's heading and names.
-    lists: Vec<(String, String)>,
+    /// Each of the two lists has a heading and names.
+    on_paper: Option<(String, String)>,
+    waiting: Option<(String, String)>,
     note: Option<String>,
     /// Says which partners of a joint group the lists cover.
     scope: Option<String>,
@@ -71,14 +72,13 @@ impl UnreachedMembers {
             let names = req.words.list(named.map(|(home, seat)| name(home, *seat)));
             (!seats.is_empty()).then(|| (say!(req.words, heading, count = seats.len()), names))
         };
-        let mut lists: Vec<_> = list("notice-on-paper", &without_mail).into_iter().collect();
-        lists.extend(list("notice-waiting", &waiting));
+        let reached_all = without_mail.is_empty() && waiting.is_empty();
         let counts = groups
             .iter()
             .map(|(home, _)| MemberList::of(req.services(), home).counts());
         let count: usize = counts.map(|counts| counts.unconfirmed).sum();
         let unconfirmed = (count > 0).then(|| say!(req.words, "notice-unconfirmed", count = count));
-        let note = if lists.is_empty() {
+        let note = if reached_all {
             unconfirmed.is_none().then(|| req.t("notice-reached-all"))
         } else {
             (!waiting.is_empty()).then(|| req.t("notice-waiting-advice"))
@@ -91,9 +91,9 @@ impl UnreachedMembers {
         let scope =
             (!partners.is_empty()).then(|| say!(req.words, "notice-own-partner", groups = names));
         Self {
-            letters: (!lists.is_empty())
-                .then(|| req.link("letters-open", format!("{path}/letters"))),
-            lists,
+            letters: (!reached_all).then(|| req.link("letters-open", format!("{path}/letters"))),
+            on_paper: list("notice-on-paper", &without_mail),
+            waiting: list("notice-waiting", &waiting),
             note,
             scope,
             unconfirmed,

@@ -199,7 +199,10 @@ async fn announce_report(coop: &mut Coop, file_name: &str) -> String {
         ("csrf", csrf.as_str()),
         ("form", "announcement"),
         ("title", "Annual report"),
-        ("text", "Please read it before the meeting."),
+        (
+            "text",
+            "Please read it **before** the [meeting](https://example.org/a_b_c).",
+        ),
     ];
     coop.eve.upload(&fields, file_name, REPORT).await;
     coop.eve.path.clone()
@@ -214,7 +217,10 @@ async fn an_officers_announcement_reaches_everybody_once_with_its_file() {
     coop.eve.open(&form).await.shows(200, "You are an officer");
     save_page(&coop.eve, "announcement-form");
     let page = announce_report(&mut coop, "report.pdf").await;
-    coop.eve.shows(200, "report.pdf");
+    coop.eve
+        .shows(200, "report.pdf")
+        .lacks("Checksum")
+        .lacks("Ready to decide");
     assert!(between(&coop.eve.html, "sent yet", "</p>").contains("Di Park"));
     assert_eq!(announce_report(&mut coop, "report.pdf").await, page);
 
@@ -229,7 +235,7 @@ async fn an_officers_announcement_reaches_everybody_once_with_its_file() {
     for mail in &mails {
         for text in [
             "Evelyn Oakes wrote",
-            "Please read it",
+            "Please read it before the meeting (https",
             "filename=\"report.pdf\"",
             "Content-Type: application/pdf",
             REPORT_IN_BASE64,

@@ -2,9 +2,12 @@
 //!
 //! The same message is mailed, or printed for those whom mail can't reach. Only the keys of mailed ones are stored.
 
+use std::collections::BTreeMap;
+
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, Seconds};
 use folkmoot_words::{Language, Words, say};
+use pulldown_cmark::{Event, Parser, Tag};
 
 use crate::base::context::Context;
 use crate::base::database::Database;
@@ -189,7 +192,7 @@ pub async fn about_announcement(
     let group = words.foreign(group.name());
     let mut paragraphs = vec![say!(words, "mail-announcement", name = name, group = group)];
     if !thread.text().is_empty() {
-        paragraphs.push(thread.text().to_owned());
+        paragraphs.push(without_markup(thread.text()));
     }
     if let Some(file) = file {
         let name = words.foreign(&file.text);
@@ -199,6 +202,30 @@ pub async fn about_announcement(
         heading: words.foreign(thread.title()),
         text: paragraphs.join("\n\n"),
     })
+}
+
+/// Removes the marks of Markdown's emphasis and links, because mail and letters are plain text.
+fn without_markup(text: &str) -> String {
+    let mut marks = BTreeMap::new();
+    for (event, range) in Parser::new(text).into_offset_iter() {
+        let width = match event {
+            Event::Start(Tag::Strong) => 2,
+            Event::Start(Tag::Emphasis) => 1,
+            Event::Start(Tag::Link { .. }) => {
+                if let Some(end) = text[range.clone()].rfind("](http") {
+                    marks.extend([(range.start, None), (range.start + end, Some(' '))]);
+                }
+                continue;
+            }
+            _ => continue,
+        };
+        let ends = (range.start..range.start + width).chain(range.end - width..range.end);
+        marks.extend(ends.map(|at| (at, None)));
+    }
+    let kept = text
+        .char_indices()
+        .filter_map(|(at, character)| marks.get(&at).copied().unwrap_or(Some(character)));
+    kept.collect()
 }
 
 pub fn about_dues(cx: Context<'_>, group: &Group, bill: &Bill) -> Written {

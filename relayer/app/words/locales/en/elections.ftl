@@ -330,7 +330,6 @@ field-agenda = Other proposals to discuss
 hint-agenda = These aren't motions: each keeps its own voting period.
 submit-agenda = Save agenda
 col-minutes-text = Minutes
-minutes-none = Attendance, the wording of each motion and the results are filled in automatically. The secretary adds notes once the meeting has begun.
 field-chair = Chair of the meeting
 field-secretary = Secretary of the meeting
 fault-same-signer = The chair and the secretary must be different members.

@@ -1,8 +1,8 @@
 ## Founding
 
 federation-wizard-people = List each member co-op with the email address of its contact, who becomes its delegate. A co-op that uses Folkmoot, on any site, can then take over that vote. Put an office in its co-op's row, or give the officer a row of their own, which has no vote. You have no vote either.
-federation-shared-addresses = These rows have the same email address as another row: { $rows }. If you or an officer are also a co-op's delegate, keep both rows. Each row needs its own passkey.
 federation-second-passkey = Your passkey already has a membership in this federation, and each membership needs its own. If this invitation is for you too, sign out, open the link again, and join with a new passkey as a separate account. If it is for somebody else, they can open it on their own device.
+federation-shared-address = Same address as another row. For an officer who is also a co-op's delegate, keep both rows.
 invitation-heading-delegate = { $inviter } invites you to join { $group } as the delegate of { $coop }
 mail-invitation-delegate = { $inviter } invites you to join { $group } on Folkmoot as the delegate of { $coop }. You will cast its vote, and be notified of any dues that it owes. Open this link on the phone or computer that you want to use:
 join-as-delegate = You will vote for { $name } as its delegate.

@@ -16,7 +16,7 @@ wizard-hint-list = One person per line: their name and email address. Or paste y
 wizard-change-list = Change the list or the privacy
 wizard-read = { $count ->
     [one] You start alone
-   *[other] Your list has { $count } names
+   *[other] { $count } names, including yours
     }
 wizard-more-people = { $count } more
 wizard-column-name = Name
@@ -24,6 +24,10 @@ wizard-column-email = Email
 wizard-column-joined = Joined
 wizard-column-share = Share
 wizard-column-owed = Owes
+wizard-column-check = To check
+wizard-same-name = Same name as another row. If it is one person, keep one row.
+wizard-same-address = Same address as another row. If it is one person, keep one row.
+wizard-on-paper = None, so invited on paper
 wizard-invites-own-address = { $name } has your email address. If that is you, go back and choose that row as yours.
 wizard-date-order = What comes first in the date { $cell }?
 wizard-day-first = The day

@@ -440,10 +440,6 @@ download-words = Download all
 
 page-file = File
 col-file = File
-bytes = { $count ->
-        [one] 1 byte
-       *[other] { $count } bytes
-    }
 attach-a-file = Attach a file
 about-files = Up to { $count } files of { $megabytes } MB each. Only members can download them. Files aren't scanned for viruses. An attachment isn't part of the vote: to vote on a file, adopt it as a document.
 page-polls = Polls

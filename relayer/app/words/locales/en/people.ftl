@@ -10,6 +10,8 @@ people-by-email = Gets notices by email
 people-on-paper = Gets notices on paper
 people-votes-at-meetings = Votes at meetings
 people-invite = Invite to the site
+people-listed = Added to the list { $day }
+people-can-sign-in = Has an invitation
 people-print-invitation = Print an invitation
 people-check-list = People from an earlier list haven't been confirmed as members. They get no notices and no new dues until you check them.
 people-quorum = A quorum on the site counts only voting members who have signed in. Today that is { $count } of { $all }.
@@ -116,14 +118,16 @@ fault-entry-not-invitable = { $name } has signed in, has an invitation already, 
 
 ## Ending the membership of somebody who has signed in
 
-ended-about = Use this if a member has died, moved away or resigned. Once a second member has confirmed it, their dues and routine emails stop, and they no longer count towards a meeting's quorum. They are told, and can undo it. They keep their vote until the group removes them.
+ended-about = Use this if a member has died, moved away or resigned. A second member confirms it. Their dues, tasks and officer's access stop, but they keep their vote until the group removes them. They are told, and can undo it.
 submit-end-membership = Ask a second member to confirm
 submit-restore-membership = Restore the membership
 ended-status = This membership was recorded as ended on { $day }. They keep their vote until the group removes them.
 ended-own-status = Your membership was recorded as ended on { $day }, so your dues and routine emails have stopped. You can still vote. If you want to stay a member, choose the button below, or cast a vote.
 ended-own-undo = I am still a member
+ended-before-voting = Your membership has ended. If you vote, you become a member again, and any dues start again.
 ended-own-subject = Your membership
-ended-own-notice = This membership has been recorded as ended. If that is a mistake, you can undo it
+problem-membership-ended = Your membership has been recorded as ended. If that is a mistake, choose “I am still a member” on your page under People.
+ended-own-notice = This membership has been recorded as ended. You can undo that, and any vote of yours does
 ended-resumed = { $name } is a member again
 ended-removal-heading = Former members who can still vote
 ended-removal-about = They count towards the quorum of votes on the site until the group removes them.

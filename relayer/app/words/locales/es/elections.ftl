@@ -330,7 +330,6 @@ field-agenda = Otras propuestas que tratar
 hint-agenda = No son mociones: cada una mantiene su propio plazo de votación.
 submit-agenda = Guardar orden del día
 col-minutes-text = Acta
-minutes-none = La asistencia, el texto de cada moción y los resultados se rellenan automáticamente. La secretaría añade notas una vez empezada la reunión.
 field-chair = Presidencia de la reunión
 field-secretary = Secretaría de la reunión
 fault-same-signer = La presidencia y la secretaría deben ser miembros distintos.

@@ -1,8 +1,8 @@
 ## Founding
 
 federation-wizard-people = Anota cada cooperativa con el correo de su contacto, que será su delegado. Una cooperativa que use Folkmoot, en cualquier sitio, puede asumir después ese voto. Pon cada cargo en la fila de su cooperativa, o en una fila propia, que no tiene voto. Tú tampoco tienes voto.
-federation-shared-addresses = Estas filas tienen la misma dirección de correo que otra fila: { $rows }. Si tú o un cargo sois también delegados de una cooperativa, deja las dos filas. Cada fila necesita su propia llave de acceso.
 federation-second-passkey = Tu llave de acceso ya corresponde a un miembro de esta federación, y cada miembro necesita la suya. Si esta invitación también es para ti, cierra la sesión, vuelve a abrir el enlace y únete con una llave nueva, en una cuenta aparte. Si es para otra persona, puede abrirla en su dispositivo.
+federation-shared-address = Misma dirección que otra fila. Si un cargo es también delegado de una cooperativa, deja las dos filas.
 invitation-heading-delegate = { $inviter } te invita a unirte a { $group } como delegado de { $coop }
 mail-invitation-delegate = { $inviter } te invita a unirte a { $group } en Folkmoot como delegado de { $coop }. Emitirás su voto y recibirás los avisos de sus cuotas. Abre este enlace en el móvil o el ordenador que quieras usar:
 join-as-delegate = Votarás por { $name } como su delegado.

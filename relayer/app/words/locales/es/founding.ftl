@@ -16,7 +16,7 @@ wizard-hint-list = Una persona por línea: su nombre y su correo. O pega tu hoja
 wizard-change-list = Cambiar la lista o la privacidad
 wizard-read = { $count ->
     [one] Empiezas sin nadie más
-   *[other] Tu lista tiene { $count } nombres
+   *[other] { $count } nombres, incluido el tuyo
     }
 wizard-more-people = { $count } más
 wizard-column-name = Nombre
@@ -24,6 +24,10 @@ wizard-column-email = Correo
 wizard-column-joined = Alta
 wizard-column-share = Aportación
 wizard-column-owed = Debe
+wizard-column-check = Por revisar
+wizard-same-name = Mismo nombre que otra fila. Si es la misma persona, deja una sola fila.
+wizard-same-address = Misma dirección que otra fila. Si es la misma persona, deja una sola fila.
+wizard-on-paper = Ninguno: se invita en papel
 wizard-invites-own-address = { $name } tiene tu dirección de correo. Si eres tú, vuelve atrás y elige esa fila como tuya.
 wizard-date-order = ¿Qué va primero en la fecha { $cell }?
 wizard-day-first = El día

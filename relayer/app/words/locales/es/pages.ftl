@@ -440,10 +440,6 @@ download-words = Descargar todo
 
 page-file = Archivo
 col-file = Archivo
-bytes = { $count ->
-        [one] 1 byte
-       *[other] { $count } bytes
-    }
 attach-a-file = Adjuntar un archivo
 about-files = Hasta { $count } archivos de { $megabytes } MB cada uno. Solo los miembros pueden descargarlos. No se analizan en busca de virus. Un adjunto no forma parte de la votación: para votar un archivo, adóptalo como documento.
 page-polls = Encuestas

@@ -10,6 +10,8 @@ people-by-email = Recibe los avisos por correo electrónico
 people-on-paper = Recibe los avisos en papel
 people-votes-at-meetings = Vota en las reuniones
 people-invite = Invitar al sitio
+people-listed = En la lista: { $day }
+people-can-sign-in = Tiene invitación
 people-print-invitation = Imprimir una invitación
 people-check-list = Hay personas de una lista anterior sin confirmar como miembros. No tendrán avisos ni cuotas nuevas hasta que las revises.
 people-quorum = En el sitio, el cuórum solo cuenta a los miembros con voto que han iniciado sesión. Hoy son { $count } de { $all }.
@@ -116,14 +118,16 @@ fault-entry-not-invitable = { $name } ha iniciado sesión, ya tiene una invitaci
 
 ## Ending the membership of somebody who has signed in
 
-ended-about = Úsalo si un miembro ha fallecido, se ha mudado o ha renunciado. Cuando otro miembro lo confirme, dejará de tener cuotas y correos habituales, y ya no contará para el cuórum de las reuniones. Recibirá un aviso y podrá deshacerlo. Conserva su voto hasta que el grupo se lo retire.
+ended-about = Úsalo si un miembro ha fallecido, se ha mudado o ha renunciado. Otro miembro lo confirma. Deja de tener cuotas, tareas y acceso como cargo, pero conserva su voto hasta que el grupo se lo retire. Recibirá un aviso y podrá deshacerlo.
 submit-end-membership = Pedir a otro miembro que confirme
 submit-restore-membership = Volver a dar de alta
 ended-status = Su baja se anotó el { $day }. Conserva su voto hasta que el grupo se lo retire.
 ended-own-status = Tu baja se anotó el { $day }, así que ya no tienes cuotas ni correos habituales. Todavía puedes votar. Si quieres seguir siendo miembro, pulsa el botón de abajo o emite un voto.
 ended-own-undo = Sigo siendo miembro
+ended-before-voting = Estás de baja. Si votas, vuelves a ser miembro y se reanudan las cuotas que haya.
 ended-own-subject = Tus datos como miembro
-ended-own-notice = Se ha anotado la baja de este miembro. Si es un error, puedes deshacerla
+problem-membership-ended = Se ha anotado tu baja. Si es un error, elige «Sigo siendo miembro» en tu página, en Personas.
+ended-own-notice = Se ha anotado la baja de este miembro. Puedes deshacerla, y cualquier voto tuyo la deshace
 ended-resumed = { $name } vuelve a ser miembro
 ended-removal-heading = Antiguos miembros que aún pueden votar
 ended-removal-about = Cuentan para el cuórum de las votaciones del sitio hasta que el grupo les retire el voto.

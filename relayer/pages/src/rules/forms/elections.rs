@@ -31,6 +31,10 @@ const KINDS: [ActionKind; 6] = [
 
 pub(crate) fn read(form: &mut Form<'_>, draft: &Draft<'_>) -> Option<Vec<Edit>> {
     let charter = &draft.rules.charter;
+    let bylaws = draft.rules.bylaws.clone();
+    let mut bylaws = bylaws.unwrap_or_else(|| officers::bylaws(charter, ""));
+    let notice = days(form, "notice-days", bylaws.notice);
+    read_switches(form, &mut bylaws);
     let option = (
         (),
         "yes".to_owned(),
@@ -44,13 +48,10 @@ pub(crate) fn read(form: &mut Form<'_>, draft: &Draft<'_>) -> Option<Vec<Edit>> 
         (Delegating::InVotes, "votes"),
         (Delegating::Everywhere, "always"),
     ];
+    form.first_folded = "rule-delegation";
     let delegation = fields::option(form, "rule-delegation", charter.delegation, &ways);
-    let old = draft
-        .rules
-        .bylaws
-        .clone()
-        .unwrap_or_else(|| officers::bylaws(charter, ""));
-    let bylaws = read_bylaws(form, old)?;
+    let mut bylaws = read_rare_rules(form, bylaws)?;
+    bylaws.notice = notice?;
     let mut edits = vec![
         Edit::Delegation(delegation?),
         Edit::Bylaws(bylaws),
@@ -87,18 +88,11 @@ pub(crate) async fn name_ballot_box(
     Ok(())
 }
 
-fn read_bylaws(form: &mut Form<'_>, old: Bylaws) -> Option<Bylaws> {
-    let notice = days(form, "notice-days", old.notice);
-    let counting = days(form, "counting-days", old.counting);
-    let secret_on_demand = percent(form, "demand-percent", old.secret_on_demand, 0);
-    let min_support = percent(form, "support-percent", Some(old.min_support), 1);
-    form.preset("max-proxies", old.max_proxies);
-    let max_proxies = form.number("max-proxies", 0..=MAX_DELEGATORS as u64);
-    form.in_sentence("max-proxies");
+fn read_switches(form: &mut Form<'_>, bylaws: &mut Bylaws) {
     let switches = [
-        ("elections", old.secret_elections),
-        ("upstream", old.secret_upstream),
-        ("recusal", old.recusal),
+        ("elections", bylaws.secret_elections),
+        ("upstream", bylaws.secret_upstream),
+        ("recusal", bylaws.recusal),
     ];
     let switches = switches.map(|(name, is_on)| {
         (
@@ -108,23 +102,30 @@ fn read_bylaws(form: &mut Form<'_>, old: Bylaws) -> Option<Bylaws> {
             is_on,
         )
     });
-    let switches = form.checkboxes("bylaw", switches);
+    let ticked = form.checkboxes("bylaw", switches);
+    bylaws.secret_elections = ticked.contains(&"elections");
+    bylaws.secret_upstream = ticked.contains(&"upstream");
+    bylaws.recusal = ticked.contains(&"recusal");
+}
+
+fn read_rare_rules(form: &mut Form<'_>, old: Bylaws) -> Option<Bylaws> {
+    form.preset("max-proxies", old.max_proxies);
+    let max_proxies = form.number("max-proxies", 0..=MAX_DELEGATORS as u64);
+    form.in_sentence("max-proxies");
+    let counting = days(form, "counting-days", old.counting);
+    let secret_on_demand = percent(form, "demand-percent", old.secret_on_demand, 0);
+    let min_support = percent(form, "support-percent", Some(old.min_support), 1);
     let notice_for = kinds(form, "notice-for", &old.notice_for);
     let secret_for = kinds(form, "secret-for", &old.secret_for);
-    let next = Bylaws {
-        ballot_box: old.ballot_box,
-        notice: notice?,
+    Some(Bylaws {
         notice_for,
         counting: counting?,
         secret_for,
-        secret_elections: switches.contains(&"elections"),
-        secret_upstream: switches.contains(&"upstream"),
         secret_on_demand,
         min_support: min_support?,
         max_proxies: max_proxies?.try_into().ok()?,
-        recusal: switches.contains(&"recusal"),
-    };
-    Some(next)
+        ..old
+    })
 }
 
 fn days(form: &mut Form<'_>, name: &'static str, old: Seconds) -> Option<Seconds> {

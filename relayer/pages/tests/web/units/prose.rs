@@ -21,7 +21,7 @@ fn a_comment_has_formatting_links_and_mentions_but_no_markup_of_its_own() {
         ("See https://a.coop/x_y_z.", &format!("<p>See {link}.</p>")),
         (
             "[bank](https://a.coop/x_y_z)",
-            &format!("<p>[bank]({link})</p>"),
+            &format!("<p>bank ({link})</p>"),
         ),
         (
             "[x](javascript:alert(1))",

@@ -1,7 +1,7 @@
 ## Calling and adjourning
 
 field-meeting-votes = Where are votes taken?
-hint-meeting-votes = In the room, everybody on the member list counts, and the secretary records the results. On the site, only members who have signed in can vote.
+hint-meeting-votes = In the room, everybody on the member list can vote. On the site, only members who have signed in can.
 meeting-votes-site = On the site
 meeting-votes-room = In the room
 field-meeting-of = Who meets?
@@ -54,7 +54,7 @@ room-nominate = Nominate a member
 submit-room-nominate = Add candidate
 room-invitee = Nominate somebody else
 field-room-invitee-name = Their name
-hint-room-invitee-name = For somebody who isn't on the federation's own list, such as a member of a co-op. If they win, the confirmation also invites them. In this meeting, one name means one person.
+hint-room-invitee-name = If they win, the confirmation also invites them. In this meeting, one name means one person.
 submit-room-invitee = Add candidate
 problem-room-invitee-listed = Somebody with this name is on the member list. Choose “Nominate a member” instead.
 problem-room-candidate-group = A group can't hold an office. Nominate one of its members by name.
@@ -153,7 +153,7 @@ fault-room-count = A count must be a whole number from 0 to { $most }, but one i
 submit-save-record = Save
 record-saved = Everything is saved.
 record-saving = Saving…
-record-offline = Not saved yet, because the site can't be reached. Keep this tab open, and it will try again.
+record-offline = Not saved yet. Keep this tab open, and it will try again.
 record-refused = Something isn't saved. Correct the marked item, or choose Save to see why.
 problem-room-no-vote = The room doesn't vote on this item at this meeting.
 problem-room-zero-payment = A payment must be more than zero. Record the motion as lost instead.
@@ -167,7 +167,7 @@ why-room-winners = the number of winners may be at most { $places }, but is { $c
 room-results-of = Results of “{ $title }”
 room-results-open = See and confirm the results
 room-results-back = Back to the results
-room-results-about = Minutes alone can't pay money, fill a role or change a rule. Confirm what the meeting decided, even if you voted against it.
+room-results-about = Confirm what the meeting decided so that it takes effect, even if you voted against it.
 room-results-unsigned = The results appear here once the minutes are signed.
 room-no-votes = The meeting took no votes.
 room-read-minutes = Read the minutes
@@ -180,7 +180,7 @@ submit-room-recall = Propose to replace them now
 room-recall-about = Replacing the holders sooner takes the vote that your rules require to remove an officer.
 room-enter-dues = Enter the new dues
 room-step-finished = Nothing more is needed.
-room-step-ready = This hasn't taken effect. A voting member needs to start its confirmation.
+room-step-ready = A voting member needs to start its confirmation.
 room-step-members = The members who have signed in are confirming this.
 room-step-office = This is waiting for confirmation by: { $office }.
 room-step-waiting = This is confirmed, and takes effect after its waiting period or review.
@@ -253,10 +253,10 @@ need-room-waiting = A meeting's decision hasn't taken effect yet
 ## Electing in the room
 
 election-ballots-room = We elect in the room
-election-ballots-about-room = After the meeting, three members confirm the winners here. The winners take office a week later, unless a voter objects. The group then votes, which can take 15 more days. Somebody must watch for false reports, because any three voters could fill free places, renew terms or replace a director whom the board appointed. They could also replace any officer in the last fifth of a term: 73 days of one year, or 219 of three. If you also hold an election on the site, it can't be secret, and more than half of the voters must take part.
+election-ballots-about-room = Three members confirm the winners here, who take office a week later unless a voter objects and the group then votes. Watch for false reports: any three voters could fill free places, renew terms or replace a director whom the board appointed. They could also replace any officer in the last fifth of a term: 73 days of one year, or 219 of three. Elections on the site can't be secret, and need more than half of the voters.
 field-room-elections = Elections at meetings
 rules-elects-in-room = This group elects in the room. After the meeting, members confirm the winners on this site.
-hint-room-elections = After the meeting, three members confirm the winners here. The winners take office a week later, unless a voter objects. The group then votes, which can take 15 more days. Somebody must watch for false reports, because any three voters could fill free places, renew terms or replace a director whom the board appointed. If you also hold an election on the site, it can't be secret, and more than half of the voters must take part.
+hint-room-elections = Three members confirm the winners here, who take office a week later unless a voter objects and the group then votes. Watch for false reports: any three voters could fill free places, renew terms or replace a director whom the board appointed. Elections on the site can't be secret, and need more than half of the voters.
 room-appointment-subject = An appointment takes effect unless somebody objects
 room-appointment-supported = Signed minutes support the proposal to appoint { $names }. Object if the meeting didn't decide this.
 room-appointment-unsupported = No signed minutes support the proposal to appoint { $names }. Object if no meeting decided this.

@@ -1,7 +1,7 @@
 ## Calling and adjourning
 
 field-meeting-votes = ¿Dónde se vota?
-hint-meeting-votes = En la sala cuentan todas las personas de la lista de miembros, y la secretaría anota los resultados. En el sitio solo votan los miembros que han iniciado sesión.
+hint-meeting-votes = En la sala vota toda la lista de miembros. En el sitio, solo quienes han iniciado sesión.
 meeting-votes-site = En el sitio
 meeting-votes-room = En la sala
 field-meeting-of = ¿Quién se reúne?
@@ -54,7 +54,7 @@ room-nominate = Proponer a un miembro
 submit-room-nominate = Añadir candidatura
 room-invitee = Proponer a otra persona
 field-room-invitee-name = Su nombre
-hint-room-invitee-name = Para alguien que no está en la lista de la federación, como un miembro de una cooperativa. Si gana, la confirmación también le invita. En esta reunión, un mismo nombre designa a una sola persona.
+hint-room-invitee-name = Si gana, la confirmación también le invita. En esta reunión, un nombre designa a una sola persona.
 submit-room-invitee = Añadir candidatura
 problem-room-invitee-listed = Ya hay alguien con este nombre en la lista de miembros. Propón a esa persona desde la lista.
 problem-room-candidate-group = Un grupo no puede ocupar un cargo. Propón a uno de sus miembros por su nombre.
@@ -153,7 +153,7 @@ fault-room-count = Un recuento debe ser un número entero de 0 a { $most }, pero
 submit-save-record = Guardar
 record-saved = Todo está guardado.
 record-saving = Guardando…
-record-offline = Aún no se ha guardado, porque el sitio no responde. Deja esta pestaña abierta y lo intentará de nuevo.
+record-offline = Aún no se ha guardado. Deja esta pestaña abierta y lo intentará de nuevo.
 record-refused = Hay algo sin guardar. Corrige el punto marcado, o elige Guardar para ver por qué.
 problem-room-no-vote = La sala no vota este punto en esta reunión.
 problem-room-zero-payment = Un pago debe ser mayor que cero. Anota la moción como rechazada.
@@ -167,7 +167,7 @@ why-room-winners = el número de personas elegidas puede ser { $places } como m�
 room-results-of = Resultados de «{ $title }»
 room-results-open = Ver y confirmar los resultados
 room-results-back = Volver a los resultados
-room-results-about = Un acta por sí sola no puede pagar, cubrir un cargo ni cambiar una regla. Confirma lo que decidió la reunión, aunque votaras en contra.
+room-results-about = Confirma lo que decidió la reunión para que surta efecto, aunque votaras en contra.
 room-results-unsigned = Los resultados aparecen aquí cuando se firma el acta.
 room-no-votes = En la reunión no se votó nada.
 room-read-minutes = Leer el acta
@@ -180,7 +180,7 @@ submit-room-recall = Proponer el relevo ahora
 room-recall-about = Adelantar el relevo exige la votación que las reglas piden para destituir a un cargo.
 room-enter-dues = Introducir las nuevas cuotas
 room-step-finished = No hace falta nada más.
-room-step-ready = Esto no ha surtido efecto. Un miembro con voto debe iniciar su confirmación.
+room-step-ready = Un miembro con voto debe iniciar su confirmación.
 room-step-members = Los miembros que han iniciado sesión lo están confirmando.
 room-step-office = Esto espera la confirmación de: { $office }.
 room-step-waiting = Está confirmado, y surte efecto tras su plazo de espera o su revisión.
@@ -253,10 +253,10 @@ need-room-waiting = La decisión de una reunión aún no ha surtido efecto
 ## Electing in the room
 
 election-ballots-room = Elegimos en la sala
-election-ballots-about-room = Tras la reunión, tres miembros confirman aquí a quienes ganaron. Ocupan el cargo una semana después, salvo que alguien con voto objete. Entonces el grupo vota, lo que puede llevar 15 días más. Alguien debe vigilar que el resultado sea cierto, porque tres votantes cualesquiera podrían cubrir plazas libres, renovar mandatos o sustituir a quien el consejo nombró para una vacante. También podrían sustituir a cualquier cargo en la última quinta parte de su mandato: 73 días de un año, o 219 de tres. Si además hay una elección en el sitio, no puede ser secreta, y debe participar más de la mitad de quienes tienen voto.
+election-ballots-about-room = Tres miembros confirman aquí a quienes ganaron, que ocupan el cargo una semana después, salvo que alguien objete y el grupo vote. Vigila que el resultado sea cierto: tres votantes cualesquiera podrían cubrir plazas libres, renovar mandatos o sustituir a quien nombró el consejo. También a cualquier cargo en la última quinta parte de su mandato: 73 días de un año, o 219 de tres. Las elecciones en el sitio no pueden ser secretas, y exigen que vote más de la mitad.
 field-room-elections = Elecciones en las reuniones
 rules-elects-in-room = Este grupo elige en la sala. Tras la reunión, los miembros confirman en este sitio a quienes ganaron.
-hint-room-elections = Tras la reunión, tres miembros confirman aquí a quienes ganaron. Ocupan el cargo una semana después, salvo que alguien con voto objete. Entonces el grupo vota, lo que puede llevar 15 días más. Alguien debe vigilar que el resultado sea cierto, porque tres votantes cualesquiera podrían cubrir plazas libres, renovar mandatos o sustituir a quien el consejo nombró para una vacante. Si además hay una elección en el sitio, no puede ser secreta, y debe participar más de la mitad de quienes tienen voto.
+hint-room-elections = Tres miembros confirman aquí a quienes ganaron, que ocupan el cargo una semana después, salvo que alguien objete y el grupo vote. Vigila que el resultado sea cierto: tres votantes cualesquiera podrían cubrir plazas libres, renovar mandatos o sustituir a quien nombró el consejo. Las elecciones en el sitio no pueden ser secretas, y exigen que vote más de la mitad.
 room-appointment-subject = Un nombramiento surte efecto si nadie objeta
 room-appointment-supported = Un acta firmada respalda la propuesta de nombrar a { $names }. Objeta si la reunión no lo decidió.
 room-appointment-unsupported = Ningún acta firmada respalda la propuesta de nombrar a { $names }. Objeta si no lo decidió ninguna reunión.

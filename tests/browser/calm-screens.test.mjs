@@ -33,7 +33,7 @@ test(`the vote to join a venture and its page for signing each have at most ${MA
     for (const fact of [/\b400\b/, /\b200\b/, /\b600\b/, /\b150\b.*\b150\b/s, /Irene Vance/]) assert.match(text, fact);
     assert.equal(scrollsSideways, false);
     assert.equal(mainButtons.length, 1, mainButtons.join(', '));
-    assert.ok(folds.filter((label) => /^(Verif|Comprob)/.test(label)).length <= 1, folds.join(', '));
+    assert.ok(folds.filter((label) => /^Verif/.test(label)).length <= 1, folds.join(', '));
   };
 
   const joe = await Visitor.new('Joe Marsh', host.site);

@@ -91,7 +91,7 @@ test('a visitor stops one payment, and lets another go ahead, without waiting', 
   await person.press('Try the other ending');
   await person.sees('Garden Funders can stop it');
   await person.press('Skip to the deadline');
-  await person.sees('The payment went ahead');
+  await person.sees('Review ended', 'Passed · ');
 });
 
 test('the landing page and each step of creating a group are accessible', async () => {

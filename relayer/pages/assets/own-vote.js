@@ -10,8 +10,8 @@ function apply() {
 
 form.addEventListener('change', apply);
 
-// A browser can restore a checkbox that no longer matches the text to sign.
-addEventListener('pageshow', () => {
+// A browser can restore a checkbox that no longer matches the text to sign, or a whole page whose text has been replaced.
+addEventListener('pageshow', (event) => {
   form.reset();
-  document.getElementById('wallets')?.removeAttribute('hidden');
+  if (event.persisted) location.reload();
 });

@@ -236,7 +236,10 @@ async fn visit(
         return Ok(None);
     }
     let now = cx.now();
-    let mut notices = news::of_member(view.reader(), |_| mailing::horizon(to, now));
+    let mut reader = view.reader();
+    reader.cx.db = cached_db;
+    let horizon = mailing::horizon(to, now);
+    let mut notices = Box::pin(news::of_member(reader, move |_| horizon)).await?;
     notices.extend(view.notices(cached_db).await?);
     notices.extend(offers::notices(cx, to).await?);
     for notice in &mut notices {

@@ -27,9 +27,9 @@ pub use base::error::Error;
 pub use base::people::delegates;
 pub use base::{
     addresses, api_tokens, backups, caches, chain_access, committees, database, devices,
-    file_store, group_names, health, last_refresh, mail, member_names, membership, paging, paths,
-    permissions, proposal_content, query, register, restore_code, restores, restrictions, secret,
-    sessions, site_names,
+    file_store, group_names, health, last_refresh, mail, member_names, membership, off_chain,
+    paging, paths, permissions, proposal_content, query, register, restore_code, restores,
+    restrictions, secret, sessions, site_names,
 };
 pub use books::account_lines::dues_cache;
 pub use books::history::cache as ledger_cache;

@@ -137,7 +137,7 @@ fn a_visitor_stops_one_payment_and_lets_the_next_go_ahead() {
     maya.send("/demo", "repeat", &[]);
     assert_has(&maya.html, &["Buy a ride-on mower", "can stop it"]);
     maya.send("/demo", "skip", &[]);
-    assert_has(&maya.html, &["The payment went ahead"]);
+    assert_has(&maya.html, &["Review ended", "<span>passed · "]);
     assert_has(&maya.open(&beds).html, &["Nothing is paid"]);
 
     let mut stranger = Visitor::at(&demo.url);
@@ -185,7 +185,7 @@ fn the_terminal_introduces_the_two_tasks_that_the_browser_offers() {
     let van = maya.link("Cast the deciding vote");
     // Either task can come first.
     maya.send("/demo", "skip", &[]);
-    assert_has(&maya.html, &["The payment went ahead"]);
+    assert_has(&maya.html, &["Review ended", "<span>passed · "]);
     let last_vote = ["yes: 12, no: 11", "Your vote decides this for all 3 groups"];
     assert_has(&maya.open(&van).html, &last_vote);
 }

@@ -18,7 +18,10 @@ fn members_see_the_supplier_and_that_the_payment_was_cancelled() {
     let show = format!("group show {} --proposal {number}", club.address);
     club.decide();
     let approved = club.text(&show);
-    assert_has(&approved, &["to “Timber Yard”"]);
+    assert_has(
+        &approved,
+        &["to “Timber Yard”", "\n  passed · waiting for transfer\n"],
+    );
     assert!(!approved.contains("cancelled"), "{approved}");
 
     let payment = text(&club.item("CLUB", "to_pay", "4000")["id"]);
@@ -27,9 +30,9 @@ fn members_see_the_supplier_and_that_the_payment_was_cancelled() {
     club.wait_for("books status CLUB", |status| {
         status.get("to_pay").filter(|list| list[0].is_null())
     });
-    assert_has(&club.text(&show), &["The payment is cancelled."]);
+    assert_has(&club.text(&show), &["\n  passed · cancelled\n"]);
     let list = club.text(&format!("group show {} --proposals --all", club.address));
-    assert_eq!(list.matches("The payment is cancelled.").count(), 1);
+    assert_eq!(list.matches("\n  passed · cancelled").count(), 1);
 
     let for_host = site.text(&["group", "show", &club.address, "--proposal", &number]);
     assert!(!for_host.contains("Timber"), "{for_host}");

@@ -153,7 +153,7 @@ fn group_routes() -> Router<Pages> {
         .route("/roles", page!(roles::show))
         .route("/proposals", page!(proposals::list::show, await))
         .route("/proposals/{id}", page!(proposals::show, await))
-        .route("/proposals/{id}/record", page!(record::show))
+        .route("/proposals/{id}/record", page!(record::show, await))
         .route(
             "/proposals/{id}/record.json",
             page!(record::download, await),
@@ -196,7 +196,7 @@ fn group_routes() -> Router<Pages> {
             "/invitations/{id}/print",
             page!(invitations::print::show, await),
         )
-        .route("/feed.atom", page!(notifications::group_feed))
+        .route("/feed.atom", page!(notifications::group_feed, await))
         .route("/calendar.ics", page!(notifications::group_calendar))
         .route("/events", get(notifications::stream))
         .route("/logo", page!(discussion::logo::edit, await))

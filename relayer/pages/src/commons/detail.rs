@@ -12,6 +12,7 @@ use super::lists;
 use super::payments::{Transfers, own_books};
 use super::steps::{self, Steps};
 use super::terms::terms;
+use crate::describe::status;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
@@ -156,7 +157,13 @@ fn deciders(ctx: &mut PageContext<'_>, head: &Head, motion: &Motion) -> Vec<Prop
                     Some(readable) => req.proposal_link(group, readable),
                     None => req.say("private-vote"),
                 };
-                (link, Some(vote.view.status))
+                (
+                    link,
+                    Some((
+                        status::cell(req, group, &vote),
+                        status::chip(req, group, &vote),
+                    )),
+                )
             }
             None if hub.payment_within_limit(head, id).is_some() => {
                 (req.say("share-within-limit"), None)
@@ -176,7 +183,7 @@ fn deciders(ctx: &mut PageContext<'_>, head: &Head, motion: &Motion) -> Vec<Prop
         columns,
         rows.clone(),
         |(name, pays, link, status)| {
-            let status = status.map(|status| req.status(status));
+            let status = status.map(|(cell, _)| cell);
             [name, pays, link, status.unwrap_or_default()]
         },
     );
@@ -193,7 +200,7 @@ fn deciders(ctx: &mut PageContext<'_>, head: &Head, motion: &Motion) -> Vec<Prop
             },
             details: pays.into_iter().chain([link.text]).collect(),
             bar: None,
-            chip: status.map(|status| req.status_chip(status)),
+            chip: status.map(|(_, chip)| chip),
             action: None,
         }
     });

@@ -26,6 +26,10 @@ pub(crate) struct Terms {
 impl askama::filters::HtmlSafe for Terms {}
 
 impl Terms {
+    pub(crate) const fn has_warning(&self) -> bool {
+        self.warning.is_some()
+    }
+
     /// Returns `None` if the proposal cites no agreement.
     pub(crate) async fn of(
         req: &RequestContext,

@@ -40,7 +40,11 @@ impl RequestContext {
             text,
             actions: spec.actions.clone(),
         };
-        localised(self.site.commons(), &self.words, &spec.title, &content)
+        let mut overseers = self.seats().into_iter();
+        let veto = overseers.find_map(|(overseer, _)| {
+            titles::of_veto(&self.words, &self.model, overseer, &spec.title, &content)
+        });
+        veto.unwrap_or_else(|| localised(self.site.commons(), &self.words, &spec.title, &content))
     }
 }
 
@@ -57,8 +61,9 @@ pub(crate) fn title_of(
     }
     let original = model.original(group, proposal);
     let named = original.and_then(|(group, original)| {
-        titles::with_name(words, group, original)
-            .or_else(|| titles::of_veto(words, model, group, original))
+        titles::with_name(words, group, original).or_else(|| {
+            titles::of_veto(words, model, group, &original.view.title, &original.content)
+        })
     });
     if let Some(title) = named {
         return title;

@@ -129,6 +129,7 @@ fn show(
     carried: Option<&SigningRequest>,
 ) -> Reply {
     let mut page = Page::named(req, "receipt");
+    page.has_verify_fold = true;
     if let Some(request) = carried {
         lead_to_vote_on_veto(&mut screen, request);
     }
@@ -161,22 +162,31 @@ fn is_veto(act: &ExecuteMsg) -> bool {
 
 /// A veto that was only proposed isn't done. Its vote comes next, and not another review of the same decision.
 fn lead_to_vote_on_veto(screen: &mut ReceiptScreen<'_>, request: &SigningRequest) {
-    if matches!(&request.kind, SigningKind::Order { order, .. } if is_veto(&order.act)) {
-        screen.heading = Some(screen.req.t("receipt-veto-heading"));
+    if let SigningKind::Order { order, .. } = &request.kind
+        && is_veto(&order.act)
+    {
+        let has_voted = own_vote::is_cast(&order.act);
+        screen.heading = (!has_voted).then(|| screen.req.t("receipt-veto-heading"));
         screen.links.truncate(1);
     }
 }
 
 /// Describes an order that was carried out. Its `name` is enough unless the member would wonder what happens next.
 fn outcome(req: &RequestContext, group: Option<&Group>, act: &ExecuteMsg, name: &str) -> String {
+    if is_veto(act) && own_vote::is_cast(act) {
+        return req.t("receipt-veto-voted");
+    }
     if is_veto(act) {
         return req.t("receipt-veto-proposed");
     }
-    if let Some(proposal) = act.proposal() {
+    let joint = act.upstream_proposal().map(|(_, proposal)| proposal);
+    if let Some(proposal) = joint.or(act.proposal()) {
         let title = req
             .words
             .quoted(&req.resolver().shown(&req.draft_title(proposal)));
-        let key = if own_vote::is_cast(act) {
+        let key = if joint.is_some() {
+            "receipt-proposed-jointly"
+        } else if own_vote::is_cast(act) {
             "receipt-proposed-and-voted"
         } else if rule_names_office(group, act) {
             "receipt-proposed-to-office"

@@ -155,6 +155,7 @@ fn show<'v>(
     let (req, text, missing) = (page.req, request.message.text.as_str(), request.missing());
     let is_sign_in = matches!(request.kind, SigningKind::SignIn { .. });
     page.check(&form);
+    page.has_verify_fold = true;
     let mut screen = SignScreen {
         req,
         summary: summarise(req, request)?,

@@ -2,6 +2,7 @@
 
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::groups::state::Sources;
 use folkmoot_services::groups::wording;
 use folkmoot_words::say;
 
@@ -65,7 +66,7 @@ pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal)
             .into_iter()
             .chain(status::kind(&req.words, proposal))
             .chain(progress)
-            .chain(wording::joint_progress(req.services(), group, proposal))
+            .chain(Sources::of(req.services()).joint_progress(group, proposal))
             .collect(),
         bar: (status::meters(words, proposal).into_iter().next())
             .filter(|_| !status::is_stopped(proposal))

@@ -26,7 +26,19 @@ pub(crate) enum Description {
 
 impl askama::filters::HtmlSafe for Description {}
 
+/// With a summary, a description with more characters of HTML than this joins the full terms.
+const MAX_BESIDE_SUMMARY: usize = 400;
+
 impl Description {
+    /// Returns this for the fold with the full terms, and leaves nothing behind, unless it is short.
+    pub(crate) fn take_if_long(&mut self) -> Self {
+        if self.to_string().chars().count() > MAX_BESIDE_SUMMARY {
+            std::mem::take(self)
+        } else {
+            Self::None
+        }
+    }
+
     /// A mirror has the description of its original.
     pub(crate) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Self {
         let model = req.model_with_original(group, proposal);

@@ -1,9 +1,11 @@
 //! What a proposal does if it passes, and what it costs.
 
+mod folding;
 mod joint_rules;
 mod members;
 mod plain;
 mod planned;
+mod summary;
 
 use askama::Template;
 use folkmoot_api::action::Action;
@@ -21,6 +23,7 @@ use folkmoot_services::rules::Rulebook;
 use folkmoot_services::{books, group_names};
 use folkmoot_words::say;
 
+use self::summary::Summary;
 use super::description::Description;
 use super::diff::Changes;
 use super::new_members::{admission, founding_members};
@@ -37,10 +40,15 @@ pub(crate) struct Effects<'a> {
     heading: Option<String>,
     /// Who leaves and who stays in each role. This comes first, because a handover can have 20 actions.
     holders: Vec<String>,
+    summary: Option<Summary>,
+    /// Whether the summary is shown, in place of the actions that it covers.
+    is_summarised: bool,
     actions: Vec<Effect<'a>>,
     notes: Vec<Text>,
-    /// The full text of the notes whose addresses are folded away.
-    exact_notes: Vec<String>,
+    /// The full text of the notes whose addresses are folded away, and of the actions that the summary covers.
+    exact_notes: Vec<Text>,
+    /// False if the page or the enclosing effects have the fold for verifying.
+    has_verify_fold: bool,
     /// Whether addresses are folded away. They are shown to a member who may sign for them.
     folds_addresses: bool,
     /// Whether the answer to a poll can replace these effects. A page has at most one such element.
@@ -128,7 +136,9 @@ impl<'a> Effects<'a> {
         }
         let mut effects = Self::live(req, group, proposal);
         effects.is_update = true;
+        effects.has_verify_fold = false;
         effects.fold_addresses();
+        effects.summarise();
         Some(effects)
     }
 
@@ -144,6 +154,7 @@ impl<'a> Effects<'a> {
                 [Action::Elect(_)] => "election-decides",
                 _ => "if-it-passes",
             })),
+            summary: Summary::of(req, group.address(), actions, true),
             holders: super::holders::notes(req, group, actions),
             notes: (departures.chain(what_is_left(req, group, actions)))
                 .chain(super::partners::notes(req, group, actions))
@@ -160,34 +171,21 @@ impl<'a> Effects<'a> {
             is_statement: true,
             ..Effect::default()
         });
-        let actions = actions.iter().map(|one| Effect::new(req, group, one));
+        let effects = actions.iter().map(|one| Effect::new(req, group, one));
         Self {
             req,
             heading: None,
             holders: Vec::new(),
-            actions: actions.chain(statement).collect(),
+            summary: Summary::of(req, group, actions, false),
+            is_summarised: false,
+            actions: effects.chain(statement).collect(),
             notes: Vec::new(),
             exact_notes: Vec::new(),
+            has_verify_fold: true,
             folds_addresses: false,
             is_live: false,
             is_update: false,
         }
-    }
-
-    pub(crate) fn fold_addresses(&mut self) {
-        self.folds_addresses = true;
-        for action in &mut self.actions {
-            action.fold_summary(self.req);
-        }
-        for note in &mut self.notes {
-            let short = Sentence::folded(&self.req.words, note.text.clone()).text;
-            if short != note.text {
-                self.exact_notes
-                    .push(std::mem::replace(&mut note.text, short));
-            }
-        }
-        let nested = self.actions.iter_mut().flat_map(|one| &mut one.proposes);
-        nested.for_each(|(_, effects)| effects.fold_addresses());
     }
 }
 
@@ -214,11 +212,11 @@ impl<'a> Effect<'a> {
                 effect.changes = Some(changes);
             }
             Action::ProposeUpstream { group, proposal } => {
-                let effects = Effects::listing(req, group, &proposal.actions);
+                let effects = Effects::nested(req, group, &proposal.actions);
                 effect.proposes = Some((Description::quoted(req, &proposal.text), effects));
             }
             Action::AmendMotion { wording, .. } => {
-                let effects = Effects::listing(req, group, &wording.actions);
+                let effects = Effects::nested(req, group, &wording.actions);
                 effect.proposes = Some((Description::quoted(req, &wording.text), effects));
             }
             Action::FoundSubgroup(subgroup) => {

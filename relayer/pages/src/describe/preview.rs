@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::{Group, reveal_proposal};
+use folkmoot_services::deciding::any_two;
 use folkmoot_services::deciding::prediction::{Vote, predict};
 use folkmoot_services::meetings::can_rescind;
 use folkmoot_services::ventures::PlannedPartner;
@@ -22,6 +23,8 @@ pub(crate) struct Preview<'a> {
     title: String,
     description: Description,
     effects: Effects<'a>,
+    /// The actions and the description that a summary replaces.
+    full_terms: Option<(Effects<'a>, Description)>,
     requirements: Vec<Sentence>,
     /// Says who decides, and why. It is empty if no special rule matters.
     deciders: Vec<String>,
@@ -46,6 +49,11 @@ impl<'a> Preview<'a> {
         reveal_proposal(&mut spec, &req.resolver());
         let vote = predict(group, &spec.actions, rule, req.now());
         let requirements = requirements(req, group, &spec.actions, vote.as_ref());
+        let mut description = Description::quoted(req, &spec.text);
+        let mut effects = Effects::proposed(req, group, &spec.actions);
+        let full_terms = effects
+            .summarise()
+            .map(|full| (full, description.take_if_long()));
         Self {
             req,
             deciders: vote
@@ -53,8 +61,9 @@ impl<'a> Preview<'a> {
                 .unwrap_or_default(),
             other_deciders: Vec::new(),
             title: req.words.foreign(&req.draft_title(&spec)),
-            description: Description::quoted(req, &spec.text),
-            effects: Effects::proposed(req, group, &spec.actions),
+            description,
+            effects,
+            full_terms,
             requirements: requirements
                 .into_iter()
                 .map(|sentence| Sentence::folded(&req.words, sentence))
@@ -88,7 +97,17 @@ fn requirements(
             .procedure(1, &vote.procedure, Some(seated(group)))
             .lines
     });
-    let procedure = procedure.unwrap_or_default();
+    let mut procedure = procedure.unwrap_or_default();
+    let special = vote.and_then(|vote| group.special_rules().rule(vote.applied.chosen.as_deref()?));
+    let charter = &group.state.about.charter.charter;
+    if special.is_some_and(|rule| any_two::is_used(charter, rule))
+        && let Some(round) = vote.and_then(|vote| vote.procedure.round())
+    {
+        let share = words.rule(&round.rule);
+        for line in &mut procedure {
+            *line = line.replace(&share, &req.t("rule-any-two"));
+        }
+    }
     if vote.is_some_and(|vote| vote.applied.office.is_some() || vote.applied.appeal_of.is_some()) {
         return procedure;
     }

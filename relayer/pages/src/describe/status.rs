@@ -7,20 +7,22 @@ use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_api::limits::MAX_OPEN_NOTICES;
 use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
-use folkmoot_rules::{Choice, ReviewMode, Rule, SeatId, Status};
+use folkmoot_rules::{Choice, Rule, SeatId, Status};
+use folkmoot_services::books::has_payments;
 use folkmoot_services::deciding::offices::is_outdated;
 pub(crate) use folkmoot_services::groups::progress::{
     election, has_tally, is_secret, result, stage, turnout,
 };
-use folkmoot_services::groups::reviews;
+pub(crate) use folkmoot_services::groups::reviews::{has_lapsed_unreviewed, has_vetoed};
 pub(crate) use folkmoot_services::groups::wording::{
     abstains, abstains_after, abstention, is_outvoted, kind, may_propose, opens_at, outcome,
     own_vote,
 };
+use folkmoot_services::groups::{interruptions, reviews, state};
+use folkmoot_services::off_chain::OffChain;
 use folkmoot_services::remote::held_by;
 use folkmoot_words::{Words, say};
 
-use super::interruptions::is_cut_short;
 use crate::request::RequestContext;
 use crate::ui::{Bar, Chip, Icon, Meter, Text, Tone};
 
@@ -96,22 +98,9 @@ pub(crate) fn share_of(all: u128, share: folkmoot_rules::Ratio) -> u128 {
         .max(1)
 }
 
-/// Whether a decision that only had to escape a veto has lapsed. Nobody was asked to ratify it.
-pub(crate) fn has_lapsed_unreviewed(proposal: &Proposal) -> bool {
-    let mut stages = proposal.view.stages.iter();
-    let current = stages.rfind(|stage| stage.begun.is_some());
-    proposal.view.status == Status::Lapsed
-        && current.is_some_and(|current| matches!(&current.stage, LaterStage::Refer(review) if review.mode == ReviewMode::Optimistic))
-}
-
 /// Whether a review has ended a decision that the group had made.
 pub(crate) fn is_stopped(proposal: &Proposal) -> bool {
     matches!(proposal.view.status, Status::Vetoed | Status::Lapsed)
-}
-
-/// Whether a proposal is a veto that has stopped its decision.
-pub(crate) fn has_vetoed(proposal: &Proposal) -> bool {
-    proposal.view.status == Status::Executed && proposal.content.veto().is_some()
 }
 
 /// Whether the contract lets the proposer withdraw a proposal.
@@ -130,31 +119,6 @@ pub(crate) fn can_be_withdrawn(proposal: &Proposal) -> bool {
 pub(crate) fn is_reviewed(proposal: &Proposal) -> bool {
     let mut stages = proposal.view.stages.iter();
     stages.any(|stage| stage.begun.is_some() && matches!(stage.stage, LaterStage::Refer(_)))
-}
-
-/// Returns the message that replaces the name of the group's status.
-fn status_key(group: &Group, proposal: &Proposal) -> Option<(&'static str, Tone)> {
-    Some(match stage(proposal) {
-        Some(VoteStage::Notice) if election(proposal).is_some() => {
-            ("status-nominating", Tone::Info)
-        }
-        _ if is_outdated(proposal) => ("board-status-outdated", Tone::Neutral),
-        _ if proposal.is_in_notice() => ("status-notice", Tone::Info),
-        _ if reviews::unsent(proposal).is_some() => ("status-awaits-review", Tone::Warn),
-        _ if has_lapsed_unreviewed(proposal) => ("status-unreviewed", Tone::Neutral),
-        _ if has_vetoed(proposal) => ("status-veto-carried", Tone::Bad),
-        _ if may_propose(proposal)
-            && matches!(proposal.view.status, Status::Passed | Status::Executed) =>
-        {
-            ("outcome-may-propose", Tone::Neutral)
-        }
-        _ if is_outvoted(group, proposal) => ("amendment-outcome-outvoted", Tone::Neutral),
-        _ if abstains(proposal) => ("status-abstained", Tone::Neutral),
-        Some(VoteStage::Counting) => ("status-counting", Tone::Warn),
-        Some(VoteStage::NotCounted) => ("status-not-counted", Tone::Neutral),
-        Some(VoteStage::TooFewBallots) => ("status-no_quorum", Tone::Neutral),
-        _ => return None,
-    })
 }
 
 /// Like [`Proposal::until`], but `None` while a decision waits for another site, or for its review to begin.
@@ -188,36 +152,30 @@ pub(crate) fn waiting_for(req: &RequestContext, proposal: &Proposal) -> Option<S
     Some(say!(req.words, "remote-waiting-for", group = group))
 }
 
-pub(crate) fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
-    if req.model.is_called_off(group, proposal) {
-        return req.status_chip(Status::Withdrawn);
-    }
-    if is_cut_short(req, group, proposal) {
-        return Chip::new(req.t("status-cut-short"), Tone::Neutral);
-    }
-    if let Some(text) = waiting_for(req, proposal) {
-        return Chip::new(text, Tone::Warn);
-    }
-    if let Some(vote) = own_vote(proposal) {
-        return Chip::new(req.words.term("own-vote", vote), Tone::Neutral);
-    }
-    match status_key(group, proposal) {
-        Some((key, tone)) => Chip::new(req.t(key), tone),
-        None => req.status_chip(proposal.view.status),
-    }
+pub(crate) fn is_cut_short(req: &RequestContext, group: &Group, proposal: &Proposal) -> bool {
+    interruptions::is_cut_short(&req.services().off_chain.uptime, group, proposal)
 }
 
-/// Returns the status for a table. Exports keep the contract's name for it.
+/// Shows a decision's state. Call [`state::load`] first, unless the decision can't be an executed payment.
+pub(crate) fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
+    let state = state::of(req.services(), group, proposal);
+    Chip::new(state.label, state.tone.into())
+}
+
+/// Like [`chip`], for a table. Exports keep the contract's name for the status.
 pub(crate) fn cell(req: &RequestContext, group: &Group, proposal: &Proposal) -> Text {
-    let mut cell = req.status(proposal.view.status);
-    if is_cut_short(req, group, proposal) {
-        cell.text = req.t("status-cut-short");
-    } else if let Some((key, _)) = status_key(group, proposal) {
-        cell.text = req.t(key);
-    } else if let Some(vote) = own_vote(proposal) {
-        cell.text = req.words.term("own-vote", vote);
-    }
-    cell
+    let state = state::of(req.services(), group, proposal);
+    Text::state(state.label, state.tone.into(), proposal.view.status)
+}
+
+/// Words the state for minutes and notices. It leaves out the transfer, so it is the same for every reader.
+pub(crate) fn on_record(req: &RequestContext, group: &Group, proposal: &Proposal) -> String {
+    let cx = req.services();
+    let sources = state::Sources {
+        off_chain: &OffChain::new(cx.off_chain.uptime.clone()),
+        ..state::Sources::of(cx)
+    };
+    sources.state(group, proposal).label
 }
 
 pub(crate) fn kind_chip(req: &RequestContext, proposal: &Proposal) -> Option<Chip> {
@@ -243,6 +201,8 @@ pub(crate) fn step(req: &RequestContext, group: &Group, proposal: &Proposal, kin
         }
         "proposal_rejected" if abstains(proposal) => req.t("outcome-abstained"),
         "proposal_executed" if is_outvoted(group, proposal) => req.t("amendment-outcome-outvoted"),
+        // The bank transfer is a step of its own.
+        "proposal_executed" if has_payments(group, proposal) => req.t("payment-booked"),
         _ => req.words.term("step", kind),
     }
 }

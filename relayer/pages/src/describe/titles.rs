@@ -3,6 +3,7 @@
 //! A stored title may be public and can't be erased, so it never has a member's name. Pages add the name for each reader.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::msg::ContentView;
 use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_services::books::member_name;
 use folkmoot_words::{Language, Words, say};
@@ -128,9 +129,10 @@ pub(crate) fn of_veto(
     words: &Words,
     model: &Model,
     overseer: &Group,
-    veto: &Proposal,
+    stored: &str,
+    content: &ContentView,
 ) -> Option<String> {
-    let (team, id) = veto.content.veto()?;
+    let (team, id) = content.veto()?;
     let decision = model.group(team)?.proposal(id)?;
     // The decision can have been amended, or replaced by a restore of another site.
     if overseer.notice(team, id)?.view.content_hash != decision.view.content_hash {
@@ -147,7 +149,7 @@ pub(crate) fn of_veto(
             say!(words, "veto-title", proposal = id),
             say!(words, "titled-about", action = action, subject = subject),
         ];
-        titles.contains(&veto.view.title)
+        titles.iter().any(|title| title == stored)
     });
     let words = without_isolates(words);
     let title = words.quoted(&decision.view.title);

@@ -10,6 +10,7 @@ use folkmoot_services::discussion::files::{NewFile, of_announcement, start_threa
 use folkmoot_services::discussion::threads::routes::NewThread;
 use folkmoot_services::discussion::threads::{self, Activity, MAX_TEXT, Thread};
 use folkmoot_services::discussion::{is_own, topics};
+use folkmoot_services::groups::state;
 use folkmoot_services::member_names::is_member_name;
 use folkmoot_services::permissions::Operation;
 use folkmoot_services::proposal_content;
@@ -181,6 +182,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let name = Names::of(req, group, &[post]).await?.full(&post.author());
     let day = req.words.day(post.at, req.clock());
     let proposals = threads::proposals_from(req.services(), group, &thread).await?;
+    state::load_in(req.services(), group, &proposals).await?;
     let proposals = proposals
         .into_iter()
         .map(|proposal| cards::with_details(req, group, proposal, Vec::new()));

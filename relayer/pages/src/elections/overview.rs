@@ -4,12 +4,13 @@ use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::changes::Bylaw;
 use folkmoot_journal::Group;
+use folkmoot_services::groups::state;
 use folkmoot_services::rules::Rulebook;
 use folkmoot_words::say;
 
 use super::secrecy::Secrecy;
 use super::setup::{self, Step};
-use crate::describe::{cards, status};
+use crate::describe::cards;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Icon, Page, Pager, ProposalCard, Text};
 
@@ -83,7 +84,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             .into_iter()
             .map(|one| {
                 let mut card = cards::proposal(req, group, one);
-                card.details.extend(status::outcome(&req.words, group, one));
+                let state = state::of(req.services(), group, one);
+                card.details
+                    .extend((state.in_full != state.label).then_some(state.in_full));
                 card
             })
             .collect(),

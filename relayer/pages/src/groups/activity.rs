@@ -5,8 +5,8 @@ use std::cmp::Reverse;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Seconds;
 use folkmoot_services::discussion::author_in;
+use folkmoot_services::groups::state;
 
-use crate::describe::unpaid::Unpaid;
 use crate::describe::{cards, status};
 use crate::discussion::{polls, threads, topics};
 use crate::error::Refusal;
@@ -80,11 +80,11 @@ async fn decided(req: &RequestContext, group: &Group) -> Result<Vec<(u64, Propos
         .filter(|proposal| !status::is_open(req, group, proposal))
         .take(MAX_LISTED)
         .collect();
-    let unpaid = Unpaid::in_group(req, group, &decided).await?;
+    state::load_in(req.services(), group, &decided).await?;
     let dated = decided.into_iter().map(|proposal| {
         let receipt = proposal.receipt.as_ref();
         let at = receipt.map_or(proposal.view.opened_at, |receipt| receipt.decided_at);
-        (at, unpaid.mark(req, cards::proposal(req, group, proposal)))
+        (at, cards::proposal(req, group, proposal))
     });
     Ok(dated.collect())
 }

@@ -5,13 +5,13 @@ use std::cmp::Reverse;
 use askama::Template;
 use folkmoot_chain::clock::Pace;
 use folkmoot_journal::{Group, InboxItem, Proposal};
+use folkmoot_services::groups::state;
 use folkmoot_services::notices::{Kind, Notice};
 use folkmoot_services::subscriptions::offers::omitted_groups;
 use folkmoot_words::say;
 
 use super::landing;
 use crate::demo::tour::Tour;
-use crate::describe::unpaid::Unpaid;
 use crate::describe::{cards, status};
 use crate::error::Refusal;
 use crate::members::holdings::holdings;
@@ -23,6 +23,8 @@ use crate::{groups, proposals, recovery};
 /// The most entries in each of the lists other than the inbox.
 const MAX_LISTED: usize = 6;
 const MAX_UPDATES: usize = 20;
+/// Holds the Unix time of the latest decision that the member has marked as read.
+const READ_COOKIE: &str = "read-until";
 
 #[derive(Template)]
 #[template(path = "screens/home.html")]
@@ -90,10 +92,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.waiting = Some(inbox.len());
     let (inbox, pager) = page.paginate("needs", inbox);
     let (decided, mark_seen) = decided(&mut page);
-    let unpaid = Unpaid::among(req, &decided).await?;
+    state::load(req.services(), &decided).await?;
     let decided = decided
         .into_iter()
-        .map(|(group, one)| unpaid.mark(req, cards::proposal_with_group(req, group, one)))
+        .map(|(group, one)| cards::proposal_with_group(req, group, one))
         .collect();
     export(&mut page, wallet.key(), &items);
     let without_mail = without_mail(req).await?;
@@ -199,7 +201,7 @@ fn own_groups(req: &RequestContext) -> Vec<ProposalCard> {
 /// Returns the latest decisions that the member hasn't marked as seen, and the form for doing so.
 fn decided<'a>(page: &mut Page<'a>) -> (Vec<(&'a Group, &'a Proposal)>, Option<Form<'a>>) {
     let req = page.req;
-    let seen: u64 = req.cookie("seen").parse().unwrap_or_default();
+    let seen: u64 = req.cookie(READ_COOKIE).parse().unwrap_or_default();
     let mut new: Vec<(u64, &Group, &Proposal)> = Vec::new();
     for (group, _) in req.seats() {
         let unseen = group.decided_since(seen.saturating_add(1)).rev();
@@ -229,7 +231,7 @@ fn decided<'a>(page: &mut Page<'a>) -> (Vec<(&'a Group, &'a Proposal)>, Option<F
             req.services().mail_hints.only_caller();
             page.attempt(Ok(Answer::Redirect(
                 "/".to_owned(),
-                vec![("seen", at.to_string())],
+                vec![(READ_COOKIE, at.to_string())],
             )));
         }
         form

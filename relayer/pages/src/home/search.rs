@@ -1,10 +1,10 @@
 //! Searches the decisions and discussions of the visitor's groups.
 
 use askama::Template;
+use folkmoot_services::groups::state;
 use folkmoot_services::membership::Membership;
 
 use crate::describe::cards;
-use crate::describe::unpaid::Unpaid;
 use crate::discussion::{mentions, polls};
 use crate::proposals;
 use crate::query::Query;
@@ -41,10 +41,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     decisions.sort_by_key(|(_, one)| std::cmp::Reverse(one.view.opened_at));
     let (decisions, decision_pages) = page.paginate_lazily("decisions", decisions);
-    let unpaid = Unpaid::among(req, &decisions).await?;
+    state::load(req.services(), &decisions).await?;
     let decisions = decisions
         .into_iter()
-        .map(|(group, one)| unpaid.mark(req, cards::proposal_with_group(req, group, one)));
+        .map(|(group, one)| cards::proposal_with_group(req, group, one));
     let (comments, comment_pages) = page.paginate("comments", comments);
     let comments = comments.iter().map(|one| one.card(req)).collect();
     let (polls, poll_pages) = page.paginate("polls", polls);

@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_services::groups::state;
 use folkmoot_services::meetings::{
     self, AgendaEntry, ItemEdit, Meeting, MeetingRecord, Subject, room,
 };
@@ -11,7 +12,6 @@ use folkmoot_words::say;
 use super::alternatives;
 use super::wording::{proposer, title_of};
 use crate::describe::cards;
-use crate::describe::unpaid::Unpaid;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Form, Link, Page, ProposalCard};
@@ -34,7 +34,7 @@ impl<'a> Agenda<'a> {
         entries: &[AgendaEntry<'_>],
     ) -> Result<Self, Refusal> {
         let proposals: Vec<_> = entries.iter().filter_map(AgendaEntry::proposal).collect();
-        let unpaid = Unpaid::in_group(req, group, &proposals).await?;
+        state::load_in(req.services(), group, &proposals).await?;
         let numbered = |number: String, mut card: ProposalCard| {
             card.title.label = format!("{number} {}", card.title.label);
             card
@@ -42,9 +42,7 @@ impl<'a> Agenda<'a> {
         let mut rows = Vec::new();
         for (number, entry) in (1_usize..).zip(entries) {
             let mut card = match entry.subject {
-                Subject::Proposal(proposal) => {
-                    unpaid.mark(req, cards::proposal(req, group, proposal))
-                }
+                Subject::Proposal(proposal) => cards::proposal(req, group, proposal),
                 Subject::Topic(_) => ProposalCard {
                     details: vec![req.t("agenda-no-vote")],
                     ..ProposalCard::new(Link {

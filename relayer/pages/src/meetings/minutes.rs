@@ -359,7 +359,7 @@ fn result(
     lines.push(format!(
         "{}: {}",
         req.t("col-status"),
-        status::cell(req, group, proposal).text
+        status::on_record(req, group, proposal)
     ));
     lines
 }

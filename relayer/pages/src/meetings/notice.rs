@@ -116,7 +116,7 @@ fn times_or_result(req: &RequestContext, group: &Group, proposal: &Proposal) -> 
     if proposal.is_undecided() {
         wording::voting_times(req, proposal)
     } else {
-        Some(status::cell(req, group, proposal).text)
+        Some(status::on_record(req, group, proposal))
     }
 }
 

@@ -4,9 +4,9 @@ use askama::Template;
 use folkmoot_api::special_rules::{OfficeView, SpecialRule, Topic};
 use folkmoot_journal::Group;
 use folkmoot_services::deciding::offices;
+use folkmoot_services::groups::state;
 use folkmoot_words::{Words, say};
 
-use crate::describe::unpaid::Unpaid;
 use crate::describe::{cards, status};
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Buttons, EmptyState, Icon, Page, Pager, ProposalCard};
@@ -50,8 +50,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         ]
     });
     let (shown, pager) = page.paginate_lazily("proposals", decisions);
-    let unpaid = Unpaid::in_group(req, group, &shown).await?;
-    let card = |proposal| unpaid.mark(req, cards::proposal(req, group, proposal));
+    state::load_in(req.services(), group, &shown).await?;
+    let card = |proposal| cards::proposal(req, group, proposal);
     let powers = offices::all(group).map(|(rule, office)| Powers::new(req, group, rule, office));
     let links = ["roles", "charter"].map(|name| req.page_link(group, name));
     page.screen(&Screen {

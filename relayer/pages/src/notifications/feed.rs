@@ -1,6 +1,8 @@
 //! Atom feeds (RFC 4287). A feed under a member's wallet contains only data that is public on the chain. A feed
 //! under a revocable token has their whole inbox.
 
+use std::collections::HashSet;
+
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::notices::{Kind, Notice, news};
@@ -30,9 +32,9 @@ struct Entry {
     at: String,
 }
 
-pub(crate) fn of_group(req: &RequestContext) -> Reply {
+pub(crate) async fn of_group(req: &RequestContext) -> Reply {
     let group = req.group()?;
-    let notices = news::of_group(req.reader(), group, None, horizon(group, req.now()));
+    let notices = news::of_group(req.reader(), group, None, horizon(group, req.now())).await?;
     Ok(feed(req, req.words.foreign(group.name()), notices))
 }
 
@@ -47,12 +49,15 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
         Some(_) => RequestContext::on_behalf_of(&req.site, wallet, &req.words).await?,
         None => RequestContext::about_wallet(&req.site, wallet, &req.words),
     };
-    let mut notices = inbox::all(&reader).await?;
-    // The news has the votes.
-    notices.retain(|notice| !matches!(notice.kind, Kind::Vote | Kind::Cancellation));
-    notices.extend(news::of_member(reader.reader(), |group| {
-        horizon(group, req.now())
-    }));
+    let now = req.now();
+    let mut notices = news::of_member(reader.reader(), move |group| horizon(group, now)).await?;
+    let news_keys: HashSet<_> = notices.iter().map(|notice| notice.key.clone()).collect();
+    let mut others = inbox::all(&reader).await?;
+    // The news has the votes and the vetoes.
+    others.retain(|notice| {
+        !matches!(notice.kind, Kind::Vote | Kind::Cancellation) && !news_keys.contains(&notice.key)
+    });
+    notices.extend(others);
     if let Some(Owner { groups, .. }) = &private {
         notices.retain(|notice| groups.covers_notice(&reader.model, notice));
     }

@@ -4,10 +4,10 @@ use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::ConcernView;
-use folkmoot_journal::{Group, Notice};
+use folkmoot_journal::{Group, Notice, Proposal};
 use folkmoot_rules::{ReviewMode, Status};
 use folkmoot_services::books::vetoed_before;
-use folkmoot_services::groups::reviews;
+use folkmoot_services::groups::{reviews, state};
 use folkmoot_services::oversight::{SMALL_PAYMENTS, overseen_by, overseers};
 use folkmoot_services::preflight::may_propose;
 use folkmoot_words::say;
@@ -101,6 +101,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .map(|one| OpenReview::new(req, group, one))
         .collect();
     let (past, pager) = page.paginate("notices", past);
+    let mut decisions = Vec::new();
+    for notice in &past {
+        decisions.extend(req.model.under_review(notice));
+    }
+    state::load(req.services(), &decisions).await?;
     let empty = |key| EmptyState {
         icon: Icon::Eye,
         text: req.t(key),
@@ -268,7 +273,7 @@ impl<'a> OpenReview<'a> {
                 effects.fold_addresses();
                 effects
             }),
-            line: decision.and_then(|(team, decision)| ReviewLine::of(req, team, decision, None)),
+            line: decision.and_then(|(team, decision)| ReviewLine::of(req, team, decision)),
             review: Review::new(req, house, notice),
         }
     }
@@ -310,7 +315,11 @@ impl Review {
                 say!(words, "veto-title", proposal = view.proposal),
             );
             actions.push(req.action_link(house, "concern", &[("notice", &key)]));
-            actions.push(req.propose_link(house, "veto", &[("notice", &key), ("title", &title)]));
+            let mut earlier = house.vetoes(&view.group, view.proposal);
+            if !earlier.any(Proposal::is_undecided) {
+                let fields = [("notice", key.as_str()), ("title", title.as_str())];
+                actions.push(req.propose_link(house, "veto", &fields));
+            }
         }
         let decision = paths::proposal(&view.group, view.proposal);
         if req.model.under_review(notice).is_some() && req.uri.path() != decision {

@@ -8,10 +8,10 @@ use folkmoot_api::msg::{Origin, StageView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{HouseWord, ReviewFacts, ReviewMode, Status};
 use folkmoot_services::groups::reviews;
+use folkmoot_services::off_chain::PaymentState;
 use folkmoot_words::say;
 
 use crate::describe::status;
-use crate::describe::unpaid::UnpaidReason;
 use crate::request::RequestContext;
 use crate::ui::Progress;
 
@@ -47,19 +47,14 @@ struct Reviewed<'a> {
 
 impl ReviewLine {
     /// Returns `None` until a review of the decision has begun.
-    pub(crate) fn of(
-        req: &RequestContext,
-        team: &Group,
-        decision: &Proposal,
-        unpaid: Option<UnpaidReason>,
-    ) -> Option<Self> {
+    pub(crate) fn of(req: &RequestContext, team: &Group, decision: &Proposal) -> Option<Self> {
         let reviewed = Reviewed::find(req, team, decision)?;
         Some(Self {
             label: req.t("review-heading"),
             steps: [
                 reviewed.decision_step(),
                 reviewed.review_step(),
-                reviewed.result_step(unpaid),
+                reviewed.result_step(),
             ],
         })
     }
@@ -228,7 +223,8 @@ impl<'a> Reviewed<'a> {
         Some(self.req.words.term("ground", ground.as_str()))
     }
 
-    fn result_step(&self, unpaid: Option<UnpaidReason>) -> Step {
+    /// The page states the decision's status, so this step only says whether it went ahead.
+    fn result_step(&self) -> Step {
         let req = self.req;
         let mut actions = self.decision.content.actions.iter();
         let subject = if actions.any(|action| matches!(action, Action::Spend { .. })) {
@@ -236,27 +232,29 @@ impl<'a> Reviewed<'a> {
         } else {
             "decision"
         };
-        let status = self.decision.view.status;
-        let status_text = match unpaid {
-            Some(reason) => reason.text(req),
-            None => status::cell(req, self.team, self.decision).text,
-        };
-        let (progress, key, detail) = match status {
-            Status::Referred { .. } if self.is_last => (Progress::Later, "ahead", self.deadline()),
-            Status::Referred { .. } => (Progress::Later, "continues", self.deadline()),
-            Status::Delayed { .. } => (Progress::Now, "ahead", self.deadline()),
-            Status::Passed | Status::Executed if unpaid != Some(UnpaidReason::Cancelled) => {
-                (Progress::Done, "went-ahead", status_text)
+        let payment = req.services().off_chain.payment(self.team, self.decision);
+        let deadline = || vec![self.deadline()];
+        let (progress, key, details) = match (self.decision.view.status, payment) {
+            (Status::Referred { .. }, _) if self.is_last => (Progress::Later, "ahead", deadline()),
+            (Status::Referred { .. }, _) => (Progress::Later, "continues", deadline()),
+            _ if status::is_cut_short(req, self.team, self.decision) => {
+                (Progress::Never, "not-ahead", Vec::new())
             }
-            Status::Vetoed | Status::Lapsed => {
-                (Progress::Never, "not-ahead", req.t("review-propose-again"))
+            (Status::Delayed { .. }, _) => (Progress::Now, "ahead", deadline()),
+            (_, Some(PaymentState::AwaitingTransfer)) => (Progress::Now, "ahead", Vec::new()),
+            (Status::Passed | Status::Executed, None | Some(PaymentState::Paid)) => {
+                (Progress::Done, "went-ahead", Vec::new())
             }
-            _ => (Progress::Never, "not-ahead", status_text),
+            (Status::Vetoed | Status::Lapsed, _) => {
+                let advice = req.t("review-propose-again");
+                (Progress::Never, "not-ahead", vec![advice])
+            }
+            _ => (Progress::Never, "not-ahead", Vec::new()),
         };
         Step {
             progress,
             label: say!(req.words, format!("review-{key}"), subject = subject),
-            details: vec![detail],
+            details,
         }
     }
 

@@ -1,9 +1,11 @@
 //! What follows a vote: waiting periods, reviews, objections and amendments.
 
 use askama::Template;
+use folkmoot_api::action::Action;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::deciding::prediction::predict;
 use folkmoot_services::oversight::is_linked;
 use folkmoot_words::say;
 
@@ -78,9 +80,36 @@ impl<'a> Aftermath<'a> {
             } else {
                 req.t("after-the-vote")
             },
-            stages: stages.collect(),
+            stages: stages.chain(missed_review(req, group, proposal)).collect(),
             objections: tables::objections(page, group, proposal),
             versions: diff::versions(words, group, proposal),
         }
     }
+}
+
+/// Explains why a payment has no review, although the same one would get a review today.
+fn missed_review(req: &RequestContext, team: &Group, proposal: &Proposal) -> Option<Stage> {
+    let view = &proposal.view;
+    let actions = &proposal.content.actions;
+    let pays = actions
+        .iter()
+        .any(|action| matches!(action, Action::Spend { .. }));
+    let has_review = (view.stages.iter()).any(|stage| matches!(stage.stage, LaterStage::Refer(_)));
+    let has_failed = view.status.is_final() && view.status != Status::Executed;
+    if !pays || has_review || has_failed || team.remote().is_some() {
+        return None;
+    }
+    let rule = proposal
+        .applied_rule()
+        .and_then(|rule| rule.chosen.as_deref());
+    let today = predict(team, actions, rule, req.now())?.procedure;
+    let review = today
+        .refers()
+        .find(|review| is_linked(team, &review.house))?;
+    let overseer = req.group_link(&review.house).text;
+    Some(Stage {
+        summary: say!(req.words, "oversight-proposed-earlier", group = overseer),
+        rule: None,
+        review: None,
+    })
 }

@@ -41,6 +41,8 @@ pub(super) struct VotePanel<'a> {
     /// Explains why the visitor can't vote.
     refusal: Option<String>,
     sign_in: Option<Link>,
+    /// The addresses that the page has folded away, for a member who changes her vote and so signs for them again.
+    pub(super) payees: Vec<Text>,
 }
 
 impl askama::filters::HtmlSafe for VotePanel<'_> {}
@@ -99,6 +101,7 @@ impl<'a> VotePanel<'a> {
             formal: None,
             refusal: None,
             sign_in: None,
+            payees: Vec::new(),
         };
         let votes = own_votes(req, group, proposal);
         let cast = votes

@@ -31,7 +31,35 @@ pub(super) fn of<'a>(
         .iter()
         .filter_map(|ask| of_one(req, group, joint, ask));
     let mut votes: Vec<_> = votes.collect();
+    if group.is_federation() && !joint.asks.is_empty() {
+        votes.extend(of_delegates(req, group, joint));
+    }
     votes.sort_by_key(|vote| vote.at);
+    votes
+}
+
+/// Returns the votes of a federation's co-ops that vote through a delegate.
+fn of_delegates<'a>(
+    req: &RequestContext,
+    federation: &Group,
+    joint: &Proposal,
+) -> Vec<GroupVote<'a>> {
+    let mut votes = Vec::new();
+    for ballot in federation.ballots(joint).iter() {
+        let is_asked = joint.asks.iter().any(|ask| ask.seat == ballot.seat);
+        if is_asked || ballot.lapsed || matches!(ballot.cast, Cast::Absent {}) {
+            continue;
+        }
+        let coop = req.member_name(federation, ballot.seat);
+        let vote = req.vote_label(&ballot.cast, joint.view.ballot_options);
+        votes.push(GroupVote {
+            at: ballot.at,
+            sentence: say!(req.words, "history-voted", group = coop, vote = vote),
+            signer: None,
+            is_lost: false,
+            step: None,
+        });
+    }
     votes
 }
 

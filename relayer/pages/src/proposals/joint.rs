@@ -6,13 +6,12 @@ use folkmoot_api::msg::{AskState, AskView, Cast, Verdict};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId, Signal, UpstreamBallot};
 use folkmoot_services::delegates::name_at;
+use folkmoot_services::groups::state;
 use folkmoot_services::remote::{self, Delivery};
 use folkmoot_words::say;
 
 use super::deciding_vote::weight_of;
 use super::group_card::GroupCard;
-use super::outcome::banner;
-use crate::describe::unpaid::UnpaidReason;
 use crate::describe::{other_sites, status};
 use crate::paths;
 use crate::request::RequestContext;
@@ -47,12 +46,7 @@ struct Builder<'a> {
 impl Node {
     /// Returns the whole joint decision that a proposal is part of, or only its branch if the whole doesn't include it.
     /// Returns `None` if that leaves a single group.
-    pub(super) fn around(
-        req: &RequestContext,
-        group: &Group,
-        proposal: &Proposal,
-        unpaid: Option<UnpaidReason>,
-    ) -> Option<Self> {
+    pub(super) fn around(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Self> {
         if proposal.asks.is_empty() && proposal.mirrors().is_none() {
             return None;
         }
@@ -69,10 +63,9 @@ impl Node {
                 room: MAX_SHOWN,
             };
             let mut node = builder.node(group, root);
-            if root.mirrors().is_none()
-                && let Some(result) = banner(req, group, root, false, unpaid)
-            {
-                node.card.chip = Some(result);
+            if root.mirrors().is_none() && !root.is_undecided() {
+                let state = state::of(req.services(), group, root);
+                node.card.chip = Some(Chip::new(state.in_full, state.tone.into()));
             }
             (builder.has_current && !node.children.is_empty()).then_some(node)
         })
@@ -340,10 +333,8 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal, is_own: bool) 
     let words = &req.words;
     let is_uncounted = status::stage(proposal) == Some(VoteStage::NotCounted);
     let Some(up) = proposal.view.roll_up.as_ref().filter(|_| !is_uncounted) else {
-        return if !status::is_voting(proposal) {
+        return if !status::is_voting(proposal) || req.chain.is_called_off(group, proposal) {
             status::chip(req, group, proposal)
-        } else if req.chain.is_called_off(group, proposal) {
-            Chip::new(words.term("status", "withdrawn"), Tone::Neutral)
         } else if !is_own {
             Chip::new(req.t("group-is-voting"), Tone::Warn)
         } else {

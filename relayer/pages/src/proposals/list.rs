@@ -5,9 +5,9 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::TextView;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::groups::state;
 use folkmoot_services::groups::wording;
 
-use crate::describe::unpaid::Unpaid;
 use crate::describe::{cards, status};
 use crate::query::Query;
 use crate::request::{Reply, RequestContext};
@@ -44,13 +44,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         export(&mut page, "proposals", group, found.iter().copied());
     }
     let (shown, pager) = page.paginate_lazily("proposals", found);
-    let unpaid = Unpaid::in_group(req, group, &shown).await?;
+    state::load_in(req.services(), group, &shown).await?;
     page.screen(&Screen {
         req,
         filter: form,
         proposals: shown
             .into_iter()
-            .map(|one| unpaid.mark(req, cards::proposal(req, group, one)))
+            .map(|one| cards::proposal(req, group, one))
             .collect(),
         pager,
         empty: EmptyState {

@@ -28,6 +28,7 @@ use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_services::books::cancellation_notices;
+use folkmoot_services::deciding::offices::office_of;
 use folkmoot_services::proposal_content;
 use folkmoot_words::say;
 
@@ -40,14 +41,13 @@ use self::state::State;
 use crate::commons::motion::Terms;
 use crate::describe::description::Description;
 use crate::describe::effects::Effects;
-use crate::describe::unpaid::Unpaid;
 use crate::describe::{cards, own_votes, status};
 use crate::discussion::Discussion;
 use crate::elections::{Candidates, Secrecy, warn_of_other_box};
 use crate::error::Refusal;
 use crate::meetings::motions::MotionPanel;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Facts, Link, Live, Page, Table};
+use crate::ui::{Facts, Link, Live, Page, Table, Text};
 use crate::{paths, signing};
 
 #[derive(Template)]
@@ -64,6 +64,8 @@ struct Screen<'a> {
     effects: Effects<'a>,
     code_check: Option<code_check::CodeCheck<'a>>,
     description: Description,
+    /// The actions and the description that a summary replaces.
+    full_terms: Option<(Effects<'a>, Description)>,
     terms: Option<Terms>,
     recusal: Option<String>,
     deciders: Option<deciders::Deciders>,
@@ -81,6 +83,8 @@ struct Screen<'a> {
     voters: tables::Voters,
     aftermath: Aftermath<'a>,
     discussion: Discussion<'a>,
+    quorum_note: Option<String>,
+    exact_actions: Vec<Text>,
     requirements: Facts,
     steps: Table,
 }
@@ -120,6 +124,13 @@ impl<'a> Update<'a> {
     }
 }
 
+impl Screen<'_> {
+    /// Whether the terms of shared resources belong with the full terms. A warning about them must stay in view.
+    fn folds_terms(&self) -> bool {
+        self.full_terms.is_some() && !self.terms.as_ref().is_some_and(Terms::has_warning)
+    }
+}
+
 struct Permission {
     explanation: String,
     joint_decision: Option<Link>,
@@ -132,6 +143,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let mut page = Page::new(req, req.proposal_title(group, proposal));
     page.shows_section = false;
+    page.has_verify_fold = true;
     let vote = if is_poll(req) {
         None
     } else {
@@ -151,14 +163,13 @@ async fn build<'a>(
     mut page: Page<'a>,
     group: &'a Group,
     proposal: &'a Proposal,
-    vote: Option<VotePanel<'a>>,
+    mut vote: Option<VotePanel<'a>>,
 ) -> Reply {
     let req = page.req;
-    let unpaid = Unpaid::check(req, group, proposal).await?;
-    let joint_unpaid = Unpaid::check_joint(req, group, proposal).await?;
-    let results = Results::of(req, group, proposal, unpaid, joint_unpaid);
+    // The results need the transfers that the state reads.
+    let mut state = State::of(req, group, proposal).await?;
+    let results = Results::of(req, group, proposal);
     let is_picture = results.is_picture();
-    let mut state = State::of(req, group, proposal, unpaid, joint_unpaid).await?;
     let every = polling::interval(req, group, proposal);
     let results = page.live_region_with(every, &results, &state.news());
     if is_poll(req) {
@@ -166,16 +177,17 @@ async fn build<'a>(
         return page.finish();
     }
     if let Some(deadline) = vote.as_ref().and_then(VotePanel::deadline) {
-        state.chips = state::chips(req, group, proposal, Some(deadline), unpaid);
+        state.chips = state::chips(req, group, proposal, Some(deadline), &state.banners);
     }
     add_warnings(&mut page, group, proposal).await?;
     let panel = vote.as_ref().and_then(|vote| vote.formal.as_ref());
     let candidates = Candidates::handle(&mut page, group, proposal, panel).await;
     crate::books::decisions::warn_of_dues(&mut page, group, proposal).await?;
-    let mut effects = Effects::live(req, group, proposal);
-    if !vote.as_ref().is_some_and(VotePanel::awaits_vote) {
-        effects.fold_addresses();
-    }
+    let mut effects = effects_for(req, group, proposal, vote.as_mut());
+    let mut description = Description::of(req, group, proposal);
+    let full_terms = effects
+        .summarise()
+        .map(|full| (full, description.take_if_long()));
     let mut requirements = tables::requirements(req, proposal);
     (requirements.0).extend(req.facts(tables::identifiers(req, proposal)).0);
     let screen = Screen {
@@ -187,8 +199,10 @@ async fn build<'a>(
         state,
         byline: byline(req, group, proposal),
         permission: permission(req, group, proposal),
+        exact_actions: effects.take_exact_lines(),
         effects,
-        description: Description::of(req, group, proposal),
+        description,
+        full_terms,
         terms: Terms::of(req, group, proposal).await,
         recusal: status::recusal(req, group, proposal),
         deciders: deciders::Deciders::of(req, group, proposal),
@@ -204,11 +218,33 @@ async fn build<'a>(
         voters: tables::voters(&mut page, group, proposal),
         aftermath: Aftermath::of(&mut page, group, proposal),
         discussion: Discussion::of_proposal(&mut page, group, proposal).await?,
+        quorum_note: req
+            .quorum_note(group)
+            .filter(|_| office_of(proposal).is_none()),
         requirements,
         steps: tables::steps(&mut page, group, proposal),
     };
     page.screen(&screen);
     page.finish()
+}
+
+/// An outside payee's address is shown only to a member who is about to sign for it.
+fn effects_for<'a>(
+    req: &'a RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    vote: Option<&mut VotePanel<'a>>,
+) -> Effects<'a> {
+    let mut effects = Effects::live(req, group, proposal);
+    match vote {
+        Some(vote) if vote.awaits_vote() => {}
+        Some(vote) => {
+            vote.payees = effects.payees();
+            effects.fold_addresses();
+        }
+        None => effects.fold_addresses(),
+    }
+    effects
 }
 
 async fn add_warnings(

@@ -1,4 +1,4 @@
-//! Tells members when the site was down or a group suspended, and lets them propose again what failed meanwhile.
+//! Tells members when the site was down or a group suspended or a vote late, and lets them propose again what failed meanwhile.
 
 use std::ops::Range;
 
@@ -7,10 +7,10 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::outages::{Interruption, NOTICEABLE};
 use folkmoot_rules::{Seconds, Status};
 use folkmoot_services::deciding::cancelled::was_cancelled;
+use folkmoot_services::groups::interruptions::{has_lost_votes, interruption, unheard_groups};
 use folkmoot_words::say;
 
 use super::again;
-use crate::describe::interruptions::{interruption, unheard_groups};
 use crate::request::RequestContext;
 use crate::ui::Page;
 
@@ -33,10 +33,11 @@ pub(crate) fn on_overview(page: &mut Page<'_>) {
 /// Mentions the outages that affected a proposal, and handles the form that proposes it again.
 pub(super) async fn on_proposal(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     let req = page.req;
+    let uptime = &req.services().off_chain.uptime;
     let is_uncast = proposal.view.origin.is_mirror() && proposal.view.roll_up.is_none();
     if is_uncast
         && proposal.view.status == Status::Passed
-        && interruption(req, group, proposal).is_some()
+        && interruption(uptime, group, proposal).is_some()
     {
         page.warning(req.t("joint-vote-interrupted"));
     }
@@ -44,12 +45,14 @@ pub(super) async fn on_proposal(page: &mut Page<'_>, group: &Group, proposal: &P
     let original = req.model.original(group, proposal);
     let (group, proposal) = original.unwrap_or((group, proposal));
     let view = &proposal.view;
-    let interruption = interruption(req, group, proposal);
+    let interruption = interruption(uptime, group, proposal);
     let shortest = interruption.map_or(NOTICEABLE, |_| Seconds::ZERO);
     let period = active_period(req, proposal);
     let mut sentences = outages_in(req, &period, shortest);
     sentences.extend(suspensions_in(req, group, proposal, &period));
-    if sentences.is_empty() || view.facts.ended.is_some_and(|ended| ended.is_taken_back()) {
+    let is_late = has_lost_votes(&req.chain, group, proposal);
+    let is_taken_back = view.facts.ended.is_some_and(|ended| ended.is_taken_back());
+    if (sentences.is_empty() && !is_late) || is_taken_back {
         return;
     }
     let has_passed = matches!(
@@ -58,6 +61,7 @@ pub(super) async fn on_proposal(page: &mut Page<'_>, group: &Group, proposal: &P
     );
     let is_referred = matches!(view.status, Status::Referred { .. });
     let failure = match (interruption, view.status) {
+        _ if is_late => Some("late-votes-again"),
         (Some(Interruption::Vote), _) if has_passed || is_referred => Some("vote-interrupted"),
         (Some(Interruption::Review), _) if has_passed => Some("review-interrupted"),
         (

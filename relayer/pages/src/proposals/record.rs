@@ -6,6 +6,7 @@ use folkmoot_hub::Download;
 use folkmoot_journal::{Group, Proposal, Record};
 use folkmoot_rules::Outcome;
 use folkmoot_services::deciding::offices::office_of;
+use folkmoot_services::groups::state;
 
 use super::aftermath::Aftermath;
 use super::results::Results;
@@ -36,17 +37,20 @@ struct Screen<'a> {
     ballots: [Table; 2],
     /// This and the fields below are folded under "Verify".
     identifiers: Facts,
+    exact_actions: Vec<Text>,
     transactions: Table,
     steps: Table,
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
+pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, decided) = req.proposal()?;
     let receipt = decided
         .receipt
         .as_ref()
         .ok_or_else(|| Refusal::missing("undecided"))?;
+    state::load(req.services(), &[(group, decided)]).await?;
     let mut page = Page::named(req, "record");
+    page.has_verify_fold = true;
     page.shows_all_rows =
         decided.view.electorate.seats <= MAX_LISTED || req.query_param("rows") == "all";
     let outcome = match status::outcome(&req.words, group, decided) {
@@ -71,8 +75,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     ];
     let mut effects = Effects::of(req, group, decided);
     effects.fold_addresses();
-    // The record shows the status that the chain can prove.
-    let mut results = Results::of(req, group, decided, None, None);
+    let mut results = Results::of(req, group, decided);
     results.record = None;
     let aftermath = Aftermath::of(&mut page, group, decided);
     let [cast, silent, transactions] = tables::ballots(&mut page, group, decided);
@@ -88,6 +91,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         is_paged: !page.shows_all_rows,
         facts,
         description: Description::of(req, group, decided),
+        exact_actions: effects.take_exact_lines(),
         effects,
         results,
         requirements: tables::requirements(req, decided),

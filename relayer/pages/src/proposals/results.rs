@@ -3,16 +3,13 @@
 use askama::Template;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Outcome, Phase, Status};
-use folkmoot_services::deciding::offices::{is_outdated, office_of};
+use folkmoot_services::deciding::offices::is_outdated;
 use folkmoot_services::groups::wording;
 use folkmoot_words::say;
 
 use super::flow::Flow;
 use super::joint::{self, Node};
-use super::outcome::outcome;
-use crate::describe::interruptions::is_cut_short;
 use crate::describe::status;
-use crate::describe::unpaid::UnpaidReason;
 use crate::elections::Count;
 use crate::paths;
 use crate::request::RequestContext;
@@ -23,7 +20,8 @@ use crate::ui::{Chip, Link, Meter, Tone};
 pub(super) struct Results<'a> {
     req: &'a RequestContext,
     heading: String,
-    chip: Chip,
+    /// How an open vote would end if it closed now.
+    outlook: Option<Chip>,
     notes: Vec<String>,
     /// Why the last execution failed.
     failure: Option<String>,
@@ -51,13 +49,7 @@ struct Joint {
 }
 
 impl<'a> Results<'a> {
-    pub(super) fn of(
-        req: &'a RequestContext,
-        group: &Group,
-        proposal: &Proposal,
-        unpaid: Option<UnpaidReason>,
-        joint_unpaid: Option<UnpaidReason>,
-    ) -> Self {
+    pub(super) fn of(req: &'a RequestContext, group: &Group, proposal: &Proposal) -> Self {
         let (words, view) = (&req.words, &proposal.view);
         let failure = view
             .failure
@@ -67,16 +59,13 @@ impl<'a> Results<'a> {
         let record = format!("{}/record", paths::proposal(group.address(), view.proposal));
         let original = req.model.original(group, proposal);
         let decision = original.map_or(proposal, |(_, decision)| decision);
-        let tree = Node::around(req, group, proposal, joint_unpaid.or(unpaid));
+        let tree = Node::around(req, group, proposal);
         let joint = tree.map(|tree| Joint {
             flow: Flow::of(words, &tree),
             tree,
             own_group: proposal.mirrors().map(|_| req.group_label(group)),
         });
         let mut notes = notes(req, group, proposal);
-        if office_of(proposal).is_none() {
-            notes.extend(req.quorum_note(group));
-        }
         // The picture has these sentences in the group's card.
         if joint.is_none() {
             notes.extend(status::abstention(words, proposal));
@@ -90,10 +79,7 @@ impl<'a> Results<'a> {
                 None => heading(req, group, proposal),
             },
             record: (proposal.receipt.as_ref()).map(|_| req.nav_link("page-record", record)),
-            chip: match unpaid {
-                Some(reason) => reason.chip(req),
-                None => chip(req, group, proposal),
-            },
+            outlook: outlook(req, group, proposal),
             notes,
             failure: failure.map(|reason| words.foreign(&reason)),
             is_stopped: match joint {
@@ -122,23 +108,21 @@ fn heading(req: &RequestContext, group: &Group, proposal: &Proposal) -> String {
             group = req.group_label(group)
         );
     }
-    match outcome(req, group, proposal, proposal.mirrors().is_some()) {
-        None => req.t("votes-so-far"),
-        Some(outcome) if status::has_tally(proposal) && !is_cut_short(req, group, proposal) => {
-            format!("{}: {outcome}", req.t("table-result"))
-        }
-        Some(_) => req.t("table-result"),
+    if proposal.is_undecided() {
+        req.t("votes-so-far")
+    } else {
+        req.t("table-result")
     }
 }
 
-fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
+fn outlook(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Chip> {
     let view = &proposal.view;
+    let is_running = view.status == Status::Open && !status::is_moot(req, group, proposal);
+    if !is_running || !status::has_tally(proposal) || view.tally.seats.answered() == 0 {
+        return None;
+    }
     let so_far = folkmoot_rules::outcome(&view.rule, &view.electorate, &view.tally);
     let (key, tone) = match so_far {
-        _ if view.status != Status::Open || !status::has_tally(proposal) => {
-            return status::chip(req, group, proposal);
-        }
-        _ if status::is_moot(req, group, proposal) => return status::chip(req, group, proposal),
         Outcome::Passed => ("outlook-passing", Tone::Good),
         _ if status::abstains_after(proposal, so_far) => ("outlook-abstaining", Tone::Neutral),
         // Every group that has voted so far agrees.
@@ -150,7 +134,7 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal) -> Chip {
         Outcome::Rejected | Outcome::Blocked => ("outlook-failing", Tone::Bad),
         Outcome::NoQuorum | Outcome::Undecided => ("outlook-too-few", Tone::Neutral),
     };
-    Chip::new(req.t(key), tone)
+    Some(Chip::new(req.t(key), tone))
 }
 
 /// Says how many more votes the proposal needs or that its outcome is certain, and what it is waiting for.

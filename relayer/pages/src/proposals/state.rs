@@ -2,12 +2,11 @@
 
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
-use folkmoot_services::groups::wording;
+use folkmoot_services::groups::{state, wording};
 use folkmoot_words::say;
 
 use super::{outcome, timeline, withdrawal};
 use crate::demo::tour::Tour;
-use crate::describe::unpaid::{Unpaid, UnpaidReason};
 use crate::describe::{own_votes, status};
 use crate::error::Refusal;
 use crate::oversight::line::{ReviewLine, subject_of};
@@ -20,6 +19,8 @@ pub(super) struct State<'a> {
     pub(super) banners: Vec<Chip>,
     pub(super) review: Option<ReviewLine>,
     pub(super) timeline: Timeline,
+    /// Whether the timeline starts open, because only it has the next deadline.
+    pub(super) shows_timeline: bool,
     pub(super) actions: Vec<Text>,
     pub(super) undo: Option<Text>,
     pub(super) tour: Option<Tour<'a>>,
@@ -30,30 +31,28 @@ impl<'a> State<'a> {
         req: &'a RequestContext,
         group: &Group,
         proposal: &Proposal,
-        unpaid: Option<UnpaidReason>,
-        joint_unpaid: Option<UnpaidReason>,
     ) -> Result<Self, Refusal> {
-        let review = match subject_of(req, group, proposal) {
-            Some((team, decision)) => {
-                let unpaid = Unpaid::check(req, team, decision).await?;
-                ReviewLine::of(req, team, decision, unpaid)
-            }
-            None => (req.model.original(group, proposal)).and_then(|(team, decision)| {
-                ReviewLine::of(req, team, decision, joint_unpaid.or(unpaid))
-            }),
-        };
+        let subject = subject_of(req, group, proposal);
+        let shown: Vec<_> = subject.into_iter().chain([(group, proposal)]).collect();
+        state::load(req.services(), &shown).await?;
+        let review = subject
+            .or_else(|| req.model.original(group, proposal))
+            .and_then(|(team, decision)| ReviewLine::of(req, team, decision));
         // The line says all there is to say about a running review.
         let is_held = matches!(proposal.view.status, Status::Referred { .. });
         let banners = if is_held && review.is_some() {
             Vec::new()
         } else {
-            outcome::banners(req, group, proposal, unpaid, joint_unpaid)
+            outcome::banners(req, group, proposal)
         };
         Ok(Self {
-            chips: chips(req, group, proposal, None, unpaid),
+            chips: chips(req, group, proposal, None, &banners),
+            shows_timeline: proposal.view.status != Status::Open
+                && proposal.until().is_some()
+                && review.is_none(),
             banners,
             review,
-            timeline: timeline::of(req, group, proposal, unpaid),
+            timeline: timeline::of(req, group, proposal),
             actions: withdrawal::buttons(req, group, proposal),
             undo: withdrawal::rescission(req, group, proposal),
             tour: Tour::on_proposal(req, proposal),
@@ -68,13 +67,14 @@ impl<'a> State<'a> {
     }
 }
 
-/// The deadline shown is the member's own, which in a joint decision is earlier than the joint group's.
+/// The deadline shown is the member's own, which in a joint decision is earlier than the joint group's. The state is
+/// left out if a banner has it.
 pub(super) fn chips(
     req: &RequestContext,
     group: &Group,
     proposal: &Proposal,
     deadline: Option<u64>,
-    unpaid: Option<UnpaidReason>,
+    banners: &[Chip],
 ) -> Vec<Chip> {
     let words = &req.words;
     let deadline =
@@ -87,16 +87,15 @@ pub(super) fn chips(
                 (false, false) => "closes-own-vote",
             };
             let closes = say!(words, key, at = words.moment(at, req.now()));
-            Chip::new(closes, Tone::Warn).with_icon(Icon::Clock)
+            Some(Chip::new(closes, Tone::Warn).with_icon(Icon::Clock))
         }
-        None => match unpaid {
-            Some(reason) => reason.chip(req),
-            None => status::chip(req, group, proposal),
-        },
+        None => banners
+            .is_empty()
+            .then(|| status::chip(req, group, proposal)),
     };
     let stage = wording::joint_stage(words, proposal);
     let stage = stage.map(|stage| Chip::new(stage, Tone::Info).with_icon(Icon::Joint));
-    [status]
+    status
         .into_iter()
         .chain(status::kind_chip(req, proposal))
         .chain(stage)

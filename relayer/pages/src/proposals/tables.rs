@@ -3,6 +3,7 @@
 use folkmoot_api::msg::{BallotView, Cast, ObjectionState, Origin};
 use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
 use folkmoot_rules::{Choice, SeatId};
+use folkmoot_services::deciding::any_two;
 use folkmoot_words::say;
 
 use crate::describe::status;
@@ -257,6 +258,9 @@ fn ballot_row(
 pub(super) fn requirements(req: &RequestContext, proposal: &Proposal) -> Facts {
     let (words, view) = (&req.words, &proposal.view);
     let method = status::election(proposal).map(|election| words.voting_method(election.method));
+    if any_two::decides(proposal) {
+        return Facts(vec![(req.t("col-rule"), req.say("rule-any-two"))]);
+    }
     let rule = (
         req.t("col-rule"),
         method.unwrap_or_else(|| words.rule(&view.rule)).into(),

@@ -5,13 +5,12 @@ use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::{Origin, Verdict};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{HouseWord, Signal, Status, UpstreamBallot};
+use folkmoot_services::off_chain::PaymentState;
 use folkmoot_services::oversight::is_linked;
 use folkmoot_services::remote::held_by;
 use folkmoot_words::say;
 
 use super::group_votes;
-use crate::describe::interruptions::is_cut_short;
-use crate::describe::unpaid::UnpaidReason;
 use crate::describe::{other_sites, own_votes, status};
 use crate::request::RequestContext;
 use crate::ui::{Progress, Timeline};
@@ -21,15 +20,10 @@ const RESPONSE: &str = "house_spoke";
 /// With more member groups, only lost votes are listed. The table of steps has all.
 const MAX_GROUP_VOTES: usize = 12;
 
-pub(super) fn of(
-    req: &RequestContext,
-    group: &Group,
-    proposal: &Proposal,
-    unpaid: Option<UnpaidReason>,
-) -> Timeline {
+pub(super) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Timeline {
     let (words, view) = (&req.words, &proposal.view);
     let is_election = status::election(proposal).is_some();
-    let past = past(req, group, proposal, unpaid).into_iter();
+    let past = past(req, group, proposal).into_iter();
     if status::is_moot(req, group, proposal) {
         return Timeline(past.collect());
     }
@@ -41,11 +35,17 @@ pub(super) fn of(
     {
         *last = req.t("step-unreviewed");
     }
-    steps.extend(unpaid.map(|reason| match reason {
-        UnpaidReason::AwaitingTransfer => (Progress::Now, req.t("payment-transfer"), String::new()),
-        UnpaidReason::Cancelled => (Progress::Done, req.t("cancelled-payment"), String::new()),
-    }));
-    if is_cut_short(req, group, proposal) {
+    let payment = req.services().off_chain.payment(group, proposal);
+    steps.extend(match payment {
+        Some(PaymentState::AwaitingTransfer) => {
+            Some((Progress::Now, req.t("payment-transfer"), String::new()))
+        }
+        Some(PaymentState::Cancelled) => {
+            Some((Progress::Done, req.t("cancelled-payment"), String::new()))
+        }
+        Some(PaymentState::Paid) | None => None,
+    });
+    if status::is_cut_short(req, group, proposal) {
         steps.push((Progress::Stopped, req.t("step-cut-short"), String::new()));
         return Timeline(steps);
     }
@@ -78,7 +78,6 @@ fn past(
     req: &RequestContext,
     group: &Group,
     proposal: &Proposal,
-    unpaid: Option<UnpaidReason>,
 ) -> Vec<(Progress, String, String)> {
     let timeline = group.timeline(proposal.view.proposal);
     let steps = timeline.map_or(&[][..], |timeline| &timeline.steps);
@@ -94,7 +93,6 @@ fn past(
             "proposal_referred" if was_refused(proposal, step.at) => continue,
             RESPONSE => verdict(req, proposal),
             "rolled_up" if is_late => (Progress::Stopped, req.t("step-rolled_up-late")),
-            "proposal_executed" if unpaid.is_some() => (Progress::Done, req.t("payment-booked")),
             kind => (Progress::Done, status::step(req, group, proposal, kind)),
         };
         let when = req.words.moment(step.at, req.now());

@@ -13,6 +13,7 @@ use folkmoot_services::api_tokens::Grant;
 use folkmoot_services::database::Database;
 use folkmoot_services::membership::{Membership, all_memberships};
 use folkmoot_services::notices::MailHints;
+use folkmoot_services::off_chain::OffChain;
 use folkmoot_services::register::members::has_ended;
 use folkmoot_services::register::{Privacy, Readable, Registers};
 use folkmoot_services::site_names::SiteNames;
@@ -77,6 +78,7 @@ pub(crate) struct RequestContext {
     pub(crate) segments: Values,
     cookies: Values,
     mail_hints: MailHints,
+    off_chain: OffChain,
 }
 
 impl RequestContext {
@@ -144,6 +146,7 @@ impl RequestContext {
             uri,
             cookies,
             mail_hints: MailHints::default(),
+            off_chain: OffChain::new(site.intake.uptime()),
         }
     }
 
@@ -285,6 +288,7 @@ impl RequestContext {
             prefix: &self.site.settings.prefix,
             clock: self.clock(),
             mail_hints: &self.mail_hints,
+            off_chain: &self.off_chain,
         }
     }
 

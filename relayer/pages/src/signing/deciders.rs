@@ -170,8 +170,12 @@ pub(crate) async fn change(req: &RequestContext, token: &str) -> Reply {
     request.message = checked.form.payment_format.unwrap_or(checked.form.message);
     let texts = request.kind.texts(req).await?;
     texts.expire_at(&req.site.db, expires).await?;
-    let replacement = tokens.put(&request, req.from, req.clock()).await?;
-    // Signing both requests would open the proposal twice.
-    tokens.take::<SigningRequest>(token, req.clock()).await?;
-    Ok(Answer::redirect(format!("/sign/{replacement}")))
+    // The request keeps its address, so Back still works, and the proposal can be signed only once.
+    let replace = move |stored: &mut SigningRequest| {
+        if stored.signatures.is_empty() {
+            *stored = request;
+        }
+    };
+    tokens.update(token, req.clock(), replace).await?;
+    Ok(Answer::redirect(format!("/sign/{token}")))
 }

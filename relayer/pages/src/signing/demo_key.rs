@@ -10,7 +10,7 @@ use folkmoot_rules::wallet_formats::eip191_digest;
 
 use super::request::SigningKind;
 use crate::error::Refusal;
-use crate::request::{Answer, Reply, RequestContext};
+use crate::request::RequestContext;
 
 /// Returns the visitor's throwaway key, if this is a demo site and the key belongs to `wallet`.
 pub(crate) fn key_of(req: &RequestContext, wallet: &Wallet) -> Option<EthereumSigner> {
@@ -18,14 +18,14 @@ pub(crate) fn key_of(req: &RequestContext, wallet: &Wallet) -> Option<EthereumSi
     req.demo_key_of(wallet)
 }
 
-/// Signs a ballot or an order as a wallet would, submits it, and redirects to its receipt.
+/// Signs a ballot or an order as a wallet would, submits it, and returns the ID of its receipt.
 pub(crate) async fn sign_and_submit(
     req: &RequestContext,
     key: &EthereumSigner,
     group: &str,
     kind: &SigningKind,
     message: &Message,
-) -> Reply {
+) -> Result<String, Refusal> {
     let mut digest = [0; 32];
     hex::decode_to_slice(&message.digest, &mut digest).map_err(Refusal::refused)?;
     let answer = key.sign_digest(&eip191_digest(&message.text));
@@ -33,6 +33,5 @@ pub(crate) async fn sign_and_submit(
     let wallet = Wallet::Ethereum(key.address());
     let signature = folkmoot_wallets::normalize_signature(&wallet, &answer, &digest, &message.text);
     let signatures = vec![signature.map_err(Refusal::refused)?];
-    let receipt = kind.submit(req, group, signatures).await?;
-    Ok(Answer::redirect(format!("/receipts/{receipt}")))
+    kind.submit(req, group, signatures).await
 }

@@ -223,13 +223,13 @@ pub(super) async fn store_and_redirect(
         .iter()
         .any(|wallet| req.signed_in() == Some(wallet.key()));
     let group = group.map(Group::address).unwrap_or_default().to_owned();
+    let mut receipt = None;
     if let Some(key) = demo_key::key_of(req, wallet)
         && kind.is_relayed()
         && needed == 1
     {
-        let receipt = demo_key::sign_and_submit(req, &key, &group, &kind, &message).await?;
+        receipt = Some(demo_key::sign_and_submit(req, &key, &group, &kind, &message).await?);
         texts.publish(&req.site.db).await?;
-        return Ok(receipt);
     }
     // The page that asks for a sign-in may have a secret in its URL, which must not be stored.
     let is_sign_in = matches!(kind, SigningKind::SignIn { .. });
@@ -247,9 +247,14 @@ pub(super) async fn store_and_redirect(
         },
         author: req.browser_id(),
         is_private: has_private_data && is_own,
-        receipt: None,
+        receipt,
     };
     let token = req.site.tokens.put(&request, req.from, req.clock()).await?;
+    if let Some(receipt) = &request.receipt {
+        return Ok(Answer::redirect(format!(
+            "/receipts/{receipt}?paper={token}"
+        )));
+    }
     let path = format!("/sign/{token}");
     Ok(request.kind.continue_at(if is_sign_in {
         paths::with(&path, &[("back", req.local_url())])

@@ -32,7 +32,6 @@ struct Layout<'a> {
     waiting: usize,
     section: Option<Section>,
     notices: Vec<String>,
-    as_of: String,
 }
 
 /// The header of a group, or of another part of the site.
@@ -85,13 +84,6 @@ impl<'a> Layout<'a> {
                         .then(|| req.t("session-unknown")),
                 )
                 .collect(),
-            as_of: say!(
-                words,
-                "as-of",
-                chain = req.site.settings.chain_id,
-                height = req.model.now.height.0,
-                at = words.full_moment(req.now())
-            ),
         }
     }
 

@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_journal::Proposal;
 use folkmoot_rules::{Base, Count, Measure, Rule, Status, Threshold, UNITS_PER_WEIGHT};
+use folkmoot_services::deciding::any_two;
 use folkmoot_words::{Words, say};
 
 use super::components::Bar;
@@ -48,6 +49,9 @@ impl Meter {
         let Rule::Threshold(rule) = &view.rule else {
             return vec![Self::consent(words, &seats)];
         };
+        if any_two::decides(proposal) && Self::counts_heads(proposal) {
+            return vec![Self::two_approvals(words, tally.seats.yes)];
+        }
         let is_one_each = electorate.weight == u64::from(electorate.seats);
         let weight = Counted {
             by: if is_one_each { voters } else { "votes" },
@@ -144,6 +148,16 @@ impl Meter {
             "meter-minimum"
         };
         say!(words, key, needed = needed)
+    }
+
+    /// A share of the office would hide that any two holders decide, whatever the others do.
+    fn two_approvals(words: &Words, yes: u128) -> Self {
+        let approvals = yes.min(2);
+        Self {
+            label: say!(words, "meter-approvals", count = approvals),
+            needs: String::new(),
+            bar: Bar::new(&[("yes", approvals)], 2),
+        }
     }
 
     fn consent(words: &Words, Counted { measure, all, .. }: &Counted<'_>) -> Self {

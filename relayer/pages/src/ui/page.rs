@@ -69,6 +69,8 @@ pub(crate) struct Page<'v> {
     pub(crate) runs_booth: bool,
     /// Whether tables show all their rows instead of being paginated.
     pub(crate) shows_all_rows: bool,
+    /// Whether the screen has its own fold for verifying, so that the footer needs none.
+    pub(crate) has_verify_fold: bool,
     pub(crate) status: StatusCode,
     /// A response to send instead of the page, such as a redirect or an export.
     pub(super) replacement: Option<Answer>,
@@ -94,6 +96,7 @@ impl<'v> Page<'v> {
             needs_session: false,
             runs_booth: false,
             shows_all_rows: false,
+            has_verify_fold: false,
             status: StatusCode::OK,
             replacement: None,
         };

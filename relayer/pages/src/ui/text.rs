@@ -6,9 +6,10 @@ use folkmoot_api::msg::Cast;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{BallotOptions, SeatId, Status, visible};
 use folkmoot_services::group_names;
+use folkmoot_services::groups::state;
 use folkmoot_words::{Language, Words, say, spreadsheet_time};
 
-use super::components::{Avatar, Chip, Link, Tone};
+use super::components::{Avatar, Link, Tone};
 use crate::paths;
 use crate::request::RequestContext;
 
@@ -165,6 +166,17 @@ impl RequestContext {
     pub(crate) fn zone_note(&self) -> String {
         let zone = self.words.zone.iana_name().unwrap_or("UTC");
         say!(self.words, "times-in-zone", zone = zone.replace('_', " "))
+    }
+
+    /// Names the block that a page shows.
+    pub(crate) fn as_of(&self) -> String {
+        say!(
+            self.words,
+            "as-of",
+            chain = self.site.settings.chain_id,
+            height = self.model.now.height.0,
+            at = self.words.full_moment(self.now())
+        )
     }
 
     /// Shows a time, with its distance from now as a note.
@@ -356,16 +368,26 @@ impl RequestContext {
             _ => self.words.cast(cast, options),
         }
     }
+}
 
-    pub(crate) fn status(&self, status: Status) -> Text {
-        Text::from(self.words.term("status", status.as_str()))
+impl Text {
+    /// Shows a decision's state, and exports the contract's status.
+    pub(crate) fn state(label: String, tone: Tone, status: Status) -> Self {
+        Self::from(label)
             .valued(status.to_string())
-            .styled(tone(status).class())
+            .styled(tone.class())
     }
+}
 
-    /// Names the contract's status, which can mislead. Given a whole proposal, use `describe::status::chip`.
-    pub(crate) fn status_chip(&self, status: Status) -> Chip {
-        Chip::new(self.words.term("status", status.as_str()), tone(status))
+impl From<state::Tone> for Tone {
+    fn from(tone: state::Tone) -> Self {
+        match tone {
+            state::Tone::Good => Self::Good,
+            state::Tone::Bad => Self::Bad,
+            state::Tone::Waiting => Self::Warn,
+            state::Tone::Upcoming => Self::Info,
+            state::Tone::Neutral => Self::Neutral,
+        }
     }
 }
 
@@ -373,15 +395,6 @@ fn timestamp(shown: String, at: u64) -> Text {
     Text::from(shown)
         .valued(rfc3339(at))
         .exported("utc", spreadsheet_time(at))
-}
-
-pub(crate) fn tone(status: Status) -> Tone {
-    match status {
-        Status::Passed | Status::Executed => Tone::Good,
-        Status::ExecutionFailed | Status::Rejected | Status::Blocked | Status::Vetoed => Tone::Bad,
-        _ if status.is_final() => Tone::Neutral,
-        _ => Tone::Warn,
-    }
 }
 
 /// Formats a Unix timestamp in seconds as RFC 3339.

@@ -152,7 +152,7 @@ pub(crate) async fn a_repeated_receipt_is_pointed_out_and_its_payee_cancels_the_
     ada.open(&proposal)
         .await
         .shows(200, "The payment of €42.80 was cancelled");
-    ada.open(&proposal).await.shows(200, "Passed · cancelled");
+    ada.open(&proposal).await.shows(200, "passed · cancelled");
     let paid = json!({ "id": twin["id"], "reference": "TX-2" });
     books
         .refused("Eve", "books/mark-paid", paid, "not-waiting")

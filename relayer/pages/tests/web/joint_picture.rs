@@ -74,9 +74,9 @@ async fn a_member_is_told_when_her_vote_decides_and_then_sees_the_result() {
     site.decide(&site.swimmers, &mut swimmers[2..], "yes").await;
     let sol = swimmers[2].open(&poll).await;
     assert!(card(sol, "Swimmers").contains("vote: yes"));
-    assert!(card(sol, "Summer Committee").contains("Passed"));
+    assert!(card(sol, "Summer Committee").contains("passed"));
     let banners = between(&sol.html, "id=\"live-banners\" hx-swap-oob", "</div>");
-    assert!(banners.contains("Passed in Summer Committee"), "{banners}");
+    assert!(banners.contains(": passed"), "{banners}");
     let heading = between(&sol.html, "id=\"live-effects\" hx-swap-oob", "</h2>");
     assert!(heading.ends_with("What was proposed"), "{heading}");
 }
@@ -289,6 +289,10 @@ async fn a_weighted_vote_shows_each_weight_and_the_history_has_each_groups_vote(
     let late = "Large voted: yes. It arrived too late to count";
     eve.via(&relay).open(&page).await.shows(200, late);
     save_page(&eve, "late-vote");
+    eve.shows(200, "<span>votes arrived too late<")
+        .shows(200, "They would have changed the result")
+        .lacks("too few voted");
+    eve.open("/").await.shows(200, "votes arrived too late");
     eve.open(&format!("{page}/record")).await.shows(200, late);
     eve.shows(200, &world.address("Large's relayer"));
     eve.open(&own_vote).await;
@@ -341,7 +345,7 @@ async fn a_page_polls_quickly_between_a_deciding_vote_and_the_joint_result() {
     catch_up().await;
     let (poll, interval) = polling(eve.open(&page).await);
     assert_eq!(interval, "2s");
-    eve.lacks("Passed in Network");
+    eve.lacks(": passed");
     eve.open(&poll).await.shows(204, "");
 
     // If the relayer is stuck, the quick polls end.
@@ -354,8 +358,8 @@ async fn a_page_polls_quickly_between_a_deciding_vote_and_the_joint_result() {
     world.advance(1).await;
     catch_up().await;
     eve.open(&poll).await;
-    assert!(card(&eve, "Network").contains("Passed"));
-    assert!(eve.html.contains("Passed in Network"));
+    assert!(card(&eve, "Network").contains("passed"));
+    assert!(eve.html.contains(": passed"));
     assert!(!eve.html.contains("hx-get"));
 }
 

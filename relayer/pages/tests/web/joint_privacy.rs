@@ -70,7 +70,7 @@ async fn a_former_partner_keeps_its_own_history_and_reads_nothing_new() {
         .await
         .shows(200, "A barbecue")
         .shows(200, "By the lake")
-        .shows(200, "Passed in Summer Committee");
+        .shows(200, "Summer Committee: passed");
     for page in [
         later,
         at(&site.venture, "talk"),

@@ -20,7 +20,7 @@ pub(super) async fn is_told(site: &Venture, member: &mut Browser, texts: &[&str]
 }
 
 /// Has each club record its share, and the other confirm it.
-async fn pay_in(site: &Venture, hana: &mut Browser, sam: &mut Browser) {
+pub(super) async fn pay_in(site: &Venture, hana: &mut Browser, sam: &mut Browser) {
     let money = at(&site.venture, "treasury");
     for step in ["pay-share", "confirm-entry"] {
         for member in [&mut *hana, &mut *sam] {
@@ -84,7 +84,7 @@ async fn a_clubs_yes_is_never_reported_as_passed() {
 }
 
 /// Returns the path of a new private feed.
-async fn private_feed(member: &mut Browser) -> String {
+pub(super) async fn private_feed(member: &mut Browser) -> String {
     member
         .open("/notifications")
         .await
@@ -128,7 +128,7 @@ async fn a_majority_below_a_stricter_rule_is_an_abstention() {
         .shows(200, "Swimmers abstains")
         .shows(200, "How the groups are voting")
         .shows(200, reason)
-        .lacks("Rejected in Swimmers");
+        .lacks(": rejected");
     swimmers[0]
         .open(&at(&site.swimmers, "proposals"))
         .await
@@ -159,12 +159,20 @@ async fn members_hear_of_a_result_a_failure_a_departure_and_a_debt() {
     site.act(&mut swimmers[0], &hikers[1].path, "proposal", &[])
         .await;
     site.both_agree(&mut hikers, &mut swimmers).await;
-    is_told(&site, &mut swimmers[2], &["Result of ", ": passed"]).await;
+    is_told(
+        &site,
+        &mut swimmers[2],
+        &["Result of ", ": passed · waiting for transfer"],
+    )
+    .await;
 
     // Only $100 is left for the second payment.
     site.act(&mut hikers[0], &request, "review", &payment).await;
     site.both_agree(&mut hikers, &mut swimmers).await;
     is_told(&site, &mut swimmers[2], &["passed, but couldn"]).await;
+    swimmers[2]
+        .shows(200, "Joint result: couldn")
+        .lacks("Joint result: passed<");
 
     // The failed payment must expire, or the money stays set aside for it.
     site.wait(100 * DAY).await;
@@ -220,4 +228,21 @@ async fn members_hear_of_a_private_groups_invitation_to_their_venture() {
     sol.open(&at(&league, "proposals/1"))
         .await
         .shows(403, "For members only");
+}
+
+#[tokio::test]
+async fn a_representative_is_reminded_to_vote_and_partners_hear_of_a_withdrawal() {
+    let (site, mut hikers, mut swimmers) = Venture::running().await;
+    let joint = site
+        .submit(&mut hikers[0], &site.venture, "statement", &BARBECUE)
+        .await;
+    let receipt = hikers[0].path.clone();
+    let hana = hikers[0].open(&receipt).await;
+    hana.shows(200, "remember to vote in your own group");
+    let query = between(&hana.open(&joint).await.html, "do/withdraw-joint", "\"");
+    let form = at(&site.hikers, &format!("do/withdraw-joint{query}"));
+    site.act(hana, &form, "review", &[("proposal", &joint)])
+        .await;
+    site.wait(1).await;
+    is_told(&site, &mut swimmers[2], &["A barbecue”: withdrawn"]).await;
 }

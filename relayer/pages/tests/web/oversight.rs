@@ -40,7 +40,7 @@ async fn assert_looks_stopped(member: &mut Browser, decision: &str) {
         .open(&format!("{decision}/record"))
         .await
         .shows(200, "Agreed, but not carried out")
-        .lacks("Result: Passed");
+        .lacks(">passed");
 }
 
 impl Venture {
@@ -283,7 +283,7 @@ async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlie
     site.wait(DAY).await;
     site.wait(1).await;
     team[0].open(&beds).await.shows(200, "Review ended");
-    assert_eq!(line(&team[0])[2], ("done", "The payment went ahead"));
+    assert_eq!(line(&team[0])[2], ("now", "It can be paid"));
     team[0]
         .open("/")
         .await
@@ -411,6 +411,8 @@ async fn a_veto_is_named_after_its_decision_and_cannot_be_withdrawn() {
         .open(&veto)
         .await
         .shows(200, "<li>Pay $80 to “Timber Yard”");
+    let reviews = at(&site.swimmers, "house");
+    overseers[1].open(&reviews).await.lacks("Propose a veto");
     for page in ["/", &veto] {
         overseers[0]
             .open(page)

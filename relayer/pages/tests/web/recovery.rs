@@ -243,7 +243,7 @@ async fn a_recovery_proposal_that_is_carried_out_says_that_the_wallet_still_wait
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.open(&club.at("proposals/2"))
         .await
-        .shows(200, ">done<")
+        .shows(200, "· done<")
         .shows(200, "must complete the recovery after the waiting period");
 }
 

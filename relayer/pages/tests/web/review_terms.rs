@@ -127,3 +127,39 @@ async fn small_payments_skip_the_review_up_to_the_agreed_total() {
         .await
         .shows(422, "$20");
 }
+
+#[tokio::test]
+async fn a_veto_with_a_vote_is_named_when_signed_and_reaches_a_member_who_has_read_the_decision() {
+    let (site, mut team, mut overseers) = Venture::overseen().await;
+    site.pay_supplier(&site.hikers, &mut team, "A hot tub", "400")
+        .await;
+    let read = super::books::form(team[1].open("/").await, "seen");
+    team[1].send(&read, &[]).await.lacks("Recently decided");
+    // This cookie lasts for a minute.
+    team[1].cookies.remove("folkmoot-seen");
+    team[1].open("/").await.lacks("Recently decided");
+
+    let tub = site.view(&site.hikers).await.proposals;
+    let title = format!("Stop decision {tub}");
+    let notice = format!("{}-{tub}", site.hikers);
+    let veto = [
+        ("title", title.as_str()),
+        ("notice", notice.as_str()),
+        ("ground", "misaligned_with_purpose"),
+    ];
+    let sam = overseers[0].open(&at(&site.swimmers, "propose/veto")).await;
+    sam.prepare("review", &veto).await.awaits_signature();
+    let signing = sam.shows(200, "<dd>Stop “A hot tub”").path.clone();
+    sam.send("own-vote", &[("also-vote", "on")]).await;
+    assert_eq!(sam.path, signing, "Back leads to the same request");
+    site.club.while_polling(sam.sign()).await;
+    site.wait(1).await;
+    sam.open(&signing)
+        .await
+        .shows(200, "your Yes is counted")
+        .lacks("Now vote");
+
+    site.decide(&site.swimmers, &mut overseers[1..], "yes")
+        .await;
+    team[1].open("/").await.shows(200, "A hot tub”: vetoed");
+}

@@ -165,9 +165,9 @@ async fn a_secret_vote_on_a_joint_decision_that_is_not_counted_names_the_silent_
         .shows(200, "Secret ballot</small> <small>Too few tellers");
     eve.open(&club.at(mirror))
         .await
-        .shows(200, "Not counted")
+        .shows(200, "not counted<")
         .shows(200, "count: Eve and Gus.")
         .lacks("hold the vote again")
         .lacks("Did not pass")
-        .lacks("Too few voted");
+        .lacks("too few voted");
 }

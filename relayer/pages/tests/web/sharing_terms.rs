@@ -2,6 +2,7 @@
 
 use folkmoot_commons::Kind;
 use folkmoot_rules::Seconds;
+use serde_json::json;
 
 use super::Browser;
 use super::joint_steps::{assert_balance, assert_plain, pay};
@@ -171,4 +172,45 @@ async fn a_later_partners_vote_to_join_covers_sharing_too() {
         .shows(200, "$150 is left");
     let boat = offer(&mut rowers[0], "Boat").await;
     swimmers[1].open(&boat).await.shows(200, "Rowers");
+}
+
+#[tokio::test]
+async fn a_summary_names_every_amount_and_power_and_shows_an_unknown_action_in_full() {
+    let (site, mut hikers, mut swimmers) = Box::pin(Venture::clubs()).await;
+    let sharing = [("sharing", "on"), ("limit", "150"), ("limit-pays", "on")];
+    let terms = [&super::venture::TERMS[..], &sharing[..]].concat();
+    let plan = site.plan(&mut hikers[0], &site.hikers, &terms).await;
+    site.agree(&mut swimmers[0], &plan.links[0]).await;
+    let path = format!("/api/v1/groups/{}{}/proposal", site.hikers, plan.page);
+    let (_, mut prepared) = hikers[0].api_post(&path, &json!({})).await;
+    let mut act = prepared["message"].take();
+    let actions = act["propose"]["proposal"]["actions"]
+        .as_array_mut()
+        .unwrap();
+    let mut second_share = actions[1].clone();
+    second_share["pay_share"]["amount"]["amount"] = json!("7700");
+    actions.push(second_share);
+    let prepared = json!({ "group": site.hikers, "act": act });
+    super::books_api::submit(&site.club, &hikers[0], "Hana", &prepared).await;
+
+    let vote = site.newest(&site.hikers).await;
+    let html = &hikers[1].open(&vote).await.html;
+    let summary = super::between(html, "id=\"live-effects\"", "<summary>Full terms");
+    for fact in [
+        "<strong>$400</strong> <small>2/3",
+        "<strong>$200</strong> <small>1/3",
+        "Both groups must agree",
+        "Holds the money</dt><dd>Hikers",
+        "Proposes for us</dt><dd>Hana",
+        "Bookings up to $150",
+        "up to $150 every 30 days",
+        "$77 into",
+    ] {
+        assert!(summary.contains(fact), "no {fact:?} in {summary}");
+    }
+    assert!(!summary.contains("This is an agreement"), "{summary}");
+    assert_eq!(html.matches("<summary>Verify").count(), 1, "{html}");
+    hikers[1]
+        .shows(200, "This is an agreement")
+        .shows(200, "3 members who vote online");
 }

@@ -13,6 +13,7 @@ use super::database::Database;
 use super::error::Error;
 use super::membership::{Membership, memberships};
 use super::notices::mail_hints::MailHints;
+use super::off_chain::OffChain;
 use super::register::{Profile, Readable, Reference, Registers, Resolver};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -65,6 +66,7 @@ pub struct Context<'a> {
     /// The server's wall clock, in Unix seconds.
     pub clock: u64,
     pub mail_hints: &'a MailHints,
+    pub off_chain: &'a OffChain,
 }
 
 impl<'a> Context<'a> {

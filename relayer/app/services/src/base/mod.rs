@@ -19,6 +19,7 @@ pub mod mail;
 pub mod member_names;
 pub mod membership;
 pub(crate) mod notices;
+pub mod off_chain;
 pub mod paging;
 pub mod paths;
 pub(crate) mod people;

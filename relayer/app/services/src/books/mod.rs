@@ -68,11 +68,13 @@ pub use payments::cancelling::{
     cancel_own, cancellation_notices, is_payment_cancelled, propose_cancellation, return_payment,
 };
 pub use payments::debts::{preview_debt, record_debt, unconfirmed_payments};
-pub use payments::paying::{is_unpaid, mark_paid, receipt, require_payer};
+pub use payments::paying::{mark_paid, receipt, require_payer};
 pub(crate) use payments::request::erase_payee_names;
 pub use payments::request::{
     allowances, can_pay_group, payment_proposal, receipt_warning, request_payment,
 };
+pub use payments::states::has_payments;
+pub(crate) use payments::states::load_payment_states;
 pub use payments::under_review::{summary_for_other_sites, vetoed_before};
 pub use recording::differences::{enter_difference, propose_paying_claim, propose_write_off};
 pub use recording::discards::discard_with_reason;
@@ -95,7 +97,7 @@ pub use statements::types::*;
 pub use views::announcements::announcements;
 pub(crate) use views::duplicates::{check_new_entry, check_new_payments};
 pub(crate) use views::plain_income;
-pub use views::previews::{consequences, unpaid_dues};
+pub use views::previews::{FoundingShare, consequences, founding_shares, unpaid_dues};
 pub use views::status::{Status, held_balances, status};
 pub use views::tasks::tasks;
 pub(crate) use views::updates::new_debts;

@@ -1,37 +1,45 @@
 //! Recent events between groups that a member should hear of, although they need no answer.
 
-use folkmoot_journal::{Group, Proposal};
+use folkmoot_journal::{Group, News, NewsKind, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_words::say;
 
-use super::groups::wording;
+use super::groups::state;
 use crate::base::context::Context;
+use crate::base::error::Error;
 use crate::base::membership::{Membership, group_in_seat, has_joined, stayed_to_the_end};
-use crate::base::notices::notice::{Notice, RECENT};
+use crate::base::notices::notice::{Delivery, Notice, RECENT};
 use crate::base::notices::reader::Reader;
 use crate::base::{group_names, paths};
 
 /// Returns the updates about the group that one of the reader's memberships leads to. The reader may not be able to
 /// read the other groups in an event, so an update has only their names.
-pub(crate) fn notices(reader: Reader<'_>, membership: &Membership<'_>) -> Vec<Notice> {
+pub(crate) async fn notices(
+    reader: Reader<'_>,
+    membership: &Membership<'_>,
+) -> Result<Vec<Notice>, Error> {
     let cx = reader.cx;
     let group = membership.group();
     let since = cx.now().saturating_sub(RECENT.0).max(membership.seat.since);
+    let mut proposals: Vec<_> = group.changed_since(since).collect();
+    proposals.retain(|proposal| proposal.mirrors().is_none());
+    if !membership.is_direct() {
+        state::load_in(cx, group, &proposals).await?;
+    }
     let mut all = Vec::new();
-    for proposal in group
-        .changed_since(since)
-        .filter(|proposal| proposal.mirrors().is_none())
-    {
+    for proposal in proposals {
         // A group's own members get its results as news.
-        if !membership.is_direct() {
-            all.extend(result(reader, group, proposal));
-        }
-        all.extend(failure(reader, group, proposal));
+        let ending = if membership.is_direct() {
+            own_veto(reader, group, proposal)
+        } else {
+            result(reader, group, proposal)
+        };
+        all.extend(failure(reader, group, proposal).or(ending));
         all.extend(concerns(reader, group, proposal));
     }
     all.extend(departures(cx, group));
     all.retain(|update| update.since >= Some(since));
-    all
+    Ok(all)
 }
 
 /// Identifies an event permanently, through whichever group a member hears of it.
@@ -61,15 +69,37 @@ fn of_proposal(
 fn result(reader: Reader<'_>, group: &Group, proposal: &Proposal) -> Option<Notice> {
     let cx = reader.cx;
     let view = &proposal.view;
-    let decided_at = proposal.receipt.as_ref()?.decided_at;
     let (what, at) = match view.status {
-        Status::Vetoed => ("vetoed", group.timeline(view.proposal)?.steps.last()?.at),
-        _ => ("result", decided_at),
+        Status::Vetoed | Status::Lapsed | Status::Withdrawn => {
+            let last_step = group.timeline(view.proposal)?.steps.last()?;
+            (view.status.as_str(), last_step.at)
+        }
+        _ => ("result", proposal.receipt.as_ref()?.decided_at),
     };
     let title = reader.quoted_title(group, proposal);
-    let outcome = wording::final_outcome(cx.words, group, proposal);
+    let outcome = state::of(cx, group, proposal).in_full;
     let title = say!(cx.words, "update-result", title = title, outcome = outcome);
     Some(of_proposal(cx, group, proposal, what, title, at))
+}
+
+/// Reports that a review has stopped the reader's own group's decision, which she may have marked as read by then.
+fn own_veto(reader: Reader<'_>, team: &Group, decision: &Proposal) -> Option<Notice> {
+    match decision.view.status {
+        Status::Lapsed => result(reader, team, decision),
+        Status::Vetoed => {
+            // Mail and feeds have the veto as news.
+            let mut notice = result(reader, team, decision)?;
+            notice.mail.delivery = Delivery::Never;
+            let news = News {
+                group: team,
+                what: NewsKind::Vetoed(decision),
+                at: notice.since?,
+            };
+            notice.key = news.key();
+            Some(notice)
+        }
+        _ => None,
+    }
 }
 
 /// Reports only the first failure, because the relayer tries again.

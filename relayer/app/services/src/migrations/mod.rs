@@ -33,6 +33,7 @@ use crate::base::context::{Caller, Context};
 use crate::base::database::Database;
 use crate::base::error::Error;
 use crate::base::notices::mail_hints::MailHints;
+use crate::base::off_chain::OffChain;
 use crate::base::register::{Readable, Registers};
 
 /// Call this after opening the database, and use the database only if it succeeds.
@@ -81,6 +82,7 @@ async fn convert_group(
         prefix: "",
         clock: chain.now.at,
         mail_hints: &MailHints::default(),
+        off_chain: &OffChain::default(),
     };
     Box::pin(dues::convert_plan(cx, group)).await?;
     Ok(posts::anchor(db, group).await?)

@@ -9,6 +9,7 @@ use folkmoot_services::caches::Caches;
 use folkmoot_services::database::{Database, schema};
 use folkmoot_services::migrations::{GroupMigrations, convert_database};
 use folkmoot_services::notices::MailHints;
+use folkmoot_services::off_chain::OffChain;
 use folkmoot_services::register::{Privacy, Profile, Readable, Registers, inherit_privacy};
 use folkmoot_services::site_names::SiteNames;
 use folkmoot_services::{Caller, Context};
@@ -31,6 +32,7 @@ pub struct Visit<'a> {
     readable: Readable,
     pub words: Words,
     mail_hints: MailHints,
+    off_chain: OffChain,
     wallet: Option<String>,
 }
 
@@ -105,6 +107,7 @@ impl Site {
             readable,
             words,
             mail_hints: MailHints::default(),
+            off_chain: OffChain::default(),
             wallet: wallet.map(str::to_owned),
         }
     }
@@ -128,6 +131,7 @@ impl Visit<'_> {
             readable: &self.readable,
             words: &self.words,
             mail_hints: &self.mail_hints,
+            off_chain: &self.off_chain,
             caller: self
                 .wallet
                 .as_deref()

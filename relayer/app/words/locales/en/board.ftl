@@ -23,7 +23,6 @@ board-own-money = { $name } is the only { $office }, and would receive this mone
 board-needs-payees-members = The { $office } can't approve this without members of the group that would receive the money.
 board-needs-payee = The { $office } can't approve this without { $name }, who would receive the money.
 own-vote = Also vote Yes
-own-vote-about = One signature makes the proposal and casts your vote.
 own-vote-apply = Apply this choice
 own-vote-included = Signing also casts a Yes vote.
 receipt-proposed-and-voted = You proposed { $title }, and voted Yes.

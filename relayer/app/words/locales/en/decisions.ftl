@@ -50,7 +50,7 @@ later-execution = The decision is carried out
 later-automatic = Automatically, if it passes
 see-who-voted = See who voted
 has-not-voted = hasn't voted
-verify-decision = Verify this decision: exact rule, hashes and blocks
+verify-decision = Verify this decision
 
 ## Voting
 
@@ -85,7 +85,7 @@ outcome-rejected = Rejected
 outcome-no_quorum = Too few voted
 outcome-blocked = Blocked
 outcome-undecided = Undecided
-outcome-in = { $outcome } in { $group }
+outcome-in = { $group }: { $outcome }
 meter-no-votes = No votes for or against
 meter-support-members = { $percent }% in favour
 meter-support-groups = { $percent }% in favour
@@ -101,12 +101,14 @@ meter-needs = needs { $needed }
 meter-minimum = quorum of { $needed }
 meter-minimum-reached = quorum of { $needed } reached
 meter-consent = decided by consent
+meter-approvals = { $count } of 2 approvals
+rule-any-two = Any two Yes votes approve it.
 
 ## Joint decisions
 
 stage-permission = Step 1 of 2: permission to propose
 stage-joint = Joint decision
-permission-explained = This vote only decides whether your group proposes this to { $group }. If it does, every group, including yours, then votes on the joint decision.
+permission-explained = This vote only decides whether your group proposes this to { $group }. Every group then votes on it.
 go-to-joint-decision = Go to step 2, the joint decision.
 done-in-joint-group = This is a decision of { $group }.
 on-behalf = You vote as a member of { $group }, which then votes for all of you.
@@ -240,7 +242,7 @@ remote-last-heard = On { $site } · last heard from { $when }
 remote-member = A member of { $group }
 remote-waiting-for = Waiting for { $group }
 remote-waits-for-answer = It goes ahead only once their site reports that they haven't stopped it.
-remote-restored = The site of { $group } was restored from a backup on { $at }, and may have lost recent proposals, votes and comments. Votes that it had already sent here still count. Check what is open, and propose again anything that is missing.
+remote-restored = The site of { $group } was restored from a backup on { $at }, and may have lost recent proposals, votes and comments. Propose again anything that is missing.
 remote-halted = The site of { $group } has sent messages that contradict each other. Nothing more from it counts until its host has fixed that.
 remote-unreachable = The site of { $group } can't be reached right now. Your votes and comments are kept here, and are sent when it is back.
 remote-silent = The site of { $group } hasn't answered since { $day }. Members can decide to end the partnership.
@@ -261,9 +263,9 @@ remote-refused-ended = the partnership between the groups has ended
 remote-refused-repeated = it already has this
 remote-refused-unknown = its site doesn't know what this is about, perhaps because it was restored from a backup
 remote-refused-invalid = its site can't accept this from your group
-problem-content-not-arrived = This proposal comes from another site, and its wording hasn't arrived, or isn't what the group was asked about. You can vote as soon as it has arrived.
-remote-discussion = Members of all partners read this on their own sites, and each site's host can read it too. Drafts stay on the site that hosts the group. What you delete is deleted on every site.
-remote-draft = This is a draft. Partners on other sites can't see it or its comments until it is proposed, so start a discussion to ask them. A representative can submit it, or its author can ask their own group to.
+problem-content-not-arrived = This proposal comes from another site, and its wording hasn't arrived. You can vote as soon as it has.
+remote-discussion = Members of all partners read this on their own sites, and each site's host can read it too. What you delete is deleted on every site.
+remote-draft = This is a draft. Partners on other sites can't see it until it is proposed, so start a discussion to ask them.
 remote-meeting-here = Members on other sites see the time, the place and the agenda. Attendance and minutes name people, so they stay on this site.
 remote-money-in = Money in
 remote-money-out = Money out
@@ -305,7 +307,7 @@ comments = Comments
 search-everything = Search decisions and comments
 search-prompt = Search the decisions, polls and comments in all your groups.
 search-nothing = Nothing matches your search.
-search-needs-group = Search covers your own groups. To search another group, open its decisions.
+search-needs-group = Search covers your own groups. To search another, open its decisions.
 
 ## Home
 
@@ -314,8 +316,8 @@ home-summary = { $count ->
         [one] One thing needs you.
        *[other] { $count } things need you.
     }
-home-sign-in = You aren't signed in, so this page shows only what is public. Sign in to see everything that is waiting for you.
-home-incomplete = We can't check all your groups right now, so something may be waiting that isn't shown here. Try again later.
+home-sign-in = You aren't signed in. Sign in to see everything that is waiting for you.
+home-incomplete = We can't check all your groups right now, so something may be missing here.
 home-no-mail = You get no email about { $group }. Change your notifications.
 home-browse = See the groups on this site
 home-comments = Comments for you
@@ -417,6 +419,20 @@ motion-about-investment = a joint investment
 motion-about-dispute = the resolution of a dispute
 motion-about-agreement = an agreement
 read-full-text = Read the full text
+full-terms = Full terms
+summary-share = We put in
+summary-fraction = { $fraction } of income and costs
+summary-due = We pay
+summary-once-agreed = Once all have agreed
+summary-both-agree = Both groups must agree
+summary-account = Holds the money
+summary-representative = Proposes for us
+summary-booking = Shared resources
+summary-booking-limit = Bookings up to { $amount } need no vote
+summary-booking-vote = Every booking needs a vote
+summary-steward = Manages our resources
+summary-paying = Paying partners
+summary-paying-limit = The treasurer, up to { $amount } every { $time } without a vote
 recover-summary = After a waiting period, replace the passkeys of { $name } with a new one
 uphold-summary = Move the account of { $name } to a new passkey
 code-check = Before you vote, ask each member named above for their short code, in person or on a call. Enter it here.
@@ -427,7 +443,8 @@ verify-action = Verify the exact action
 receipt-proposed = You proposed { $title }. Proposing isn't voting, so remember to vote on it.
 receipt-veto-heading = Now vote on your veto
 receipt-veto-proposed = The decision is on hold. It is stopped only if your group votes for the veto.
-verify-payee = Verify the payee's address
+receipt-veto-voted = You proposed the veto, and your Yes is counted.
+receipt-proposed-jointly = You proposed { $title }. Please remember to vote in your own group.
 groups-voted = How the groups voted
 count-groups = { $count ->
         [one] 1 group
@@ -435,6 +452,7 @@ count-groups = { $count ->
     }
 times-in-zone = Times are in { $zone }.
 reviewed-by = { $group } reviews this decision.
+oversight-proposed-earlier = This was proposed before { $group } began its reviews, so it has none.
 review-rule = How the review works
 
 ## A member
@@ -464,7 +482,7 @@ need-poll = Answer a poll
 need-invitation = Invitation to a joint group
 news-comment = { $group }: { $name } commented on “{ $title }”
 home-updates = Updates
-update-silence = This site hasn't heard from the site of { $group } since { $day }. Votes and payments between the two are waiting, so contact that group another way.
+update-silence = This site hasn't heard from the site of { $group } since { $day }. Votes and payments are waiting, so contact that group another way.
 update-result = Result of { $title }: { $outcome }
 update-failed = { $title } passed, but couldn't be carried out
 update-debt = { $payer } owes { $payee } { $amount }

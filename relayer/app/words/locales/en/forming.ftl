@@ -22,8 +22,8 @@ forming-terms-leaving = A group can leave at any time.
 forming-terms-leaving-books = A group can leave at any time. It gets back what it put in, plus its fraction of the income less the costs since it joined. The first amounts set those fractions. Under oversight, or without first amounts, it gets at most what it put in.
 forming-terms-deadline = Nobody transfers money until every group has agreed. If one refuses, or hasn't agreed by { $day }, each gets its share back.
 forming-identity = { $members ->
-    [one] 1 member
-   *[other] { $members } members
+    [one] 1 member who votes online
+   *[other] { $members } members who vote online
     }, { $identity }
 forming-title-join = Join { $group }
 forming-title-pay = Pay our share into { $group }

@@ -23,7 +23,6 @@ board-own-money = { $name } es la única persona en el cargo «{ $office }», y 
 board-needs-payees-members = Sin miembros del grupo que recibiría este dinero, no puede aprobarlo este cargo: { $office }.
 board-needs-payee = Sin { $name }, que recibiría este dinero, no puede aprobarlo este cargo: { $office }.
 own-vote = Votar también Sí
-own-vote-about = Una sola firma presenta la propuesta y emite tu voto.
 own-vote-apply = Aplicar esta elección
 own-vote-included = Al firmar también se emite un voto a favor.
 receipt-proposed-and-voted = Has propuesto { $title } y has votado Sí.

@@ -50,7 +50,7 @@ later-execution = Se ejecuta la decisión
 later-automatic = Automáticamente, si se aprueba
 see-who-voted = Ver quién ha votado
 has-not-voted = no ha votado
-verify-decision = Verificar esta decisión: regla exacta, hashes y bloques
+verify-decision = Verificar esta decisión
 
 ## Voting
 
@@ -85,7 +85,7 @@ outcome-rejected = Rechazada
 outcome-no_quorum = Participación insuficiente
 outcome-blocked = Bloqueada
 outcome-undecided = Sin decidir
-outcome-in = { $outcome } en { $group }
+outcome-in = { $group }: { $outcome }
 meter-no-votes = Sin votos a favor ni en contra
 meter-support-members = { $percent } % a favor
 meter-support-groups = { $percent } % a favor
@@ -101,12 +101,14 @@ meter-needs = necesita { $needed }
 meter-minimum = cuórum de { $needed }
 meter-minimum-reached = cuórum de { $needed } alcanzado
 meter-consent = se decide por consentimiento
+meter-approvals = { $count } de 2 aprobaciones
+rule-any-two = Bastan dos votos a favor.
 
 ## Joint decisions
 
 stage-permission = Paso 1 de 2: permiso para proponer
 stage-joint = Decisión conjunta
-permission-explained = Esta votación solo decide si tu grupo lo propone a { $group }. Si es así, todos los grupos, también el tuyo, votarán después la decisión conjunta.
+permission-explained = Esta votación solo decide si tu grupo lo propone a { $group }. Después lo votan todos los grupos.
 go-to-joint-decision = Ir al paso 2, la decisión conjunta.
 done-in-joint-group = Es una decisión de { $group }.
 on-behalf = Votas como miembro de { $group }, que después vota en nombre de todos.
@@ -240,7 +242,7 @@ remote-last-heard = En { $site } · últimas noticias { $when }
 remote-member = Un miembro de { $group }
 remote-waiting-for = A la espera de { $group }
 remote-waits-for-answer = Solo sigue adelante cuando su sitio confirme que no la han detenido.
-remote-restored = El sitio de { $group } se restauró desde una copia de seguridad el { $at }, y puede haber perdido propuestas, votos y comentarios recientes. Los votos que ya había enviado aquí siguen contando. Revisa lo que está abierto y vuelve a proponer lo que falte.
+remote-restored = El sitio de { $group } se restauró desde una copia de seguridad el { $at }, y puede haber perdido propuestas, votos y comentarios recientes. Vuelve a proponer lo que falte.
 remote-halted = El sitio de { $group } ha enviado mensajes que se contradicen. Nada más de ese sitio contará hasta que quien lo administra lo arregle.
 remote-unreachable = Ahora mismo no se puede contactar con el sitio de { $group }. Tus votos y comentarios se guardan aquí y se envían cuando vuelva.
 remote-silent = El sitio de { $group } no responde desde el { $day }. Los miembros pueden decidir terminar el acuerdo.
@@ -261,9 +263,9 @@ remote-refused-ended = el acuerdo entre los grupos ha terminado
 remote-refused-repeated = ya lo tiene
 remote-refused-unknown = su sitio no sabe de qué se trata, quizá porque se restauró desde una copia de seguridad
 remote-refused-invalid = su sitio no puede aceptarlo de tu grupo
-problem-content-not-arrived = Esta propuesta viene de otro sitio, y su texto no ha llegado o no es el que se consultó al grupo. Podrás votar en cuanto llegue.
-remote-discussion = Los miembros de todos los socios leen esto en sus propios sitios, y también puede leerlo quien administra cada sitio. Los borradores se quedan en el sitio que aloja el grupo. Lo que eliminas se elimina en todos los sitios.
-remote-draft = Esto es un borrador. Los socios de otros sitios no pueden verlo, ni sus comentarios, hasta que se proponga, así que abre un debate para consultarles. Puede presentarlo un representante, o quien lo escribió puede pedírselo a su propio grupo.
+problem-content-not-arrived = Esta propuesta viene de otro sitio, y su texto no ha llegado. Podrás votar en cuanto llegue.
+remote-discussion = Los miembros de todos los socios leen esto en sus propios sitios, y también quien administra cada sitio. Lo que eliminas se elimina en todos.
+remote-draft = Esto es un borrador. Los socios de otros sitios no pueden verlo hasta que se proponga, así que abre un debate para consultarles.
 remote-meeting-here = Los miembros de otros sitios ven la hora, el lugar y el orden del día. La asistencia y el acta nombran a personas, así que se quedan en este sitio.
 remote-money-in = Ingreso
 remote-money-out = Pago
@@ -305,7 +307,7 @@ comments = Comentarios
 search-everything = Buscar decisiones y comentarios
 search-prompt = Busca en las decisiones, encuestas y comentarios de todos tus grupos.
 search-nothing = No hay resultados.
-search-needs-group = La búsqueda abarca tus propios grupos. Para buscar en otro grupo, abre sus decisiones.
+search-needs-group = La búsqueda abarca tus grupos. Para buscar en otro, abre sus decisiones.
 
 ## Home
 
@@ -314,8 +316,8 @@ home-summary = { $count ->
         [one] Tienes una cosa pendiente.
        *[other] Tienes { $count } cosas pendientes.
     }
-home-sign-in = No has iniciado sesión, así que esta página solo muestra lo que es público. Inicia sesión para ver todo lo que tienes pendiente.
-home-incomplete = Ahora mismo no podemos consultar todos tus grupos, así que puede haber algo pendiente que no aparece aquí. Inténtalo más tarde.
+home-sign-in = No has iniciado sesión. Iníciala para ver todo lo que tienes pendiente.
+home-incomplete = Ahora no podemos consultar todos tus grupos, así que puede faltar algo aquí.
 home-no-mail = No recibes correos de { $group }. Cambia tus avisos.
 home-browse = Ver los grupos de este sitio
 home-comments = Comentarios para ti
@@ -417,6 +419,20 @@ motion-about-investment = una inversión conjunta
 motion-about-dispute = la resolución de una disputa
 motion-about-agreement = un acuerdo
 read-full-text = Leer el texto completo
+full-terms = Condiciones completas
+summary-share = Aportamos
+summary-fraction = { $fraction } del resultado
+summary-due = Pagamos
+summary-once-agreed = Cuando todos acepten
+summary-both-agree = Deben aceptar ambos grupos
+summary-account = Guarda el dinero
+summary-representative = Nos representa
+summary-booking = Recursos compartidos
+summary-booking-limit = Reservas hasta { $amount } sin votación
+summary-booking-vote = Cada reserva se vota
+summary-steward = Gestiona nuestros recursos
+summary-paying = Pagos a socios
+summary-paying-limit = Tesorería, hasta { $amount } cada { $time } sin votación
 recover-summary = Tras un periodo de espera, sustituir las llaves de acceso de { $name } por una nueva
 uphold-summary = Pasar la cuenta de { $name } a una nueva llave de acceso
 code-check = Antes de votar, pide su código corto a cada miembro mencionado arriba, en persona o por teléfono. Escríbelo aquí.
@@ -427,7 +443,8 @@ verify-action = Verificar la acción exacta
 receipt-proposed = Has propuesto { $title }. Proponer no es votar, así que recuerda votar.
 receipt-veto-heading = Ahora vota tu veto
 receipt-veto-proposed = La decisión está en suspenso. Solo se detiene si tu grupo vota a favor del veto.
-verify-payee = Verificar la dirección del beneficiario
+receipt-veto-voted = Has propuesto el veto, y tu Sí ya cuenta.
+receipt-proposed-jointly = Has propuesto { $title }. Recuerda votar en tu grupo.
 groups-voted = Cómo votaron los grupos
 count-groups = { $count ->
         [one] 1 grupo
@@ -435,6 +452,7 @@ count-groups = { $count ->
     }
 times-in-zone = Las horas corresponden a { $zone }.
 reviewed-by = { $group } revisa esta decisión.
+oversight-proposed-earlier = Se propuso antes de que { $group } empezara a revisar, así que no se revisa.
 review-rule = Cómo funciona la revisión
 
 ## A member
@@ -464,7 +482,7 @@ need-poll = Responder a una encuesta
 need-invitation = Invitación a un grupo conjunto
 news-comment = { $group }: { $name } comentó en «{ $title }»
 home-updates = Novedades
-update-silence = Este sitio no tiene noticias del sitio de { $group } desde el { $day }. Los votos y los pagos entre ambos están en espera, así que contacta con ese grupo por otra vía.
+update-silence = Este sitio no tiene noticias del sitio de { $group } desde el { $day }. Los votos y los pagos esperan, así que contacta con ese grupo por otra vía.
 update-result = Resultado de { $title }: { $outcome }
 update-failed = { $title } se aprobó, pero no se pudo llevar a cabo
 update-debt = { $payer } debe { $amount } a { $payee }

@@ -22,8 +22,8 @@ forming-terms-leaving = Un grupo puede salir cuando quiera.
 forming-terms-leaving-books = Un grupo puede salir cuando quiera. Recupera lo que aportó, más su fracción de los ingresos menos los gastos desde que entró. Los primeros importes fijan esas fracciones. Con supervisión, o sin primeros importes, recibe como máximo lo que aportó.
 forming-terms-deadline = Nadie transfiere dinero hasta que todos los grupos hayan aceptado. Si uno se niega, o no ha aceptado antes del { $day }, cada uno recupera su aportación.
 forming-identity = { $members ->
-    [one] 1 miembro
-   *[other] { $members } miembros
+    [one] 1 miembro que vota en línea
+   *[other] { $members } miembros que votan en línea
     }, { $identity }
 forming-title-join = Unirnos a { $group }
 forming-title-pay = Pagar nuestra aportación a { $group }

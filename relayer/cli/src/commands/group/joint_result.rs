@@ -2,6 +2,7 @@
 
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{Origin, ProposalView};
+use folkmoot_rules::Status;
 use folkmoot_services::groups::types::{JointResult, ProposalState};
 use folkmoot_words::say;
 
@@ -37,7 +38,12 @@ pub async fn read(reader: &Reader<'_>, vote: &ProposalView) -> Option<JointResul
 
 pub fn describe(result: &JointResult) -> String {
     let words = display::locale();
-    let outcome = words.term("status", result.status.as_str());
+    // Only the site knows whether an executed payment has been transferred.
+    let status = match result.status {
+        Status::Executed => Status::Passed,
+        status => status,
+    };
+    let outcome = words.term("status", status.as_str());
     match result.state {
         ProposalState::Open => say!(words, "joint-undecided"),
         ProposalState::Passed | ProposalState::Failed => {

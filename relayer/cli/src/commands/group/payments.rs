@@ -12,7 +12,8 @@ use crate::{display, private_texts};
 #[derive(Default)]
 pub struct Payments {
     payees: BTreeMap<String, String>,
-    pub are_cancelled: bool,
+    /// The decision's state, which depends on the bank transfer.
+    pub state: Option<String>,
 }
 
 impl Payments {
@@ -26,7 +27,7 @@ impl Payments {
         }
         private_texts::proposal(group, proposal).map_or_else(Self::default, |details| Self {
             payees: details.payees,
-            are_cancelled: details.is_payment_cancelled,
+            state: Some(display::line(&details.state_text)).filter(|text| !text.is_empty()),
         })
     }
 

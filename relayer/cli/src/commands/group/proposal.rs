@@ -7,10 +7,12 @@ use folkmoot_api::msg::{
     AskState, AskView, BallotView, ContentView, ProposalId, ProposalView, SeatView, TextView,
     Verdict,
 };
-use folkmoot_journal::{BoxBallotSummary, Notice};
+use folkmoot_journal::{BoxBallotSummary, Model, Notice};
 use folkmoot_rules::{SeatId, Signal, Status, UpstreamBallot, visible};
+use folkmoot_services::groups::state::Sources;
 use folkmoot_services::groups::types::JointResult;
-use folkmoot_words::{Names, Words, say};
+use folkmoot_services::off_chain::OffChain;
+use folkmoot_words::{Names, Words};
 use serde::Serialize;
 
 use super::context::GroupContext;
@@ -77,7 +79,8 @@ pub async fn read(
     };
     let joint = joint_result::read(reader, &proposal).await;
     let address = reader.address();
-    let around = GroupContext::read(reader, Some(number)).await?;
+    let mut around = GroupContext::read(reader, Some(number)).await?;
+    let late = late_groups(reader, number, &mut around.model).await;
     let (model, named) = (&around.model, around.words(address));
     let read = model
         .group(address)
@@ -107,7 +110,7 @@ pub async fn read(
             .silent()
             .map(|seat| Named::new(&named, seat, NonVoter { seat }))
             .collect(),
-        late: late_groups(reader, number, &read.asks).await,
+        late,
         original: read
             .mirrors()
             .and(model.content(group, read))
@@ -125,17 +128,29 @@ pub async fn read(
     })
 }
 
-/// Only the member group itself stores that its vote was late. One that can't be read is left out.
-async fn late_groups(joint: &Reader<'_>, number: ProposalId, asks: &[AskView]) -> Vec<SeatId> {
+/// Only the member group itself stores that its vote was late. One that can't be read is left out. Adds those
+/// groups to the model, because their votes bear on the proposal's state.
+async fn late_groups(joint: &Reader<'_>, number: ProposalId, model: &mut Model) -> Vec<SeatId> {
+    let own = model.group(joint.address());
+    let proposal = own.and_then(|group| group.proposal(number));
+    let asks = proposal.map(|one| one.asks.clone()).unwrap_or_default();
     let mut late = Vec::new();
-    for ask in asks {
+    for ask in &asks {
         let member = joint.of(&ask.group);
         let mirror = member.mirror_of(joint.address(), number).await;
-        let roll_up = mirror.ok().flatten().and_then(|mirror| mirror.roll_up);
-        let cast =
-            roll_up.filter(|roll_up| roll_up.ballot != UpstreamBallot::Signal(Signal::NotCast));
+        let Ok(Some(mirror)) = mirror else {
+            continue;
+        };
+        let cast = mirror
+            .roll_up
+            .filter(|roll_up| roll_up.ballot != UpstreamBallot::Signal(Signal::NotCast));
         if cast.is_some_and(|roll_up| roll_up.verdict == Verdict::Late) {
             late.push(ask.seat);
+            drop(
+                model
+                    .read(joint.client(), &ask.group, [mirror.proposal].into())
+                    .await,
+            );
         }
     }
     late
@@ -151,7 +166,7 @@ impl ProposalReport {
         }
     }
 
-    /// Adds the payees and any cancellation, which only the text for people shows.
+    /// Adds the payees and the state of their payments, which only the text for people shows.
     pub fn read_payments(&mut self) {
         let actions = &self.original.as_ref().unwrap_or(&self.content).actions;
         self.payments = Payments::read(&self.group, self.proposal.proposal, actions);
@@ -208,13 +223,35 @@ impl ProposalReport {
             self.progress.as_ref(),
             self.now,
         )];
-        if self.payments.are_cancelled {
-            lines.push(indent(&say!(display::locale(), "payment-cancelled")));
-        }
-        let joint = self.joint.as_ref().map(joint_result::describe);
-        lines.extend(joint.as_deref().map(indent));
+        let state = self
+            .payments
+            .state
+            .clone()
+            .or_else(|| self.state_on_chain());
+        let state = state.or_else(|| self.joint.as_ref().map(joint_result::describe));
+        lines.extend(state.as_deref().map(indent));
         lines.extend(self.you.iter().map(|you| indent(&you.words())));
         lines
+    }
+
+    /// Returns the state that the web app shows, if it adds something to the contract's status.
+    fn state_on_chain(&self) -> Option<String> {
+        let model = &self.around.model;
+        let group = model.group(&self.group)?;
+        let proposal = group.proposal(self.proposal.proposal)?;
+        // The report has its own lines for a ballot box, and for a partner's vote.
+        let uses_box = self.progress.as_ref().is_some_and(Progress::replaces_tally);
+        if uses_box || proposal.mirrors().is_some() {
+            return None;
+        }
+        let sources = Sources {
+            words: display::locale(),
+            chain: model,
+            model,
+            off_chain: &OffChain::default(),
+        };
+        let state = sources.state(group, proposal);
+        (!state.is_plain).then(|| display::line(&state.label))
     }
 
     fn effects(&self) -> Vec<String> {

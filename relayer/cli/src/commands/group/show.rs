@@ -11,7 +11,7 @@ use folkmoot_chain::Client;
 use folkmoot_journal::Notice;
 use folkmoot_rules::Status;
 use folkmoot_services::groups::types::JointResult;
-use folkmoot_words::{Names, say};
+use folkmoot_words::Names;
 use serde::Serialize;
 
 use super::context::GroupContext;
@@ -188,12 +188,25 @@ async fn viewer_seat(reader: &Reader<'_>, args: &ShowArgs) -> Result<Option<Seat
     }
 }
 
-/// Finds out which payments were cancelled, which only the text for people shows.
+/// Asks the site for the state of each payment that has passed, which only the text for people shows.
 async fn read_payments(reader: &Reader<'_>, entries: &mut [ProposalEntry]) -> Result<(), CliError> {
     for entry in entries {
-        if entry.view.status == Status::Executed {
-            let number = entry.view.proposal;
-            let content = reader.content(number).await?;
+        let number = entry.view.proposal;
+        let content = match &entry.joint {
+            // A joint group on another site isn't on this chain.
+            Some(joint) if joint.status == Status::Executed => {
+                reader.of(&joint.group).content(joint.proposal).await.ok()
+            }
+            None if matches!(
+                entry.view.status,
+                Status::Executed | Status::Referred { .. }
+            ) =>
+            {
+                Some(reader.content(number).await?)
+            }
+            _ => None,
+        };
+        if let Some(content) = content {
             entry.payments = Payments::read(reader.address(), number, &content.actions);
         }
     }
@@ -398,12 +411,9 @@ impl Proposals {
             .map(|listed| {
                 let mut text =
                     proposal::summary(&named, &listed.view, listed.progress.as_ref(), self.now);
-                if listed.payments.are_cancelled {
-                    let note = say!(display::locale(), "payment-cancelled");
-                    text.push_str(&format!("\n{}", indent(&note)));
-                }
-                if let Some(joint) = &listed.joint {
-                    text.push_str(&format!("\n{}", indent(&joint_result::describe(joint))));
+                let joint = listed.joint.as_ref().map(joint_result::describe);
+                if let Some(state) = listed.payments.state.clone().or(joint) {
+                    text.push_str(&format!("\n{}", indent(&state)));
                 }
                 if let Some(you) = &listed.you {
                     text.push_str(&format!("\n{}", indent(&you.words())));

@@ -276,7 +276,7 @@ fn a_vote_that_an_outage_cut_short_pays_nothing_unless_its_result_was_certain() 
         ann.html
             .contains("Not carried out, because it was cut short")
     );
-    for wrong in ["<span>passed</span>", "Result: Passed"] {
+    for wrong in ["<span>passed</span>", "<span>passed · "] {
         assert!(!ann.html.contains(wrong), "{wrong}: {}", ann.html);
     }
     groups.page_with(&format!("/groups/{uncertain}/proposals"), "cut short");

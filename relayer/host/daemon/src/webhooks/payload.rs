@@ -4,7 +4,9 @@ use cosmwasm_std::Coin;
 use folkmoot_journal::{Group, Model, Notice, Proposal};
 use folkmoot_protocol::reference::Reference;
 use folkmoot_rules::{ProposalId, Status};
+use folkmoot_services::groups::state::Sources;
 use folkmoot_services::groups::{reviews, wording};
+use folkmoot_services::off_chain::OffChain;
 use folkmoot_services::paths;
 use folkmoot_services::personal_data::rfc3339;
 use folkmoot_words::{Words, say};
@@ -48,6 +50,7 @@ pub(super) struct Writer<'a> {
     pub model: &'a Model,
     pub group: &'a Group,
     pub words: &'a Words,
+    pub off_chain: &'a OffChain,
     /// The web app's address, if it is on.
     pub origin: Option<&'a str>,
 }
@@ -177,13 +180,13 @@ impl<'a> Writer<'a> {
             VoteStep::Decided => "news-decided",
             VoteStep::Lost => "news-vote-lost",
         };
-        let status = vote.view.status;
-        let outcome = match status {
-            Status::Referred { .. } | Status::Delayed { .. } => {
-                words.term("status", status.as_str())
-            }
-            _ => wording::final_outcome(words, self.group, vote),
+        let sources = Sources {
+            words,
+            chain: self.model,
+            model: self.model,
+            off_chain: self.off_chain,
         };
+        let outcome = sources.state(self.group, vote).in_full;
         say!(
             words,
             message,

@@ -10,6 +10,7 @@ use folkmoot_engine::Handle;
 use folkmoot_journal::Model;
 use folkmoot_outbound::GuardedClient;
 use folkmoot_pages::Pages;
+use folkmoot_services::off_chain::OffChain;
 use folkmoot_store::{JobOutcome, WebhookEvent, WebhookRecord, WebhookStore};
 use folkmoot_words::Words;
 use futures::future::join_all;
@@ -171,13 +172,15 @@ impl Sources {
         if !self.is_public(group.address()).await? {
             return Ok(report(&self.store, &mut record, Some(NOT_PUBLIC.to_owned())).await?);
         }
+        let context = self.engine.context();
+        let off_chain = OffChain::new(context.clock.uptime());
         let writer = Writer {
             model,
+            off_chain: &off_chain,
             group,
             words: &self.words,
             origin: self.pages.as_ref().map(|(_, origin)| origin.as_str()),
         };
-        let context = self.engine.context();
         let now = context.stamp();
         let since = record.since.max(now.saturating_sub(MAX_AGE.0));
         let due = events::between(model, group, losses, since, now);

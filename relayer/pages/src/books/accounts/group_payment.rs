@@ -3,6 +3,7 @@
 use folkmoot_journal::Group;
 use folkmoot_services::books::accounts::MemberAccount;
 use folkmoot_services::books::bank_account::pay_to;
+use folkmoot_services::groups::state;
 use folkmoot_services::membership::group_in_seat;
 use folkmoot_words::say;
 
@@ -57,6 +58,7 @@ impl GroupPayment {
             .proposals()
             .rev()
             .find(|proposal| proposal.view.title.contains(&view.reference));
+        state::load_in(req.services(), payer, earlier.as_slice()).await?;
         Ok(Some(Self {
             form: Link {
                 label: say!(words, "federation-pay", group = words.foreign(payer.name())),

@@ -82,6 +82,7 @@ async fn a_directors_bill_takes_two_signatures_from_request_to_paid() {
     shop.site.club.mail().await;
     let maya = shop.bill(MAYA, "30").await;
     maya.shows(200, BOARD_DECIDES).shows(200, TICKED);
+    maya.shows(200, "Any two Yes votes approve it");
     assert!(maya.text_to_sign().contains("and vote yes"));
     save_page(maya, "also-vote");
     let bill = shop.sign(MAYA).await;
@@ -93,6 +94,7 @@ async fn a_directors_bill_takes_two_signatures_from_request_to_paid() {
 
     let luis = follow(&mut shop.members[LUIS], "Hinges").await;
     luis.lacks("majority needed is only");
+    luis.shows(200, "1 of 2 approvals").lacks("in favour");
     save_page(luis, "any-two-bill");
     shop.votes(LUIS..TOM, "yes").await;
     assert_eq!(shop.status(&bill).await, "executed");
@@ -176,18 +178,15 @@ async fn a_payee_is_neither_offered_a_vote_on_her_expenses_nor_asked_for_one() {
     let mut shop = Shop::with_eight_directors().await;
     shop.site.club.mail().await;
     let expenses = [("title", "Stamps"), ("amount", "5")];
-    let maya = shop.review(MAYA, "payments/new?payee=me", &expenses).await;
-    maya.shows(200, BOARD_DECIDES).lacks("Also vote Yes");
-    maya.send("own-vote", &[("also-vote", "on")]).await;
-    assert!(!maya.text_to_sign().contains("vote yes"));
-    shop.sign(MAYA).await;
+    let luis = shop.review(LUIS, "payments/new?payee=me", &expenses).await;
+    luis.shows(200, BOARD_DECIDES).lacks("Also vote Yes");
+    luis.send("own-vote", &[("also-vote", "on")]).await;
+    assert!(!luis.text_to_sign().contains("vote yes"));
+    shop.sign(LUIS).await;
     let mails = shop.site.club.mail().await;
-    assert_eq!(
-        recipients(&mails, ": vote on"),
-        "ivy joe kim luis priya tom wes"
-    );
-    shop.home(MAYA).await.lacks("Stamps");
-    shop.home(LUIS).await.shows(200, "Stamps");
+    assert_eq!(recipients(&mails, ": vote on"), "ivy joe kim priya tom wes");
+    shop.home(LUIS).await.lacks("Stamps");
+    shop.home(MAYA).await.shows(200, "Stamps");
     shop.bill(ZOE, "5").await.lacks("Also vote Yes");
 }
 
@@ -204,7 +203,9 @@ async fn a_proposer_ticks_and_unticks_her_vote_and_keeps_it_when_others_decide()
     luis.shows(200, MEMBERS_DECIDE);
     let bill = shop.sign(LUIS).await;
     shop.page(LUIS, &bill).await.shows(200, "id=\"form-vote\"");
-    shop.members[LUIS].open(&first).await.shows(404, "");
+    // Back leads to the one request, which is now signed.
+    let luis = shop.members[LUIS].open(&first).await;
+    luis.shows(200, "You proposed").lacks("id=\"form-sign\"");
 
     let answers = [("title", "Open on Sundays"), ("who-decides", "major")];
     let priya = shop.review(PRIYA, "propose/statement", &answers).await;

@@ -111,7 +111,8 @@ async fn a_proposer_can_choose_the_members_or_a_stricter_rule() {
         .shows(200, "under the rule “major”")
         .shows(200, "three quarters");
     let sign = shop.sign(PRIYA).await;
-    shop.members[PRIYA].open(&first).await.shows(404, "");
+    let priya = shop.members[PRIYA].open(&first).await;
+    priya.shows(200, "You proposed").lacks("id=\"form-sign\"");
     shop.page(WES, &sign)
         .await
         .shows(200, "A new sign")

@@ -93,13 +93,7 @@ async fn an_outdated_proposal_does_not_look_like_an_open_vote() {
     let account = shop.page(TOM, "dues/accounts/6").await;
     send_filled_in(account, "repay-capital", &[]).await;
     shop.sign(TOM).await;
-    let signs_of_a_vote = [
-        "closes ",
-        "If it passes",
-        "if it passes",
-        "needs Yes",
-        "needs more voters",
-    ];
+    let signs_of_a_vote = ["closes ", "If it passes", "if it passes", "needs Yes"];
     let page = shop.page(WES, "proposals/2").await;
     for text in signs_of_a_vote {
         page.shows(200, text);

@@ -14,7 +14,7 @@ use super::paying::{self as payments, Due};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::bank_transfers::transfer_cache::transfers_of;
-use crate::books::bank_transfers::transfers::{self, TransferKind};
+use crate::books::bank_transfers::transfers::{self, TransferKind, Transfers};
 use crate::books::bank_transfers::types::Role;
 use crate::books::common::access::{
     belongs_to, has_own_account, is_running, payment_id, recorder, require_books, takes_late_income,
@@ -271,9 +271,19 @@ pub async fn is_payment_cancelled(
         return Ok(false);
     }
     let transfers = transfers_of(cx, group).await?;
-    Ok(own.iter().all(|(key, position)| {
-        transfers.is_cancelled_by_payee(key) || is_cancelled(cx, group, *position)
-    }))
+    Ok(are_cancelled(cx, group, &own, &transfers))
+}
+
+/// `payments` has each payment's key and position.
+pub(super) fn are_cancelled(
+    cx: Context<'_>,
+    payer: &Group,
+    payments: &[(String, PaymentPosition)],
+    transfers: &Transfers,
+) -> bool {
+    payments.iter().all(|(key, position)| {
+        transfers.is_cancelled_by_payee(key) || is_cancelled(cx, payer, *position)
+    })
 }
 
 /// Returns what a proposal's page must say about cancellations: that its payment has been cancelled, or that the payment

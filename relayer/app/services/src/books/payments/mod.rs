@@ -6,4 +6,5 @@ pub(super) mod debts;
 pub(super) mod paying;
 pub(super) mod repeats;
 pub(super) mod request;
+pub(super) mod states;
 pub(super) mod under_review;

@@ -20,7 +20,7 @@ use crate::books::accounts::repayment_warning;
 use crate::books::bank_transfers::transfer_cache::transfers_of;
 use crate::books::bank_transfers::types::{ObligationKind, Role};
 use crate::books::common::access::{
-    belongs_to, is_running, keeper, not_the_treasurer, recorder, require_books,
+    is_running, keeper, not_the_treasurer, recorder, require_books,
 };
 use crate::books::common::input::{check_line, iban_fault};
 use crate::books::common::names::{named, partner_named};
@@ -357,23 +357,6 @@ pub(crate) fn positions_of(group: &Group, proposal: &Proposal) -> Vec<(String, P
         return Vec::new();
     }
     movements::paid_by(group, proposal)
-}
-
-/// Whether an executed proposal is waiting for a transfer. The books are private, so this is false for a non-member.
-pub async fn is_unpaid(cx: Context<'_>, group: &Group, proposal: &Proposal) -> Result<bool, Error> {
-    let keys = positions_of(group, proposal);
-    if keys.is_empty() || !belongs_to(cx, group) {
-        return Ok(false);
-    }
-    let transfers = transfers_of(cx, group).await?;
-    for (_, position) in keys {
-        let mut obligation = Obligation::of_payment(cx, group, position, &transfers);
-        obligations::end_sides(cx, &mut obligation).await?;
-        if obligation.to_pay() > 0 {
-            return Ok(true);
-        }
-    }
-    Ok(false)
 }
 
 /// Returns a receipt to those who may read the group's register, and to a former account holder that must pay it.

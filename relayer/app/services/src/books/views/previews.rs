@@ -143,6 +143,49 @@ fn with_partner(cx: Context<'_>, joint: &Group, partner: &str) -> Option<Account
     Some(accounts)
 }
 
+/// A partner's place in a venture that has yet to start.
+pub struct FoundingShare {
+    /// The partner's address.
+    pub group: String,
+    pub amount: Coin,
+    /// Its fraction of income and costs, such as `2/3`.
+    pub fraction: String,
+}
+
+/// Returns each partner's share once this one has paid and all have agreed, this one's first. Returns `None` unless the
+/// venture is still forming, and this is the share that it has asked for.
+pub fn founding_shares(
+    cx: Context<'_>,
+    joint: &Group,
+    partner: &Group,
+    share: &Coin,
+) -> Option<Vec<FoundingShare>> {
+    let books = joint.joint_books()?;
+    let own = books
+        .partners
+        .iter()
+        .find(|one| one.group == partner.address())?;
+    let is_forming = matches!(books.stage, VentureStage::Forming { .. });
+    if !is_forming || !own.paid_in.is_zero() || books.coin(own.requested.u128()) != *share {
+        return None;
+    }
+    let mut accounts = with_partner(cx, joint, partner.address())?;
+    accounts.approve(partner.address(), own.requested, cx.now());
+    let period = &accounts.current;
+    let ratio = periods::ratio(period);
+    let all = total(ratio.iter().copied());
+    let mut shares = Vec::new();
+    for ((account, part), number) in period.accounts.iter().zip(period.parts()).zip(&ratio) {
+        shares.push(FoundingShare {
+            group: account.group.clone(),
+            amount: books.coin(part.kept.u128()),
+            fraction: format!("{number}/{all}"),
+        });
+    }
+    shares.sort_by_key(|share| share.group != partner.address());
+    Some(shares)
+}
+
 fn paying_in(cx: Context<'_>, joint: &Group, partner: &Group, share: &Coin) -> Option<Vec<String>> {
     let words = cx.words;
     let money = |amount: Uint128| words.money(&Coin::new(amount, &share.denom));

@@ -3,12 +3,14 @@
 //! The caller can read the same groups as on the site's pages: their own, the joint groups above those, and public ones.
 
 mod ballots;
+pub mod interruptions;
 mod members;
 mod overview;
 pub mod progress;
 mod proposals;
 pub mod reviews;
 pub mod routes;
+pub mod state;
 pub mod types;
 pub mod wording;
 

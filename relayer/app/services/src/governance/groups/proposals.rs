@@ -9,6 +9,7 @@ use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_rules::ProposalId;
 
 use super::overview::readable;
+use super::state::{self, Sources};
 use super::types::{
     JointResult, ProposalDetails, ProposalQuery, ProposalResult, ProposalState, ProposalSummary,
 };
@@ -61,12 +62,14 @@ pub async fn proposal(
         .original(group, proposal)
         .unwrap_or((group, proposal));
     let is_payment_cancelled = is_payment_cancelled(cx, payer, original).await?;
+    state::load(cx, &[(group, proposal)]).await?;
     let content = content(cx, group, proposal);
     let (text, actions) = content
         .map(|content| (content.text, content.actions))
         .unzip();
     Ok(ProposalDetails {
         summary: summarize(cx, group, proposal),
+        state_text: Sources::of(cx).line(group, proposal),
         content_hash: proposal.view.content_hash.clone(),
         text,
         actions,

@@ -49,6 +49,19 @@ pub fn waits_for_place(team: &Group, decision: &Proposal) -> bool {
     unsent(decision).is_some() && running.count() >= MAX_OPEN_NOTICES
 }
 
+/// Whether a decision that only had to escape a veto has lapsed. Nobody was asked to ratify it.
+pub fn has_lapsed_unreviewed(decision: &Proposal) -> bool {
+    let mut stages = decision.view.stages.iter();
+    let current = stages.rfind(|stage| stage.begun.is_some());
+    decision.view.status == Status::Lapsed
+        && current.is_some_and(|current| matches!(&current.stage, LaterStage::Refer(review) if review.mode == ReviewMode::Optimistic))
+}
+
+/// Whether a proposal is a veto that has stopped its decision.
+pub fn has_vetoed(proposal: &Proposal) -> bool {
+    proposal.view.status == Status::Executed && proposal.content.veto().is_some()
+}
+
 /// Identifies a review among its oversight group's news.
 pub fn key(notice: &Notice) -> String {
     let view = &notice.view;

@@ -158,6 +158,9 @@ pub struct JointResult {
 pub struct ProposalDetails {
     #[serde(flatten)]
     pub summary: ProposalSummary,
+    /// The state as the web app words it, such as "waiting for transfer". It follows the request's `Accept-Language`.
+    #[serde(default)]
+    pub state_text: String,
     /// Identifies the version that is voted on. In a private group, it covers the references and not the texts.
     pub content_hash: HexBinary,
     /// For a vote on another group's proposal, `text` and `actions` are that proposal's. Both are absent if this site

@@ -12,11 +12,7 @@ use folkmoot_words::{Words, say};
 
 use super::progress::{result, stage};
 use crate::base::context::Context;
-use crate::base::member_names::member_name;
 use crate::signing::deciding::offices::office_of;
-
-/// The most partners that a sentence names.
-const MAX_NAMED: usize = 3;
 
 /// Returns when voting starts, during the notice period.
 pub fn opens_at(proposal: &Proposal) -> Option<u64> {
@@ -87,7 +83,8 @@ pub fn kind(words: &Words, proposal: &Proposal) -> Option<String> {
     Some(say!(words, key))
 }
 
-/// Returns an outcome that "passed" or "too few voted" would misstate.
+/// Returns a vote's outcome that "passed" or "too few voted" would misstate, for records and minutes. Other places show
+/// the [state](super::state) of the whole decision.
 pub fn outcome(words: &Words, group: &Group, proposal: &Proposal) -> Option<String> {
     if abstains(proposal) {
         return Some(say!(words, "outcome-abstained"));
@@ -147,15 +144,6 @@ pub fn joint_stage(words: &Words, proposal: &Proposal) -> Option<String> {
     is_joint(proposal).then(|| say!(words, "stage-joint"))
 }
 
-/// Says how a proposal ended. A veto replaces the vote's outcome.
-pub fn final_outcome(words: &Words, group: &Group, proposal: &Proposal) -> String {
-    let view = &proposal.view;
-    if view.status == Status::Vetoed || proposal.receipt.is_none() {
-        return words.term("status", view.status.as_str());
-    }
-    outcome(words, group, proposal).unwrap_or_else(|| words.term("status", view.outcome.as_str()))
-}
-
 /// Names a partner's finished vote on a joint decision, unless it abstained or too few voted. The name completes the
 /// messages `own-vote-` and `named-vote-`.
 pub fn own_vote(proposal: &Proposal) -> Option<&'static str> {
@@ -186,29 +174,6 @@ pub fn may_propose(proposal: &Proposal) -> bool {
             proposal.content.actions.as_slice(),
             [Action::ProposeUpstream { .. }]
         )
-}
-
-/// For a partner's finished vote, gives the joint result, or names the partners that have yet to vote.
-pub fn joint_progress(cx: Context<'_>, group: &Group, vote: &Proposal) -> Option<String> {
-    if !is_partners_vote(vote) || vote.is_undecided() {
-        return None;
-    }
-    let words = cx.words;
-    let (joint, decision) = cx.model.original(group, vote)?;
-    if !decision.is_undecided() {
-        let outcome = final_outcome(words, joint, decision);
-        return Some(say!(words, "joint-result", outcome = outcome));
-    }
-    let mut awaited: Vec<_> = decision.asks.iter().collect();
-    awaited.retain(|ask| ask.group != group.address() && decision.waits_for(ask.seat));
-    if !(1..=MAX_NAMED).contains(&awaited.len()) {
-        return Some(say!(words, "joint-undecided"));
-    }
-    let names = awaited
-        .iter()
-        .map(|ask| member_name(words, joint, ask.seat));
-    let names = words.list(names);
-    Some(say!(words, "remote-waiting-for", group = names))
 }
 
 /// Returns the joint group and its proposal, if this is a partner's vote on one.

@@ -11,6 +11,7 @@ use crate::base::caches::Caches;
 use crate::base::context::{Caller, Context};
 use crate::base::error::Error;
 use crate::base::file_store::quota::{self, MAX_QUOTA_MEGABYTES, MEGABYTE, Usage};
+use crate::base::off_chain::OffChain;
 use crate::base::register::{Readable, add_texts};
 use crate::overview::archive::{self, ArchiveDownload};
 use crate::overview::personal_data::tokens;
@@ -168,6 +169,7 @@ impl Admin<'_> {
             .await?;
         let cx = Context {
             mail_hints: &crate::base::notices::mail_hints::MailHints::default(),
+            off_chain: &OffChain::default(),
             db: self.db,
             registers: self.registers,
             caches: &Caches::default(),

@@ -1,42 +1,62 @@
 //! The openings and results of proposals, and reminders, for mail and feeds.
 
 use folkmoot_journal::{Group, Model, News, NewsKind, Proposal};
-use folkmoot_rules::SeatId;
+use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::say;
 
 use super::decisions::is_for_former_partner;
+use crate::base::error::Error;
 use crate::base::notices::notice::{Delivery, InMail, Kind, Notice};
 use crate::base::notices::reader::Reader;
 use crate::base::paths;
 use crate::forum::subscriptions::held_seats;
+use crate::governance::groups::state::{self, Sources};
 use crate::governance::groups::{reviews, wording};
 use crate::governance::members::drop_routine_notices;
 use crate::signing::deciding::offices::{is_outdated, office_of};
+use crate::signing::deciding::payees::is_own_bill;
 
 /// Like [`of_group`], for each group in which the reader has a seat.
-pub fn of_member(reader: Reader<'_>, since: impl Fn(&Group) -> u64) -> Vec<Notice> {
-    let mut all = held_seats(reader.cx.model, reader.wallet)
-        .flat_map(|(group, seat)| of_group(reader, group, Some(seat.seat), since(group)))
-        .collect();
+pub async fn of_member(
+    reader: Reader<'_>,
+    since: impl Fn(&Group) -> u64,
+) -> Result<Vec<Notice>, Error> {
+    let seats: Vec<_> = held_seats(reader.cx.model, reader.wallet).collect();
+    let mut all = Vec::new();
+    for (group, seat) in seats {
+        let since = since(group);
+        all.extend(of_group(reader, group, Some(seat.seat), since).await?);
+    }
     drop_routine_notices(reader.cx, &mut all);
-    all
+    Ok(all)
 }
 
 /// Leaves out the proposals that ended before the Unix time `since`. With a seat, it includes that seat's reminders.
-pub fn of_group(
+pub async fn of_group(
     reader: Reader<'_>,
     group: &Group,
     seat: Option<SeatId>,
     since: u64,
-) -> Vec<Notice> {
+) -> Result<Vec<Notice>, Error> {
     let mut events = group.recent_news(seat, since, u64::MAX);
     events.retain(|event| reader.cx.has_reached(event.at));
     events.retain(|event| match event.what {
-        NewsKind::Opened(vote) | NewsKind::Closing(vote) => {
-            needs_vote(reader.cx.model, group, vote)
+        NewsKind::Opened(vote) => needs_vote(reader.cx.model, group, vote),
+        NewsKind::Closing(vote) => {
+            let is_payee = seat.is_some_and(|seat| is_own_bill(reader.cx, group, vote, seat));
+            needs_vote(reader.cx.model, group, vote) && !is_payee
         }
-        _ => true,
+        // The news of the veto replaces the result.
+        NewsKind::Decided(decision) => decision.view.status != Status::Vetoed,
+        NewsKind::Vetoed(_) | NewsKind::OfficeEnding(..) => true,
     });
+    let mut decided = Vec::new();
+    for event in &events {
+        if let NewsKind::Decided(decision) = event.what {
+            decided.push(decision);
+        }
+    }
+    state::load_in(reader.cx, group, &decided).await?;
     let notices = events.iter().map(|event| {
         let kind = match event.what {
             NewsKind::Closing(_) | NewsKind::OfficeEnding(..) => Kind::Reminder,
@@ -58,7 +78,7 @@ pub fn of_group(
     if seat.is_none() {
         notices.extend(of_reviews(reader, group));
     }
-    notices
+    Ok(notices)
 }
 
 /// False for a vote whose result can no longer matter.
@@ -92,7 +112,8 @@ fn of_reviews(reader: Reader<'_>, overseer: &Group) -> Vec<Notice> {
     notices.collect()
 }
 
-/// The opening of a vote is a task for a member who has yet to vote, and only news for the others.
+/// The opening of a vote is a task for a member who has yet to vote, and only news for the others. An officer isn't
+/// asked to vote on a payment to herself.
 fn describe_for_mail(reader: Reader<'_>, event: &News<'_>, seat: SeatId, mail: &mut InMail) {
     let (message, proposal) = match event.what {
         NewsKind::Opened(proposal) => ("mail-subject-vote", proposal),
@@ -113,7 +134,7 @@ fn describe_for_mail(reader: Reader<'_>, event: &News<'_>, seat: SeatId, mail: &
     } else if has_notice_period || !proposal.is_undecided() {
         // The call to vote, or the result, has overtaken this news.
         mail.delivery = Delivery::Never;
-    } else if proposal.waits_for(seat) {
+    } else if proposal.waits_for(seat) && !is_own_bill(reader.cx, event.group, proposal, seat) {
         let words = reader.cx.words;
         let group = words.foreign(event.group.name());
         let title = reader.quoted_title(event.group, proposal);
@@ -152,12 +173,7 @@ fn describe(reader: Reader<'_>, event: &News<'_>) -> (String, String) {
         }
     };
     let view = &proposal.view;
-    let mut outcome = wording::abstention(words, proposal)
-        .or_else(|| wording::outcome(words, group, proposal))
-        .unwrap_or_else(|| words.term("status", view.outcome.as_str()));
-    if let Some(progress) = wording::joint_progress(reader.cx, group, proposal) {
-        outcome = format!("{}. {progress}", outcome.trim_end_matches('.'));
-    }
+    let outcome = Sources::of(reader.cx).line(group, proposal);
     let office = office_of(proposal).map(|office| words.preset_label(office));
     let message = match message {
         "news-opened" if office.is_some() => "news-office-opened",

@@ -53,7 +53,7 @@ async fn of_membership(
 ) -> Result<Vec<Notice>, Error> {
     let cx = reader.cx;
     let group = membership.group();
-    let mut all = updates::notices(reader, membership);
+    let mut all = Box::pin(updates::notices(reader, membership)).await?;
     all.extend(offers::notices(cx, group, plans));
     if membership.is_direct() {
         all.extend(decisions::open_nominations(cx, group, membership.seat));

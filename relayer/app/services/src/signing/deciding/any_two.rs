@@ -39,6 +39,7 @@ pub fn decides(proposal: &Proposal) -> bool {
     office_of(proposal).is_some()
         && rule.base == Base::Eligible
         && !rule.strict
+        && rule.quorum.reached_by(2, voters)
         && rule.threshold.reached_by(2, voters)
         && !rule.threshold.reached_by(1, voters)
 }

@@ -15,6 +15,7 @@ use crate::base::context::{Caller, Context};
 use crate::base::database::Database;
 use crate::base::error::Error;
 use crate::base::notices::mail_hints::MailHints;
+use crate::base::off_chain::OffChain;
 use crate::base::register::{Readable, Registers};
 use crate::books::accounts::{SharedDues, current_revision, shared_with, unpaid_by};
 use crate::books::balances::types::UnpaidDues;
@@ -30,6 +31,7 @@ pub(super) struct Sender {
     readable: Readable,
     words: Words,
     mail_hints: MailHints,
+    off_chain: OffChain,
 }
 
 impl Sender {
@@ -41,6 +43,7 @@ impl Sender {
             readable: Readable::new(),
             words: Words::default(),
             mail_hints: MailHints::default(),
+            off_chain: OffChain::default(),
         }
     }
 
@@ -55,6 +58,7 @@ impl Sender {
             readable: &self.readable,
             words: &self.words,
             mail_hints: &self.mail_hints,
+            off_chain: &self.off_chain,
             caller: Caller::Anonymous,
             prefix: "",
             clock: chain.now.at,

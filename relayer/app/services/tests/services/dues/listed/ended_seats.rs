@@ -59,7 +59,7 @@ impl Club {
             texts: &StoredTitles,
             mentions: |_, _| false,
         };
-        let mut all = notices::news::of_member(reader, |_| 0);
+        let mut all = notices::news::of_member(reader, |_| 0).await.unwrap();
         all.extend(Box::pin(notices::all(reader)).await.unwrap());
         let headlines: Vec<_> = all.into_iter().map(|notice| notice.headline).collect();
         headlines.join("\n")

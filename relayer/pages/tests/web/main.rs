@@ -136,6 +136,7 @@ mod room_results;
 mod room_rules;
 mod rules;
 mod rules_editor;
+mod same_everywhere;
 mod secret_ballots;
 mod sent_twice;
 mod sessions;

@@ -176,7 +176,7 @@ impl Builder<'_> {
             }
             None => req.t("summary-booking-vote"),
         };
-        self.row("summary-booking", value.into());
+        self.row("page-commons", value.into());
         if !sharing.stewards.is_empty() {
             let names = sharing.stewards.iter();
             let names = names.map(|seat| req.member_name(self.group, SeatId(*seat)));

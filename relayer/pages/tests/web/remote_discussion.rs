@@ -229,7 +229,7 @@ async fn meet(sites: &TwoSites, ([hana, hugo, _], [sam, sue, _]): &mut Members) 
     save_page(sam, "talk");
     follow(sam, &country.venture, "meetings", "Summer planning")
         .await
-        .shows(200, "they stay on this site");
+        .shows(200, "minutes stay on this site");
     sites.settles().await;
     hana.open("/").await.shows(200, "Summer planning");
     let there = follow(hana, &town.venture, "meetings", "Summer planning")

@@ -236,6 +236,22 @@ fn a_review_that_an_outage_cut_short_approves_nothing() {
     ann.send(&path, "propose-again", &[]);
     assert!(ann.path.starts_with("/sign/"), "{}", ann.html);
     assert_has(&ann.html, &["Hot tub", "500"]);
+
+    // A network has no rule on outages, and would make the payment.
+    groups.site.stop();
+    let account = "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
+    let validators = format!(
+        "[[validators]]\nname = \"Swim\"\naccount = \"{account}\"\nkey = \"{}=\"\nrpc = \"http://127.0.0.1:0\"\n",
+        "A".repeat(43)
+    );
+    let folder = groups.site.folder.path();
+    std::fs::write(folder.join("validators.toml"), validators).unwrap();
+    let template = include_str!("../network/template.json");
+    std::fs::write(folder.join("template.json"), template).unwrap();
+    let command = "site genesis genesis.json --validators validators.toml --template template.json";
+    let refused = groups.site.run(&command.split(' ').collect::<Vec<_>>());
+    assert_has(&refused.stderr, &[&team, "is held back"]);
+    assert!(!folder.join("genesis.json").exists());
 }
 
 #[test]

@@ -32,6 +32,13 @@ pub enum GenesisError {
     )]
     SecretVote { group: String, proposal: u64 },
     #[error(
+        "proposal {proposal} of group {group} is held back because the site was down or a group suspended, but a network \
+         would carry it out: start the site again, and move when the proposal has expired or taken effect"
+    )]
+    HeldBack { group: String, proposal: u64 },
+    #[error("the groups' suspensions can't be read: {0}")]
+    Suspensions(String),
+    #[error(
         "code {code} is the proxy of another release, whose checksum the groups trust: export with the release that uploaded it"
     )]
     OtherProxy { code: u64 },

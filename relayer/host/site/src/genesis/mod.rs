@@ -7,6 +7,7 @@ mod accounts;
 mod contracts;
 mod error;
 mod history;
+mod interruptions;
 mod relay_config;
 mod staking;
 mod template;
@@ -94,6 +95,8 @@ pub async fn export(
     let config = settings.relayer_config_for(home, &nodes)?;
 
     let model = history::complete(home, &settings, built_in, &config).await?;
+    let outages = open_chain(home)?.outages()?;
+    interruptions::refuse_held_back(&model, &config, outages).await?;
     let chain = open_chain(home)?;
     if model.now.height.0 != chain.height() {
         let (journal, chain) = (model.now.height.0, chain.height());

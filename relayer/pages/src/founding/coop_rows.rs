@@ -52,7 +52,7 @@ impl CoopRows {
             let is_coop = rows.is_coop(req, member);
             let standing = match member.details.person {
                 Listed::Seat(index) => {
-                    // Those who are listed with a wallet get their votes by the same decision as the others.
+                    // Co-ops that are listed with a wallet get their votes by the same decision as the others.
                     group.group.seats[index].weight = None;
                     &mut group.group.seats[index].standing
                 }

@@ -1,4 +1,4 @@
-//! What the terms of oversight promise, and what a review says about itself.
+//! The promises in the terms of oversight, and the texts on a review's page.
 
 use super::DAY;
 use super::remote_steps::save_page;

@@ -40,7 +40,7 @@ const NOTHING: &str = "na none nil unknown tbd tbc";
 const CURRENCIES: &str = "eur usd gbp chf cad aud";
 const TOTAL: &str = "total totals subtotal grandtotal sum suma totales summe gesamt totaal";
 
-/// What a row says besides the name and the address. Dates and amounts are as they were written, because
+/// A row's details besides the name and the address. Dates and amounts are as they were written, because
 /// reading them takes the whole column and the group's currency.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Details {

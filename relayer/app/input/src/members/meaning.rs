@@ -4,7 +4,7 @@ use jiff::civil::Date;
 
 use super::problem::Column;
 
-/// What a column holds.
+/// The kind of value in a column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Meaning {
     /// It isn't read.
@@ -135,7 +135,7 @@ pub struct Chooser<'a> {
     pub choose: &'a dyn Fn(&ListColumn) -> Option<Meaning>,
 }
 
-/// What the cells alone don't show about a table's shape.
+/// The facts about a table's shape that its cells alone don't show.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct LayoutDoubts {
     /// The line that may be a person or the headings, because it has no known heading.

@@ -4,7 +4,7 @@ use folkmoot_api::msg::Standing;
 
 use super::problem::Column;
 
-/// What does `value` in `column` mean? Until it is answered, it makes no difference.
+/// Asks for the meaning of `value` in `column`. The value has no effect until this is answered.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StatusQuestion {
     /// The column that has the value.
@@ -32,7 +32,7 @@ pub enum Need {
     Required,
 }
 
-/// What a value means. Of several answers about one person, the last in this order applies.
+/// A value's meaning. Of several answers about one person, the last in this order applies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum StatusAnswer {
     /// The value is no reason to withhold a vote.

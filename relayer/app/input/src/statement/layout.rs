@@ -74,7 +74,7 @@ pub enum Fees {
     Additional,
 }
 
-/// What a column holds. Only `Description` and `Party` can be given to several columns.
+/// The kind of value in a column. Only `Description` and `Party` can be given to several columns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Role {
@@ -164,7 +164,7 @@ pub enum DateOrder {
     YearFirst,
 }
 
-/// What a positive number in the amount column means.
+/// The direction of a positive number in the amount column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Signs {
@@ -176,7 +176,7 @@ pub enum Signs {
     Mixed,
 }
 
-/// What a word in the direction or status column says about its row.
+/// The meaning of a word in the direction or status column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Meaning {

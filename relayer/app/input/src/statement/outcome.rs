@@ -56,7 +56,7 @@ pub enum Format {
     Mt940,
 }
 
-/// What the reader understood.
+/// The result of reading a statement.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Reading {
     /// The kind of file, which is recognised by its content.
@@ -231,7 +231,7 @@ pub enum Reason {
 /// A question for the treasurer. Change `layout` to answer it, and read the file again with that layout.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
-    /// What the reader can't settle.
+    /// A question that the reader can't settle.
     pub doubt: Doubt,
     /// The columns of a CSV file or workbook. `layout.roles` has a role for each.
     pub columns: Vec<Column>,

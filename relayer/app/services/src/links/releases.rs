@@ -1,4 +1,4 @@
-//! What doesn't cross a link because of a site's release or its limits.
+//! The data that doesn't cross a link because of a site's release or its limits.
 
 use folkmoot_journal::Group;
 use folkmoot_protocol::links::{LinkStatus, MINIMUM_RELEASE, Stage};

@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use crate::CliError;
 
-/// What `verify` reports about a valid export.
+/// The report of `verify` on a valid export.
 #[derive(Debug, Serialize)]
 pub struct Replayed {
     chain_id: String,

@@ -1,4 +1,4 @@
-//! What `deploy` asks or refuses before it sends anything.
+//! The questions and refusals of `deploy` before it sends anything.
 
 use std::fs;
 

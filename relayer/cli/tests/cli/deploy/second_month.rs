@@ -52,7 +52,7 @@ struct Tideway {
     operator_commands: Cell<usize>,
 }
 
-/// What an unfinished proposal is waiting for.
+/// The step that an unfinished proposal is waiting for.
 enum Wait {
     Relayer,
     Until(u64),

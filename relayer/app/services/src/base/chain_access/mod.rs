@@ -29,7 +29,7 @@ use super::register::{ReadableGroups, Registers, quoted_by};
 const BALLOT_BOX: &str = "folkmoot-ballot-box";
 const PROXY: &str = "folkmoot-proxy";
 
-/// What one caller may read of the chain.
+/// The parts of the chain that one caller may read.
 pub struct ChainAccess {
     registers: Arc<Registers>,
     chain: Arc<Model>,

@@ -114,7 +114,7 @@ pub async fn is_usable(
     Ok(found.is_some_and(|(invitation, _)| invitation.key == *key && now < invitation.expires))
 }
 
-/// What a link's key signs to show that its holder may read the invitation. No contract accepts this text.
+/// The text that a link's key signs to show that its holder may read the invitation. No contract accepts this text.
 pub const READING_TEXT: &str = "Folkmoot: show my invitation";
 
 impl Opened<'_> {

@@ -71,7 +71,7 @@ fn unsigned(message: Any, fee: u128) -> Vec<u8> {
     tx.encode_to_vec()
 }
 
-/// What an outsider knows or can guess.
+/// The values that an outsider knows or can guess.
 struct Guesses<'a> {
     group: &'a str,
     tenants: &'a Tenants,

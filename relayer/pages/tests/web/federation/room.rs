@@ -189,7 +189,7 @@ async fn a_winner_is_invited_first_if_one_vote_for_both_would_need_everybody() {
     Box::pin(assembly.elect("secretary", &[], true)).await;
     assembly.sign_minutes().await;
     assert_eq!(assembly.steps("ready").await, [Value::Null]);
-    Box::pin(assembly.start("propose the invitation")).await;
+    Box::pin(assembly.start("Yes, propose the invitation")).await;
     assert_eq!(assembly.steps("invite").await, [Value::Null]);
     Box::pin(assembly.vote()).await;
     assembly.valley.welcome(&assembly.site, 2, "Hedy").await;

@@ -1,41 +1,19 @@
 //! The payments that another site reports, and that wait for two members.
 
-use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::books::to_check::{self, PaymentToCheck};
 
+use super::row::Row;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, RequestContext};
-use crate::ui::{Form, Text};
+use crate::ui::Form;
 
 /// The payment's ID follows each of these in a form's ID.
 const CONFIRM: &str = "confirm-payment";
 const OBJECT: &str = "object-to-payment";
 
-#[derive(Template)]
-#[template(path = "screens/books_to_check.html")]
-pub(super) struct ToCheck<'a> {
-    req: &'a RequestContext,
-    cards: Vec<Card<'a>>,
-}
-
-impl askama::filters::HtmlSafe for ToCheck<'_> {}
-
-struct Card<'a> {
-    payment: PaymentToCheck,
-    decision: Option<Text>,
-    form: Option<Form<'a>>,
-}
-
-impl<'a> ToCheck<'a> {
-    pub(super) fn new(req: &'a RequestContext, payments: &[PaymentToCheck]) -> Self {
-        let cards = payments.iter().map(|payment| card(req, payment)).collect();
-        Self { req, cards }
-    }
-}
-
-fn card<'a>(req: &'a RequestContext, payment: &PaymentToCheck) -> Card<'a> {
+pub(super) fn row<'a>(req: &'a RequestContext, payment: &PaymentToCheck) -> Row<'a> {
     let payer = &payment.payer.address;
     let proposal = payment
         .proposal
@@ -45,10 +23,16 @@ fn card<'a>(req: &'a RequestContext, payment: &PaymentToCheck) -> Card<'a> {
     if payment.may_confirm && payment.may_object {
         form.button(OBJECT);
     }
-    Card {
-        payment: payment.clone(),
-        decision: proposal.map(|id| req.link("to-the-proposal", paths::proposal(payer, id))),
+    let decision = proposal.map(|id| req.link("to-the-proposal", paths::proposal(payer, id)));
+    Row {
+        items: payment.details.clone(),
+        note: Some(req.t("to-check-about")),
+        warning: payment.warning.clone(),
+        is_open: payment.may_confirm,
+        is_own: payment.may_confirm,
         form: (payment.may_confirm || payment.may_object).then_some(form),
+        links: decision.into_iter().collect(),
+        ..Row::new(req, &payment.id, payment.heading.clone())
     }
 }
 

@@ -44,12 +44,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, &format!("books-{kind}"));
     let name = req.words.quoted(group.name());
     let mut intro = vec![say!(req.words, format!("books-about-{kind}"), group = name)];
+    let mut conditions = Vec::new();
     if let Some(spec) = &spec {
         page.title = req.words.foreign(&spec.title);
         for action in &spec.actions {
             let dues = books::unpaid_dues(cx, group, action).await?;
-            intro.extend(books::consequences(cx, group, action));
-            intro.extend(dues);
+            let outlook = books::outlook(cx, group, action);
+            intro.extend(outlook.figures.into_iter().chain(dues));
+            conditions.extend(outlook.conditions);
         }
     }
     intro.extend(req.proposing_note(group));
@@ -60,7 +62,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             _ => signing::propose(req, group, spec).await,
         });
     }
-    FormScreen::new(form).intro(intro).show_on(&mut page);
+    let mut screen = FormScreen::new(form).intro(intro);
+    screen.fold = (!conditions.is_empty()).then(|| (req.t("books-conditions"), conditions));
+    screen.show_on(&mut page);
     page.finish()
 }
 

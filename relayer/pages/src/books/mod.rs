@@ -18,6 +18,7 @@ mod orders;
 pub(crate) mod parts;
 pub(crate) mod report;
 pub(crate) mod request;
+mod row;
 pub(crate) mod screen;
 pub(crate) mod statement;
 pub(crate) mod statement_row;

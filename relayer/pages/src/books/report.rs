@@ -7,7 +7,7 @@ use folkmoot_words::say;
 
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Form, Page};
+use crate::ui::{Form, Page, Text};
 
 /// The chart's height, and the width of one month in it, in the units of its `viewBox`.
 const HEIGHT: i128 = 100;
@@ -61,7 +61,8 @@ struct Month {
 
 struct Breakdown {
     heading: String,
-    rows: Vec<(String, String)>,
+    /// The label, the purposes and the amount of each row.
+    rows: Vec<(String, Vec<Text>, String)>,
     total: String,
 }
 
@@ -100,14 +101,15 @@ fn months(req: &RequestContext, report: &YearReport, highest: i64) -> Vec<Month>
 fn bank(req: &RequestContext, report: &YearReport) -> Option<Bank> {
     let bank = report.bank.as_ref()?;
     let price = |amount: i64| req.price(amount, &report.currency);
-    let mut rows = vec![(req.t("closing-balance"), price(report.closing_balance))];
+    let row = |key: &str, amount: i64| (req.t(key), Vec::new(), price(amount));
+    let mut rows = vec![row("closing-balance", report.closing_balance)];
     for (key, amount) in [
         ("report-unpaid", bank.unpaid),
         ("report-held", bank.held),
         ("report-in-transit", bank.in_transit),
     ] {
         if amount != 0 {
-            rows.push((req.t(key), price(amount)));
+            rows.push(row(key, amount));
         }
     }
     let (summary, tone) = match &bank.statement {
@@ -129,6 +131,14 @@ fn bank(req: &RequestContext, report: &YearReport) -> Option<Bank> {
     })
 }
 
+fn purposes(req: &RequestContext, row: &ReportRow) -> Vec<Text> {
+    let links = row.purposes.iter().map(|purpose| {
+        let path = purpose.path.clone().unwrap_or_default();
+        Text::link(req.words.foreign(&purpose.title), path)
+    });
+    links.collect()
+}
+
 fn breakdown(
     req: &RequestContext,
     report: &YearReport,
@@ -140,7 +150,7 @@ fn breakdown(
         heading: req.t(key),
         rows: rows
             .iter()
-            .map(|row| (row.label.clone(), price(row.amount)))
+            .map(|row| (row.label.clone(), purposes(req, row), price(row.amount)))
             .collect(),
         total: price(
             rows.iter()
@@ -170,6 +180,7 @@ fn position(req: &RequestContext, report: &YearReport) -> Option<Position> {
     .map(|(key, amount)| ReportRow {
         label: req.t(key),
         amount,
+        purposes: Vec::new(),
     })
     .collect();
     let tables = [

@@ -7,22 +7,26 @@ use folkmoot_words::say;
 
 use super::work::Work;
 use super::{actions, export, forms};
+use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Form, Page, Pager};
+use crate::ui::{Form, Page, Pager, Text};
 
 #[derive(Template)]
 #[template(path = "screens/books.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    lead: String,
+    lead: Option<String>,
+    /// The other pages of the books.
+    links: Vec<Text>,
+    /// The label and the amount of each figure.
+    tiles: Vec<(String, String)>,
     /// The path of the group's overview.
     base: String,
     former: Vec<(String, String)>,
     work: Work<'a>,
     /// False for a joint group, whose money is on its account holder's statement.
     has_account: bool,
-    has_dues: bool,
     /// A sentence for each joint group whose money is in this account.
     held: Vec<String>,
     bank: Option<Bank>,
@@ -60,6 +64,7 @@ struct Forms<'a> {
     charge: Form<'a>,
     reverse: Option<Form<'a>>,
     reverse_pager: Pager,
+    is_reversing: bool,
     figures_checked: Form<'a>,
 }
 
@@ -88,10 +93,16 @@ impl<'a> Forms<'a> {
             income,
             import,
             charge,
+            is_reversing: reverse.as_ref().is_some_and(Form::is_sent)
+                || !req.query_param("reversible").is_empty(),
             reverse,
             reverse_pager,
             figures_checked: Form::new(req, forms::FIGURES_CHECKED),
         }
+    }
+
+    fn is_entry_in_use(&self) -> bool {
+        self.income.is_in_use() || self.charge.is_in_use() || self.is_reversing
     }
 }
 
@@ -111,9 +122,16 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         Err(refusal) if refusal.has_code(UNREADABLE_STATEMENT) => file_error = Some(refusal.detail),
         Err(refusal) => page.refusal(&refusal),
     }
+    let has_account =
+        status.joint.is_none() && group.budget().is_none() && group.remote().is_none();
     if !group.history.movements.is_empty() {
         page.offer_export("books");
+        if has_account && status.may_record {
+            page.offer_export("bank");
+        }
     }
+    let links = links(req, group, has_account).await?;
+    let tiles = Box::pin(tiles(req, group)).await?;
     let lacks_opening = books::opening_entry::is_missing(req.services(), group).await?;
     let screen = Screen {
         req,
@@ -121,38 +139,61 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         lead: lead(req, group, &status),
         base: paths::group(group.address()),
         former: super::former::links(req, group),
-        has_account: status.joint.is_none() && group.budget().is_none() && group.remote().is_none(),
-        has_dues: books::has_dues(req.services(), group).await?,
+        has_account,
+        links,
+        tiles,
         held: held(req, &status.held),
         forms: status
             .may_record
             .then(|| Forms::new(&mut page, group, lacks_opening, file_error)),
         unreadable: status.unreadable.clone(),
-        bank: status.bank.map(|report| Bank::new(&page, report)),
+        bank: status
+            .bank
+            .filter(|_| has_account)
+            .map(|report| Bank::new(&page, report)),
     };
     page.screen(&screen);
     page.finish()
 }
 
-/// Says whose bank account holds the money.
-fn lead(req: &RequestContext, group: &Group, status: &Status) -> String {
-    let words = &req.words;
-    let parent = group
-        .budget()
-        .and_then(|budget| req.chain.group(&budget.parent));
-    match (&status.joint, parent) {
-        (Some(joint), _) => say!(
-            words,
-            "books-lead-joint",
-            group = words.quoted(&joint.account_holder.name)
-        ),
-        (None, Some(parent)) => say!(
-            words,
-            "books-lead-committee",
-            group = words.quoted(parent.name())
-        ),
-        (None, None) => req.t("books-lead"),
+async fn links(
+    req: &RequestContext,
+    group: &Group,
+    has_account: bool,
+) -> Result<Vec<Text>, Refusal> {
+    let has_dues = has_account && books::has_dues(req.services(), group).await?;
+    let pages = [
+        ("money-ledger", "treasury#movements", true),
+        ("page-dues", "dues", has_dues),
+        ("page-report", "report", true),
+        ("page-transfers", "payments/transfers", true),
+        ("page-bank-account", "bank-account", has_account),
+    ];
+    let offered = pages.into_iter().filter(|(.., is_offered)| *is_offered);
+    let links = offered.map(|(key, page, _)| req.link(key, paths::below(group.address(), page)));
+    Ok(links.collect())
+}
+
+async fn tiles(req: &RequestContext, group: &Group) -> Result<Vec<(String, String)>, Refusal> {
+    let cx = req.services();
+    let available = books::available(cx, group, &req.usual_denom(group)).await?;
+    let mut tiles = vec![(req.t("money-available"), req.words.money(&available))];
+    if let Some(unpaid) = books::unpaid(cx, group).await? {
+        tiles.push((req.t("report-unpaid"), req.words.money(&unpaid)));
     }
+    Ok(tiles)
+}
+
+/// Says whose bank account holds the money, if it is another group's.
+fn lead(req: &RequestContext, group: &Group, status: &Status) -> Option<String> {
+    let (key, holder) = match &status.joint {
+        Some(joint) => ("books-lead-joint", joint.account_holder.name.as_str()),
+        None => {
+            let parent = req.chain.group(&group.budget()?.parent)?;
+            ("books-lead-committee", parent.name())
+        }
+    };
+    Some(say!(req.words, key, group = req.words.quoted(holder)))
 }
 
 pub(super) fn held(req: &RequestContext, balances: &[HeldBalance]) -> Vec<String> {

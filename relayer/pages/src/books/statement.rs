@@ -74,6 +74,7 @@ struct Row {
     amount: String,
     /// What it is in the books, or may be.
     entries: Vec<String>,
+    warning: Option<String>,
     can_change: bool,
     /// The form for an unrecorded transfer. The entries of such a row already have their labels.
     transfer_path: Option<String>,
@@ -176,6 +177,7 @@ impl Rows {
                 is_own: is_own(row),
                 transfer_path: transfers::path_for_row(group, row),
                 question: question(row),
+                warning: row.warning.clone(),
                 can_change: row.state != RowState::OpeningBalance,
             }
         });
@@ -184,6 +186,10 @@ impl Rows {
             pager,
             count,
         }
+    }
+
+    fn has_warning(&self) -> bool {
+        self.shown.iter().any(|row| row.warning.is_some())
     }
 
     /// The form posts these, so that a row on another page doesn't count as unticked.
@@ -199,6 +205,36 @@ impl Rows {
 impl Screen<'_> {
     fn count(&self, key: &str, rows: &Rows) -> String {
         say!(self.req.words, key, count = rows.count)
+    }
+
+    /// Returns the warnings that no row has.
+    fn general_warnings(&self) -> Vec<String> {
+        let mut warnings = self.view.warnings.clone();
+        warnings.retain(|warning| {
+            let mut rows = self.view.rows.iter();
+            !rows.any(|row| row.warning.as_ref() == Some(warning))
+        });
+        warnings
+    }
+
+    /// Whether the reader's question can be answered only by correcting the columns.
+    fn is_reading_open(&self) -> bool {
+        let question = self.view.question.as_ref();
+        question.is_some_and(|question| question.rows.is_empty() && question.options.len() < 2)
+    }
+
+    /// Returns the key of the sentence that says whether the file's own balances confirm its rows.
+    fn balance_note(&self) -> Option<&'static str> {
+        let totals = self.view.totals.as_ref()?;
+        match totals.closing_balance {
+            _ if totals.is_balance_checked => Some("statement-checked"),
+            Some(_) => Some("statement-one-balance"),
+            None => self
+                .view
+                .warnings
+                .is_empty()
+                .then_some("statement-unchecked"),
+        }
     }
 
     /// Returns the description, the day and the amount of a row whose direction is asked for.

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use folkmoot_commons::wire::Logged;
-use folkmoot_commons::{Aggregate, Caller, Fact, Proof};
+use folkmoot_commons::{Aggregate, Caller, Event, Fact, Proof};
 use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
@@ -33,16 +33,29 @@ pub(super) struct Verify<'v> {
 
 impl askama::filters::HtmlSafe for Verify<'_> {}
 
-/// The timeline is empty for a visitor whose cooperative is still applying to join.
+/// Returns no events to a visitor whose cooperative is still applying to join.
+pub(super) async fn events(ctx: &PageContext<'_>, one: &Aggregate) -> Result<Vec<Logged>, Refusal> {
+    if !ctx.caller.is_among(true, &[]) {
+        return Ok(Vec::new());
+    }
+    Ok(ctx.hub.trails(&ctx.caller, &[one.head.id]).await?)
+}
+
+/// Names an event as the history does, such as `2. Confirmed`.
+pub(super) fn step_name(req: &RequestContext, event: &Event) -> String {
+    let name = req.words.term("fact", event.fact.name());
+    format!("{}. {name}", event.version)
+}
+
 pub(super) async fn build<'v>(
     ctx: &mut PageContext<'v>,
     one: &Aggregate,
+    events: Vec<Logged>,
 ) -> Result<(Timeline, Verify<'v>), Refusal> {
     let (req, caller, head) = (ctx.req, &ctx.caller, &one.head);
     let (may_read, check) = (caller.is_among(true, &[]), Form::new(req, "check-proofs"));
-    let (mut events, mut proofs, is_checked) = (Vec::new(), Vec::new(), check.is_sent());
+    let (mut proofs, is_checked) = (Vec::new(), check.is_sent());
     if may_read {
-        events = ctx.hub.trails(caller, &[head.id]).await?;
         for proof in &head.proofs {
             let holds = if is_checked {
                 Some(ctx.hub.holds(proof, None).await?)
@@ -54,11 +67,7 @@ pub(super) async fn build<'v>(
     }
     let latest = events.iter().skip(events.len().saturating_sub(MAX_STEPS));
     let steps = latest.map(|Logged { event, .. }| {
-        let mut what = format!(
-            "{}. {}",
-            event.version,
-            req.words.term("fact", event.fact.name())
-        );
+        let mut what = step_name(req, event);
         if let Fact::Corrected(it) = &event.fact {
             what = format!("{what} ({}): {}", it.version, req.words.foreign(&it.reason));
         }
@@ -130,11 +139,7 @@ fn events_table(page: &mut Page<'_>, caller: &Caller, events: Vec<Logged>) -> Ta
                     }
                 },
             );
-            let what = Text::from(format!(
-                "{}. {}",
-                event.version,
-                req.words.term("fact", event.fact.name())
-            ));
+            let what = Text::from(step_name(req, event));
             let payment = event
                 .amount
                 .filter(|_| matches!(event.fact, Fact::PaymentMade(_)));

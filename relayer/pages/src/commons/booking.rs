@@ -5,8 +5,7 @@ use askama::Template;
 use chrono::{DateTime, DurationRound, TimeDelta, Utc};
 use folkmoot_commons::wire::{Reservation, Series};
 use folkmoot_commons::{
-    Access, Aggregate, MAX_LIST, MAX_TEXT, Money, Period, Permission, Resource, Rule, Share, Unit,
-    Uuid,
+    Access, Aggregate, MAX_LIST, MAX_TEXT, Period, Permission, Resource, Rule, Share, Unit, Uuid,
 };
 use folkmoot_rules::Seconds;
 use folkmoot_words::say;
@@ -20,7 +19,7 @@ use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Form, Link};
 
-const FORM: &str = "booking_requested";
+pub(super) const FORM: &str = "booking_requested";
 /// The lengths that are offered with one click. Any other is under "More options".
 const HOURS: [i64; 6] = [1, 2, 3, 4, 6, 8];
 const DAYS: [i64; 4] = [1, 2, 3, 7];
@@ -57,9 +56,10 @@ struct Offer {
 
 /// Why the chosen time can't be booked, and what to do instead.
 struct Obstacle {
-    sentence: String,
-    /// The specifics, and the code of their language.
-    detail: Option<(String, &'static str)>,
+    /// `None` if the top of the page already says it.
+    sentence: Option<String>,
+    /// The code of the sentence's language.
+    language: &'static str,
     action: Option<Link>,
 }
 
@@ -121,8 +121,17 @@ fn choose(
         options.preset("begins", req.field_value(start));
         options.preset("ends", req.field_value(whole_day.unwrap_or(shortest)));
     }
-    let wanted = read(options, booker, resource).filter(|_| !options.has_errors());
-    Ok((week, wanted))
+    let wanted = read(options, booker, resource);
+    match wanted.as_ref().map(|wanted| wanted.period) {
+        Some(period) if period.end <= period.start => {
+            options.add_error("ends", req.t("fault-ends-first"));
+        }
+        Some(period) if period.end <= booker.now => {
+            options.add_error("ends", req.t("fault-time-is-over"));
+        }
+        _ => {}
+    }
+    Ok((week, wanted.filter(|_| !options.has_errors())))
 }
 
 /// Returns the usual ends of a booking from `start`, with their lengths, as far as the resource stays free.
@@ -212,8 +221,8 @@ impl<'v> Panel<'v> {
         let (req, ctx, Period { start, end }) = (self.req, booker.ctx, wanted.period);
         if !ctx.caller.may(Permission::TakePart) {
             self.obstacle = Some(Obstacle {
-                sentence: req.t("share-guest"),
-                detail: None,
+                sentence: Some(req.t("share-guest")),
+                language: req.words.language.code(),
                 action: Some(req.nav_link("commons-enrol", path("profile"))),
             });
             return;
@@ -243,7 +252,7 @@ impl<'v> Panel<'v> {
                 if refusal.rule == Rule::Unproven {
                     self.limit = limit(booker, resource);
                 }
-                self.obstacle = Some(Obstacle::new(booker, refusal));
+                self.obstacle = Some(Obstacle::new(booker, wanted, refusal));
             }
         }
     }
@@ -281,7 +290,7 @@ impl Offer {
                 1 => length,
                 dates => say!(req.words, "share-series", count = dates, length = length),
             },
-            total: match (quote.total, reservation.exchange_id) {
+            total: match (quote.total(), reservation.exchange_id) {
                 (Some(total), _) => req.money(total).text,
                 (None, Some(_)) => req.t("share-covered"),
                 (None, None) => req.t("commons-free"),
@@ -297,18 +306,16 @@ impl Offer {
 fn notes(booker: &Booker<'_>, resource: &Resource, quote: &Quote) -> Vec<String> {
     let (req, reservation) = (booker.ctx.req, &quote.reservation);
     let (words, owner) = (&req.words, booker.resource.head.home);
-    let charge = |(payer, share): (Uuid, Money)| {
-        let (name, amount) = (req.aggregate_link(payer).text, req.money(share).text);
-        if payer == owner {
-            say!(words, "share-owner-pays-nothing", name = name)
-        } else {
-            say!(words, "share-charged", name = name, amount = amount)
-        }
-    };
-    let shares = quote
-        .total
-        .map(|total| Share::of(total, &reservation.shares));
-    let mut notes: Vec<_> = shares.into_iter().flatten().map(charge).collect();
+    let charges = quote.costs.iter().map(|(payer, share)| {
+        let (name, amount) = (req.aggregate_link(*payer).text, req.money(*share).text);
+        say!(words, "share-charged", name = name, amount = amount)
+    });
+    let mut notes: Vec<_> = charges.collect();
+    let mut sharers = reservation.shares.iter();
+    if resource.cost_model.is_some() && sharers.any(|share| share.cooperative == owner) {
+        let name = req.aggregate_link(owner).text;
+        notes.push(say!(words, "share-owner-pays-nothing", name = name));
+    }
     if booker.ctx.caller.cooperative() != Some(owner) {
         let name = req.aggregate_link(owner).text;
         notes.push(say!(words, "share-owner-sees-name", name = name));
@@ -322,7 +329,7 @@ fn notes(booker: &Booker<'_>, resource: &Resource, quote: &Quote) -> Vec<String>
         let names = req.cooperatives(&quote.confirmers).text;
         notes.push(say!(words, "share-will-confirm", names = names));
     }
-    let Some(cost) = resource.cost_model.filter(|_| quote.total.is_some()) else {
+    let Some(cost) = resource.cost_model.filter(|_| !quote.costs.is_empty()) else {
         return notes;
     };
     if let Some(deposit) = cost.deposit {
@@ -345,7 +352,7 @@ fn notes(booker: &Booker<'_>, resource: &Resource, quote: &Quote) -> Vec<String>
 }
 
 impl Obstacle {
-    fn new(booker: &Booker<'_>, refusal: folkmoot_commons::Refusal) -> Self {
+    fn new(booker: &Booker<'_>, wanted: &Reservation, refusal: folkmoot_commons::Refusal) -> Self {
         let (ctx, req, head) = (booker.ctx, booker.ctx.req, &booker.resource.head);
         let action = match refusal.rule {
             Rule::Taken if req.query_param("firmly") != "wait" => Some(req.nav_link(
@@ -358,11 +365,22 @@ impl Obstacle {
             )),
             _ => None,
         };
-        let (detail, language) = req.words.reason_for_members(&refusal.detail);
+        // Only the rules can say which value is out of range, or which date of a series is in the way.
+        let needs_detail = refusal.rule == Rule::Invalid
+            || (wanted.series.is_some() && refusal.rule != Rule::Unproven);
+        let (sentence, language) = if needs_detail {
+            let (detail, language) = req.words.reason_for_members(&refusal.detail);
+            (req.words.foreign(&detail), language)
+        } else {
+            (
+                Refusal::from(refusal).sentence(&req.words),
+                req.words.language,
+            )
+        };
+        let is_repeat = req.form_value("form") == FORM && wanted.series.is_none();
         Self {
-            detail: (refusal.rule != Rule::Unproven)
-                .then(|| (req.words.foreign(&detail), language.code())),
-            sentence: Refusal::from(refusal).sentence(&req.words),
+            sentence: (!is_repeat).then_some(sentence),
+            language: language.code(),
             action,
         }
     }

@@ -83,8 +83,9 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         _ => true,
     });
     let deciders = (head.motion.as_ref()).map(|motion| deciders(ctx, head, motion));
-    let (steps, disputes) = (steps::build(ctx, one), disputes(ctx, head));
-    let (timeline, verify) = audit_trail::build(ctx, one).await?;
+    let events = audit_trail::events(ctx, one).await?;
+    let (steps, disputes) = (steps::build(ctx, one, &events), disputes(ctx, head));
+    let (timeline, verify) = audit_trail::build(ctx, one, events).await?;
     let screen = Screen {
         req,
         kind,

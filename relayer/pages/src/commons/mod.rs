@@ -7,6 +7,7 @@ mod booking;
 mod borrowers;
 pub(crate) mod calendar;
 mod context;
+mod costs_in_books;
 mod detail;
 mod display;
 mod fields;
@@ -27,7 +28,7 @@ pub(crate) mod title;
 pub(crate) mod todo;
 
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_commons::{Kind, Uuid};
+use folkmoot_commons::{Kind, Rule, Uuid};
 use folkmoot_services::notices;
 
 use self::context::{FormCommand, PageContext, path, require_hub};
@@ -98,9 +99,21 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             .await;
     }
     if let Some(reply) = written.err().map(Err).or(executed) {
-        ctx.page.attempt(reply);
+        ctx.page
+            .attempt(reply.map_err(|refusal| in_one_wording(req, refusal)));
     }
     ctx.page.finish()
+}
+
+/// Says only once that a booking's time is taken or closed. The calendar shows the rest.
+fn in_one_wording(req: &RequestContext, refusal: Refusal) -> Refusal {
+    let is_about_time = [Rule::Taken, Rule::Closed]
+        .iter()
+        .any(|rule| refusal.has_code(&format!("commons-{rule}")));
+    if is_about_time && req.form_value("form") == booking::FORM {
+        return refusal.because("");
+    }
+    refusal
 }
 
 async fn build_page(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {

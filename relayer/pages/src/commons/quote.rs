@@ -14,10 +14,24 @@ pub(super) struct Quote {
     /// The reservation that was asked for, with an exchange added if it needs one.
     pub reservation: Reservation,
     pub dates: usize,
-    /// The price of all dates. `None` if the resource is free, or an exchange pays for it.
-    pub total: Option<Money>,
+    /// What each cooperative pays for all dates. Empty if nobody pays, or an exchange covers it.
+    pub costs: Vec<(Uuid, Money)>,
     /// The cooperatives that would have to confirm the booking.
     pub confirmers: Vec<Uuid>,
+}
+
+impl Quote {
+    pub fn total(&self) -> Option<Money> {
+        let amounts = self.costs.iter().map(|(_, amount)| *amount);
+        amounts.reduce(|total, next| total.currency.cents(total.cents.saturating_add(next.cents)))
+    }
+
+    fn add(&mut self, payer: Uuid, amount: Money) {
+        match self.costs.iter_mut().find(|(known, _)| *known == payer) {
+            Some((_, sum)) => sum.cents = sum.cents.saturating_add(amount.cents),
+            None => self.costs.push((payer, amount)),
+        }
+    }
 }
 
 /// The caller, as somebody who wants to book one resource.
@@ -75,9 +89,10 @@ impl<'a> Booker<'a> {
         let mut quote = Quote {
             reservation,
             dates: requests.len(),
-            total: None,
+            costs: Vec::new(),
             confirmers: Vec::new(),
         };
+        let mut before = 0_i64;
         for request in requests {
             let command = Command::new(actor, "", None, request.fact);
             let booked = decide(state, &command, self.now)?.aggregate;
@@ -85,13 +100,15 @@ impl<'a> Booker<'a> {
                 continue;
             };
             quote.confirmers.clone_from(&booking.confirmers);
+            for (payer, amount) in booked.booking_costs() {
+                quote.add(payer, amount);
+            }
             if let Some(price) = booked.head.amount {
-                let before = quote.total.map_or(0, |total| total.cents);
                 let total = price.currency.cents(before.saturating_add(price.cents));
-                quote.total = Some(total);
                 if before > 0 {
                     self.check_series(state, total, &booking.request.shares, booking.deposit())?;
                 }
+                before = total.cents;
             }
         }
         Ok(quote)

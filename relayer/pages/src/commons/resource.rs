@@ -66,6 +66,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         req.rate(resource).text,
     ];
     let bookings = borrowers::bookings(ctx, head).await?;
+    let events = audit_trail::events(ctx, one).await?;
     let screen = Screen {
         req,
         title,
@@ -78,8 +79,8 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         action,
         bookings,
         disputes: detail::disputes(ctx, head),
-        steps: steps::build(ctx, one),
-        verify: audit_trail::build(ctx, one).await?.1,
+        steps: steps::build(ctx, one, &events),
+        verify: audit_trail::build(ctx, one, events).await?.1,
     };
     ctx.page.screen(&screen);
     Ok(())

@@ -2,16 +2,19 @@
 //! would be refused.
 
 use askama::Template;
-use folkmoot_commons::wire::Request;
+use folkmoot_commons::wire::{Logged, Request};
 use folkmoot_commons::{
     Aggregate, AidAcceptance, AidOffer, Body, Caller, Command, Complaint, Correction, Currency,
     Fact, MAX_NAME, MAX_TEXT, Member, MutualAid, Nothing, Permission, Resolution, Return, Role,
     Roles, Status, StepDone, Uuid, authorize, decide,
 };
 use folkmoot_hub::Hub;
+use folkmoot_words::say;
 
+use super::audit_trail::step_name;
 use super::context::{FormCommand, PageContext};
 use super::network::arrangements;
+use crate::error::Refusal;
 use crate::ui::{Control, Form};
 
 const PAY: &str = "pay-within-limit";
@@ -41,16 +44,18 @@ struct Builder<'c, 'v> {
     steps: Steps<'v>,
 }
 
-/// Whether the rules would accept a fact about an aggregate from the caller now.
-pub(super) fn is_allowed(hub: &Hub, caller: &Caller, id: Uuid, fact: &Fact) -> bool {
-    (caller.actor.zip(hub.now().ok())).is_some_and(|(actor, now)| {
-        let command = Command::new(actor, "", Some(id), fact.clone());
-        hub.read(|state| {
-            authorize(state, caller, &command)
-                .and_then(|()| decide(state, &command, now))
-                .is_ok()
-        })
+/// Returns the aggregate as it would be after a fact from the caller, if the rules would accept that fact now.
+fn dry_run(hub: &Hub, caller: &Caller, id: Uuid, fact: &Fact) -> Option<Aggregate> {
+    let (actor, now) = caller.actor.zip(hub.now().ok())?;
+    let command = Command::new(actor, "", Some(id), fact.clone());
+    hub.read(|state| {
+        authorize(state, caller, &command).ok()?;
+        Some(decide(state, &command, now).ok()?.aggregate)
     })
+}
+
+pub(super) fn is_allowed(hub: &Hub, caller: &Caller, id: Uuid, fact: &Fact) -> bool {
+    dry_run(hub, caller, id, fact).is_some()
 }
 
 impl<'v> Builder<'_, 'v> {
@@ -86,7 +91,12 @@ impl<'v> Builder<'_, 'v> {
     }
 }
 
-pub(super) fn build<'v>(ctx: &mut PageContext<'v>, one: &Aggregate) -> Steps<'v> {
+/// `events` are the aggregate's history, from which a correction chooses a step.
+pub(super) fn build<'v>(
+    ctx: &mut PageContext<'v>,
+    one: &Aggregate,
+    events: &[Logged],
+) -> Steps<'v> {
     let (hub, groups) = (ctx.hub, ctx.hub.groups_ever_of(&ctx.caller.wallet));
     let steps = Steps {
         title: ctx.req.t("share-next-step"),
@@ -104,21 +114,40 @@ pub(super) fn build<'v>(ctx: &mut PageContext<'v>, one: &Aggregate) -> Steps<'v>
             Some(FormCommand::Propose(own.group, proposal))
         });
     }
-    add_facts(&mut builder, one);
+    add_facts(&mut builder, one, events);
     builder.steps
 }
 
-fn add_facts(steps: &mut Builder<'_, '_>, one: &Aggregate) {
+/// The button states the fee. If a fee has begun to apply since the page was shown, the visitor is asked again.
+fn add_cancellation(steps: &mut Builder<'_, '_>, one: &Aggregate) {
+    let req = steps.ctx.req;
+    let fact = Fact::BookingCancelled(Nothing {});
+    let cancelled = dry_run(steps.ctx.hub, &steps.ctx.caller, one.head.id, &fact);
+    let fee = cancelled.and_then(|booking| booking.effective_amount());
+    let cents = fee.map_or(0, |fee| fee.cents);
+    let is_sent = Form::new(req, fact.name()).is_sent();
+    let is_unseen = is_sent && req.form_value("fee").parse().unwrap_or(0_i64) < cents;
+    if is_unseen {
+        steps.ctx.page.refusal(&Refusal::conflict("commons-stale"));
+    }
+    steps.step(one, &fact.clone(), |form| {
+        form.hidden_field("fee", cents);
+        if let Some(fee) = fee {
+            let amount = req.money(fee).text;
+            form.relabel(say!(req.words, "share-cancel-for-fee", amount = amount));
+        }
+        (!is_unseen).then_some(fact)
+    });
+}
+
+fn add_facts(steps: &mut Builder<'_, '_>, one: &Aggregate, events: &[Logged]) {
     for fact in PLAIN.map(|fact| fact(Nothing {})) {
         steps.step(one, &fact.clone(), |_| Some(fact));
     }
     of_its_kind(steps, one);
-    for fact in [
-        Fact::BookingCancelled(Nothing {}),
-        Fact::Withdrawn(Nothing {}),
-    ] {
-        steps.step(one, &fact.clone(), |_| Some(fact));
-    }
+    add_cancellation(steps, one);
+    let withdrawn = Fact::Withdrawn(Nothing {});
+    steps.step(one, &withdrawn.clone(), |_| Some(withdrawn));
     if !one.kind().is_dealing() {
         return;
     }
@@ -129,10 +158,16 @@ fn add_facts(steps: &mut Builder<'_, '_>, one: &Aggregate) {
         minutes: None,
     };
     steps.step(one, &Fact::Corrected(like), |form| {
-        let (version, reason) = (
-            form.parsed("entry", Control::Number),
-            form.line("right", MAX_NAME),
-        );
+        let req = form.req;
+        let options = events.iter().map(|Logged { event, .. }| {
+            (
+                event.version,
+                event.version.to_string(),
+                step_name(req, event),
+            )
+        });
+        let version = form.choice("entry", options);
+        let reason = form.line("right", MAX_NAME);
         let minutes = one
             .labour()
             .and_then(|_| form.optional(|form| form.parsed("minutes", Control::Number)));

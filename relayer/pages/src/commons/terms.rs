@@ -1,7 +1,8 @@
 //! Describes the terms of each kind of aggregate.
 
 use folkmoot_commons::{
-    Aggregate, Body, Cooperative, CostModel, Dispute, Exchange, MutualAid, Resource, Share, Uuid,
+    Aggregate, Body, Cooperative, CostModel, Dispute, Exchange, Money, MutualAid, Resource, Share,
+    Uuid,
 };
 use folkmoot_words::say;
 
@@ -25,19 +26,19 @@ fn whether(req: &RequestContext, is_so: bool) -> Text {
     req.say(if is_so { "whether-yes" } else { "whether-no" })
 }
 
+/// Lists who pays how much.
+fn split(req: &RequestContext, costs: Vec<(Uuid, Money)>) -> Text {
+    lines(costs.into_iter().map(|(payer, amount)| {
+        format!(
+            "{}: {}",
+            req.aggregate_link(payer).text,
+            req.money(amount).text
+        )
+    }))
+}
+
 pub(super) fn terms(ctx: &PageContext<'_>, one: &Aggregate) -> Facts {
     let req = ctx.req;
-    let shares = |shares: &[Share]| {
-        lines(
-            one.head
-                .amount
-                .iter()
-                .flat_map(|whole| Share::of(*whole, shares))
-                .map(|(id, share)| {
-                    format!("{}: {}", req.aggregate_link(id).text, req.money(share).text)
-                }),
-        )
-    };
     match &one.body {
         Body::Cooperative(cooperative) => of_cooperative(req, cooperative),
         Body::Member(member) => vec![("role", network::roles(req, &member.roles))],
@@ -47,8 +48,9 @@ pub(super) fn terms(ctx: &PageContext<'_>, one: &Aggregate) -> Facts {
                 ("what", resource_link(ctx, it.request.resource_id)),
                 ("when", req.period(it.request.period)),
                 ("purpose", Text::quote(&it.request.purpose)),
-                ("cost-shares", shares(&it.request.shares)),
+                ("price", req.money(it.damage.and(one.head.amount))),
                 ("damage", req.money(it.damage)),
+                ("cost-shares", split(req, one.booking_costs())),
             ],
             conditions(req, it.cost_model),
         ]
@@ -71,10 +73,14 @@ pub(super) fn terms(ctx: &PageContext<'_>, one: &Aggregate) -> Facts {
                     .map(|tranche| req.money(*tranche).text),
                 it.tranches_paid,
             );
+            let shares = one
+                .head
+                .amount
+                .map(|whole| Share::of(whole, &it.proposal.shares));
             vec![
                 ("about", Text::quote(&it.proposal.description)),
                 ("payee", req.aggregate_link(it.proposal.recipient)),
-                ("cost-shares", shares(&it.proposal.shares)),
+                ("cost-shares", split(req, shares.unwrap_or_default())),
                 ("tranches", tranches),
             ]
         }

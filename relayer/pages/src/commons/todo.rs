@@ -58,7 +58,7 @@ pub(super) fn tasks(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<Not
         let (action, starts_at) = (next_step(req, hub, caller, own, one), start(one));
         (action.is_some() || starts_at.is_some()).then(|| Notice {
             until: starts_at,
-            ..notice(req, one, action)
+            ..notice(req, own, one, action)
         })
     });
     let mut tasks: Vec<_> = tasks.collect();
@@ -66,9 +66,14 @@ pub(super) fn tasks(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<Not
     tasks
 }
 
-fn notice(req: &RequestContext, one: &Aggregate, action: Option<&str>) -> Notice {
+fn notice(req: &RequestContext, own: Uuid, one: &Aggregate, action: Option<&str>) -> Notice {
     let head = &one.head;
-    let card = req.aggregate_card(one);
+    let mut card = req.aggregate_card(one);
+    // A cooperative that shares a cost is asked to pay only its own part.
+    if let Some(owed) = head.owed().iter().find(|owed| owed.from == own) {
+        let (when, _) = req.time_and_amount(one);
+        card.details = vec![when.text, req.money(owed.amount).text];
+    }
     let key = format!("commons/{}/{}", head.id, action.unwrap_or("booked"));
     let kind = action.map_or(notices::Kind::Booking, |_| notices::Kind::Task);
     let mut notice = Notice::new(kind, key, card.title.label, card.title.href);

@@ -13,6 +13,7 @@ use super::activity::Activity;
 use crate::commons::start::Invitation;
 use crate::describe::other_sites;
 use crate::describe::status::is_open;
+use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{EmptyState, Icon, Link, Page, Pager, ProposalCard, Text};
 use crate::ventures::linked_groups::MapNode;
@@ -69,6 +70,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     } else {
         Checklist::default()
     };
+    let tiles = Box::pin(tiles(req, group)).await?;
     page.screen(&Screen {
         req,
         checklist,
@@ -84,7 +86,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         },
         map: MapNode::of(req, group),
         next_meeting,
-        tiles: tiles(req, group),
+        tiles,
         committee_budget: committees::section::own_budget(req, group),
         oversight: oversight(req, group),
         sharing: Invitation::of(req, group).filter(|sharing| sharing.has_started),
@@ -133,8 +135,17 @@ async fn add_notices(page: &mut Page<'_>, group: &Group) {
     }
 }
 
-fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
+async fn tiles(req: &RequestContext, group: &Group) -> Result<Vec<Tile>, Refusal> {
     let words = &req.words;
+    let mut funds = Vec::new();
+    for sum in crate::money::treasury::sums(group) {
+        let available = crate::money::treasury::available(req, group, &sum).await?;
+        funds.push(words.money(&available));
+    }
+    if funds.is_empty() {
+        funds.push(words.money(&Coin::new(0_u128, req.usual_denom(group))));
+    }
+    let funds = words.list(funds);
     let tile = |key, page, figure, note| Tile {
         title: req.nav_link(key, paths::below(group.address(), page)),
         figure,
@@ -145,13 +156,6 @@ fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
         req.member_count(group),
         say!(words, "count-voting", count = voting),
     );
-    let funds = match crate::money::treasury::sums(group).as_slice() {
-        [] => words.money(&Coin::new(0_u128, req.usual_denom(group))),
-        sums => words.list(
-            sums.iter()
-                .map(|sum| words.money(&crate::money::treasury::available(group, sum))),
-        ),
-    };
     let tiles = [
         tile("page-seats", "seats", members.to_string(), voting),
         tile("available", "treasury", funds, funds_note(req, group)),
@@ -160,14 +164,14 @@ fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
         let section = tile.title.href.rsplit('/').next();
         remote::has_page(&req.chain, group, section.unwrap_or_default())
     };
-    tiles.into_iter().filter(has_page).collect()
+    Ok(tiles.into_iter().filter(has_page).collect())
 }
 
 /// Explains why less is available than the common fund holds.
 fn funds_note(req: &RequestContext, group: &Group) -> String {
     let promised: Vec<_> = crate::money::treasury::sums(group)
         .iter()
-        .map(|sum| crate::money::treasury::promised(group, &sum.common_fund.denom))
+        .map(|sum| folkmoot_services::books::waiting(group, &sum.common_fund.denom))
         .filter(|coin| !coin.amount.is_zero())
         .map(|coin| req.words.money(&coin))
         .collect();

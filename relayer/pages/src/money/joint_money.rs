@@ -4,11 +4,12 @@ use askama::Template;
 use cosmwasm_std::{Coin, Uint128, Uint256};
 use folkmoot_api::joint_books::VentureStage;
 use folkmoot_journal::Group;
-use folkmoot_services::books::{self, JointSummary, Status};
+use folkmoot_services::books::{self, JointSummary};
 use folkmoot_words::say;
 
 use super::ledger::Ledger;
 use crate::books::{Work, parts};
+use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Bar, Buttons, Page, Pager, ProposalCard, Table};
@@ -38,7 +39,7 @@ struct Screen<'a> {
     accounts: Option<Table>,
     /// The path of the partners' balances, if the visitor may read them.
     balances: Option<String>,
-    exits: Buttons,
+    options: Buttons,
     /// The balances of any coins that the group holds besides.
     coins: Vec<String>,
 }
@@ -79,11 +80,10 @@ pub(super) async fn show(
             Err(refusal) => page.refusal(&refusal),
         }
     }
-    let bounced = Coin::new(bounced(group, status.as_ref()), &denom);
-    if !bounced.amount.is_zero() {
-        let amount = req.words.money(&bounced);
-        page.warning(say!(req.words, "transfer-bounce-waits", amount = amount));
+    if status.is_some() {
+        Box::pin(warn_of_bounce(&mut page, group)).await?;
     }
+    let tiles = Box::pin(tiles(req, group, &joint)).await?;
     let work = status
         .as_ref()
         .map(|status| Work::new(&mut page, group, status));
@@ -103,7 +103,7 @@ pub(super) async fn show(
         is_running,
         takes_payments: !books::awaits_holder(group),
         may_record: status.as_ref().is_some_and(|status| status.may_record),
-        tiles: tiles(req, group, &joint, status.as_ref()),
+        tiles,
         work,
         pending,
         pending_pager,
@@ -113,7 +113,7 @@ pub(super) async fn show(
         accounts: (!joint.periods.is_empty())
             .then(|| parts::table(&mut page, &joint.periods, &denom)),
         balances: balances_path(group).filter(|_| status.is_some()),
-        exits: exits(req, group, partner),
+        options: options(req, group, partner),
         coins: coins.map(|coin| req.words.money(&coin)).collect(),
     };
     page.screen(&screen);
@@ -125,7 +125,7 @@ fn balances_path(joint: &Group) -> Option<String> {
 }
 
 /// `partner` is the group through which the visitor takes part.
-fn exits(req: &RequestContext, joint: &Group, partner: Option<&Group>) -> Buttons {
+fn options(req: &RequestContext, joint: &Group, partner: Option<&Group>) -> Buttons {
     let leave = partner.map(|partner| {
         let form = paths::below(partner.address(), "books/leave");
         req.link(
@@ -144,14 +144,22 @@ fn exits(req: &RequestContext, joint: &Group, partner: Option<&Group>) -> Button
             paths::below(joint.address(), "books/holder"),
         )
     });
-    Buttons::new(holder.into_iter().chain(leave).chain([close]))
+    let ask = req.link("page-books-ask", paths::below(joint.address(), "books/ask"));
+    Buttons::new(
+        [Some(ask), holder, leave, Some(close)]
+            .into_iter()
+            .flatten(),
+    )
 }
 
-/// Sums the shares that have gone back at the bank, and are still in the books.
-fn bounced(joint: &Group, status: Option<&Status>) -> Uint256 {
-    let debts = status.into_iter().flat_map(|status| &status.debts);
-    let reversals = debts.filter(|debt| debt.is_reversal && debt.payee.address == joint.address());
-    reversals.map(|debt| debt.money.amount).sum()
+async fn warn_of_bounce(page: &mut Page<'_>, joint: &Group) -> Result<(), Refusal> {
+    let req = page.req;
+    let bounced = books::bounced(req.services(), joint).await?;
+    if bounced > 0 {
+        let amount = req.words.money(&Coin::new(bounced, req.usual_denom(joint)));
+        page.warning(say!(req.words, "transfer-bounce-waits", amount = amount));
+    }
+    Ok(())
 }
 
 /// The total has only the listed partners' shares, so its label says when others have left.
@@ -170,54 +178,36 @@ fn paid_in_label(joint: &JointSummary) -> &'static str {
     }
 }
 
-fn tiles(
+async fn tiles(
     req: &RequestContext,
     group: &Group,
     joint: &JointSummary,
-    status: Option<&Status>,
-) -> Vec<(String, String, String)> {
+) -> Result<Vec<(String, String, String)>, Refusal> {
     let words = &req.words;
-    let money = |amount: Uint256| words.money(&Coin::new(amount, req.usual_denom(group)));
-    let shares = joint.partners.iter().map(|partner| partner.paid_in);
-    let payers = shares.clone().filter(|amount| !amount.is_zero()).count();
+    let denom = req.usual_denom(group);
+    let available = books::available(req.services(), group, &denom).await?;
+    let unpaid = books::unpaid(req.services(), group).await?;
     let holder = words.foreign(&joint.account_holder.name);
-    let mut tiles = vec![
-        (
-            req.t("money-available"),
-            money(
-                joint
-                    .available
-                    .saturating_sub(joint.reserved)
-                    .saturating_sub(bounced(group, status)),
-            ),
-            say!(words, "books-in-account", group = holder),
-        ),
-        (
-            req.t(paid_in_label(joint)),
-            money(shares.sum()),
-            say!(
-                words,
-                "books-paid-in-by",
-                count = payers,
-                all = joint.partners.len()
-            ),
-        ),
-    ];
-    if let Some(status) = status {
-        let executed: Uint256 = status
-            .to_pay
-            .iter()
-            .map(|payment| payment.money.amount)
-            .sum();
-        let passed = status.balance.saturating_sub(joint.available);
-        let note = say!(words, "books-unpaid-count", count = status.to_pay.len());
-        tiles.push((
-            req.t("books-unpaid"),
-            money(executed.saturating_add(passed)),
-            note,
-        ));
+    let mut tiles = vec![(
+        req.t("money-available"),
+        words.money(&available),
+        say!(words, "books-in-account", group = holder),
+    )];
+    let waiting = Some(books::waiting(group, &denom));
+    for (key, coin) in [("col-promised", waiting), ("report-unpaid", unpaid)] {
+        if let Some(coin) = coin.filter(|coin| !coin.amount.is_zero()) {
+            tiles.push((req.t(key), words.money(&coin), String::new()));
+        }
     }
-    tiles
+    let shares = joint.partners.iter().map(|partner| partner.paid_in);
+    let count = shares.clone().filter(|amount| !amount.is_zero()).count();
+    let all = joint.partners.len();
+    tiles.push((
+        req.t(paid_in_label(joint)),
+        words.money(&Coin::new(shares.sum::<Uint256>(), denom)),
+        say!(words, "books-paid-in-by", count = count, all = all),
+    ));
+    Ok(tiles)
 }
 
 fn bar(joint: &JointSummary) -> Bar {

@@ -112,11 +112,11 @@ impl Entry {
             None => party(req, group, &one.other),
         };
         let reason = match one.proposal.and_then(|id| group.proposal(id)) {
-            Some(it) => Text::link(
+            Some(it) if line.path.is_none() => Text::link(
                 req.proposal_title(group, it),
                 paths::proposal(group.address(), it.view.proposal),
             ),
-            None => description(req, line),
+            _ => description(req, line),
         };
         let sign = if one.is_incoming { '+' } else { '−' };
         let balance = (one.balance).map(|amount| words.money(&Coin::new(amount, &one.coin.denom)));
@@ -158,10 +158,12 @@ pub(crate) fn party(req: &RequestContext, group: &Group, address: &str) -> (Avat
 }
 
 fn description(req: &RequestContext, line: &Line<'_>) -> Text {
-    let written = line
-        .description
-        .as_ref()
-        .map(|text| req.words.foreign(text).into());
+    let written = line.description.as_ref().map(|text| {
+        Text::link(
+            req.words.foreign(text),
+            line.path.clone().unwrap_or_default(),
+        )
+    });
     written.unwrap_or_else(|| cause(req, &line.movement))
 }
 
@@ -189,7 +191,7 @@ fn export(page: &mut Page<'_>, group: &Group) {
         [
             req.instant(one.at),
             (line.party.clone()).map_or_else(|| req.address_link(group, &one.other), Text::from),
-            proposal.map_or_else(
+            proposal.filter(|_| line.path.is_none()).map_or_else(
                 || description(req, &line),
                 |it| req.proposal_link(group, it),
             ),

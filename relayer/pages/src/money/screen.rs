@@ -6,7 +6,7 @@ use folkmoot_api::books::{currency, is_booked};
 use folkmoot_api::msg::{Claimant, TreasurySum};
 use folkmoot_journal::Group;
 use folkmoot_services::books::funding::{offers_stakes, take_back_limit};
-use folkmoot_services::books::{joint_summary, opening, partners_denom};
+use folkmoot_services::books::{joint_summary, opening, partners_denom, unpaid, waiting};
 use folkmoot_services::permissions::Operation;
 use folkmoot_services::remote::is_overseen_copy;
 
@@ -43,6 +43,8 @@ struct Screen<'a> {
     /// The group's usual currency comes first.
     balances: Vec<Balance>,
     other_balances: Vec<String>,
+    /// The approved transfers that have yet to be made, if there are any.
+    unpaid: Option<String>,
     missing_balance: Option<Text>,
     pending: Vec<ProposalCard>,
     pending_pager: Pager,
@@ -87,14 +89,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let has_stakes = take_back_limit(cx, group).is_ok() && offers_stakes(cx, group).await?;
     let has_dues = folkmoot_services::books::has_dues(cx, group).await?;
     let sums = shown_sums(req, group);
+    let balances = Box::pin(balances(req, group, &sums)).await?;
+    let unpaid = Box::pin(unpaid(cx, group)).await?;
+    let unpaid = unpaid.filter(|coin| !coin.amount.is_zero());
     let others = sums.iter().skip(MAX_CARDS);
-    let upcoming = treasury::upcoming(req, group)
-        .into_iter()
-        .take(MAX_UPCOMING);
-    let upcoming = upcoming.map(|(at, what, coin)| {
-        let detail = [req.words.day(at, req.now()), req.words.money(&coin)];
-        (Progress::Later, what.text, detail.join(" · "))
-    });
     let (pending, pending_pager) = page.paginate("pending", pending(req, group));
     let (request, add_label, add) = match req.books_denom(group) {
         Some(_) => ("payments/new", "page-books", "books"),
@@ -117,20 +115,41 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             .is_ok()
             .then(|| paths::below(group.address(), "books/start")),
         other_actions: other_actions(req, group, has_stakes, has_dues),
-        balances: (sums.iter().take(MAX_CARDS))
-            .map(|sum| Balance::new(req, group, sum))
-            .collect(),
+        balances,
+        unpaid: unpaid.map(|coin| req.words.money(&coin)),
         other_balances: others.map(|sum| req.words.money(&sum.balance)).collect(),
         missing_balance,
         pending,
         pending_pager,
         budgets: budgets::current(&mut page, group),
-        upcoming: Timeline(upcoming.collect()),
+        upcoming: upcoming(req, group),
         holdings: [claims(&page, group), stakes(&page, group)],
         ledger: Ledger::new(&mut page, group),
     };
     page.screen(&screen);
     page.finish()
+}
+
+fn upcoming(req: &RequestContext, group: &Group) -> Timeline {
+    let payments = treasury::upcoming(req, group).into_iter();
+    let steps = payments.take(MAX_UPCOMING).map(|(at, what, coin)| {
+        let detail = [req.words.day(at, req.now()), req.words.money(&coin)];
+        (Progress::Later, what.text, detail.join(" · "))
+    });
+    Timeline(steps.collect())
+}
+
+async fn balances(
+    req: &RequestContext,
+    group: &Group,
+    sums: &[TreasurySum],
+) -> Result<Vec<Balance>, Refusal> {
+    let mut balances = Vec::new();
+    for sum in sums.iter().take(MAX_CARDS) {
+        let free = treasury::available(req, group, sum).await?;
+        balances.push(Balance::new(req, group, sum, &free));
+    }
+    Ok(balances)
 }
 
 /// Returns at least one balance. Those with money come first, and the group's own currency leads among them.
@@ -155,10 +174,9 @@ async fn missing_balance(req: &RequestContext, group: &Group) -> Result<Option<T
 }
 
 impl Balance {
-    fn new(req: &RequestContext, group: &Group, sum: &TreasurySum) -> Self {
+    fn new(req: &RequestContext, group: &Group, sum: &TreasurySum, free: &Coin) -> Self {
         let (words, denom) = (&req.words, &sum.balance.denom);
-        let promised = treasury::promised(group, denom);
-        let free = treasury::available(group, sum);
+        let promised = waiting(group, denom);
         let stakes = if is_booked(&sum.balance) {
             "members-money"
         } else {
@@ -176,7 +194,7 @@ impl Balance {
             .map(|(name, part)| (words.term("col", name), words.money(part)))
             .collect();
         if !parts.is_empty() {
-            parts.insert(0, (req.t("money-available"), words.money(&free)));
+            parts.insert(0, (req.t("money-available"), words.money(free)));
         }
         Self {
             total: words.money(&sum.balance),

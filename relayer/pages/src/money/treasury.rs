@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use cosmwasm_std::Coin;
+use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::is_booked;
 use folkmoot_api::msg::{ClaimView, Claimant, TreasurySum};
 use folkmoot_journal::{Group, Treasury};
+use folkmoot_services::books;
 use folkmoot_words::say;
 
-use crate::describe::spending::spending;
+use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Page, Table, Text};
 
@@ -77,19 +78,23 @@ pub(crate) fn sums(group: &Group) -> Vec<TreasurySum> {
     sums
 }
 
-/// Returns how much of the common fund approved proposals will spend.
-pub(crate) fn promised(group: &Group, denom: &str) -> Coin {
-    let sums = spending(group.approved().flat_map(|one| &one.content.actions));
-    Coin::new(sums.get(&(denom, None)).copied().unwrap_or_default(), denom)
+/// Returns the most that a new payment can be.
+pub(crate) async fn available(
+    req: &RequestContext,
+    group: &Group,
+    sum: &TreasurySum,
+) -> Result<Coin, Refusal> {
+    let denom = &sum.balance.denom;
+    if is_booked(&sum.balance) {
+        return Ok(Box::pin(books::available(req.services(), group, denom)).await?);
+    }
+    Ok(Coin::new(uncommitted(group, sum), denom))
 }
 
 /// Returns the part of the common fund that no approved proposal will spend.
-pub(crate) fn available(group: &Group, TreasurySum { common_fund, .. }: &TreasurySum) -> Coin {
-    let promised = promised(group, &common_fund.denom).amount;
-    Coin::new(
-        common_fund.amount.saturating_sub(promised),
-        &common_fund.denom,
-    )
+fn uncommitted(group: &Group, sum: &TreasurySum) -> Uint256 {
+    let waiting = books::waiting(group, &sum.balance.denom);
+    sum.common_fund.amount.saturating_sub(waiting.amount)
 }
 
 /// Returns a table of the money that is free, and the money that is committed.
@@ -102,11 +107,11 @@ pub(crate) fn liquidity(page: &mut Page<'_>, group: &Group) -> Table {
 
 fn liquidity_row(req: &RequestContext, group: &Group, sum: &TreasurySum) -> [Text; 5] {
     let denom = sum.balance.denom.as_str();
-    let promised = promised(group, denom).amount;
+    let promised = books::waiting(group, denom).amount;
     let owed = (sum.free_stakes.amount)
         .saturating_add(sum.claims.amount)
         .saturating_add(sum.deposits.amount);
-    let free = sum.common_fund.amount.saturating_sub(promised);
+    let free = uncommitted(group, sum);
     let [free, promised, pools, owed] = [free, promised, sum.pools.amount, owed]
         .map(|amount| req.amount(&Coin::new(amount, denom)));
     [

@@ -280,6 +280,7 @@ impl RequestContext {
             registers: &self.site.registers,
             caches: &self.site.caches,
             links: self.site.intake.links(),
+            shared_costs: Some(self),
             chain: &self.chain,
             model: &self.model,
             readable: &self.readable,

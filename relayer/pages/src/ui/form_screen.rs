@@ -12,6 +12,8 @@ use super::text::Text;
 pub(crate) struct FormScreen<'v> {
     title: String,
     intro: Vec<Text>,
+    /// The label and the sentences of a fold under the introduction.
+    pub(crate) fold: Option<(String, Vec<String>)>,
     /// Links to related forms, each with whether it leads to this one.
     pub(crate) tabs: Vec<(Text, bool)>,
     pub(crate) wallets: Option<WalletButtons>,
@@ -25,6 +27,7 @@ impl<'v> FormScreen<'v> {
         Self {
             title: String::new(),
             intro: Vec::new(),
+            fold: None,
             tabs: Vec::new(),
             wallets: None,
             script: None,

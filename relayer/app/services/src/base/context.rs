@@ -15,6 +15,7 @@ use super::membership::{Membership, memberships};
 use super::notices::mail_hints::MailHints;
 use super::off_chain::OffChain;
 use super::register::{Profile, Readable, Reference, Registers, Resolver};
+use super::shared_costs::SharedCosts;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Caller<'a> {
@@ -53,6 +54,8 @@ pub struct Context<'a> {
     pub caches: &'a Caches,
     /// The relayer's links with other sites. `None` if the web app runs without a relayer.
     pub links: Option<&'a dyn Links>,
+    /// `None` for work that no member has asked for.
+    pub shared_costs: Option<&'a dyn SharedCosts>,
     /// Every group, as the chain has it.
     pub chain: &'a Arc<Model>,
     /// The groups that the caller may read, with their private texts resolved.

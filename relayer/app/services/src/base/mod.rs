@@ -34,4 +34,5 @@ pub mod restores;
 pub mod restrictions;
 pub mod secret;
 pub mod sessions;
+pub mod shared_costs;
 pub mod site_names;

@@ -14,13 +14,22 @@ const TIFF_STARTS: [&[u8]; 4] = [b"II*\0", b"MM\0*", b"II+\0", b"MM\0+"];
 /// The PNG chunks that hold EXIF, XMP or other text.
 const PNG_METADATA: [[u8; 4]; 4] = [*b"eXIf", *b"iTXt", *b"tEXt", *b"zTXt"];
 
-/// Returns a JPEG, PNG or WebP file without its metadata, except for the orientation. Other files are unchanged.
+/// A camera may name its own format first, and HEIF only among the compatible brands that follow.
+fn has_unsupported_brand(file: &[u8]) -> bool {
+    let Some((&[_, _, _, length, b'f', b't', b'y', b'p'], rest)) = file.split_first_chunk::<8>()
+    else {
+        return false;
+    };
+    let count = usize::from(length.max(12) - 8) / 4;
+    let mut brands = rest.chunks(4).take(count);
+    brands.any(|brand| UNSUPPORTED_BRANDS.contains(&brand))
+}
+
+/// Returns a JPEG, PNG or WebP file without its metadata, except for the orientation. Refuses a photo whose location
+/// can't be removed. Other files are unchanged.
 pub(crate) fn without_location(file: &[u8]) -> Result<Vec<u8>, Error> {
-    let brand = file
-        .get(8..12)
-        .filter(|_| file.get(4..8) == Some(b"ftyp".as_slice()));
     let is_tiff = TIFF_STARTS.iter().any(|start| file.starts_with(start));
-    if is_tiff || brand.is_some_and(|brand| UNSUPPORTED_BRANDS.contains(&brand)) {
+    if is_tiff || has_unsupported_brand(file) {
         return Err(Error::new(422, "photo-format"));
     }
     let parsed = DynImage::from_bytes(Bytes::copy_from_slice(file));

@@ -32,7 +32,6 @@ pub use accounts::{
     own_dues, set_dues,
 };
 pub use balances::former;
-pub use balances::parts::joint_summary;
 pub(crate) use bank_transfers::side::written_off;
 pub use bank_transfers::types::*;
 pub use common::access::{denom, require_recorder, require_running, require_statement};
@@ -55,6 +54,7 @@ pub use history::periods::awaits_holder;
 pub(crate) use history::periods::newcomer_fraction;
 pub use joint::shares::partners;
 pub use joint_steps::decisions::{decision, partners_denom};
+pub use joint_steps::figures::{available, bounced, joint_summary, unpaid, waiting};
 pub use joint_steps::handover_steps::accept_handover;
 pub use joint_steps::to_check;
 pub use ledger::lines::{Line, latest_lines};
@@ -97,8 +97,11 @@ pub use statements::types::*;
 pub use views::announcements::announcements;
 pub(crate) use views::duplicates::{check_new_entry, check_new_payments};
 pub(crate) use views::plain_income;
-pub use views::previews::{FoundingShare, consequences, founding_shares, unpaid_dues};
+pub use views::previews::{
+    FoundingShare, Outlook, consequences, founding_shares, outlook, unpaid_dues,
+};
 pub use views::status::{Status, held_balances, status};
+pub use views::task_details::row_name;
 pub use views::tasks::tasks;
 pub(crate) use views::updates::new_debts;
 pub use views::updates::updates;

@@ -74,6 +74,7 @@ async fn convert_group(
         registers,
         caches: &Caches::default(),
         links: None,
+        shared_costs: None,
         chain,
         model: chain,
         readable: &Readable::new(),

@@ -123,6 +123,7 @@ impl Visit<'_> {
     pub fn context(&self) -> Context<'_> {
         Context {
             links: None,
+            shared_costs: None,
             db: &self.site.db,
             registers: &self.site.registers,
             caches: &self.site.caches,

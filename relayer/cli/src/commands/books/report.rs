@@ -50,7 +50,11 @@ impl Report for YearReport {
             ("Spending", self.spending, &self.spending_by_payee),
         ] {
             lines.push(line(label, total));
-            lines.extend(rows.iter().map(|row| indent(&line(&row.label, row.amount))));
+            for row in rows {
+                lines.push(indent(&line(&row.label, row.amount)));
+                let titles = row.purposes.iter().map(|purpose| &purpose.title);
+                lines.extend(titles.map(|title| indent(&indent(&display::line(title)))));
+            }
         }
         if self.members_money != 0 {
             lines.push(line("Members' own money", self.members_money));

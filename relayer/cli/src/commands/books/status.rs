@@ -146,7 +146,9 @@ fn entries_and_payments(status: &Status) -> Vec<String> {
 }
 
 fn debts(status: &Status) -> Vec<String> {
-    let debts = status.debts.iter().map(|debt| match &debt.warning {
+    let debts = status.debts.iter();
+    let debts = debts.filter(|debt| !status.is_listed_to_pay(debt));
+    let debts = debts.map(|debt| match &debt.warning {
         Some(warning) => format!("{} {warning}", debt.heading),
         None => debt.heading.clone(),
     });

@@ -55,11 +55,11 @@ pub(super) fn name_cell(
     Text::link(directory.name(number), account_path(group, number)).valued(exported)
 }
 
-/// A payment in advance is negative.
-fn owed_cell(req: &RequestContext, units: i64, denom: &str) -> Text {
-    let decimals = req.words.decimals(denom);
-    Text::from(req.words.minor_units(units, decimals))
-        .valued(Words::default().minor_units(units, decimals))
+/// Shows an amount with its currency. Exports have the bare number. A payment in advance is negative.
+fn amount_cell(req: &RequestContext, units: i64, denom: &str) -> Text {
+    let currency = folkmoot_api::books::currency(denom).unwrap_or_default();
+    Text::from(req.price(units, currency))
+        .valued(Words::default().minor_units(units, req.words.decimals(denom)))
         .exported("minor_units", units)
         .styled("figure")
 }
@@ -79,15 +79,19 @@ pub(super) fn dues_table(
         .first_by_name(numbers, page.rows_needed(id));
     page.counted_table(id, columns, numbers.len(), rows, |number| {
         let account = accounts.account(number);
+        let paid = Coin::new(account.paid, &denom);
         let note = account.unconfirmed.map(|units| {
             let amount = req.words.money(&Coin::new(units.unsigned_abs(), &denom));
             format!("{}: {amount}", req.t("to-confirm"))
         });
         [
             name_cell(req, group, &accounts.directory, number).noted(note.unwrap_or_default()),
-            req.amount(&Coin::new(account.paid, &denom)),
-            owed_cell(req, accounts.owed(number), &denom),
-            Text::of(books::printed_reference(&account.reference)),
+            Text {
+                text: req.words.money(&paid),
+                ..req.amount(&paid)
+            },
+            amount_cell(req, accounts.owed(number), &denom),
+            Text::of(books::printed_reference(&account.reference)).styled("unbroken"),
         ]
     })
 }
@@ -146,10 +150,7 @@ fn register(
     let columns = ["member", "capital"];
     let table = page.counted_table("capital", columns, holders.len(), rows, |number| {
         let capital = accounts.account(number).capital.unwrap_or_default();
-        let amount = match u64::try_from(capital) {
-            Ok(units) => req.amount(&Coin::new(units, denom)),
-            Err(_) => Text::from(req.price(capital, currency)).styled("figure"),
-        };
+        let amount = amount_cell(req, capital, denom);
         [name_cell(req, group, &accounts.directory, number), amount]
     });
     (

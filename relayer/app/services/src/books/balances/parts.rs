@@ -153,8 +153,8 @@ pub(crate) fn old_refund(joint: &Group, partner: &str, exit: Exit) -> Option<Uin
     (is_closing || !share.paid_in.is_zero()).then_some(refund.into())
 }
 
-/// Returns `None` unless the group keeps joint books. Entries' dates are private, so an outsider gets the contract's figures.
-pub async fn joint_summary(cx: Context<'_>, joint: &Group) -> Result<Option<JointSummary>, Error> {
+/// Leaves `reserved` to `figures::joint_summary`. Entries' dates are private, so an outsider gets the contract's figures.
+pub(crate) async fn summary(cx: Context<'_>, joint: &Group) -> Result<Option<JointSummary>, Error> {
     if !cx.readable.contains_key(joint.address()) {
         return Ok(summarise(cx, joint, &Balances::default()));
     }
@@ -175,13 +175,11 @@ fn summarise(cx: Context<'_>, joint: &Group, balances: &Balances) -> Option<Join
         refund: fair_refund(joint, balances, &partner.group, Exit::Left).into(),
         unpaid: Uint256::from(books.unpaid(&partner.group)),
     });
-    let free = periods::spendable(joint, &books.denom)
-        .saturating_sub(balances.reserved.unsigned_abs().into());
     Some(JointSummary {
         stage: books.stage,
         account_holder: partner_named(cx, joint, &books.account_holder),
         available,
-        reserved: available.saturating_sub(free),
+        reserved: Uint256::zero(),
         partners: partners.collect(),
         periods: history(cx, joint, balances, |_| true),
     })

@@ -3,6 +3,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::base::shared_costs::Purpose;
+
 /// Money that goes back keeps its category, so a returned debit lowers the dues.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
@@ -57,4 +59,7 @@ pub struct LedgerPart {
 pub struct ReportRow {
     pub label: String,
     pub amount: i64,
+    /// The largest payments in it. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub purposes: Vec<Purpose>,
 }

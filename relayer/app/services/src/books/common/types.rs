@@ -4,6 +4,7 @@
 //! language. A field such as `may_pay` says whether the caller may take that step.
 
 use super::category::{Category, LedgerPart};
+use crate::base::shared_costs::Purpose;
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::{self, Entry};
@@ -84,10 +85,18 @@ pub struct PaymentToMake {
     /// The group whose treasurer makes the transfer.
     pub account_holder: NamedGroup,
     pub description: String,
+    /// The page of the booking or the proposal, if the caller may open it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub path: Option<String>,
+    /// For a payment to another group, its ID in `debts`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub debt: Option<String>,
     pub proposal: Option<ProposalId>,
     pub receipt: Option<ReceiptFile>,
     /// Only for a caller who may pay.
     pub bank_details: Option<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub lacks_bank_details: bool,
     pub warning: Option<String>,
     /// What each side's treasurer has recorded so far. Omitted if empty.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -138,6 +147,9 @@ pub struct Debt {
     pub payee: NamedGroup,
     /// The group whose bank account receives the money.
     pub account_holder: NamedGroup,
+    /// Set for a venture's refund and for a shared cost.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub purpose: Option<Purpose>,
     /// False if both groups' money is in one bank account.
     pub needs_transfer: bool,
     /// What each side's treasurer has recorded so far. Omitted if empty.
@@ -243,7 +255,7 @@ pub struct JointSummary {
     pub account_holder: NamedGroup,
     /// The balance, less the payments that have passed and haven't been executed.
     pub available: Uint256,
-    /// The part of `available` that is kept for former partners, or that a former account holder has yet to hand over.
+    /// The part of `available` that is kept for former partners, has bounced, or has yet to be handed over.
     #[serde(default, skip_serializing_if = "Uint256::is_zero")]
     pub reserved: Uint256,
     pub partners: Vec<PartnerSummary>,

@@ -59,6 +59,19 @@ pub(crate) async fn open<'a>(
     Ok(found)
 }
 
+/// Like [`open`], for adding up amounts. It leaves out the checks of other sites' reports and the payees' bank accounts.
+pub(crate) async fn unsettled<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+) -> Result<Vec<Obligation<'a>>, Error> {
+    let mut found = gather(cx, group, &mut Selection::default()).await?;
+    for obligation in &mut found {
+        end_sides(cx, obligation).await?;
+    }
+    found.retain(|obligation| obligation.is_open() && !obligation.is_over_for(group));
+    Ok(found)
+}
+
 /// Returns the open obligation with this [`Obligation::payment_id`], if there is one. It loads only that payment, unless
 /// it is a refund or a balance, whose amount depends on its partner's other refunds.
 pub(crate) async fn open_payment<'a>(

@@ -1,7 +1,5 @@
-//! Brings running books to the free money, and keeps payments within it.
+//! Brings running books to the free money.
 
-use cosmwasm_std::Coin;
-use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
@@ -12,7 +10,7 @@ use crate::books::balances::load::balances_of;
 use crate::books::balances::types::Balances;
 use crate::books::common::access::{acts_for, is_running, not_the_treasurer, require_running};
 use crate::books::common::types::DraftEntry;
-use crate::books::history::periods::{awaits_holder, spendable};
+use crate::books::history::periods::awaits_holder;
 use crate::books::ledger::records::Income;
 use crate::books::recording::income;
 
@@ -44,40 +42,4 @@ pub async fn correct_books(cx: Context<'_>, joint: &Group, key: &str) -> Result<
     let balances = balances_of(cx, joint).await?;
     let entry = next_entry(cx, joint, &balances).ok_or_else(|| Error::missing("not-waiting"))?;
     income::draft_with_advance(cx, joint, entry, key).await
-}
-
-/// Refuses a payment that would take money which the venture owes to a partner.
-pub(crate) async fn require_free(
-    cx: Context<'_>,
-    joint: &Group,
-    payment: &Coin,
-) -> Result<(), Error> {
-    let reserved = balances_of(cx, joint).await?.reserved;
-    if reserved <= 0 {
-        return Ok(());
-    }
-    let free = spendable(joint, &payment.denom).saturating_sub(reserved.unsigned_abs().into());
-    if payment.amount <= free {
-        return Ok(());
-    }
-    Err(Error::conflict("above-free-money").because(say!(
-        cx.words,
-        "balance-free-limit",
-        amount = cx.words.money(payment),
-        limit = cx.words.money(&Coin::new(free, &payment.denom))
-    )))
-}
-
-/// Like [`require_free`], for the shares that a venture would put into a larger one.
-pub(crate) async fn require_free_shares(
-    cx: Context<'_>,
-    joint: &Group,
-    actions: &[Action],
-) -> Result<(), Error> {
-    for action in actions {
-        if let Action::PayShare { amount, .. } = action {
-            require_free(cx, joint, amount).await?;
-        }
-    }
-    Ok(())
 }

@@ -6,7 +6,7 @@ use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::corrections::require_free_shares;
+use super::figures::require_free_shares;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::membership::joint_groups_of;

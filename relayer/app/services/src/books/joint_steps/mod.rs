@@ -2,6 +2,7 @@
 
 pub(crate) mod corrections;
 pub(super) mod decisions;
+pub(crate) mod figures;
 pub(super) mod handover_steps;
 pub mod routes;
 pub mod to_check;

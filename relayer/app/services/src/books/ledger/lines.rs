@@ -10,12 +10,14 @@ use folkmoot_journal::{Group, Movement};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::committee_returns;
 use super::records::{
     EntryKind, Income, IncomeItem, ItemId, Party, Payer, Payment, describe, payer_of,
 };
+use super::{committee_returns, purpose};
 use crate::base::context::Context;
+use crate::base::paths;
 use crate::base::register::Reference;
+use crate::base::shared_costs::Purpose;
 use crate::books::common::custody::share_budget;
 use crate::books::common::names::quoted;
 use crate::books::history::key::PaymentPosition;
@@ -27,6 +29,8 @@ pub struct Line<'a> {
     /// The payer or payee, if a record names one.
     pub party: Option<String>,
     pub description: Option<String>,
+    /// The page of the booking or other shared cost that the description names.
+    pub path: Option<String>,
     pub(crate) source: Source,
     pub(crate) position: PaymentPosition,
 }
@@ -48,9 +52,38 @@ impl<'a> Line<'a> {
             movement: Cow::Borrowed(movements::at(group, position.index)),
             party: None,
             description: None,
+            path: None,
             source: Source::Other,
             position,
         }
+    }
+
+    fn describe_as(&mut self, purpose: Purpose) {
+        self.description = Some(purpose.title);
+        self.path = purpose.path;
+    }
+
+    /// Returns the description, with the page of the booking or else of the proposal.
+    pub(crate) fn purpose(&self, cx: Context<'_>, group: &Group) -> Option<Purpose> {
+        let title = self.description.clone().filter(|title| !title.is_empty())?;
+        let is_readable = cx.model.group(group.address()).is_some();
+        let proposal = self.movement.proposal.filter(|_| is_readable);
+        let proposal = proposal.map(|id| paths::proposal(group.address(), id));
+        Some(Purpose {
+            title,
+            path: self.path.clone().or(proposal),
+        })
+    }
+
+    /// If this line gives back the money of the group's own cancelled payment, returns that payment's line.
+    pub(crate) fn cancelled(&self, cx: Context<'_>, group: &'a Group) -> Option<Self> {
+        let id = match self.entry_kind() {
+            Some(EntryKind::Return(id)) => id.as_str(),
+            _ if self.is_return() => self.movement.other.as_str(),
+            _ => return None,
+        };
+        let key = id.strip_suffix(&format!("-{}", group.address()));
+        Some(payment(cx, group, find_payment(group, key.unwrap_or(id))?))
     }
 
     /// Returns the kind of the entry that the line is an item of.
@@ -145,22 +178,19 @@ pub(crate) fn payment<'a>(
         line.party = Some(quoted(cx, payee));
         line.description = match line.movement.cause.as_str() {
             Movement::DEBT_ASSIGNED => Some(say!(cx.words, "parts-refund-from-debt")),
-            Movement::PARTNER_SETTLED => Some(say!(cx.words, "books-refund")),
             _ if proposal.is_none() && share_budget(group, payee) && group.budget().is_some() => {
                 Some(say!(cx.words, "books-budget-returned"))
             }
-            _ if proposal.is_none() && is_shared_cost(group, &line.movement) => {
+            _ if proposal.is_none() && purpose::within_limit(group, position).is_some() => {
                 Some(say!(cx.words, "books-shared-cost"))
             }
             _ => proposal.map(|proposal| cx.resolver().shown(&proposal.view.title)),
         };
+        if let Some(found) = purpose::of_payment(cx, group, position) {
+            line.describe_as(found);
+        }
     }
     line
-}
-
-fn is_shared_cost(group: &Group, movement: &Movement) -> bool {
-    let mut costs = group.paid_costs().iter();
-    costs.any(|cost| cost.height == movement.height && cost.to == movement.other)
 }
 
 /// Describes the return of a member's own money like any other payment to them. It has no stored record.
@@ -221,6 +251,10 @@ fn without_record<'a>(cx: Context<'_>, group: &'a Group, position: PaymentPositi
     });
     if let Some(Payer::Known(payer)) = payer_of(cx, &line.movement.other) {
         line.party = Some(quoted(cx, payer));
+        let entry = movements::at(group, position.index);
+        if let Some(found) = purpose::of_entry(cx, group, &entry.other, &entry.coin) {
+            line.describe_as(found);
+        }
         payer
             .address()
             .clone_into(&mut line.movement.to_mut().other);
@@ -274,7 +308,8 @@ fn items<'a>(cx: Context<'_>, group: &Group, position: PaymentPosition) -> Optio
             movement: Cow::Owned(movement),
             position,
             party: Some(party),
-            description: Some(item.shown_description(cx, group)),
+            description: Some(item.shown_description(cx, group, &kind)),
+            path: None,
             source: Source::Item {
                 id: (entry, place),
                 item,

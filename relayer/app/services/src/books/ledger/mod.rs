@@ -9,4 +9,5 @@ pub(super) mod lines;
 pub mod opening_entry;
 pub(super) mod payee_seat;
 pub(super) mod position;
+pub(super) mod purpose;
 pub(super) mod records;

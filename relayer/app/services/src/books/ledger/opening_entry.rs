@@ -109,7 +109,7 @@ pub async fn candidates(cx: Context<'_>, group: &Group) -> Result<Vec<Candidate>
         .take(MAX_CANDIDATES);
     let candidates = earliest.map(|(id, item)| Candidate {
         id: public_id(id),
-        heading: item.in_words(cx, group, &denom),
+        heading: item.in_words(cx, group, &denom, &EntryKind::Income),
         is_opening: marks.is_opening(id, &item),
     });
     Ok(candidates.collect())

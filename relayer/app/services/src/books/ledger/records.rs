@@ -240,11 +240,16 @@ impl IncomeItem {
     }
 
     /// Returns the description as the caller may see it.
-    pub(crate) fn shown_description(&self, cx: Context<'_>, group: &Group) -> String {
-        if self.is_confidential(cx, group) {
-            say!(cx.words, "income-from-member")
-        } else {
-            self.description.clone()
+    pub(crate) fn shown_description(
+        &self,
+        cx: Context<'_>,
+        group: &Group,
+        kind: &EntryKind,
+    ) -> String {
+        match kind {
+            _ if !self.is_confidential(cx, group) => self.description.clone(),
+            EntryKind::Income => say!(cx.words, "income-from-member"),
+            EntryKind::Charge | EntryKind::Return(_) => say!(cx.words, "dues-charge-hidden"),
         }
     }
 
@@ -265,9 +270,16 @@ impl IncomeItem {
         self
     }
 
-    pub(crate) fn in_words(&self, cx: Context<'_>, group: &Group, denom: &str) -> String {
+    pub(crate) fn in_words(
+        &self,
+        cx: Context<'_>,
+        group: &Group,
+        denom: &str,
+        kind: &EntryKind,
+    ) -> String {
         let payer = self.payer.filter(|_| !self.is_confidential(cx, group));
-        self.summary(cx, group, denom, payer, &self.shown_description(cx, group))
+        let description = self.shown_description(cx, group, kind);
+        self.summary(cx, group, denom, payer, &description)
     }
 
     /// Includes a confidential payer and description, for a caller who has the bank's statement anyway.
@@ -320,7 +332,7 @@ impl Income {
     pub(crate) fn in_words(&self, cx: Context<'_>, group: &Group, denom: &str) -> Vec<String> {
         self.items
             .iter()
-            .map(|item| item.in_words(cx, group, denom))
+            .map(|item| item.in_words(cx, group, denom, &self.kind))
             .collect()
     }
 

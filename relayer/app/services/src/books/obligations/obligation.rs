@@ -410,6 +410,14 @@ impl<'a> Obligation<'a> {
         owed.saturating_sub(self.written_off()).max(0)
     }
 
+    /// Returns the part of an amount owed that counts as approved but not yet paid. Only a payment in the books has one.
+    pub(crate) fn unpaid(&self, side: &Side<'_>, owed: i64) -> i64 {
+        if side.role != Role::Payer || self.position.is_none() {
+            return 0;
+        }
+        owed.saturating_sub(self.written_off()).max(0)
+    }
+
     pub(crate) fn bank_details(&self) -> Option<String> {
         self.pay_to.as_ref().map(|account| account.text.clone())
     }

@@ -21,6 +21,7 @@ use crate::books::debts::{list as obligations, transfer_steps};
 use crate::books::history::movements::positions_to;
 use crate::books::history::periods::awaits_holder;
 use crate::books::ledger::group_payment::GroupPayment;
+use crate::books::ledger::purpose;
 use crate::books::obligations::obligation::Obligation;
 use crate::books::recording::differences::{enter, enter_difference};
 
@@ -100,6 +101,9 @@ fn describe(repeats: &Repeats<'_>, viewed: &Group, obligation: &Obligation<'_>) 
         payer: named(transfer.payer),
         payee: named(transfer.payee),
         account_holder: named(transfer.to_bank),
+        purpose: obligation
+            .position
+            .and_then(|position| purpose::of_payment(cx, transfer.payer, position)),
         needs_transfer: !transfer.is_internal(),
         is_reversal: transfer.entry.reversal,
         is_written_off: obligation.is_written_off(),
@@ -132,6 +136,7 @@ fn describe_balance(
         payer: named(balance.payer),
         payee: named(received.group),
         account_holder: named(received.bank),
+        purpose: None,
         needs_transfer: true,
         is_written_off: false,
         is_reversal: false,

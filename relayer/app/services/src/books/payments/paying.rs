@@ -36,6 +36,7 @@ use crate::books::ledger::cancellable::is_cancellable;
 use crate::books::ledger::cancellations;
 use crate::books::ledger::group_payment::GroupPayment;
 use crate::books::ledger::lines::{self, Source};
+use crate::books::ledger::purpose;
 use crate::books::ledger::records::{Party, Payment};
 use crate::books::obligations::obligation::Obligation;
 use crate::links::trust::findings;
@@ -221,7 +222,10 @@ fn describe_balance(
         payee,
         payer: named(balance.payer),
         account_holder: named(sent.bank),
-        description: say!(words, "books-refund"),
+        description: purpose::refund_title(cx, balance.payer),
+        path: None,
+        debt: None,
+        lacks_bank_details: false,
         proposal: None,
         receipt: None,
         bank_details: balance.bank_details(),
@@ -236,11 +240,13 @@ fn describe_balance(
 async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error> {
     let words = cx.words;
     let line = lines::payment(cx, due.payer, due.position);
+    let path = line.purpose(cx, due.payer).and_then(|found| found.path);
     let shown = line
         .party
         .unwrap_or_else(|| words.foreign(&due.movement.other));
     let payee = cx.chain.group(&due.movement.other);
     let rest = due.obligation.coin(due.obligation.to_pay());
+    let is_debt = due.obligation.between.is_some();
     let mut item = PaymentToMake {
         id: due.id(),
         heading: say!(
@@ -254,6 +260,9 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
         payer: named(due.payer),
         account_holder: named(due.bank),
         description: line.description.unwrap_or_default(),
+        path,
+        debt: is_debt.then(|| due.obligation.id()),
+        lacks_bank_details: false,
         proposal: due.movement.proposal,
         receipt: None,
         bank_details: None,
@@ -268,10 +277,21 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
     if due.awaits_settlement() {
         item.progress.push(say!(words, "share-awaits-settlement"));
     }
-    let Source::Payment(payment) = line.source else {
-        item.bank_details = due.obligation.bank_details();
-        return Ok(item);
-    };
+    match line.source {
+        Source::Payment(payment) => add_payee(cx, due, payment, &mut item).await?,
+        _ => item.bank_details = due.obligation.bank_details(),
+    }
+    Ok(item)
+}
+
+/// Adds the receipt and the payee's current bank details, with a warning if they may be wrong.
+async fn add_payee(
+    cx: Context<'_>,
+    due: &Due<'_>,
+    payment: Payment,
+    item: &mut PaymentToMake,
+) -> Result<(), Error> {
+    let words = cx.words;
     item.receipt = payment.receipt_file();
     item.payee = payment.payee.plain_name(cx, due.payer);
     let sent = payment
@@ -294,9 +314,10 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
     }
     if details.is_empty() {
         details = say!(words, "no-bank-details");
+        item.lacks_bank_details = item.may_pay;
     }
     item.bank_details = item.may_pay.then_some(details);
-    Ok(item)
+    Ok(())
 }
 
 /// Returns the payer's side of a waiting payment that the caller may make.

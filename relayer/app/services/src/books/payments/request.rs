@@ -23,7 +23,7 @@ use crate::books::common::input::{
 use crate::books::common::store;
 use crate::books::common::types::{NewReceipt, Order, Payee, PaymentRequest};
 use crate::books::funding::running_round;
-use crate::books::joint_steps::corrections::require_free;
+use crate::books::joint_steps::figures::require_free;
 use crate::books::ledger::payee_seat::{WITHHELD, payee_name_of};
 use crate::books::ledger::records::{Party, PayeeSeat, Payment};
 use crate::links::minimum_release::require_for_payment;

@@ -23,6 +23,7 @@ use crate::books::common::decisions::{proposal_of, propose};
 use crate::books::common::types::{EntryToConfirm, Order};
 use crate::books::debts::list as obligations;
 use crate::books::history::periods;
+use crate::books::ledger::purpose;
 use crate::books::ledger::records::{EntryKind, Income, Payer, describe, payer_of};
 use crate::books::obligations::obligation::Obligation;
 
@@ -146,7 +147,7 @@ fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<Stri
                     if item.payer == Some(recorded.seat) && !entry.reversal {
                         item.in_full(cx, group, &entry.amount.denom)
                     } else {
-                        item.in_words(cx, group, &entry.amount.denom)
+                        item.in_words(cx, group, &entry.amount.denom, &income.kind)
                     }
                 })
                 .collect::<Vec<_>>()
@@ -158,7 +159,12 @@ fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<Stri
                 say!(cx.words, "payment-from-unknown-group"),
                 say!(cx.words, "pending-unknown-payer"),
             ],
-            _ => vec![cx.words.foreign(&describe(cx, &entry.reference))],
+            _ => {
+                let found = purpose::of_entry(cx, group, &entry.reference, &entry.amount);
+                let mut texts = vec![describe(cx, &entry.reference)];
+                texts.extend(found.map(|found| found.title));
+                texts.iter().map(|text| cx.words.foreign(text)).collect()
+            }
         },
     }
 }

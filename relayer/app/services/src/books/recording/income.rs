@@ -12,7 +12,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::similar;
+use super::{group_payments, similar};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::paging::{PageQuery, PageRequest, Paged};
@@ -156,8 +156,12 @@ pub async fn record_income(
     key: &str,
 ) -> Result<DraftEntry, Error> {
     cx.mail_hints.only_caller();
-    let items = vec![checked_item(cx, group, new)?];
-    draft(cx, group, &Income::of(EntryKind::Income, items), key).await
+    let item = checked_item(cx, group, new)?;
+    let warning = group_payments::check(cx, group, &item).await?;
+    let income = Income::of(EntryKind::Income, vec![item]);
+    let mut entry = draft(cx, group, &income, key).await?;
+    entry.warning = entry.warning.or(warning);
+    Ok(entry)
 }
 
 /// Records money that the bank has taken without a transfer. A second member confirms it, instead of a vote.
@@ -231,7 +235,7 @@ fn heading(
     item: &IncomeItem,
     kind: &EntryKind,
 ) -> String {
-    let item = item.in_words(cx, group, denom);
+    let item = item.in_words(cx, group, denom, kind);
     match kind {
         EntryKind::Charge => format!("{item} · {}", say!(cx.words, "charge")),
         EntryKind::Income | EntryKind::Return(_) => item,
@@ -261,7 +265,7 @@ pub fn reversible_page(
         id: public_id(id),
         heading: heading(cx, group, &denom, &item, &kind),
         money: (&Coin::new(item.amount, &denom)).into(),
-        description: item.shown_description(cx, group),
+        description: item.shown_description(cx, group, &kind),
         date: item.date,
     }))
 }

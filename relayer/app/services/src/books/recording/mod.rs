@@ -3,6 +3,7 @@
 pub(super) mod differences;
 pub(super) mod discards;
 pub(super) mod entries;
+mod group_payments;
 pub(super) mod income;
 pub mod opening;
 mod similar;

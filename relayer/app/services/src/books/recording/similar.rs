@@ -67,6 +67,6 @@ pub(crate) fn warning(
     let other = others
         .iter()
         .rfind(|other| is_alike(cx, group, item, other))?;
-    let shown = other.in_words(cx, group, denom);
+    let shown = other.in_words(cx, group, denom, &record.kind);
     (!item.is_confidential(cx, group)).then(|| say!(cx.words, "entry-repeated", item = shown))
 }

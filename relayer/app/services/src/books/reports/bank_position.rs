@@ -7,17 +7,11 @@ use jiff::civil::Date;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::outstanding::Outstanding;
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::books::bank_transfers::transfers::Transfer;
-use crate::books::bank_transfers::types::Role;
-use crate::books::common::custody::{bank_at, is_same, with_held};
-use crate::books::common::input::date_of;
-use crate::books::debts::list as obligations;
 use crate::books::history::amounts::total;
-use crate::books::history::movements;
-use crate::books::ledger::index::{self as ledger_index, around, signed};
-use crate::books::obligations::payment_selection::Selection;
+use crate::books::ledger::index::around;
 use crate::books::statements::bank_dates::BankDates;
 use crate::books::statements::doubts::price;
 use crate::books::statements::statement::KEEP_DAYS;
@@ -26,9 +20,9 @@ use crate::books::statements::{bank_balances, expected};
 /// The closing balance, `unpaid`, `held` and `in_transit` add up to `expected_balance`.
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct BankPosition {
-    /// The payments from this account that were approved by the last day, but not yet transferred.
+    /// The group's own payments that were approved by the last day, but not yet transferred.
     pub unpaid: i64,
-    /// The balances of the joint groups and committees whose money was in this account.
+    /// The money of joint groups and committees in this account, including their payments that were not yet transferred.
     pub held: i64,
     /// Everything else that the bank and the books count on different days, such as an overpayment.
     pub in_transit: i64,
@@ -48,12 +42,13 @@ pub struct StatementCheck {
 }
 
 /// The year runs from `first` to `last`.
-pub(crate) async fn position(
+pub(super) async fn position(
     cx: Context<'_>,
     bank: &Group,
     denom: &str,
     (first, last): (Date, Date),
     closing_balance: i64,
+    outstanding: &Outstanding,
     dates: &BankDates,
 ) -> Result<BankPosition, Error> {
     let readable = &cx.readable.including_former();
@@ -87,8 +82,7 @@ pub(crate) async fn position(
     let statement =
         stated.map(|(day, bank_balance)| compare(cx, denom, day, bank_balance, expected_on(day)));
     let expected_balance = expected_on(last);
-    let unpaid = unpaid(cx, bank, denom, last, dates).await?;
-    let held = held(cx, bank, denom, last);
+    let (unpaid, held) = (outstanding.unpaid, outstanding.held);
     let explained = closing_balance.saturating_add(unpaid).saturating_add(held);
     Ok(BankPosition {
         unpaid,
@@ -128,57 +122,4 @@ fn compare(
         expected_balance,
         summary,
     }
-}
-
-async fn unpaid(
-    cx: Context<'_>,
-    bank: &Group,
-    denom: &str,
-    day: Date,
-    dates: &BankDates,
-) -> Result<i64, Error> {
-    let mut selection = Selection::during(around(day, day));
-    let mut unpaid = 0_i64;
-    for obligation in obligations::list(cx, bank, &mut selection).await? {
-        let Some(side) = obligation
-            .side(Role::Payer)
-            .filter(|side| is_same(side.bank, bank))
-        else {
-            continue;
-        };
-        let is_approved = obligation.position.is_some() && date_of(cx, obligation.at) <= day;
-        if is_approved && obligation.amount.denom == denom {
-            let later = side
-                .rows
-                .iter()
-                .filter(|row| dates.of_transfer(cx, &obligation, side, row) > day);
-            let owed = side.owed().saturating_add(total(later.map(Transfer::paid)));
-            unpaid = unpaid.saturating_add(owed.max(0));
-        }
-    }
-    Ok(unpaid)
-}
-
-/// Returns the joint groups and committees whose money was in a bank account at the end of a day.
-pub(super) fn held_on<'a>(cx: Context<'a>, bank: &'a Group, day: Date) -> Vec<&'a Group> {
-    let mut all = with_held(cx.chain, bank).split_off(1);
-    all.retain(|group| {
-        let movement = movements::last_while(group, |movement| date_of(cx, movement.at) <= day);
-        let mut changes = group.history.holder_changes().iter();
-        let change = changes.rfind(|change| date_of(cx, change.at) <= day);
-        let height = movement
-            .map_or(0, |movement| movement.height)
-            .max(change.map_or(0, |change| change.height));
-        is_same(bank_at(cx.chain, group, height.saturating_add(1)), bank)
-    });
-    all
-}
-
-fn held(cx: Context<'_>, bank: &Group, denom: &str, day: Date) -> i64 {
-    let balances = held_on(cx, bank, day).into_iter().map(|group| {
-        let (earlier, mut lines) = ledger_index::during(cx, group, denom, &around(day, day));
-        lines.retain(|line| date_of(cx, line.movement.at) <= day);
-        earlier.saturating_add(total(lines.iter().map(|line| signed(&line.movement))))
-    });
-    total(balances)
 }

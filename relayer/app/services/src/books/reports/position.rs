@@ -7,27 +7,23 @@ use jiff::civil::Date;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::bank_position::{BankPosition, held_on};
-use super::side_on_day::SideOnDay;
+use super::bank_position::BankPosition;
+use super::outstanding::Outstanding;
+use super::rows::Rows;
 use super::venture_share;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::accounts::{Credits, Fund, balances_elsewhere};
 use crate::books::balances::unbooked;
-use crate::books::bank_transfers::types::Role;
 use crate::books::common::category::ReportRow;
-use crate::books::common::custody::is_same;
 use crate::books::common::input::date_of;
 use crate::books::common::names::quoted;
-use crate::books::debts::list as obligations;
 use crate::books::history::amounts::{total, units};
 use crate::books::history::movements;
-use crate::books::ledger::index::{around, signed};
-use crate::books::obligations::payment_selection::Selection;
-use crate::books::statements::bank_dates::BankDates;
+use crate::books::ledger::index::signed;
 
 /// Amounts are in the currency's smallest unit. The books know nothing of equipment, stock or loans.
-#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "ReportPosition")]
 pub struct Position {
     /// The year's last day, or today if that is earlier.
@@ -42,24 +38,10 @@ pub struct Position {
     pub share_capital: i64,
 }
 
-/// How much more the bank account has than the books, because of open obligations.
-#[derive(Default)]
-struct Unbooked {
-    own: i64,
-    /// For the joint groups and committees whose money the group holds.
-    held: i64,
-}
-
-fn add(rows: &mut Vec<ReportRow>, label: String, amount: i64) {
-    match rows.iter_mut().find(|row| row.label == label) {
-        Some(row) => row.amount = row.amount.saturating_add(amount),
-        None if amount != 0 => rows.push(ReportRow { label, amount }),
-        None => {}
-    }
-}
-
-fn sum(rows: &[ReportRow]) -> i64 {
-    total(rows.iter().map(|row| row.amount))
+/// The three tables of a position, while they are added up.
+struct Tables {
+    has: Rows,
+    outstanding: Outstanding,
 }
 
 /// `bank` is `None` for a group whose money is in another group's account.
@@ -70,150 +52,84 @@ pub(super) async fn on(
     last: Date,
     closing_balance: i64,
     bank: Option<&BankPosition>,
-    dates: &BankDates,
+    outstanding: Outstanding,
 ) -> Result<Position, Error> {
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
     let words = cx.words;
     let day = last.min(date_of(cx, cx.now()));
-    let mut position = Position {
-        day: day.to_string(),
-        ..Position::default()
+    let mut tables = Tables {
+        has: Rows::default(),
+        outstanding,
     };
-    let unbooked_sums = position
-        .add_obligations(cx, group, denom, day, dates)
-        .await?;
     if let Some(bank) = bank {
-        add(
-            &mut position.has,
-            say!(words, "position-bank"),
-            bank.expected_balance,
-        );
-        let mut held = bank.held.saturating_add(unbooked_sums.held);
-        for joint in held_on(cx, group, day) {
-            held = held.saturating_add(unbooked::on(cx, joint, denom, day).await?);
-        }
-        let label = match held {
+        tables.add_asset(say!(words, "position-bank"), bank.expected_balance);
+        let label = match bank.held {
             0.. => say!(words, "report-held"),
             _ => say!(words, "position-advanced"),
         };
-        position.add_claim(label, held.saturating_neg());
+        tables.add_claim(label, bank.held.saturating_neg());
     } else {
         let uncorrected = unbooked::on(cx, group, denom, day).await?;
-        let money = total([closing_balance, unbooked_sums.own, uncorrected]);
+        let money = total([closing_balance, tables.outstanding.unbooked, uncorrected]);
         match money {
-            0.. => add(
-                &mut position.has,
-                say!(words, "position-with-holder"),
-                money,
-            ),
-            _ => position.add_claim(say!(words, "position-from-holder"), money),
+            0.. => tables.add_asset(say!(words, "position-with-holder"), money),
+            _ => tables.add_claim(say!(words, "position-from-holder"), money),
         }
     }
     for (joint, amount) in venture_share::all(cx, group, denom, day).await? {
-        add(
-            &mut position.has,
-            say!(words, "position-share", group = quoted(cx, joint)),
-            amount,
-        );
+        let label = say!(words, "position-share", group = quoted(cx, joint));
+        tables.add_asset(label, amount);
     }
-    position.add_accounts(cx, group, last).await?;
-    add(
-        &mut position.owes,
-        say!(words, "position-stakes"),
-        stakes(cx, group, denom, day),
-    );
-    position.net = sum(&position.has)
-        .saturating_add(sum(&position.is_owed))
-        .saturating_sub(sum(&position.owes));
-    Ok(position)
+    let share_capital = tables.add_accounts(cx, group, last).await?;
+    let stakes = stakes(cx, group, denom, day);
+    tables.add_claim(say!(words, "position-stakes"), stakes.saturating_neg());
+    let Outstanding { is_owed, owes, .. } = tables.outstanding;
+    Ok(Position {
+        day: day.to_string(),
+        net: total([tables.has.total(), is_owed.total()]).saturating_sub(owes.total()),
+        has: tables.has.finish(cx),
+        is_owed: is_owed.finish(cx),
+        owes: owes.finish(cx),
+        share_capital,
+    })
 }
 
-impl Position {
+impl Tables {
+    fn add_asset(&mut self, label: String, amount: i64) {
+        self.has.add(label, amount, None);
+    }
+
     /// A negative amount is one that the group owes.
     fn add_claim(&mut self, label: String, amount: i64) {
-        let rows = if amount > 0 {
-            &mut self.is_owed
-        } else {
-            &mut self.owes
-        };
-        add(rows, label, amount.saturating_abs());
+        let rows = self.outstanding.rows_for(amount);
+        rows.add(label, amount.saturating_abs(), None);
     }
 
-    async fn add_obligations(
-        &mut self,
-        cx: Context<'_>,
-        group: &Group,
-        denom: &str,
-        day: Date,
-        dates: &BankDates,
-    ) -> Result<Unbooked, Error> {
-        let mut selection = Selection::during(around(day, day));
-        let mut sums = Unbooked::default();
-        for obligation in obligations::list(cx, group, &mut selection).await? {
-            if obligation.amount.denom != denom || date_of(cx, obligation.at) > day {
-                continue;
-            }
-            for side in obligation
-                .sides
-                .iter()
-                .filter(|side| side.belongs_to(group))
-            {
-                let dated = SideOnDay::new(cx, &obligation, side, day, dates);
-                if !is_same(side.group, group) {
-                    sums.held = sums.held.saturating_add(dated.unbooked);
-                    continue;
-                }
-                // A joint group already has the money that is on its way to a new account holder.
-                if obligation.handover.is_some() && side.role == Role::Payee {
-                    continue;
-                }
-                sums.own = sums.own.saturating_add(dated.unbooked);
-                let label = match obligation
-                    .sides
-                    .iter()
-                    .find(|other| other.role != side.role)
-                {
-                    Some(other) => quoted(cx, other.group),
-                    None if side.role == Role::Payer && dated.owed > 0 => {
-                        say!(cx.words, "report-unpaid")
-                    }
-                    None => say!(cx.words, "position-overpaid"),
-                };
-                self.add_claim(label, side.signed(dated.owed));
-            }
-        }
-        Ok(sums)
-    }
-
+    /// Adds the dues and the shares in other groups, and returns the members' share capital.
     async fn add_accounts(
         &mut self,
         cx: Context<'_>,
         group: &Group,
         day: Date,
-    ) -> Result<(), Error> {
+    ) -> Result<i64, Error> {
         let words = cx.words;
         let credits = Credits::load(cx, group).await?;
-        self.share_capital = total(credits.balances_on(Fund::Capital, day).into_values());
         let debts = credits.balances_on(Fund::Dues, day);
         let arrears = total(debts.values().copied().filter(|debt| *debt > 0));
         let advances = total(debts.values().copied().filter(|debt| *debt < 0));
         self.add_claim(say!(words, "position-arrears"), arrears);
         self.add_claim(say!(words, "position-advances"), advances);
         for (parent, debt) in balances_elsewhere(cx, group, Fund::Dues, day).await? {
-            self.add_claim(
-                say!(words, "position-dues", group = quoted(cx, parent)),
-                debt.saturating_neg(),
-            );
+            let label = say!(words, "position-dues", group = quoted(cx, parent));
+            self.add_claim(label, debt.saturating_neg());
         }
         for (parent, capital) in balances_elsewhere(cx, group, Fund::Capital, day).await? {
-            add(
-                &mut self.has,
-                say!(words, "position-share", group = quoted(cx, parent)),
-                capital,
-            );
+            let label = say!(words, "position-share", group = quoted(cx, parent));
+            self.add_asset(label, capital);
         }
-        Ok(())
+        let shares = credits.balances_on(Fund::Capital, day);
+        Ok(total(shares.into_values()))
     }
 }
 

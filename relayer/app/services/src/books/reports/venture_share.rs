@@ -9,7 +9,7 @@ use super::classification::Classifier;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::balances::load::balances_of;
-use crate::books::balances::parts::joint_summary;
+use crate::books::balances::parts;
 use crate::books::common::category::Category;
 use crate::books::common::custody::joint_groups;
 use crate::books::common::input::date_of;
@@ -36,7 +36,7 @@ pub(super) async fn all<'a>(
         {
             continue;
         }
-        let Some(summary) = joint_summary(cx, joint).await? else {
+        let Some(summary) = parts::summary(cx, joint).await? else {
             continue;
         };
         let share = Share {

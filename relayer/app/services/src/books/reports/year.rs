@@ -1,7 +1,5 @@
 //! A year's income and spending.
 
-use std::collections::BTreeMap;
-
 use folkmoot_api::books::currency;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
@@ -12,9 +10,12 @@ use serde::{Deserialize, Serialize};
 
 use super::bank_position::{self as report_bank, BankPosition};
 use super::classification::Classifier;
+use super::outstanding::Outstanding;
 use super::position::{self, Position};
+use super::rows::Rows;
 use crate::base::context::Context;
 use crate::base::error::Error;
+use crate::base::shared_costs::Purpose;
 use crate::books::common::access::{
     acts_for, has_own_account, not_the_treasurer, recorder, require_books,
 };
@@ -23,8 +24,7 @@ use crate::books::common::input::{date_of, invalid};
 use crate::books::common::store::Setting;
 use crate::books::common::time_zone;
 use crate::books::common::unreadable;
-use crate::books::history::amounts::total;
-use crate::books::history::movements::ENTRY;
+use crate::books::history::movements::{ENTRY, is_payment};
 use crate::books::ledger::index::{self as ledger_index, around, signed};
 use crate::books::ledger::lines::{Line, Source};
 use crate::books::ledger::records::EntryKind;
@@ -99,7 +99,9 @@ fn label(cx: Context<'_>, group: &Group, line: &Line<'_>, category: Category) ->
     let description = words.foreign(line.description.as_deref().unwrap_or_default());
     match &line.source {
         _ if category == Category::Dues => say!(words, "report-dues"),
-        _ if line.is_return() => say!(words, "report-cancelled"),
+        _ if line.is_return() && cx.chain.group(&movement.other).is_none() => {
+            say!(words, "report-cancelled")
+        }
         Source::Item {
             kind: EntryKind::Charge,
             ..
@@ -125,17 +127,34 @@ fn label(cx: Context<'_>, group: &Group, line: &Line<'_>, category: Category) ->
     }
 }
 
+/// Returns a line's row, and what it was for. A cancelled payment goes back into its payee's row.
+fn row_of(
+    cx: Context<'_>,
+    group: &Group,
+    line: &Line<'_>,
+    category: Category,
+) -> (String, Option<Purpose>) {
+    let cancelled = line.cancelled(cx, group);
+    let line = cancelled.as_ref().unwrap_or(line);
+    // An entry's text is in its label, unless it may name a member.
+    let is_named = is_payment(&line.movement) || line.path.is_some();
+    let purpose = line.purpose(cx, group).filter(|_| is_named);
+    (label(cx, group, line, category), purpose)
+}
+
 fn add(total: &mut i64, amount: i64) {
     *total = total.saturating_add(amount);
 }
 
 /// Keeps the largest rows, and adds up the others.
-fn largest(cx: Context<'_>, totals: BTreeMap<String, i64>) -> Vec<ReportRow> {
-    let mut rows: Vec<_> = totals
-        .into_iter()
-        .map(|(label, amount)| ReportRow { label, amount })
-        .collect();
-    rows.sort_by_key(|row| std::cmp::Reverse(row.amount));
+fn largest(cx: Context<'_>, rows: Rows) -> Vec<ReportRow> {
+    let mut rows = rows.finish(cx);
+    rows.sort_by(|row, other| {
+        other
+            .amount
+            .cmp(&row.amount)
+            .then(row.label.cmp(&other.label))
+    });
     if rows.len() > MAX_ROWS {
         let rest = rows.split_off(MAX_ROWS - 1);
         rows.push(ReportRow {
@@ -144,6 +163,7 @@ fn largest(cx: Context<'_>, totals: BTreeMap<String, i64>) -> Vec<ReportRow> {
                 .iter()
                 .map(|row| row.amount)
                 .fold(0, i64::saturating_add),
+            purposes: Vec::new(),
         });
     }
     rows
@@ -221,8 +241,8 @@ struct Totals {
     closing_balance: i64,
     /// Each calendar month's income and spending, from January.
     months: [(i64, i64); MONTHS],
-    sources: BTreeMap<String, i64>,
-    payees: BTreeMap<String, i64>,
+    sources: Rows,
+    payees: Rows,
 }
 
 fn month_index(day: Date) -> usize {
@@ -235,7 +255,7 @@ impl Totals {
         category: Category,
         day: Date,
         amount: i64,
-        label: impl FnOnce() -> String,
+        row: impl FnOnce() -> (String, Option<Purpose>),
     ) {
         add(&mut self.closing_balance, amount);
         let (income, spending) = &mut self.months[month_index(day)];
@@ -250,11 +270,13 @@ impl Totals {
             }
             Category::Dues | Category::Income => {
                 add(income, amount);
-                add(self.sources.entry(label()).or_default(), amount);
+                let (label, purpose) = row();
+                self.sources.add(label, amount, purpose);
             }
             Category::Spending => {
                 add(spending, -amount);
-                add(self.payees.entry(label()).or_default(), -amount);
+                let (label, purpose) = row();
+                self.payees.add(label, -amount, purpose);
             }
         }
     }
@@ -271,15 +293,20 @@ async fn totals_between(
     let (earlier, lines) = ledger_index::during(cx, group, denom, &around(first, last));
     let classifier = Classifier::load(cx, group).await?;
     let mut totals = Totals::default();
-    totals.count(Category::Opening, first, earlier, String::new);
+    totals.count(Category::Opening, first, earlier, Default::default);
     for line in lines {
         let day = date_of(cx, line.movement.at);
         if day < first {
-            totals.count(Category::Opening, day, signed(&line.movement), String::new);
+            totals.count(
+                Category::Opening,
+                day,
+                signed(&line.movement),
+                Default::default,
+            );
         } else if day <= last {
             for part in classifier.parts(&line) {
                 totals.count(part.category, day, part.amount, || {
-                    label(cx, group, &line, part.category)
+                    row_of(cx, group, &line, part.category)
                 });
             }
         }
@@ -300,31 +327,17 @@ pub async fn year_report(
     let last = after(MONTHS - 1).last_of_month();
     let totals = totals_between(cx, group, &denom, first, last).await?;
     let dates = matched_dates::load(cx, group, &denom).await?;
-    let bank = if has_own_account(group) {
-        Some(
-            report_bank::position(
-                cx,
-                group,
-                &denom,
-                (first, last),
-                totals.closing_balance,
-                &dates,
-            )
-            .await?,
-        )
-    } else {
-        None
-    };
-    let position = Box::pin(position::on(
-        cx,
-        group,
-        &denom,
-        last,
-        totals.closing_balance,
-        bank.as_ref(),
-        &dates,
-    ))
-    .await?;
+    let closing = totals.closing_balance;
+    let day = last.min(date_of(cx, cx.now()));
+    let outstanding = Box::pin(Outstanding::on(cx, group, &denom, day, &dates)).await?;
+    let mut bank = None;
+    if has_own_account(group) {
+        let year = (first, last);
+        let found = report_bank::position(cx, group, &denom, year, closing, &outstanding, &dates);
+        bank = Some(found.await?);
+    }
+    let position = position::on(cx, group, &denom, last, closing, bank.as_ref(), outstanding);
+    let position = Box::pin(position).await?;
     let unreadable = unreadable::warning(cx, group.address()).await?;
     let months = (0..MONTHS).map(after).map(|start| {
         let (income, spending) = totals.months[month_index(start)];
@@ -340,8 +353,8 @@ pub async fn year_report(
         first_day: first.to_string(),
         last_day: last.to_string(),
         opening_balance: totals.opening_balance,
-        income: total(totals.sources.values().copied()),
-        spending: total(totals.payees.values().copied()),
+        income: totals.sources.total(),
+        spending: totals.payees.total(),
         members_money: totals.members_money,
         share_capital: Some(totals.share_capital).filter(|capital| *capital != 0),
         closing_balance: totals.closing_balance,

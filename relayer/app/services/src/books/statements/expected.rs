@@ -139,12 +139,16 @@ impl Expected {
 
     /// Removes what the caller may not see. She could otherwise import guesses, and find out which of them match.
     pub(crate) fn anonymise(&mut self, cx: Context<'_>, bank: &Group) {
+        let kind = match self.amount {
+            0.. => EntryKind::Income,
+            _ => EntryKind::Charge,
+        };
         if let Some(item) = self
             .item
             .as_mut()
             .filter(|item| item.is_confidential(cx, bank))
         {
-            item.description = item.shown_description(cx, bank);
+            item.description = item.shown_description(cx, bank, &kind);
             item.payer = None;
             self.description.clear();
             self.is_anonymous = true;

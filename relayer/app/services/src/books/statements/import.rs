@@ -334,6 +334,7 @@ fn rows_of(cx: Context<'_>, group: &Group, reading: &Reading) -> Result<Vec<Row>
             is_payer_chosen: false,
             choice: None,
             is_earlier: false,
+            gap_line: transaction.gap_line,
         }
     });
     let mut rows: Vec<_> = rows.collect();

@@ -263,6 +263,7 @@ impl<'a> Comparison<'a> {
                 description: say!(self.cx.words, "opening-balance"),
                 balance: Some(amount),
                 payer: None,
+                gap_line: None,
                 ..first.row.clone()
             };
             let opening = Checked {

@@ -116,6 +116,7 @@ fn shown(comparison: &Comparison<'_>, ventures: &[NamedGroup], checked: &Checked
         payer: credited.or(checked.row.sender()),
         is_credited: credited.is_some(),
         suggested_payer: None,
+        warning: None,
         state: checked.state,
         is_in_opening: comparison.is_in_opening(checked),
         obligation: checked.obligation.clone(),
@@ -133,6 +134,10 @@ fn shown_rows(cx: Context<'_>, group: &Group, comparison: &Comparison<'_>) -> Ve
     let directory = Directory::new(cx, group);
     let rows = comparison.rows.iter().map(|checked| StatementRow {
         suggested_payer: suggested_payer(group, &directory, checked),
+        warning: checked
+            .row
+            .gap_line
+            .map(|line| say!(cx.words, "statement-gap", line = line)),
         ..shown(comparison, &ventures, checked)
     });
     rows.collect()

@@ -72,6 +72,9 @@ pub(crate) struct Row {
     /// Whether it came from an earlier import.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_earlier: bool,
+    /// Its line in the file, if the file leaves out transactions before it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) gap_line: Option<usize>,
 }
 
 impl Row {

@@ -123,6 +123,9 @@ pub struct StatementRow {
     /// a transfer for that, and not as income.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub obligation: Option<String>,
+    /// The one of the statement's `warnings` that is about this row.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub warning: Option<String>,
     /// What it is in the books, or may be.
     pub entries: Vec<OpenEntry>,
 }

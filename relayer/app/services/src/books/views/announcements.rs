@@ -44,13 +44,7 @@ pub async fn announcements(cx: Context<'_>, group: &Group) -> Result<Vec<Notice>
             Some(record) => {
                 let items = record.items.iter();
                 items
-                    .map(|item| {
-                        if key == "update-charge" && item.is_confidential(cx, group) {
-                            say!(cx.words, "dues-charge-hidden")
-                        } else {
-                            item.shown_description(cx, group)
-                        }
-                    })
+                    .map(|item| item.shown_description(cx, group, &record.kind))
                     .collect()
             }
             None => vec![describe(cx, &movement.other)],

@@ -5,5 +5,6 @@ pub(super) mod duplicates;
 pub(crate) mod plain_income;
 pub(super) mod previews;
 pub(super) mod status;
+pub(super) mod task_details;
 pub(super) mod tasks;
 pub(super) mod updates;

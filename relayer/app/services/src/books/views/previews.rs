@@ -24,6 +24,38 @@ use crate::books::ledger::records::Income;
 use crate::books::payments::repeats;
 use crate::books::recording::entries;
 
+/// The consequences of an action, for a page that shows the figures first.
+#[derive(Default)]
+pub struct Outlook {
+    /// Every sentence that has an amount, or moves money.
+    pub figures: Vec<String>,
+    /// The sentences that are the same for every venture.
+    pub conditions: Vec<String>,
+}
+
+impl Outlook {
+    fn sentences(mut self) -> Vec<String> {
+        self.figures.append(&mut self.conditions);
+        self.figures
+    }
+}
+
+/// Like [`consequences`], with the general conditions of leaving or closing set apart.
+pub fn outlook(cx: Context<'_>, group: &Group, action: &Action) -> Outlook {
+    let found = match action {
+        Action::Leave { group: joint } => {
+            let joint = cx.chain.group(joint);
+            joint.map(|joint| departure(cx, joint, group))
+        }
+        Action::CloseVenture {} => refunds(cx, group, None, Exit::Closed),
+        _ => Some(Outlook {
+            figures: consequences(cx, group, action),
+            conditions: Vec::new(),
+        }),
+    };
+    found.unwrap_or_default()
+}
+
 /// Says what an action of a group would do to the books today: the refunds of a departure, or the income to confirm.
 pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<String> {
     let inviting = |address: &str| {
@@ -37,14 +69,14 @@ pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<Stri
             group: joint,
             amount,
         } => inviting(joint).and_then(|joint| paying_in(cx, joint, group, amount)),
-        Action::Leave { group: joint } => cx
-            .chain
-            .group(joint)
-            .map(|joint| departure(cx, joint, group)),
+        Action::Leave { .. } | Action::CloseVenture {} => {
+            Some(outlook(cx, group, action).sentences())
+        }
         Action::RemoveSeat { seat } => {
             let seat = group.state.seats.get(*seat);
             seat.and_then(|seat| {
                 refunds(cx, group, Some(seat.holder.keys().first()?), Exit::Removed)
+                    .map(Outlook::sentences)
             })
         }
         Action::AcceptStake(stake) => {
@@ -57,7 +89,6 @@ pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<Stri
         Action::CancelPayment(cancellation) => {
             Some(vec![cancellations::describe(cx, group, cancellation)])
         }
-        Action::CloseVenture {} => refunds(cx, group, None, Exit::Closed),
         Action::ConfirmEntry(entry) => Income::find(cx, group, &entry.reference, &entry.amount)
             .map(|income| income.in_words(cx, group, &entry.amount.denom)),
         _ => None,
@@ -227,22 +258,18 @@ fn paying_in(cx: Context<'_>, joint: &Group, partner: &Group, share: &Coin) -> O
 }
 
 /// Says what a partner gets back, and what its members can no longer read. The last partner keeps its access.
-fn departure(cx: Context<'_>, joint: &Group, leaver: &Group) -> Vec<String> {
-    let mut sentences = refunds(cx, joint, Some(leaver.address()), Exit::Left).unwrap_or_default();
+fn departure(cx: Context<'_>, joint: &Group, leaver: &Group) -> Outlook {
+    let mut outlook = refunds(cx, joint, Some(leaver.address()), Exit::Left).unwrap_or_default();
     if joint.state.seats.held_count() > 1 {
         let name = cx.words.quoted(joint.name());
-        sentences.push(say!(cx.words, "books-would-lose-access", group = name));
+        let sentence = say!(cx.words, "books-would-lose-access", group = name);
+        outlook.conditions.push(sentence);
     }
-    sentences
+    outlook
 }
 
 /// Describes one partner's departure, or everybody's.
-fn refunds(
-    cx: Context<'_>,
-    joint: &Group,
-    leaver: Option<&str>,
-    exit: Exit,
-) -> Option<Vec<String>> {
+fn refunds(cx: Context<'_>, joint: &Group, leaver: Option<&str>, exit: Exit) -> Option<Outlook> {
     let words = cx.words;
     let books = joint.joint_books().filter(|_| is_running(joint))?;
     let money = |amount: Uint128| words.money(&books.coin(amount.u128()));
@@ -290,17 +317,29 @@ fn refunds(
             amount = money(refund.amount)
         ));
     }
-    all.push(say!(words, "parts-would-keep-debts"));
     all.extend(notes::before_change(cx, joint));
+    all.extend(hands_over.then(|| say!(words, "books-would-hand-over")));
+    Some(with_conditions(cx, joint, exit, all))
+}
+
+fn with_conditions(
+    cx: Context<'_>,
+    joint: &Group,
+    exit: Exit,
+    mut figures: Vec<String>,
+) -> Outlook {
+    let mut conditions = vec![say!(cx.words, "parts-would-keep-debts")];
     let is_waiting = joint.history.pending_entries().next().is_some()
         || periods::live(joint).any(|period| !period.payments.is_empty());
     if is_waiting && joint.accounts().is_some() {
-        all.push(say!(words, "parts-would-wait"));
-        all.extend(waiting(cx, joint));
+        figures.push(say!(cx.words, "parts-would-wait"));
+        figures.extend(waiting(cx, joint));
     }
-    all.extend(settlement_notes::rule(cx, joint).filter(|_| exit != Exit::Closed));
-    all.extend(hands_over.then(|| say!(words, "books-would-hand-over")));
-    Some(all)
+    conditions.extend(settlement_notes::rule(cx, joint).filter(|_| exit != Exit::Closed));
+    Outlook {
+        figures,
+        conditions,
+    }
 }
 
 /// Names the entries and payments that a refund would wait for, if the caller may read the books.

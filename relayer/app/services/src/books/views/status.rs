@@ -10,7 +10,7 @@ use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::books::accounts::Directory;
 use crate::books::balances::load::balances_of;
-use crate::books::balances::{claims, parts, settlement_notes};
+use crate::books::balances::{claims, settlement_notes};
 use crate::books::bank_transfers::types::{ObligationView, Role};
 use crate::books::common::access::{recorder, require_books};
 use crate::books::common::custody::{bank_of, is_same, with_held};
@@ -25,7 +25,7 @@ use crate::books::debts::{list as obligations, views as obligation_views};
 use crate::books::history::amounts::{total, units};
 use crate::books::joint::confirmation::PaymentToCheck;
 use crate::books::joint::shares;
-use crate::books::joint_steps::handover_steps;
+use crate::books::joint_steps::{figures, handover_steps};
 use crate::books::obligations::obligation::Obligation;
 use crate::books::payments::paying::Due;
 use crate::books::payments::{cancelling, debts, paying as payments};
@@ -70,6 +70,14 @@ pub struct Status {
     pub unreadable: Option<String>,
 }
 
+impl Status {
+    /// Whether `to_pay` has this debt too, so that a list of both would show it twice.
+    pub fn is_listed_to_pay(&self, debt: &Debt) -> bool {
+        let mut payments = self.to_pay.iter();
+        payments.any(|payment| payment.debt.as_ref() == Some(&debt.id))
+    }
+}
+
 pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
     let denom = require_books(cx, group)?;
     // An account holder that has left must still make the payments that were approved before.
@@ -112,7 +120,7 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
         handovers: handover_steps::list(&repeats),
         bank: reconcile::report(cx, group, &denom).await?,
         unreadable: unreadable::warning(cx, group.address()).await?,
-        joint: parts::joint_summary(cx, group).await?,
+        joint: Box::pin(figures::joint_summary(cx, group)).await?,
         settlements: settlement_notes::of(cx, group).await?,
     })
 }

@@ -2,12 +2,11 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
-use folkmoot_rules::Status;
 use folkmoot_words::say;
 
+use super::task_details::{add_how_to_pay, approved_payment, entry_title, reminder_id, row_name};
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::membership::group_in_seat;
 use crate::base::notices::notice::Notice;
 use crate::base::paths;
 use crate::base::permissions::Operation;
@@ -20,8 +19,6 @@ use crate::books::bank_transfers::transfers;
 use crate::books::bank_transfers::types::{ObligationKind, Role};
 use crate::books::common::access::{acts_for, denom, keeper, own_partners};
 use crate::books::common::custody::{bank_of, is_same, joint_groups};
-use crate::books::common::dues_reference;
-use crate::books::common::input::date_of;
 use crate::books::common::types::DebtStep;
 use crate::books::common::unreadable;
 use crate::books::debts::list as obligations;
@@ -29,8 +26,9 @@ use crate::books::debts::views::{heading, may_confirm_settlement, obligation_pat
 use crate::books::joint::shares;
 use crate::books::joint_steps::{corrections, handover_steps, to_check};
 use crate::books::ledger::records::{Payer, payer_of};
+use crate::books::ledger::{lines, purpose};
 use crate::books::obligations::debtor;
-use crate::books::obligations::obligation::{Debtor, Obligation};
+use crate::books::obligations::obligation::Obligation;
 use crate::books::payments::paying::Due;
 use crate::books::payments::{bank_details, cancelling, debts};
 use crate::books::recording::entries;
@@ -89,51 +87,6 @@ pub async fn tasks(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error> 
     Ok(all)
 }
 
-/// A new charge or a returned payment makes a new task, which is mailed again.
-fn reminder_id(member: &Debtor) -> String {
-    let due_from = member.due_from.as_deref().unwrap_or_default();
-    let returned = member.returned.as_deref().unwrap_or_default();
-    format!("{due_from}{returned}")
-}
-
-/// The bank account is left to the page, so that members don't learn to trust an account in an email.
-fn add_how_to_pay(cx: Context<'_>, member: &Debtor, task: &mut Notice) {
-    let words = cx.words;
-    let reference = format!(
-        "{}: {}",
-        say!(words, "col-dues-reference"),
-        dues_reference::printed(&member.reference)
-    );
-    task.details.push(reference.clone());
-    task.mail.facts.push(reference);
-    if let Some(at) = member
-        .due_from
-        .as_deref()
-        .and_then(|day| words.read_date(day))
-    {
-        task.mail
-            .facts
-            .push(say!(words, "mail-due-from", day = words.full_date(at)));
-    }
-}
-
-/// Warns of a payment that a member group has approved since its last charge. Its title has the dues' reference.
-fn approved_payment(cx: Context<'_>, creditor: &Group, member: &Debtor) -> Option<String> {
-    let debtor = group_in_seat(cx.model, creditor.state.seats.get(member.account)?)?;
-    let payment = debtor.proposals().rfind(|proposal| {
-        proposal.view.status == Status::Executed && proposal.view.title.contains(&member.reference)
-    })?;
-    let requested = date_of(cx, payment.view.opened_at).to_string();
-    let is_current = requested.as_str() >= member.due_from.as_deref()?;
-    is_current.then(|| {
-        say!(
-            cx.words,
-            "dues-payment-approved",
-            group = cx.words.foreign(creditor.name())
-        )
-    })
-}
-
 impl Tasks<'_> {
     /// Adds a step in the books of `group`. Members read the message `need-<what>`.
     fn add(&mut self, what: &str, group: &Group, id: &str, amount: &Coin) {
@@ -150,6 +103,22 @@ impl Tasks<'_> {
         let path = paths::below(group.address(), page);
         self.all
             .push(Notice::need(self.cx, self.home, what, id, about, path));
+        self.lead_to_row(id);
+    }
+
+    /// Makes the last task open its own row. The task's key keeps the page's plain path.
+    fn lead_to_row(&mut self, id: &str) {
+        if let Some(task) = self.all.last_mut() {
+            task.path = format!("{}?open={}#opened", task.path, row_name(id));
+        }
+    }
+
+    /// Says what the last task's money is for.
+    fn add_title(&mut self, title: Option<String>) {
+        let title = title.filter(|title| !title.is_empty());
+        if let Some((task, title)) = self.all.last_mut().zip(title) {
+            task.details.push(self.cx.words.foreign(&title));
+        }
     }
 
     /// Adds a step on an obligation's own page.
@@ -202,11 +171,32 @@ impl Tasks<'_> {
         self.all
             .push(Notice::need(cx, group, what, &id, amount, path));
         self.name_payee(obligation);
+        if obligation.member.is_none() {
+            self.describe_payment(obligation);
+        }
         if let Some((member, task)) = obligation.member.as_ref().zip(self.all.last_mut()) {
             add_how_to_pay(cx, member, task);
             task.details
                 .extend(approved_payment(cx, obligation.payer, member));
         }
+    }
+
+    /// Adds a payment's title and payee to the last task, and makes the task open the payment's row.
+    fn describe_payment(&mut self, obligation: &Obligation<'_>) {
+        let cx = self.cx;
+        let line = obligation
+            .position
+            .map(|position| lines::payment(cx, obligation.payer, position));
+        self.add_title(line.and_then(|line| line.description));
+        let (_, payee) = parties(cx, &self.directory, obligation);
+        if let Some(task) = self.all.last_mut() {
+            task.details.push(payee);
+        }
+        let id = match obligation.handover {
+            Some(_) => obligation.id(),
+            None => obligation.payment_id(),
+        };
+        self.lead_to_row(&id);
     }
 
     /// Asks an account holder to pay the dues of its ventures on other sites. Those sites send only the creditor's name and
@@ -323,6 +313,7 @@ impl Tasks<'_> {
                     &recorded.entry.reference,
                     &recorded.entry.amount,
                 );
+                self.add_title(entry_title(self.cx, books, &recorded.entry));
             }
         }
     }
@@ -375,6 +366,9 @@ impl Tasks<'_> {
                 .awaited_entry()
                 .map_or(&rest, |entry| &entry.amount);
             self.add(what, group, &obligation.id(), amount);
+            let position = obligation.position;
+            let found = position.and_then(|found| purpose::of_payment(cx, obligation.payer, found));
+            self.add_title(found.map(|found| found.title));
             self.name_payee(obligation);
         }
         for request in shares::requests(cx, group) {

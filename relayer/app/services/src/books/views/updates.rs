@@ -1,12 +1,13 @@
-//! News from the books that concerns the caller personally, and needs no answer.
+//! News from the books that concerns the caller personally.
 
 use folkmoot_api::funding::payee_seat;
+use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::notices::notice::{Notice, RECENT};
+use crate::base::notices::notice::{Kind, Notice, RECENT};
 use crate::base::{group_names, paths};
 use crate::books::balances::load::balances_of;
 use crate::books::balances::obligations::adjust;
@@ -18,8 +19,10 @@ use crate::books::common::custody::joint_groups;
 use crate::books::debts::list as obligations;
 use crate::books::history::key::key;
 use crate::books::history::movements;
+use crate::books::ledger::lines;
 use crate::books::ledger::records::{Party, Payment};
 use crate::books::obligations::obligation::Obligation;
+use crate::books::payments::bank_details;
 use crate::books::recording::discards;
 
 /// Returns the news from a group's own books, and from those of its present and former joint groups.
@@ -41,7 +44,23 @@ pub async fn updates(cx: Context<'_>, home: &Group) -> Result<Vec<Notice>, Error
     Ok(all)
 }
 
-/// Reports what the caller is owed, and then that it was paid. A short or bounced transfer gives a new notice.
+/// Whether the treasurer can't pay a member until that member gives bank details.
+async fn lacks_bank_details(
+    cx: Context<'_>,
+    payer: &Group,
+    home: &Group,
+    seat: &SeatView,
+) -> Result<bool, Error> {
+    if bank_details::is_paid_elsewhere(cx, payer) {
+        return Ok(false);
+    }
+    let (home, seat) = bank_details::seat_to_repay(cx, home, seat).await?;
+    let saved = bank_details::load(cx, home, seat).await?;
+    Ok(saved.changes_at.is_none() && saved.current.unwrap_or_default().is_empty())
+}
+
+/// Reports what the caller is owed, and then that it was paid. A short or bounced transfer gives a new notice. While the
+/// treasurer lacks the caller's bank details, the notice is a task.
 async fn owed_to_caller(
     cx: Context<'_>,
     home: &Group,
@@ -51,7 +70,7 @@ async fn owed_to_caller(
     if movements::count(payer) == 0 {
         return Ok(all);
     }
-    let own = cx.member_of(home)?.seat;
+    let own = cx.member_of(home)?;
     let transfers = transfers_of(cx, payer).await?;
     let finished = transfers.finished.iter();
     let lately_paid = finished.filter(|(_, times, _)| cx.now() < RECENT.after(*times.end()));
@@ -65,35 +84,43 @@ async fn owed_to_caller(
         let key = key(payment, *position);
         let rows = transfers.rows(&key);
         let at = rows.iter().map(|row| row.at).fold(payment.at, u64::max);
-        if RECENT.after(at) <= cx.now() {
-            continue;
-        }
         let payee = payee_seat(&payment.other)
             .map(Party::Member)
             .or_else(|| Some(Payment::find(cx, payer, &payment.other)?.payee));
         let member = payee.and_then(|payee| payee.member(cx, payer));
-        if member.is_none_or(|(group, seat)| group.address() != home.address() || seat.seat != own)
+        if member
+            .is_none_or(|(group, seat)| group.address() != home.address() || seat.seat != own.seat)
         {
             continue;
         }
         let mut obligation = Obligation::of_payment(cx, payer, *position, &transfers);
         obligations::end_sides(cx, &mut obligation).await?;
         let paid: i64 = rows.iter().map(|row| row.moved()).sum();
-        if obligation.to_pay() > 0 {
-            let amount = cx.words.money(&obligation.coin(obligation.to_pay()));
-            let title = say!(cx.words, "update-owed-to-you", amount = amount);
-            let key = format!("owed/{}/{key}/{}", payer.address(), rows.len());
-            let path = paths::below(home.address(), "bank-details");
-            let notice = Notice::update(cx, payer, key, title, path, at);
-            all.push(notice.urgent(say!(cx.words, "mail-subject-account")));
-        } else if paid > 0 && !obligation.is_cancelled {
-            let amount = cx.words.money(&obligation.coin(paid));
-            let title = say!(cx.words, "update-paid-to-you", amount = amount);
-            let key = format!("paid/{}/{key}/{}", payer.address(), rows.len());
-            let path = paths::below(home.address(), "treasury");
-            let notice = Notice::update(cx, payer, key, title, path, at);
-            all.push(notice.urgent(say!(cx.words, "mail-subject-account")));
+        let owed = obligation.to_pay();
+        let is_task = owed > 0 && lacks_bank_details(cx, payer, home, own).await?;
+        let (message, topic, amount, page) = match owed {
+            _ if is_task => ("owed-needs-bank-details", "owed", owed, "bank-details"),
+            _ if RECENT.after(at) <= cx.now() => continue,
+            1.. => ("update-owed-to-you", "owed", owed, "bank-details"),
+            _ if paid > 0 && !obligation.is_cancelled => {
+                ("update-paid-to-you", "paid", paid, "treasury")
+            }
+            _ => continue,
+        };
+        let amount = cx.words.money(&obligation.coin(amount));
+        let title = say!(cx.words, message, amount = amount);
+        let key = format!("{topic}/{}/{key}/{}", payer.address(), rows.len());
+        let path = paths::below(home.address(), page);
+        let mut notice = Notice::update(cx, payer, key, title, path, at).about_money(cx);
+        let description = lines::payment(cx, payer, *position).description;
+        notice
+            .details
+            .extend(description.map(|text| cx.words.foreign(&text)));
+        if is_task {
+            notice.set_kind(Kind::Task);
+            notice.action = Some(say!(cx.words, "add-bank-details"));
         }
+        all.push(notice.urgent(say!(cx.words, "mail-subject-account")));
     }
     Ok(all)
 }

@@ -24,7 +24,7 @@ use super::terms::proposal_text;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::permissions::Operation;
-use crate::books::joint_steps::corrections::require_free_shares;
+use crate::books::joint_steps::figures::require_free_shares;
 use crate::links::oversight_rules::rules_to_amend;
 use crate::links::ventures::plan::{INVITER, Plan};
 

@@ -174,6 +174,7 @@ impl Admin<'_> {
             registers: self.registers,
             caches: &Caches::default(),
             links: None,
+            shared_costs: None,
             chain: self.chain,
             model: self.chain,
             readable: &Readable::new(),

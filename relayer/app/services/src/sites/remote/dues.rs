@@ -53,6 +53,7 @@ impl Sender {
             registers: &self.registers,
             caches: &self.caches,
             links: None,
+            shared_costs: None,
             chain,
             model: chain,
             readable: &self.readable,

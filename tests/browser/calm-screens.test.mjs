@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { onPhone } from './lib/calm.mjs';
-import { found, foundWithMoney, founderLink, linkIn } from './lib/clubs.mjs';
+import { found, foundWithMoney, founderLink, linkIn, vote } from './lib/clubs.mjs';
 import { mail, setUp } from './lib/cooperative.mjs';
 import { hosted } from './lib/site.mjs';
 import { Visitor } from './lib/visitor.mjs';
@@ -12,6 +12,7 @@ const PARTNER = 'Hilltop Bakery';
 const VENTURE = 'Market Stall';
 const MAX_WORDS_TO_JOIN = 170;
 const MAX_MEETING_HEIGHT = 1700;
+const MAX_ROW_HEIGHT = 100;
 
 const host = await hosted();
 after(host.stop);
@@ -101,4 +102,34 @@ test(`a running meeting with four items is at most ${MAX_MEETING_HEIGHT} pixels 
   await post(`${meeting}/minutes`, { chair: { seat: 1 }, secretary: { seat: 2 } });
   await irene.opens(`${host.site}${meeting}`);
   await onPhone(irene, 'running-meeting-with-minutes', isCalm);
+});
+
+test(`Bookkeeping has one row of at most ${MAX_ROW_HEIGHT} pixels for each of three payments to make`, async (t) => {
+  const payments = { 'Paint for the shop': '42.80', Brushes: '18', 'Flour sacks': '120' };
+  for (const [title, amount] of Object.entries(payments)) {
+    await nils.follows(CLUB, /^Money$/, 'Request a payment');
+    await nils.types({ 'What is it for?': title, Amount: amount });
+    await nils.follows(/^Review/);
+    await nils.signs();
+    await vote(title, 'yes', [irene, nils]);
+  }
+
+  await irene.follows(CLUB, /^Money$/, 'Bookkeeping');
+  await irene.waitsFor('Flour sacks', '#to-pay');
+  const rows = irene.page.locator('#to-pay .work-row');
+  await onPhone(irene, 'bookkeeping', async ({ language, text, scrollsSideways, mainButtons }) => {
+    const heights = await rows.evaluateAll((all) => all.map((row) => Math.round(row.getBoundingClientRect().height)));
+    t.diagnostic(`${language}: ${heights.join(', ')} pixels`);
+    assert.equal(heights.length, 3);
+    assert.ok(Math.max(...heights) <= MAX_ROW_HEIGHT, `${heights.join(', ')} pixels in ${language}:\n${text}`);
+    for (const fact of [...Object.keys(payments), 'Nils Berg']) assert.ok(text.includes(fact), `no ${fact} in:\n${text}`);
+    assert.match(text, /42[.,]80/);
+    assert.equal(scrollsSideways, false);
+    assert.equal(mainButtons.length, 1, mainButtons.join(', '));
+  });
+
+  await irene.presses('Brushes', 'Pay $18 to Nils Berg');
+  await irene.types({ 'Reference of the transfer': 'TX-1' });
+  await irene.follows('Mark as paid');
+  assert.equal(await rows.count(), 2);
 });

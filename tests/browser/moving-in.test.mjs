@@ -110,6 +110,7 @@ step('the treasurer is still in office on day 380, and the members are reminded'
   await priya.follows(/^Money$/, 'Bookkeeping');
   assert.equal(await priya.person.control('Record income').count(), 0);
   await tom.follows(SHOP, /^Money$/, 'Bookkeeping');
+  await tom.presses('Record an entry', 'Record income');
   await tom.types({ Amount: '25', 'What is it for?': 'Raffle' });
   await tom.follows('Record income');
   await tom.signs();

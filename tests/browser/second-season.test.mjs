@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
 import { check } from './lib/audit.mjs';
-import { MAX_CLICKS, MAX_MORE_CLICKS, OUTDOORS, SWIMMERS, VENTURE, answerOnOwnSite, holdBarbecue, markAsPaid, members } from './lib/barbecue.mjs';
+import { MAX_CLICKS, MAX_MORE_CLICKS, OUTDOORS, SWIMMERS, VENTURE, answerOnOwnSite, choosesOption, holdBarbecue, markAsPaid, members } from './lib/barbecue.mjs';
 import { confirmEntry, foundWithMoney, founderLink, linkIn, vote } from './lib/clubs.mjs';
 import { mail, setUp, step } from './lib/cooperative.mjs';
 import { confirmIncome, importStatement } from './lib/dues.mjs';
@@ -87,7 +87,7 @@ step('three clubs are founded on two sites', async () => {
 holdBarbecue(clubs, { maxClicks: MAX_CLICKS + MAX_MORE_CLICKS, beforeAsking: () => answerOnOwnSite(joe) });
 
 step('the clubs agree to pay in $200 and $100 more', async () => {
-  await maya.follows(VENTURE, /^Money$/, 'Ask partners to pay in more');
+  await choosesOption(maya, 'Ask partners to pay in more');
   await maya.types({ Amount: '300' });
   await maya.follows('Review and sign');
   await maya.signs();
@@ -149,11 +149,12 @@ step('the paddlers join with $150, and share nothing earlier', async () => {
 
 step('the holder leaves while $150 from a raffle waits, and gets its $80 of that', async () => {
   await joe.follows(VENTURE, /^Money$/, 'Bookkeeping');
+  await joe.presses('Record an entry', 'Record income');
   await joe.types({ Amount: '150', 'What is it for?': 'Raffle' });
   await joe.follows('Record income');
   await joe.signs();
   await maya.takesUp('Confirm an entry in the books');
-  await maya.follows(VENTURE, /^Money$/, 'Leave this venture');
+  await choosesOption(maya, 'Leave this venture');
   await maya.sees('$466.67');
   await inspect(maya, 'leaving');
   await maya.follows('Review and sign');
@@ -174,7 +175,7 @@ step('it hands the other $453.33 to the swimmers', async () => {
 });
 
 step('the others close the venture', async () => {
-  await tara.follows(VENTURE, /^Money$/, 'Close this venture');
+  await choosesOption(tara, 'Close this venture');
   await tara.sees('$273.33', '$180');
   await inspect(tara, 'closing');
   await tara.follows('Review and sign');

@@ -49,6 +49,7 @@ step('a statement credits the dues, asks about cash, and has a fee recorded', as
   const reference = await duesReference(nils);
   await maya.follows(CLUB, /^Money$/, 'Bookkeeping');
   for (const [what, amount] of Object.entries({ Raffle: '25', 'Cake stall': '40' })) {
+    await maya.presses('Record an entry', 'Record income');
     await maya.types({ Amount: amount, 'What is it for?': what });
     await maya.follows('Record income');
     await maya.signs();
@@ -120,7 +121,9 @@ step('the report fits on one printed page, and the payee cancels the payment', a
   const printed = await maya.page.pdf({ format: 'A4' });
   assert.equal(printed.toString('latin1').match(/\/Type \/Page\b/g).length, 1);
 
-  await nils.follows(CLUB, /^Money$/, 'Bookkeeping', 'Cancel this payment');
+  await nils.follows(CLUB, /^Money$/, 'Bookkeeping');
+  await nils.presses('Flour', 'Cancel this payment');
+  await nils.follows('Cancel this payment');
   await auditCurrentPage(nils, 'cancel-payment');
   await nils.follows('Cancel the payment');
   await nils.sees('The payment is cancelled', "won't be transferred");

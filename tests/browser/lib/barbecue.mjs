@@ -144,6 +144,17 @@ export function holdBarbecue({ outdoors, swimmers, majorities }, differences = {
 }
 
 /**
+ * Follows one of the rare choices on the venture's Money page.
+ * @param {Visitor} member
+ * @param {string} option
+ */
+export async function choosesOption(member, option) {
+  await member.follows(VENTURE, /^Money$/);
+  await member.presses('More options', option);
+  await member.follows(option);
+}
+
+/**
  * Adds the step in which the swimmers leave.
  * @param {Clubs} clubs
  */
@@ -151,7 +162,7 @@ export function leaveVenture({ outdoors: [maya], swimmers }) {
   const [joe, kim] = swimmers;
 
   step('the smaller club leaves, and gets $33.33 back', async () => {
-    await joe.follows(VENTURE, /^Money$/, 'Leave this venture');
+    await choosesOption(joe, 'Leave this venture');
     await joe.sees('$33.33');
     await joe.follows('Review and sign');
     await joe.signs();

@@ -84,6 +84,7 @@ export async function foundWithMoney(name, members, link) {
   const [founder, second] = members;
   await found(name, members, link);
   await founder.follows(name, /^Money$/, 'Bookkeeping');
+  await founder.presses('Record an entry', 'Record income');
   await founder.types({ Amount: '1000', 'What is it for?': 'Opening balance' });
   // With yesterday's balance, today's rows of a statement are new.
   const date = founder.page.locator('#record-income-date');

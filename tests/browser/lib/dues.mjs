@@ -44,6 +44,7 @@ export async function importStatement(treasurer, club, rows) {
   const today = await treasurer.page.locator('#record-income-date').inputValue();
   const lines = rows.map(({ text, amount, day }) => `${day ?? today},${text},${amount}`);
   const buffer = Buffer.from(['Date,Description,Amount', ...lines].join('\r\n'));
+  await treasurer.presses('Import a statement', 'Import statement');
   await treasurer.page.getByLabel('Statement', { exact: true }).setInputFiles({ name: 'statement.csv', mimeType: 'text/csv', buffer });
   await treasurer.follows('Import statement');
   return today;

@@ -266,7 +266,13 @@ async fn a_payment_to_another_group_is_a_debt_until_that_group_confirms_it() {
         .open(&ours)
         .await
         .shows(200, "Pay €80 to “The Mill”")
-        .shows(200, owed);
+        .lacks(owed);
+    let treasury = coop.eve.open(&coop.at("treasury")).await;
+    let unpaid = between(&treasury.html, "id=\"unpaid\"", "</p>");
+    assert!(unpaid.contains("€80"), "{unpaid}");
+    let mark = form(coop.eve.open(&ours).await, "mark-paid");
+    coop.eve.send(&mark, &[("bank-reference", "TX-1")]).await;
+    coop.eve.shows(200, owed);
     fay.open(&theirs)
         .await
         .shows(200, "“Corner Shop” owes us €80")

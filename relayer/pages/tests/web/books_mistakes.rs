@@ -377,7 +377,11 @@ async fn a_charge_can_be_taken_back_and_bad_bank_details_and_photos_are_refused(
         .refused("Ada", "books/payments", body, "wrong-iban")
         .await;
     assert!(problem.contains("NL91 ABNA 0417 1643 01"), "{problem}");
-    for photo in [b"\0\0\0\x18ftypheic", b"II*\0\x08\0\0\0\0\0\0\0"] {
+    for photo in [
+        b"\0\0\0\x18ftypheic".as_slice(),
+        b"\0\0\0\x14ftypheim\0\0\0\0mif1",
+        b"II*\0\x08\0\0\0\0\0\0\0",
+    ] {
         let body = request("Tea", photo);
         books
             .refused("Ada", "books/payments", body, "photo-format")

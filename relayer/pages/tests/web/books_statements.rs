@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use super::between;
 use super::books::upload;
 use super::books_steps::{Books, column};
 use super::joint_steps::today;
@@ -119,7 +120,9 @@ async fn amounts_without_signs_are_recorded_only_after_the_treasurer_confirms_th
     let statement = books.import(gap).await;
     assert_states(&statement, &["new"; 3]);
     let eve = books.coop.eve.open(&page).await;
-    eve.shows(200, "The balance jumps at line 4");
+    let row = between(&eve.html, "<strong>Al</strong>", "</li>");
+    assert!(row.contains("The balance jumps at line 4"), "{row}");
+    assert_eq!(eve.html.matches("The balance jumps").count(), 1);
 }
 
 #[tokio::test]

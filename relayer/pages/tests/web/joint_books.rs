@@ -101,7 +101,7 @@ async fn the_account_holder_pays_the_caterer_and_refunds_a_partner_that_leaves()
         .shows(200, "“Summer Committee” owes us $33.33");
     follow(&mut hikers[0], PAY)
         .await
-        .shows(200, "Part of the unspent money");
+        .shows(200, "Refund after leaving “Summer Committee”");
     pay(&mut hikers[0], "Pay $33.33 to “Swimmers”").await;
     site.receive(&mut swimmers).await;
     assert_balance(&mut swimmers[0], &site.swimmers, "$833.33").await;

@@ -13,6 +13,7 @@ mod ballot_mail;
 mod bank_accounts;
 mod bank_transfers;
 mod board;
+mod booking_costs;
 mod books;
 mod books_api;
 mod books_dues;

@@ -100,7 +100,16 @@ impl Venture {
         assert_eq!(self.view(club).await.proposals, before + 1);
     }
 
-    /// Books the first free hours, and has both sides confirm the hand-over and the return.
+    /// Books some hours, starting in an hour.
+    pub(super) async fn book(&self, van: &str, hours: i64, driver: &mut Browser) -> String {
+        let start = self.hub().unwrap().now().unwrap() + chrono::TimeDelta::hours(1);
+        let end = start + chrono::TimeDelta::hours(hours);
+        let [begins, ends] = [start, end].map(|at| at.format("%FT%R").to_string());
+        let period = [("begins", begins.as_str()), ("ends", ends.as_str())];
+        record(driver, van, "booking_requested", &period).await
+    }
+
+    /// Like [`Self::book`], and has both sides confirm the hand-over and the return.
     pub(super) async fn borrow(
         &self,
         van: &str,
@@ -108,11 +117,7 @@ impl Venture {
         driver: &mut Browser,
         owner: &mut Browser,
     ) -> String {
-        let start = self.hub().unwrap().now().unwrap() + chrono::TimeDelta::hours(1);
-        let end = start + chrono::TimeDelta::hours(hours);
-        let [begins, ends] = [start, end].map(|at| at.format("%FT%R").to_string());
-        let period = [("begins", begins.as_str()), ("ends", ends.as_str())];
-        let booking = record(driver, van, "booking_requested", &period).await;
+        let booking = self.book(van, hours, driver).await;
         owner.open(van).await.shows(200, "Sue").shows(200, &booking);
         for step in ["booking_handed_over", "booking_returned"] {
             record(driver, &booking, step, &[]).await;

@@ -9,11 +9,13 @@ use super::joint_steps::{assert_balance, assert_plain, pay};
 use super::shared_resources::{PUT_TO_VOTE, offer};
 use super::venture::{Planned, Venture, at};
 
-const PAY: &str = "pay-within-limit";
+pub(super) const PAY: &str = "pay-within-limit";
 const TASK: &str = "Approve the payment, which needs no vote";
 
 /// Returns a venture whose terms include sharing, with the path of the Hikers' van.
-async fn sharing(limits: &[(&str, &str)]) -> (Venture, [Browser; 3], [Browser; 3], String) {
+pub(super) async fn sharing(
+    limits: &[(&str, &str)],
+) -> (Venture, [Browser; 3], [Browser; 3], String) {
     let (mut site, mut hikers, mut swimmers) = Box::pin(Venture::clubs()).await;
     let mut terms = vec![
         ("name", "Van Pool"),

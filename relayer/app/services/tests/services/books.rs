@@ -1,12 +1,35 @@
 //! Income, payments and dues in a club's books.
 
 use folkmoot_rules::{Choice, SeatId, Status};
-use folkmoot_services::books;
+use folkmoot_services::books::{self, ReportQuery, bank_details};
+use folkmoot_services::notices::{Kind, Notice};
+use folkmoot_services::paths;
+use folkmoot_wallets::normalize_text_signature;
+use harness::keys::Passkey;
 use serde_json::json;
 
 use crate::default_site::{DefaultSite, HIKERS, input};
 
 const HEDY: SeatId = SeatId(3);
+
+/// Has the club approve a repayment to Hedy, and returns the payment's ID.
+async fn repay_hedy(site: &DefaultSite, club: &str, description: &str, amount: u64) -> String {
+    let visit = site.visit("Hedy").await;
+    let (cx, group) = visit.in_group(club);
+    let request = input(json!({ "payee": "me", "amount": amount, "description": description }));
+    let order = books::request_payment(cx, group, request).await.unwrap();
+    site.sign("Hedy", club, order.message).await;
+    site.decide(club, &HIKERS, Choice::Yes).await;
+    let mut payments = site.books("Hana", club).await.to_pay.into_iter();
+    let payment = payments.find(|payment| payment.description == description);
+    payment.unwrap().id
+}
+
+async fn notice_for_hedy(site: &DefaultSite, club: &str) -> Notice {
+    let visit = site.visit("Hedy").await;
+    let (cx, group) = visit.in_group(club);
+    books::updates(cx, group).await.unwrap().remove(0)
+}
 
 #[tokio::test]
 async fn income_counts_once_a_second_member_has_confirmed_it() {
@@ -95,4 +118,71 @@ async fn dues_fall_due_at_midnight_and_a_debt_outlasts_their_end() {
     site.wait_until("2026-12-31T12:00Z").await;
     assert_eq!(owed(&site, &club, "Hedy").await, 500);
     assert_eq!(owed(&site, &club, "Hugo").await, 3_000);
+}
+
+#[tokio::test]
+async fn a_task_and_the_report_say_what_a_payment_is_for() {
+    let (site, club) = DefaultSite::with_club().await;
+    site.fund(&club, &HIKERS).await;
+    let id = repay_hedy(&site, &club, "Paint", 4_280).await;
+    let payment = site.books("Hana", &club).await.to_pay.remove(0);
+    let proposal = paths::proposal(&club, payment.proposal.unwrap());
+    assert_eq!(payment.path.as_ref(), Some(&proposal));
+
+    let visit = site.visit("Hana").await;
+    let (cx, group) = visit.in_group(&club);
+    let task = books::tasks(cx, group).await.unwrap().remove(0);
+    assert_eq!(task.details, ["$42.80", "Paint", "Hedy"]);
+    assert!(task.path.contains(&books::row_name(&id)), "{}", task.path);
+
+    let report = books::year_report(cx, group, &ReportQuery::default()).await;
+    let report = report.unwrap();
+    for rows in [report.spending_by_payee, report.position.unwrap().owes] {
+        let purposes = json!(rows[0].purposes);
+        assert_eq!(purposes, json!([{ "title": "Paint", "path": proposal }]));
+    }
+}
+
+#[tokio::test]
+async fn a_cancelled_payment_leaves_its_payees_row() {
+    let (site, club) = DefaultSite::with_club().await;
+    site.fund(&club, &HIKERS).await;
+    repay_hedy(&site, &club, "Paint", 4_280).await;
+    let id = repay_hedy(&site, &club, "Brushes", 1_800).await;
+    let visit = site.visit("Hedy").await;
+    let (cx, group) = visit.in_group(&club);
+    books::cancel_own(cx, group, &id).await.unwrap();
+    let visit = site.visit("Hana").await;
+    let (cx, group) = visit.in_group(&club);
+    let entry = books::return_payment(cx, group, &id, "key").await.unwrap();
+    site.sign("Hana", &club, entry.order.message).await;
+    site.confirm("Hugo", &club).await;
+
+    let visit = site.visit("Hugo").await;
+    let (cx, group) = visit.in_group(&club);
+    let report = books::year_report(cx, group, &ReportQuery::default()).await;
+    let rows = report.unwrap().spending_by_payee;
+    assert_eq!(rows.len(), 1, "{rows:?}");
+    assert_eq!((rows[0].label.as_str(), rows[0].amount), ("Hedy", 4_280));
+    assert_eq!(rows[0].purposes.len(), 1, "{rows:?}");
+}
+
+#[tokio::test]
+async fn a_payee_has_a_task_until_she_gives_her_bank_details() {
+    let (site, club) = DefaultSite::with_club().await;
+    site.fund(&club, &HIKERS).await;
+    repay_hedy(&site, &club, "Paint", 4_280).await;
+    let task = notice_for_hedy(&site, &club).await;
+    assert_eq!(task.kind, Kind::Task);
+    assert_eq!(task.title, "You are owed $42.80. Add your bank details");
+    assert!(site.books("Hana", &club).await.to_pay[0].lacks_bank_details);
+
+    let passkey = Passkey::of("Hedy");
+    let assertion = passkey.assertion("text", "https://clubs.example.org");
+    let signed = [normalize_text_signature(&passkey.wallet(), &assertion, "text").unwrap()];
+    let visit = site.visit("Hedy").await;
+    let saved = bank_details::save(visit.context(), &club, HEDY, "US12", ("text", &signed));
+    saved.await.unwrap();
+    assert_ne!(notice_for_hedy(&site, &club).await.kind, Kind::Task);
+    assert!(!site.books("Hana", &club).await.to_pay[0].lacks_bank_details);
 }

@@ -1,5 +1,6 @@
 //! Transfers that are short, doubled, bounced or never made.
 
+mod guards;
 mod modelled_bank;
 mod write_offs;
 

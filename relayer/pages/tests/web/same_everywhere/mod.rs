@@ -1,8 +1,10 @@
 //! Takes payments through seeded histories. After each step, every place that shows one must agree with the test's own
 //! model, for each kind of reader.
 //!
-//! `history` has the model and its steps, and `decisions` compares the states. Add further comparisons to [`check`].
+//! `history` has the model and its steps. `decisions` compares the states, and `amounts` the figures of the books.
+//! Add further comparisons to [`check`].
 
+mod amounts;
 mod decisions;
 mod history;
 
@@ -11,6 +13,8 @@ use test_support::effort::cases;
 use self::history::{History, Payer};
 
 async fn check(history: &mut History) {
+    Box::pin(amounts::compare(history)).await;
+    // This lets a day pass, for the mail.
     Box::pin(decisions::compare(history)).await;
 }
 

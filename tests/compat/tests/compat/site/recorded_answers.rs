@@ -30,9 +30,24 @@ fn remove_wording(answer: &mut Value) {
             fields.retain(|name, value| name != "details" || value.is_string());
             // A late entry's ratio is a sentence, and a partner's is a number.
             fields.retain(|name, value| name != "ratio" || !value.is_string());
+            // Releases before 0.2.0 didn't name the venture in a refund's description.
+            fields.retain(|name, value| name != "description" || !is_old_refund(value));
             fields.values_mut().for_each(remove_wording);
         }
         _ => {}
+    }
+}
+
+fn is_old_refund(description: &Value) -> bool {
+    description == "Part of the unspent money" || description == "Payment from “Summer”"
+}
+
+/// Releases before 0.2.0 counted a venture's unpaid payments as its account holder's. The total stays the same.
+fn remove_holders_parts(report: &mut Value) {
+    if let Some(Value::Object(bank)) = report.get_mut("bank")
+        && bank["held"] != 0
+    {
+        bank.retain(|name, _| !["unpaid", "held", "in_transit"].contains(&name.as_str()));
     }
 }
 
@@ -101,6 +116,9 @@ pub fn assert_same_answers(site: &Hosted) {
             && path == format!("/api/v1/groups/{}/books/report", site.group("summer"))
         {
             correct_venture_report(&mut answer);
+        }
+        if path.ends_with("/books/report") {
+            remove_holders_parts(&mut answer);
         }
         let has_late_claims = has_late_claims(site, &path);
         if has_late_claims {

@@ -180,3 +180,20 @@ async fn a_years_position_ignores_what_happened_afterwards() {
     let position = club.year_report("Hugo", None).await.position.unwrap();
     assert_eq!((position.net, position.share_capital), (61_000, 57_000));
 }
+
+#[tokio::test]
+async fn a_hidden_charge_is_not_called_a_payment_from_a_member() {
+    let club = Club::new().await;
+    club.pay(3, 7_500).await;
+    club.return_debit(3, 7_500).await;
+    let visit = club.site.visit("Hugo").await;
+    let (cx, group) = visit.in_group(&club.address);
+    let rows = books::ledger(cx, group).await.unwrap();
+    for (is_incoming, description) in [
+        (true, "From a member"),
+        (false, "Only officers see the details"),
+    ] {
+        let row = rows.iter().find(|row| row.is_incoming == is_incoming);
+        assert_eq!(row.unwrap().description, description);
+    }
+}

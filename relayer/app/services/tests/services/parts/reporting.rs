@@ -1,6 +1,6 @@
 //! How downloads, reports and notices describe a venture's money.
 
-use folkmoot_services::books::{self, Decision};
+use folkmoot_services::books::{self, Decision, ReportQuery};
 
 use super::clubs::{Club, finish, founders, pass, spend};
 use crate::ventures::Venture;
@@ -141,4 +141,42 @@ async fn a_row_with_a_shares_reference_is_not_offered_as_income() {
     .await
     .unwrap_err();
     assert_eq!(error.code, "no-rows-chosen");
+}
+
+#[tokio::test]
+async fn a_label_has_one_figure_while_a_leavers_refund_is_unpaid() {
+    let venture = Box::pin(Venture::funded()).await;
+    let [hikers, swimmers] = founders(&venture);
+    swimmers.leave().await;
+    let refund = hikers.books(hikers.address).await.to_pay.remove(0);
+    assert_eq!(
+        refund.description,
+        "Refund after leaving “Summer Committee”"
+    );
+    let site = &venture.site;
+    site.request_payment("Hana", hikers.address, 15_500).await;
+    pass(&[hikers]).await;
+
+    let visit = site.visit("Hana").await;
+    let (cx, club) = visit.in_group(hikers.address);
+    let report = Box::pin(books::year_report(cx, club, &ReportQuery::default())).await;
+    let report = report.unwrap();
+    let (bank, owes) = (report.bank.unwrap(), report.position.unwrap().owes);
+    assert_eq!(
+        [bank.unpaid, bank.held, bank.in_transit],
+        [15_500, 60_000, 0]
+    );
+    let rows = owes.iter().map(|row| (row.label.as_str(), row.amount));
+    assert_eq!(
+        rows.collect::<Vec<_>>(),
+        [
+            ("Approved but not yet paid", bank.unpaid),
+            ("Held for joint groups and committees", bank.held)
+        ]
+    );
+    for (address, amount) in [(hikers.address, "15500"), (hikers.venture, "20000")] {
+        let (cx, group) = visit.in_group(address);
+        let unpaid = Box::pin(books::unpaid(cx, group)).await.unwrap().unwrap();
+        assert_eq!(unpaid.amount.to_string(), amount);
+    }
 }

@@ -113,6 +113,16 @@ pub fn read_secret(file: Option<&Path>, prompt: &str) -> io::Result<Zeroizing<St
     }))
 }
 
+/// Asks for a vote, which would stay in the shell's history as an argument. Without a terminal, it reads one line.
+pub fn read_vote(prompt: &str) -> Result<Zeroizing<String>, CliError> {
+    let answer = read_secret(None, prompt);
+    let answer = answer.map_err(|error| CliError::other("can't read your vote", error))?;
+    if answer.trim().is_empty() {
+        return Err(CliError::refused("no vote was entered, so none was cast"));
+    }
+    Ok(answer)
+}
+
 /// Asks a yes-or-no question. Without a terminal, the answer is no.
 pub fn confirm(question: &str) -> Result<bool, CliError> {
     let mut answer = String::new();

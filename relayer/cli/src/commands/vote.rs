@@ -19,20 +19,20 @@ use crate::chain::transaction::{BALLOT_IS_WAITING, Transaction};
 use crate::commands::group::warn_voter;
 use crate::names::NameCache;
 use crate::output::{Report, bold, indent};
-use crate::{CliError, Output, display, parse, private_texts};
+use crate::{CliError, Output, display, input, parse, private_texts};
 
 /// Vote on a proposal
 #[derive(Args, Debug)]
 #[command(
-    after_help = "In a secret vote, your choice is encrypted on this device, and you get a tracking code.\n\nExample:\n  folkmoot vote wasm1… 3 yes --reason 'It will be fun'\n  folkmoot vote wasm1… 4 object --reason 'The pool is closed that day'
+    after_help = "In a secret vote, leave out CHOICE to keep it out of your shell's history. It is encrypted on this device, and you get a tracking code.\n\nExample:\n  folkmoot vote wasm1… 3 yes --reason 'It will be fun'\n  folkmoot vote wasm1… 4 object --reason 'The pool is closed that day'
   folkmoot vote wasm1… 3 no --key bob --relayer http://127.0.0.1:8080"
 )]
 pub struct VoteArgs {
     #[command(flatten)]
     on: ProposalArgs,
-    /// yes, no, abstain, stand_aside or block, as the voting rule allows. In a sociocratic circle, consent or object
+    /// yes, no, abstain, stand_aside or block, as the voting rule allows. In a sociocratic circle, consent or object. If you leave it out, you are asked
     #[arg(value_parser = parse::choice)]
-    choice: Choice,
+    choice: Option<Choice>,
     /// The reason for your vote
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
@@ -66,11 +66,15 @@ pub async fn run(args: VoteArgs, output: &mut Output) -> Result<(), CliError> {
         Status::Open => after_notice(&reader, proposal).await?,
         _ => reader.formalities(proposal).await?,
     };
+    let choice = match args.choice {
+        Some(choice) => choice,
+        None => ask(&before)?,
+    };
     match (formalities.filter(Formalities::uses_box), &sender) {
         (Some(formalities), _) => {
             let ballot = BoxBallot {
                 on: &args.on,
-                selection: secret_selection(&args, &formalities)?,
+                selection: secret_selection(&args, choice, &formalities)?,
                 formalities: &formalities,
                 proxy_for: args.voter.proxy_for,
             };
@@ -78,7 +82,7 @@ pub async fn run(args: VoteArgs, output: &mut Output) -> Result<(), CliError> {
             ballot.cast(&sender, output).await
         }
         (None, Sender::Signing(session)) if args.voter.proxy_for.is_none() => {
-            vote_openly(args, session, before, output).await
+            vote_openly(args, choice, session, before, output).await
         }
         (None, _) => Err(CliError::refused(format!(
             "the vote on proposal {proposal} is not secret, so --for and --print-request don't apply"
@@ -86,8 +90,20 @@ pub async fn run(args: VoteArgs, output: &mut Output) -> Result<(), CliError> {
     }
 }
 
-fn secret_selection(args: &VoteArgs, formalities: &Formalities) -> Result<Selection, CliError> {
-    let problem = match args.choice {
+fn ask(proposal: &ProposalView) -> Result<Choice, CliError> {
+    let choices = display::choices(proposal.ballot_options);
+    let answer = input::read_vote(&format!("Your vote ({choices}): "))?;
+    // The error doesn't repeat the answer, which may be a secret choice with a typo.
+    parse::choice(&answer.trim().to_lowercase())
+        .map_err(|_| CliError::refused(format!("the vote must be one of {choices}")))
+}
+
+fn secret_selection(
+    args: &VoteArgs,
+    choice: Choice,
+    formalities: &Formalities,
+) -> Result<Selection, CliError> {
+    let problem = match choice {
         _ if formalities.election.is_some() => "is an election: use `folkmoot election vote`",
         _ if args.reason.is_some() => {
             "has a secret ballot, which can't have a reason: leave out --reason"
@@ -105,17 +121,18 @@ fn secret_selection(args: &VoteArgs, formalities: &Formalities) -> Result<Select
 
 async fn vote_openly(
     args: VoteArgs,
+    choice: Choice,
     session: &Session,
     before: ProposalView,
     output: &mut Output,
 ) -> Result<(), CliError> {
     let reader = Reader::new(&session.client, &args.on.group);
     let seat = reader.require_seat(&session.address).await?;
-    let would = with_ballot(&reader, &before, &seat, args.choice).await?;
+    let would = with_ballot(&reader, &before, &seat, choice).await?;
     warn_voter(&reader, &before).await;
     let message = ExecuteMsg::Vote {
         proposal: args.on.proposal,
-        choice: args.choice,
+        choice,
         reason: args.reason,
     };
     let sent = session.act(&args.on.group, message).await?;
@@ -137,7 +154,7 @@ async fn vote_openly(
         group_name: reader.group().await?.name,
         seat: seat.seat,
         name: seat.name,
-        choice: args.choice,
+        choice,
         proposal,
         transaction: Transaction::from(&sent),
         now: reader.now().await?,

@@ -158,6 +158,13 @@ impl Coop {
         output
     }
 
+    /// Like [`Self::run`], and answers the command's question.
+    pub fn types(&self, account: usize, line: &str, answer: &str) -> CommandOutput {
+        self.write("answer", answer);
+        let answer = std::fs::File::open(self.net.folder.path().join("answer")).unwrap();
+        CommandOutput::of(&self.command(account, line).stdin(answer).output().unwrap())
+    }
+
     pub fn as_bob(&self, line: &str) -> CommandOutput {
         run(&self.net, &self.words(&format!("{line} --key bob")))
     }

@@ -32,7 +32,9 @@ fn a_secret_election_is_counted_and_verified() {
     let replaced = coop.run(1, "election vote G 3 Flo --json").json();
     coop.says(1, "election vote G 3 Eve", &["tracking code", "--for 9"]);
     let by_proxy = coop.run(1, "election vote G 3 Eve --for Ida --json").json();
-    for (voter, choice) in [(3, "Eve"), (4, "Flo"), (5, "--blank")] {
+    coop.withholds(3, "election vote G 3", "no vote was entered");
+    coop.types(3, "election vote G 3", "5\n").text();
+    for (voter, choice) in [(4, "Flo"), (5, "--blank")] {
         coop.run(voter, &format!("election vote G 3 {choice}"))
             .text();
     }
@@ -156,6 +158,16 @@ fn no_command_reveals_a_choice_in_a_vote_that_is_or_may_become_secret() {
     coop.wait("7d");
     try_open_ballots(&coop, &relayer, "is secret");
     coop.withholds(1, "vote G 3 no --dry-run", "would cast a secret ballot");
+    let asked = coop.types(1, "vote G 3 --dry-run", "No\n");
+    assert_has(
+        &(asked.stdout + &asked.stderr),
+        &["would cast a secret ballot"],
+    );
+    let typo = coop.types(1, "vote G 3", "noo\n").error();
+    assert!(
+        typo.contains("must be one of") && !typo.contains("noo"),
+        "{typo}"
+    );
     coop.withholds(1, "vote G 3 no --reason Cost", "leave out --reason");
 
     for (voter, choice) in VOTERS

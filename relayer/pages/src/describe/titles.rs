@@ -18,6 +18,9 @@ pub(crate) fn form_of(action: &Action) -> Option<&'static str> {
     Some(match action {
         Action::AdmitSeat { seat } if seat.holder.is_group() => "admit-group",
         Action::AdmitSeat { .. } => "admit",
+        Action::ChangeSeat {
+            holder: Some(_), ..
+        } => "new-holder",
         Action::ChangeSeat { .. } => "change",
         Action::RemoveSeat { .. } => "remove",
         Action::Appoint { role: None, .. } => "representative",

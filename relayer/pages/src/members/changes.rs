@@ -25,6 +25,10 @@ pub(super) fn offers(req: &RequestContext, group: &Group, member: &SeatView) -> 
     for kind in ["change", "remove"] {
         links.extend(req.offer(group, kind, &[("seat", &number)]));
     }
+    // In other groups, people have passkeys, and a successor is invited.
+    if req.uses_coins(group) && !member.holder.is_group() {
+        links.extend(req.offer(group, "new-holder", &[("seat", &number)]));
+    }
     Buttons::new(links)
 }
 

@@ -36,6 +36,7 @@ pub(super) const KINDS: &[Kind] = &[
 
     ("admit", admit),
     ("change", change),
+    ("new-holder", new_holder),
     ("suspend", |_, _| None),
     ("restore-vote", |_, _| None),
     ("remove", |form, group| Some(Action::RemoveSeat { seat: form.seat(group, |_| true)? })),
@@ -281,20 +282,31 @@ fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
             _ => form.member_name(),
         };
         let standing = standing(form);
-        let holder = form.wallet().map(|wallet| Holder::person(vec![wallet]));
-        form.describe_as("new-holder");
-        if !form.req.uses_coins(group) {
-            form.hide_unless_filled(&["wallet"]);
-        }
         let weight = weight(form, group);
         Some(Action::ChangeSeat {
             seat: seat?,
             revision: chosen?.revision,
             name,
             standing,
-            holder,
+            holder: None,
             weight,
         })
+    })
+}
+
+/// This has a form of its own, so that nobody takes it for a correction, or for the way to replace a lost passkey.
+fn new_holder(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let seat = form.seat(group, |seat| !seat.holder.is_group());
+    let name = form.member_name();
+    let wallet = form.wallet();
+    form.describe_as("new-holder");
+    Some(Action::ChangeSeat {
+        seat: seat?,
+        revision: group.state.seats.get(seat?)?.revision,
+        name: Some(name?),
+        standing: None,
+        holder: Some(Holder::person(vec![wallet?])),
+        weight: None,
     })
 }
 

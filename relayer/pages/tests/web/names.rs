@@ -48,3 +48,27 @@ pub(crate) async fn a_member_group_can_be_admitted_and_renamed_as_bikes_at_work(
         matches!(&actions[..], [Action::ChangeSeat { name: Some(name), .. }] if name == "bikes@work")
     );
 }
+
+#[tokio::test]
+async fn only_its_own_form_gives_a_membership_away() {
+    let club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    let wallet = harness::keys::key_of("Nia");
+    let fields = [
+        ("title", "New"),
+        ("seat", "2"),
+        ("name", "Nia"),
+        ("wallet", wallet.as_str()),
+    ];
+    for (number, kind) in [(2, "change"), (3, "new-holder")] {
+        eve.open(&club.at(&format!("propose/{kind}"))).await;
+        assert_eq!(eve.html.contains("name=\"wallet\""), kind == "new-holder");
+        eve.send("review", &fields).await;
+        club.while_polling(eve.sign()).await;
+        let actions = club.actions_of(number).await;
+        let [Action::ChangeSeat { holder, .. }] = &actions[..] else {
+            panic!("{actions:?}");
+        };
+        assert_eq!(holder.is_some(), kind == "new-holder");
+    }
+}

@@ -157,11 +157,6 @@ async fn a_club_sees_only_its_own_special_words_and_is_asked_for_no_address() {
 #[tokio::test]
 async fn a_technical_field_appears_when_it_has_a_value_or_a_fault() {
     let (site, [mut hana, ..], _) = Venture::clubs().await;
-    let handover = format!("propose/change?seat=2&wallet={}", key_of("Sam"));
-    hana.open(&at(&site.hikers, &handover)).await;
-    hana.shows(200, "transfers the membership");
-    assert_eq!(typed_fields(&hana.html), ["wallet"]);
-
     let document = [
         ("title", "Plan"),
         ("document", "Plan"),

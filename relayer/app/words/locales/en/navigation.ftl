@@ -58,6 +58,7 @@ feature-investments = Pay for something together with partners.
 titled-about = { $action }: { $subject }
 titled-veto = Stop { $title }
 titled-role = Change the role of { $role }
+titled-new-holder = Give the membership of { $name } to another person
 titled-change = Change the details of { $name }
 titled-remove = Remove { $name } from the group
 titled-appoint = Appoint { $name } as { $role }

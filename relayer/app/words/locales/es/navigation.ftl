@@ -58,6 +58,7 @@ feature-investments = Paga algo junto con los socios.
 titled-about = { $action }: { $subject }
 titled-veto = Vetar { $title }
 titled-role = Cambiar el cargo de { $role }
+titled-new-holder = Ceder la membresía de { $name } a otra persona
 titled-change = Cambiar los datos de { $name }
 titled-remove = Dar de baja a { $name }
 titled-appoint = Nombrar a { $name } para el cargo de { $role }

@@ -189,7 +189,7 @@ async fn many_edits_become_one_proposal_that_shows_them_all() {
         [
             "Everyday payments",
             "Recalling a director or an officer",
-            "Expelling members",
+            "Expelling members and suspending a member's vote",
             "<b>Major",
             "Rule changes and software updates",
             "Payments above $900",
@@ -322,7 +322,10 @@ async fn a_second_editor_sees_the_conflict_and_then_builds_on_the_new_rules() {
     let rules = rules_of(&hikers[0], &site.hikers).await;
     assert_eq!(
         matters(&rules)[..2],
-        ["Everyday payments", "Expelling members"]
+        [
+            "Everyday payments",
+            "Expelling members and suspending a member's vote"
+        ]
     );
 }
 

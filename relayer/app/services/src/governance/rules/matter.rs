@@ -45,10 +45,19 @@ impl Rulebook {
     }
 
     fn set_topic(&mut self, topic: &Topic, round: &Round) {
-        // The early handover has no vote of its own, and stays with the rule for elections.
-        let belongs =
-            |own: &Topic| own == topic || (*topic == Topic::Elect && *own == Topic::Handover);
+        // The early handover has no vote of its own, and stays with the rule for elections. A suspension takes a vote
+        // away as an expulsion does, so it follows that rule until the members give it another.
+        let belongs = |own: &Topic| {
+            own == topic
+                || matches!(
+                    (topic, own),
+                    (Topic::Elect, Topic::Handover) | (Topic::Expel, Topic::Suspend)
+                )
+        };
         let mut topics = vec![topic.clone()];
+        if *topic == Topic::Expel && self.special.members_rule(&Topic::Suspend).is_none() {
+            topics.push(Topic::Suspend);
+        }
         for rule in &mut self.special.rules {
             if rule.office.is_some() || !rule.has(topic) {
                 continue;

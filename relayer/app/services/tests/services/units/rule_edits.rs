@@ -194,3 +194,29 @@ fn a_founder_is_advised_as_if_a_fifth_of_her_list_signed_in() {
         29
     );
 }
+
+#[test]
+fn a_suspension_follows_the_rule_for_expulsions_until_it_gets_its_own() {
+    let vote = |topic, rule| Edit::Vote {
+        matter: Matter::Topic(topic),
+        round: Round::new(rule, Seconds::days(7)),
+    };
+    let suspension = |edits: &[Edit]| {
+        let rules = association().edited(edits).0;
+        rules
+            .special
+            .members_rule(&Topic::Suspend)
+            .unwrap()
+            .round
+            .rule
+    };
+    let edits = [
+        vote(Topic::Expel, Rule::two_thirds()),
+        vote(Topic::Expel, Rule::three_quarters()),
+        vote(Topic::Suspend, Rule::majority()),
+        vote(Topic::Expel, Rule::two_thirds()),
+    ];
+    assert_eq!(suspension(&edits[..1]), Rule::two_thirds());
+    assert_eq!(suspension(&edits[..2]), Rule::three_quarters());
+    assert_eq!(suspension(&edits), Rule::majority());
+}

@@ -50,13 +50,13 @@ pub(crate) async fn a_member_group_can_be_admitted_and_renamed_as_bikes_at_work(
 }
 
 #[tokio::test]
-async fn only_its_own_form_gives_a_membership_away() {
+pub(crate) async fn only_its_own_form_gives_a_membership_away() {
     let club = Club::open().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     let wallet = harness::keys::key_of("Nia");
     let fields = [
         ("title", "New"),
-        ("seat", "2"),
+        ("seat", "3"),
         ("name", "Nia"),
         ("wallet", wallet.as_str()),
     ];

@@ -86,6 +86,8 @@ stories! {
         => crate::board::membership::a_suspended_member_hears_of_her_expulsion_and_wins_her_appeal;
     a_member_group: ["propose/admit-group", "propose/change"]
         => crate::names::a_member_group_can_be_admitted_and_renamed_as_bikes_at_work;
+    a_new_holder: ["propose/new-holder"]
+        => crate::names::only_its_own_form_gives_a_membership_away;
     replacing_a_delegate: ["federation/replace"]
         => crate::federation::groups::a_delegate_votes_until_her_coop_has_decided_to_take_over;
     handing_over: ["federation/hand-over"]

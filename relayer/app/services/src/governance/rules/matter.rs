@@ -55,19 +55,20 @@ impl Rulebook {
                 )
         };
         let mut topics = vec![topic.clone()];
-        if *topic == Topic::Expel && self.special.members_rule(&Topic::Suspend).is_none() {
-            topics.push(Topic::Suspend);
-        }
+        let is_uncovered = self.special.members_rule(&Topic::Suspend).is_none();
+        let suspension = (*topic == Topic::Expel && is_uncovered).then_some(Topic::Suspend);
         for rule in &mut self.special.rules {
             if rule.office.is_some() || !rule.has(topic) {
                 continue;
             }
             if rule.topics.iter().all(belongs) {
                 rule.round = round.clone();
+                rule.topics.extend(suspension);
                 return;
             }
             (topics, rule.topics) = rule.topics.drain(..).partition(belongs);
         }
+        topics.extend(suspension);
         let name = self.free_name(match topic {
             Topic::Admit => "admission",
             Topic::Suspend => "suspension",

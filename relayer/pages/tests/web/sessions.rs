@@ -116,12 +116,12 @@ async fn a_member_of_a_public_group_can_tell_that_she_is_signed_out() {
     let club = Club::open().await;
     let mut eve = sign_in(&club).await;
     let signs_of_a_session = ["Hello, ", "href=\"/account\""];
-    eve.open("/").await.lacks("only what is public");
+    eve.open("/").await.lacks("Sign in to see everything");
     for sign in signs_of_a_session {
         eve.shows(200, sign);
     }
     eve.cookies.remove("folkmoot-session");
-    eve.open("/").await.shows(200, "only what is public");
+    eve.open("/").await.shows(200, "Sign in to see everything");
     eve.shows(200, "Tent");
     for sign in signs_of_a_session {
         eve.lacks(sign);

@@ -132,7 +132,7 @@ async fn a_task_and_the_report_say_what_a_payment_is_for() {
     let visit = site.visit("Hana").await;
     let (cx, group) = visit.in_group(&club);
     let task = books::tasks(cx, group).await.unwrap().remove(0);
-    assert_eq!(task.details, ["$42.80", "Paint", "Hedy"]);
+    assert_eq!(task.details[1..], ["$42.80", "Paint", "Hedy"]);
     assert!(task.path.contains(&books::row_name(&id)), "{}", task.path);
 
     let report = books::year_report(cx, group, &ReportQuery::default()).await;

@@ -24,6 +24,7 @@ use crate::books::common::payer::words_in_order;
 use crate::books::common::time_zone;
 use crate::books::common::types::Reconciliation;
 use crate::books::ledger::index::around;
+use crate::books::ledger::records::EntryKind;
 
 /// How many days after a statement's end an entry can still be matched by hand.
 const MATCHING_MARGIN: i32 = 60;
@@ -308,7 +309,12 @@ impl<'a> Comparison<'a> {
         OpenEntry {
             id: transaction.id(),
             heading: transaction.item.as_ref().map_or_else(described, |item| {
-                item.in_words(self.cx, self.bank, self.denom)
+                let kind = if transaction.amount < 0 {
+                    EntryKind::Charge
+                } else {
+                    EntryKind::Income
+                };
+                item.in_words(self.cx, self.bank, self.denom, &kind)
             }),
             amount: transaction.amount,
         }

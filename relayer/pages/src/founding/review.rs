@@ -67,6 +67,10 @@ impl Review<'_> {
         )
     }
 
+    fn row_count(columns: &[Column]) -> usize {
+        columns.first().map_or(0, |column| column.cells.len())
+    }
+
     fn heading(&self) -> String {
         say!(
             self.req.words,

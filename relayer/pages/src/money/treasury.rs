@@ -9,6 +9,7 @@ use folkmoot_journal::{Group, Treasury};
 use folkmoot_services::books;
 use folkmoot_words::say;
 
+use crate::describe::spending::spending;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Page, Table, Text};

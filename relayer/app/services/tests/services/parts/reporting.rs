@@ -42,7 +42,7 @@ async fn shares_and_refunds_are_neither_income_nor_spending() {
     swimmers.leave().await;
     let visit = venture.site.visit("Hana").await;
     let (cx, joint) = visit.in_group(&venture.address);
-    let query = books::ReportQuery::default();
+    let query = ReportQuery::default();
     let report = Box::pin(books::year_report(cx, joint, &query))
         .await
         .unwrap();
@@ -88,7 +88,7 @@ async fn the_report_values_a_share_at_the_end_of_its_year() {
         (2026, 90_000, 20_000, 30_000),
         (2027, 75_000, 10_000, 15_000),
     ] {
-        let query = books::ReportQuery {
+        let query = ReportQuery {
             year: Some(year),
             first_month: None,
         };

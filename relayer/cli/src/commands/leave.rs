@@ -3,6 +3,7 @@
 use clap::Args;
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{ExecuteMsg, SeatView};
+use folkmoot_api::reserved::{FEDERATION_LINK, is_federation};
 use serde::Serialize;
 
 use crate::args::ActingArgs;
@@ -86,6 +87,17 @@ async fn confirm(group: &Reader<'_>, name: &str, seat: &SeatView) -> Result<(), 
         display::line(&seat.name),
         seat.seat
     );
+    let documents = group.documents().await?;
+    let counts_coops = documents
+        .iter()
+        .any(|document| is_federation(&document.kind) && document.uri == FEDERATION_LINK);
+    if counts_coops && seat.standing.is_core() {
+        warning = format!(
+            "This takes the whole co-op {} out of {}. To step down as its delegate instead, choose \"Hand over to a new delegate\" in the web app.",
+            display::line(&seat.name),
+            display::line(name)
+        );
+    }
     for link in group.uplinks().await? {
         warning += &format!(
             "\nTo propose instead that the group leaves a joint group, add --group {}.",

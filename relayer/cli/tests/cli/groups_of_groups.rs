@@ -339,3 +339,18 @@ fn leaving_says_that_it_ends_ones_own_membership_and_needs_a_confirmation() {
         &["Finn (member 1) has left"],
     );
 }
+
+#[test]
+fn a_delegate_is_warned_that_leaving_takes_her_whole_coop_out() {
+    let net = Net::start();
+    let valley = net.create_group("Valley", &[format!("Mill={}", net.address(MIA))], &[]);
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/Cargo.toml");
+    let marker = format!("dues~federation {file} --title Federation --uri folkmoot:federation");
+    decide(&net, MIA, &format!("document adopt {valley} {marker}"));
+    let asked = net.run(MIA, &["leave", &valley]);
+    assert_has(
+        &asked.stderr,
+        &["the whole co-op Mill out of Valley", "Hand over"],
+    );
+    assert_eq!(asked.code, 1);
+}

@@ -5,6 +5,7 @@ use folkmoot_rules::{
     BallotOptions, Choice, Count, Electorate, Measure, Outcome, Phase, ProposalId, Rule, Status,
     Tally,
 };
+use folkmoot_services::groups::reviews;
 use folkmoot_words::{Words, say};
 
 use super::locale::locale;
@@ -61,6 +62,9 @@ pub fn status(view: &ProposalView, now: u64) -> String {
         Status::Delayed { until: end } => timed("cli-status-delayed", end),
         Status::Referred { until: end } => match view.outcome {
             Outcome::Blocked => timed("cli-status-escalated", end),
+            _ if reviews::unsent(view).is_some() => {
+                format!("{decided}; {}", say!(words, "status-awaits-review"))
+            }
             _ if end <= now => say!(words, "cli-status-awaiting-blocks"),
             _ => timed("cli-status-referred", end),
         },

@@ -13,6 +13,7 @@ use folkmoot_services::deciding::offices::is_outdated;
 pub(crate) use folkmoot_services::groups::progress::{
     election, has_tally, is_secret, result, stage, turnout,
 };
+pub(crate) use folkmoot_services::groups::reviews::deadline;
 pub(crate) use folkmoot_services::groups::reviews::{has_lapsed_unreviewed, has_vetoed};
 pub(crate) use folkmoot_services::groups::wording::{
     abstains, abstains_after, abstention, is_outvoted, kind, may_propose, opens_at, outcome,
@@ -121,20 +122,13 @@ pub(crate) fn is_reviewed(proposal: &Proposal) -> bool {
     stages.any(|stage| stage.begun.is_some() && matches!(stage.stage, LaterStage::Refer(_)))
 }
 
-/// Like [`Proposal::until`], but `None` while a decision waits for another site, or for its review to begin.
-pub(crate) fn deadline(proposal: &Proposal) -> Option<u64> {
-    proposal
-        .until()
-        .filter(|_| held_by(proposal).is_none() && reviews::unsent(proposal).is_none())
-}
-
 /// Says why a decision's review hasn't begun.
 pub(crate) fn why_unsent(
     req: &RequestContext,
     team: &Group,
     decision: &Proposal,
 ) -> Option<String> {
-    reviews::unsent(decision)?;
+    reviews::unsent(&decision.view)?;
     Some(if reviews::waits_for_place(team, decision) {
         say!(
             req.words,

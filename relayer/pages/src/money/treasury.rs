@@ -10,6 +10,7 @@ use folkmoot_services::books;
 use folkmoot_words::say;
 
 use crate::describe::spending::spending;
+use crate::describe::status::deadline;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Page, Table, Text};
@@ -173,6 +174,10 @@ pub(super) fn upcoming(req: &RequestContext, group: &Group) -> Vec<Due> {
         }
     }
     for one in group.approved() {
+        // A payment whose review hasn't begun has no date.
+        if one.until() != deadline(one) {
+            continue;
+        }
         for ((denom, _), amount) in spending(&one.content.actions) {
             due.push((
                 one.until().unwrap_or(req.now()),

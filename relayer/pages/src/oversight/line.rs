@@ -116,7 +116,7 @@ impl<'a> Reviewed<'a> {
     }
 
     fn is_unsent(&self) -> bool {
-        self.is_current && reviews::unsent(self.decision).is_some()
+        self.is_current && reviews::unsent(&self.decision.view).is_some()
     }
 
     fn needs_approval(&self) -> bool {

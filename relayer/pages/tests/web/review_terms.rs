@@ -27,6 +27,9 @@ async fn a_decision_that_waits_for_a_place_says_so_and_has_no_date() {
         .open(&at(&site.hikers, "house"))
         .await
         .shows(200, waiting);
+    let upcoming = at(&site.hikers, "treasury?table=calendar&format=csv");
+    let dates = &team[0].open(&upcoming).await.html;
+    assert_eq!(dates.matches("Planks").count(), 5, "{dates}");
 
     site.wait(15 * DAY).await;
     site.wait(1).await;

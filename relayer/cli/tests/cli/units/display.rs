@@ -428,3 +428,17 @@ fn every_status_in_words() {
     let times = [now + 3_600, now + 86_400, now + 3 * 86_400];
     insta::assert_snapshot!(in_utc(words.join("\n"), &times));
 }
+
+#[test]
+fn a_review_that_has_not_begun_has_no_date() {
+    let now = 1_800_000_000;
+    let review = serde_json::json!({ "house": "funders", "mode": "optimistic", "window": 86_400 });
+    let stage = serde_json::json!({ "stage": { "refer": review }, "begun": now });
+    let waiting = ProposalView {
+        status: Status::Referred { until: now + 60 },
+        outcome: Outcome::Passed,
+        stages: vec![serde_json::from_value(stage).unwrap()],
+        ..mirror()
+    };
+    assert_eq!(status(&waiting, now), "passed; waiting for its review");
+}

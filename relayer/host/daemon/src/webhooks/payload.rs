@@ -120,7 +120,7 @@ impl<'a> Writer<'a> {
             title: &proposal.view.title,
             status: proposal.view.status.as_str(),
             amount: amount.unwrap_or_default(),
-            deadline: proposal.until().map(rfc3339),
+            deadline: reviews::deadline(proposal).map(rfc3339),
         }
     }
 

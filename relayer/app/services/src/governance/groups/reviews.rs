@@ -4,9 +4,12 @@ use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::{LaterStage, Refer};
 use folkmoot_api::limits::MAX_OPEN_NOTICES;
+use folkmoot_api::msg::ProposalView;
 use folkmoot_journal::{Group, Model, Notice, Proposal};
 use folkmoot_rules::{ReviewFacts, ReviewMode, Status};
 use folkmoot_words::{Words, say};
+
+use crate::links::status::held_by;
 
 /// Returns an oversight group's optimistic reviews, including those that have ended.
 pub fn of(overseer: &Group) -> impl Iterator<Item = &Notice> {
@@ -15,10 +18,10 @@ pub fn of(overseer: &Group) -> impl Iterator<Item = &Notice> {
 }
 
 /// Returns the review that a decision is waiting for or undergoing.
-fn current_review(decision: &Proposal) -> Option<(&Refer, ReviewFacts)> {
-    let stages = &decision.view.stages;
+fn current_review(decision: &ProposalView) -> Option<(&Refer, ReviewFacts)> {
+    let stages = &decision.stages;
     let stage = stages.iter().rfind(|stage| stage.begun.is_some())?;
-    match (decision.view.status, &stage.stage) {
+    match (decision.status, &stage.stage) {
         (Status::Referred { .. }, LaterStage::Refer(review)) => {
             Some((review, stage.review.unwrap_or_default()))
         }
@@ -27,9 +30,16 @@ fn current_review(decision: &Proposal) -> Option<(&Refer, ReviewFacts)> {
 }
 
 /// Returns the review that a decision needs next, if it hasn't begun. The decision's status then has no meaningful date.
-pub fn unsent(decision: &Proposal) -> Option<&Refer> {
+pub fn unsent(decision: &ProposalView) -> Option<&Refer> {
     let (review, facts) = current_review(decision)?;
     (facts.asked.is_none() && facts.unanswered.is_none()).then_some(review)
+}
+
+/// Like [`Proposal::until`], but `None` while a decision waits for another site, or for its review to begin.
+pub fn deadline(proposal: &Proposal) -> Option<u64> {
+    proposal
+        .until()
+        .filter(|_| held_by(proposal).is_none() && unsent(&proposal.view).is_none())
 }
 
 /// Whether a decision's review can't begin until one of the team's other reviews has ended.
@@ -37,16 +47,16 @@ pub fn waits_for_place(team: &Group, decision: &Proposal) -> bool {
     let takes_place = |(review, facts): &(&Refer, ReviewFacts)| {
         review.mode == ReviewMode::Optimistic || facts.asleep
     };
-    let Some((own, _)) = current_review(decision).filter(takes_place) else {
+    let Some((own, _)) = current_review(&decision.view).filter(takes_place) else {
         return false;
     };
     let running = team
         .unfinished()
-        .filter_map(current_review)
+        .filter_map(|other| current_review(&other.view))
         .filter(takes_place);
     let running =
         running.filter(|(other, facts)| other.house == own.house && facts.asked.is_some());
-    unsent(decision).is_some() && running.count() >= MAX_OPEN_NOTICES
+    unsent(&decision.view).is_some() && running.count() >= MAX_OPEN_NOTICES
 }
 
 /// Whether a decision that only had to escape a veto has lapsed. Nobody was asked to ratify it.

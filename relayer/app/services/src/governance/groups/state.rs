@@ -154,7 +154,9 @@ impl<'a> Sources<'a> {
             Some(VoteStage::Notice) if is_election => ("status-nominating", Tone::Upcoming),
             _ if is_outdated(proposal) => ("board-status-outdated", Tone::Neutral),
             _ if proposal.is_in_notice() => ("status-notice", Tone::Upcoming),
-            _ if reviews::unsent(proposal).is_some() => ("status-awaits-review", Tone::Waiting),
+            _ if reviews::unsent(&proposal.view).is_some() => {
+                ("status-awaits-review", Tone::Waiting)
+            }
             _ if reviews::has_lapsed_unreviewed(proposal) => ("status-unreviewed", Tone::Neutral),
             _ if reviews::has_vetoed(proposal) => ("status-veto-carried", Tone::Bad),
             _ if has_ended_well && wording::may_propose(proposal) => {

@@ -71,6 +71,13 @@ impl Words {
         }
     }
 
+    /// Says how many of a text's characters fit, if it is too long. `limit` is in bytes, which no reader can count.
+    pub fn length_fault(&self, text: &str, limit: usize) -> Option<String> {
+        let fitting = text.get(..text.floor_char_boundary(limit))?.chars().count();
+        let count = text.chars().count();
+        (count > fitting).then(|| say!(self, "fault-long", count = count, limit = fitting))
+    }
+
     /// Makes untrusted text safe to show on one line, with a visible mark for each invisible character.
     pub fn foreign(&self, text: &str) -> String {
         self.isolated(visible(text, false))
@@ -227,6 +234,16 @@ fn or_key(next: &str) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_text_that_is_too_long_is_measured_in_characters() {
+        let words = Words::default();
+        assert_eq!(words.length_fault("ééé", 6), None);
+        assert_eq!(
+            words.length_fault("ééé", 5).unwrap(),
+            "This has 3 characters, and only 2 fit."
+        );
+    }
 
     #[test]
     fn a_spanish_conjunction_follows_the_next_sound() {

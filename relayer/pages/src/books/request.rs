@@ -15,7 +15,7 @@ use super::orders::sign;
 use crate::discussion::threads;
 use crate::meetings::motions::add_meeting_field;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Buttons, Form, FormScreen, Layout, Notice, Page, Text};
+use crate::ui::{Buttons, Form, FormScreen, Layout, Notice, Page, Text, sizes};
 use crate::{discussion, paths};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -181,17 +181,8 @@ fn read_receipt(form: &mut Form<'_>) -> Option<NewReceipt> {
     form.describe_as("receipt");
     form.lay_out(Layout::Photo(MAX_RECEIPT as u64));
     let name = name?;
-    let bytes = req.file.len();
-    if !(1..=MAX_RECEIPT).contains(&bytes) {
-        form.add_error(
-            "file",
-            say!(
-                req.words,
-                "fault-file-size",
-                bytes = bytes,
-                limit = MAX_RECEIPT
-            ),
-        );
+    if let Some(fault) = sizes::file_fault(&req.words, &req.file, MAX_RECEIPT as u64) {
+        form.add_error("file", fault);
     }
     let content = req.file.to_vec().into();
     Some(NewReceipt { name, content })

@@ -18,7 +18,7 @@ use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::site::Pages;
-use crate::ui::{Form, Link, Page};
+use crate::ui::{Form, Link, Page, sizes};
 
 /// An allowance for the rest of the multipart form, in bytes.
 const FORM_OVERHEAD: u64 = 64_000;
@@ -130,10 +130,7 @@ pub(super) fn enclosure(form: &mut Form<'_>) -> Option<String> {
 }
 
 fn check_size(form: &mut Form<'_>) {
-    let words = &form.req.words;
-    let bytes = form.req.file.len() as u64;
-    if !(1..=MAX_FILE).contains(&bytes) {
-        let fault = say!(words, "fault-file-size", bytes = bytes, limit = MAX_FILE);
+    if let Some(fault) = sizes::file_fault(&form.req.words, &form.req.file, MAX_FILE) {
         form.add_error("file", fault);
     }
 }
@@ -164,15 +161,7 @@ impl Attachment {
                 label: req.words.foreign(&post.text),
                 href: path_of(post),
             },
-            size: if bytes < MEGABYTE {
-                say!(req.words, "host-kilobytes", count = bytes.div_ceil(1_000))
-            } else {
-                say!(
-                    req.words,
-                    "host-megabytes",
-                    count = (bytes + MEGABYTE / 2) / MEGABYTE
-                )
-            },
+            size: sizes::describe_size(&req.words, bytes),
             sha256,
         })
     }

@@ -10,7 +10,7 @@ use folkmoot_words::say;
 use crate::describe::authors::Names;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::author::require_author;
-use crate::ui::{Avatar, Form, Page};
+use crate::ui::{Avatar, Form, Page, sizes};
 
 #[derive(Template)]
 #[template(path = "screens/logo.html")]
@@ -60,15 +60,8 @@ async fn upload_form<'a>(page: &mut Page<'a>, group: &Group, current: i64) -> Fo
     let req = page.req;
     let mut form = Form::new(req, "attach");
     let name = form.file(MAX_TITLE);
-    let bytes = req.file.len();
-    if bytes > MAX_BYTES {
-        let error = say!(
-            req.words,
-            "fault-file-size",
-            bytes = bytes,
-            limit = MAX_BYTES
-        );
-        form.add_error("file", error);
+    if let Some(fault) = sizes::file_fault(&req.words, &req.file, MAX_BYTES as u64) {
+        form.add_error("file", fault);
     } else if logos::media_type(&req.file).is_none() {
         form.add_error("file", req.t("fault-not-an-image"));
     }

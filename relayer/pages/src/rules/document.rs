@@ -13,7 +13,7 @@ use sha2::{Digest, Sha256};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{FILE, RequestContext};
-use crate::ui::{Control, Form};
+use crate::ui::{Control, Form, sizes};
 
 /// The query parameter with the hash of a document that was uploaded earlier.
 const UPLOAD: &str = "upload";
@@ -117,14 +117,9 @@ fn uploaded(form: &mut Form<'_>) -> Option<HexBinary> {
     let name = form.optional(|form| form.file(MAX_TITLE));
     form.describe_as("document-file");
     form.limit_file_size(MAX_FILE);
-    let bytes = req.file.len() as u64;
-    if name.is_some() && !(1..=MAX_FILE).contains(&bytes) {
-        let fault = say!(
-            req.words,
-            "fault-file-size",
-            bytes = bytes,
-            limit = MAX_FILE
-        );
+    if name.is_some()
+        && let Some(fault) = sizes::file_fault(&req.words, &req.file, MAX_FILE)
+    {
         form.add_error(FILE, fault);
     }
     // `keep_upload` refuses a photo whose location can't be removed.

@@ -131,8 +131,8 @@ impl Form<'_> {
     fn written(&mut self, name: &'static str, control: Control, limit: usize) -> Option<String> {
         let (words, has_lines) = (&self.req.words, matches!(control, Control::Area));
         self.field(name, control, |text| {
-            if text.len() > limit {
-                return Err(say!(words, "fault-long", limit = limit, bytes = text.len()));
+            if let Some(fault) = words.length_fault(text, limit) {
+                return Err(fault);
             }
             match text
                 .chars()

@@ -16,6 +16,16 @@ pub fn describe_size(words: &Words, bytes: u64) -> String {
     }
 }
 
+/// Says that an uploaded file is empty, or larger than `limit` bytes.
+pub(crate) fn file_fault(words: &Words, file: &[u8], limit: u64) -> Option<String> {
+    let bytes = file.len() as u64;
+    if bytes == 0 {
+        return Some(say!(words, "fault-file-empty"));
+    }
+    let [size, most] = [bytes, limit].map(|count| describe_size(words, count));
+    (bytes > limit).then(|| say!(words, "fault-file-too-large", size = size, limit = most))
+}
+
 pub(crate) fn describe_usage(words: &Words, usage: Usage) -> String {
     let used = describe_size(words, usage.used_bytes);
     let quota = describe_size(words, usage.quota_bytes);

@@ -95,10 +95,10 @@ async fn uploads_are_limited_in_size_and_refused_for_non_members() {
         .shows(413, "signed in as a member")
         .shows(413, "65536");
     eve.sign_in(&thread).await;
-    eve.attach("a", "").await.shows(422, "is 0 bytes");
+    eve.attach("a", "").await.shows(422, "This file is empty");
     eve.attach("a", &"x".repeat(2_000_001))
         .await
-        .shows(422, "is 2000001 bytes. It must be between 1 and 2000000");
+        .shows(422, "is 2.1 MB, and the limit is 2 MB");
     eve.attach("a", &"x".repeat(2_064_000))
         .await
         .shows(413, "the limit is 2 MB");

@@ -17,7 +17,7 @@ async fn a_member_uploads_a_logo_that_anybody_sees() {
     let large = format!("{LOGO}{}", "x".repeat(100_000));
     eve.attach("leaf.webp", &large)
         .await
-        .shows(422, "is 100019 bytes");
+        .shows(422, "is 101 kB, and the limit is 100 kB");
     for _ in 0..2 {
         eve.attach("leaf.webp", LOGO)
             .await

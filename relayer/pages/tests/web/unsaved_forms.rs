@@ -38,7 +38,7 @@ async fn a_receipt_survives_an_error_and_edit_but_only_for_its_sender() {
     ada.send("review", &edit)
         .await
         .shows(200, "<bdi>rope.txt")
-        .lacks("0 bytes");
+        .lacks("This file is empty");
     ada.send("review", &claim)
         .await
         .shows(200, "rope.txt")

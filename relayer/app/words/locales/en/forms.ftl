@@ -99,7 +99,7 @@ problem-files-of-thread = You can't attach more files to this discussion. Delete
 problem-poll-closed = The poll has closed, so your answer wasn't counted.
 problem-poll-open = The poll is still open, so it has no result yet.
 fault-empty = This field is required.
-fault-long = This is too long: { $bytes } bytes, and the limit is { $limit }.
+fault-long = This has { $count } characters, and only { $limit } fit.
 fault-unseen = Character { $place } is invisible or changes the direction of the text. Remove it.
 fault-several-members = Several members match. Choose one of them.
 fault-choice = Choose one of the options.
@@ -129,13 +129,13 @@ fault-in-row = Row { $row }, { $line }: { $fault }
 fault-twice = The same address is in row { $row }. Remove one of the rows.
 fault-row-count = Enter { $least } to { $most } rows. You entered { $count }.
 fault-repeated = This repeats an earlier row.
-fault-poll-choice = Use at most { $limit } bytes, and no invisible characters.
+fault-poll-choice = Remove the invisible characters.
 fault-candidate = { $count ->
         [0] No member of this group has that name or number.
        *[other] { $count } members have this name. Enter the member's number instead.
     }
 fault-file-too-large = This file is { $size }, and the limit is { $limit }. Choose a smaller file.
-fault-file-size = This file is { $bytes } bytes. It must be between 1 and { $limit } bytes.
+fault-file-empty = This file is empty.
 file-kept = Keep
 fault-file-expired = The file that you attached is no longer here. Choose it again.
 

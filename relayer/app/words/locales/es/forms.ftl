@@ -99,7 +99,7 @@ problem-files-of-thread = No puedes adjuntar más archivos a este debate. Elimin
 problem-poll-closed = La encuesta se ha cerrado, así que tu respuesta no se ha contado.
 problem-poll-open = La encuesta sigue abierta, así que aún no tiene resultado.
 fault-empty = Este campo es obligatorio.
-fault-long = Ocupa { $bytes } bytes y el máximo es { $limit }. Acórtalo.
+fault-long = Tiene { $count } caracteres, y solo caben { $limit }.
 fault-unseen = El carácter { $place } es invisible o cambia la dirección del texto. Quítalo.
 fault-several-members = Coinciden varios miembros. Elige uno.
 fault-choice = Elige una de estas opciones.
@@ -129,13 +129,13 @@ fault-in-row = Fila { $row }, { $line }: { $fault }
 fault-twice = La misma dirección está en la fila { $row }. Quita una de las filas.
 fault-row-count = Escribe entre { $least } y { $most } filas. Has escrito { $count }.
 fault-repeated = Esto repite una fila anterior.
-fault-poll-choice = Escribe { $limit } bytes como máximo, y solo caracteres visibles.
+fault-poll-choice = Quita los caracteres invisibles.
 fault-candidate = { $count ->
         [0] Ningún miembro de este grupo tiene ese nombre o número.
        *[other] { $count } miembros tienen este nombre. Escribe en su lugar el número de miembro.
     }
 fault-file-too-large = Este archivo ocupa { $size } y el límite es de { $limit }. Elige un archivo más pequeño.
-fault-file-size = Este archivo ocupa { $bytes } bytes. Debe ocupar entre 1 y { $limit } bytes.
+fault-file-empty = Este archivo está vacío.
 file-kept = Conservar
 fault-file-expired = El archivo que adjuntaste ya no está aquí. Vuelve a elegirlo.
 

@@ -204,8 +204,11 @@ fn choices<T: PartialEq>(
 }
 
 fn written(words: &Words, line: &str) -> Result<String, String> {
-    if line.len() > MAX_NAME || check_line("choice", line).is_err() {
-        return Err(say!(words, "fault-poll-choice", limit = MAX_NAME));
+    if let Some(fault) = words.length_fault(line, MAX_NAME) {
+        return Err(fault);
+    }
+    if check_line("choice", line).is_err() {
+        return Err(say!(words, "fault-poll-choice"));
     }
     Ok(line.to_owned())
 }

@@ -10,13 +10,8 @@ pub fn name_fault(words: &Words, name: &str) -> Option<String> {
     if name.trim().is_empty() {
         return Some(say!(words, "fault-empty"));
     }
-    if name.len() > MAX_NAME {
-        return Some(say!(
-            words,
-            "fault-long",
-            limit = MAX_NAME,
-            bytes = name.len()
-        ));
+    if let Some(fault) = words.length_fault(name, MAX_NAME) {
+        return Some(fault);
     }
     let shown = visible(name, false);
     if let Some(place) = name

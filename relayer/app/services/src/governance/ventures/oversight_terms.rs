@@ -21,15 +21,7 @@ pub(super) fn oversight_terms(
     let period = oversight
         .review_period
         .max(response_time.unwrap_or(Seconds::ZERO));
-    let (money, privacy) = if plan.crosses_sites() {
-        ("oversight-terms-no-money", "pairing-terms-reading")
-    } else if !oversight.has_funders {
-        ("oversight-terms-no-money", "oversight-terms-reading")
-    } else if sides.is_none_or(Sides::can_admit_funders) {
-        ("oversight-terms-funders", "oversight-terms-observers")
-    } else {
-        ("oversight-terms-many-funders", "oversight-terms-reading")
-    };
+    let (money, privacy) = money_and_privacy_keys(plan, oversight, sides);
     let team = words.foreign(plan.name_of(chain, oversight.team));
     let overseer = words.foreign(plan.name_of(chain, oversight.overseer()));
     let sentence = |key: &str, time| {
@@ -84,4 +76,20 @@ pub(super) fn oversight_terms(
     }
     terms.push((Topic::Leaving, sentence("oversight-terms-ending", period)));
     terms
+}
+
+fn money_and_privacy_keys(
+    plan: &Plan,
+    oversight: Oversight,
+    sides: Option<Sides<'_>>,
+) -> (&'static str, &'static str) {
+    if plan.crosses_sites() {
+        ("oversight-terms-no-money", "pairing-terms-reading")
+    } else if !oversight.has_funders {
+        ("oversight-terms-no-money", "oversight-terms-reading")
+    } else if sides.is_none_or(Sides::can_admit_funders) {
+        ("oversight-terms-funders", "oversight-terms-observers")
+    } else {
+        ("oversight-terms-many-funders", "oversight-terms-reading")
+    }
 }

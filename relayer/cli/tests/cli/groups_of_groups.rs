@@ -147,7 +147,7 @@ fn a_representative_opens_a_change_at_once_and_another_member_asks_her_group() {
 
     run(net, MIA, &format!("propose {federation} --title Picnic"));
     let withdraw = format!("withdraw {}", newest(net, federation));
-    assert_has(&error(net, FINN, &withdraw), &["member"]);
+    assert_has(&error(net, FINN, &withdraw), &["only that group can"]);
     assert_has(
         &text(net, MIA, &withdraw),
         &["Picnic is withdrawn in Federation"],

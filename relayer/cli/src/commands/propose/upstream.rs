@@ -108,6 +108,9 @@ impl Route {
 }
 
 /// Returns the member group that opened a joint proposal, if the wallet belongs to that group.
+///
+/// # Errors
+/// A member group opened the proposal, and the wallet has a seat neither there nor in the joint group.
 pub async fn proposing_group(
     joint: &Reader<'_>,
     proposal: &ProposalView,
@@ -116,10 +119,17 @@ pub async fn proposing_group(
     let Origin::Own { seat } = proposal.origin else {
         return Ok(None);
     };
-    let Holder::Group { address, .. } = joint.seat(seat).await?.holder else {
+    let proposer = joint.seat(seat).await?;
+    let Holder::Group { address, .. } = proposer.holder else {
         return Ok(None);
     };
     let own = if_readable(joint.of(&address).seat_of(wallet).await)?.flatten();
+    if own.is_none() && joint.seat_of(wallet).await?.is_none() {
+        return Err(CliError::refused(format!(
+            "{} opened this proposal, so only that group can change it. You are not one of its members",
+            display::line(&proposer.name)
+        )));
+    }
     Ok(own.map(|_| address))
 }
 

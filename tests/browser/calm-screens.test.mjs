@@ -87,9 +87,12 @@ test(`a running meeting with four items is at most ${MAX_MEETING_HEIGHT} pixels 
     const { questions } = await post(`${meeting}/questions`, question);
     keys.push(questions.at(-1).decision.item.key);
   }
-  for (const key of keys.slice(1, 3)) for (const member of [1, 2]) await post(`${meeting}/nominations`, { key, member });
+  let record;
+  for (const key of keys.slice(1, 3)) for (const member of [1, 2]) record = await post(`${meeting}/nominations`, { key, member });
   await post(`${meeting}/attendance`, { present: [1, 2] });
-  const votes = [{ member: 1, votes: 0 }, { member: 2, votes: 2 }];
+  // An election names a member by the number on the member list, which isn't always the seat's.
+  const { candidates } = record.questions.map(({ decision }) => decision.item).find(({ key }) => key === keys[1]);
+  const votes = candidates.map((member, place) => ({ member, votes: 2 * place }));
   await post(`${meeting}/record`, { items: [{ key: keys[0], result: { yes: 2, no: 0 } }, { key: keys[1], result: { votes } }] });
   await irene.opens(`${host.site}${meeting}`);
   await onPhone(irene, 'running-meeting', isCalm);

@@ -26,7 +26,7 @@ export async function photograph(page, name, language) {
 /** The page as it is open: axe in both themes, and a window of 1280 pixels at 400 %, which has 320. */
 export async function check(page, name, language) {
   if (process.env.SCREENSHOTS !== 'off') await photograph(page, name, language);
-  await page.evaluate(() => document.querySelectorAll('details').forEach((one) => (one.open = true)));
+  await page.evaluate(() => document.querySelectorAll('details').forEach((one) => Object.assign(one, { name: '', open: true })));
   await page.evaluate(AXE_SOURCE);
   for (const [colorScheme, width] of [['dark', 320], ['light', 1280]]) {
     const isWhole = (language === 'en') === (colorScheme === 'light');

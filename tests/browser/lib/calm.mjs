@@ -9,22 +9,29 @@ import { PHONE } from './screen.mjs';
  * @property {number} words The number of words in `text`. An amount or a date's number counts as a word.
  * @property {number} height The whole page's height, in pixels.
  * @property {boolean} scrollsSideways
- * @property {string[]} mainButtons The labels of the visible primary buttons.
+ * @property {string[]} mainButtons The labels of the visible buttons in the brand's colour.
  * @property {string[]} folds The labels of the visible folds.
  */
 
 /** Runs in the page. */
 function read() {
   const main = document.querySelector('main');
-  const labels = (selector) => [...main.querySelectorAll(selector)].filter((element) => element.checkVisibility()).map((element) => element.innerText.trim());
+  const visible = (selector) => [...main.querySelectorAll(selector)].filter((element) => element.checkVisibility());
+  const label = (element) => element.innerText.trim();
+  // Several selectors make a button the main one, so this goes by its colour.
+  const sample = document.body.appendChild(document.createElement('div'));
+  sample.style.background = 'var(--brand)';
+  const brand = getComputedStyle(sample).backgroundColor;
+  sample.remove();
+  const isMain = (button) => getComputedStyle(button).backgroundColor === brand;
   const { scrollHeight, scrollWidth } = document.documentElement;
   return {
     text: main.innerText,
     words: main.innerText.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length,
     height: scrollHeight,
     scrollsSideways: scrollWidth > innerWidth,
-    mainButtons: labels('.primary'),
-    folds: labels('summary'),
+    mainButtons: visible('button, .button').filter(isMain).map(label),
+    folds: visible('summary').map(label),
   };
 }
 

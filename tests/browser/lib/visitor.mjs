@@ -14,10 +14,12 @@ export const log = { clicks: [], screens: 0, jargon: new Set() };
 /** Runs in the page. Returns its title, its text with the other folds open, and the values of its fields. */
 function wholeText(technical) {
   const folds = [...document.querySelectorAll('details:not([open])')].filter((fold) => !technical.test(fold.querySelector('summary').textContent.trim()));
-  for (const fold of folds) fold.open = true;
+  // Folds that share a name close each other.
+  const names = folds.map((fold) => fold.name);
+  for (const fold of folds) Object.assign(fold, { name: '', open: true });
   const fields = [...document.querySelectorAll('input:not([type=radio], [type=checkbox]), textarea')].filter((field) => field.checkVisibility());
   const text = [document.title, document.body.innerText, ...fields.flatMap((field) => [field.value, field.placeholder])].join('\n');
-  for (const fold of folds) fold.open = false;
+  folds.forEach((fold, index) => Object.assign(fold, { open: false, name: names[index] }));
   return text;
 }
 

@@ -98,7 +98,7 @@ fn requirements(
             .lines
     });
     let mut procedure = procedure.unwrap_or_default();
-    let special = vote.and_then(|vote| group.special_rules().rule(vote.applied.chosen.as_deref()?));
+    let special = vote.and_then(|vote| group.special_rules().rule(vote.applied.rules.first()?));
     let charter = &group.state.about.charter.charter;
     if special.is_some_and(|rule| any_two::is_used(charter, rule))
         && let Some(round) = vote.and_then(|vote| vote.procedure.round())

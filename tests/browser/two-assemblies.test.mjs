@@ -125,6 +125,7 @@ step('the spring assembly admits the weavers by a show of hands', async () => {
   await inspect(saul, 'federation-room');
   await room.recordResults(saul, {});
   await meetings.signMinutes(saul, cora, saul, 'The mill served tea.');
+  await ben.follows(/^Home/);
   await meetings.openMeeting(ben, FEDERATION, SPRING.title);
   await ben.sees(`${BAKERY}, represented by ${bea.name}`, `${FARM}, represented by ${finn.name}`, `${MILL}, represented by Mia Wheeler`, 'The quorum is 4 of the 6 voting co-ops');
 

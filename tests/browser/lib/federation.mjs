@@ -22,7 +22,7 @@ export async function foundWithOfficers(host, { name, kind, money }, people) {
   const [founder, ...others] = people.map(({ visitor }) => visitor);
   const rows = people.map((row) => [row.name ?? row.visitor.name, row.visitor.email, row.office].join('\t'));
   const atOfficers = async () => {
-    for (const answer of await founder.page.getByLabel('A person, who has no vote').all()) await answer.check();
+    for (const answer of await founder.page.getByLabel('Is that a person or a co-op?').all()) await answer.selectOption('person');
   };
   await createComplete(founder, { name, kind, money, atOfficers, link: founderLink(host, name), list: ['Name\tEmail\tOffice', ...rows].join('\n') });
   for (const member of others) {

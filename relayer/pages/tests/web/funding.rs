@@ -36,7 +36,7 @@ async fn mark_all_paid(coop: &mut Coop) {
         coop.eve
             .send(&mark, &[("bank-reference", "TX")])
             .await
-            .shows(200, "To pay");
+            .shows(200, "Marked as paid");
     }
 }
 

@@ -222,7 +222,7 @@ async fn a_suspended_group_takes_no_action_and_its_partner_goes_on() {
     swimmers[0]
         .open(&joint)
         .await
-        .shows(200, "passed<")
+        .shows(200, "passed · done")
         .lacks(SUSPENDED);
 }
 

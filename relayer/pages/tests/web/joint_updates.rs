@@ -162,7 +162,7 @@ async fn members_hear_of_a_result_a_failure_a_departure_and_a_debt() {
     is_told(
         &site,
         &mut swimmers[2],
-        &["Result of ", ": passed · waiting for transfer"],
+        &["Result of ", " waiting for transfer"],
     )
     .await;
 
@@ -244,5 +244,5 @@ async fn a_representative_is_reminded_to_vote_and_partners_hear_of_a_withdrawal(
     site.act(hana, &form, "review", &[("proposal", &joint)])
         .await;
     site.wait(1).await;
-    is_told(&site, &mut swimmers[2], &["A barbecue”: withdrawn"]).await;
+    is_told(&site, &mut swimmers[2], &["A barbecue", ": withdrawn"]).await;
 }

@@ -49,6 +49,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     match name {
         "hand-over" => return Box::pin(handover::show(req, group)).await,
         "own-name" => return Box::pin(handover::own_name(req, group)).await,
+        "votes" | "listed-votes" => votes::require_proposer(req.services(), group)?,
         _ => req.services().require(group, Operation::PlanVenture)?,
     }
     let mut form = Form::new(req, "review");

@@ -183,7 +183,7 @@ fn row(req: &RequestContext, federation: &Group, coop: &MemberCoop) -> Row {
     links.extend(voting_link(req, federation, coop));
     if matches!(coop.state, CoopState::Group | CoopState::Delegate)
         && votes::are_by_size(federation)
-        && cx.may(federation, Operation::PlanVenture)
+        && votes::require_proposer(cx, federation).is_ok()
     {
         links.push(link(
             req,

@@ -32,7 +32,7 @@ async fn a_founder_keeps_her_coops_row_and_is_invited_as_its_delegate() {
     fern.open("/found/group").await;
     fern.send("plan", &fields("people", "next"))
         .await
-        .shows(200, "keep both rows")
+        .shows(200, "3 names, including yours")
         .lacks("keep one row");
     site.club
         .while_polling(fern.send("plan", &fields("money", "found")))

@@ -11,6 +11,17 @@ use crate::remote_steps::save_page;
 use crate::venture::{Venture, at};
 use crate::{Browser, DAY, between};
 
+/// The Hikers pass their newest proposal. It changes their rules, so the vote runs for two weeks.
+async fn change_rules(site: &Venture, valley: &mut Valley, hikers: &mut [Browser]) {
+    Box::pin(site.decide(&site.hikers, hikers, "yes")).await;
+    site.wait(14 * DAY).await;
+    site.wait(1).await;
+    // A session ends after 30 days without a visit.
+    for member in [&mut valley.tess, &mut valley.cora, &mut valley.delegates[0]] {
+        member.open("/").await;
+    }
+}
+
 /// The Hikers take over their vote with one decision, and the chair then proposes a fair.
 async fn join(
     site: &Venture,
@@ -32,7 +43,7 @@ async fn join(
         .await
         .shows(200, "will cast our vote");
     site.club.while_polling(hugo.sign()).await;
-    Box::pin(site.decide(&site.hikers, hikers, "yes")).await;
+    Box::pin(change_rules(site, valley, hikers)).await;
     assert_eq!(site.view(&site.hikers).await.proposals, before + 1);
     assert_eq!(valley.coops().await[1], "Hikers group");
     valley
@@ -65,7 +76,7 @@ async fn a_representative_casts_the_vote_alone_and_the_picture_has_the_delegates
     let reader = hikers[0].open(&fair).await.lacks("who vote directly");
     save_page(reader, "federation-picture");
     assert!(
-        card(reader, "Bakery").contains("vote: Yes"),
+        card(reader, "Bakery").contains("vote: yes"),
         "{}",
         card(reader, "Bakery")
     );
@@ -104,7 +115,7 @@ async fn a_board_casts_the_vote_if_the_coop_has_one() {
     let act = json!({ "act": { "propose": { "proposal": prepared["proposal"] } } });
     let orders = format!("/api/v1{}", at(&site.hikers, "prepare"));
     sign_prepared(&site, &hikers[0], &orders, act).await;
-    Box::pin(site.decide(&site.hikers, &mut hikers, "yes")).await;
+    Box::pin(change_rules(&site, &mut valley, &mut hikers)).await;
     for seat in ["1", "2"] {
         let director = [("title", "A director"), ("seat", seat), ("role", "board")];
         site.act(

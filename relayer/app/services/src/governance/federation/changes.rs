@@ -25,7 +25,11 @@ pub async fn proposal(
     group: &Group,
     change: FederationChange,
 ) -> Result<ProposalSpec, Error> {
-    cx.require(group, Operation::PlanVenture)?;
+    if matches!(change, FederationChange::SetVotes(_)) {
+        votes::require_proposer(cx, group)?;
+    } else {
+        cx.require(group, Operation::PlanVenture)?;
+    }
     if !matches!(change, FederationChange::BecomeFederation { .. }) {
         require_federation(group)?;
     }

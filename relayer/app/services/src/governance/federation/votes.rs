@@ -35,6 +35,17 @@ pub fn are_by_size(federation: &Group) -> bool {
     federation.is_federation() && federation.remote().is_none() && weighting.basis == Basis::Fixed
 }
 
+/// Refuses a caller who can't propose the co-ops' votes. Anybody with a seat can, because the founder may have neither a
+/// vote nor an office.
+pub fn require_proposer(cx: Context<'_>, federation: &Group) -> Result<(), Error> {
+    let operation = if cx.member_of(federation).is_ok() {
+        Operation::ReadPlans
+    } else {
+        Operation::PlanVenture
+    };
+    cx.require(federation, operation)
+}
+
 fn sets_votes_of(proposal: &Proposal, coop: SeatId) -> bool {
     let mut actions = proposal.content.actions.iter();
     proposal.mirrors().is_none()
@@ -44,7 +55,7 @@ fn sets_votes_of(proposal: &Proposal, coop: SeatId) -> bool {
 /// Returns the founder's figures for the co-ops that have joined, and whose votes no decision has set or is setting. It has
 /// as many as one proposal takes.
 pub async fn listed(cx: Context<'_>, federation: &Group) -> Result<Vec<CoopVotes>, Error> {
-    if !are_by_size(federation) || !cx.may(federation, Operation::PlanVenture) {
+    if !are_by_size(federation) || require_proposer(cx, federation).is_err() {
         return Ok(Vec::new());
     }
     let stored: Option<Vec<CoopVotes>> = Setting::ListedVotes

@@ -121,9 +121,7 @@ step('the report fits on one printed page, and the payee cancels the payment', a
   const printed = await maya.page.pdf({ format: 'A4' });
   assert.equal(printed.toString('latin1').match(/\/Type \/Page\b/g).length, 1);
 
-  await nils.follows(CLUB, /^Money$/, 'Bookkeeping');
-  await nils.presses('Flour', 'Cancel this payment');
-  await nils.follows('Cancel this payment');
+  await nils.follows(CLUB, /^Money$/, 'Bookkeeping', 'Cancel this payment');
   await auditCurrentPage(nils, 'cancel-payment');
   await nils.follows('Cancel the payment');
   await nils.sees('The payment is cancelled', "won't be transferred");

@@ -53,6 +53,12 @@ pub(super) struct Folds<'a> {
 
 impl askama::filters::HtmlSafe for Folds<'_> {}
 
+impl Folds<'_> {
+    pub(super) fn is_in_use(&self) -> bool {
+        self.unfolded.is_some() || self.forms.iter().any(|(_, form)| form.is_in_use())
+    }
+}
+
 /// Collects a page's forms, and the correction from the one that was sent.
 pub(super) struct Corrections<'a> {
     req: &'a RequestContext,

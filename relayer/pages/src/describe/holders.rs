@@ -2,6 +2,8 @@
 
 use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_services::delegates;
 use folkmoot_services::handover::{self, RoleChange};
 use folkmoot_services::invitations::name_on_list;
 use folkmoot_words::say;
@@ -21,6 +23,15 @@ pub(super) fn notes(req: &RequestContext, group: &Group, actions: &[Action]) -> 
     changes.iter().map(|one| line(req, group, one)).collect()
 }
 
+/// An office in a federation belongs to a co-op's delegate, and ends when she hands over.
+fn name(req: &RequestContext, group: &Group, seat: SeatId) -> String {
+    if group.is_federation() {
+        delegates::label_at(req.services(), group, seat, req.now())
+    } else {
+        req.member_name(group, seat)
+    }
+}
+
 fn line(req: &RequestContext, group: &Group, change: &RoleChange) -> String {
     let words = &req.words;
     let mut parts = Vec::new();
@@ -31,14 +42,14 @@ fn line(req: &RequestContext, group: &Group, change: &RoleChange) -> String {
         ("holders-without-place", &change.without_place),
     ] {
         if !seats.is_empty() {
-            let names = words.list(seats.iter().map(|seat| req.member_name(group, *seat)));
+            let names = words.list(seats.iter().map(|seat| name(req, group, *seat)));
             parts.push(say!(words, key, names = names, count = seats.len()));
         }
     }
     if !change.invited.is_empty() {
         let names = change.invited.iter().map(|(list, index)| {
-            let name = name_on_list(req.services(), group.address(), list, *index);
-            name.map_or_else(|| req.t("holders-somebody"), |name| words.foreign(&name))
+            let listed = name_on_list(req.services(), group.address(), list, *index);
+            listed.map_or_else(|| req.t("holders-somebody"), |name| words.foreign(&name))
         });
         let count = change.invited.len();
         let invited = say!(

@@ -124,7 +124,7 @@ step('while the mail server fails for a day, the organiser sees that Rosa has ha
   await refusal;
   await waitUntil(21);
   await garden.founder.page.reload();
-  await garden.founder.sees(/sent yet \(1\):\s+Rosa Marin/);
+  await garden.founder.sees(/sent yet \(1\):\s*Rosa Marin/);
 
   mail.faults.refusesSender = false;
   // The site may have tried again just now, and then waits for up to two hours.

@@ -22,6 +22,13 @@ async fn sign(coop: &Coop, name: &str, prepared: &Value) {
 
 /// Signs a prepared action with the key of `name`, and submits it.
 pub(super) async fn submit(club: &Club, sender: &Browser, name: &str, prepared: &Value) {
+    let (status, response) = try_submit(sender, name, prepared).await;
+    assert!(status < 300, "{response}");
+    club.settles().await;
+}
+
+/// Like [`submit`], but returns the site's answer.
+pub(super) async fn try_submit(sender: &Browser, name: &str, prepared: &Value) -> (u16, Value) {
     let key = key_of(name);
     let group = format!("/api/v1/groups/{}", prepared["group"].as_str().unwrap());
     let request = json!({ "wallet": key, "act": prepared["act"] });
@@ -30,11 +37,9 @@ pub(super) async fn submit(club: &Club, sender: &Browser, name: &str, prepared: 
         .await;
     let signature = sender.sign_as(name, form["text"].as_str().unwrap());
     form["order"]["signatures"] = json!([{ "wallet": key, "signature": signature }]);
-    let (status, response) = sender
+    sender
         .api_post(&format!("{group}/orders"), &form["order"])
-        .await;
-    assert!(status < 300, "{response}");
-    club.settles().await;
+        .await
 }
 
 #[tokio::test]

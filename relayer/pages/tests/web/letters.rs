@@ -336,7 +336,7 @@ async fn a_bill_names_the_treasurer_and_replies_go_to_the_groups_address() {
 }
 
 #[tokio::test]
-async fn an_announcements_letter_has_its_formatting() {
+async fn an_announcements_letter_has_no_marks_of_markdown() {
     let (mut coop, _) = shop("members").await;
     let form = coop.at("threads/announce");
     let fields = [("title", "Water"), ("text", "It is **off** on <Monday>.")];
@@ -345,7 +345,7 @@ async fn an_announcements_letter_has_its_formatting() {
     let letters = format!("{}/letters", eve.path);
     eve.open(&letters)
         .await
-        .shows(200, "It is <strong>off</strong> on &#60;Monday&#62;.");
+        .shows(200, "It is off on &#60;Monday&#62;.");
 }
 
 async fn page_of_di(coop: &mut Coop) -> String {

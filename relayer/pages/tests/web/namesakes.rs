@@ -43,6 +43,8 @@ async fn the_secretary_can_tell_namesakes_apart_wherever_she_chooses_one() {
 #[tokio::test]
 async fn a_past_meeting_offers_a_member_who_has_left_since_but_a_task_does_not() {
     let (mut coop, [_, mut bo]) = Box::pin(with_absent_members("members")).await;
+    let second = std::slice::from_mut(&mut coop.eve);
+    coop.club.confirm_officers(&coop.group, second).await;
     coop.wait(super::DAY).await;
     let (mut eve, id) = from_paper(&coop).await;
     let walt = page_of(&coop, "Walt").await;

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use super::groups::offer_to_hikers;
 use super::valley::{Valley, sign_prepared};
+use crate::books::form;
 use crate::first_officers::holders;
 use crate::meetings::time;
 use crate::venture::Venture;
@@ -42,7 +43,13 @@ impl Assembly {
             site.wait(29 * DAY).await;
         }
         let plan = offer_to_hikers(&site, &valley, &mut hikers[0]).await;
-        Box::pin(site.agree(&mut hikers[1], &plan)).await;
+        let answers = [("our-representative", "2"), ("coop-voter", "members")];
+        let agree = form(hikers[1].open(&plan).await, "agree");
+        let hugo = site
+            .club
+            .while_polling(hikers[1].send(&agree, &answers))
+            .await;
+        site.club.while_polling(hugo.sign()).await;
         Box::pin(site.decide(&site.hikers, &mut hikers, "yes")).await;
         site.wait(days * DAY).await;
         let mut assembly = Self {

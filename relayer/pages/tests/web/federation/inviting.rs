@@ -21,6 +21,7 @@ async fn a_founder_keeps_her_coops_row_and_is_invited_as_its_delegate() {
             ("name", "Valley"),
             ("preset", "federation-with-dues"),
             ("own-name", "Fern"),
+            ("own-email", "fern@example.org"),
             ("members", PEOPLE),
             (tess.as_str(), "person"),
             ("currency", "USD"),
@@ -32,7 +33,7 @@ async fn a_founder_keeps_her_coops_row_and_is_invited_as_its_delegate() {
     fern.open("/found/group").await;
     fern.send("plan", &fields("people", "next"))
         .await
-        .shows(200, "3 names, including yours")
+        .shows(200, "keep both rows")
         .lacks("keep one row");
     site.club
         .while_polling(fern.send("plan", &fields("money", "found")))

@@ -9,6 +9,7 @@ use super::assembly::{Assembly, CORA, HIKERS, NEWCOMER, TESS};
 use super::groups::admit_swimmers;
 use super::valley::{BAKERY, MILL, Valley, assert_refused, sign_prepared};
 use crate::DAY;
+use crate::books_api::try_submit;
 use crate::remote_steps::save_page;
 use crate::room::{enter, key};
 use crate::two_sites::TwoSites;
@@ -104,14 +105,12 @@ async fn one_joint_proposal_confirms_every_election_and_invites_a_winner() {
 
         let again = json!({ "act": { "propose": { "proposal": ready } } });
         let prepare = assembly.valley.api("prepare");
-        assert_refused(
-            &assembly.valley.tess,
-            &prepare,
-            again,
-            "room-result-confirmed",
-        )
-        .await;
         assembly.site.wait(1).await;
+        let tess = &assembly.valley.tess;
+        let (_, prepared) = tess.api_post(&prepare, &again).await;
+        let (_, answer) = try_submit(tess, "Tess", &prepared).await;
+        let answer = answer.to_string();
+        assert!(answer.contains("room-result-confirmed"), "{answer}");
         let newest = assembly.site.view(&assembly.site.hikers).await.proposals;
         let mirror = at(&assembly.site.hikers, &format!("proposals/{newest}"));
         let hana = assembly.hikers[0].open(&mirror).await;

@@ -174,7 +174,6 @@ async fn two_officers_hand_over_after_a_wait_of_which_the_coop_is_told() {
     );
 
     site.wait(8 * DAY).await;
-    nora.sign_in(SUCCESSORS_PAGE).await;
     let completion = format!("complete-recovery{}{MILL}", valley.address);
     site.act(&mut nora, SUCCESSORS_PAGE, &completion, &[]).await;
     nora.shows(200, "You are now your co-op");

@@ -11,8 +11,9 @@ use crate::remote_steps::save_page;
 use crate::venture::{Venture, at};
 use crate::{Browser, DAY, between};
 
-/// The Hikers pass their newest proposal. It changes their rules, so the vote runs for two weeks.
+/// The Hikers pass their newest proposal. It changes their rules, so it has a notice period and can't finish early.
 async fn change_rules(site: &Venture, valley: &mut Valley, hikers: &mut [Browser]) {
+    site.wait(7 * DAY).await;
     Box::pin(site.decide(&site.hikers, hikers, "yes")).await;
     site.wait(14 * DAY).await;
     site.wait(1).await;

@@ -324,6 +324,9 @@ pub(super) fn steps(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> 
     let timeline = group.timeline(proposal.view.proposal);
     let mut rows = Vec::new();
     for step in timeline.into_iter().flat_map(|one| &one.steps) {
+        if step.kind == "proposal_referred" && super::timeline::was_refused(proposal, step.at) {
+            continue;
+        }
         let what = status::step(req, group, proposal, step.kind);
         rows.push((step.at, what, Some(step)));
     }

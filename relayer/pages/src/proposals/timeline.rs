@@ -118,7 +118,7 @@ fn past(
 }
 
 /// Whether a request for a review at this time started none, as when the oversight group has no free place.
-fn was_refused(proposal: &Proposal, at: u64) -> bool {
+pub(super) fn was_refused(proposal: &Proposal, at: u64) -> bool {
     let mut stages = proposal.view.stages.iter();
     let stage = stages.rfind(|stage| stage.begun.is_some_and(|begun| begun <= at));
     stage.is_some_and(|stage| {

@@ -61,16 +61,20 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
     save_page(&swimmers[1], "sent");
     let outage = "reached right now";
     swimmers[1].open(&here).await.shows(200, outage);
-    hikers[1].open(&there).await.lacks("passed<");
+    hikers[1].open(&there).await.lacks("passed · done");
     country.set_connected(true).await;
     sites.wait(1).await;
     swimmers[1]
         .open(&own_vote)
         .await
         .lacks(SENT)
-        .shows(200, "passed<");
+        .shows(200, "passed · done");
     for (member, path) in [(&mut hikers[1], &there), (&mut swimmers[1], &here)] {
-        member.open(path).await.shows(200, "passed<").lacks(outage);
+        member
+            .open(path)
+            .await
+            .shows(200, "passed · done")
+            .lacks(outage);
         assert_eq!(
             member.html.matches("Counted ").count(),
             2,
@@ -163,7 +167,7 @@ async fn a_late_vote_has_the_same_verdict_on_both_sites_and_a_restore_moves_no_v
             .await
             .shows(200, &format!("Arrived {verdict},"))
             .lacks(SENT)
-            .lacks("passed<");
+            .lacks("passed · done");
     }
 
     let mut backup = Backup::default();
@@ -201,7 +205,7 @@ async fn a_late_vote_has_the_same_verdict_on_both_sites_and_a_restore_moves_no_v
         .open(&new_vote)
         .await
         .shows(200, "Buy ninety tents")
-        .shows(200, "passed<")
+        .shows(200, "passed · done")
         .lacks(SENT);
 }
 

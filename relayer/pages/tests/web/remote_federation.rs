@@ -176,7 +176,11 @@ async fn work_together(
     agree(country, &country.swimmers, swimmers).await;
     pass_a_second(&all).await;
     for (member, path) in [(&mut rowers[1], &there), (&mut swimmers[1], &here)] {
-        member.open(path).await.shows(200, "passed<").lacks(SENT);
+        member
+            .open(path)
+            .await
+            .shows(200, "passed · done")
+            .lacks(SENT);
         assert_eq!(
             member.html.matches("Counted ").count(),
             4,

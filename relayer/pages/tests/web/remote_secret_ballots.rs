@@ -163,9 +163,12 @@ async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
     hikers[1]
         .open(&there)
         .await
-        .shows(200, "passed<")
+        .shows(200, "passed · done")
         .shows(200, "80% in favour")
         .shows(200, "counted the ballots of “Swimmers” again")
         .lacks("Fay");
-    eve.open(&here).await.shows(200, "passed<").lacks(SENT);
+    eve.open(&here)
+        .await
+        .shows(200, "passed · done")
+        .lacks(SENT);
 }

@@ -110,7 +110,9 @@ async fn small_payments_skip_the_review_up_to_the_agreed_total() {
     ];
     site.submit(&mut team[0], &site.hikers, "appoint", &appointment)
         .await;
-    site.decide_on_rules(&site.hikers, &mut team, "yes").await;
+    site.decide(&site.hikers, &mut team, "yes").await;
+    site.wait(15 * DAY).await;
+    site.wait(1).await;
     let form = at(&site.hikers, "payments/new?payee=supplier");
     let request = [
         ("title", "Nails"),

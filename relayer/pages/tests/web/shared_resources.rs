@@ -166,7 +166,7 @@ async fn partners_share_a_van_and_settle_it_in_their_books_even_after_leaving() 
     swimmers[0]
         .open(&at(&site.swimmers, "books"))
         .await
-        .shows(200, "Pay $25 for a booking");
+        .shows(200, "Van, 1 January 2026");
     pay(&mut swimmers[0], "$25").await;
     site.receive(&mut hikers).await;
     hikers[0]

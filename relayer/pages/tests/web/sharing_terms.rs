@@ -183,36 +183,42 @@ async fn a_summary_names_every_amount_and_power_and_shows_an_unknown_action_in_f
     let terms = [&super::venture::TERMS[..], &sharing[..]].concat();
     let plan = site.plan(&mut hikers[0], &site.hikers, &terms).await;
     site.agree(&mut swimmers[0], &plan.links[0]).await;
-    let path = format!("/api/v1/groups/{}{}/proposal", site.hikers, plan.page);
-    let (_, mut prepared) = hikers[0].api_post(&path, &json!({})).await;
-    let mut act = prepared["message"].take();
-    let actions = act["propose"]["proposal"]["actions"]
-        .as_array_mut()
-        .unwrap();
-    let mut second_share = actions[1].clone();
-    second_share["pay_share"]["amount"]["amount"] = json!("7700");
-    actions.push(second_share);
-    let prepared = json!({ "group": site.hikers, "act": act });
-    super::books_api::submit(&site.club, &hikers[0], "Hana", &prepared).await;
-
-    let vote = site.newest(&site.hikers).await;
-    let html = &hikers[1].open(&vote).await.html;
-    let summary = super::between(html, "id=\"live-effects\"", "<summary>Full terms");
+    let (start, end) = ("class=\"well effects\"", "<summary>Full terms");
+    let vote = site.newest(&site.swimmers).await;
+    let html = &swimmers[1].open(&vote).await.html;
+    let summary = super::between(html, start, end);
     for fact in [
         "<strong>$400</strong> <small>2/3",
         "<strong>$200</strong> <small>1/3",
         "Both groups must agree",
         "Holds the money</dt><dd>Hikers",
-        "Proposes for us</dt><dd>Hana",
+        "Proposes for us</dt><dd>Sam",
         "Bookings up to $150",
         "up to $150 every 30 days",
-        "$77 into",
     ] {
         assert!(summary.contains(fact), "no {fact:?} in {summary}");
     }
-    assert!(!summary.contains("This is an agreement"), "{summary}");
+    for detail in ["This is an agreement", "class=\"action"] {
+        assert!(!summary.contains(detail), "{summary}");
+    }
     assert_eq!(html.matches("<summary>Verify").count(), 1, "{html}");
-    hikers[1]
-        .shows(200, "This is an agreement")
-        .shows(200, "3 members who vote online");
+    swimmers[1].shows(200, "This is an agreement");
+
+    // The Hikers' proposal adopts other terms for sharing than those that the site has.
+    let path = format!("/api/v1/groups/{}{}/proposal", site.hikers, plan.page);
+    let (_, mut prepared) = hikers[0].api_post(&path, &json!({})).await;
+    let mut act = prepared["message"].take();
+    let actions = act["propose"]["proposal"]["actions"].as_array_mut();
+    let mut actions = actions.unwrap().iter_mut();
+    let is_sharing = |action: &&mut serde_json::Value| action.to_string().contains("\"icn:");
+    actions.find(is_sharing).unwrap()["adopt_document"]["sha256"] = json!("07".repeat(32));
+    let prepared = json!({ "group": site.hikers, "act": act });
+    super::books_api::submit(&site.club, &hikers[0], "Hana", &prepared).await;
+
+    let vote = site.newest(&site.hikers).await;
+    let hugo = hikers[1].open(&vote).await;
+    hugo.shows(200, "3 members who vote online");
+    let summary = super::between(&hugo.html, start, end);
+    assert!(!summary.contains("Bookings up to"), "{summary}");
+    assert_eq!(summary.matches("class=\"action").count(), 1, "{summary}");
 }

@@ -2,12 +2,14 @@
 
 use clap::Args;
 use folkmoot_api::action::Action;
+use folkmoot_api::wallet::Holder;
 use folkmoot_rules::Seconds;
 
 use crate::args::ActingArgs;
 use crate::chain::reader::{Reader, is_hidden};
 use crate::chain::session::Session;
 use crate::commands::propose;
+use crate::commands::propose::upstream::if_readable;
 use crate::{CliError, Output, display, parse};
 
 /// Propose that your group takes the seat that a joint group has offered it with `propose --admit`
@@ -22,9 +24,9 @@ pub struct JoinArgs {
     /// The joint group to join
     #[arg(value_parser = parse::address)]
     parent: String,
-    /// The longest that the group may take to decide its vote on a joint proposal
+    /// The longest that the group may take to decide its vote on a joint proposal [default: the offered time]
     #[arg(long, value_name = "DURATION", value_parser = parse::period)]
-    lead_time: Seconds,
+    lead_time: Option<Seconds>,
     /// The proposal's title [default: a title that names the joint group]
     #[arg(long, value_parser = parse::title)]
     title: Option<String>,
@@ -43,10 +45,28 @@ pub async fn run(args: JoinArgs, output: &mut Output) -> Result<(), CliError> {
     let title = args
         .title
         .unwrap_or_else(|| format!("Join {}", display::line(&name)));
+    let lead_time = match args.lead_time {
+        Some(time) => time,
+        None => offered_time(&Reader::new(&session.client, &args.parent), &args.group).await?,
+    };
     let join = Action::Join {
         group: args.parent,
-        lead_time: args.lead_time,
+        lead_time,
     };
     let opened = propose::open_with_action(&session, &args.group, title, join).await?;
     output.print(&opened)
+}
+
+async fn offered_time(joint: &Reader<'_>, group: &str) -> Result<Seconds, CliError> {
+    let seats = if_readable(joint.seats().await)?.unwrap_or_default();
+    let mut held = seats.into_iter().filter(|seat| seat.left_at.is_none());
+    let offered = held.find_map(|seat| match seat.holder {
+        Holder::Group { address, lead_time } if address == group => Some(lead_time),
+        _ => None,
+    });
+    offered.ok_or_else(|| {
+        CliError::refused(
+            "no offer of a seat for this group was found, so add --lead-time with the time that both groups have agreed",
+        )
+    })
 }

@@ -71,11 +71,7 @@ impl Groups {
             MIA,
             &format!("join {mill} {federation} --lead-time 2d"),
         );
-        decide(
-            &net,
-            farms_member,
-            &format!("join {farm} {federation} --lead-time 2d"),
-        );
+        decide(&net, farms_member, &format!("join {farm} {federation}"));
         Self {
             net,
             mill,

@@ -4,10 +4,10 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 
 use crate::discussion::threads;
-use crate::elections;
 use crate::rules::editor;
 use crate::rules::updates::Update;
 use crate::ui::Form;
+use crate::{elections, paths};
 
 /// The kinds whose other fields don't say what the proposal is for.
 const ASK_FOR_TITLE: [&str; 5] = ["statement", "spend", "spend-several", "document", "reword"];
@@ -29,7 +29,8 @@ pub(super) fn read(form: &mut Form<'_>, group: &Group, kind: &str) -> Option<Str
         form.preset("title", title);
     }
     let posted = form.optional(|form| form.line("title", MAX_TITLE));
-    if SOURCES.iter().all(|name| req.query_param(name).is_empty()) {
+    // A prepared link's author chose its title, so the proposer must see it.
+    if kind != paths::PREPARED && SOURCES.iter().all(|name| req.query_param(name).is_empty()) {
         form.hide(&["title"]);
     }
     posted.or(standard)

@@ -208,6 +208,7 @@ async fn a_prepared_link_proposes_its_actions_and_never_a_payment() {
         "{}",
         eve.html
     );
+    eve.lacks("type=\"hidden\" name=\"title\"");
     eve.send("review", &[("title", "A voice for us")])
         .await
         .shows(200, "A voice for us");

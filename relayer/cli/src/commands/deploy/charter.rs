@@ -1,6 +1,7 @@
 //! Builds a charter from the table `charter` in a federation file.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 use clap::ValueEnum;
 use folkmoot_api::charter::{AgreedFigures, CharterSpec, Procedure, Refer, Stage};
@@ -9,7 +10,8 @@ use folkmoot_api::msg::SeatSpec;
 use folkmoot_input::document;
 use folkmoot_presets::House;
 use folkmoot_rules::Translation;
-use serde::{Deserialize, Serialize};
+use serde::de::{self, Visitor};
+use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::CliError;
 use crate::commands::group::PresetArgs;
@@ -42,11 +44,36 @@ pub struct CharterTable {
     relay_buffer: Option<String>,
     weighting: Option<String>,
     by_contribution: Option<String>,
-    delegation: Option<String>,
+    delegation: Option<Delegation>,
     group_account: Option<String>,
     pub house: Option<String>,
     review_period: Option<String>,
     review_blocks: Option<u64>,
+}
+
+/// The key sounds like a switch, so the error for `true` or `false` lists its words.
+#[derive(Debug, Clone, Serialize)]
+#[serde(transparent)]
+struct Delegation(String);
+
+impl<'de> Deserialize<'de> for Delegation {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_string(DelegationVisitor)
+    }
+}
+
+struct DelegationVisitor;
+
+impl Visitor<'_> for DelegationVisitor {
+    type Value = Delegation;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(r#""nowhere", "in-votes" or "everywhere""#)
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<Delegation, E> {
+        Ok(Delegation(text.to_owned()))
+    }
 }
 
 impl CharterTable {
@@ -152,7 +179,7 @@ impl CharterTable {
             execution_window: duration("execution_window", &self.execution_window)?,
             weighting: choice("weighting", &self.weighting)?,
             by_contribution: self.by_contribution.clone(),
-            delegation: choice("delegation", &self.delegation)?,
+            delegation: choice("delegation", &self.delegation.clone().map(|word| word.0))?,
             group_account: account.into_iter().collect(),
         })
     }

@@ -116,6 +116,7 @@ fn a_key_that_would_have_no_effect_is_refused() {
             "charter = { preset = 'association', delegation = false }",
             "charter.delegation",
         ),
+        ("charter = { delegation = true }", "\"in-votes\" or"),
         ("charter = { revoting = false }", "unknown field `revoting`"),
         (
             "charter = { split = true, no_quorum = 'abstain' }",

@@ -4,7 +4,7 @@ use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT};
 use folkmoot_input::members::{Column, Fault, Member, Notice, Problem, StatusQuestion};
 
 use crate::say;
-use crate::words::Words;
+use crate::words::{Words, fitting_characters};
 
 /// How many rows or columns one message names. A mistake in every row of a long list must not flood the screen.
 const MAX_NAMED: usize = 20;
@@ -118,7 +118,11 @@ impl Words {
             Fault::ExtraCells => say!(self, "list-extra-cells"),
             Fault::Name => say!(self, "list-no-name"),
             Fault::EmailWithoutName => say!(self, "list-email-without-name"),
-            Fault::LongName(bytes) => say!(self, "list-long-name", bytes = bytes, limit = MAX_NAME),
+            Fault::LongName(name) => {
+                let count = name.chars().count();
+                let limit = fitting_characters(name, MAX_NAME);
+                say!(self, "list-long-name", count = count, limit = limit)
+            }
             Fault::HiddenInName => say!(self, "list-hidden-in-name"),
             Fault::ErrorAsName(value) => {
                 say!(self, "list-error-as-name", value = self.quoted(value))

@@ -73,7 +73,7 @@ impl Words {
 
     /// Says how many of a text's characters fit, if it is too long. `limit` is in bytes, which no reader can count.
     pub fn length_fault(&self, text: &str, limit: usize) -> Option<String> {
-        let fitting = text.get(..text.floor_char_boundary(limit))?.chars().count();
+        let fitting = fitting_characters(text, limit);
         let count = text.chars().count();
         (count > fitting).then(|| say!(self, "fault-long", count = count, limit = fitting))
     }
@@ -229,6 +229,12 @@ fn or_key(next: &str) -> &'static str {
     } else {
         "or"
     }
+}
+
+/// Counts the characters at the start of a text that fit in `limit` bytes.
+pub(crate) fn fitting_characters(text: &str, limit: usize) -> usize {
+    let (start, _) = text.split_at(text.floor_char_boundary(limit));
+    start.chars().count()
 }
 
 #[cfg(test)]

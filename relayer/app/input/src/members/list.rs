@@ -338,7 +338,7 @@ impl Member {
         } else if values::is_error(&name) {
             Err(Fault::ErrorAsName(name))
         } else if name.len() > MAX_NAME {
-            Err(Fault::LongName(name.len()))
+            Err(Fault::LongName(name))
         } else if check_line("name", &name).is_err() {
             Err(Fault::HiddenInName)
         } else {

@@ -28,8 +28,8 @@ pub enum Fault {
     Name,
     /// The name is missing, and the row has an email address that may have been meant as the name.
     EmailWithoutName,
-    /// The name has this many bytes, which is too many.
-    LongName(usize),
+    /// This name is too long.
+    LongName(String),
     /// The name has a control character, a direction override or another invisible character.
     HiddenInName,
     /// The name is this error value of a spreadsheet, such as `#REF!`.

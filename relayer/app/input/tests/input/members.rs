@@ -369,7 +369,7 @@ fn a_refused_name_or_a_total_is_reported_by_its_cause() {
     let long = "é".repeat(51);
     for (name, fault) in [
         ("", Fault::Name),
-        (long.as_str(), Fault::LongName(102)),
+        (long.as_str(), Fault::LongName(long.clone())),
         ("#REF!", Fault::ErrorAsName("#REF!".to_owned())),
         ("#N/A", Fault::ErrorAsName("#N/A".to_owned())),
     ] {

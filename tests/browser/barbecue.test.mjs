@@ -49,7 +49,7 @@ step('the venture joins a federation, and votes there', async () => {
   await wren.signs();
   await vote('Keep the lake open', 'yes', [wren, ...majorities]);
   await kim.follows(FEDERATION, 'Keep the lake open');
-  await kim.waitsFor('Passed', '.joint > .flow > .joint-result');
+  await kim.waitsFor('Passed', '.banner');
   await kim.waitsFor(/Summer Event Committee.*yes: 2, no: 0\s*Vote: yes/is, '.joint > .flow > .partners > li');
   await kim.sees(`The groups in ${VENTURE}`);
 });

@@ -57,7 +57,7 @@ for (const [who, title, options] of [
     t.diagnostic(`${steps} steps`);
     assert.ok(steps <= 4, `${steps} steps`);
     if (options.javaScriptEnabled !== false) {
-      const result = person.page.locator('.joint-result .pill', { hasText: 'Passed' });
+      const result = person.page.locator('.banner .pill', { hasText: 'Passed' });
       await result.waitFor();
       await onScreen(result);
       await check(person.page, 'joint-decision', 'en');

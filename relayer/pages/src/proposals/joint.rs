@@ -6,7 +6,6 @@ use folkmoot_api::msg::{AskState, AskView, Cast, Verdict};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId, Signal, UpstreamBallot};
 use folkmoot_services::delegates::name_at;
-use folkmoot_services::groups::state;
 use folkmoot_services::remote::{self, Delivery};
 use folkmoot_words::say;
 
@@ -63,9 +62,9 @@ impl Node {
                 room: MAX_SHOWN,
             };
             let mut node = builder.node(group, root);
+            // The top of the page states the result.
             if root.mirrors().is_none() && !root.is_undecided() {
-                let state = state::of(req.services(), group, root);
-                node.card.chip = Some(Chip::new(state.in_full, state.tone.into()));
+                node.card.chip = None;
             }
             (builder.has_current && !node.children.is_empty()).then_some(node)
         })

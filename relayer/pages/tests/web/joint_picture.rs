@@ -74,7 +74,7 @@ async fn a_member_is_told_when_her_vote_decides_and_then_sees_the_result() {
     site.decide(&site.swimmers, &mut swimmers[2..], "yes").await;
     let sol = swimmers[2].open(&poll).await;
     assert!(card(sol, "Swimmers").contains("vote: yes"));
-    assert!(card(sol, "Summer Committee").contains("passed"));
+    assert!(!card(sol, "Summer Committee").contains("pill"));
     let banners = between(&sol.html, "id=\"live-banners\" hx-swap-oob", "</div>");
     assert!(banners.contains(": passed"), "{banners}");
     let heading = between(&sol.html, "id=\"live-effects\" hx-swap-oob", "</h2>");
@@ -358,7 +358,6 @@ async fn a_page_polls_quickly_between_a_deciding_vote_and_the_joint_result() {
     world.advance(1).await;
     catch_up().await;
     eve.open(&poll).await;
-    assert!(card(&eve, "Network").contains("passed"));
     assert!(eve.html.contains(": passed"));
     assert!(!eve.html.contains("hx-get"));
 }

@@ -213,7 +213,7 @@ pub fn reviews_mut(charter: &mut CharterSpec) -> impl Iterator<Item = &mut Refer
     })
 }
 
-fn in_key(key: &str, reason: impl std::fmt::Display) -> CliError {
+fn in_key(key: &str, reason: impl fmt::Display) -> CliError {
     CliError::refused(format!("charter: `{key}`: {reason}"))
 }
 

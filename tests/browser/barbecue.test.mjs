@@ -64,6 +64,6 @@ step('founders and members got the news, and nobody met an address, a denominati
   assert.deepEqual([...log.jargon], []);
 
   // The same check does find the block number once somebody asks for it.
-  await maya.presses('Verify this page', 'Money');
+  await maya.presses(/^Verify/, 'Money');
   assert.match([...log.jargon].join(), /block \d+/);
 });

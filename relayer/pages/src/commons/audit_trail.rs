@@ -101,6 +101,7 @@ pub(super) async fn build<'v>(
     };
     if may_read {
         let page = &mut ctx.page;
+        page.has_verify_fold = true;
         verify.tables = vec![
             events_table(page, caller, events),
             proofs_table(page, proofs),

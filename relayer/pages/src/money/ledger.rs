@@ -46,6 +46,7 @@ struct Entry {
 impl<'a> Ledger<'a> {
     pub(crate) fn new(page: &mut Page<'a>, group: &'a Group) -> Self {
         let (req, words, history) = (page.req, &page.req.words, &group.history);
+        page.has_verify_fold = true;
         export(page, group);
         export_votes(page, group);
         let sought = Query::new(req.query_param("search"));

@@ -57,6 +57,7 @@ async fn a_booking_with_damage_costs_the_same_everywhere_and_is_paid_once() {
         sam.open(&booking).await.shows(200, "Swimmers: $85"),
         "booking-with-damage",
     );
+    sam.lacks("Verify this page");
     assert_position(sam, &site.swimmers, "Shared costs to approve", &booking).await;
     let due = "Shared costs that partners have yet to approve";
     assert_position(&mut hikers[0], &site.hikers, due, &booking).await;
@@ -77,6 +78,7 @@ async fn a_booking_with_damage_costs_the_same_everywhere_and_is_paid_once() {
     site.receive(&mut hikers).await;
     for (member, group) in [(sue, &site.swimmers), (&mut hikers[1], &site.hikers)] {
         let ledger = member.open(&at(group, "treasury")).await;
+        ledger.lacks("Verify this page");
         ledger.shows(200, "Truck, ").shows(200, &link);
     }
 }

@@ -86,6 +86,19 @@ impl Effect<'_> {
                 };
                 say!(words, key, name = name_of(*seat))
             }
+            Action::ChangeSeat {
+                seat,
+                weight: Some(votes),
+                name: None,
+                standing: None,
+                holder: None,
+                ..
+            } => say!(
+                words,
+                "coop-with-votes",
+                coop = name_of(*seat),
+                count = *votes
+            ),
             Action::Appoint { .. } | Action::Release { .. } | Action::ChangeSeat { .. } => {
                 words.action_summary(action)
             }

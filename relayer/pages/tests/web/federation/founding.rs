@@ -107,7 +107,8 @@ async fn one_task_gives_the_coops_the_votes_in_the_list() {
         .lacks("Farm");
     save_page(&fern, "listed-votes");
     site.act(&mut fern, &form, "review", &[]).await;
-    site.decide(&group, &mut delegates, "yes").await;
+    let vote = site.decide(&group, &mut delegates, "yes").await;
+    fern.open(&vote).await.shows(200, "Bakery: 7 votes");
     assert_eq!(site.view(&group).await.electorate.weight, 10);
     fern.open("/").await.lacks("Give the co-ops their votes");
     fern.open(&page)

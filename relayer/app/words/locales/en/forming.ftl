@@ -5,6 +5,7 @@ forming-terms-most = Each group has one vote, and more than half of them must ag
 forming-terms-one-vote = Each group has one vote.
 forming-terms-members = Votes count by number of members, so a larger group can outvote a smaller one.
 forming-terms-stakes = Votes count by each group's stake.
+forming-terms-coop-votes = Votes: { $votes }.
 forming-terms-fixed = Votes are fixed: { $votes }. Paying in more later adds none.
 forming-terms-weight = { $votes } for { $group }
 forming-terms-period = Members get { $time } for each joint vote, or longer if a partner needs that. A group that ignores joint votes for 90 days can be removed.

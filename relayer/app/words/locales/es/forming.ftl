@@ -5,6 +5,7 @@ forming-terms-most = Cada grupo tiene un voto, y más de la mitad debe estar de 
 forming-terms-one-vote = Cada grupo tiene un voto.
 forming-terms-members = Los votos cuentan según el número de miembros, así que un grupo grande puede imponerse a uno pequeño.
 forming-terms-stakes = Los votos cuentan según la participación de cada grupo.
+forming-terms-coop-votes = Votos: { $votes }.
 forming-terms-fixed = Los votos son fijos: { $votes }. Aportar más después no da más votos.
 forming-terms-weight = { $votes } para { $group }
 forming-terms-period = Los miembros tienen { $time } para cada votación conjunta, o más si un socio lo necesita. Se puede excluir a un grupo que ignore las votaciones conjuntas durante 90 días.

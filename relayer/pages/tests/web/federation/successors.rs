@@ -102,7 +102,8 @@ pub(crate) async fn a_delegate_hands_over_with_one_signature_and_the_coop_keeps_
 
     dirk.open(SUCCESSORS_PAGE)
         .await
-        .shows(200, "You are the delegate of Bakery");
+        .shows(200, "You are the delegate of Bakery")
+        .shows(200, "<summary>More options");
     dirk.open(&page)
         .await
         .shows(200, "Delegate: Dirk Oat")

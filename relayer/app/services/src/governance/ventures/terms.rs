@@ -241,7 +241,12 @@ fn votes(words: &Words, chain: &Model, plan: &Plan) -> String {
                     votes = votes
                 )
             });
-            say!(words, "forming-terms-fixed", votes = words.list(each))
+            let key = if plan.federation.is_some() {
+                "forming-terms-coop-votes"
+            } else {
+                "forming-terms-fixed"
+            };
+            say!(words, key, votes = words.list(each))
         }
     }
 }

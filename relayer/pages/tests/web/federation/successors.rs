@@ -177,7 +177,11 @@ async fn two_officers_hand_over_after_a_wait_of_which_the_coop_is_told() {
     site.wait(8 * DAY).await;
     let completion = format!("complete-recovery{}{MILL}", valley.address);
     site.act(&mut nora, SUCCESSORS_PAGE, &completion, &[]).await;
-    nora.shows(200, "You are now your co-op");
+    // The receipt was still pending when it was first shown.
+    let receipt = nora.path.clone();
+    nora.open(&receipt)
+        .await
+        .shows(200, "You are now your co-op");
     nora.open(&page).await.shows(200, "Delegate: Nora Reed");
     valley.delegates[1].open(&page).await.shows(403, "");
     assert_eq!(valley.coops().await, ALL_DELEGATES);

@@ -28,9 +28,11 @@ pub(crate) fn status(req: &RequestContext, group: &Group, seat: SeatId) -> Optio
         let is_waiting = handover::is_being_handed_over(group, seat);
         return is_waiting.then(|| req.t("handover-started"));
     }
+    // A receipt passes the group as the chain has it, without a private group's names.
+    let named = req.model.group(group.address()).unwrap_or(group);
     let names = officers
         .into_iter()
-        .map(|seat| req.member_name(group, seat));
+        .map(|seat| req.member_name(named, seat));
     Some(say!(
         req.words,
         "handover-approved-by",

@@ -39,6 +39,9 @@ async fn officers_name_nora(site: &Venture, valley: &mut Valley) -> Browser {
     let (form, code) = (form_of(valley, MILL), short_code(&mut nora).await);
     let fields = naming("Nora Reed", &code);
     site.act(&mut valley.cora, &form, "review", &fields).await;
+    let receipt = valley.cora.path.clone();
+    let cora = valley.cora.open(&receipt).await;
+    cora.shows(200, "approved by Cora");
     nora.open(SUCCESSORS_PAGE)
         .await
         .shows(200, "A second one must enter your code");

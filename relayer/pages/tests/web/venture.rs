@@ -360,6 +360,11 @@ impl Venture {
             .await
             .awaits_signature();
         self.club.while_polling(browser.sign()).await;
+        // A pending receipt reloads itself in a browser.
+        if browser.html.contains("data-state=\"received\"") {
+            let receipt = browser.path.clone();
+            browser.open(&receipt).await;
+        }
     }
 
     /// Has these members vote on their group's newest proposal while it is open, and returns its path.

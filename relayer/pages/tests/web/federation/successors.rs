@@ -39,9 +39,7 @@ async fn officers_name_nora(site: &Venture, valley: &mut Valley) -> Browser {
     let (form, code) = (form_of(valley, MILL), short_code(&mut nora).await);
     let fields = naming("Nora Reed", &code);
     site.act(&mut valley.cora, &form, "review", &fields).await;
-    let receipt = valley.cora.path.clone();
-    let cora = valley.cora.open(&receipt).await;
-    cora.shows(200, "approved by Cora");
+    valley.cora.shows(200, "approved by Cora");
     nora.open(SUCCESSORS_PAGE)
         .await
         .shows(200, "A second one must enter your code");
@@ -180,11 +178,7 @@ async fn two_officers_hand_over_after_a_wait_of_which_the_coop_is_told() {
     site.wait(8 * DAY).await;
     let completion = format!("complete-recovery{}{MILL}", valley.address);
     site.act(&mut nora, SUCCESSORS_PAGE, &completion, &[]).await;
-    // The receipt was still pending when it was first shown.
-    let receipt = nora.path.clone();
-    nora.open(&receipt)
-        .await
-        .shows(200, "You are now your co-op");
+    nora.shows(200, "You are now your co-op");
     nora.open(&page).await.shows(200, "Delegate: Nora Reed");
     valley.delegates[1].open(&page).await.shows(403, "");
     assert_eq!(valley.coops().await, ALL_DELEGATES);

@@ -182,7 +182,7 @@ fn group_routes() -> Router<Pages> {
         .route("/sharing", page!(crate::commons::start::show, await))
         .merge(dues_routes())
         .route("/delegations", page!(delegations::show))
-        .route("/health", page!(health::show))
+        .route("/health", page!(health::show, await))
         .route("/seats/{id}/restore", page!(recovery::restore::show, await))
         .route("/backup", page!(recovery::backup::show, await))
         .route("/privacy", page!(register::privacy::show, await))

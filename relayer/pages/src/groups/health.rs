@@ -32,8 +32,10 @@ struct Screen<'a> {
     money: [Table; 2],
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
-    let (group, mut page) = (req.group()?, Page::named(req, "health"));
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let liquidity = treasury::read_liquidity(req, group).await?;
+    let mut page = Page::named(req, "health");
     let at_risk = group
         .unfinished()
         .filter(|one| is_near_deadlock(one, req.now()));
@@ -51,7 +53,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         ],
         payees,
         money: [
-            treasury::liquidity(&mut page, group),
+            treasury::liquidity(&mut page, group, &liquidity),
             treasury::calendar(&mut page, group),
         ],
     };

@@ -75,7 +75,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return team_money::show(page, group);
     }
     page.warn_if_frozen(group);
-    treasury::export(&mut page, group);
+    let liquidity = treasury::read_liquidity(req, group).await?;
+    treasury::export(&mut page, group, &liquidity);
     if let Some(joint) = joint_summary(req.services(), group)
         .await?
         .filter(|_| req.query_param("view") != "coins")

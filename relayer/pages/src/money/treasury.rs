@@ -24,7 +24,7 @@ const MAX_TRANSFERRED: usize = 20;
 type Due = (u64, Text, Coin);
 
 /// Offers each of the treasury's tables for download.
-pub(crate) fn export(page: &mut Page<'_>, group: &Group) {
+pub(crate) fn export(page: &mut Page<'_>, group: &Group, liquidity: &[Liquidity<'_>]) {
     let (req, words) = (page.req, &page.req.words);
     let columns = [
         "denomination",
@@ -55,10 +55,10 @@ pub(crate) fn export(page: &mut Page<'_>, group: &Group) {
             deposits,
         ]
     });
-    let (sums, due) = (&group.state.treasury.sums, upcoming(req, group));
-    page.export("liquidity", LIQUIDITY, sums, |sum| {
-        liquidity_row(req, group, sum)
+    page.export("liquidity", LIQUIDITY, liquidity, |one| {
+        liquidity_row(req, group, one)
     });
+    let due = upcoming(req, group);
     page.export("calendar", CALENDAR, due, |due| calendar_row(req, due));
     export_stakes(page, group);
     export_claims(page, group);
@@ -90,31 +90,47 @@ pub(crate) async fn available(
     if is_booked(&sum.balance) {
         return Ok(Box::pin(books::available(req.services(), group, denom)).await?);
     }
-    Ok(Coin::new(uncommitted(group, sum), denom))
+    let waiting = books::waiting(group, denom).amount;
+    Ok(Coin::new(
+        sum.common_fund.amount.saturating_sub(waiting),
+        denom,
+    ))
 }
 
-/// Returns the part of the common fund that no approved proposal will spend.
-fn uncommitted(group: &Group, sum: &TreasurySum) -> Uint256 {
-    let waiting = books::waiting(group, &sum.balance.denom);
-    sum.common_fund.amount.saturating_sub(waiting.amount)
+/// The group's money in one denomination.
+pub(crate) struct Liquidity<'g> {
+    sum: &'g TreasurySum,
+    available: Uint256,
+}
+
+pub(crate) async fn read_liquidity<'g>(
+    req: &RequestContext,
+    group: &'g Group,
+) -> Result<Vec<Liquidity<'g>>, Refusal> {
+    let mut liquidity = Vec::new();
+    for sum in &group.state.treasury.sums {
+        let available = available(req, group, sum).await?.amount;
+        liquidity.push(Liquidity { sum, available });
+    }
+    Ok(liquidity)
 }
 
 /// Returns a table of the money that is free, and the money that is committed.
-pub(crate) fn liquidity(page: &mut Page<'_>, group: &Group) -> Table {
-    let (req, sums) = (page.req, &group.state.treasury.sums);
-    page.table("liquidity", LIQUIDITY, sums, |sum| {
-        liquidity_row(req, group, sum)
+pub(crate) fn liquidity(page: &mut Page<'_>, group: &Group, rows: &[Liquidity<'_>]) -> Table {
+    let req = page.req;
+    page.table("liquidity", LIQUIDITY, rows, |one| {
+        liquidity_row(req, group, one)
     })
 }
 
-fn liquidity_row(req: &RequestContext, group: &Group, sum: &TreasurySum) -> [Text; 5] {
+fn liquidity_row(req: &RequestContext, group: &Group, liquidity: &Liquidity<'_>) -> [Text; 5] {
+    let sum = liquidity.sum;
     let denom = sum.balance.denom.as_str();
     let promised = books::waiting(group, denom).amount;
     let owed = (sum.free_stakes.amount)
         .saturating_add(sum.claims.amount)
         .saturating_add(sum.deposits.amount);
-    let free = uncommitted(group, sum);
-    let [free, promised, pools, owed] = [free, promised, sum.pools.amount, owed]
+    let [free, promised, pools, owed] = [liquidity.available, promised, sum.pools.amount, owed]
         .map(|amount| req.amount(&Coin::new(amount, denom)));
     [
         req.words.denomination(denom).into(),

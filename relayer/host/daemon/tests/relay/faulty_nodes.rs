@@ -244,12 +244,12 @@ async fn a_receipted_ballot_outlives_a_first_read_that_fails() {
     drop(relay);
 
     behind.proxy.clear();
-    // The batch is garbled, and so is the first single query.
-    behind
-        .proxy
-        .set(Rule::of(Fault::Exchanged).about(north).times(2));
+    behind.proxy.set(Rule::of(Fault::Exchanged).about(north));
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
+    assert_eq!(world.receipt(&relay, &receipt).await["state"], "received");
+
+    behind.proxy.clear();
     behind.wait_for_retry(&relay).await;
     let receipt = world.receipt(&relay, &receipt).await;
     assert_eq!(receipt["state"], "carried", "{receipt}");

@@ -43,6 +43,22 @@ async fn signing_request(req: &RequestContext, token: &str) -> Option<SigningReq
     Some(request)
 }
 
+/// Describes a completed receipt whose request the visitor can't read.
+async fn without_request(
+    req: &RequestContext,
+    group: Option<&Group>,
+    token: &str,
+) -> Option<String> {
+    if token == USED_RECOVERY_CODE {
+        return own_recovery(req, group?);
+    }
+    // A delegate's handover ends her session, so only her browser shows that the request was hers.
+    let request: SigningRequest = req.site.tokens.get(token, req.clock()).await.ok()??;
+    let is_handover =
+        matches!(&request.kind, SigningKind::Order { name, .. } if name == BY_DELEGATE);
+    (is_handover && request.author == req.browser_id()).then(|| req.t("receipt-handed-over"))
+}
+
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let (words, id) = (&req.words, req.segment("id"));
     hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
@@ -72,8 +88,8 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
                 State::Counted => outcome(req, group, &order.act, name),
                 _ => req.t(name),
             }),
-            _ if state == State::Counted && token == USED_RECOVERY_CODE => {
-                group.and_then(|group| own_recovery(req, group))
+            None if state == State::Counted && receipt.proposal.is_none() => {
+                without_request(req, group, token).await
             }
             _ => vote(req, &model, &receipt),
         },

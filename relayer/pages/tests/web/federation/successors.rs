@@ -98,7 +98,10 @@ pub(crate) async fn a_delegate_hands_over_with_one_signature_and_the_coop_keeps_
     save_page(dana, "handover");
     site.act(dana, &form, "review", &naming("Dirk Oat", &code))
         .await;
-    dana.shows(200, "The new delegate has taken over");
+    let receipt = dana.path.clone();
+    dana.open(&receipt)
+        .await
+        .shows(200, "The new delegate has taken over");
     dana.open(&page).await.shows(403, "");
 
     dirk.open(SUCCESSORS_PAGE)

@@ -412,9 +412,9 @@ pub(crate) async fn both_clubs_are_warned_of_a_share_that_arrives_twice_or_bounc
         .shows(200, "$50 has bounced")
         .shows(200, ">$550<");
     save_page(&hana, "bounced-share");
-    for page in ["books", "health"] {
+    for (page, available) in [("books", ">$550<"), ("health", ">550.00<")] {
         let shown = hana.open(&at(&site.venture, page)).await;
-        shown.shows(200, ">$550<");
+        shown.shows(200, available);
     }
 
     site.leave(&site.swimmers, &mut swimmers, "$200").await;

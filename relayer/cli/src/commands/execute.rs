@@ -15,6 +15,7 @@ use crate::chain::events::{Attention, attention};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
+use crate::commands::group::describe_status;
 use crate::names::NameCache;
 use crate::output::{Report, bad, good, indent, warn};
 use crate::{CliError, Output, display, parse};
@@ -111,7 +112,7 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
         }
         _ => {
             check_counted(&reader, &view).await?;
-            check_executable(&args.group, &view, reader.now().await?)?;
+            check_executable(&reader, &view).await?;
             (Step::Execute, ExecuteMsg::Execute { proposal })
         }
     };
@@ -259,9 +260,10 @@ async fn check_counted(reader: &Reader<'_>, view: &ProposalView) -> Result<(), C
 
 /// Explains why a proposal can't be executed. The contract's error is less helpful, as it doesn't know the caller's
 /// aim.
-fn check_executable(group: &str, view: &ProposalView, now: u64) -> Result<(), CliError> {
+async fn check_executable(reader: &Reader<'_>, view: &ProposalView) -> Result<(), CliError> {
     let number = view.proposal;
-    let due = due(group, proposal_of(view, 0, now), now);
+    let now = reader.now().await?;
+    let due = due(reader.address(), proposal_of(view, 0, now), now);
     let is_due = |kind| due.iter().any(|job| job.kind() == kind);
     let may_resolve = view.consent.is_some_and(|consent| consent.may_resolve);
     if is_due(Kind::Refer) {
@@ -290,7 +292,10 @@ fn check_executable(group: &str, view: &ProposalView, now: u64) -> Result<(), Cl
         }
         (Status::Executed, _) => "has already been executed".to_owned(),
         (Status::Open, outcome) => format!("is decided: {}", display::outcome(outcome)),
-        _ => format!("can't be executed: {}", display::status(view, now)),
+        _ => {
+            let status = describe_status(reader, number).await?;
+            format!("can't be executed: {status}")
+        }
     };
     Err(CliError::refused(format!("proposal {number} {because}")))
 }

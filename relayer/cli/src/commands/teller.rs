@@ -20,9 +20,10 @@ use crate::args::{ActingArgs, ProposalArgs};
 use crate::ballot_box::sender::{Details, Sender};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
+use crate::commands::group::describe_status;
 use crate::commands::propose::open_with_action;
 use crate::output::{Report, bold};
-use crate::{CliError, Output, display, parse};
+use crate::{CliError, Output, parse};
 
 /// Appoint tellers, set up their key and count secret ballots (experimental)
 #[derive(Args, Debug)]
@@ -146,7 +147,7 @@ async fn count(
     // The box doesn't know of a withdrawal, and even a refused share helps to reveal the sum.
     let view = reader.proposal(id).await?;
     if view.status != Status::Open {
-        let status = display::status(&view, reader.now().await?);
+        let status = describe_status(&reader, id).await?;
         return Err(CliError::refused(format!(
             "proposal {id} needs no count: {status}"
         )));

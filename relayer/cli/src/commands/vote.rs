@@ -16,7 +16,7 @@ use crate::chain::reader::Reader;
 use crate::chain::secrecy::after_notice;
 use crate::chain::session::Session;
 use crate::chain::transaction::{BALLOT_IS_WAITING, Transaction};
-use crate::commands::group::warn_voter;
+use crate::commands::group::{describe_status, warn_voter};
 use crate::names::NameCache;
 use crate::output::{Report, bold, indent};
 use crate::{CliError, Output, display, input, parse, private_texts};
@@ -176,7 +176,7 @@ async fn with_ballot(
         return Err(CliError::refused(format!(
             "proposal {} is no longer open for voting: {}{hint}",
             view.proposal,
-            display::status(view, reader.now().await?)
+            describe_status(reader, view.proposal).await?
         )));
     }
     if !view.ballot_options.knows(choice) {

@@ -65,6 +65,7 @@ pub fn status(view: &ProposalView, now: u64) -> String {
             _ if reviews::unsent(view).is_some() => {
                 format!("{decided}; {}", say!(words, "status-awaits-review"))
             }
+            _ if reviews::needs_yes(view) => timed("cli-status-needs-yes", end),
             _ if end <= now => say!(words, "cli-status-awaiting-blocks"),
             _ => timed("cli-status-referred", end),
         },
@@ -74,6 +75,9 @@ pub fn status(view: &ProposalView, now: u64) -> String {
                 None => say!(words, "cli-no-reason"),
             };
             say!(words, "cli-status-failed", reason = reason, id = id)
+        }
+        Status::Lapsed if reviews::has_lapsed_unreviewed(view) => {
+            say!(words, "cli-status-unreviewed")
         }
         Status::Passed if matches!(view.origin, Origin::Mirror { .. }) => {
             say!(words, "cli-own-vote-for")

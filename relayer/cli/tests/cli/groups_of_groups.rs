@@ -285,6 +285,11 @@ fn a_repeat_of_a_vetoed_payment_is_described_as_needing_approval() {
     );
     assert_has(&repeat, &["which was vetoed", "approve it within"]);
     assert!(!repeat.contains("may stop it"), "{repeat}");
+
+    run(&net, MIA, &format!("vote {team} 4 yes"));
+    run(&net, MIA, &format!("execute {team} 4 --refer"));
+    let refusal = error(&net, MIA, &format!("execute {team} 4"));
+    assert_has(&refusal, &["needs an oversight group's Yes"]);
 }
 
 #[test]

@@ -156,7 +156,7 @@ impl<'a> Reviewed<'a> {
                 (Progress::Stopped, "review-stopped")
             }
             Some(HouseWord::No) => (Progress::Stopped, "review-refused"),
-            _ if status::has_lapsed_unreviewed(self.decision) => {
+            _ if status::has_lapsed_unreviewed(&self.decision.view) => {
                 (Progress::Stopped, "review-missed")
             }
             _ if status == Status::Lapsed => (Progress::Stopped, "review-not-approved"),

@@ -29,7 +29,7 @@ pub(super) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Ti
     }
     let mut steps: Vec<_> = past.chain(deadlines(req, group, proposal)).collect();
     // The message that finds the link ended is recorded like the one that sent the decision.
-    if status::has_lapsed_unreviewed(proposal)
+    if status::has_lapsed_unreviewed(&proposal.view)
         && let [.., (_, sent, _), (_, last, _)] = steps.as_mut_slice()
         && sent == last
     {

@@ -128,6 +128,20 @@ pub async fn read(
     })
 }
 
+/// Describes a proposal's status and state in one phrase, as `group show` does in two lines. This reads the whole group.
+pub async fn describe_status(reader: &Reader<'_>, number: ProposalId) -> Result<String, CliError> {
+    let mut report = Box::pin(read(reader, number, None)).await?;
+    report.read_payments();
+    let status = match &report.progress {
+        Some(progress) => progress.status(&report.proposal),
+        None => display::status(&report.proposal, report.now),
+    };
+    Ok(match report.state() {
+        Some(state) if !status.contains(&state) => format!("{status} ({state})"),
+        _ => status,
+    })
+}
+
 /// Only the member group itself stores that its vote was late. One that can't be read is left out. Adds those
 /// groups to the model, because their votes bear on the proposal's state.
 async fn late_groups(joint: &Reader<'_>, number: ProposalId, model: &mut Model) -> Vec<SeatId> {
@@ -223,18 +237,19 @@ impl ProposalReport {
             self.progress.as_ref(),
             self.now,
         )];
-        let state = self
-            .payments
-            .state
-            .clone()
-            .or_else(|| self.state_on_chain());
-        let state = state.or_else(|| self.joint.as_ref().map(joint_result::describe));
-        lines.extend(state.as_deref().map(indent));
+        lines.extend(self.state().as_deref().map(indent));
         lines.extend(self.you.iter().map(|you| indent(&you.words())));
         lines
     }
 
     /// Returns the state that the web app shows, if it adds something to the contract's status.
+    fn state(&self) -> Option<String> {
+        let on_site = self.payments.state.clone();
+        on_site
+            .or_else(|| self.state_on_chain())
+            .or_else(|| self.joint.as_ref().map(joint_result::describe))
+    }
+
     fn state_on_chain(&self) -> Option<String> {
         let model = &self.around.model;
         let group = model.group(&self.group)?;

@@ -17,6 +17,7 @@ use super::plan::{JobRecords, Next, next};
 use super::storage;
 use super::watch_only::watch_only_signers;
 use crate::chain::reader::Reader;
+use crate::commands::group::describe_status;
 use crate::output::{Report, bad, bold};
 use crate::{CliError, Output, display};
 
@@ -142,7 +143,7 @@ async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Job>)
                 vote.height.0
             ));
         }
-        let status = display::status(&view, reader.now().await?);
+        let status = describe_status(&reader, view.proposal).await?;
         Ok::<_, CliError>(format!("the status of proposal {title} is: {status}"))
     };
     found.await.unwrap_or_else(|error| error.chain())

@@ -35,6 +35,12 @@ pub fn unsent(decision: &ProposalView) -> Option<&Refer> {
     (facts.asked.is_none() && facts.unanswered.is_none()).then_some(review)
 }
 
+/// Whether a decision's current review ends it unless the oversight group votes Yes.
+pub fn needs_yes(decision: &ProposalView) -> bool {
+    current_review(decision)
+        .is_some_and(|(review, facts)| review.mode != ReviewMode::Optimistic && !facts.asleep)
+}
+
 /// Like [`Proposal::until`], but `None` while a decision waits for another site, or for its review to begin.
 pub fn deadline(proposal: &Proposal) -> Option<u64> {
     proposal
@@ -60,10 +66,10 @@ pub fn waits_for_place(team: &Group, decision: &Proposal) -> bool {
 }
 
 /// Whether a decision that only had to escape a veto has lapsed. Nobody was asked to ratify it.
-pub fn has_lapsed_unreviewed(decision: &Proposal) -> bool {
-    let mut stages = decision.view.stages.iter();
+pub fn has_lapsed_unreviewed(decision: &ProposalView) -> bool {
+    let mut stages = decision.stages.iter();
     let current = stages.rfind(|stage| stage.begun.is_some());
-    decision.view.status == Status::Lapsed
+    decision.status == Status::Lapsed
         && current.is_some_and(|current| matches!(&current.stage, LaterStage::Refer(review) if review.mode == ReviewMode::Optimistic))
 }
 

@@ -157,7 +157,9 @@ impl<'a> Sources<'a> {
             _ if reviews::unsent(&proposal.view).is_some() => {
                 ("status-awaits-review", Tone::Waiting)
             }
-            _ if reviews::has_lapsed_unreviewed(proposal) => ("status-unreviewed", Tone::Neutral),
+            _ if reviews::has_lapsed_unreviewed(&proposal.view) => {
+                ("status-unreviewed", Tone::Neutral)
+            }
             _ if reviews::has_vetoed(proposal) => ("status-veto-carried", Tone::Bad),
             _ if has_ended_well && wording::may_propose(proposal) => {
                 ("outcome-may-propose", Tone::Neutral)

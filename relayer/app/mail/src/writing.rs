@@ -101,7 +101,8 @@ pub(crate) async fn announcement(
     thread: &Thread,
 ) -> Result<(Written, Option<Enclosure>), Error> {
     let post = files::of_announcement(cx, group, thread).await?;
-    let written = letters::about_announcement(cx, group, thread, post.as_ref()).await?;
+    let text = letters::without_markup(thread.text());
+    let written = letters::about_announcement(cx, group, thread, &text, post.as_ref()).await?;
     let Some(post) = post else {
         return Ok((written, None));
     };

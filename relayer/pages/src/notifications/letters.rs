@@ -61,7 +61,7 @@ pub(crate) async fn of_meeting(req: &RequestContext) -> Reply {
     };
     let unreached = unreached.ok_or_else(|| Error::forbidden("no-letters"))?;
     let written = match meetings::results(cx, group, &meeting).await? {
-        Some(results) => letters::about_results(cx, &meeting, &results.lines),
+        Some(results) => letters::about_results(cx, group, &meeting, &results).await?,
         None => Written {
             heading: notice::heading(req, &meeting),
             text: notice::text(req, group, meeting.id).await?,
@@ -78,7 +78,8 @@ pub(crate) async fn of_announcement(req: &RequestContext) -> Reply {
     let unreached = reach::of_announcement(cx, group, &thread).await?;
     let unreached = unreached.ok_or_else(|| Error::forbidden("no-announcement-letters"))?;
     let file = files::of_announcement(cx, group, &thread).await?;
-    let written = letters::about_announcement(cx, group, &thread, file.as_ref()).await?;
+    let written =
+        letters::about_announcement(cx, group, &thread, thread.text(), file.as_ref()).await?;
     let download = file.map(|file| {
         let name = req.words.foreign(&file.text);
         let label = say!(req.words, "letters-enclose", name = name);

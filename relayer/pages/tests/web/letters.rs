@@ -260,6 +260,7 @@ async fn an_officers_announcement_reaches_everybody_once_with_its_file() {
         .open(&letters)
         .await
         .shows(200, "Enclosed: report.pdf")
+        .shows(200, "<strong>before</strong>")
         .shows(200, "href=\"/files/");
     assert_eq!(addressees(&coop.eve), ["Flo &#60;b&#62;"]);
     save_page(&coop.eve, "announcement-letters");

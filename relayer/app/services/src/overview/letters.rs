@@ -19,10 +19,11 @@ use crate::base::register::members::MemberList;
 use crate::books::accounts::{Bill, bills};
 use crate::forum::discussion::threads::{self, Thread};
 use crate::forum::discussion::{PartnerAuthors, Post, read_post};
-use crate::forum::meetings::{self, Meeting};
+use crate::forum::meetings::{self, Meeting, Results};
 use crate::forum::subscriptions::listed::{ListMail, Progress};
 use crate::forum::subscriptions::mail;
 use crate::governance::founding::founders_language;
+use crate::governance::groups::state;
 
 /// Some groups sign a meeting's minutes only at the next year's.
 const SIGNED_WITHIN: Seconds = Seconds::days(400);
@@ -153,37 +154,52 @@ async fn of_meeting<'a>(
         }));
     }
     let results = meetings::results(cx, group, meeting).await?;
-    let recent = results.filter(|results| cx.now() < RECENT.after(results.signed_at));
-    Ok(recent.map(|results| Message {
-        content: Content::Written(about_results(cx, meeting, &results.lines)),
+    let Some(results) = results.filter(|results| cx.now() < RECENT.after(results.signed_at)) else {
+        return Ok(None);
+    };
+    let written = about_results(cx, group, meeting, &results).await?;
+    Ok(Some(Message {
+        content: Content::Written(written),
         key: results.key,
         account: None,
     }))
 }
 
-pub fn about_results(cx: Context<'_>, meeting: &Meeting, lines: &[String]) -> Written {
+/// Gives each motion's current state, because a vote that passed may since have been vetoed, or await its transfer.
+pub async fn about_results(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    results: &Results,
+) -> Result<Written, Error> {
     let words = cx.words;
-    let mut paragraphs = vec![say!(
-        words,
-        "letter-results",
-        day = words.full_date(meeting.at)
-    )];
-    paragraphs.extend_from_slice(lines);
-    Written {
-        heading: say!(
-            words,
-            "letter-results-heading",
-            title = words.foreign(&meeting.title)
-        ),
-        text: paragraphs.join("\n\n"),
+    let ids = results.on_site.iter();
+    let motions: Vec<_> = ids.filter_map(|id| group.proposal(*id)).collect();
+    state::load_in(cx, group, &motions).await?;
+    let day = words.full_date(meeting.at);
+    let mut paragraphs = vec![say!(words, "letter-results", day = day)];
+    paragraphs.extend_from_slice(&results.in_room);
+    for motion in &motions {
+        let title = words.foreign(&motion.view.title);
+        let outcome = words.capitalised(&state::of(cx, group, motion).in_full);
+        paragraphs.push(format!("{title}: {outcome}."));
     }
+    if results.in_room.is_empty() && motions.is_empty() {
+        paragraphs.push(say!(words, "room-no-votes"));
+    }
+    let title = words.foreign(&meeting.title);
+    Ok(Written {
+        heading: say!(words, "letter-results-heading", title = title),
+        text: paragraphs.join("\n\n"),
+    })
 }
 
-/// `file` is the post of the file that goes with it.
+/// `text` is the thread's text, with or without its markup. `file` is the post of the file that goes with it.
 pub async fn about_announcement(
     cx: Context<'_>,
     group: &Group,
     thread: &Thread,
+    text: &str,
     file: Option<&Post>,
 ) -> Result<Written, Error> {
     let words = cx.words;
@@ -191,8 +207,8 @@ pub async fn about_announcement(
     let name = authors.full_name(words, group, &thread.post.author());
     let group = words.foreign(group.name());
     let mut paragraphs = vec![say!(words, "mail-announcement", name = name, group = group)];
-    if !thread.text().is_empty() {
-        paragraphs.push(without_markup(thread.text()));
+    if !text.is_empty() {
+        paragraphs.push(text.to_owned());
     }
     if let Some(file) = file {
         let name = words.foreign(&file.text);
@@ -204,8 +220,8 @@ pub async fn about_announcement(
     })
 }
 
-/// Removes the marks of Markdown's emphasis and links, because mail and letters are plain text.
-fn without_markup(text: &str) -> String {
+/// Removes the marks of Markdown's emphasis and links, because mail is plain text.
+pub fn without_markup(text: &str) -> String {
     let mut marks = BTreeMap::new();
     for (event, range) in Parser::new(text).into_offset_iter() {
         let width = match event {

@@ -1,13 +1,13 @@
 //! A meeting's results, as the REST API returns them and as members are sent them.
 
 use folkmoot_journal::Group;
-use folkmoot_words::say;
+use folkmoot_rules::ProposalId;
 
 use super::confirming::follow_ups;
 use super::counting::{decide, warnings};
 use super::follow_up::FollowUp;
 use super::routes::RoomRecord;
-use super::wording::{describe_with_title, names};
+use super::wording::describe_with_title;
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::forum::meetings::coops::coop_attendance;
@@ -50,8 +50,10 @@ pub struct Results {
     pub key: String,
     /// Unix seconds.
     pub signed_at: u64,
-    /// One line for each vote.
-    pub lines: Vec<String>,
+    /// One line for each vote in the room.
+    pub in_room: Vec<String>,
+    /// The motions and run-offs whose votes on the site have ended.
+    pub on_site: Vec<ProposalId>,
 }
 
 /// Returns the results of a members' meeting whose minutes are signed. It checks no permission.
@@ -70,37 +72,19 @@ fn results_in(
     meeting: &Meeting,
     record: &MeetingRecord,
 ) -> Option<Results> {
-    let words = cx.words;
     let decisions = record
         .signed_decisions(group)
         .filter(|_| meeting.office().is_none())?;
-    let mut lines = Vec::new();
+    let mut in_room = Vec::new();
     for decision in decisions {
-        lines.push(describe_with_title(cx, group, decision));
+        in_room.push(describe_with_title(cx, group, decision));
     }
-    for motion in meeting.motions_and_runoffs(group) {
-        let Some(receipt) = &motion.receipt else {
-            continue;
-        };
-        let outcome = match motion
-            .seating()
-            .filter(|seating| !seating.seated.is_empty())
-        {
-            Some(seating) => say!(
-                words,
-                "room-elected",
-                names = names(cx, group, &seating.seated)
-            ),
-            None => words.term("outcome", receipt.outcome.as_str()),
-        };
-        lines.push(format!("{}: {outcome}.", words.foreign(&motion.view.title)));
-    }
-    if lines.is_empty() {
-        lines.push(say!(words, "room-no-votes"));
-    }
+    let mut motions = meeting.motions_and_runoffs(group);
+    motions.retain(|motion| motion.receipt.is_some());
     Some(Results {
         key: format!("results/{}", meeting.id),
         signed_at: record.signed_at,
-        lines,
+        in_room,
+        on_site: motions.iter().map(|motion| motion.view.proposal).collect(),
     })
 }

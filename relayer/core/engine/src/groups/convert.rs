@@ -20,6 +20,7 @@ use folkmoot_rules::{
     Heard, Height, Moment, Phase, Place, ProposalId, SeatId, Seconds, Status, next_revision,
 };
 use folkmoot_store::Ballot;
+use serde::Deserialize;
 
 use super::former_seats::FormerSeats;
 use crate::contract::{Contract, Debts, Roster, VentureEnd, next_books_step};
@@ -405,7 +406,7 @@ pub(crate) fn seat_of(ballot: &Ballot) -> Option<SeatId> {
 /// The seat has no weight or earlier vote yet. That is enough to submit the ballot, but not to predict that it decides
 /// the proposal.
 pub(super) fn waiting_ballot(ballot: &Ballot) -> Option<(WaitingBallot, u32)> {
-    let signed = serde_json::from_value::<SignedBallot>(ballot.payload.clone()).ok()?;
+    let signed = SignedBallot::deserialize(&ballot.payload).ok()?;
     let waiting = WaitingBallot {
         receipt: ballot.receipt.to_string(),
         proposal: ProposalId(ballot.proposal),

@@ -9,6 +9,7 @@ use folkmoot_chain::{Included, WriteError, Writer};
 use folkmoot_plan::{Key, Refused, accepts_ballots};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::{Ballot, BallotState};
+use serde::Deserialize;
 use tracing::info;
 
 use super::error::{JobError, Reason};
@@ -250,7 +251,7 @@ impl CarryBallots {
     fn batch(&self, writer: &Writer, ballots: &[Ballot]) -> Result<Any, JobError> {
         let signed: Vec<SignedBallot> = ballots
             .iter()
-            .filter_map(|ballot| serde_json::from_value(ballot.payload.clone()).ok())
+            .filter_map(|ballot| SignedBallot::deserialize(&ballot.payload).ok())
             .collect();
         if signed.len() != ballots.len() {
             let what = format!("a ballot kept for proposal {} can't be read", self.proposal);

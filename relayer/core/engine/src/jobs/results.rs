@@ -138,7 +138,7 @@ pub(super) async fn recorded_result(
     let Some(seat) = seat_of(ballot) else {
         return Ok(None);
     };
-    let Ok(signed) = serde_json::from_value::<SignedBallot>(ballot.payload.clone()) else {
+    let Ok(signed) = SignedBallot::deserialize(&ballot.payload) else {
         return Ok(None);
     };
     let found = contract.ballot(ProposalId(ballot.proposal), seat).await?;

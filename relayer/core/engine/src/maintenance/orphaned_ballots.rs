@@ -7,6 +7,7 @@ use std::time::Duration;
 use folkmoot_api::msg::SignedBallot;
 use folkmoot_plan::Refused;
 use folkmoot_store::Ballot;
+use serde::Deserialize;
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 
@@ -107,7 +108,7 @@ fn reason(ballot: &Ballot, now: &ChainStatus) -> Option<String> {
             ballot.group
         ));
     }
-    let signed = serde_json::from_value::<SignedBallot>(ballot.payload.clone());
+    let signed = SignedBallot::deserialize(&ballot.payload);
     let expires = signed.map_or(0, |signed| signed.expires);
     let now = now.chain_time;
     let grace = if is_followed { OVERDUE } else { 0 };

@@ -237,7 +237,7 @@ async fn submit(
     let writer = context.paying_writer(group)?;
     let signed: Result<Vec<SignedOrder>, _> = orders
         .iter()
-        .map(|order| serde_json::from_value(order.payload.clone()))
+        .map(|order| SignedOrder::deserialize(&order.payload))
         .collect();
     let signed = signed.map_err(|error| {
         let what = format!("an order kept for group {group} can't be read: {error}");

@@ -230,8 +230,7 @@ impl Database {
             .fetch_optional(self.pool(Service::Projections))
             .await?;
         Ok(found
-            .as_deref()
-            .map(serde_json::from_str)
+            .map(|json| serde_json::from_slice(json.as_bytes()))
             .transpose()?
             .unwrap_or_default())
     }

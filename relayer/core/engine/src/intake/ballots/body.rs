@@ -94,7 +94,7 @@ pub fn parse_ballots(bytes: &[u8]) -> Result<Batch<'_, SignedBallot>, Problem> {
     let body: Value = parse_json(bytes)
         .map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
     if body.get("ballots").is_none() {
-        return Ok(Batch::single(bytes, ballot(body)));
+        return Ok(Batch::single(bytes, ballot(&body)));
     }
     let batch: List = serde_json::from_value(body).map_err(|error| {
         Problem::malformed(format!("the body is not a batch of ballots: {error}"))
@@ -106,11 +106,11 @@ pub fn parse_ballots(bytes: &[u8]) -> Result<Batch<'_, SignedBallot>, Problem> {
             .with("limit", MAX_BATCH)
             .with("found", found));
     }
-    Ok(Batch::list(bytes, batch.ballots.into_iter().map(ballot)))
+    Ok(Batch::list(bytes, batch.ballots.iter().map(ballot)))
 }
 
-fn ballot(value: Value) -> Result<SignedBallot, Problem> {
-    to_ballot(serde_json::from_value(value).map_err(unreadable)?)
+fn ballot(value: &Value) -> Result<SignedBallot, Problem> {
+    to_ballot(Deserialize::deserialize(value).map_err(unreadable)?)
 }
 
 /// Gives a ballot from this process the same checks as one from a request body.

@@ -6,6 +6,7 @@ use folkmoot_api::msg::{Cast, SignedBallot};
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::{Ballot, BallotState, NewBallot, ReceiptId, Repository, StoreError, VoterKey};
+use serde::Deserialize;
 
 use super::costs::Costs;
 use super::voter::Voter;
@@ -179,9 +180,8 @@ fn is_in_flight(ballot: &Ballot) -> bool {
 /// Returns the revision of a seat's next ballot, given the chain's next revision. Ballots in flight count too, but one
 /// that is only pending gets replaced.
 pub(super) fn next_revision(next: u32, waiting: &[Ballot]) -> u32 {
-    let revision = |ballot: &Ballot| {
-        serde_json::from_value::<SignedBallot>(ballot.payload.clone()).map(|ballot| ballot.revision)
-    };
+    let revision =
+        |ballot: &Ballot| SignedBallot::deserialize(&ballot.payload).map(|ballot| ballot.revision);
     let in_flight = waiting.iter().filter(|ballot| is_in_flight(ballot));
     let saved = in_flight.filter_map(|ballot| revision(ballot).ok());
     let last = saved.max().unwrap_or_default();

@@ -75,7 +75,7 @@ pub fn parse_orders(bytes: &[u8]) -> Result<Batch<'_, Written>, Problem> {
     let mut body: Value = parse_json(bytes)
         .map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
     let Some(batch) = body.get_mut("orders").map(Value::take) else {
-        return Ok(Batch::single(bytes, parse(body)));
+        return Ok(Batch::single(bytes, parse(&body)));
     };
     let Value::Array(orders) = batch else {
         return Err(Problem::malformed("orders is not a list"));
@@ -87,11 +87,11 @@ pub fn parse_orders(bytes: &[u8]) -> Result<Batch<'_, Written>, Problem> {
             .with("limit", MAX_BATCH)
             .with("found", orders.len()));
     }
-    Ok(Batch::list(bytes, orders.into_iter().map(parse)))
+    Ok(Batch::list(bytes, orders.iter().map(parse)))
 }
 
-fn parse(order: Value) -> Result<Written, Problem> {
-    serde_json::from_value(order).map_err(unreadable)
+fn parse(order: &Value) -> Result<Written, Problem> {
+    Written::deserialize(order).map_err(unreadable)
 }
 
 pub(super) fn unreadable(reason: serde_json::Error) -> Problem {

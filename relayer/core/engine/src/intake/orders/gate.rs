@@ -7,6 +7,7 @@ use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_protocol::intake::Problem;
 use folkmoot_store::ReceiptId;
 use futures::future::BoxFuture;
+use serde::Deserialize;
 use tokio::sync::{Mutex, MutexGuard};
 
 use crate::intake::Intake;
@@ -73,7 +74,7 @@ impl Intake {
             let Some(last) = page.last() else { break };
             after = last.mark;
             waiting.extend(page.into_iter().filter_map(|stored| {
-                let other: SignedOrder = serde_json::from_value(stored.payload).ok()?;
+                let other = SignedOrder::deserialize(&stored.payload).ok()?;
                 (target(&stored.group, &other.act) == Some(group)).then_some(other)
             }));
         }

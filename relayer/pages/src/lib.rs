@@ -76,4 +76,3 @@ pub use site::transfer_progress::TransferProgress;
 pub use site::{
     ChainEndpoints, DemoVisits, Pages, PlaygroundCommand, PlaygroundCommands, Settings,
 };
-pub use ui::sizes::describe_size;

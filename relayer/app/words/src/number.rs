@@ -26,6 +26,19 @@ impl Words {
         }
     }
 
+    /// Formats a size in kB or MB, with a decimal below 100 MB. It rounds up, so that only 0 bytes appear as 0 kB.
+    pub fn size(&self, bytes: u64) -> String {
+        let tenths = bytes.div_ceil(100_000);
+        match bytes {
+            ..1_000_000 => say!(self, "host-kilobytes", count = bytes.div_ceil(1_000)),
+            ..100_000_000 if !tenths.is_multiple_of(10) => {
+                let megabytes = format!("{}{}{}", tenths / 10, self.decimal_mark(), tenths % 10);
+                say!(self, "host-megabytes", count = megabytes)
+            }
+            _ => say!(self, "host-megabytes", count = bytes.div_ceil(1_000_000)),
+        }
+    }
+
     /// Formats tally units as a weight, with as many decimals as it needs.
     pub fn weight(&self, units: u128) -> String {
         self.decimal(&units.to_string(), UNITS_PER_WEIGHT.ilog10() as usize, 0)

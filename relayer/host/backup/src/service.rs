@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use folkmoot_chain::clock::{Clock, SystemClock};
-use folkmoot_pages::describe_size;
 use folkmoot_services::Error;
 use folkmoot_services::backups::{BackupFile, BackupState, Backups, Contents, OffsiteCopy};
 use folkmoot_services::health::Check;
@@ -90,7 +89,7 @@ fn success(backup: &BackupFile) -> Check {
     let bytes = backup.bytes;
     Check::ok("backups", move |words| {
         let time = words.instant(made_at);
-        let size = describe_size(words, bytes);
+        let size = words.size(bytes);
         say!(words, "backups-last", time = time, size = size)
     })
 }

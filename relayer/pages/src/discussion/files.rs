@@ -161,7 +161,7 @@ impl Attachment {
                 label: req.words.foreign(&post.text),
                 href: path_of(post),
             },
-            size: sizes::describe_size(&req.words, bytes),
+            size: req.words.size(bytes),
             sha256,
         })
     }

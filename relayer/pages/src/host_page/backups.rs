@@ -5,7 +5,6 @@ use folkmoot_services::backups::{BackupFile, BackupState};
 
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::sizes::describe_size;
 use crate::ui::{Chip, Form, Page, Tone};
 
 /// Older backups are folded away.
@@ -32,7 +31,7 @@ impl Row {
     fn new(req: &RequestContext, file: &BackupFile) -> Self {
         Self {
             made: req.words.full_moment(file.made_at),
-            details: format!("{} · {}", file.name, describe_size(&req.words, file.bytes)),
+            details: format!("{} · {}", file.name, req.words.size(file.bytes)),
             state: match file.state {
                 BackupState::Checked => Chip::new(req.t("host-backup-checked"), Tone::Good),
                 BackupState::Damaged => Chip::new(req.t("host-backup-damaged"), Tone::Bad),

@@ -14,7 +14,7 @@ use super::access::admit;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::sizes::{describe_size, describe_usage};
+use crate::ui::sizes::describe_usage;
 use crate::ui::{Avatar, Chip, Form, Page, Tone};
 
 pub(super) struct GroupRow {
@@ -30,7 +30,7 @@ impl GroupRow {
     pub(super) fn new(req: &RequestContext, group: &HostedGroup) -> Self {
         let on_chain = req.chain.group(&group.address);
         let members = on_chain.map(|one| req.size_of(one)).unwrap_or_default();
-        let mut details = format!("{members} · {}", describe_size(&req.words, group.bytes));
+        let mut details = format!("{members} · {}", req.words.size(group.bytes));
         if let Some(remote) = on_chain.and_then(Group::remote) {
             let site = req.words.foreign(host_of(&remote.site));
             let note = say!(req.words, "host-group-is-copy", site = site);

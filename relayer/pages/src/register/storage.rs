@@ -10,7 +10,7 @@ use folkmoot_words::say;
 
 use crate::request::{Reply, RequestContext};
 use crate::site::Site;
-use crate::ui::sizes::{describe_size, describe_usage};
+use crate::ui::sizes::describe_usage;
 use crate::ui::{Form, Link, Page, Pager};
 
 const DELETE_ONE: &str = "delete";
@@ -69,7 +69,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let ids: Vec<_> = shown.iter().map(|file| file.id.to_string()).collect();
     let mut delete_shown = Form::new(req, DELETE_SHOWN);
     delete_shown.hidden_field(FILES, ids.join(","));
-    let limit = describe_size(&req.words, usage.monthly_limit());
+    let limit = req.words.size(usage.monthly_limit());
     page.screen(&Screen {
         req,
         usage: describe_usage(&req.words, usage),
@@ -98,7 +98,7 @@ async fn handle_delete(page: &mut Page<'_>, group: &Group) {
 fn row(req: &RequestContext, file: UnusedFile) -> Row<'_> {
     let day = req.words.day(file.at, req.clock());
     Row {
-        details: [day, describe_size(&req.words, file.bytes)].join(" · "),
+        details: [day, req.words.size(file.bytes)].join(" · "),
         link: Link {
             label: req.words.foreign(&file.name),
             href: file.path,

@@ -106,7 +106,6 @@ fn amended_by(req: &RequestContext, group: &Group, motion: &Proposal) -> Option<
 pub(super) struct AgendaForms<'a> {
     /// Each item's title, and its buttons.
     pub(super) items: Vec<(String, Form<'a>)>,
-
     pub(super) add: Form<'a>,
     /// `None` if the group has no other proposals.
     pub(super) proposals: Option<Form<'a>>,
@@ -133,13 +132,11 @@ impl<'a> AgendaForms<'a> {
         let entries = record.agenda(group, meeting);
         let mut forms = Self {
             items: Vec::new(),
-
             add,
             proposals: choose_proposals(page, group, meeting, &entries).await,
         };
         for entry in &entries {
             let title = title_of(req, group, entry);
-
             forms
                 .items
                 .push((title, buttons(page, group, meeting, entry).await));
@@ -149,9 +146,7 @@ impl<'a> AgendaForms<'a> {
 
     /// Whether the forms must not be folded away.
     pub(super) fn is_open(&self) -> bool {
-        self.items.is_empty()
-            || self.add.is_in_use()
-            || !self.add.req.query_param("edit").is_empty()
+        self.add.is_in_use() || !self.add.req.query_param("edit").is_empty()
     }
 }
 

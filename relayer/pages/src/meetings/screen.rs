@@ -13,7 +13,7 @@ use super::agenda::{Agenda, AgendaForms};
 use super::attendance::Attendance;
 use super::item_fields::fingerprint;
 use super::items::Items;
-use super::signers::SignerFields;
+use super::signers::{SignerFields, officer_at};
 use super::{changes, minutes, questions, wording};
 use crate::describe::authors::Names;
 use crate::describe::tasks::OpenTasks;
@@ -62,6 +62,13 @@ struct Screen<'a> {
     editing: Editing<'a>,
 }
 
+impl Screen<'_> {
+    /// Whether the agenda is shown as the room's items, which can have fields for results.
+    fn shows_items(&self) -> bool {
+        self.is_in_room && !self.editing.items.is_empty()
+    }
+}
+
 /// A heading of the minutes, and its text.
 type Section<'a> = (&'a str, &'a str);
 
@@ -102,7 +109,11 @@ impl<'a> Editing<'a> {
         })
     }
 
-    /// Whether one of the forms that a running meeting folds away was sent.
+    const fn has_changes(&self) -> bool {
+        self.change.is_some() || self.cancel.is_some() || self.adjourn.is_some()
+    }
+
+    /// Whether one of the forms that are folded away was sent.
     fn is_in_use(&self) -> bool {
         let questions = self.questions.iter().map(|(_, form)| form);
         let others = [&self.change, &self.cancel, &self.adjourn];
@@ -148,7 +159,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.screen(&agenda);
         return page.finish();
     }
-    let signers = signers(req, group, &record).await?;
+    let signers = signers(req, group, &meeting, &record).await?;
     let without_results = meetings::unreached_by_results(cx, group, &meeting).await?;
     let unreached = meetings::unreached_members(cx, group, &meeting, &record).await?;
     let roll = Roll::of(cx, group, &meeting, &record);
@@ -173,7 +184,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         is_in_room: meeting.is_in_room(),
         is_running: meeting.is_in_room() && meeting.has_begun(cx) && !editing.items.is_empty(),
         is_final: record.is_final(group),
-        is_attendance_first: meeting.is_in_room() || !meeting.has_ended(cx),
+        is_attendance_first: meeting.has_begun(cx)
+            && (meeting.is_in_room() || !meeting.has_ended(cx)),
         links: links(req, group, &record, next),
         motions: motions(req, group, &meeting, &record),
         tasks: Box::pin(OpenTasks::at_meeting(req, group, &meeting)).await?,
@@ -330,19 +342,21 @@ fn meeting_groups(req: &RequestContext, team: &Group) -> String {
 async fn signers(
     req: &RequestContext,
     group: &Group,
+    meeting: &Meeting,
     record: &MeetingRecord,
 ) -> Result<Vec<Signer>, Refusal> {
     let known = meetings::signer_names(req.services(), record).await?;
     let names = Names::new(req, group, known);
     let chosen = record.minutes.iter().flat_map(|minutes| &minutes.signers);
     Ok(chosen
-        .map(|(office, member)| signer(req, &names, record, *office, member))
+        .map(|(office, member)| signer(req, &names, meeting, record, *office, member))
         .collect())
 }
 
 fn signer(
     req: &RequestContext,
     names: &Names<'_>,
+    meeting: &Meeting,
     record: &MeetingRecord,
     office: Office,
     member: &Author,
@@ -357,7 +371,9 @@ fn signer(
     };
     let role = office.as_str();
     let mut label = req.words.term("field", role);
-    if member.is_direct() && !group.holders_of(role, req.now()).contains(&member.seat) {
+    let is_officer = group.holders_of(role, req.now()).contains(&member.seat)
+        || officer_at(group, role, meeting.at, req.now()) == Some(member.seat);
+    if member.is_direct() && !is_officer {
         label = say!(req.words, "minutes-not-officer", office = label);
     }
     (names.avatar(member), names.full(member), label, chip)

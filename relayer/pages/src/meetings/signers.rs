@@ -53,7 +53,7 @@ impl<'a> SignerFields<'a> {
         let current = signers
             .find(|(held, _)| *held == office)
             .map(|(_, signer)| signer.clone());
-        let holder = self.officer(field, req.now());
+        let holder = officer_at(self.group, field, self.starts_at, req.now());
         let initial = current.or_else(|| holder.map(Author::direct));
         if let Some(choices) = self.joint.as_ref().filter(|choices| !choices.is_complete) {
             return self.add_typed(form, office, choices, initial.as_ref());
@@ -66,7 +66,7 @@ impl<'a> SignerFields<'a> {
             return seat.map(Author::direct);
         };
         let options = choices.people.iter().map(|person| {
-            let name = choices.names.full_name(&req.words, self.group, person);
+            let name = self.name(req, choices, person);
             (person.clone(), form_value(person), name)
         });
         let chosen = form.choice(field, options);
@@ -74,31 +74,11 @@ impl<'a> SignerFields<'a> {
         chosen
     }
 
-    /// Returns the member who held a role when the meeting began, or else its current holder.
-    fn officer(&self, role: &str, now: u64) -> Option<SeatId> {
-        let roles = self.group.state.about.roles.iter();
-        let current = self.group.holders_of(role, now);
-        let incumbent = roles
-            .filter(|view| view.role.name == role)
-            .flat_map(|view| &view.holders)
-            .find(|holder| holder.since <= self.starts_at && current.contains(&holder.seat));
-        incumbent
-            .map(|holder| holder.seat)
-            .or_else(|| self.outgoing_officer(role, now))
-            .or_else(|| current.first().copied())
-    }
-
-    /// Returns the last member to leave a role, if they left it after the meeting began.
-    fn outgoing_officer(&self, role: &str, now: u64) -> Option<SeatId> {
-        let (seat, ended_at) = self.group.last_ended_term(role, now)?;
-        // An officer whose term ended earlier may have stayed until an election.
-        let was_replaced = self.group.elections().any(|election| {
-            election.closes_at() > self.starts_at
-                && election
-                    .seating()
-                    .is_some_and(|seating| seating.released.contains(&seat))
-        });
-        (ended_at > self.starts_at || was_replaced).then_some(seat)
+    fn name(&self, req: &RequestContext, choices: &SignerChoices, person: &Author) -> String {
+        if person.is_direct() && self.group.is_federation() {
+            return req.name_with_delegate(self.group, person.seat);
+        }
+        choices.names.full_name(&req.words, self.group, person)
     }
 
     /// Adds a text field with suggestions, for a joint meeting with too many people to list.
@@ -111,7 +91,7 @@ impl<'a> SignerFields<'a> {
     ) -> Option<Author> {
         let req = form.req;
         let label = |person: &Author| {
-            let name = choices.names.full_name(&req.words, self.group, person);
+            let name = self.name(req, choices, person);
             let name = name.replace(['\u{2068}', '\u{2069}'], "");
             format!("{name} #{}", person.seat)
         };
@@ -136,6 +116,33 @@ impl<'a> SignerFields<'a> {
         });
         chosen
     }
+}
+
+/// Returns the member who held a role when a meeting began, or else its current holder.
+pub(super) fn officer_at(group: &Group, role: &str, starts_at: u64, now: u64) -> Option<SeatId> {
+    let roles = group.state.about.roles.iter();
+    let current = group.holders_of(role, now);
+    let incumbent = roles
+        .filter(|view| view.role.name == role)
+        .flat_map(|view| &view.holders)
+        .find(|holder| holder.since <= starts_at && current.contains(&holder.seat));
+    incumbent
+        .map(|holder| holder.seat)
+        .or_else(|| outgoing_officer(group, role, starts_at, now))
+        .or_else(|| current.first().copied())
+}
+
+/// Returns the last member to leave a role, if they left it after the meeting began.
+fn outgoing_officer(group: &Group, role: &str, starts_at: u64, now: u64) -> Option<SeatId> {
+    let (seat, ended_at) = group.last_ended_term(role, now)?;
+    // An officer whose term ended earlier may have stayed until an election.
+    let was_replaced = group.elections().any(|election| {
+        election.closes_at() > starts_at
+            && election
+                .seating()
+                .is_some_and(|seating| seating.released.contains(&seat))
+    });
+    (ended_at > starts_at || was_replaced).then_some(seat)
 }
 
 /// Finds a member of the visitor's own group by name or number.

@@ -3,7 +3,7 @@
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, visible};
-use folkmoot_services::meetings::listed_name;
+use folkmoot_services::meetings::person_name;
 use folkmoot_services::member_names;
 use folkmoot_services::members::namesakes_address;
 use folkmoot_services::query::simplified;
@@ -121,9 +121,10 @@ impl<'a> Choices<'a> {
     }
 
     fn label(&self, person: &Person<'_>) -> String {
+        let req = self.req;
         let name = match self.source {
-            Source::Seats(_) => self.req.member_name(self.group, person.seat),
-            Source::List(..) => listed_name(self.req.services(), self.group, person.seat),
+            Source::Seats(_) => req.name_with_delegate(self.group, person.seat),
+            Source::List(_, at, _) => person_name(req.services(), self.group, person.seat, at),
         };
         match namesakes_address(self.req.services(), self.group, person.seat) {
             Some(address) => format!("{name}, {address}"),

@@ -72,11 +72,13 @@ async fn the_page_names_who_leaves_and_a_second_tab_opens_no_second_proposal() {
     cy.open(&coop.at("proposals/1"))
         .await
         .shows(200, "confirms 2 of the meeting");
-    let before_actions = between(&cy.html, "If it passes", "class=\"action ");
+    let summary = between(&cy.html, "If it passes", "Full terms");
     assert!(
-        before_actions.contains("Chair: Ada Quill takes office. Bo"),
-        "{before_actions}"
+        summary.contains("Chair: Ada Quill takes office. Bo"),
+        "{summary}"
     );
+    assert!(!summary.contains("class=\"action "), "{summary}");
+    assert!(between(&cy.html, "Full terms", "</details>").contains("Give Ada Quill the role"));
 }
 
 #[tokio::test]

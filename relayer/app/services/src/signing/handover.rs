@@ -135,6 +135,7 @@ pub(crate) fn appointments_if_handover<'a>(
 }
 
 /// The holders of one role, once a proposal has been executed.
+#[derive(Default)]
 pub struct RoleChange {
     pub role: String,
     pub leaving: Vec<SeatId>,

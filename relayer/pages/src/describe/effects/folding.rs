@@ -30,6 +30,9 @@ impl<'a> Effects<'a> {
                 self.actions.push(action);
             }
         }
+        if !summary.holders.is_empty() {
+            self.holders.clone_from(&summary.holders);
+        }
         let is_replaced = |note: &Text| summary.replaced_notes.contains(&note.text);
         (full.notes, self.notes) = std::mem::take(&mut self.notes)
             .into_iter()

@@ -1,4 +1,4 @@
-//! Sums up a proposal to join a joint group or to share resources, which has several actions, as one decision.
+//! Sums up a proposal with several actions as one decision: joining a joint group, sharing resources or filling roles.
 //!
 //! Each line comes from an action. An action that isn't recognised exactly is left to be shown in full.
 
@@ -14,6 +14,7 @@ use folkmoot_services::books;
 use folkmoot_words::say;
 
 use super::joint_rules;
+use crate::describe::holders;
 use crate::request::RequestContext;
 use crate::ui::{Facts, Text};
 
@@ -23,6 +24,8 @@ pub(super) struct Summary {
     lead: Option<String>,
     shares: Vec<Share>,
     facts: Facts,
+    /// A line for each role, if the proposal fills roles.
+    pub(super) holders: Vec<String>,
     /// The positions of the actions that the summary covers.
     pub(super) covered: Vec<usize>,
     /// The notes about those actions that `shares` replaces.
@@ -62,7 +65,12 @@ impl Summary {
             _ => false,
         };
         if !actions.iter().any(joins) && !actions.iter().any(starts_sharing) {
-            return None;
+            let (holders, covered) = holders::summary(req, group, actions, is_pending)?;
+            return Some(Self {
+                holders,
+                covered,
+                ..Self::default()
+            });
         }
         let mut builder = Builder {
             req,

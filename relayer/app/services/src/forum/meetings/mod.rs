@@ -53,7 +53,7 @@ pub use motions::{
 pub use notice::{unreached_by_results, unreached_members};
 pub use record::MeetingRecord;
 pub(crate) use record::imported_details;
-pub use roll::{Roll, Votes, listed_name};
+pub use roll::{Roll, Votes, listed_name, person_name};
 pub use room::{Results, results};
 pub use scheduling::{
     MAX_DISTANCE, MAX_MINUTES, MAX_REASON, call, can_vote_in_room, cancel, change,

@@ -206,7 +206,7 @@ pub fn listed_name(cx: Context<'_>, group: &Group, number: SeatId) -> String {
 }
 
 /// Like [`listed_name`], where a person is meant. A co-op's name is followed by that of its delegate at a Unix time.
-pub(super) fn person_name(cx: Context<'_>, group: &Group, number: SeatId, at: u64) -> String {
+pub fn person_name(cx: Context<'_>, group: &Group, number: SeatId, at: u64) -> String {
     let list = MemberList::of(cx, group);
     match list.get(number).and_then(|entry| entry.seat) {
         Some(seat) if group.is_federation() => delegates::label_at(cx, group, seat.seat, at),

@@ -15,13 +15,14 @@ export async function openMeeting(member, club, title) {
 }
 
 /**
- * Opens a fold, unless it is open already.
+ * Opens a fold and the folds around it, unless they are open already.
  * @param {Visitor} member
  * @param {string} label
  */
 export async function unfold(member, label) {
-  const summary = member.page.locator('details:not([open]) > summary').filter({ hasText: label });
-  if ((await summary.count()) > 0) await summary.first().click();
+  const summary = member.page.locator('summary').filter({ hasText: label }).first();
+  const closed = summary.locator('xpath=ancestor::details[not(@open)]/summary');
+  while ((await closed.count()) > 0) await closed.first().click();
 }
 
 /**

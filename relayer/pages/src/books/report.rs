@@ -35,6 +35,13 @@ struct Screen<'a> {
     opening: Option<Form<'a>>,
 }
 
+impl Screen<'_> {
+    /// Whether the year or the opening balance must be corrected.
+    fn is_choosing(&self) -> bool {
+        self.filter.has_errors() || self.opening.as_ref().is_some_and(Form::is_sent)
+    }
+}
+
 /// The steps from the closing balance to the bank's balance.
 struct Bank {
     table: Breakdown,
@@ -63,7 +70,8 @@ struct Breakdown {
     heading: String,
     /// The label, the purposes and the amount of each row.
     rows: Vec<(String, Vec<Text>, String)>,
-    total: String,
+    /// `None` if it would repeat the only row.
+    total: Option<String>,
 }
 
 fn month_name(req: &RequestContext, number: u32) -> String {
@@ -122,7 +130,7 @@ fn bank(req: &RequestContext, report: &YearReport) -> Option<Bank> {
     let table = Breakdown {
         heading: req.t("report-bank"),
         rows,
-        total: price(bank.expected_balance),
+        total: Some(price(bank.expected_balance)),
     };
     Some(Bank {
         table,
@@ -146,17 +154,15 @@ fn breakdown(
     rows: &[ReportRow],
 ) -> Breakdown {
     let price = |amount: i64| req.price(amount, &report.currency);
+    let amounts = rows.iter().map(|row| row.amount);
+    let total = amounts.fold(0, i64::saturating_add);
     Breakdown {
         heading: req.t(key),
         rows: rows
             .iter()
             .map(|row| (row.label.clone(), purposes(req, row), price(row.amount)))
             .collect(),
-        total: price(
-            rows.iter()
-                .map(|row| row.amount)
-                .fold(0, i64::saturating_add),
-        ),
+        total: (rows.len() != 1).then(|| price(total)),
     }
 }
 
@@ -196,8 +202,10 @@ fn position(req: &RequestContext, report: &YearReport) -> Option<Position> {
             day = req.full_day(&position.day)
         ),
         tables: tables
+            .into_iter()
+            .filter(|(key, rows)| !rows.is_empty() || *key == "position-net")
             .map(|(key, rows)| breakdown(req, report, key, rows))
-            .into(),
+            .collect(),
     })
 }
 

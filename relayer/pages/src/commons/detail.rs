@@ -30,7 +30,8 @@ struct Screen<'v> {
     facts: Facts,
     deciders: Vec<ProposalCard>,
     disputes: Vec<ProposalCard>,
-    steps: Steps<'v>,
+    next_steps: Steps<'v>,
+    rare_steps: Steps<'v>,
     contact: Option<Contact>,
     timeline: Timeline,
     verify: Verify<'v>,
@@ -78,13 +79,18 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
     facts.retain(|(name, _)| match *name {
         "status" => false,
         "when" => confirmation.is_none(),
+        // The booker and the contact name both sides.
+        "between" => one.booking().is_none(),
+        // A single payer's line has the whole amount.
+        "amount" => one.booking_costs().len() != 1,
         // For a confirmed booking, these are about the hand-over.
         "awaiting" | "lapses" => !is_booked,
         _ => true,
     });
     let deciders = (head.motion.as_ref()).map(|motion| deciders(ctx, head, motion));
     let events = audit_trail::events(ctx, one).await?;
-    let (steps, disputes) = (steps::build(ctx, one, &events), disputes(ctx, head));
+    let mut steps = steps::build(ctx, one, &events);
+    let disputes = disputes(ctx, head);
     let (timeline, verify) = audit_trail::build(ctx, one, events).await?;
     let screen = Screen {
         req,
@@ -99,7 +105,8 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         facts: req.facts(facts),
         deciders: deciders.unwrap_or_default(),
         disputes,
-        steps,
+        next_steps: steps.take_open(),
+        rare_steps: steps,
         contact: Contact::of(ctx, one),
         timeline,
         verify,

@@ -32,12 +32,24 @@ const PLAIN: [fn(Nothing) -> Fact; 6] = [
 #[template(path = "screens/agreement_steps.html")]
 pub(super) struct Steps<'v> {
     title: String,
+    more: String,
     open: Vec<Form<'v>>,
     /// Rarely used forms with their labels. Each stays folded until it is submitted.
     folded: Vec<(String, Form<'v>)>,
 }
 
 impl askama::filters::HtmlSafe for Steps<'_> {}
+
+impl Steps<'_> {
+    /// Returns the steps that are due, and keeps the rare ones, so that a page can show the two apart.
+    pub(super) fn take_open(&mut self) -> Self {
+        Self {
+            title: self.title.clone(),
+            open: std::mem::take(&mut self.open),
+            ..Self::default()
+        }
+    }
+}
 
 struct Builder<'c, 'v> {
     ctx: &'c mut PageContext<'v>,
@@ -64,13 +76,23 @@ impl<'v> Builder<'_, 'v> {
         name: &'static str,
         fields: impl FnOnce(&mut Form<'v>) -> Option<FormCommand>,
     ) {
+        let (req, aside) = (self.ctx.req, format!("aside-{name}"));
+        let fold = req.words.knows(&aside).then(|| req.t(&aside));
+        self.add_in(fold, name, fields);
+    }
+
+    /// `fold` is the label under which the form is folded away.
+    fn add_in(
+        &mut self,
+        fold: Option<String>,
+        name: &'static str,
+        fields: impl FnOnce(&mut Form<'v>) -> Option<FormCommand>,
+    ) {
         let form = self.ctx.form(name, fields);
         self.ctx.page.check(&form);
-        let (words, aside) = (&self.ctx.req.words, format!("aside-{name}"));
-        if words.knows(&aside) && !form.is_sent() {
-            self.steps.folded.push((self.ctx.req.t(&aside), form));
-        } else {
-            self.steps.open.push(form);
+        match fold {
+            Some(label) if !form.is_sent() => self.steps.folded.push((label, form)),
+            _ => self.steps.open.push(form),
         }
     }
 
@@ -100,6 +122,7 @@ pub(super) fn build<'v>(
     let (hub, groups) = (ctx.hub, ctx.hub.groups_ever_of(&ctx.caller.wallet));
     let steps = Steps {
         title: ctx.req.t("share-next-step"),
+        more: ctx.req.t("wizard-options"),
         ..Steps::default()
     };
     let mut builder = Builder { ctx, steps };
@@ -109,7 +132,10 @@ pub(super) fn build<'v>(
     }
     let mut unproposed = hub.to_sign(&one.head).into_iter();
     if let Some(own) = unproposed.find(|one| groups.contains(&one.group)) {
-        builder.add("put-to-vote", |_| {
+        // A cost that the treasurer can approve alone rarely needs a vote.
+        let payment = hub.payment_within_limit(&one.head, own.cooperative);
+        let fold = payment.map(|_| req.t("submit-put-to-vote"));
+        builder.add_in(fold, "put-to-vote", |_| {
             let proposal = hub.proposal_for(&one.head, own.cooperative).ok()?;
             Some(FormCommand::Propose(own.group, proposal))
         });

@@ -24,6 +24,8 @@ pub(super) struct CoopRows {
     pub(super) voters: Vec<String>,
     pub(super) has_listed_votes: bool,
     pub(super) faults: Vec<String>,
+    /// The questions that stop the wizard until they are answered. Each shows its own error.
+    pub(super) unanswered: Vec<String>,
 }
 
 impl CoopRows {
@@ -91,7 +93,7 @@ impl CoopRows {
             name = req.words.foreign(&member.label)
         );
         let was_asked = Stage::sent(req) == Stage::Money || !req.form_value("reviewed").is_empty();
-        self.faults
+        self.unanswered
             .extend((was_asked && question.chosen.is_empty()).then(|| text.clone()));
         let is_coop = question.chosen != PERSON;
         self.questions.push(question.worded(text, String::new()));

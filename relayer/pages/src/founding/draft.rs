@@ -13,7 +13,7 @@ use folkmoot_services::rules::Rulebook;
 use super::coop_rows::CoopRows;
 use super::group_fields::{self, ElectionBallots};
 use super::officer_rows::{OfficerRows, TERM_SLACK};
-use super::people::FoundingMembers;
+use super::people::{FoundingMember, FoundingMembers};
 use super::stage::Mode;
 use crate::books::opening::money_fields;
 use crate::request::RequestContext;
@@ -32,6 +32,7 @@ pub(super) struct Draft {
 pub(super) struct Complete {
     pub(super) members: FoundingMembers,
     pub(super) officers: OfficerRows,
+    pub(super) officer_errors: String,
     /// Empty unless the group is a federation.
     pub(super) coops: CoopRows,
     /// The rules before the founder's edits.
@@ -75,6 +76,8 @@ impl Draft {
             rules = editor::edited(req, &base);
         }
         let federation_voters = is_federation(form).then(|| count_voters(&group));
+        let officer_errors = errors.join("\n");
+        errors.append(&mut coops.unanswered);
         if !members.all.is_empty() && form.error_of("members").is_empty() {
             report(form, "first-officers", errors.join("\n"));
         }
@@ -89,16 +92,14 @@ impl Draft {
             .as_deref()
             .map(|denom| money_fields(form, denom))
             .unwrap_or_default();
-        let lists_dues = members
-            .all
-            .iter()
-            .any(|member| member.details.dues.is_some());
-        if lists_dues && money.dues.is_none() {
+        let has_own_dues = |member: &FoundingMember| member.details.dues.is_some();
+        if members.all.iter().any(has_own_dues) && money.dues.is_none() {
             form.add_error("dues", req.t("fault-own-dues-alone"));
         }
         let complete = Complete {
             members,
             officers,
+            officer_errors,
             coops,
             base,
             rules,

@@ -82,10 +82,9 @@ fn review<'a>(form: &Form<'a>, draft: &'a Complete) -> Option<Review<'a>> {
     let is_read = ["own-name", "own-email", "members", "privacy"]
         .iter()
         .all(|name| form.error_of(name).is_empty());
-    (is_read && !draft.members.all.is_empty()).then(|| Review {
+    (is_read && !draft.members.all.is_empty()).then_some(Review {
         req: form.req,
         draft,
-        error: form.error_of("first-officers").to_owned(),
     })
 }
 

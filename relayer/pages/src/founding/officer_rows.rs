@@ -244,6 +244,18 @@ impl OfficerRows {
             Err(fault) => return vec![fault],
         };
         let mut errors = Vec::new();
+        for role in &charter.roles {
+            let count = self.filled().filter(|row| row.role == role.name).count();
+            if count > role.places as usize {
+                let fault = say!(
+                    words,
+                    "fault-first-places",
+                    limit = role.places,
+                    count = count
+                );
+                errors.push(format!("{}: {fault}", words.preset_label(&role.name)));
+            }
+        }
         for row in self.filled() {
             if let Err(fault) = self.assign_row(req, row, meeting, members, charter) {
                 errors.push(format!(
@@ -273,15 +285,6 @@ impl OfficerRows {
             .ok_or_else(|| req.t("fault-first-person"))?
             .details
             .offices;
-        let count = self.filled().filter(|other| other.role == row.role).count();
-        if count > role.places as usize {
-            return Err(say!(
-                req.words,
-                "fault-first-places",
-                limit = role.places,
-                count = count
-            ));
-        }
         if offices.iter().any(|office| office.role == row.role) {
             return Err(req.t("fault-first-twice"));
         }

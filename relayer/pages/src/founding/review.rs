@@ -26,8 +26,6 @@ const MAX_OPTIONS: usize = 200;
 pub(super) struct Review<'a> {
     pub(super) req: &'a RequestContext,
     pub(super) draft: &'a Complete,
-    /// The officers' errors.
-    pub(super) error: String,
 }
 
 impl askama::filters::HtmlSafe for Review<'_> {}

@@ -60,9 +60,7 @@ impl<'a> StepView<'a> {
                 let mut form = Form::about(req, "room-confirm", key);
                 let invitees = winners_to_invite(&mut form, group, all, spec);
                 view.yes = propose(page, group, form, spec, &invitees).await;
-                if view.yes.is_some() {
-                    view.sentences.clear();
-                }
+                view.sentences.retain(|_| view.yes.is_none());
             }
             (
                 Step::Occupied {

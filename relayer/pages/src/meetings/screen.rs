@@ -5,7 +5,9 @@ use folkmoot_journal::Group;
 use folkmoot_services::discussion::{Author, SHARED_MEETINGS, sharing_groups};
 use folkmoot_services::meetings::room::routes::RecordChange;
 use folkmoot_services::meetings::routes::NewMinutes;
-use folkmoot_services::meetings::{self, MAX_NOTES, Meeting, MeetingRecord, Office, Roll, room};
+use folkmoot_services::meetings::{
+    self, AgendaEntry, MAX_NOTES, Meeting, MeetingRecord, Office, Roll, room,
+};
 use folkmoot_services::remote::spans_sites;
 use folkmoot_words::say;
 
@@ -149,10 +151,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
     page.title = req.words.foreign(&meeting.title);
     let entries = record.agenda(group, &meeting);
-    let has_open_votes = entries
-        .iter()
-        .filter_map(|entry| entry.proposal())
-        .any(|one| one.is_undecided());
+    let has_open_votes = entries.iter().any(is_open_vote);
     let agenda = Agenda::of(req, group, &entries).await?;
     let agenda = page.live_region(has_open_votes.then_some(POLL_SECONDS), &agenda);
     if !req.query_param("shown").is_empty() {
@@ -167,6 +166,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let next = meetings::continuation(cx, group, &meeting).await?;
     editing.adjourn.take_if(|_| next.is_some());
     let (sections, codes) = minutes_sections(&record);
+    let has_begun = meeting.has_begun(cx);
     let screen = Screen {
         req,
         title: page.title.clone(),
@@ -182,10 +182,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         has_open_votes,
         agenda,
         is_in_room: meeting.is_in_room(),
-        is_running: meeting.is_in_room() && meeting.has_begun(cx) && !editing.items.is_empty(),
+        is_running: meeting.is_in_room() && has_begun && !editing.items.is_empty(),
         is_final: record.is_final(group),
-        is_attendance_first: meeting.has_begun(cx)
-            && (meeting.is_in_room() || !meeting.has_ended(cx)),
+        is_attendance_first: has_begun && (meeting.is_in_room() || !meeting.has_ended(cx)),
         links: links(req, group, &record, next),
         motions: motions(req, group, &meeting, &record),
         tasks: Box::pin(OpenTasks::at_meeting(req, group, &meeting)).await?,
@@ -201,6 +200,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     };
     page.screen(&screen);
     page.finish()
+}
+
+fn is_open_vote(entry: &AgendaEntry<'_>) -> bool {
+    entry.proposal().is_some_and(|one| one.is_undecided())
 }
 
 /// Returns the sections of the minutes, and apart from them the check codes.

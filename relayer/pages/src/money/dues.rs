@@ -17,10 +17,10 @@ use crate::ui::{Bar, Control, Form, Page, Table};
 #[template(path = "screens/dues.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    filter: Form<'a>,
+    /// Set if there are no standing dues to show.
+    comparison: Option<Form<'a>>,
     /// Set for a visitor who reads the group's books.
     standing: Option<StandingDues<'a>>,
-    may_compare: bool,
     report: Option<Report>,
 }
 
@@ -35,7 +35,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let mut page = Page::named(req, "dues");
     let may_read = req.services().may(group, Operation::ReadBooks);
-    let standing = match req.books_denom(group).filter(|_| may_read) {
+    let mut standing = match req.books_denom(group).filter(|_| may_read) {
         Some(denom) => Some(Box::pin(StandingDues::new(&mut page, group, &denom)).await?),
         None => None,
     };
@@ -76,11 +76,17 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     if may_read && let Some(warning) = unreadable::warning(req.services(), group.address()).await? {
         page.warning(warning);
     }
+    let mut comparison = Some(form);
+    if let Some(standing) = &mut standing
+        && let Some(form) = comparison.take()
+        && req.services().may(group, Operation::ReadArrears)
+    {
+        standing.add_comparison(form);
+    }
     page.screen(&Screen {
         req,
-        filter: form,
+        comparison,
         standing,
-        may_compare: req.services().may(group, Operation::ReadArrears),
         report,
     });
     page.finish()

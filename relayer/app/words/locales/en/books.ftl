@@ -471,6 +471,7 @@ fault-report-year = The year is { $year } and its first month { $month }. They m
 report-spending = Spending
 report-total = Total
 report-by-month = By month
+report-another-year = Year and opening balance
 report-month = { $month }: income { $income }, spending { $spending }
 report-dues = Dues and other payments from members
 report-charges = Bank charges and direct debits

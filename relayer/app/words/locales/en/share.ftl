@@ -80,7 +80,6 @@ share-cancel-free = Free to cancel.
 share-cancel-until = Free to cancel until { $time }. After that, cancelling costs { $percent }%.
 share-cancel-fee = Cancelling costs { $percent }%.
 share-cancel-for-fee = Cancel for a fee of { $amount }
-share-more-options = More options
 submit-update-price = Update price
 
 ## Bookings and other agreements

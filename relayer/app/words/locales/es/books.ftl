@@ -471,6 +471,7 @@ fault-report-year = El año es { $year } y su primer mes, { $month }. Deben esta
 report-spending = Gastos
 report-total = Total
 report-by-month = Por mes
+report-another-year = Año y saldo inicial
 report-month = { $month }: ingresos { $income }, gastos { $spending }
 report-dues = Cuotas y otros pagos de miembros
 report-charges = Comisiones y recibos domiciliados

@@ -80,7 +80,6 @@ share-cancel-free = Cancelación gratuita.
 share-cancel-until = Cancelación gratuita hasta: { $time }. Después, cancelar cuesta el { $percent } %.
 share-cancel-fee = Cancelar cuesta el { $percent } %.
 share-cancel-for-fee = Cancelar con un coste de { $amount }
-share-more-options = Más opciones
 submit-update-price = Actualizar el precio
 
 ## Bookings and other agreements

@@ -18,6 +18,8 @@ use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Bar, Buttons, Form, Page, Table, Text};
 
+const SET_DUES: &str = "set-dues";
+
 #[derive(Template)]
 #[template(path = "screens/standing_dues.html")]
 pub(crate) struct StandingDues<'a> {
@@ -26,6 +28,7 @@ pub(crate) struct StandingDues<'a> {
     own: Vec<AccountCard<'a>>,
     waiting: Vec<(WaitingCorrection, Form<'a>)>,
     arrears: Option<Arrears>,
+    /// Sets the first dues. Later changes are among the `folds`.
     form: Option<Form<'a>>,
     folds: Folds<'a>,
     links: Vec<Text>,
@@ -71,29 +74,19 @@ impl<'a> StandingDues<'a> {
             corrections.add_list("opening-arrears", group, Fund::Dues, denom);
             folds = corrections.handle(page, group).await;
         }
+        let mut form = may_set.then_some(form);
+        if let Some(form) = form.take_if(|_| terms.is_some()) {
+            // A meeting's decision links here with the new amount.
+            if !req.query_param("dues-amount").is_empty() {
+                folds.unfolded = Some(SET_DUES);
+            }
+            folds.forms.insert(0, (req.t("dues-change"), form));
+        }
         let is_officer = cx.may(group, Operation::ReadArrears);
         let mut arrears = None;
         if is_officer && terms.is_some() {
             let accounts = DuesAccounts::of_all(cx, group).await?;
             arrears = Some(Arrears::new(page, group, &accounts, denom));
-        }
-        let counts = MemberList::of(cx, group).counts();
-        let mut links = Vec::new();
-        for (key, path, is_offered) in [
-            (
-                "page-member-accounts",
-                "dues/accounts",
-                is_officer || may_set,
-            ),
-            ("page-member-payments", "dues/payments", is_officer),
-            (
-                "letters-open",
-                "dues/letters",
-                is_officer && counts.members > counts.signed_in,
-            ),
-            ("page-capital", "dues/capital", is_officer || may_set),
-        ] {
-            links.extend(is_offered.then(|| req.link(key, paths::below(group.address(), path))));
         }
         Ok(Self {
             req,
@@ -101,11 +94,35 @@ impl<'a> StandingDues<'a> {
             waiting: corrections::waiting(page, group).await?,
             arrears,
             terms,
-            form: may_set.then_some(form),
+            form,
             folds,
-            links,
+            links: links(req, group, is_officer, may_set),
         })
     }
+
+    /// Adds the form that checks the payments against another amount or period to the rare choices.
+    pub(crate) fn add_comparison(&mut self, filter: Form<'a>) {
+        if self.req.query.contains_key("amount") {
+            self.folds.unfolded = Some("filter");
+        }
+        self.folds.forms.push((self.req.t("dues-compare"), filter));
+    }
+}
+
+fn links(req: &RequestContext, group: &Group, is_officer: bool, may_set: bool) -> Vec<Text> {
+    let counts = MemberList::of(req.services(), group).counts();
+    let reads_accounts = is_officer || may_set;
+    let prints_letters = is_officer && counts.members > counts.signed_in;
+    let mut links = Vec::new();
+    for (key, path, is_offered) in [
+        ("page-member-accounts", "dues/accounts", reads_accounts),
+        ("page-member-payments", "dues/payments", is_officer),
+        ("letters-open", "dues/letters", prints_letters),
+        ("page-capital", "dues/capital", reads_accounts),
+    ] {
+        links.extend(is_offered.then(|| req.link(key, paths::below(group.address(), path))));
+    }
+    links
 }
 
 impl Arrears {
@@ -162,7 +179,7 @@ fn form<'a>(
     denom: &str,
     terms: Option<&DuesTerms>,
 ) -> (Form<'a>, Option<NewDues>) {
-    let mut form = Form::new(req, "set-dues");
+    let mut form = Form::new(req, SET_DUES);
     // A meeting's decision fills these in. No link may fill in the bank details.
     for name in ["dues-amount", "dues-every", "dues-from"] {
         if let Some(value) = req.query.get(name) {

@@ -181,7 +181,9 @@ fn counts_local_days(home: &Path, says: impl Fn(&str, &str, &str) -> String) {
     let weekly = format!(
         "booking request {local} 2026-11-03T10:00 2026-11-03T11:00 --repeat FREQ=WEEKLY;COUNT=2 --key baker"
     );
-    says(madrid, &weekly, "2 dates, 100.00 EUR in total");
+    says(madrid, &weekly, "2 dates:");
+    let borrowed = weekly.replace("11-03", "11-04").replace("baker", "farmer");
+    says(madrid, &borrowed, "2 dates, 100.00 EUR in total");
 }
 
 /// Checks that downloaded results and audit trails verify, but not after they are altered.

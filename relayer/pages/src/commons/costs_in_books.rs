@@ -3,12 +3,13 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
-use folkmoot_commons::{Aggregate, Caller, Payment, Uuid};
+use folkmoot_commons::{Aggregate, Caller, Motion, Payment, Uuid};
 use folkmoot_hub::{Filter, Hub, SettledCost};
 use folkmoot_journal::Group;
 use folkmoot_rules::{ProposalId, Status};
 use folkmoot_services::shared_costs::{Approval, Purpose, SharedCosts, UnapprovedCost};
 use folkmoot_words::{Words, say};
+use futures::future::BoxFuture;
 
 use super::context::path;
 use super::display::unix;
@@ -26,8 +27,10 @@ struct Charge<'a> {
     hash: &'a str,
     /// The payer's executed decision.
     proposal: Option<ProposalId>,
-    /// When the cost arose, in Unix seconds.
+    /// When the cost arose, in Unix seconds. With a `document`, it arose no earlier.
     since: u64,
+    /// The name of a paid cost's motion, which leads to the event that charged it.
+    document: Option<&'a str>,
 }
 
 /// Returns the visitor as a member of one of these groups.
@@ -118,24 +121,45 @@ impl<'a> Charge<'a> {
                 hash: &motion.sha256,
                 proposal: executed.map(|vote| vote.view.proposal),
                 since: start_of(about).map_or(moved_at, |start| start.min(moved_at)),
+                document: None,
             }
         });
         charges.collect()
     }
 
-    /// Only a booking still shows when its cost arose once it has been paid.
     fn paid(about: &'a Aggregate) -> Vec<Self> {
-        let Some(since) = start_of(about) else {
-            return Vec::new();
-        };
+        let start = start_of(about);
         let charges = with_proofs(&about.head).map(|(payment, proof)| Self {
             about,
             payment: *payment,
             hash: &proof.sha256,
             proposal: Some(ProposalId(proof.proposal)),
-            since,
+            since: start.unwrap_or_else(|| unix(about.head.created_at)),
+            document: start.is_none().then_some(proof.document.as_str()),
         });
         charges.collect()
+    }
+
+    /// Reads the agreement's history, because the record of a paid cost doesn't say when it was charged.
+    async fn arose_at(&self, hub: &Hub, caller: Option<&Caller>) -> u64 {
+        let Some((document, caller)) = self.document.zip(caller) else {
+            return self.since;
+        };
+        let ids = [self.about.head.id];
+        let history = hub.trails(caller, &ids).await.unwrap_or_default();
+        for logged in &history {
+            if document == format!("{}{}", Motion::PREFIX, logged.event.event_id) {
+                return unix(logged.event.timestamp);
+            }
+        }
+        self.since
+    }
+
+    /// Whether the cost may have arisen before a Unix time, and its payer hadn't approved it by then.
+    fn may_be_open(&self, req: &RequestContext, until: u64) -> bool {
+        let payer = req.group_of_cooperative(self.payment.from);
+        let payer = payer.and_then(|address| req.chain.group(&address));
+        self.since < until && payer.is_some_and(|payer| !self.was_approved_before(payer, until))
     }
 
     fn was_approved_before(&self, payer: &Group, until: u64) -> bool {
@@ -178,40 +202,63 @@ impl SharedCosts for RequestContext {
         })
     }
 
-    fn unapproved(&self, words: &Words, group: &Group, until: u64) -> Vec<UnapprovedCost> {
-        let Some(hub) = self.site.commons() else {
-            return Vec::new();
-        };
-        let Some(own) = hub.cooperative_of(group.address()) else {
-            return Vec::new();
-        };
-        let caller = reader(self, hub, &[group.address()]);
-        let is_own = |payment: &Payment| payment.from == own || payment.to == own;
-        let owing: Vec<Aggregate> = hub.read(|state| {
-            let all = state.pending();
-            let owing = all.filter(|about| about.head.owed().iter().any(is_own));
-            owing.cloned().collect()
-        });
-        let paid = match &caller {
-            Some(caller) if until <= self.now() => with_payments(hub, caller),
-            _ => Vec::new(),
-        };
-        let owed = owing.iter().flat_map(|about| Charge::owed(hub, about));
-        let mut found = Vec::new();
-        for charge in owed.chain(paid.iter().flat_map(Charge::paid)) {
-            let Payment { from, amount, .. } = charge.payment;
-            let payer = self.group_of_cooperative(from);
-            let payer = payer.and_then(|address| self.chain.group(&address));
-            let is_open = payer.is_some_and(|payer| !charge.was_approved_before(payer, until));
-            if is_own(&charge.payment) && charge.since < until && is_open {
-                let sign = if from == own { -1 } else { 1 };
-                found.push(UnapprovedCost {
-                    amount: amount.cents.saturating_mul(sign),
-                    currency: amount.currency.to_string(),
-                    purpose: caller.is_some().then(|| purpose(words, charge.about)),
-                });
-            }
-        }
-        found
+    fn unapproved<'a>(
+        &'a self,
+        words: &'a Words,
+        group: &'a Group,
+        until: u64,
+    ) -> BoxFuture<'a, Vec<UnapprovedCost>> {
+        Box::pin(unapproved(self, words, group, until))
     }
+}
+
+async fn unapproved(
+    req: &RequestContext,
+    words: &Words,
+    group: &Group,
+    until: u64,
+) -> Vec<UnapprovedCost> {
+    let Some(hub) = req.site.commons() else {
+        return Vec::new();
+    };
+    let Some(own) = hub.cooperative_of(group.address()) else {
+        return Vec::new();
+    };
+    let caller = reader(req, hub, &[group.address()]);
+    let owing = with_debts(hub, own);
+    let paid = match &caller {
+        Some(caller) if until <= req.now() => with_payments(hub, caller),
+        _ => Vec::new(),
+    };
+    let mut charges = Vec::new();
+    for about in &owing {
+        charges.extend(Charge::owed(hub, about));
+    }
+    for about in &paid {
+        charges.extend(Charge::paid(about));
+    }
+    let mut found = Vec::new();
+    for charge in &charges {
+        let Payment { from, to, amount } = charge.payment;
+        let may_be_open = (from == own || to == own) && charge.may_be_open(req, until);
+        if may_be_open && charge.arose_at(hub, caller.as_ref()).await < until {
+            let sign = if from == own { -1 } else { 1 };
+            found.push(UnapprovedCost {
+                amount: amount.cents.saturating_mul(sign),
+                currency: amount.currency.to_string(),
+                purpose: caller.is_some().then(|| purpose(words, charge.about)),
+            });
+        }
+    }
+    found
+}
+
+/// Returns the agreements under which a cooperative owes money, or is owed it.
+fn with_debts(hub: &Hub, own: Uuid) -> Vec<Aggregate> {
+    let is_own = |payment: &Payment| payment.from == own || payment.to == own;
+    hub.read(|state| {
+        let all = state.pending();
+        let owing = all.filter(|about| about.head.owed().iter().any(is_own));
+        owing.cloned().collect()
+    })
 }

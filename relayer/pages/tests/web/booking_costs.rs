@@ -9,10 +9,10 @@ use super::sharing_terms::{PAY, sharing};
 use super::venture::at;
 use super::{Browser, between};
 
-const LIMITS: [(&str, &str); 2] = [("limit", "200"), ("limit-pays", "on")];
+pub(super) const LIMITS: [(&str, &str); 2] = [("limit", "200"), ("limit-pays", "on")];
 
 /// The truck costs $12.50 an hour, with a deposit of $100, and half the price for cancelling late.
-async fn offer_truck(steward: &mut Browser) -> String {
+pub(super) async fn offer_truck(steward: &mut Browser) -> String {
     let fields = [
         ("name", "Truck"),
         ("access", "open"),
@@ -28,11 +28,17 @@ async fn offer_truck(steward: &mut Browser) -> String {
 }
 
 /// Checks a row of a group's position in its report, which must link to the booking.
-async fn assert_position(member: &mut Browser, group: &str, label: &str, booking: &str) {
+pub(super) async fn assert_position(
+    member: &mut Browser,
+    group: &str,
+    label: &str,
+    booking: &str,
+    amount: &str,
+) {
     let report = member.open(&at(group, "report")).await.shows(200, "");
     let position = between(&report.html, "id=\"position\"", "</section>");
     let row = between(position, label, "</li>");
-    assert!(row.contains("$85") && row.contains(booking), "{row}");
+    assert!(row.contains(amount) && row.contains(booking), "{row}");
 }
 
 #[tokio::test]
@@ -58,9 +64,16 @@ async fn a_booking_with_damage_costs_the_same_everywhere_and_is_paid_once() {
         "booking-with-damage",
     );
     sam.lacks("Verify this page");
-    assert_position(sam, &site.swimmers, "Shared costs to approve", &booking).await;
+    assert_position(
+        sam,
+        &site.swimmers,
+        "Shared costs to approve",
+        &booking,
+        "$85",
+    )
+    .await;
     let due = "Shared costs that partners have yet to approve";
-    assert_position(&mut hikers[0], &site.hikers, due, &booking).await;
+    assert_position(&mut hikers[0], &site.hikers, due, &booking, "$85").await;
 
     // Sue prepares a vote, and signs it only after the treasurer has paid.
     let vote = sue.open(&booking).await.prepare("put-to-vote", &[]).await;
@@ -68,7 +81,14 @@ async fn a_booking_with_damage_costs_the_same_everywhere_and_is_paid_once() {
     site.act(sam, &booking, PAY, &[]).await;
     site.conclude().await;
     sue.sign().await.shows(409, "the books already have this");
-    assert_position(sam, &site.swimmers, "Approved but not yet paid", &booking).await;
+    assert_position(
+        sam,
+        &site.swimmers,
+        "Approved but not yet paid",
+        &booking,
+        "$85",
+    )
+    .await;
     sam.lacks("Shared costs to approve");
 
     let link = format!("href=\"{booking}\"");

@@ -7,7 +7,7 @@ use folkmoot_services::secret::random_token;
 use super::books::form;
 use super::joint_steps::{assert_balance, assert_plain, follow, pay};
 use super::venture::{Venture, at};
-use super::{Browser, between};
+use super::{Browser, DAY, between};
 
 const DOWNLOAD: &str = "/my-data?format=json";
 pub(super) const PUT_TO_VOTE: &str = "Put the payment to a vote";
@@ -387,6 +387,8 @@ async fn an_exchange_and_an_investment_are_paid_from_the_books() {
     )
     .await;
 
+    // The costs arise in January, and are paid in February.
+    site.wait(32 * DAY).await;
     for (agreement, amount) in [(&exchange, "$30"), (&investment, "$50")] {
         site.act(&mut swimmers[0], agreement, "put-to-vote", &[])
             .await;
@@ -403,4 +405,8 @@ async fn an_exchange_and_an_investment_are_paid_from_the_books() {
     }
     assert_balance(&mut swimmers[0], &site.swimmers, "$720").await;
     assert_balance(&mut hikers[0], &site.hikers, "$680").await;
+    let to_january = at(&site.swimmers, "report?year=2025&first-month=2");
+    let report = swimmers[1].open(&to_january).await;
+    let owed = between(&report.html, "Shared costs to approve", "</li>");
+    assert!(owed.contains("$80"), "{owed}");
 }

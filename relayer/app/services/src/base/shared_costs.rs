@@ -1,5 +1,7 @@
 //! The books' view of shared resources, whose records are kept by another server.
 
+use std::pin::Pin;
+
 use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 use folkmoot_words::Words;
@@ -42,5 +44,10 @@ pub trait SharedCosts: Sync {
     ) -> Option<Purpose>;
 
     /// Returns the costs that a group owed or was owed just before a Unix time.
-    fn unapproved(&self, words: &Words, group: &Group, until: u64) -> Vec<UnapprovedCost>;
+    fn unapproved<'a>(
+        &'a self,
+        words: &'a Words,
+        group: &'a Group,
+        until: u64,
+    ) -> Pin<Box<dyn Future<Output = Vec<UnapprovedCost>> + Send + 'a>>;
 }

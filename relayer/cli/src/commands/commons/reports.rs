@@ -1,7 +1,7 @@
 //! The text output of the commands for shared resources.
 
 use folkmoot_commons::wire::{Accepted, Decision, DecisionState, Logged, LoggedGovernanceEvent};
-use folkmoot_commons::{Aggregate, Body, Complaint, Event, Fact, Kind, Status, Unit, Uuid};
+use folkmoot_commons::{Aggregate, Body, Complaint, Event, Fact, Kind, Money, Status, Unit, Uuid};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -20,23 +20,26 @@ impl Report for Message {
     }
 }
 
-/// Lists the dates of a series with their prices, and the total. Returns nothing for other commands.
+/// Lists the dates of a series with their costs, and the total. Returns nothing for other commands.
 fn series(events: &[Event]) -> Vec<String> {
-    let date = |event: &Event| {
-        let period = match &event.fact {
-            Fact::BookingRequested(request) | Fact::BookingQueued(request) => request.period,
-            _ => return None,
+    let add = |sum: Money, one: Money| sum.currency.cents(sum.cents.saturating_add(one.cents));
+    let mut lines = Vec::new();
+    let mut costs = Vec::new();
+    for event in events {
+        let (Fact::BookingRequested(request) | Fact::BookingQueued(request)) = &event.fact else {
+            continue;
         };
-        let price = event.amount.map(|price| format!(" · {price}"));
-        let (start, end) = (when(period.start), when(period.end));
-        Some(format!("  {start} to {end}{}", price.unwrap_or_default()))
-    };
-    let mut lines: Vec<_> = events.iter().filter_map(date).collect();
+        let shares = request.costs(event.home, event.amount);
+        let cost = shares.into_iter().map(|(_, amount)| amount).reduce(add);
+        let price = cost.map(|cost| format!(" · {cost}")).unwrap_or_default();
+        let (start, end) = (when(request.period.start), when(request.period.end));
+        lines.push(format!("  {start} to {end}{price}"));
+        costs.extend(cost);
+    }
     if lines.len() < 2 {
         return Vec::new();
     }
-    let prices = events.iter().filter_map(|event| event.amount);
-    let total = prices.reduce(|sum, one| sum.currency.cents(sum.cents.saturating_add(one.cents)));
+    let total = costs.into_iter().reduce(add);
     let total = total.map(|total| format!(", {total} in total"));
     let heading = format!("{} dates{}:", lines.len(), total.unwrap_or_default());
     lines.insert(0, heading);

@@ -2,9 +2,10 @@
 //! model, for each kind of reader.
 //!
 //! `history` has the model and its steps. `decisions` compares the states, and `amounts` the figures of the books.
-//! Add further comparisons to [`check`].
+//! Add further comparisons to [`check`]. `bookings` has a history of its own, for shared costs.
 
 mod amounts;
+mod bookings;
 mod decisions;
 mod history;
 
@@ -36,4 +37,11 @@ async fn a_team_and_its_funders_see_the_same() {
 #[tokio::test]
 async fn the_partners_of_a_venture_see_the_same() {
     search(Payer::Venture).await;
+}
+
+#[tokio::test]
+async fn both_sides_of_a_booking_see_the_same() {
+    for seed in 0..cases(1, 6) {
+        Box::pin(bookings::compare(seed)).await;
+    }
 }

@@ -186,9 +186,7 @@ impl Aggregate {
             return Vec::new();
         };
         if self.slot().is_some() || head.status == Status::Waiting {
-            let mut costs = booking.charges(head.initiator.cooperative, head.amount, None);
-            costs.retain(|(payer, amount)| *payer != head.home && amount.cents > 0);
-            return costs;
+            return booking.request.costs(head.home, head.amount);
         }
         let payments = head.paid.iter().chain(head.owed());
         payments

@@ -44,6 +44,17 @@ pub struct Share {
     pub weight: u32,
 }
 
+impl BookingRequest {
+    /// Splits a price between the cooperatives that pay for the booking. The resource's owner pays nothing.
+    pub fn costs(&self, owner: Uuid, price: Option<Money>) -> Vec<(Uuid, Money)> {
+        let mut costs = price
+            .map(|price| Share::of(price, &self.shares))
+            .unwrap_or_default();
+        costs.retain(|(payer, amount)| *payer != owner && amount.cents > 0);
+        costs
+    }
+}
+
 impl Share {
     /// Splits a cost by weight, and returns each cooperative's amount.
     pub fn of(cost: Money, shares: &[Self]) -> Vec<(Uuid, Money)> {

@@ -73,7 +73,7 @@ impl Outstanding {
                 found.held = total([found.held, balance_on(cx, joint, denom, day), uncorrected]);
             }
         }
-        found.add_shared_costs(cx, group, denom, day);
+        found.add_shared_costs(cx, group, denom, day).await;
         Ok(found)
     }
 
@@ -113,12 +113,12 @@ impl Outstanding {
     }
 
     /// Adds the costs of shared resources that aren't in the payer's books yet.
-    fn add_shared_costs(&mut self, cx: Context<'_>, group: &Group, denom: &str, day: Date) {
+    async fn add_shared_costs(&mut self, cx: Context<'_>, group: &Group, denom: &str, day: Date) {
         let until = cx.words.read_end_of_day(&day.to_string());
         let Some((costs, until)) = cx.shared_costs.zip(until) else {
             return;
         };
-        for cost in costs.unapproved(cx.words, group, until) {
+        for cost in costs.unapproved(cx.words, group, until).await {
             if currency(denom) == Some(cost.currency.as_str()) {
                 let key = match cost.amount {
                     1.. => "position-costs-due",

@@ -135,7 +135,7 @@ impl History {
         let received = joint
             .received(sent.hash())
             .expect("a statement was refused");
-        if format!("{:?}", received.answer).contains("another partner") {
+        if format!("{:?}", received.answer).contains("venture.cannot_confirm_own_entry") {
             self.reached.insert("own entry refused".to_owned());
         }
         self.observe(delivery);

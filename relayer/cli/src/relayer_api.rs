@@ -268,7 +268,7 @@ pub fn is_refusal(error: &CliError) -> bool {
 /// Extracts the message of a problem document (RFC 9457), or else returns the start of the body.
 pub fn problem(body: &str) -> String {
     let Problem { detail, title, .. } = serde_json::from_str(body).unwrap_or_default();
-    [detail, title]
+    [String::from(detail), title]
         .into_iter()
         .find(|text| !text.is_empty())
         .unwrap_or_else(|| body.chars().take(300).collect())

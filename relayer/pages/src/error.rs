@@ -1,10 +1,9 @@
 //! The error type of page handlers.
 
 use axum::http::StatusCode;
+use folkmoot_detail::Detail;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_words::Words;
-use serde::Deserialize;
-use serde_json::Value;
 
 const MEMBERS_ONLY: &str = "members-only";
 
@@ -14,21 +13,16 @@ pub struct Refusal {
     pub(crate) status: StatusCode,
     /// The problem type, as the REST API names it.
     slug: String,
-    /// The specifics, such as amounts and limits, in English.
-    pub(crate) detail: String,
+    /// The specifics, such as amounts and limits.
+    pub(crate) detail: Detail,
 }
 
 impl Refusal {
-    /// Converts a problem details object from the REST API.
-    pub fn of_problem(problem: &Value) -> Self {
-        Problem::deserialize(problem).unwrap_or_default().into()
-    }
-
     pub(crate) fn new(status: StatusCode, slug: &str) -> Self {
         Self {
             status,
             slug: slug.to_owned(),
-            detail: String::new(),
+            detail: Detail::EMPTY,
         }
     }
 
@@ -74,13 +68,13 @@ impl Refusal {
     }
 
     /// Something outside the web app, such as the site or the chain, has refused for this reason.
-    pub(crate) fn refused(reason: impl ToString) -> Self {
+    pub(crate) fn refused(reason: impl Into<Detail>) -> Self {
         Self::conflict("refused").because(reason)
     }
 
-    pub(crate) fn because(self, detail: impl ToString) -> Self {
+    pub(crate) fn because(self, detail: impl Into<Detail>) -> Self {
         Self {
-            detail: detail.to_string(),
+            detail: detail.into(),
             ..self
         }
     }
@@ -131,13 +125,8 @@ impl From<folkmoot_commons::Refusal> for Refusal {
 
 impl From<Refusal> for folkmoot_commons::Refusal {
     fn from(refusal: Refusal) -> Self {
-        let kind = refusal.slug.trim_start_matches("commons-").to_owned();
-        folkmoot_commons::wire::Problem {
-            kind,
-            title: String::new(),
-            status: refusal.status.as_u16(),
-            detail: folkmoot_api::error::with_sentence(&refusal.detail),
-        }
-        .into()
+        let kind = refusal.slug.trim_start_matches("commons-");
+        let rule = folkmoot_commons::Rule::of_problem(kind, refusal.status.as_u16());
+        rule.because(Problem::from(refusal).detail)
     }
 }

@@ -21,7 +21,8 @@ const FOLDERS: [&str; 10] = [
 ];
 
 /// The same order within the relayer's core.
-const CORE: [&str; 10] = [
+const CORE: [&str; 11] = [
+    "relayer/core/detail",
     "relayer/core/plan",
     "relayer/core/ecdsa",
     "relayer/core/outbound",
@@ -35,10 +36,11 @@ const CORE: [&str; 10] = [
 ];
 
 /// Crates without I/O, which may depend only on each other and on the crates in `contracts`.
-const PURE: [&str; 7] = [
+const PURE: [&str; 8] = [
     "folkmoot-balance",
     "folkmoot-booth",
     "folkmoot-commons",
+    "folkmoot-detail",
     "folkmoot-input",
     "folkmoot-plan",
     "folkmoot-presets",

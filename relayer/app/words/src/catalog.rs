@@ -7,7 +7,7 @@ use fluent_bundle::FluentResource;
 use fluent_bundle::concurrent::FluentBundle;
 
 macro_rules! files {
-    ($code:literal) => {
+    ($code:literal, $details:expr) => {
         &[
             include_str!(concat!("../locales/", $code, "/basics.ftl")),
             include_str!(concat!("../locales/", $code, "/charter.ftl")),
@@ -50,7 +50,8 @@ macro_rules! files {
             include_str!(concat!("../locales/", $code, "/reading.ftl")),
             include_str!(concat!("../locales/", $code, "/commons.ftl")),
             include_str!(concat!("../locales/", $code, "/reasons.ftl")),
-            include_str!(concat!("../locales/", $code, "/commons-reasons.ftl")),
+            include_str!(concat!("../locales/", $code, "/plain-errors.ftl")),
+            $details,
         ]
     };
 }
@@ -93,8 +94,8 @@ impl Language {
 
     const fn files(self) -> &'static [&'static str] {
         match self {
-            Self::English => files!("en"),
-            Self::Spanish => files!("es"),
+            Self::English => files!("en", folkmoot_detail::ENGLISH),
+            Self::Spanish => files!("es", include_str!("../locales/es/details.ftl")),
         }
     }
 

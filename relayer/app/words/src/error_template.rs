@@ -144,18 +144,11 @@ impl Template {
             return (self.words == [text]).then(Vec::new);
         };
         let rest = text.strip_prefix(first)?.strip_suffix(last)?;
-        match (&self.variables[..], between) {
-            // A member's title can contain the words that follow it, so the longest possible title wins.
-            (["title", ..], [next, later @ ..]) => {
-                rest.rmatch_indices(*next).find_map(|(at, _)| {
-                    let others = split_by(&rest[at + next.len()..], later)?;
-                    Some([vec![&rest[..at]], others].concat())
-                })
-            }
+        match &self.variables[..] {
             // These are numbers. A phrase that ends in one mustn't swallow the rest of a longer error.
-            (["seat" | "cycle"], _) if rest.contains(' ') => None,
+            ["seat" | "cycle"] if rest.contains(' ') => None,
             // Likewise, an error that starts with a number mustn't swallow the error that wraps it.
-            (["reserved" | "amount", ..], _)
+            ["reserved" | "amount", ..]
                 if first.is_empty() && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
             {
                 None

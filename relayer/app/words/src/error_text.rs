@@ -1,9 +1,9 @@
-//! Cleans up and translates error messages from the chain and the commons.
+//! Cleans up and translates errors that arrive as text: a chain's log, or a stored refusal.
 //!
-//! A group's error arrives as a code, which gives the key of its `why-…` message. Any other error arrives as English text,
-//! as do those of contracts up to 0.4.4. The English `why-…` messages are those texts, so matching an error against them gives
-//! the key and the arguments for a translation. They can't change, so `contract-errors.ftl` has their plain English. The web
-//! app prefers a `plain-why-…` message, which can omit details and refer to its pages.
+//! A group's error has a code, which gives the key of its `why-…` message. The proxy, the ballot box, group contracts up to
+//! 0.4.4 and stored refusals have only an English sentence. The English `why-…` messages are those sentences, so matching an
+//! error against them gives the key and the arguments for a translation. They can't change, so `contract-errors.ftl` has their
+//! plain English. The web app prefers a `plain-why-…` message, which can omit details and refer to its pages.
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::is_booked;
@@ -35,25 +35,18 @@ impl Words {
     /// add.
     #[must_use]
     pub fn reason(&self, text: &str) -> String {
-        with_times(&unwrapped(&with_sentence(text)), |at| self.instant(at))
+        dated(&unwrapped(&with_sentence(text)), |at| self.instant(at))
     }
 
-    /// Like [`Words::reason`], in the reader's language and formats. Returns `None` for English, or if the catalogs don't
-    /// have the error.
-    pub fn translated_reason(&self, text: &str) -> Option<String> {
-        let reason = read(text, &|at| self.full_moment(at));
-        (self.language != Language::English).then(|| self.translate(&reason, MAX_DEPTH))?
-    }
-
-    /// Returns an error as the web app shows it, and its language, which is English if the catalogs don't have the error.
-    pub fn reason_for_members(&self, text: &str) -> (String, Language) {
+    /// Returns a reported error as the web app shows it, and its language, which is English if the catalogs don't have it.
+    pub(crate) fn reported_reason(&self, text: &str) -> (String, Language) {
         let date = |at| self.full_moment(at);
         let reason = read(text, &date);
         let plain = self.reword(&reason, MAX_DEPTH);
         match plain.or_else(|| self.translate(&reason, MAX_DEPTH)) {
             Some(reason) => (reason, self.language),
             None => (
-                with_times(reason.text().unwrap_or(text), date),
+                dated(reason.text().unwrap_or(text), date),
                 Language::English,
             ),
         }
@@ -97,7 +90,7 @@ impl Words {
             return Some(self.fill_template(&key, template, &values, depth));
         }
         match *template.variables.last()? {
-            "reason" | "refusal" => self.reword(values.last()?, depth),
+            "reason" | "refusal" | "why" => self.reword(values.last()?, depth),
             _ => None,
         }
     }
@@ -149,9 +142,9 @@ impl Words {
                 {
                     self.money(&coin)
                 } else {
-                    self.reformat_money(value)
+                    self.reformat_coin(value)
                         .or_else(|| self.translate(reason, depth))
-                        .unwrap_or_else(|| with_times(value, |at| self.full_moment(at)))
+                        .unwrap_or_else(|| dated(value, |at| self.full_moment(at)))
                 };
                 (name, said)
             })
@@ -164,17 +157,10 @@ impl Words {
         self.message(&key, &arguments).replace(MARK, "")
     }
 
-    /// Formats the contract's `12500000ueur`, or the commons' `12.50 EUR`. Returns `None` for any other text.
-    fn reformat_money(&self, text: &str) -> Option<String> {
-        let Some((number, currency)) = text.split_once(' ') else {
-            let coin: Coin = text.parse().ok()?;
-            return self.known(&coin.denom).map(|_| self.money(&coin));
-        };
-        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
-        let units = [whole, fraction].concat().parse().ok()?;
-        let is_currency =
-            currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());
-        is_currency.then(|| self.price(units, fraction.len(), currency))
+    /// Formats the contract's `12500000ueur`. Returns `None` for any other text.
+    pub(crate) fn reformat_coin(&self, text: &str) -> Option<String> {
+        let coin: Coin = text.parse().ok()?;
+        self.known(&coin.denom).map(|_| self.money(&coin))
     }
 }
 
@@ -184,19 +170,6 @@ fn read(text: &str, date: &dyn Fn(u64) -> String) -> Reason {
         Some((_, error)) => Reason::of_code(&error, date),
         None => Reason::Text(unwrapped(text)),
     }
-}
-
-/// Formats the contract's Unix times and the commons' RFC 3339 timestamps with `date`.
-fn with_times(text: &str, date: impl Fn(u64) -> String) -> String {
-    let local = |word: &str| {
-        let time = word.trim_end_matches([' ', ',', ';']);
-        let at = time.parse::<jiff::Timestamp>().ok()?.as_second();
-        Some(date(at.try_into().ok()?) + &word[time.len()..])
-    };
-    dated(text, &date)
-        .split_inclusive(' ')
-        .map(|word| local(word).unwrap_or_else(|| word.to_owned()))
-        .collect()
 }
 
 fn unwrapped(text: &str) -> String {
@@ -232,6 +205,7 @@ fn unwrapped(text: &str) -> String {
     }
 }
 
+/// Formats the contract's Unix times with `date`.
 fn dated(text: &str, date: impl Fn(u64) -> String) -> String {
     if !text.contains(MARK) {
         return text.to_owned();

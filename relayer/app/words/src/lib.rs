@@ -1,6 +1,7 @@
 //! Localised text for charters, actions, amounts, times and errors, shared by the web app and the command line.
 //!
-//! All sentences are in the [Fluent](https://projectfluent.org) catalogs under `locales/`.
+//! All sentences are in the [Fluent](https://projectfluent.org) catalogs under `locales/`, apart from the English
+//! sentences of `folkmoot-detail`.
 
 mod action;
 mod argument;
@@ -8,6 +9,7 @@ mod bylaws;
 mod catalog;
 mod denomination;
 mod diff;
+mod error_detail;
 mod error_template;
 mod error_text;
 mod everyday;

@@ -110,10 +110,10 @@ impl SiteClient {
         let explanation = match &problem.code {
             Code::NoSuchPath => return Err(self.unsupported()),
             code if code.as_str() == "/problems/members-only" => String::new(),
-            Code::Other(_) if problem.title != problem.detail => {
-                format!("{} {}", problem.title, problem.detail)
+            Code::Other(_) if problem.detail != problem.title => {
+                format!("{} {}", problem.title, problem.detail.as_str())
             }
-            _ => problem.detail,
+            _ => problem.detail.into(),
         };
         Err(self.refusal(status, &explanation))
     }

@@ -2,9 +2,8 @@
 
 use std::sync::{Arc, OnceLock};
 
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::Problem;
-
-const DETAIL: &str = "the site's host has suspended this group";
 
 type Check = Box<dyn Fn(&str) -> bool + Send + Sync>;
 
@@ -26,7 +25,7 @@ impl Suspensions {
             return Ok(());
         }
         let kind = "/problems/group-suspended".to_owned();
-        let problem = Problem::from_parts(kind, 403, DETAIL.to_owned());
+        let problem = Problem::from_parts(kind, 403, detail!("group-suspended"));
         Err(problem
             .titled("The group is suspended")
             .with("group", group))

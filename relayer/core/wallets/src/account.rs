@@ -1,6 +1,7 @@
 //! Parses wallet addresses and passkeys into the accounts and keys that sign.
 
 use folkmoot_api::wallet::Wallet;
+use folkmoot_detail::{Detail, detail};
 use folkmoot_rules::{Signer, ethereum_account};
 use thiserror::Error;
 
@@ -22,12 +23,19 @@ pub enum Account {
 
 /// The error for text that isn't a valid wallet.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[error("{reason}")]
+#[error("{}", .reason.as_str())]
 pub struct AccountError {
-    reason: String,
+    reason: Detail,
 }
 
-fn wrong(reason: impl Into<String>) -> AccountError {
+impl AccountError {
+    /// Returns the explanation in a form that can be translated.
+    pub fn detail(&self) -> Detail {
+        self.reason.clone()
+    }
+}
+
+fn wrong(reason: impl Into<Detail>) -> AccountError {
     AccountError {
         reason: reason.into(),
     }
@@ -42,23 +50,23 @@ impl Account {
         match wallet {
             Wallet::Cosmos(address) => {
                 let address = address.to_ascii_lowercase();
-                let (_, bytes) =
-                    bech32::decode(&address).map_err(|error| wrong(error.to_string()))?;
+                let (_, bytes) = bech32::decode(&address).map_err(wrong)?;
                 if bytes.len() == ACCOUNT {
                     Ok(Self::Cosmos(address, bytes))
                 } else {
-                    Err(wrong(format!(
-                        "it has {} bytes, an account has {ACCOUNT}",
-                        bytes.len()
+                    Err(wrong(detail!(
+                        "account-length",
+                        bytes = bytes.len(),
+                        expected = ACCOUNT
                     )))
                 }
             }
             Wallet::Ethereum(address) => {
                 let written = address.replacen("0X", "0x", 1);
-                let account =
-                    ethereum_account(&written).map_err(|error| wrong(error.to_string()))?;
+                let account = ethereum_account(&written)
+                    .map_err(|error| wrong(Detail::of_contract(&error)))?;
                 let digits = account.trim_start_matches("0x");
-                let bytes = hex::decode(digits).map_err(|error| wrong(error.to_string()))?;
+                let bytes = hex::decode(digits).map_err(wrong)?;
                 Ok(Self::Ethereum(bytes))
             }
             Wallet::Passkey(key) => point(key).map(Self::Passkey),
@@ -84,17 +92,14 @@ pub fn passkey(key: &str) -> Result<Wallet, AccountError> {
 }
 
 fn point(key: &str) -> Result<Vec<u8>, AccountError> {
-    let malformed =
-        || wrong("a passkey's compressed key is 66 hexadecimal digits that begin with 02 or 03");
+    let malformed = || wrong(detail!("passkey-malformed"));
     let bytes = hex::decode(key).map_err(|_| malformed())?;
     if bytes.len() != PASSKEY || !matches!(bytes.first(), Some(2 | 3)) {
         return Err(malformed());
     }
     match p256::PublicKey::from_sec1_bytes(&bytes) {
         Ok(_) => Ok(bytes),
-        Err(_) => Err(wrong(
-            "it is not a point of P-256, so it can't be a passkey's key",
-        )),
+        Err(_) => Err(wrong(detail!("passkey-not-on-curve"))),
     }
 }
 

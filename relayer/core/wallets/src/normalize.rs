@@ -14,6 +14,7 @@ use base64::engine::DecodePaddingMode;
 use base64::engine::general_purpose::{GeneralPurpose, GeneralPurposeConfig, URL_SAFE_NO_PAD};
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_api::wallet::Wallet;
+use folkmoot_detail::{Detail, detail};
 use folkmoot_rules::wallet_formats::{adr036_proof, passkey_proof, text_proof};
 use folkmoot_rules::{Curves, ProofError, Signer, adr036_sign_bytes};
 use serde_json::Value;
@@ -32,36 +33,28 @@ const ANY_PADDING: GeneralPurposeConfig =
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum NormalizeError {
     /// The wallet's address or key is malformed.
-    #[error("{0}")]
     Wallet(#[from] AccountError),
     /// A field is neither hexadecimal nor base64.
-    #[error("{part} is neither hexadecimal nor base64")]
     Bytes {
         /// The field's name.
         part: &'static str,
     },
     /// A required field is missing.
-    #[error("the wallet's answer has no {part}")]
     Missing {
         /// The field's name.
         part: &'static str,
     },
     /// The wallet uses an `ethsecp256k1` key, which signs a different hash.
-    #[error("its key is of the kind {kind}, which signs by another hash: use another wallet")]
     OtherKey {
         /// The key type that the wallet reported.
         kind: String,
     },
     /// A passkey's signature is neither DER nor raw r and s.
-    #[error("the passkey's signature has {bytes} bytes and is neither DER nor r and s")]
     Der {
         /// The signature's length.
         bytes: usize,
     },
     /// The passkey signed a different challenge.
-    #[error(
-        "the passkey signed the challenge {found}, it must be {expected}: the sha-256 of the text"
-    )]
     OtherChallenge {
         /// The challenge in the client data.
         found: String,
@@ -69,8 +62,30 @@ pub enum NormalizeError {
         expected: String,
     },
     /// The signature is malformed, or doesn't verify.
-    #[error("{0}")]
     Proof(#[from] ProofError),
+}
+
+impl NormalizeError {
+    /// Returns the explanation in a form that can be translated.
+    pub fn detail(&self) -> Detail {
+        match self {
+            Self::Wallet(error) => error.detail(),
+            Self::Bytes { part } => detail!("answer-not-encoded", part),
+            Self::Missing { part } => detail!("answer-incomplete", part),
+            Self::OtherKey { kind } => detail!("key-kind-unsupported", kind),
+            Self::Der { bytes } => detail!("passkey-signature-malformed", bytes),
+            Self::OtherChallenge { found, expected } => {
+                detail!("passkey-challenge-differs", found, expected)
+            }
+            Self::Proof(error) => Detail::of_contract(error),
+        }
+    }
+}
+
+impl std::fmt::Display for NormalizeError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.detail())
+    }
 }
 
 impl From<SignatureError> for NormalizeError {

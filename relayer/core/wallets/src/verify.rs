@@ -1,6 +1,7 @@
 //! Verifies wallet signatures off chain, with the same results as the contract.
 
 use folkmoot_api::msg::WalletSignature;
+use folkmoot_detail::{Detail, detail};
 use folkmoot_rules::wallet_formats::{eip191_digest, text_proof};
 use folkmoot_rules::{Proof, ProofError, check_proof};
 use thiserror::Error;
@@ -12,7 +13,6 @@ use super::curves::NativeCurves;
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum SignatureError {
     /// The wallet's address or key is malformed.
-    #[error("wallet {wallet}: {why}")]
     Wallet {
         /// The wallet as given.
         wallet: String,
@@ -20,13 +20,29 @@ pub enum SignatureError {
         why: AccountError,
     },
     /// The signature is malformed, or was made by another wallet or over other data.
-    #[error("wallet {wallet}: {why}")]
     Proof {
         /// The wallet that should have signed.
         wallet: String,
         /// Why verification failed.
         why: ProofError,
     },
+}
+
+impl SignatureError {
+    /// Returns the explanation in a form that can be translated.
+    pub fn detail(&self) -> Detail {
+        let (wallet, reason) = match self {
+            Self::Wallet { wallet, why } => (wallet, why.detail()),
+            Self::Proof { wallet, why } => (wallet, Detail::of_contract(why)),
+        };
+        detail!("wallet-invalid", wallet, reason)
+    }
+}
+
+impl std::fmt::Display for SignatureError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.detail())
+    }
 }
 
 /// Verifies that the wallet signed either the typed data with digest `typed`, or `text`.

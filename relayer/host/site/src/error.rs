@@ -53,9 +53,7 @@ pub enum SiteError {
     Moved { height: u64, file: PathBuf },
     #[error("the site was not started, so that nothing more is lost.\n{0}")]
     DamagedFiles(String),
-    #[error(
-        "the mail settings are in relay.toml or in FOLKMOOT_MAIL_ variables: change them there, or remove them and restart the site"
-    )]
+    #[error("{}", folkmoot_detail::detail!("mail-overridden").as_str())]
     MailOverridden,
     #[error("the chain can't start: {0}")]
     Chain(#[from] folkmoot_localnet::Error),

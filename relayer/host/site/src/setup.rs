@@ -3,6 +3,7 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use folkmoot_chain::clock::{Clock, Suspensions, SystemClock};
+use folkmoot_detail::{Detail, detail};
 use folkmoot_pages::{Host, MailSettings, TextCheck};
 use folkmoot_services::addresses::Addresses;
 use folkmoot_services::health::Checks;
@@ -209,10 +210,14 @@ impl Host for SiteHost {
         self.clock.confirm();
     }
 
-    fn save_mail(&self, mail: Option<MailSettings>) -> Result<(), String> {
+    fn save_mail(&self, mail: Option<MailSettings>) -> Result<(), Detail> {
         let saved =
             self.update_settings(|settings| crate::mail::set(settings, &self.home, mail.clone()));
-        saved.map(drop).map_err(|error| error.to_string())
+        match saved {
+            Ok(_) => Ok(()),
+            Err(SiteError::MailOverridden) => Err(detail!("mail-overridden")),
+            Err(error) => Err(error.into()),
+        }
     }
 
     fn finish_setup(&self, token: &str, founder: &str) -> Result<(), String> {

@@ -1,5 +1,6 @@
 //! Decides which new transactions the site's chain takes, whichever route they arrive by.
 
+use folkmoot_detail::detail;
 use folkmoot_localnet::{TxContent, TxPart};
 use folkmoot_pages::TextCheck;
 
@@ -22,7 +23,7 @@ impl SubmissionFilter {
             TxContent::Call(_)
                 if (self.is_suspended)(recipient) && !self.operators.contains(&part.sender) =>
             {
-                return Some("the site's host has suspended this group".to_owned());
+                return Some(detail!("group-suspended").into());
             }
             TxContent::Call(json) => self.texts.call(recipient, json).await,
             TxContent::Creation(json) => self.texts.creation(recipient, json).await,
@@ -32,7 +33,7 @@ impl SubmissionFilter {
         Some(if problem.detail.is_empty() {
             "the site can't check this transaction now: try again in a minute".to_owned()
         } else {
-            problem.detail
+            problem.detail.into()
         })
     }
 }

@@ -4,6 +4,7 @@ use axum::Json;
 use axum::body::Bytes;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use folkmoot_detail::{Detail, detail};
 use folkmoot_protocol::site_api::{Method, Route, RouteInfo};
 use folkmoot_services::api_tokens::{Grant, TokenAccess};
 use futures::future::BoxFuture;
@@ -124,10 +125,9 @@ impl Operation {
         // serde would also read a struct from a list of its fields' values.
         if json.trim_ascii_start().starts_with(b"[") {
             let detail = "the body must be a JSON object, but is a list";
-            return Err(malformed(detail.to_owned()));
+            return Err(malformed(detail));
         }
-        serde_json::from_slice(json)
-            .map_err(|error| malformed(format!("the body can't be read: {error}")))
+        serde_json::from_slice(json).map_err(|error| malformed(detail!("body-unreadable", error)))
     }
 
     /// Takes the route so that the compiler checks the handler's result against it.
@@ -141,6 +141,6 @@ fn parse_query<I: DeserializeOwned>(query: &str) -> Result<I, Refusal> {
         .map_err(|error| malformed(format!("the query {query:?} can't be read: {error}")))
 }
 
-fn malformed(detail: String) -> Refusal {
+fn malformed(detail: impl Into<Detail>) -> Refusal {
     Refusal::new(StatusCode::BAD_REQUEST, "malformed").because(detail)
 }

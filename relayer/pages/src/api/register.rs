@@ -80,7 +80,7 @@ async fn import_archive(req: &RequestContext) -> Result<Response, Refusal> {
     let group = req.group()?;
     let json = &transfer::uploaded(req, group)?.json;
     let input = Operation::parse(&IMPORT, req, json).map_err(|refusal| {
-        let detail = format!("this isn't a complete archive: {}", refusal.detail);
+        let detail = format!("this isn't a complete archive: {}", refusal.detail.as_str());
         refusal.because(detail)
     })?;
     let file = archive::parse_value(req.services(), input.archive)?;

@@ -96,7 +96,7 @@ async fn run(
     }
     let site = Arc::clone(&req.site);
     let permits = site.renderer.admit(req.from, req.known_member).await;
-    let permits = permits.map_err(|full| Problem::new(Code::TooManyRequests, full.to_string()))?;
+    let permits = permits.map_err(|full| Problem::new(Code::TooManyRequests, full))?;
     let is_edit = !head.method.is_safe();
     let work = async move {
         let result = super::repeats::handle_once(&operation, &req, body).await;
@@ -135,15 +135,15 @@ fn explain(req: &RequestContext, refusal: Refusal) -> Problem {
     let sentence = refusal.sentence(&req.words);
     let mut problem = Problem::from(refusal);
     if problem.code.as_str().ends_with(WOULD_BE_REFUSED) {
-        let reason = req.words.reason(problem.reason());
-        problem.detail = req.words.reason_for_members(problem.reason()).0;
+        let reason = req.words.reason(&problem.reason());
+        problem.detail = req.words.reason_for_members(problem.reason()).0.into();
         problem = problem.with("reason", reason);
     }
     if problem.title.is_empty() {
         problem.title.clone_from(&sentence);
     }
     if problem.detail.is_empty() {
-        problem.detail = sentence;
+        problem.detail = sentence.into();
     }
     problem
 }

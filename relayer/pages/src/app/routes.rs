@@ -9,6 +9,7 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, MethodRouter, get, on};
 use folkmoot_http::PROBLEM_JSON;
+use folkmoot_protocol::intake::Problem;
 use folkmoot_services::remote::has_page;
 use futures::future::BoxFuture;
 
@@ -39,9 +40,6 @@ use crate::{
     assets, books, discussion, elections, federation, founding, groups, home, invitations, members,
     money, notifications, paths, proposals, propose, recovery, register, rules, signing,
 };
-
-/// The largest problem details body that is read, in bytes.
-const MAX_PROBLEM: usize = 4_096;
 
 /// All pages share this one type, so the code that routes and runs them is compiled once.
 type Handler = fn(&RequestContext) -> BoxFuture<'_, Reply>;
@@ -411,14 +409,11 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     }
     let retry_after = response.headers().get(header::RETRY_AFTER).cloned();
     let is_too_large = response.status() == StatusCode::PAYLOAD_TOO_LARGE;
-    let problem = axum::body::to_bytes(response.into_body(), MAX_PROBLEM)
-        .await
-        .unwrap_or_default();
-    let problem = serde_json::from_slice(&problem).unwrap_or_default();
-    let mut refusal = Refusal::of_problem(&problem);
+    let problem = response.extensions().get::<Problem>().cloned();
+    let mut refusal = Refusal::from(problem.unwrap_or_default());
     if is_too_large && upload.is_none() && Upload::group(&head).is_some() {
         Box::pin(req.load_session()).await;
-        refusal = Refusal::new(refusal.status, "upload-signed-out").because(refusal.detail);
+        refusal = Refusal::new(refusal.status, "upload-signed-out");
     }
     if is_too_large && let Some(upload) = upload {
         refusal = upload.too_large(&head).unwrap_or(refusal);

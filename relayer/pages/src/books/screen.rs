@@ -119,7 +119,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     match actions::handle(req, group, &status).await {
         Ok(Some(answer)) => return Ok(answer),
         Ok(None) => {}
-        Err(refusal) if refusal.has_code(UNREADABLE_STATEMENT) => file_error = Some(refusal.detail),
+        Err(refusal) if refusal.has_code(UNREADABLE_STATEMENT) => {
+            file_error = Some(refusal.detail.into())
+        }
         Err(refusal) => page.refusal(&refusal),
     }
     let has_account =

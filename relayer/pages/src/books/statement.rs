@@ -408,7 +408,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         Ok(Some(answer)) => return Ok(answer),
         Ok(None) => {}
         Err(refusal) if import.is_sent() && refusal.has_code(UNREADABLE_STATEMENT) => {
-            import.add_error("file", refusal.detail);
+            import.add_error("file", refusal.detail.into());
         }
         Err(refusal) => page.refusal(&refusal),
     }

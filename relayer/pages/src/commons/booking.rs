@@ -369,7 +369,7 @@ impl Obstacle {
         let needs_detail = refusal.rule == Rule::Invalid
             || (wanted.series.is_some() && refusal.rule != Rule::Unproven);
         let (sentence, language) = if needs_detail {
-            let (detail, language) = req.words.reason_for_members(&refusal.detail);
+            let (detail, language) = req.words.reason_for_members(refusal.detail.clone());
             (req.words.foreign(&detail), language)
         } else {
             (

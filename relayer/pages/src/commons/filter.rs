@@ -1,6 +1,7 @@
 //! Parses the search filters for resources.
 
 use folkmoot_commons::{Access, Currency, MAX_NAME, Refusal, Search, Uuid, ensure};
+use folkmoot_detail::{Detail, detail};
 use folkmoot_words::say;
 
 use crate::request::RequestContext;
@@ -82,24 +83,29 @@ pub(super) fn check_parameters(req: &RequestContext) -> Result<(), Refusal> {
         ensure!(
             is_tracking || FILTERS.contains(&name) || SETTINGS.contains(&name),
             Invalid,
-            "the address has the unknown filter {:?}; remove it, or use one of {}",
-            shortened(name),
-            FILTERS.join(", ")
+            "unknown-filter",
+            name = format!("{:?}", shortened(name)),
+            known = FILTERS.join(", ")
         );
         let (is_readable, allowed) = match name {
-            "after" => (value.parse::<Uuid>().is_ok(), "the ID of a resource"),
+            "after" => (value.parse::<Uuid>().is_ok(), detail!("resource-id")),
             "table" => (
                 matches!(value.as_str(), "resources" | "awaited"),
-                "resources",
+                Detail::from("resources"),
             ),
-            "format" => (matches!(value.as_str(), "csv" | "json"), "csv or json"),
+            "format" => (
+                matches!(value.as_str(), "csv" | "json"),
+                detail!("csv-or-json"),
+            ),
             _ => continue,
         };
         ensure!(
             is_readable || value.is_empty(),
             Invalid,
-            "the address has {name}={:?}; remove it, or set it to {allowed}",
-            shortened(value)
+            "parameter-unreadable",
+            name,
+            value = format!("{:?}", shortened(value)),
+            allowed
         );
     }
     Ok(())

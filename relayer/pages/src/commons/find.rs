@@ -256,8 +256,9 @@ fn found(ctx: &PageContext<'_>, mut search: Search) -> Result<Found, Refusal> {
     ensure!(
         found.total <= MAX_EXPORT,
         Invalid,
-        "{} resources were found, but a download can have at most {MAX_EXPORT}; narrow the search",
-        found.total
+        "too-many-to-export",
+        found = found.total,
+        most = MAX_EXPORT
     );
     while let Some(next) = found.next.take() {
         search.after = Some(next);

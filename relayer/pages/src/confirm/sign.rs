@@ -129,7 +129,7 @@ fn verify(
     let wallet = request.wallets.first().ok_or_else(invalid)?;
     let signature = sign_in_service(req)
         .verify(Some(wallet), nonce, *issued, &parse_answer(answer))
-        .map_err(|error| wrong_signer(&parse_answer(answer), wallet, error))?
+        .map_err(|error| wrong_signer(&parse_answer(answer), wallet, &error))?
         .pop()
         .ok_or_else(invalid)?;
     check_origin(req, &signature)?;

@@ -4,6 +4,7 @@
 use axum::http::Method;
 use axum::http::request::Parts;
 use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 use folkmoot_services::discussion::files::{
@@ -72,9 +73,7 @@ impl Upload {
         let size = format!("{}.{}", tenths / 10, tenths % 10);
         let limit = self.0 as u64 / MEGABYTE;
         let refusal = Refusal::new(axum::http::StatusCode::PAYLOAD_TOO_LARGE, "file-too-large");
-        Some(refusal.because(format!(
-            "the file is about {size} MB, and the limit is {limit} MB"
-        )))
+        Some(refusal.because(detail!("upload-too-large", size, limit)))
     }
 }
 

@@ -129,7 +129,7 @@ async fn bylaws(req: &RequestContext, sealed: &Sealed) -> Result<Option<Bylaws>,
         Err(refusal) if refusal.status.is_server_error() => Err(refusal),
         Err(refusal) => {
             tracing::warn!(
-                reason = refusal.detail,
+                reason = refusal.detail.as_str(),
                 "a new group has no bylaws: the ballot box couldn't be deployed"
             );
             Ok(None)

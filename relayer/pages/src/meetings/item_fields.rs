@@ -215,7 +215,7 @@ impl<'a> ItemFields<'a> {
                         .push(Refusal::from(error).sentence(&self.req.words));
                 }
                 Err(error) => {
-                    let (reason, _) = self.req.words.reason_for_members(&error.detail);
+                    let (reason, _) = self.req.words.reason_for_members(error.detail);
                     self.errors.push(self.req.words.capitalised(&reason));
                 }
             }

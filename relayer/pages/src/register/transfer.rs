@@ -78,7 +78,9 @@ async fn import_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
                 form.add_error("file", say!(req.words, key, missing = missing, all = all));
                 form.button(IMPORT_ANYWAY);
             }
-            Err(error) if error.code == INVALID_ARCHIVE => form.add_error("file", error.detail),
+            Err(error) if error.code == INVALID_ARCHIVE => {
+                form.add_error("file", error.detail.into())
+            }
             Err(error) => page.attempt(Err(error.into())),
         }
     }

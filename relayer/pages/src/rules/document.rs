@@ -4,6 +4,7 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::action::Action;
 use folkmoot_api::document::{Answer, DocumentKind, DocumentSpec};
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE, MAX_URI};
+use folkmoot_detail::Detail;
 use folkmoot_journal::Group;
 use folkmoot_services::discussion::documents;
 use folkmoot_services::discussion::files::{MAX_FILE, NewFile};
@@ -103,7 +104,10 @@ pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     };
     // The contract can't check the length of a text that it sees only as a reference.
     if let Err(error) = document.check() {
-        form.add_error("answers", words.reason_for_members(&error.to_string()).0);
+        form.add_error(
+            "answers",
+            words.reason_for_members(Detail::of_contract(&error)).0,
+        );
     }
     Some(Action::AdoptDocument(Box::new(document)))
 }

@@ -85,7 +85,7 @@ impl Update {
             Err(refusal) => {
                 tracing::warn!(
                     update = self.kind(),
-                    reason = refusal.detail,
+                    reason = refusal.detail.as_str(),
                     "a contract couldn't be uploaded"
                 );
                 page.refusal(&Refusal::conflict("update-not-installed"));

@@ -5,11 +5,13 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::{ExecuteMsg, SignedBallot, SignedOrder, WalletSignature};
 use folkmoot_api::wallet::Wallet;
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::{self, Message};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
 use folkmoot_services::deciding::choices::Choices;
 use folkmoot_services::preflight::Warning;
 use folkmoot_services::register::unsigned::Prepared;
+use folkmoot_wallets::NormalizeError;
 use folkmoot_wallets::{normalize_signature, normalize_text_signature};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -265,7 +267,7 @@ impl SigningRequest {
             };
             match verified {
                 Ok(signature) => return Ok(signature),
-                Err(error) => refusal = wrong_signer(&answer, wallet, error),
+                Err(error) => refusal = wrong_signer(&answer, wallet, &error),
             }
         }
         Err(refusal)
@@ -280,16 +282,14 @@ impl SigningRequest {
 }
 
 /// Explains why a response isn't a wallet's signature. Keys and formats mean nothing to the owner of a passkey.
-pub(crate) fn wrong_signer(
-    answer: &Value,
-    wallet: &Wallet,
-    error: impl std::fmt::Display,
-) -> Refusal {
+pub(crate) fn wrong_signer(answer: &Value, wallet: &Wallet, error: &NormalizeError) -> Refusal {
     match answer.get("authenticatorData") {
         Some(_) => Refusal::forbidden("wrong-passkey"),
-        None => {
-            Refusal::forbidden("signature-foreign").because(format!("wallet {wallet}: {error}"))
-        }
+        None => Refusal::forbidden("signature-foreign").because(detail!(
+            "wallet-invalid",
+            wallet,
+            reason = error.detail()
+        )),
     }
 }
 

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::net::IpAddr;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
+use folkmoot_detail::{Detail, detail};
 use tokio::sync::{Mutex as Queue, OwnedMutexGuard};
 
 use super::client_addr::KnownMember;
@@ -25,9 +26,14 @@ pub struct ClientTurn {
 }
 
 /// An address has too many requests waiting.
-#[derive(Debug, thiserror::Error)]
-#[error("{0} has {MAX_QUEUED} requests waiting, which is the limit")]
+#[derive(Debug)]
 pub struct QueueFull(IpAddr);
+
+impl From<QueueFull> for Detail {
+    fn from(full: QueueFull) -> Self {
+        detail!("queue-full", address = full.0, limit = MAX_QUEUED)
+    }
+}
 
 impl ClientQueues {
     /// Waits for the address's earlier requests. Clients without an address don't wait, because they can't be told apart.

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_chain::clock::Suspensions;
+use folkmoot_detail::Detail;
 use folkmoot_services::addresses::Addresses;
 
 use super::text_check::TextCheck;
@@ -66,8 +67,8 @@ pub trait Host: Send + Sync {
     fn confirm_clock(&self) {}
 
     /// Saves the mail settings, or removes them. The caller applies them, without a restart.
-    fn save_mail(&self, _mail: Option<MailSettings>) -> Result<(), String> {
-        Err("this server can't save mail settings".to_owned())
+    fn save_mail(&self, _mail: Option<MailSettings>) -> Result<(), Detail> {
+        Err("this server can't save mail settings".into())
     }
 
     /// Uses up the setup link, and lets this wallet create groups.

@@ -3,6 +3,7 @@
 
 use askama::Template;
 use askama::filters::HtmlSafe;
+use folkmoot_detail::Detail;
 use folkmoot_words::{Language, Words};
 
 use super::form::Form;
@@ -32,7 +33,7 @@ pub(crate) struct Alert {
 }
 
 impl Alert {
-    pub(crate) fn new(words: &Words, sentence: String, reason: &str) -> Self {
+    pub(crate) fn new(words: &Words, sentence: String, reason: impl Into<Detail>) -> Self {
         let (detail, language) = words.reason_for_members(reason);
         Self {
             sentence,

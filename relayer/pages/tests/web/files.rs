@@ -93,7 +93,7 @@ async fn uploads_are_limited_in_size_and_refused_for_non_members() {
         .attach("a", &"x".repeat(70_000))
         .await
         .shows(413, "signed in as a member")
-        .shows(413, "65536");
+        .lacks("65536");
     eve.sign_in(&thread).await;
     eve.attach("a", "").await.shows(422, "This file is empty");
     eve.attach("a", &"x".repeat(2_000_001))

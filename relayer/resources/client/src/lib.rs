@@ -61,9 +61,9 @@ impl Client {
         folkmoot_commons::ensure!(
             is_for(host) || is_for(&host.replace("127.0.0.1:", "localhost:")),
             Invalid,
-            "{} asked you to sign something other than its own sign-in message: {:?}",
-            self.origin,
-            text.lines().next().unwrap_or_default()
+            "other-sign-in-message",
+            server = self.origin,
+            text = format!("{:?}", text.lines().next().unwrap_or_default())
         );
         Ok(text)
     }

@@ -1,6 +1,6 @@
 //! The error type of the commons, and the macros that produce it.
 
-use uuid::Uuid;
+use folkmoot_detail::{Detail, detail};
 
 /// Defines an enum that is serialized, displayed and parsed as one string for each variant.
 ///
@@ -37,7 +37,7 @@ macro_rules! string_enum {
 
             fn from_str(word: &str) -> Result<Self, Self::Err> {
                 let found = Self::ALL.iter().copied().find(|one| one.as_str() == word);
-                found.ok_or_else(|| $crate::Rule::Invalid.because(format!("{word:?} is not one of {}", [$($word),+].join(", "))))
+                found.ok_or_else(|| $crate::error::not_an_option(word, &[$($word),+]))
             }
         }
     };
@@ -86,11 +86,22 @@ string_enum! {
 
 impl Rule {
     /// Creates a [`Refusal`] under this rule, with an explanation.
-    pub fn because(self, detail: impl ToString) -> Refusal {
+    pub fn because(self, detail: impl Into<Detail>) -> Refusal {
         Refusal {
             rule: self,
-            detail: detail.to_string(),
+            detail: detail.into(),
         }
+    }
+
+    /// Returns the rule that an error response's `type` names. For any other type, the HTTP status decides.
+    pub fn of_problem(kind: &str, status: u16) -> Self {
+        let by_status = match status {
+            404 => Self::Unknown,
+            408 | 429 | 500.. => Self::Unavailable,
+            _ => Self::Invalid,
+        };
+        let name = kind.trim_start_matches("/problems/");
+        name.parse().unwrap_or(by_status)
     }
 
     /// Returns the HTTP status code.
@@ -114,25 +125,30 @@ impl Rule {
 
 /// The error for a refused request. A refused request changes nothing.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{detail}")]
+#[error("{}", .detail.as_str())]
 pub struct Refusal {
     /// The machine-readable reason.
     pub rule: Rule,
-    /// An English explanation that names the item, the limit and the value.
-    pub detail: String,
+    /// An explanation that names the item, the limit and the value.
+    pub detail: Detail,
 }
 
-pub(crate) fn not_found(what: &str, id: Uuid) -> Refusal {
-    Rule::Unknown.because(format!("there is no {what} {id}"))
+pub(crate) fn not_an_option(word: &str, known: &[&str]) -> Refusal {
+    Rule::Invalid.because(detail!(
+        "not-an-option",
+        word = format!("{word:?}"),
+        known = known.join(", ")
+    ))
 }
 
-/// Returns early with a [`Refusal`] under a [`Rule`] unless the condition holds.
+/// Returns early with a [`Refusal`] under a [`Rule`] unless the condition holds. The key and the values that follow are
+/// those of [`detail!`](crate::detail).
 #[macro_export]
 macro_rules! ensure {
     ($holds:expr, $rule:ident, $($detail:tt)+) => {{
         let holds = $holds;
         if !holds {
-            return Err($crate::Rule::$rule.because(format!($($detail)+)).into());
+            return Err($crate::Rule::$rule.because($crate::detail!($($detail)+)).into());
         }
     }};
 }

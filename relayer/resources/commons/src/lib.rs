@@ -22,6 +22,7 @@ mod state;
 pub mod wire;
 
 pub use error::{Refusal, Rule};
+pub use folkmoot_detail::{Detail, detail};
 pub use limits::{MAX_LIST, MAX_NAME, MAX_TEXT};
 pub use model::aggregate::{Aggregate, Body, Head, Kind, Status};
 pub use model::aid::{AidAcceptance, AidOffer, AidRequest, MutualAid};

@@ -18,17 +18,20 @@ pub const MAX_LIST: usize = 60;
 const MAX_FACT: usize = 16_000;
 
 pub(crate) fn check_name(what: &str, name: &str) -> Result<(), Refusal> {
-    ensure!(!name.trim().is_empty(), Invalid, "{what} is empty");
+    ensure!(!name.trim().is_empty(), Invalid, "field-empty", what);
     ensure!(
         name.len() <= MAX_NAME,
         Invalid,
-        "{what} has {} bytes, at most {MAX_NAME} are allowed",
-        name.len()
+        "field-too-long",
+        what,
+        bytes = name.len(),
+        limit = MAX_NAME
     );
     ensure!(
         folkmoot_rules::visible(name, false) == name,
         Invalid,
-        "{what} is not one line of visible text"
+        "field-not-one-line",
+        what
     );
     Ok(())
 }
@@ -39,7 +42,9 @@ pub(crate) fn check_input(input: &impl Serialize) -> Result<(), Refusal> {
     ensure!(
         bytes <= MAX_FACT,
         Invalid,
-        "the text fields total {bytes} bytes, which exceeds the limit of {MAX_FACT}"
+        "fields-too-long",
+        bytes,
+        limit = MAX_FACT
     );
     Ok(())
 }
@@ -54,13 +59,16 @@ fn measure(what: &str, value: &Value) -> Result<usize, Refusal> {
             ensure!(
                 text.len() <= MAX_TEXT,
                 Invalid,
-                "{what} has {} bytes, at most {MAX_TEXT} are allowed",
-                text.len()
+                "field-too-long",
+                what,
+                bytes = text.len(),
+                limit = MAX_TEXT
             );
             ensure!(
                 folkmoot_rules::visible(text, true) == *text,
                 Invalid,
-                "{what} has a control character or a direction mark"
+                "field-with-control-character",
+                what
             );
             Ok(text.len())
         }
@@ -68,8 +76,10 @@ fn measure(what: &str, value: &Value) -> Result<usize, Refusal> {
             ensure!(
                 list.len() <= MAX_LIST,
                 Invalid,
-                "{what} has {} entries, at most {MAX_LIST} are allowed",
-                list.len()
+                "list-too-long",
+                what,
+                entries = list.len(),
+                max_list = MAX_LIST
             );
             list.iter().map(|one| measure(what, one)).sum()
         }

@@ -8,6 +8,7 @@ mod text;
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, Utc};
+use folkmoot_detail::detail;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
@@ -81,7 +82,7 @@ impl Search {
         ensure!(
             self.free_from.is_some() == self.free_until.is_some(),
             Invalid,
-            "free_from and free_until must be given together"
+            "free-period-incomplete"
         );
         self.free_from
             .zip(self.free_until)
@@ -108,10 +109,8 @@ impl Search {
                     km.is_none().then_some("within_km"),
                 ];
                 let missing: Vec<_> = missing.into_iter().flatten().collect();
-                Err(Rule::Invalid.because(format!(
-                    "latitude, longitude and within_km must be given together; add {}",
-                    missing.join(", ")
-                )))
+                Err(Rule::Invalid
+                    .because(detail!("location-incomplete", missing = missing.join(", "))))
             }
         }
     }
@@ -122,12 +121,8 @@ impl Search {
         };
         let most = text
             .parse::<Money>()
-            .map_err(|reason| Rule::Invalid.because(format!("max_cost can't be read: {reason}")))?;
-        ensure!(
-            most.cents >= 0,
-            Invalid,
-            "max_cost is {most}, and must be 0 or more"
-        );
+            .map_err(|reason| Rule::Invalid.because(detail!("max-cost-unreadable", reason)))?;
+        ensure!(most.cents >= 0, Invalid, "max-cost-negative", amount = most);
         Ok(Some(most))
     }
 
@@ -136,14 +131,16 @@ impl Search {
         ensure!(
             asked.len() <= MAX_NAME,
             Invalid,
-            "q has {} bytes, at most {MAX_NAME} are allowed",
-            asked.len()
+            "search-too-long",
+            bytes = asked.len(),
+            limit = MAX_NAME
         );
         let query = text::Query::of(asked);
         ensure!(
             !query.is_empty() || matches!(asked.trim(), "" | "*"),
             Invalid,
-            "the search {asked:?} has no letters or digits"
+            "search-without-words",
+            text = format!("{asked:?}")
         );
         Ok(query)
     }

@@ -9,11 +9,11 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use chrono_tz::Tz;
+use folkmoot_detail::detail;
 use uuid::Uuid;
 
 use self::aggregates::{Aggregates, Archive};
 use self::index_keys::{IndexKey, index_keys};
-use crate::error::not_found;
 use crate::schedule::{Opening, OpeningHours};
 use crate::search::{Index, Listing, ReservedPeriod};
 use crate::{
@@ -309,7 +309,7 @@ impl State {
             .get(id)
             .filter(|one| one.head.status == Status::Active)
             .and_then(Aggregate::cooperative);
-        found.ok_or_else(|| not_found("registered cooperative", id))
+        found.ok_or_else(|| Rule::Unknown.because(detail!("no-registered-cooperative", id)))
     }
 
     /// Returns the address of a cooperative's group, even while it is still voting on its registration.
@@ -323,12 +323,13 @@ impl State {
             .get(id)
             .filter(|one| one.head.public || one.head.home == to)
             .and_then(|one| Some((&one.head, one.resource()?)));
-        let (head, resource) = found.ok_or_else(|| not_found("resource", id))?;
+        let (head, resource) =
+            found.ok_or_else(|| Rule::Unknown.because(detail!("no-resource", id)))?;
         crate::ensure!(
             head.status == Status::Active,
             Closed,
-            "{} is no longer offered",
-            head.title
+            "no-longer-offered",
+            title = head.title
         );
         Ok((head, resource))
     }

@@ -202,7 +202,7 @@ impl Personal {
                     .is_some_and(|(name, host)| !name.is_empty() && host.contains('.'))
                     && !email.contains(' '),
                 Invalid,
-                "email must be an address such as ana@bakery.coop"
+                "email-invalid"
             );
         }
         self.skills
@@ -352,23 +352,13 @@ impl From<Refusal> for Problem {
             kind: format!("/problems/{rule}"),
             title: rule.as_str().replace('-', " "),
             status: rule.status(),
-            detail,
+            detail: detail.into(),
         }
     }
 }
 
 impl From<Problem> for Refusal {
     fn from(problem: Problem) -> Self {
-        let other = match problem.status {
-            404 => Rule::Unknown,
-            408 | 429 | 500.. => Rule::Unavailable,
-            _ => Rule::Invalid,
-        };
-        problem
-            .kind
-            .trim_start_matches("/problems/")
-            .parse()
-            .unwrap_or(other)
-            .because(problem.detail)
+        Rule::of_problem(&problem.kind, problem.status).because(problem.detail)
     }
 }

@@ -16,7 +16,8 @@ pub const PROBLEM_JSON: &str = "application/problem+json";
 /// An error that is sent as problem details (RFC 9457).
 #[derive(Debug)]
 pub enum ApiError {
-    /// A `retry_after` field is repeated in the `Retry-After` header.
+    /// A `retry_after` field is repeated in the `Retry-After` header. The response keeps the [`Problem`] as an extension,
+    /// so that the web app can translate it.
     Relayer(Problem),
     /// The response keeps the [`Refusal`] as an extension, for the audit log.
     Commons(Refusal),
@@ -48,7 +49,8 @@ impl IntoResponse for ApiError {
             Self::Relayer(problem) => {
                 let wait = problem.retry_after();
                 let wait = wait.map(|seconds| [(header::RETRY_AFTER, HeaderValue::from(seconds))]);
-                (problem.status, (wait, Json(problem)).into_response())
+                let kept = Extension(problem.clone());
+                (problem.status, (wait, kept, Json(problem)).into_response())
             }
             Self::Commons(refusal) => {
                 let advice = match refusal.rule {

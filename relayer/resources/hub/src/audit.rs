@@ -6,6 +6,7 @@ use chrono::{DateTime, Utc};
 use folkmoot_chain::clock::Clock;
 use folkmoot_commons::wire::page_size;
 use folkmoot_commons::{Caller, Permission, Refusal, Rule};
+use folkmoot_detail::detail;
 use folkmoot_rules::Seconds;
 use prometheus_client::metrics::counter::Counter;
 use serde::{Deserialize, Serialize};
@@ -65,9 +66,7 @@ impl RefusalQuery {
             .filter(|(_, id)| id.parse::<Uuid>().is_ok());
         let cursor = parts.and_then(|(at, id)| Some((at.parse().ok()?, id)));
         cursor.ok_or_else(|| {
-            Rule::Invalid.because(format!(
-                "after is {after:?}, and must be taken from the Link header of the previous page"
-            ))
+            Rule::Invalid.because(detail!("bad-page-cursor", cursor = format!("{after:?}")))
         })
     }
 
@@ -76,8 +75,13 @@ impl RefusalQuery {
         let Some(text) = &self.wallet else {
             return Ok("%".to_owned());
         };
-        let wallet = folkmoot_wallets::wallet_of(text)
-            .map_err(|error| Rule::Invalid.because(format!("wallet {text:?}: {error}")))?;
+        let wallet = folkmoot_wallets::wallet_of(text).map_err(|error| {
+            Rule::Invalid.because(detail!(
+                "wallet-invalid",
+                wallet = format!("{text:?}"),
+                reason = error.detail()
+            ))
+        })?;
         Ok(format!("%\"wallet\":\"{}\"%", wallet.key()))
     }
 }
@@ -133,7 +137,7 @@ impl AuditLog {
                 wallet: wallet.to_owned(),
                 action: format!("{action:.MAX_CHARS$}"),
                 rule: *rule,
-                detail: format!("{detail:.MAX_CHARS$}"),
+                detail: format!("{:.MAX_CHARS$}", detail.as_str()),
             };
             buffer.push(json!({ "id": Uuid::new_v4(), "at": now, "readers": cooperative, "body": json!(refused).to_string() }));
         }

@@ -7,6 +7,7 @@ use folkmoot_commons::{
     Actor, Caller, Command, Complaint, Event, Fact, Head, Member, Motion, Permission, Refusal,
     Registration, Rule, Tender, authorize, ensure,
 };
+use folkmoot_detail::detail;
 use tracing::Span;
 use tracing::field::Empty;
 use uuid::Uuid;
@@ -132,7 +133,7 @@ impl Commands {
         ensure!(
             own_group.is_none_or(|group| !self.accounts.is_suspended(&group)),
             Forbidden,
-            "the site's host has suspended this group"
+            "group-suspended"
         );
         let changed = requests.iter().filter_map(|(_, one)| one.aggregate_id);
         self.store.read(|state| state.prefetch(changed));
@@ -151,11 +152,7 @@ impl Commands {
             })
             .collect::<Result<Vec<_>, _>>()?;
         servers.dedup();
-        ensure!(
-            servers.len() == 1,
-            Invalid,
-            "the commands of a batch must be for one server"
-        );
+        ensure!(servers.len() == 1, Invalid, "batch-for-several-servers");
         let mut server = servers.pop().flatten();
         if server.is_some() {
             // A repeated key is answered from the local log, even if the home server is down.
@@ -186,7 +183,8 @@ impl Commands {
                     ensure!(
                         shared.is_none_or(|one| audience.admits(one)),
                         Unknown,
-                        "there is no aggregate {id}"
+                        "no-aggregate",
+                        id
                     );
                 }
             }
@@ -243,7 +241,8 @@ impl Commands {
         ensure!(
             seat.is_none_or(|seat| initiator.member != Some(Member::id(home, seat.seat.0))),
             OwnLabour,
-            "{title:?} is your own work; another member must confirm it"
+            "own-work",
+            title = format!("{title:?}")
         );
         Ok(())
     }
@@ -297,23 +296,23 @@ impl Commands {
     ) -> Result<Command, Refusal> {
         caller.needs(Permission::Apply)?;
         let (group, wallet) = (&registration.group, &caller.wallet);
-        let seat = self.accounts.seat_of(group, wallet).ok_or_else(|| {
-            Rule::Forbidden.because(format!(
-                "{wallet} has no seat in group {group}, or this server does not serve that group"
-            ))
-        })?;
+        let seat = self
+            .accounts
+            .seat_of(group, wallet)
+            .ok_or_else(|| Rule::Forbidden.because(detail!("no-seat-in-group", wallet, group)))?;
         ensure!(
             self.chain.is_invited(group) || self.chain.has_joined(group).await?,
             Forbidden,
-            "group {group} has not taken a seat in the network {}",
-            self.chain.network
+            "group-not-in-network",
+            group,
+            network = self.chain.network
         );
         ensure!(
             folkmoot_chain::is_denom(&registration.tender.denom)
                 || is_own_books(&registration.tender),
             Invalid,
-            "denom is {:?}, which is not a valid denomination",
-            registration.tender.denom
+            "denom-invalid",
+            denom = format!("{:?}", registration.tender.denom)
         );
         // Peers would ignore a server that can't sign for the group.
         self.accounts.seal(group, "folkmoot trial").await?;
@@ -341,9 +340,9 @@ impl Commands {
 
     /// Builds the response to a write, including the proposals that its motion needs.
     pub fn accepted(&self, events: Vec<Event>) -> Result<Accepted, Refusal> {
-        let first = events.first().ok_or_else(|| {
-            Rule::Unavailable.because("no event was written; try again with the same key")
-        })?;
+        let first = events
+            .first()
+            .ok_or_else(|| Rule::Unavailable.because(detail!("no-event-written")))?;
         let document = format!("{}{}", Motion::PREFIX, first.event_id);
         let head = self
             .store

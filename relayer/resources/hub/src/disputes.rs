@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_commons::{Actor, Aggregate, Command, Complaint, Fact, MAX_NAME, Refusal, Rule};
+use folkmoot_detail::detail;
 use tracing::warn;
 use uuid::Uuid;
 
@@ -40,9 +41,7 @@ impl Disputes {
                 .find(|id| self.accounts.serves(state, *id))
         });
         let raiser = raiser.ok_or_else(|| {
-            Rule::Unavailable.because(format!(
-                "no cooperative is registered here that could raise a dispute: {reason}"
-            ))
+            Rule::Unavailable.because(detail!("nobody-to-dispute", error = reason))
         })?;
         let reason = folkmoot_rules::visible(reason, false);
         let reason = reason[..reason.floor_char_boundary(MAX_NAME)].to_owned();

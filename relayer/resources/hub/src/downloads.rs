@@ -74,8 +74,9 @@ impl Download {
         folkmoot_commons::ensure!(
             charter.charter.group_accounts.contains(&signature.account),
             Forbidden,
-            "the charter of group {address} does not name this server's account {}",
-            signature.account
+            "account-not-in-charter",
+            group = address,
+            account = signature.account
         );
         let text = signature.text(file);
         let signed = folkmoot_wallets::sign_adr036(signer, prefix, &text).await;

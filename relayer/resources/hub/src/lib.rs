@@ -40,7 +40,7 @@ pub use chain::Audience;
 pub use database::{DatabaseError, migrate, schema};
 pub use downloads::{Download, DownloadSignature};
 pub use event_store::{Checkpoint, Entry, Filter, Verified, VerifyError, verify};
-pub use federation::{Feed, FeedEntry, FeedRequest, is_loopback};
+pub use federation::{Feed, FeedEntry, FeedRequest, is_loopback, refusal_for_peer};
 pub use folkmoot_journal::Location;
 pub use governance::{SettledCost, Settlement};
 pub use governance::{cited, proposal_id};

@@ -8,6 +8,7 @@ use folkmoot_commons::wire::{
 use folkmoot_commons::{
     Aggregate, Caller, Fact, Found, Period, Permission, Refusal, Rule, Search, Status, ensure,
 };
+use folkmoot_detail::detail;
 use uuid::Uuid;
 
 use crate::blocking::offload;
@@ -45,8 +46,9 @@ impl Queries {
                 ensure!(
                     state.get(after).is_some_and(is_listed),
                     Unknown,
-                    "there is no {} {after}",
-                    query.kind
+                    "no-record",
+                    what = query.kind,
+                    id = after
                 );
                 Ok(state.place(after))
             })?;
@@ -87,7 +89,7 @@ impl Queries {
         let found = self.store.aggregate(caller, id)?;
         let resource = found
             .resource()
-            .ok_or_else(|| Rule::Unknown.because(format!("there is no resource {id}")))?;
+            .ok_or_else(|| Rule::Unknown.because(detail!("no-resource", id)))?;
         let time = time.check()?.bookable_part(self.chain.now()?);
         let Some(time) = time.filter(|_| found.head.status == Status::Active) else {
             return Ok(Vec::new());
@@ -109,9 +111,10 @@ impl Queries {
             ensure!(
                 Fact::NAMES.contains(&name.as_str()),
                 Invalid,
-                "type is {name:?}, and must be one of {}; or ask for governance events of the types {}",
-                Fact::NAMES.join(", "),
-                GovernanceEvent::TYPES.join(", ")
+                "unknown-event-type",
+                name = format!("{name:?}"),
+                known = Fact::NAMES.join(", "),
+                governance = GovernanceEvent::TYPES.join(", ")
             );
         }
         let reader = scope(caller, Permission::Read)?;
@@ -173,7 +176,8 @@ impl Queries {
         ensure!(
             found.len() <= MAX_TRAIL_EVENTS,
             Invalid,
-            "the trails have more than {MAX_TRAIL_EVENTS} events; ask for them page by page"
+            "trails-too-long",
+            max_trails = MAX_TRAIL_EVENTS
         );
         let audience = self.store.audience(caller);
         Ok(found

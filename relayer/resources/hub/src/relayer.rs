@@ -5,7 +5,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::Signer;
-use folkmoot_commons::{Refusal, wire};
+use folkmoot_commons::{Refusal, Rule};
 use folkmoot_protocol::intake::{Problem, Service};
 
 /// The services that the hub needs from the relayer that hosts it.
@@ -37,10 +37,5 @@ pub trait Relayer: Send + Sync {
 
 /// Converts a relayer's error. Unless its type names a rule of the commons, its status decides the rule.
 pub(crate) fn to_refusal(problem: Problem) -> Refusal {
-    Refusal::from(wire::Problem {
-        kind: problem.code.into(),
-        title: problem.title,
-        status: problem.status,
-        detail: problem.detail,
-    })
+    Rule::of_problem(problem.code.as_str(), problem.status).because(problem.detail)
 }

@@ -1,19 +1,20 @@
 //! The error type of all operations.
 
+use folkmoot_detail::{Detail, detail};
 use folkmoot_protocol::intake::Problem;
 
 /// PostgreSQL's error code for a NUL character, which it can't store.
 const INVALID_CHARACTER: &str = "22021";
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("{code}: {detail}")]
+#[error("{code}: {}", .detail.as_str())]
 pub struct Error {
     /// The HTTP status.
     pub status: u16,
     /// Stable, so programs can match it. Members read the message `problem-<code>`.
     pub code: &'static str,
-    /// The specifics, such as amounts and limits, in English.
-    pub detail: String,
+    /// The specifics, such as amounts and limits.
+    pub detail: Detail,
 }
 
 impl Error {
@@ -21,7 +22,7 @@ impl Error {
         Self {
             status,
             code,
-            detail: String::new(),
+            detail: Detail::EMPTY,
         }
     }
 
@@ -51,9 +52,9 @@ impl Error {
     }
 
     #[must_use]
-    pub fn because(self, detail: impl ToString) -> Self {
+    pub fn because(self, detail: impl Into<Detail>) -> Self {
         Self {
-            detail: detail.to_string(),
+            detail: detail.into(),
             ..self
         }
     }
@@ -63,7 +64,7 @@ impl From<sqlx::Error> for Error {
     fn from(error: sqlx::Error) -> Self {
         let code = error.as_database_error().and_then(|error| error.code());
         if code.is_some_and(|code| code == INVALID_CHARACTER) {
-            return Self::invalid("refused").because("the text contains a NUL character");
+            return Self::invalid("refused").because(detail!("text-with-null"));
         }
         // This is safe to log, because the message contains no values.
         tracing::warn!(%error, "the web app's database is unavailable");

@@ -184,7 +184,7 @@ async fn a_poll_counts_each_members_last_answer_until_its_author_closes_it() {
         (poll(&["Lake", "Hills"], 0), "from 1 to 366, but is 0"),
     ] {
         let detail = polls::ask(ann, group, bad).await.unwrap_err().detail;
-        assert!(detail.contains(reason), "{detail}");
+        assert!(detail.contains(reason), "{detail:?}");
     }
     let id = polls::ask(ann, group, poll(&["Lake", "Hills"], 2))
         .await

@@ -52,16 +52,6 @@ problem-meeting-only-later = This meeting has motions, so it can only move to a 
 problem-meeting-move-too-soon = This meeting has motions, so its new time must be at least 3 days from now.
 problem-meeting-move-too-far = The meeting must be held within 120 days of its first motion. Cancel it and schedule a new one.
 problem-meeting-organiser-only = This meeting has motions, so only the member who scheduled it can move or cancel it.
-why-meeting-start = a meeting must begin within the next 366 days, but this one begins on { $start }
-why-meeting-notice = the meeting can begin on { $earliest } at the earliest, but begins on { $start }
-why-meeting-link = the link must start with https://, but is { $link }
-why-meeting-proposal = the group has no proposal { $number }
-why-meeting-attendee = member { $seat } can't have attended this meeting
-why-meeting-same-signer = the chair and the secretary must be different members
-why-meeting-motion-part = the motion has { $count } parts, so part { $part } can't be left out
-why-meeting-held-start = a meeting that was already held must have begun within the last 366 days, but this one begins on { $start }
-why-meeting-length = this meeting must last { $least } to { $most } minutes, but lasts { $minutes }
-why-meeting-agenda-size = an agenda may have { $limit } items, and this one has { $count }
 
 ## The notice
 

@@ -168,7 +168,6 @@ why-word-all = all
 why-proposal-unknown = there is no proposal { $proposal }
 why-proposal-empty-electorate = nobody could vote: no seat had a vote at the start of block { $height }
 why-proposal-empty-office = nobody could vote: { $office } had no holder at the start of block { $height }
-why-awaits-amendment = voting on proposal { $id } starts once amendment { $amendment } has been executed; try again soon
 why-proposal-no-deposit = proposal { $proposal } has no deposit to give back
 why-proposal-deposit-held = proposal { $proposal } is { $status }: its deposit comes back when it has ended
 why-proposal-not-open = proposal { $proposal } is { $status }, not open
@@ -572,27 +571,6 @@ why-signature-does-not-match = the signature does not match: was it made by this
 why-signature-user-not-verified = the passkey did not verify its user: ask for userVerification 'required'
 why-signature-foreign-frame = the passkey was used in a page embedded in another page
 
-## Wallet accounts
-
-why-has-bytes-account-has = it has { $bytes } bytes, an account has { $expected }
-why-passkeys-compressed-key-66-hexadecimal = a passkey's compressed key is 66 hexadecimal digits that begin with 02 or 03
-why-not-point-of-p-256 = it is not a point of P-256, so it can't be a passkey's key
-
-## Wallet signatures
-
-why-bytes = { $part } is neither hexadecimal nor base64
-why-missing = the wallet's answer has no { $part }
-why-other-key = its key is of the kind { $kind }, which signs by another hash: use another wallet
-why-der = the passkey's signature has { $bytes } bytes and is neither DER nor r and s
-why-other-challenge = the passkey signed the challenge { $found }, it must be { $expected }: the sha-256 of the text
-
-## Founding groups
-
-why-groups-address-cant-be-computed = the group's address can't be computed: { $reason }
-why-you-have-founded-already-at = you have founded { $name } already, at { $address }: name a --salt to found another of that name
-why-founding-of-at-was-begun = the founding of { $name } at { $address } was begun with { $found } in seat { $seat }, not { $wanted }: found it with the same members, or another one with a --salt
-why-founding-of-at-has-seats = the founding of { $name } at { $address } has { $seats } seats already, more than the { $named } named now
-
 ## contracts/group/src/lifecycle/create_subgroup.rs
 
 why-groups-name = group's name
@@ -690,164 +668,31 @@ why-because-no-pay-out-address = it has stakes or claims and nowhere to be paid:
 
 why-fund-free-stake = the free stake of seat { $seat }
 
-## Ballot requests
+## The refusals of a site's own chain
 
-why-body-not-json = the body is not JSON: { $error }
-why-body-not-batch-of-ballots = the body is not a batch of ballots: { $error }
-why-ballot-cant-be-read = the ballot can't be read: { $reason }
-why-signature-not-hexadecimal = the signature is not hexadecimal
-
-## Ballot validation
-
-why-seat-needs-signatures-ballot-has = seat { $seat } needs { $needed } signatures, but the ballot has { $found }
-why-reason-has-bytes-limit = the reason has { $bytes } bytes, the limit is { $max_reason }
-why-wallet-signed-ballot-twice = wallet { $wallet } signed the ballot twice
-why-ballot-expired-at-chains-time = the ballot expired at { $expires_at }, the chain's time is { $now_at }
-why-proposal-takes-no-ballots = proposal { $proposal } is not accepting ballots, because it is { $status }
-why-wallet-does-not-belong-to = wallet { $wallet } does not belong to the seat of this ballot
-why-voting-starts-later = voting on proposal { $proposal } starts at { $opens_at }, and the chain's time is { $now_at }
-why-vote-needs-ballot-box = proposal { $proposal } is an election or a secret ballot: vote with a `ballot_box` order
-why-more-signatures-than-wallets = there are { $found } signatures, and a seat has at most { $most } wallets
-why-ballot-has-no-signature = the ballot has no signature
-why-seat-not-persons-votes-by = seat { $seat } is held by a group or contract, which can't vote with a signed ballot
-why-seat-has-no-vote-in = seat { $seat } has no vote in proposal { $proposal }
-
-## Ballot forms
-
-why-body-cant-be-read = the body can't be read: { $error }
-
-## Storing ballots
-
-why-seat-replaced-by-later-ballot = the seat replaced it by a later ballot before it was carried, receipt { $receipt }
-why-seat-has-voted-on-proposal = seat { $seat } has voted on proposal { $proposal }
-why-next-ballot-of-seat-has = the next ballot of seat { $seat } has revision { $next }, not { $revision }
-
-## Rate limits
-
-why-may-make-requests-minute = { $address } may make { $most } requests a minute
-why-this-relayer-takes-ballots-orders = this relayer accepts at most { $most } ballots and orders a day from seat { $seat }; try again later, or use another relayer
 why-group-suspended = the site's host has suspended this group
 why-site-charges-no-fees = this site charges no fees, but your wallet added { $fee }: nothing was paid; set the fee to 0 in the wallet, and sign again
-why-mail-overridden = the mail settings are in relay.toml or in FOLKMOOT_MAIL_ variables: change them there, or remove them and restart the site
-why-file-too-large = the file is about { $size } MB, and the limit is { $limit } MB
-why-body-has-more-than-bytes = the body has more than { $max_body } bytes
-why-body-was-not-after-s = the body was not there after { $patience } s
-why-this-relayer-has-too-much = this relayer has too much to do just now; try again soon, the same ballot has the same receipt
-
-## Tokens for scripts
-
-why-token-limit = a member can have { $limit } tokens, and you have { $count }
-
-## Lookups
-
-why-this-relayer-does-not-follow = this relayer does not follow group { $group }
-why-host-dropped-group = this site's host has dropped group { $group }
-why-unsigned-files = your unsigned files would take { $bytes } bytes, and the limit is { $most }
-why-unsigned-texts = your unsigned texts would take { $bytes } bytes, and the limit is { $most }
-why-archive-over-limit = the archive has at least { $bytes } bytes, and the limit is { $most }
-why-group-has-no-proposal = group { $group } has no proposal { $proposal }
-why-group-is-not-in-joint-group = group { $group } is not a member of group { $joint }
-
-## Order validation
-
-why-order-names-content-hash-what = the order has the content hash { $found }, but the current hash is { $current }
-why-act = the act: { $error }
-why-no-notice-of-proposal-of = no notice has been recorded for proposal { $proposal } of group { $group }
-why-order-expired-at-chains-time = the order expired at { $expires_at }, the chain's time is { $now_at }
-why-order-expires-by-not-at = the order must expire by { $latest_at }, but expires at { $expires_at }
-why-order-carries-what-seat-does = an order can only contain a member's action, and can't cast a vote or attach coins
-
-## Submitting orders
-
-why-orders-not-list = orders is not a list
-why-order-cant-be-read = the order can't be read: { $reason }
-why-wallet-signed-order-twice = wallet { $wallet } signed the order twice
-why-order-has-no-signature = the order has no signature
-why-seat-needs-signatures-order-has = seat { $seat } needs { $needed } signatures, but the order has { $found }
-why-wallet-does-not-belong-to-seat = wallet { $wallet } does not belong to the seat of this order
-
-## Requests from the web app
-
-why-this-relayer-works-for-groups = this relayer works for { $groups } groups, and founds none beyond { $max_groups }
-why-this-relayers-code-id-no = this relayer's code_id is { $id }, and there is no such code
-
-## HTTP errors
-
-why-site-moved = use the site's new address, { $url }
-why-relayers-database-does-not-answer = the relayer's database is not responding; try again soon, as resending a ballot returns the same receipt
 why-site-paused = the site's clock may be wrong, so the site is paused until its host corrects or confirms the clock
 why-vote-cut-short = proposal { $number } can't be carried out, because the site was down or the group suspended during its vote; propose it again
 why-review-cut-short = proposal { $number } can't be carried out, because the site was down or the group suspended during its review; propose it again
 why-decisions-wait-cut-short = proposal { $number } can't be carried out, because the site was down or the group suspended during its waiting period; try again once members have had the lost time
 why-members-wait-cut-short = this step for seat { $seat } can't take effect yet, because the site was down or the group suspended during its waiting period; try again once members have had the lost time
 why-site-catching-up = the site is catching up after it was down; try again soon
-why-relayer-still-reading-its-groups = the relayer is still reading its groups; try again soon
-why-this-relayer-cant-read-group = this relayer can't read group { $group } at the moment, so it might fail to submit a ballot; try again soon
-why-relayers-node-does-not-answer = the relayer's node is not responding; try again soon
-why-groups-site-does-not-answer = the group's site is not responding; try again soon
-why-nothing-at = there is nothing at { $path }
-why-does-not-take = { $path } does not take { $method }
 
-## Delivery in time
+## The refusals that receipts store
 
-why-this-relayer-follows-group-carries = this relayer follows group { $group } but does not submit its ballots or orders; use the group's own relayer
+why-seat-replaced-by-later-ballot = the seat replaced it by a later ballot before it was carried, receipt { $receipt }
 why-account-has-no-fee-grant = account { $address } has no fee grant from { $granter }
 why-account-which-pays-for-group = account { $address }, which pays for group { $group }, has { $balance } and needs { $needed }
-why-relayer-has-seen-no-block = the relayer has seen no block for { $idle } seconds, so the deadline may have passed
-why-seconds-are-left-until-takes = only { $left } seconds are left until { $until_at }, and submitting can take up to { $needed } seconds, so it might arrive too late
-
-## Receipts
-
-why-no-receipt-of-this-number = this relayer has no receipt with this number
-
-## Transactions
-
-why-has-never-had-any-coins = { $account } has never had any coins
-why-wallets-answer = the wallet's answer: { $error }
-why-transaction = transaction { $hash }
-
-## Submitting ballots
-
 why-ballot-kept-for-proposal-cant = a ballot kept for proposal { $proposal } can't be read
-
-## Failed jobs
-
 why-no-account = no account signs for group { $group }: configure one for it, or a carrier
 why-duty-answer = the contract's answer in transaction { $hash } can't be read: { $reason }
-
-## Skipped jobs
-
 why-were-spent-for-group-today = { $spent } were spent for group { $group } today, and { $fee } more are above its budget of { $budget } a day, of which { $kept } % are kept for what is more urgent
-
-## Failed orders
-
 why-order-expired-at-this-relayer = the order expired at { $expires_at } and this relayer has not seen it carried; it is { $now_at } now. Somebody else may have carried it: look at the group before you sign it again
 why-order-kept-for-group-cant = an order kept for group { $group } can't be read: { $error }
 why-group-refuses-all-orders = group { $group } refuses all orders
-
-## Request queue
-
-why-has-requests-waiting = { $address } has { $limit } requests waiting, which is the limit
-
-## Discussion
-
-why-draft-may-take-bytes-this = a draft may take { $max_draft } bytes; this one takes { $bytes }
-
-## Discussion database
-
-why-seat-may-post-times-day = a seat may post { $max_a_day } times a day
-
-## Mail
-
-why-confirmations-day = { $nth } confirmations a day
-
-## Job names
-
 why-ballot-expired-at-before-could = the ballot expired at { $expires_at } before it could be carried; it is { $now_at } now
 why-proposal-takes-no-ballots-any = the proposal takes no ballots any more, it is { $status }; the ballot could not be carried before
-
-## Sending transactions
-
 why-simulated = the chain would refuse it: { $reason }
 why-foreseen = it would be paid for in vain: { $reason }
 why-refused = the chain refused transaction { $hash }: { $refusal }
@@ -859,9 +704,6 @@ why-contended = account { $address } was used by somebody else { $attempts } tim
 why-writer-unknown = transaction { $hash } may still get into a block up to { $timeout_height }: the chain did not move for { $seconds } s
 why-unannounced = the transaction was not sent: { $reason }
 why-stopped = the account's writer has stopped
-
-## Gas prices
-
 why-too-dear = a unit of gas costs { $price }, and max_gas_price is { $most }: raise it, or wait
 
 ## Invitations
@@ -932,4 +774,3 @@ why-venture-entries-waiting = confirm or discard the waiting entries before the 
 why-venture-no-longer-silent = the partner is no longer silent, so removing it needs a new proposal
 why-venture-seconds = the seconds to agree
 why-venture-partners = the number of partners
-why-message-needs-upgrade = this message needs contract { $version }, so the group must upgrade first

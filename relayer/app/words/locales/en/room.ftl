@@ -68,11 +68,6 @@ submit-withdraw-question = Withdraw
 problem-room-same-title = The agenda already has a vote with this title. Choose another title, or remove that item first.
 problem-room-has-result = A result has already been entered. Clear it first.
 problem-room-candidates-full = An election can have at most 60 candidates.
-why-room-places = the role { $role } has { $most } places, so an election can't fill { $places }
-why-room-currency = the amount must be in { $denom }, but is { $amount }
-why-room-day = the first day must be a date such as 2027-01-01, but is { $day }
-why-room-holder = member { $member } has no place in the role { $role }
-why-room-item = the agenda has no such item as { $key }
 
 ## Attendance
 
@@ -158,9 +153,6 @@ record-refused = Something isn't saved. Correct the marked item, or choose Save 
 problem-room-no-vote = The room doesn't vote on this item at this meeting.
 problem-room-zero-payment = A payment must be more than zero. Record the motion as lost instead.
 problem-minutes-outdated = Something was entered after these minutes were prepared. Choose “Correct or update the minutes” to add it, and then sign.
-why-room-count = a count may be at most { $most }, but is { $count }
-why-room-candidate = member { $member } isn't a candidate, or is listed twice
-why-room-winners = the number of winners may be at most { $places }, but is { $count }
 
 ## Confirming results
 

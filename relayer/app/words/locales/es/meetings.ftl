@@ -52,16 +52,6 @@ problem-meeting-only-later = Esta reunión tiene mociones, así que solo puede a
 problem-meeting-move-too-soon = Esta reunión tiene mociones, así que deben faltar al menos 3 días para la nueva fecha.
 problem-meeting-move-too-far = La reunión debe celebrarse en los 120 días siguientes a su primera moción. Cancélala y programa otra.
 problem-meeting-organiser-only = Esta reunión tiene mociones, así que solo quien la programó puede aplazarla o cancelarla.
-why-meeting-start = una reunión debe empezar en los próximos 366 días, pero esta empieza el { $start }
-why-meeting-notice = la reunión puede empezar el { $earliest } como muy pronto, pero empieza el { $start }
-why-meeting-link = el enlace debe empezar por https://, pero es { $link }
-why-meeting-proposal = el grupo no tiene la propuesta { $number }
-why-meeting-attendee = el miembro { $seat } no puede haber asistido a esta reunión
-why-meeting-same-signer = la presidencia y la secretaría deben recaer en miembros distintos
-why-meeting-motion-part = la moción tiene { $count } partes, así que no se puede omitir la parte { $part }
-why-meeting-held-start = una reunión ya celebrada debe haber empezado en los últimos 366 días, pero esta empieza el { $start }
-why-meeting-length = esta reunión debe durar entre { $least } y { $most } minutos, pero dura { $minutes }
-why-meeting-agenda-size = un orden del día puede tener { $limit } puntos, y este tiene { $count }
 
 ## The notice
 

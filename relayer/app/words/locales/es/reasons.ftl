@@ -168,7 +168,6 @@ why-word-all = todos
 why-proposal-unknown = no existe la propuesta { $proposal }
 why-proposal-empty-electorate = nadie podría votar: ningún puesto tenía voto al empezar el bloque { $height }
 why-proposal-empty-office = nadie podría votar: { $office } no tenía titular al empezar el bloque { $height }
-why-awaits-amendment = la votación de la propuesta { $id } empieza cuando se haya aplicado la enmienda { $amendment }; inténtalo de nuevo en breve
 why-proposal-no-deposit = la propuesta { $proposal } no tiene fianza que devolver
 why-proposal-deposit-held = la propuesta { $proposal } figura como «{ $status }»: su fianza se devuelve cuando termine
 why-proposal-not-open = la propuesta { $proposal } figura como «{ $status }», no está abierta
@@ -572,27 +571,6 @@ why-signature-does-not-match = la firma no coincide: ¿se hizo con esta cartera,
 why-signature-user-not-verified = la llave de acceso no verificó a quien la usa: pide userVerification «required»
 why-signature-foreign-frame = la llave de acceso se usó en una página incrustada en otra
 
-## Wallet accounts
-
-why-has-bytes-account-has = tiene { $bytes } bytes, y una cuenta tiene { $expected }
-why-passkeys-compressed-key-66-hexadecimal = la clave comprimida de una llave de acceso tiene 66 dígitos hexadecimales y empieza por 02 o 03
-why-not-point-of-p-256 = no es un punto de P-256, así que no puede ser la clave de una llave de acceso
-
-## Wallet signatures
-
-why-bytes = { $part } no está en hexadecimal ni en base64
-why-missing = en la respuesta de la cartera falta { $part }
-why-other-key = su clave es del tipo { $kind }, que firma con otro hash: usa otra cartera
-why-der = la firma de la llave de acceso tiene { $bytes } bytes y no es ni DER ni r y s
-why-other-challenge = la llave de acceso firmó el desafío { $found }, y debe ser { $expected }: el sha-256 del texto
-
-## Founding groups
-
-why-groups-address-cant-be-computed = no se puede calcular la dirección del grupo: { $reason }
-why-you-have-founded-already-at = ya has fundado { $name }, en { $address }: indica un --salt para fundar otro con ese nombre
-why-founding-of-at-was-begun = la fundación de { $name } en { $address } se empezó con { $found } en el puesto { $seat }, no con { $wanted }: fúndalo con los mismos miembros, o funda otro con un --salt
-why-founding-of-at-has-seats = la fundación de { $name } en { $address } ya tiene { $seats } puestos, más que los { $named } indicados ahora
-
 ## contracts/group/src/lifecycle/create_subgroup.rs
 
 why-groups-name = el nombre del grupo
@@ -690,164 +668,31 @@ why-because-no-pay-out-address = tiene aportaciones o cobros pendientes y no tie
 
 why-fund-free-stake = la aportación libre del puesto { $seat }
 
-## Ballot requests
+## The refusals of a site's own chain
 
-why-body-not-json = el contenido de la petición no es JSON: { $error }
-why-body-not-batch-of-ballots = el contenido de la petición no es un lote de votos: { $error }
-why-ballot-cant-be-read = no se puede leer el voto: { $reason }
-why-signature-not-hexadecimal = la firma no está en hexadecimal
-
-## Ballot validation
-
-why-seat-needs-signatures-ballot-has = el puesto { $seat } necesita { $needed } firmas, y el voto tiene { $found }
-why-reason-has-bytes-limit = el motivo ocupa { $bytes } bytes, y el límite es { $max_reason }
-why-wallet-signed-ballot-twice = la cartera { $wallet } firmó el voto dos veces
-why-ballot-expired-at-chains-time = el voto caducó el { $expires_at }; en la cadena ahora es { $now_at }
-why-proposal-takes-no-ballots = la propuesta { $proposal } no admite votos: figura como «{ $status }»
-why-wallet-does-not-belong-to = la cartera { $wallet } no pertenece al puesto de este voto
-why-voting-starts-later = la votación de la propuesta { $proposal } empieza el { $opens_at }; en la cadena ahora es { $now_at }
-why-vote-needs-ballot-box = la propuesta { $proposal } es una elección o una votación secreta: vota con una orden `ballot_box`
-why-more-signatures-than-wallets = hay { $found } firmas, y un puesto tiene como máximo { $most } carteras
-why-ballot-has-no-signature = el voto no tiene firma
-why-seat-not-persons-votes-by = el puesto { $seat } no es de una persona: vota por su cuenta
-why-seat-has-no-vote-in = el puesto { $seat } no tiene voto en la propuesta { $proposal }
-
-## Ballot forms
-
-why-body-cant-be-read = no se puede leer el contenido de la petición: { $error }
-
-## Storing ballots
-
-why-seat-replaced-by-later-ballot = el puesto lo sustituyó por un voto posterior antes de que se entregara; recibo { $receipt }
-why-seat-has-voted-on-proposal = el puesto { $seat } ya ha votado en la propuesta { $proposal }
-why-next-ballot-of-seat-has = el siguiente voto del puesto { $seat } lleva la revisión { $next }, no la { $revision }
-
-## Rate limits
-
-why-may-make-requests-minute = { $address } puede hacer { $most } peticiones por minuto
-why-this-relayer-takes-ballots-orders = este retransmisor acepta al día { $most } votos y órdenes del puesto { $seat }; otros pueden entregar más
 why-group-suspended = quien administra el sitio ha suspendido este grupo
 why-site-charges-no-fees = este sitio no cobra comisiones, pero tu cartera ha añadido { $fee }: no se ha pagado nada; pon la comisión a 0 en la cartera y vuelve a firmar
-why-mail-overridden = los ajustes de correo están en relay.toml o en variables FOLKMOOT_MAIL_: cámbialos allí, o elimínalos y reinicia el sitio
-why-file-too-large = el archivo ocupa unos { $size } MB, y el límite es de { $limit } MB
-why-body-has-more-than-bytes = la petición ocupa más de { $max_body } bytes
-why-body-was-not-after-s = el contenido de la petición no había llegado tras { $patience } s
-why-this-relayer-has-too-much = este retransmisor tiene demasiado trabajo ahora mismo; vuelve a intentarlo en un momento: el mismo voto tiene el mismo recibo
-
-## Tokens for scripts
-
-why-token-limit = un miembro puede tener { $limit } tokens, y tienes { $count }
-
-## Lookups
-
-why-this-relayer-does-not-follow = este retransmisor no sigue al grupo { $group }
-why-host-dropped-group = quien administra este sitio ha retirado el grupo { $group }
-why-unsigned-files = tus archivos sin firmar ocuparían { $bytes } bytes, y el límite es { $most }
-why-unsigned-texts = tus textos sin firmar ocuparían { $bytes } bytes, y el límite es { $most }
-why-archive-over-limit = el archivo ocupa al menos { $bytes } bytes, y el límite es { $most }
-why-group-has-no-proposal = el grupo { $group } no tiene la propuesta { $proposal }
-why-group-is-not-in-joint-group = el grupo { $group } no es miembro del grupo { $joint }
-
-## Order validation
-
-why-order-names-content-hash-what = la orden indica la huella de contenido { $found }, y aquello a lo que se refiere tiene { $current }
-why-act = el acto: { $error }
-why-no-notice-of-proposal-of = no se recibió aviso de la propuesta { $proposal } del grupo { $group }
-why-order-expired-at-chains-time = la orden caducó el { $expires_at }; en la cadena ahora es { $now_at }
-why-order-expires-by-not-at = una orden debe caducar como muy tarde el { $latest_at }, no el { $expires_at }
-why-order-carries-what-seat-does = una orden sirve para lo que un puesto hace por transacción sin dinero, salvo votar
-
-## Submitting orders
-
-why-orders-not-list = «orders» no es una lista
-why-order-cant-be-read = no se puede leer la orden: { $reason }
-why-wallet-signed-order-twice = la cartera { $wallet } firmó la orden dos veces
-why-order-has-no-signature = la orden no tiene firma
-why-seat-needs-signatures-order-has = el puesto { $seat } necesita { $needed } firmas, y la orden tiene { $found }
-why-wallet-does-not-belong-to-seat = la cartera { $wallet } no pertenece al puesto de esta orden
-
-## Requests from the web app
-
-why-this-relayer-works-for-groups = este retransmisor trabaja para { $groups } grupos, y no funda más a partir de { $max_groups }
-why-this-relayers-code-id-no = el code_id de este retransmisor es { $id }, y ese código no existe
-
-## HTTP errors
-
-why-site-moved = usa la nueva dirección del sitio, { $url }
-why-relayers-database-does-not-answer = la base de datos del retransmisor no responde; vuelve a intentarlo en un momento: el mismo voto tiene el mismo recibo
 why-site-paused = puede que el reloj del sitio esté mal, así que el sitio está en pausa hasta que quien lo administra lo corrija o lo confirme
 why-vote-cut-short = la propuesta { $number } no se puede llevar a cabo, porque el sitio estuvo fuera de servicio o el grupo suspendido durante su votación; proponla de nuevo
 why-review-cut-short = la propuesta { $number } no se puede llevar a cabo, porque el sitio estuvo fuera de servicio o el grupo suspendido durante su revisión; proponla de nuevo
 why-decisions-wait-cut-short = la propuesta { $number } no se puede llevar a cabo, porque el sitio estuvo fuera de servicio o el grupo suspendido durante su plazo de espera; vuelve a intentarlo cuando los miembros hayan recuperado el tiempo perdido
 why-members-wait-cut-short = este paso para el miembro { $seat } aún no puede surtir efecto, porque el sitio estuvo fuera de servicio o el grupo suspendido durante su plazo de espera; vuelve a intentarlo cuando los miembros hayan recuperado el tiempo perdido
 why-site-catching-up = el sitio se está poniendo al día tras haber estado fuera de servicio; vuelve a intentarlo en un momento
-why-relayer-still-reading-its-groups = el retransmisor aún está leyendo sus grupos; vuelve a intentarlo en un momento
-why-this-relayer-cant-read-group = este retransmisor no puede leer ahora el grupo { $group }, y sigue intentándolo; un voto podría quedar sin entregar
-why-relayers-node-does-not-answer = el nodo del retransmisor no responde; vuelve a intentarlo en un momento
-why-groups-site-does-not-answer = el sitio del grupo no responde; vuelve a intentarlo en un momento
-why-nothing-at = no hay nada en { $path }
-why-does-not-take = { $path } no admite { $method }
 
-## Delivery in time
+## The refusals that receipts store
 
-why-this-relayer-follows-group-carries = este retransmisor sigue al grupo { $group }, pero no entrega nada por él: envíalo al retransmisor del propio grupo
+why-seat-replaced-by-later-ballot = el puesto lo sustituyó por un voto posterior antes de que se entregara; recibo { $receipt }
 why-account-has-no-fee-grant = la cuenta { $address } no tiene autorización de { $granter } para cargarle las comisiones
 why-account-which-pays-for-group = la cuenta { $address }, que paga por el grupo { $group }, tiene { $balance } y necesita { $needed }
-why-relayer-has-seen-no-block = el retransmisor lleva { $idle } segundos sin ver un bloque: puede que ya sea tarde
-why-seconds-are-left-until-takes = quedan { $left } segundos hasta el { $until_at }, y la entrega tarda hasta { $needed }: podría llegar tarde
-
-## Receipts
-
-why-no-receipt-of-this-number = aquí no hay ningún recibo con ese número
-
-## Transactions
-
-why-has-never-had-any-coins = { $account } nunca ha tenido dinero
-why-wallets-answer = la respuesta de la cartera: { $error }
-why-transaction = transacción { $hash }
-
-## Submitting ballots
-
 why-ballot-kept-for-proposal-cant = no se puede leer un voto guardado para la propuesta { $proposal }
-
-## Failed jobs
-
 why-no-account = ninguna cuenta firma por el grupo { $group }: configura una para él, o una que haga las entregas
 why-duty-answer = no se puede leer la respuesta del contrato en la transacción { $hash }: { $reason }
-
-## Skipped jobs
-
 why-were-spent-for-group-today = hoy se han gastado { $spent } para el grupo { $group }, y { $fee } más superan su presupuesto de { $budget } al día, del que un { $kept } % se reserva para lo más urgente
-
-## Failed orders
-
 why-order-expired-at-this-relayer = la orden caducó el { $expires_at } y a este retransmisor no le consta su entrega; ahora es { $now_at }. Puede que la haya entregado alguien más: mira el grupo antes de volver a firmarla
 why-order-kept-for-group-cant = no se puede leer una orden guardada para el grupo { $group }: { $error }
 why-group-refuses-all-orders = el grupo { $group } rechaza todas las órdenes
-
-## Request queue
-
-why-has-requests-waiting = { $address } tiene { $limit } peticiones en espera, que es el límite
-
-## Discussion
-
-why-draft-may-take-bytes-this = un borrador puede ocupar { $max_draft } bytes; este ocupa { $bytes }
-
-## Discussion database
-
-why-seat-may-post-times-day = un puesto puede publicar { $max_a_day } veces al día
-
-## Mail
-
-why-confirmations-day = { $nth } confirmaciones al día
-
-## Job names
-
 why-ballot-expired-at-before-could = el voto caducó el { $expires_at }, antes de poder entregarse; ahora es { $now_at }
 why-proposal-takes-no-ballots-any = la propuesta ya no admite votos: figura como «{ $status }»; el voto no se pudo entregar antes
-
-## Sending transactions
-
 why-simulated = la cadena lo rechazaría: { $reason }
 why-foreseen = se pagaría en vano: { $reason }
 why-refused = la cadena rechazó la transacción { $hash }: { $refusal }
@@ -859,9 +704,6 @@ why-contended = alguien más usó la cuenta { $address } { $attempts } veces seg
 why-writer-unknown = la transacción { $hash } aún puede entrar en un bloque hasta el { $timeout_height }: la cadena no avanzó durante { $seconds } s
 why-unannounced = la transacción no se envió: { $reason }
 why-stopped = el proceso que envía las transacciones de la cuenta se ha detenido
-
-## Gas prices
-
 why-too-dear = una unidad de gas cuesta { $price }, y max_gas_price es { $most }: hay que subirlo o esperar
 
 ## Invitations
@@ -932,4 +774,3 @@ why-venture-entries-waiting = confirma o descarta los apuntes pendientes antes d
 why-venture-no-longer-silent = el socio ha vuelto a responder, así que para excluirlo hace falta una propuesta nueva
 why-venture-seconds = el plazo en segundos para aprobarla
 why-venture-partners = el número de socios
-why-message-needs-upgrade = este mensaje necesita el contrato { $version }, así que el grupo debe actualizarlo primero

@@ -68,11 +68,6 @@ submit-withdraw-question = Retirar
 problem-room-same-title = El orden del día ya tiene una votación con este título. Elige otro título, o quita antes ese punto.
 problem-room-has-result = Ya se ha anotado un resultado. Bórralo antes.
 problem-room-candidates-full = Una elección puede tener 60 candidaturas como máximo.
-why-room-places = el cargo { $role } tiene { $most } plazas, así que una elección no puede cubrir { $places }
-why-room-currency = el importe debe estar en { $denom }, pero es { $amount }
-why-room-day = el primer día debe ser una fecha como 2027-01-01, pero es { $day }
-why-room-holder = el miembro { $member } no ocupa el cargo { $role }
-why-room-item = el orden del día no tiene el punto { $key }
 
 ## Attendance
 
@@ -158,9 +153,6 @@ record-refused = Hay algo sin guardar. Corrige el punto marcado, o elige Guardar
 problem-room-no-vote = La sala no vota este punto en esta reunión.
 problem-room-zero-payment = Un pago debe ser mayor que cero. Anota la moción como rechazada.
 problem-minutes-outdated = Se anotó algo después de preparar esta acta. Actualiza el acta para añadirlo, y fírmala después.
-why-room-count = un recuento puede ser de { $most } como máximo, pero es { $count }
-why-room-candidate = el miembro { $member } no se presenta, o aparece dos veces
-why-room-winners = el número de personas elegidas puede ser { $places } como máximo, pero es { $count }
 
 ## Confirming results
 

@@ -43,7 +43,11 @@ pub fn refused(error: folkmoot_services::Error) -> CliError {
         return CliError::refused(error.detail);
     }
     let sentence = display::locale().term("problem", error.code);
-    CliError::refused(format!("{sentence} {}", error.detail).trim_end().to_owned())
+    CliError::refused(
+        format!("{sentence} {}", error.detail.as_str())
+            .trim_end()
+            .to_owned(),
+    )
 }
 
 fn relayer_origin(config: &Config) -> String {

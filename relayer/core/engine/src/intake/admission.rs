@@ -1,6 +1,7 @@
 //! Checks that a ballot or an order can be submitted and paid for before its deadline. We issue a receipt only if it
 //! can.
 
+use folkmoot_detail::detail;
 use folkmoot_plan::Hold;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_store::{Backlog, StoreError};
@@ -30,9 +31,7 @@ impl Payment {
             return Err(problems::paused(reason));
         }
         let Ok(writer) = context.any_writer(group) else {
-            let detail = format!(
-                "this relayer follows group {group} but does not submit its ballots or orders; use the group's own relayer"
-            );
+            let detail = detail!("group-only-followed", group);
             return Err(Problem::new(Code::NoCarrier, detail).with("group", group));
         };
         let tariff = context.accounts.tariff().map_err(|too_dear| {
@@ -115,17 +114,13 @@ pub(super) fn check_margin(intake: &Intake, until: u64) -> Result<(), Problem> {
     if left > needed {
         return match context.pulse.stands_still(context.clock.now()) {
             Some(idle) if left.saturating_sub(idle) <= needed => {
-                let detail = format!(
-                    "the relayer has seen no block for {idle} seconds, so the deadline may have passed"
-                );
+                let detail = detail!("no-recent-block", idle);
                 Err(Problem::new(Code::NodeGone, detail))
             }
             _ => Ok(()),
         };
     }
-    let detail = format!(
-        "only {left} seconds are left until {until}, and submitting can take up to {needed} seconds, so it might arrive too late"
-    );
+    let detail = detail!("deadline-too-near", left, until_at = until, needed);
     Err(Problem::new(Code::TooLate, detail)
         .with("until", until)
         .with("now", now.time))

@@ -3,6 +3,7 @@
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::msg::ProposalView;
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::{ProposalId, Status};
 
@@ -67,9 +68,7 @@ pub(super) async fn check_wording_is_final(
             .status
             == Status::Passed
         {
-            let detail = format!(
-                "voting on proposal {id} starts once amendment {amendment} has been executed; try again soon"
-            );
+            let detail = detail!("amendment-awaited", id, amendment);
             return Err(Problem::new(Code::NoticePeriod, detail)
                 .with("opens_at", opens_at)
                 .with("now", now));
@@ -88,15 +87,13 @@ fn check_notice_ended(
     if now.max(proposal.opened_at) >= opens_at {
         return Ok(());
     }
-    let detail =
-        format!("voting on proposal {id} starts at {opens_at}, and the chain's time is {now}");
+    let detail = detail!("voting-starts-later", proposal = id, opens_at, now_at = now);
     Err(Problem::new(Code::NoticePeriod, detail)
         .with("opens_at", opens_at)
         .with("now", now))
 }
 
 fn uses_box(id: ProposalId) -> Problem {
-    let detail =
-        format!("proposal {id} is an election or a secret ballot: vote with a `ballot_box` order");
+    let detail = detail!("vote-needs-ballot-box", proposal = id);
     Problem::new(Code::BallotBoxVote, detail)
 }

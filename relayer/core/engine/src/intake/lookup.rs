@@ -5,6 +5,7 @@ use std::sync::Arc;
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::msg::ProposalView;
 use folkmoot_chain::ChainError;
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_protocol::links::proxy::msg::{Position, ProxyQuery};
 use folkmoot_protocol::links::proxy::statement::Proposed;
@@ -29,12 +30,10 @@ pub(super) async fn followed(intake: &Intake, group: &str) -> Result<Arc<Roster>
         return Err(problems::starting());
     }
     if now.unread.contains_key(group) {
-        let detail = format!(
-            "this relayer can't read group {group} at the moment, so it might fail to submit a ballot; try again soon"
-        );
+        let detail = detail!("group-unreadable", group);
         return Err(Problem::new(Code::GroupUnreadable, detail).with("group", group));
     }
-    let detail = format!("this relayer does not follow group {group}");
+    let detail = detail!("group-not-followed", group);
     Err(Problem::new(Code::GroupNotFollowed, detail).with("group", group))
 }
 
@@ -56,7 +55,7 @@ pub(super) async fn proposal(
     proposal: ProposalId,
 ) -> Result<ProposalView, Problem> {
     let unknown = || {
-        let detail = format!("group {group} has no proposal {proposal}");
+        let detail = detail!("group-has-no-proposal", group, proposal);
         Problem::new(Code::ProposalUnknown, detail).with("proposal", proposal.0)
     };
     if proposal.0 > roster.newest.0.saturating_add(AHEAD) {
@@ -102,7 +101,7 @@ pub(super) async fn proposal_by_handle(
     };
     let cache_key = format!("handle {proxy}/{handle}");
     intake.cached(cache_key, opened).await?.ok_or_else(|| {
-        let detail = format!("group {proxy} has no proposal {handle}");
+        let detail = detail!("group-has-no-proposal", group = proxy, proposal = handle);
         Problem::new(Code::ProposalUnknown, detail).with("proposal", handle.0)
     })
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use cosmwasm_std::{Binary, Coin, Uint64};
 use folkmoot_chain::{Account, ChainError, Draft, Node, TxHash, execute};
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::{Call, Code, Problem};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -53,7 +54,7 @@ struct Key {
 fn to_problem(error: ChainError) -> Problem {
     error
         .refusal()
-        .map(|refusal| refused(&refusal.log))
+        .map(|refusal| refused(refusal.log.as_str()))
         .unwrap_or_else(|| node_error(error))
 }
 
@@ -104,8 +105,8 @@ impl Intake {
             .account(call.sender)
             .await
             .map_err(node_error)?;
-        let Account { number, sequence } =
-            account.ok_or_else(|| refused(&format!("{} has never had any coins", call.sender)))?;
+        let Account { number, sequence } = account
+            .ok_or_else(|| refused(detail!("account-without-coins", account = call.sender)))?;
         let trial = Document {
             fee: Fee {
                 amount: Vec::new(),
@@ -129,7 +130,7 @@ impl Intake {
             .accounts
             .prices()
             .current()
-            .map_err(|too_dear| refused(&too_dear.to_string()))?;
+            .map_err(|too_dear| refused(too_dear.to_string()))?;
         let fee = match price.fee(gas) {
             0 => Vec::new(),
             amount => vec![Coin::new(amount, price.denom())],
@@ -151,7 +152,7 @@ impl Intake {
         self.suspensions.check(call.group)?;
         let context = &self.context;
         let Answer { signed, signature } = Answer::deserialize(answer)
-            .map_err(|error| Problem::malformed(format!("the wallet's answer: {error}")))?;
+            .map_err(|error| Problem::malformed(detail!("answer-unreadable", error)))?;
         let bytes = build_draft(context, call, signed)
             .map_err(node_error)?
             .by_amino(
@@ -171,7 +172,7 @@ impl Intake {
                     (Ok(Some(found)), _) if found.code == 0 => {
                         return Ok((found.height, hash.to_string()));
                     }
-                    (Ok(Some(failed)), _) => return Err(refused(&failed.log)),
+                    (Ok(Some(failed)), _) => return Err(refused(failed.log.as_str())),
                     (_, Some(refusal)) => return Err(to_problem(refusal)),
                     _ => tokio::time::sleep(Duration::from_secs(1)).await,
                 }
@@ -179,6 +180,6 @@ impl Intake {
         };
         tokio::time::timeout(TIMEOUT, sending)
             .await
-            .map_err(|_| Problem::new(Code::UnderWay, format!("transaction {hash}")))?
+            .map_err(|_| Problem::new(Code::UnderWay, detail!("transaction", hash)))?
     }
 }

@@ -4,6 +4,7 @@ use std::num::NonZeroU32;
 use std::sync::Arc;
 use std::time::Duration;
 
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::SeatId;
 use folkmoot_store::DAY;
@@ -32,14 +33,14 @@ impl SeatQuota {
     /// Counts one ballot or order.
     pub fn take(&self, group: &str, seat: SeatId) -> Result<(), Problem> {
         let limit = self.limit;
-        self.seats.take(&(group.to_owned(), seat), 1).map_err(|wait| {
-            self.metrics.refused(Code::TooManyActs.label());
-            let detail = format!(
-                "this relayer accepts at most {limit} ballots and orders a day from seat {seat}; try again later, or use another relayer"
-            );
-            Problem::new(Code::TooManyActs, detail)
-                .with("limit", limit.get())
-                .after(wait)
-        })
+        self.seats
+            .take(&(group.to_owned(), seat), 1)
+            .map_err(|wait| {
+                self.metrics.refused(Code::TooManyActs.label());
+                let detail = detail!("daily-quota", most = limit, seat);
+                Problem::new(Code::TooManyActs, detail)
+                    .with("limit", limit.get())
+                    .after(wait)
+            })
     }
 }

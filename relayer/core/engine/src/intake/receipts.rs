@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use folkmoot_api::error::{code_in, with_sentence};
 use folkmoot_chain::Node;
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::{Code, Problem, Receipt, ReceiptProof, ReceiptState};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::{Ballot, BallotState, ReceiptId, SignedOrder, StoreError};
@@ -30,12 +31,7 @@ pub enum Found {
 impl Intake {
     /// Returns a receipt. If it is unknown here, asks the peers, unless the request's headers say that it came from one.
     pub async fn find_receipt(&self, id: &str, headers: &HeaderMap) -> Result<Found, Problem> {
-        let unknown = || {
-            Problem::new(
-                Code::ReceiptUnknown,
-                "this relayer has no receipt with this number",
-            )
-        };
+        let unknown = || Problem::new(Code::ReceiptUnknown, detail!("receipt-unknown"));
         let id: ReceiptId = id.parse().map_err(|_| unknown())?;
         let found = load(&self.context, &id).await;
         if let Some(mut receipt) = found.map_err(problems::store_error)? {

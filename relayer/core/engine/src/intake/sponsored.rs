@@ -52,7 +52,7 @@ impl Intake {
 
 fn write_problem(error: WriteError) -> Problem {
     match error.refusal() {
-        Some(refusal) => problems::refused(&refusal.log),
+        Some(refusal) => problems::refused(refusal.log.as_str()),
         None => Problem::new(Code::NotSent, error.to_string()),
     }
 }

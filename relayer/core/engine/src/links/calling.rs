@@ -173,7 +173,7 @@ impl Link {
         }
         self.check_ready()?;
         let authenticated = self.authenticate(&envelope, &response).await;
-        authenticated.map_err(|problem| invalid(problem.detail))?;
+        authenticated.map_err(|problem| invalid(problem.detail.into()))?;
         let is_asked_to_poll = response.wait;
         self.apply_message(response).await?;
         let now = self.now();

@@ -272,7 +272,10 @@ impl Link {
                 let fault = format!("the partner's next statement was refused: {reason}");
                 (Some(reason), Some(fault))
             }
-            Err(Stop::Failed(error)) => (Some(for_partner(&error).detail), Some(error.to_string())),
+            Err(Stop::Failed(error)) => (
+                Some(for_partner(&error).detail.into()),
+                Some(error.to_string()),
+            ),
         };
         let before = self.with(|state| {
             state.reply = Reply {

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use folkmoot_api::error::CodedError;
+use folkmoot_detail::{Detail, detail};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -29,7 +30,8 @@ pub struct Problem {
     #[serde(deserialize_with = "or_default")]
     pub status: u16,
     #[serde(deserialize_with = "or_default")]
-    pub detail: String,
+    #[schemars(with = "String")]
+    pub detail: Detail,
     /// Further fields for programs, such as a limit and the value that exceeded it.
     #[serde(flatten)]
     pub more: Map<String, Value>,
@@ -38,13 +40,16 @@ pub struct Problem {
 impl Problem {
     /// Creates a problem with the code's HTTP status and usual title. A group's error code in `detail` becomes its sentence,
     /// and is kept in the field `contract_error`.
-    pub fn new(code: Code, detail: impl Into<String>) -> Self {
+    pub fn new(code: Code, detail: impl Into<Detail>) -> Self {
         let (_, status, title) = code.row();
-        let mut detail = detail.into();
+        let mut detail: Detail = detail.into();
         let mut more = Map::new();
         if let Some((range, error)) = CodedError::find(&detail) {
-            more.insert(CONTRACT_ERROR.to_owned(), detail[range.clone()].into());
-            detail.replace_range(range, &error.to_string());
+            let mut english = String::from(detail);
+            let reported = english[range.clone()].to_owned();
+            english.replace_range(range, &error.to_string());
+            more.insert(CONTRACT_ERROR.to_owned(), reported.as_str().into());
+            detail = Detail::with_code(english, reported);
         }
         Self {
             code,
@@ -55,14 +60,14 @@ impl Problem {
         }
     }
 
-    /// Returns the text to translate: a group's error code if the problem has one, and otherwise the detail.
-    pub fn reason(&self) -> &str {
+    /// Returns a group's error code if the problem has one, and otherwise the detail.
+    pub fn reason(&self) -> Detail {
         let error = self.more.get(CONTRACT_ERROR).and_then(Value::as_str);
-        error.unwrap_or(&self.detail)
+        error.map_or_else(|| self.detail.clone(), Detail::from)
     }
 
     /// Converts the error of another layer, whose `kind` need not be one of the relayer's codes.
-    pub fn from_parts(kind: String, status: u16, detail: String) -> Self {
+    pub fn from_parts(kind: String, status: u16, detail: impl Into<Detail>) -> Self {
         Self {
             status,
             ..Self::new(kind.into(), detail)
@@ -92,13 +97,13 @@ impl Problem {
     }
 
     /// The request can't be parsed.
-    pub fn malformed(detail: impl Into<String>) -> Self {
+    pub fn malformed(detail: impl Into<Detail>) -> Self {
         Self::new(Code::Malformed, detail)
     }
 
     /// The body of a request for a form can't be parsed.
     pub fn unreadable_request(error: serde_json::Error) -> Self {
-        Self::malformed(format!("the body can't be read: {error}"))
+        Self::malformed(detail!("body-unreadable", error))
     }
 
     /// Another relayer's response can't be parsed.

@@ -29,7 +29,7 @@ pub enum LinkError {
     #[error("the terms are invalid: {reason}")]
     Terms { reason: String },
     /// This site's own chain, database or budget failed.
-    #[error("{}", .0.detail)]
+    #[error("{}", .0.detail.as_str())]
     Local(Box<Problem>),
 }
 

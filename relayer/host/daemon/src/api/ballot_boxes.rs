@@ -109,7 +109,7 @@ impl From<FoundingError> for DeployError {
     fn from(error: FoundingError) -> Self {
         Self(match error {
             FoundingError::Chain(error) => node_error(error),
-            FoundingError::Refused(reason) => refused(&reason),
+            FoundingError::Refused(reason) => refused(reason),
         })
     }
 }

@@ -11,6 +11,7 @@ use axum::http::request::Parts;
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::Response;
+use folkmoot_detail::detail;
 use folkmoot_http::ApiError;
 use folkmoot_pages::ClientAddr;
 use folkmoot_protocol::intake::{Code, Problem};
@@ -62,7 +63,7 @@ impl FollowedSite {
             Ok(StatusCode::OK) => Ok(true),
             Ok(StatusCode::UNAUTHORIZED | StatusCode::BAD_REQUEST) => Ok(false),
             _ => {
-                let detail = "the group's site is not responding; try again soon";
+                let detail = detail!("site-not-responding");
                 Err(Problem::new(Code::NodeGone, detail))
             }
         }

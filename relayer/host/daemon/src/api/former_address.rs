@@ -4,6 +4,7 @@ use axum::extract::{Request, State};
 use axum::http::{Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
+use folkmoot_detail::detail;
 use folkmoot_http::ApiError;
 use folkmoot_pages::Pages;
 use folkmoot_protocol::intake::Problem;
@@ -43,7 +44,7 @@ fn site_moved(request: &Request, origin: &str) -> Response {
     } else {
         StatusCode::TEMPORARY_REDIRECT
     };
-    let detail = format!("use the site's new address, {origin}");
+    let detail = detail!("site-moved", url = origin);
     let problem = Problem::from_parts("/problems/site-moved".to_owned(), status.as_u16(), detail)
         .titled("This site has moved")
         .with("url", origin);

@@ -11,6 +11,7 @@ use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::clock::{Clock, Uptime};
 use folkmoot_chain::{Client, execute};
+use folkmoot_detail::detail;
 use folkmoot_engine::intake::problems::{node_error, refused, starting};
 use folkmoot_founding::{Batch, CodeInfo, Founding, FoundingError};
 use folkmoot_pages::{Call, Intake, Refusal};
@@ -62,10 +63,10 @@ impl LocalClient {
         let planned = founding
             .address()
             .and_then(|address| Ok((address, messages?)));
-        let (address, messages) = planned.map_err(|error| refused(&error.to_string()))?;
+        let (address, messages) = planned.map_err(|error| refused(error.to_string()))?;
         if engine.is_dropped(&address) {
-            let why = format!("this site's host has dropped group {address}");
-            return Err(refused(&why).into());
+            let why = detail!("group-dropped", group = address);
+            return Err(refused(why).into());
         }
         let existing = context.client.contract_info(&address).await;
         if existing.map_err(node_error)?.is_none() {
@@ -103,18 +104,14 @@ impl Intake for LocalClient {
         self.state.limiter.count_founding()?;
         let groups = self.state.context.accounts.operated().len();
         if groups >= MAX_HOSTED {
-            let why = format!(
-                "this relayer works for {groups} groups, and founds none beyond {MAX_HOSTED}"
-            );
-            return Err(refused(&why).into());
+            let why = detail!("too-many-groups", groups, max_groups = MAX_HOSTED);
+            return Err(refused(why).into());
         }
         let id = self.code_id.unwrap_or_default();
         let code = self.state.context.client.code_info(id).await;
-        let code = code.map_err(node_error)?.ok_or_else(|| {
-            refused(&format!(
-                "this relayer's code_id is {id}, and there is no such code"
-            ))
-        })?;
+        let code = code
+            .map_err(node_error)?
+            .ok_or_else(|| refused(detail!("code-id-unknown", id)))?;
         let writer = self.state.intake.sponsor_of(FOUNDINGS)?;
         Ok((writer.address().to_owned(), code))
     }

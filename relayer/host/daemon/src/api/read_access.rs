@@ -9,6 +9,7 @@ use axum::http::{HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use axum::{Json, RequestPartsExt};
+use folkmoot_detail::detail;
 use folkmoot_engine::Context;
 use folkmoot_http::ApiError;
 use folkmoot_pages::Pages;
@@ -154,7 +155,7 @@ impl Guard {
         match self.lacking(&head, is_enough).await? {
             None => Ok(Response::from_parts(parts, body.into())),
             Some(access) if access.is_signed_in() || access.reads_every_group() => {
-                let detail = "this relayer has no receipt with this number";
+                let detail = detail!("receipt-unknown");
                 Err(Problem::new(Code::ReceiptUnknown, detail).into())
             }
             Some(access) => Ok(respond(denial(&access, ADVICE))),
@@ -183,7 +184,7 @@ pub(super) fn not_followed(context: &Context, group: &str) -> Problem {
     if context.follows(group) || !now.started || now.unread.contains_key(group) {
         return folkmoot_engine::intake::problems::starting();
     }
-    let detail = format!("this relayer does not follow group {group}");
+    let detail = detail!("group-not-followed", group);
     Problem::new(Code::GroupNotFollowed, detail).with("group", group)
 }
 
@@ -234,7 +235,7 @@ fn denial(access: &ChainAccess, detail: &str) -> Problem {
 }
 
 pub(super) fn members_only(detail: &str) -> Problem {
-    Problem::from_parts("/problems/members-only".to_owned(), 403, detail.to_owned())
+    Problem::from_parts("/problems/members-only".to_owned(), 403, detail)
         .titled("Only members can read this")
 }
 

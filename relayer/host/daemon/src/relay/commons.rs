@@ -87,7 +87,10 @@ pub(super) async fn run_on_demand(
 async fn run(hub: Arc<Hub>, stop: CancellationToken) -> Result<(), String> {
     match stop.run_until_cancelled(hub.run()).await {
         Some(()) => Err("its writer has died".to_owned()),
-        None => hub.keep_refusals().await.map_err(|refusal| refusal.detail),
+        None => hub
+            .keep_refusals()
+            .await
+            .map_err(|refusal| refusal.to_string()),
     }
 }
 

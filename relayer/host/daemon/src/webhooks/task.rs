@@ -218,7 +218,10 @@ impl Sources {
     /// Whether a stranger may read a group.
     async fn is_public(&self, group: &str) -> Result<bool, Failure> {
         if let Some(site) = &self.followed_site
-            && !site.is_public(group).await.map_err(|error| error.detail)?
+            && !site
+                .is_public(group)
+                .await
+                .map_err(|error| String::from(error.detail))?
         {
             return Ok(false);
         }

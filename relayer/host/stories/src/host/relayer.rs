@@ -319,6 +319,6 @@ impl Relayer {
             return answer.json().await.map(Ok).map_err(broken);
         }
         let Problem { title, detail, .. } = answer.json().await.map_err(broken)?;
-        Ok(Err(format!("{title}: {detail}")))
+        Ok(Err(format!("{title}: {}", detail.as_str())))
     }
 }

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::fmt;
 use std::str::FromStr;
 
+use folkmoot_detail::detail;
 use serde::{Deserialize, Deserializer, Serialize, de};
 use utoipa::ToSchema;
 
@@ -40,9 +41,7 @@ impl FromStr for Currency {
         iso_currency::Currency::from_code(code)
             .map(Self)
             .ok_or_else(|| {
-                Rule::Invalid.because(format!(
-                    "{code:?} is not an ISO 4217 currency code, such as EUR"
-                ))
+                Rule::Invalid.because(detail!("currency-unknown", code = format!("{code:?}")))
             })
     }
 }
@@ -131,8 +130,10 @@ impl Money {
         ensure!(
             (-MAX_CENTS..=MAX_CENTS).contains(&self.cents),
             Invalid,
-            "{what} is {self}, which exceeds the limit of {}",
-            self.currency.cents(MAX_CENTS)
+            "amount-too-large",
+            what,
+            amount = self,
+            most = self.currency.cents(MAX_CENTS)
         );
         Ok(self)
     }
@@ -142,12 +143,17 @@ impl Money {
         ensure!(
             self.cents >= 0,
             NegativeAmount,
-            "{what} is {self}; only a correction may be negative"
+            "amount-negative",
+            what,
+            amount = self
         );
         ensure!(
             self.currency == taken,
             OtherCurrency,
-            "{what} is {self}, and must be in {taken}"
+            "other-currency",
+            what,
+            amount = self,
+            taken
         );
         self.check_size(what)
     }
@@ -173,7 +179,7 @@ impl FromStr for Money {
 
     fn from_str(text: &str) -> Result<Self, Refusal> {
         let unreadable =
-            || Rule::Invalid.because(format!("{text:?} is not an amount such as 12.50EUR"));
+            || Rule::Invalid.because(detail!("amount-unreadable", text = format!("{text:?}")));
         let (number, code) = text.split_at(text.find(char::is_alphabetic).ok_or_else(unreadable)?);
         let number = number.trim();
         let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
@@ -183,7 +189,10 @@ impl FromStr for Money {
         ensure!(
             fraction.len() <= decimals,
             Invalid,
-            "{text:?} has more than the {decimals} decimal places that {currency} allows"
+            "too-many-decimals",
+            text = format!("{text:?}"),
+            decimals,
+            currency
         );
         format!("{whole}{fraction:0<decimals$}")
             .parse()

@@ -1,6 +1,7 @@
 //! Motions that cooperatives vote on, and proofs of their decisions.
 
 use chrono::{DateTime, Utc};
+use folkmoot_detail::detail;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
@@ -82,7 +83,7 @@ impl Motion {
             .iter()
             .filter_map(|one| Some((*one, self.proof_of(one.from, proofs).ok()?)));
         let (paid, proof) = proven.next().ok_or_else(|| {
-            Rule::Unproven.because(format!("no treasury has paid for {}", self.document))
+            Rule::Unproven.because(detail!("nobody-paid", document = self.document))
         })?;
         self.payments.retain(|one| one.from != paid.from);
         self.deciders.retain(|one| *one != paid.from);
@@ -94,17 +95,15 @@ impl Motion {
             .iter()
             .find(|proof| proof.cooperative == decider && proof.document == self.document);
         let proof = proof.ok_or_else(|| {
-            Rule::Unproven.because(format!(
-                "cooperative {decider} has not adopted {}",
-                self.document
-            ))
+            Rule::Unproven.because(detail!("not-adopted", decider, document = self.document))
         })?;
         ensure!(
             proof.sha256 == self.sha256,
             Unproven,
-            "cooperative {decider} adopted the hash {}, but the hash of the terms is {}",
-            proof.sha256,
-            self.sha256
+            "other-terms-adopted",
+            decider,
+            adopted = proof.sha256,
+            expected = self.sha256
         );
         Ok(proof.clone())
     }

@@ -118,7 +118,10 @@ impl Location {
             ensure!(
                 degrees.abs() <= most,
                 Invalid,
-                "{what} is {degrees}, and must be between -{most} and {most}"
+                "degrees-out-of-range",
+                what,
+                degrees,
+                most
             );
         }
         Ok(())

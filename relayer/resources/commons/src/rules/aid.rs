@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use folkmoot_detail::detail;
+
 use super::context::Context;
 use crate::limits::check_name;
 use crate::{AidAcceptance, AidRequest, Fact, MutualAid, Refusal, Rule, Status, ensure};
@@ -27,8 +29,8 @@ impl MutualAid {
                 ensure!(
                     ctx.acting_cooperative() != home,
                     OtherSide,
-                    "{} can't offer help on its own request",
-                    ctx.name_of(home)
+                    "aid-to-itself",
+                    cooperative = ctx.name_of(home)
                 );
                 check_name("help", &offer.help)?;
                 offer
@@ -40,7 +42,7 @@ impl MutualAid {
             (Fact::AidAccepted(AidAcceptance { cooperative }), Status::Open) => {
                 let offer = self.offers.get(cooperative).ok_or_else(|| {
                     let name = ctx.name_of(*cooperative);
-                    Rule::Unknown.because(format!("{name} has made no offer"))
+                    Rule::Unknown.because(detail!("aid-not-offered", name))
                 })?;
                 ctx.set_participants(home, [*cooperative])?;
                 ctx.head.amount = offer.amount;
@@ -57,8 +59,8 @@ impl MutualAid {
                 ensure!(
                     ctx.head.motion.is_none(),
                     OutOfTurn,
-                    "the money for {:?} has not been paid yet",
-                    ctx.head.title
+                    "aid-not-paid",
+                    title = format!("{:?}", ctx.head.title)
                 );
                 ctx.confirm()?;
                 ctx.transition_to(Status::Fulfilled);

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use folkmoot_detail::detail;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::error::not_found;
 use crate::{
     Actor, Aggregate, Command, Fact, Kind, Permission, Refusal, Role, Rule, State, ensure,
 };
@@ -60,20 +60,21 @@ impl Caller {
         ensure!(
             permission != Permission::Conclude,
             Forbidden,
-            "only the server can record this event, once it has the required decisions or confirmations"
+            "server-event-only"
         );
         ensure!(
             permission != Permission::TakePart || self.roles != [Role::Guest].into(),
             Forbidden,
-            "{} is a guest; become a member on the Profile page or with `folkmoot coop enrol`",
-            self.wallet
+            "guest-must-enrol",
+            wallet = self.wallet
         );
         ensure!(
             self.may(permission),
             Forbidden,
-            "the permission {permission} needs one of the roles {}, and {} has none of them",
-            roles(),
-            self.wallet
+            "permission-missing",
+            permission,
+            roles = roles(),
+            wallet = self.wallet
         );
         Ok(())
     }
@@ -84,10 +85,7 @@ impl Caller {
     /// The caller has no seat in a registered cooperative.
     pub fn acting(&self) -> Result<Actor, Refusal> {
         self.actor.ok_or_else(|| {
-            Rule::Forbidden.because(format!(
-                "{} has no seat in a registered cooperative of this server",
-                self.wallet
-            ))
+            Rule::Forbidden.because(detail!("no-registered-seat", wallet = self.wallet))
         })
     }
 
@@ -114,7 +112,7 @@ impl Caller {
         state
             .get(id)
             .filter(|aggregate| self.sees(aggregate))
-            .ok_or_else(|| not_found("aggregate", id))
+            .ok_or_else(|| Rule::Unknown.because(detail!("no-aggregate", id)))
     }
 }
 

@@ -3,11 +3,11 @@
 //! The checks for conflicts with other bookings are in `overlap`.
 
 use chrono::{DateTime, TimeDelta, Utc};
+use folkmoot_detail::{Detail, detail};
 use uuid::Uuid;
 
 use super::context::{Context, Mode, distinct};
 use super::overlap;
-use crate::error::not_found;
 use crate::schedule::{MAX_DAYS_AHEAD, time_in};
 use crate::{
     Access, Booking, BookingRequest, Fact, Money, Period, Refusal, Resource, Return, Rule, Share,
@@ -29,15 +29,16 @@ impl BookingRequest {
         ensure!(
             !period.is_too_far_ahead(ctx.now),
             Invalid,
-            "the period {} is more than {MAX_DAYS_AHEAD} days ahead",
-            period.in_zone(zone)
+            "period-too-far-ahead",
+            period = period.in_zone(zone),
+            max_days_ahead = MAX_DAYS_AHEAD
         );
         ensure!(
             !period.is_past(ctx.now),
             Invalid,
-            "the period {} is in the past; it is now {}",
-            period.in_zone(zone),
-            time_in(zone, ctx.now)
+            "period-past",
+            period = period.in_zone(zone),
+            now = time_in(zone, ctx.now)
         );
         // Only the owner's server checks opening hours, because earlier releases interpret some rules differently.
         if ctx.mode == Mode::Command && !ctx.state.is_open(self.resource_id, period) {
@@ -47,8 +48,9 @@ impl BookingRequest {
         ensure!(
             self.meets_requirements || resource.requirements.is_empty(),
             Invalid,
-            "confirm that you meet the requirements for {name}: {}",
-            resource.requirements.join("; ")
+            "requirements-unconfirmed",
+            name,
+            requirements = resource.requirements.join("; ")
         );
         Ok(())
     }
@@ -60,9 +62,9 @@ fn closed_error(resource: &Resource, period: Period, next: Option<Period>) -> Re
     let asked = period.in_zone(zone);
     Rule::Closed.because(match next.map(|open| open.in_zone(zone)) {
         Some(open) => {
-            format!("{name} is not available for the whole period {asked}; it is open {open}")
+            detail!("closed-but-open-at", name, period = asked, open)
         }
-        None => format!("{name} is not available for the whole period {asked}"),
+        None => detail!("closed-in-period", name, period = asked),
     })
 }
 
@@ -87,7 +89,8 @@ impl Booking {
         ensure!(
             offer.public || !is_shared,
             Invalid,
-            "{name} is internal, so no other cooperative can share its cost"
+            "internal-cost-shared",
+            name
         );
         let asked = (resource.access_model == Access::OnRequest).then_some(owner);
         let confirmers = distinct(sharers.chain(asked).filter(|one| *one != booker));
@@ -103,7 +106,8 @@ impl Booking {
                 ensure!(
                     resource.access_model != Access::ByExchange || booker == owner,
                     Unproven,
-                    "{name} can only be booked under an exchange; propose one"
+                    "exchange-needed",
+                    name
                 );
                 let zone = ctx.zone_of(offer.id);
                 ctx.head.amount = booking
@@ -146,9 +150,10 @@ impl Booking {
         // Later dates aren't known here, so the sum covers only part of the series.
         self.apply_mandates(&mut ctx, Some(whole))
             .map_err(|Refusal { rule, detail }| {
-                rule.because(format!(
-                    "the series exceeds a mandate with the booking {}; up to that date, {detail}",
-                    self.local_period(&ctx)
+                rule.because(detail!(
+                    "series-exceeds-mandate",
+                    period = self.local_period(&ctx),
+                    reason = detail
                 ))
             })
     }
@@ -160,7 +165,7 @@ impl Booking {
             .filter(|one| one.head.participants.contains(&ctx.acting_cooperative()));
         let (head, exchange) = found
             .and_then(|one| Some((&one.head, one.exchange()?)))
-            .ok_or_else(|| not_found("exchange", id))?;
+            .ok_or_else(|| Rule::Unknown.because(detail!("no-exchange", id)))?;
         let BookingRequest {
             resource_id,
             period,
@@ -169,14 +174,16 @@ impl Booking {
         ensure!(
             head.status == Status::Approved,
             Unproven,
-            "exchange {id} is {}, and must be approved",
-            head.status
+            "exchange-not-approved",
+            id,
+            status = head.status
         );
         ensure!(
             exchange.proposal.resource_id == resource_id
                 && head.participants == ctx.head.participants,
             Unproven,
-            "exchange {id} is about another resource or between other cooperatives"
+            "exchange-differs",
+            id
         );
         ensure!(
             exchange
@@ -184,8 +191,9 @@ impl Booking {
                 .requested_period
                 .is_none_or(|days| days.covers(ctx.zone_of(resource_id), period)),
             Unproven,
-            "exchange {id} does not cover the time {}",
-            self.local_period(ctx)
+            "exchange-misses-period",
+            id,
+            period = self.local_period(ctx)
         );
         if let Some(cost) = &mut self.cost_model {
             cost.deposit = exchange.deposit;
@@ -270,10 +278,10 @@ impl Booking {
         ensure!(
             period.start - ctx.now <= early,
             OutOfTurn,
-            "{} is booked {}, and can't be handed over more than {} hours early",
-            ctx.head.title,
-            self.local_period(ctx),
-            early.num_hours()
+            "handover-too-early",
+            title = ctx.head.title,
+            period = self.local_period(ctx),
+            hours = early.num_hours()
         );
         if ctx.confirm()? {
             ctx.transition_to(Status::InUse);
@@ -293,9 +301,9 @@ impl Booking {
         ensure!(
             ctx.acting_cooperative() == owner || ctx.head.awaiting.contains(&owner),
             OutOfTurn,
-            "{} says that it has handed {} over; confirm that, or raise a dispute",
-            ctx.name_of(owner),
-            ctx.head.title
+            "handed-over",
+            name = ctx.name_of(owner),
+            title = ctx.head.title
         );
         let Period { start, end } = self.request.period;
         let is_booker_at_fault =
@@ -330,7 +338,9 @@ impl Booking {
             ensure!(
                 damage.cents <= deposit.cents,
                 Invalid,
-                "the damage of {damage} exceeds the deposit of {deposit}; raise a dispute to claim more"
+                "damage-above-deposit",
+                damage,
+                deposit
             );
         }
         if damage != self.damage {
@@ -350,7 +360,7 @@ impl Booking {
         Ok(())
     }
 
-    fn local_period(&self, ctx: &Context<'_>) -> String {
+    fn local_period(&self, ctx: &Context<'_>) -> Detail {
         (self.request.period).in_zone(ctx.zone_of(self.request.resource_id))
     }
 

@@ -2,12 +2,12 @@
 
 use chrono::{DateTime, TimeDelta, Utc};
 use chrono_tz::Tz;
+use folkmoot_detail::{Detail, detail};
 use serde::Serialize;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
-use crate::error::not_found;
 use crate::limits::check_name;
 use crate::{
     Command, Currency, Head, Money, Motion, Payment, Proof, Refusal, Rule, State, Status, ensure,
@@ -91,16 +91,16 @@ impl Context<'_> {
         let names = || {
             allowed
                 .iter()
-                .map(|one| self.name_of(*one))
-                .collect::<Vec<_>>()
-                .join(" or ")
+                .map(|cooperative| Detail::from(self.name_of(*cooperative)))
+                .reduce(|first, second| detail!("either", first, second))
+                .unwrap_or_default()
         };
         ensure!(
             allowed.contains(&self.acting_cooperative()),
             OtherSide,
-            "this step can only be taken by {}, not by {}",
-            names(),
-            self.name_of(self.acting_cooperative())
+            "step-of-other-side",
+            sides = names(),
+            cooperative = self.name_of(self.acting_cooperative())
         );
         Ok(())
     }
@@ -114,8 +114,10 @@ impl Context<'_> {
 
     pub(crate) fn out_of_turn(&self) -> Refusal {
         let Head { title, status, .. } = &self.head;
-        Rule::OutOfTurn.because(format!(
-            "{title:?} is {status}, so this step is not possible now"
+        Rule::OutOfTurn.because(detail!(
+            "step-impossible",
+            title = format!("{title:?}"),
+            status
         ))
     }
 
@@ -239,16 +241,16 @@ impl Context<'_> {
                 .iter()
                 .find(|proof| proof.cooperative == id);
             let (proof, mandate) = mandate_of(self.state, id, named)?;
-            let mandate = mandate.ok_or_else(|| {
-                Rule::Unproven.because(format!(
-                    "{name} requires a vote on every agreement; propose an exchange"
-                ))
-            })?;
+            let mandate =
+                mandate.ok_or_else(|| Rule::Unproven.because(detail!("vote-required", name)))?;
             if let Some(most) = liability(id).filter(|most| most.cents > 0) {
                 ensure!(
                     most.currency == mandate.currency && most.cents <= mandate.cents,
                     Unproven,
-                    "this could cost {name} {most}, but its members can commit only {mandate} without a vote; propose an exchange"
+                    "above-mandate",
+                    name,
+                    most,
+                    mandate
                 );
             }
             self.head.proofs.push(proof.clone());
@@ -275,5 +277,5 @@ fn mandate_of<'s>(
     decided
         .filter(|(proof, _)| named.is_none_or(|named| named == *proof))
         .last()
-        .ok_or_else(|| not_found("such decision of cooperative", id))
+        .ok_or_else(|| Rule::Unknown.because(detail!("no-decision", id)))
 }

@@ -23,14 +23,10 @@ impl Arrangements {
         ensure!(
             host.is_some_and(is_host),
             Invalid,
-            "server is {:?}, and must be an origin such as https://commons.example.coop",
-            self.server
+            "server-not-an-origin",
+            server = format!("{:?}", self.server)
         );
-        ensure!(
-            !self.stewards.is_empty(),
-            Invalid,
-            "stewards is empty, and needs at least one seat"
-        );
+        ensure!(!self.stewards.is_empty(), Invalid, "stewards-empty");
         self.mandate
             .iter()
             .try_for_each(|most| most.check("mandate", tender.currency).map(drop))
@@ -61,14 +57,11 @@ impl Cooperative {
         ensure!(
             domain.contains('.') && domain.split('.').all(is_label),
             Invalid,
-            "domain is {domain:?}, and must be in lower case like bakery.coop"
+            "domain-invalid",
+            domain = format!("{domain:?}")
         );
         check_name("denom", &tender.denom)?;
-        ensure!(
-            tender.units_per_cent > 0,
-            Invalid,
-            "units_per_cent is 0, and must be 1 or more"
-        );
+        ensure!(tender.units_per_cent > 0, Invalid, "units-per-cent-zero");
         arrangements.check(tender)?;
         ctx.head.public = true;
         ctx.propose("registration", registration);
@@ -124,16 +117,16 @@ impl Registration {
             ensure!(
                 other.group != self.group,
                 Duplicate,
-                "group {} has already joined as {}",
-                self.group,
-                other.legal_name
+                "group-already-joined",
+                group = self.group,
+                name = other.legal_name
             );
             ensure!(
                 other.domain != self.domain,
                 Duplicate,
-                "the domain {} is already used by {}",
-                self.domain,
-                other.legal_name
+                "domain-taken",
+                domain = self.domain,
+                name = other.legal_name
             );
         }
         Ok(())

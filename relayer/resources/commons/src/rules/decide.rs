@@ -1,10 +1,10 @@
 //! The entry points of the rules: turns a command into an event, and verifies an event by replaying it.
 
 use chrono::{DateTime, Datelike, Utc};
+use folkmoot_detail::detail;
 
 use super::context::{Context, Mode};
 use super::{dispute, overlap, resource_changes};
-use crate::error::not_found;
 use crate::limits::check_input;
 use crate::{
     Aggregate, Body, Booking, Command, Cooperative, Dispute, Event, Exchange, Fact, Head,
@@ -40,16 +40,17 @@ pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<De
                 .next_in_line(request.resource_id, request.period)
                 .is_none(),
             Taken,
-            "somebody is waiting for {} {}",
-            decided.aggregate.head.title,
-            request.period.in_zone(state.zone(request.resource_id))
+            "somebody-waiting",
+            title = decided.aggregate.head.title,
+            period = request.period.in_zone(state.zone(request.resource_id))
         );
     }
     if let Fact::BookingQueued(request) = &command.fact {
         ensure!(
             state.waiting(request.resource_id).count() < MAX_LIST,
             Taken,
-            "the waiting list is full: it has {MAX_LIST} places"
+            "waiting-list-full",
+            max_list = MAX_LIST
         );
     }
     // Leaving out the damage is more often an oversight than a denial.
@@ -57,9 +58,7 @@ pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<De
         && let Some(before) = state.get(command.aggregate_id)
         && let Some(named) = before.booking().and_then(|booking| booking.damage)
     {
-        return Err(Rule::Invalid.because(format!(
-            "damage of {named} was reported; enter the same amount to agree, or a different amount, which may be 0"
-        )));
+        return Err(Rule::Invalid.because(detail!("damage-already-reported", named)));
     }
     if let Some(booking) = decided
         .aggregate
@@ -102,14 +101,17 @@ fn check_disputes(state: &State, command: &Command, after: &Aggregate) -> Result
         ensure!(
             *status != Status::Annulled,
             Unproven,
-            "exchange {id} is {status}, and must be approved"
+            "exchange-not-approved",
+            id,
+            status
         );
     }
     let mut concerned = state.get(head.id).into_iter().chain(exchange);
     match concerned.find_map(|one| state.held_by(one)) {
-        Some(dispute) => Err(Rule::Disputed.because(format!(
-            "{:?} is suspended until dispute {dispute} is resolved",
-            head.title
+        Some(dispute) => Err(Rule::Disputed.because(detail!(
+            "suspended-by-dispute",
+            title = format!("{:?}", head.title),
+            dispute
         ))),
         None => Ok(()),
     }
@@ -137,8 +139,8 @@ fn replay_as(mode: Mode, state: &State, event: &Event) -> Result<Decided, Refusa
     ensure!(
         decided.event == *event,
         Invalid,
-        "the rules give event {} other participants, proofs or another amount",
-        event.event_id
+        "event-differs",
+        event = event.event_id
     );
     Ok(decided)
 }
@@ -169,8 +171,10 @@ fn execute(
         ensure!(
             expected == ctx.head.version,
             Stale,
-            "{id} has version {}, not {expected}",
-            ctx.head.version
+            "version-differs",
+            id,
+            version = ctx.head.version,
+            expected
         );
     }
     let body = match before {
@@ -181,16 +185,16 @@ fn execute(
         Permission::Conclude => ensure!(
             actor.member.is_none() && actor.cooperative == ctx.head.home,
             Forbidden,
-            "only the server of {} can record {}",
-            ctx.name_of(ctx.head.home),
-            fact.name()
+            "home-server-only",
+            cooperative = ctx.name_of(ctx.head.home),
+            fact = fact.name()
         ),
         _ => ensure!(
             actor.member.is_some()
                 || matches!(fact, Fact::DisputeRaised(_) | Fact::RolesAssigned(_)),
             Forbidden,
-            "only a member can submit {}",
-            fact.name()
+            "members-only",
+            fact = fact.name()
         ),
     }
     let head = Head {
@@ -203,8 +207,9 @@ fn execute(
         ensure!(
             !matches!(event.valueflows, ValueFlows::Commitment | ValueFlows::Event),
             Unproven,
-            "{} needs a decision by cooperative {lacking}",
-            fact.name()
+            "decision-missing",
+            fact = fact.name(),
+            lacking
         );
     }
     Ok(Decided {
@@ -227,7 +232,7 @@ fn check_form(state: &State, command: &Command, now: DateTime<Utc>) -> Result<()
         .get(*aggregate_id)
         .is_some_and(|one| !one.head.public && !one.head.participants.contains(&actor.cooperative))
     {
-        return Err(not_found("aggregate", *aggregate_id));
+        return Err(Rule::Unknown.because(detail!("no-aggregate", id = aggregate_id)));
     }
     let is_own = match fact {
         // The actor's cooperative has this same id, so it can't be derived. Its UUID version keeps it apart from
@@ -235,22 +240,19 @@ fn check_form(state: &State, command: &Command, now: DateTime<Utc>) -> Result<()
         Fact::CooperativeProposed(_) => event_id.get_version() != Some(uuid::Version::Sha1),
         _ => *event_id == actor.id_of(command.key_hash),
     };
-    ensure!(
-        is_own,
-        Invalid,
-        "the id {event_id} does not match the actor and the idempotency key"
-    );
+    ensure!(is_own, Invalid, "event-id-differs", event_id);
     ensure!(
         (2000..=9999).contains(&now.year()),
         Invalid,
-        "the time {now} is not in the years 2000 to 9999"
+        "time-out-of-range",
+        now
     );
     match (fact, actor.member) {
         (Fact::ProfileChanged(_), None) => {}
         (Fact::DisputeRaised(complaint), None) => ensure!(
             !complaint.evidence.concat().contains('\0'),
             Invalid,
-            "evidence has a null character"
+            "evidence-with-null"
         ),
         _ => check_input(fact)?,
     }
@@ -313,7 +315,7 @@ fn create(ctx: &mut Context<'_>) -> Result<Body, Refusal> {
     };
     Ok(match &command.fact {
         _ if id != command.aggregate_id => {
-            return Err(not_found("aggregate", command.aggregate_id));
+            return Err(Rule::Unknown.because(detail!("no-aggregate", id = command.aggregate_id)));
         }
         Fact::CooperativeProposed(data) => Body::Cooperative(Cooperative::create(ctx, data)?),
         Fact::MemberRegistered(data) => Body::Member(Member::create(ctx, data)?),
@@ -327,10 +329,7 @@ fn create(ctx: &mut Context<'_>) -> Result<Body, Refusal> {
         Fact::InvestmentProposed(data) => Body::Investment(Investment::create(ctx, data)?),
         Fact::DisputeRaised(data) => Body::Dispute(Dispute::create(ctx, data)?),
         other => {
-            return Err(Rule::Invalid.because(format!(
-                "{} creates nothing, so it needs an aggregate_id",
-                other.name()
-            )));
+            return Err(Rule::Invalid.because(detail!("aggregate-id-missing", fact = other.name())));
         }
     })
 }
@@ -343,12 +342,9 @@ fn apply(ctx: &mut Context<'_>, mut body: Body) -> Result<Body, Refusal> {
     let is_over = ctx.head.lapses_at.is_some_and(|at| at <= ctx.now);
     match fact {
         Fact::Lapsed(_) if !is_over => return Err(ctx.out_of_turn()),
-        Fact::BookingConfirmed(_) | Fact::BookingOffered(_) => ensure!(
-            !is_over,
-            OutOfTurn,
-            "the hold on {} has expired",
-            ctx.head.title
-        ),
+        Fact::BookingConfirmed(_) | Fact::BookingOffered(_) => {
+            ensure!(!is_over, OutOfTurn, "hold-expired", title = ctx.head.title)
+        }
         _ => {}
     }
     match (fact, &mut body) {

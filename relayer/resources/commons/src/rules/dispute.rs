@@ -1,7 +1,8 @@
 //! Raises and resolves disputes, annuls agreements and records corrections.
 
+use folkmoot_detail::detail;
+
 use super::context::Context;
-use crate::error::not_found;
 use crate::limits::check_name;
 use crate::{
     Aggregate, Annulment, Body, Complaint, Correction, Dispute, Fact, Head, Refusal, Rule, Status,
@@ -27,7 +28,7 @@ impl Dispute {
                 ensure!(
                     !resolution.agreement.trim().is_empty(),
                     Invalid,
-                    "agreement is empty"
+                    "agreement-empty"
                 );
                 ctx.propose(
                     "resolution",
@@ -45,7 +46,7 @@ impl Dispute {
                 ensure!(
                     ctx.head.initiator.member.is_some(),
                     OutOfTurn,
-                    "a dispute raised by a server can't be withdrawn; propose a resolution instead"
+                    "dispute-raised-by-server"
                 );
                 ctx.transition_to(Status::Withdrawn);
             }
@@ -82,13 +83,15 @@ pub(crate) fn annul(
         .state
         .get(*dispute)
         .filter(|one| one.head.status == Status::Resolved);
-    let resolved = resolved.ok_or_else(|| not_found("resolved dispute", *dispute))?;
+    let resolved = resolved
+        .ok_or_else(|| Rule::Unknown.because(detail!("no-resolved-dispute", id = dispute)))?;
     let both = resolved.dispute().zip(ctx.state.get(ctx.head.id));
     ensure!(
         both.is_some_and(|(one, subject)| one.annuls(&resolved.head, subject)),
         Unproven,
-        "dispute {dispute} does not annul {}",
-        ctx.head.id
+        "dispute-does-not-annul",
+        dispute,
+        id = ctx.head.id
     );
     ctx.head.proofs.extend_from_slice(&resolved.head.proofs);
     ctx.transition_to(Status::Annulled);
@@ -101,9 +104,9 @@ impl Correction {
         ensure!(
             (1..=ctx.head.version).contains(&self.version),
             Invalid,
-            "version is {}, and must be between 1 and {}",
-            self.version,
-            ctx.head.version
+            "version-out-of-range",
+            version = self.version,
+            last = ctx.head.version
         );
         self.amount
             .map(|amount| amount.check_size("amount"))
@@ -114,9 +117,7 @@ impl Correction {
                 ctx.require_status(&[Status::Recorded, Status::Confirmed])?;
                 labour.set_minutes(ctx, minutes)
             }
-            (Some(_), _) => {
-                Err(Rule::Invalid.because("minutes can only be corrected on a labour record"))
-            }
+            (Some(_), _) => Err(Rule::Invalid.because(detail!("minutes-need-labour"))),
         }
     }
 }

@@ -15,18 +15,19 @@ impl Days {
         ensure!(
             self.count() <= MAX_DAYS,
             Invalid,
-            "an exchange can last at most {MAX_DAYS} days, but {first} to {last} is {} days",
-            self.count()
+            "exchange-too-long",
+            most = MAX_DAYS,
+            first,
+            last,
+            days = self.count()
         );
-        ensure!(
-            last >= today,
-            Invalid,
-            "end_date {last} is in the past; today is {today} in {zone}"
-        );
+        ensure!(last >= today, Invalid, "exchange-past", last, today, zone);
         ensure!(
             (first - today).num_days() <= MAX_DAYS_AHEAD,
             Invalid,
-            "start_date {first} is more than {MAX_DAYS_AHEAD} days ahead"
+            "exchange-too-far-ahead",
+            first,
+            most = MAX_DAYS_AHEAD
         );
         Ok(())
     }
@@ -44,25 +45,27 @@ impl Exchange {
         ensure!(
             requester != owner,
             Invalid,
-            "an exchange is between two cooperatives, and {} is on both sides",
-            ctx.name_of(owner)
+            "exchange-with-itself",
+            cooperative = ctx.name_of(owner)
         );
         ctx.set_participants(owner, [requester])?;
         let (offer, resource) = ctx.state.resource(proposal.resource_id, requester)?;
         ensure!(
             offer.home == owner,
             Invalid,
-            "{} belongs to {}, not to {}",
-            resource.name,
-            ctx.name_of(offer.home),
-            ctx.name_of(owner)
+            "other-owner",
+            resource = resource.name,
+            owner = ctx.name_of(offer.home),
+            giver = ctx.name_of(owner)
         );
         if let Some(days) = proposal.requested_period {
             let (start_date, end_date) = (days.start_date, days.end_date);
             ensure!(
                 start_date <= end_date,
                 Invalid,
-                "end_date {end_date} is before start_date {start_date}"
+                "end-before-start",
+                end_date,
+                start_date
             );
             if ctx.mode == Mode::Command {
                 days.check(resource.zone(), ctx.now)?;
@@ -102,9 +105,9 @@ impl Exchange {
                 ensure!(
                     done.step == self.steps_done + 1,
                     OutOfTurn,
-                    "the next step is {}, not {}",
-                    self.steps_done + 1,
-                    done.step
+                    "step-out-of-order",
+                    next = self.steps_done + 1,
+                    step = done.step
                 );
                 if ctx.confirm()? {
                     self.steps_done += 1;

@@ -19,11 +19,7 @@ impl Investment {
             whole.cents += tranche.check("a tranche", whole.currency)?.cents;
             whole.check_size("the sum of the tranches")?;
         }
-        ensure!(
-            whole.cents > 0,
-            Invalid,
-            "the tranches must add up to more than 0"
-        );
+        ensure!(whole.cents > 0, Invalid, "tranches-zero");
         ctx.head.amount = Some(whole);
         ctx.propose("investment", proposal);
         Ok(Self {

@@ -18,14 +18,15 @@ impl Labour {
         ensure!(
             (self.date - ctx.now.date_naive()).num_days() <= 1,
             Invalid,
-            "date is {}, which is in the future",
-            self.date
+            "date-in-future",
+            date = self.date
         );
         ensure!(
             ctx.mode != Mode::Command || self.date.year() >= FIRST_YEAR,
             Invalid,
-            "date is {}, which is before the year {FIRST_YEAR}",
-            self.date
+            "date-too-early",
+            date = self.date,
+            year = FIRST_YEAR
         );
         ctx.apply_mandates(|_| None)?;
         let mut labour = self.clone();
@@ -42,12 +43,14 @@ impl Labour {
         ensure!(
             (1..=MAX_MINUTES).contains(&minutes),
             Invalid,
-            "minutes is {minutes}, and must be between 1 and {MAX_MINUTES}"
+            "minutes-out-of-range",
+            minutes,
+            max_minutes = MAX_MINUTES
         );
         ensure!(
             ctx.command.actor == ctx.head.initiator,
             Forbidden,
-            "only the member who did the work can correct its minutes"
+            "minutes-of-other-member"
         );
         self.minutes = minutes;
         ctx.transition_to(Status::Recorded);
@@ -62,8 +65,8 @@ impl Labour {
                 ensure!(
                     ctx.command.actor != ctx.head.initiator,
                     OwnLabour,
-                    "{:?} is your own work; another member must confirm it",
-                    self.work
+                    "own-work",
+                    title = format!("{:?}", self.work)
                 );
                 ctx.confirm()?;
                 ctx.transition_to(Status::Confirmed);

@@ -31,7 +31,8 @@ impl Member {
                     ensure!(
                         matches!(role, Role::Member | Role::Coordinator),
                         Invalid,
-                        "the role {role} can't be assigned; choose member or coordinator"
+                        "role-not-assignable",
+                        role
                     );
                 }
                 self.roles.clone_from(roles);

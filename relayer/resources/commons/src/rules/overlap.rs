@@ -2,6 +2,7 @@
 //!
 //! The owner's server writes all bookings of a resource, so two servers can't grant the same period.
 
+use folkmoot_detail::detail;
 use uuid::Uuid;
 
 use super::context::Context;
@@ -19,10 +20,10 @@ pub(super) fn check_bookings(
         .booked(resource_id)
         .find(|booked| booked.overlaps(period))
     {
-        return Err(Rule::Taken.because(format!(
-            "{} is booked {}; choose another time, or join the waiting list",
-            ctx.head.title,
-            booked.in_zone(ctx.zone_of(resource_id))
+        return Err(Rule::Taken.because(detail!(
+            "already-booked",
+            title = ctx.head.title,
+            booked = booked.in_zone(ctx.zone_of(resource_id))
         )));
     }
     Ok(())
@@ -88,12 +89,8 @@ fn reserved_error(
     let head = state.in_memory_at(taken.place).map(|one| &one.head);
     let own = head.filter(|head| booker.is_some_and(|id| head.participants.contains(&id)));
     Rule::Taken.because(match own.map(|head| (head.id, head.status)) {
-        Some((id, Status::Proposed)) => format!(
-            "{title} is reserved {period} for exchange {id}, which is not approved; these days can't be booked until it is approved or withdrawn"
-        ),
-        Some(_) if taken.held_for == booker => format!(
-            "{title} is reserved {period}; choose another time, or book under the exchange that reserves it"
-        ),
-        _ => format!("{title} is reserved {period}; choose another time"),
+        Some((id, Status::Proposed)) => detail!("reserved-not-approved", title, period, id),
+        Some(_) if taken.held_for == booker => detail!("reserved-for-own-exchange", title, period),
+        _ => detail!("reserved-for-others", title, period),
     })
 }

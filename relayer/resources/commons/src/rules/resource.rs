@@ -18,7 +18,9 @@ impl Resource {
         ensure!(
             rules <= MAX_RULES,
             Invalid,
-            "availability_schedule has {rules} rules, at most {MAX_RULES} are allowed"
+            "too-many-schedule-rules",
+            rules,
+            max_rules = MAX_RULES
         );
         for rule in &self.availability_schedule {
             match ctx.mode {
@@ -30,7 +32,8 @@ impl Resource {
             ensure!(
                 hex::decode(photo).is_ok_and(|hash| hash.len() == 32),
                 Invalid,
-                "the photo {photo:?} is not a SHA-256 hash of 64 hex digits"
+                "photo-not-a-hash",
+                photo = format!("{photo:?}")
             );
         }
         if let Some(cost) = self.cost_model {
@@ -39,11 +42,7 @@ impl Resource {
                 .map(|deposit| deposit.check("deposit", currency))
                 .transpose()?;
             let percent = cost.cancellation.map_or(0, |rule| rule.fee_percent);
-            ensure!(
-                percent <= 100,
-                Invalid,
-                "fee_percent is {percent}, which exceeds the limit of 100"
-            );
+            ensure!(percent <= 100, Invalid, "fee-too-high", percent);
         }
         ctx.head.public = self.access_model != Access::Internal;
         Ok(self.clone())
@@ -57,7 +56,9 @@ impl Resource {
                 ensure!(
                     (old == Access::Internal) == (new == Access::Internal),
                     Invalid,
-                    "access_model can't change from {old} to {new}; withdraw the resource and register it again"
+                    "access-model-fixed",
+                    old,
+                    new
                 );
                 *self = revised.create(ctx)?;
             }

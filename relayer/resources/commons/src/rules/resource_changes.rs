@@ -3,6 +3,7 @@
 //! These checks apply to new commands only. They need all bookings, which only the owner's server has.
 
 use chrono::{DateTime, Utc};
+use folkmoot_detail::{Detail, detail};
 use uuid::Uuid;
 
 use crate::schedule::{OpeningHours, without};
@@ -57,12 +58,12 @@ fn check_change(
     };
     let named = broken.iter().take(MAX_NAMED);
     let named: Vec<_> = named.map(|one| one.head.id.to_string()).collect();
-    Err(Rule::Taken.because(format!(
-        "this change to {} affects {} of its bookings and exchanges, starting with {}; {}",
-        old.name,
-        broken.len(),
-        named.join(", "),
-        how_to_end(first)
+    Err(Rule::Taken.because(detail!(
+        "change-affects-bookings",
+        name = old.name,
+        count = broken.len(),
+        ids = named.join(", "),
+        remedy = how_to_end(first)
     )))
 }
 
@@ -116,22 +117,18 @@ fn undated_exchanges(state: &State, id: Uuid) -> impl Iterator<Item = &Aggregate
 }
 
 /// Returns the step by which the owner ends a booking or an exchange.
-fn how_to_end(one: &Aggregate) -> String {
+fn how_to_end(one: &Aggregate) -> Detail {
     let id = one.head.id;
     match one.held_days() {
-        Some((_, days)) if one.head.status == Status::Approved => format!(
-            "exchange {id} is approved, and ends after {} or when both cooperatives confirm its last step; to end it sooner, raise a dispute on its page or with `folkmoot exchange dispute {id} REASON`, then propose a resolution that ends the dealing, which both cooperatives must approve",
-            days.end_date
+        Some((_, days)) if one.head.status == Status::Approved => detail!(
+            "end-approved-exchange",
+            id,
+            last = days.end_date,
+            exchange = id
         ),
-        Some(_) => format!(
-            "first withdraw the proposed exchange on its page or with `folkmoot exchange withdraw {id}`"
-        ),
-        None if one.exchange().is_some() => format!(
-            "exchange {id} is approved and doesn't expire; both cooperatives must first confirm its last step, or you can raise a dispute on its page or with `folkmoot exchange dispute {id} REASON` and then withdraw the resource"
-        ),
-        None => format!(
-            "first cancel the booking on its page or with `folkmoot booking cancel {id}`, which costs the booker nothing"
-        ),
+        Some(_) => detail!("end-proposed-exchange", id),
+        None if one.exchange().is_some() => detail!("end-undated-exchange", id, exchange = id),
+        None => detail!("end-booking", id),
     }
 }
 

@@ -40,14 +40,16 @@ impl Command {
         ensure!(
             now <= until,
             Stale,
-            "the command expired at {until:?}, and it is now {now:?}; send it again"
+            "command-expired",
+            until = format!("{until:?}"),
+            now = format!("{now:?}")
         );
         if let Some(resource) = self.booked_resource(state) {
             ensure!(
                 cost_model == resource.cost_model,
                 Stale,
-                "the terms of {} have changed; review them and book again",
-                resource.name
+                "terms-changed",
+                title = resource.name
             );
         }
         Ok(())

@@ -10,15 +10,15 @@ impl Share {
         ensure!(
             !shares.is_empty() && shares.iter().all(|share| share.weight > 0),
             Invalid,
-            "shares needs at least one entry, each with a weight of 1 or more"
+            "shares-empty"
         );
         let mut named = BTreeSet::new();
         for Self { cooperative, .. } in shares {
             ensure!(
                 named.insert(cooperative),
                 Invalid,
-                "shares names {} twice",
-                ctx.name_of(*cooperative)
+                "shares-repeat-cooperative",
+                name = ctx.name_of(*cooperative)
             );
         }
         Ok(())

@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use chrono_tz::Tz;
+use folkmoot_detail::detail;
 
 use super::parser::{Parsed, Parser};
 use super::pattern::{Pattern, date_of};
@@ -29,16 +30,19 @@ impl Recurrence {
         .read()?;
         let last = local(zone, all[MAX_LIST - 1].start).date();
         Err(match (parsed.rule.get_count(), parsed.until) {
-            (Some(count), _) => Rule::Invalid.because(format!(
-                "COUNT is {count}, and a series has at most {MAX_LIST} dates; lower COUNT, and book the later dates as another series"
+            (Some(count), _) => {
+                Rule::Invalid.because(detail!("series-count-too-high", count, max_list = MAX_LIST))
+            }
+            (None, Some(_)) => Rule::Invalid.because(detail!(
+                "series-until-too-late",
+                rule = self.rrule,
+                max_list = MAX_LIST,
+                last
             )),
-            (None, Some(_)) => Rule::Invalid.because(format!(
-                "the series {} has more than {MAX_LIST} dates; set UNTIL to {last} or earlier, and book the later dates as another series",
-                self.rrule
-            )),
-            (None, None) => Rule::Invalid.because(format!(
-                "the series {} has more than {MAX_LIST} dates; end it with COUNT or UNTIL",
-                self.rrule
+            (None, None) => Rule::Invalid.because(detail!(
+                "series-endless",
+                rule = self.rrule,
+                max_list = MAX_LIST
             )),
         })
     }
@@ -68,7 +72,7 @@ impl Recurrence {
             }
             .read()?,
         );
-        let no_date = || Rule::Invalid.because(format!("the rule {} has no date", self.rrule));
+        let no_date = || Rule::Invalid.because(detail!("rule-has-no-date", rule = self.rrule));
         Ok((zone, pattern.ok_or_else(no_date)?))
     }
 

@@ -2,6 +2,7 @@
 
 use chrono::{NaiveDate, NaiveDateTime, TimeDelta, TimeZone, Timelike};
 use chrono_tz::Tz;
+use folkmoot_detail::detail;
 use rrule::{Frequency, RRule, Unvalidated};
 
 use super::Recurrence;
@@ -62,14 +63,16 @@ impl Parser<'_> {
         ensure!(
             text.len() <= MAX_TEXT,
             Invalid,
-            "{} has {} bytes, at most {MAX_TEXT} are allowed",
-            "rrule",
-            text.len()
+            "field-too-long",
+            what = "rrule",
+            bytes = text.len(),
+            limit = MAX_TEXT
         );
         ensure!(
             text.is_ascii(),
             Invalid,
-            "the rule {text:?} is not in ASCII"
+            "rule-not-in-ascii",
+            rule = format!("{text:?}")
         );
         let unfolded = unfold(text);
         let (mut rules, mut excluded) = (Vec::new(), Vec::new());
@@ -80,17 +83,17 @@ impl Parser<'_> {
                 "DTEND" => self.check_repeats(&line, self.recurrence.end)?,
                 "EXDATE" => excluded.extend(self.excluded(&line)?),
                 other => {
-                    return Err(Rule::Invalid.because(format!(
-                        "{other} is not supported in a rule; use RRULE, DTSTART, DTEND and EXDATE"
-                    )));
+                    return Err(
+                        Rule::Invalid.because(detail!("rule-line-unsupported", name = other))
+                    );
                 }
             }
         }
         ensure!(
             rules.len() == 1,
             Invalid,
-            "a rule needs exactly one RRULE, and this has {}",
-            rules.len()
+            "rule-needs-one-rrule",
+            count = rules.len()
         );
         Ok(Parsed {
             excluded,
@@ -155,7 +158,8 @@ impl Parser<'_> {
                 Frequency::Hourly | Frequency::Minutely | Frequency::Secondly
             ),
             Invalid,
-            "FREQ is {frequency}, and must be DAILY, WEEKLY, MONTHLY or YEARLY; give one rule for each time of day"
+            "rule-too-frequent",
+            frequency
         );
         // Some programs repeat the start's time of day in the rule.
         for (part, given, own) in [
@@ -166,30 +170,33 @@ impl Parser<'_> {
             ensure!(
                 given.iter().all(|one| u32::from(*one) == own),
                 Invalid,
-                "{part} is {}, and must be {own} because the first period starts at {} in {}; remove it or change the start, and give one rule for each time of day",
-                given
+                "rule-time-differs",
+                part,
+                given = given
                     .iter()
                     .map(u8::to_string)
                     .collect::<Vec<_>>()
                     .join(","),
-                start.time(),
-                self.zone
+                own,
+                start = start.time(),
+                zone = self.zone
             );
         }
         ensure!(
             matches!(frequency, Frequency::Monthly | Frequency::Yearly)
                 || !rule.get_by_weekday().iter().any(is_numbered),
             Invalid,
-            "a numbered day in BYDAY, such as 2TU, needs FREQ=MONTHLY or FREQ=YEARLY"
+            "rule-numbered-day"
         );
         let checked = (rule.clone()).validate(rrule::Tz::UTC.from_utc_datetime(&start));
         checked.map(drop).map_err(|error| self.unusable(&error))
     }
 
     fn unusable(&self, error: &rrule::RRuleError) -> Refusal {
-        Rule::Invalid.because(format!(
-            "the rule {:?} can't be used: {error}",
-            self.recurrence.rrule
+        Rule::Invalid.because(detail!(
+            "rule-unusable",
+            rule = format!("{:?}", self.recurrence.rrule),
+            error
         ))
     }
 
@@ -204,9 +211,11 @@ impl Parser<'_> {
         ensure!(
             given == own || is_date && given.date() == own.date(),
             Invalid,
-            "{} is {given} in {}, and the first period has {own}; make them agree",
-            line.name,
-            self.zone
+            "rule-start-differs",
+            name = line.name,
+            given,
+            zone = self.zone,
+            own
         );
         Ok(())
     }
@@ -218,8 +227,10 @@ impl Parser<'_> {
             ensure!(
                 given.time() == start,
                 Invalid,
-                "EXDATE {value} excludes nothing, because each period starts at {start} in {}",
-                self.zone
+                "rule-exdate-misses",
+                value,
+                start,
+                zone = self.zone
             );
             Ok(given.date())
         };
@@ -251,8 +262,10 @@ impl Parser<'_> {
 }
 
 fn unreadable_time(name: &str, value: &str) -> Refusal {
-    Rule::Invalid.because(format!(
-        "{name} has {value:?}, and needs a date or time such as 20270331 or 20270331T170000, with a Z for UTC"
+    Rule::Invalid.because(detail!(
+        "rule-time-unreadable",
+        name,
+        value = format!("{value:?}")
     ))
 }
 
@@ -262,7 +275,8 @@ fn check_day(day: &str) -> Result<(), Refusal> {
     ensure!(
         number.is_empty() || number.parse::<i16>().is_ok_and(|nth| nth != 0),
         Invalid,
-        "BYDAY has {day:?}, and needs a list such as MO,TU,WE or 2TU,-1FR"
+        "rule-day-unreadable",
+        value = format!("{day:?}")
     );
     Ok(())
 }

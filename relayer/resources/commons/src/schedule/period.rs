@@ -4,6 +4,7 @@ use std::fmt;
 
 use chrono::{DateTime, Datelike, SecondsFormat, TimeDelta, Utc};
 use chrono_tz::Tz;
+use folkmoot_detail::{Detail, detail};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -50,35 +51,37 @@ impl Period {
             if is_usual(self.start) && is_usual(self.end) {
                 self.in_zone(zone)
             } else {
-                self.to_string()
+                Detail::from(self)
             }
         };
         ensure!(
             self.start < self.end,
             Invalid,
-            "the period {} does not end after its start",
-            shown()
+            "period-empty",
+            period = shown()
         );
         ensure!(
             YEARS.contains(&self.start.year()),
             Invalid,
-            "the period {} does not start in the years {} to {}",
-            shown(),
-            YEARS.start(),
-            YEARS.end()
+            "period-out-of-range",
+            period = shown(),
+            first = YEARS.start(),
+            last = YEARS.end()
         );
         ensure!(
             self.end - self.start <= TimeDelta::days(MAX_DAYS),
             Invalid,
-            "the period {} is longer than {MAX_DAYS} days",
-            shown()
+            "period-too-long",
+            period = shown(),
+            max_days = MAX_DAYS
         );
         ensure!(
             [self.start, self.end]
                 .iter()
                 .all(|at| at.timestamp_subsec_nanos() == 0),
             Invalid,
-            "the period {self} is not in whole seconds"
+            "period-with-fraction",
+            period = self
         );
         Ok(self)
     }
@@ -100,9 +103,9 @@ impl Period {
     }
 
     /// Formats it like `Display`, but in local time with the UTC offset.
-    pub(crate) fn in_zone(self, zone: Tz) -> String {
+    pub(crate) fn in_zone(self, zone: Tz) -> Detail {
         let [start, end] = [self.start, self.end].map(|at| time_in(zone, at));
-        format!("from {start} to {end}")
+        detail!("period", start, end)
     }
 }
 

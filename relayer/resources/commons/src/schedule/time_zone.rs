@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, NaiveDateTime, NaiveTime, TimeDelta, TimeZone, Utc};
 use chrono_tz::{TZ_VARIANTS, Tz};
+use folkmoot_detail::detail;
 
 use crate::{Period, Refusal, Rule};
 
@@ -15,7 +16,7 @@ pub(crate) fn zone(name: &str) -> Result<Tz, Refusal> {
         .ok()
         .or_else(|| TZ_VARIANTS.iter().copied().find(is_named))
         .ok_or_else(|| {
-            Rule::Invalid.because(format!("{name:?} is not a time zone such as Europe/Madrid"))
+            Rule::Invalid.because(detail!("time-zone-unknown", name = format!("{name:?}")))
         })
 }
 

@@ -137,7 +137,8 @@ impl Scan {
             ensure!(
                 self.filter.steps + self.filter.bytes / STEP_BYTES <= MAX_STEPS,
                 Invalid,
-                "the search takes more than {MAX_STEPS} steps; choose a shorter time, a type, an owner or a place"
+                "search-too-slow",
+                most = MAX_STEPS
             );
             if is_match {
                 types[listing.resource_type as usize] += 1;

@@ -85,7 +85,8 @@ fn check_nesting(levels: usize) -> Result<(), Refusal> {
     ensure!(
         levels <= MAX_NESTING,
         Invalid,
-        "the query is nested more than {MAX_NESTING} levels deep, or a fragment contains itself"
+        "query-too-deep",
+        limit = MAX_NESTING
     );
     Ok(())
 }
@@ -159,7 +160,9 @@ impl Counter<'_> {
                     ensure!(
                         alias <= MAX_NAME,
                         Invalid,
-                        "a name or alias has {alias} bytes, at most {MAX_NAME} are allowed"
+                        "alias-too-long",
+                        bytes = alias,
+                        limit = MAX_NAME
                     );
                     has_arguments |= !field.arguments.is_empty();
                     (Some(&field.selection_set), self.list_length(field, is_root))
@@ -174,7 +177,8 @@ impl Counter<'_> {
             ensure!(
                 self.fields <= MAX_COST,
                 Invalid,
-                "the query has more than {MAX_COST} fields once its fragments and lists are expanded"
+                "query-too-many-fields",
+                limit = MAX_COST
             );
             if let Some(inner) = inner.filter(|inner| !inner.node.items.is_empty()) {
                 let stays_root = is_root && !matches!(selection.node, Selection::Field(_));
@@ -226,7 +230,8 @@ impl ResponseSize {
         ensure!(
             total <= MAX_MEGABYTES * 1_000_000,
             Invalid,
-            "the response would have more than {MAX_MEGABYTES} MB; ask for fewer records or fields"
+            "query-response-too-large",
+            limit = MAX_MEGABYTES
         );
         Ok(())
     }

@@ -130,8 +130,9 @@ impl Services {
             folkmoot_commons::ensure!(
                 one.event_data.len() <= MAX_EVENT_DATA,
                 Invalid,
-                "event_data has {} bytes, at most {MAX_EVENT_DATA} are allowed",
-                one.event_data.len()
+                "event-data-too-large",
+                bytes = one.event_data.len(),
+                limit = MAX_EVENT_DATA
             );
             let data: Value = serde_json::from_slice(&one.event_data).map_err(|error| {
                 Rule::Invalid.because(format!("event_data is not valid JSON: {error}"))
@@ -178,8 +179,8 @@ impl Services {
     ) -> Refusal {
         let is_unknown = |id: &uuid::Uuid| self.0.aggregate(caller, *id).is_err();
         if refusal.rule == Rule::Unknown && named.iter().any(is_unknown) {
-            refusal.detail +=
-                "; to create one, leave aggregate_id empty, and the server assigns it";
+            let advice = "to create one, leave aggregate_id empty, and the server assigns it";
+            refusal.detail = format!("{refusal}; {advice}").into();
         }
         refusal
     }
@@ -340,7 +341,7 @@ fn status(Refusal { rule, detail }: Refusal) -> Status {
         503 => Code::Unavailable,
         _ => Code::InvalidArgument,
     };
-    let mut status = Status::new(code, format!("{detail:.1000}"));
+    let mut status = Status::new(code, format!("{:.1000}", detail.as_str()));
     status.metadata_mut().insert(
         "folkmoot-rule",
         tonic::metadata::MetadataValue::from_static(rule.as_str()),

@@ -1,8 +1,11 @@
 //! The endpoints that other servers call. They are authenticated by seals, and are not in the OpenAPI document.
 
+use axum::body::Body;
 use axum::extract::State;
-use folkmoot_commons::{Command, Event};
-use folkmoot_hub::{Feed, FeedRequest};
+use axum::response::{IntoResponse, Response};
+use folkmoot_commons::Command;
+use folkmoot_http::ApiError;
+use folkmoot_hub::{Feed, FeedRequest, refusal_for_peer};
 
 use super::extract::{HubState, Json, Reply};
 
@@ -16,6 +19,13 @@ pub(crate) async fn feed(
 pub(crate) async fn forwarded(
     State(hub): HubState,
     Json(commands): Json<Vec<Command>>,
-) -> Reply<Json<Vec<Event>>> {
-    Ok(Json(hub.take_forwarded(commands).await?))
+) -> Response {
+    match hub.take_forwarded(commands).await {
+        Ok(events) => Json(events).into_response(),
+        Err(refusal) => {
+            let body = refusal_for_peer(&refusal).to_string();
+            let response = ApiError::from(refusal).into_response();
+            response.map(|_| Body::from(body))
+        }
+    }
 }

@@ -39,7 +39,8 @@ pub(super) async fn cooperative(
     ensure!(
         found.cooperative().is_some(),
         Unknown,
-        "there is no cooperative {id}"
+        "no-cooperative",
+        cooperative = id
     );
     Ok(versioned(&hub, found))
 }

@@ -7,6 +7,7 @@ use folkmoot_api::msg::LinkState;
 use folkmoot_api::wallet::Holder;
 use folkmoot_chain::Signer;
 use folkmoot_commons::{Command, Refusal, Rule, Seal, State, ensure};
+use folkmoot_detail::detail;
 use uuid::Uuid;
 
 use super::partners::Tenure;
@@ -62,9 +63,9 @@ impl GroupAccounts {
     /// Signs a text with a group's account.
     pub async fn seal(&self, group: &str, text: &str) -> Result<Seal, Refusal> {
         let (signer, model) = (self.signer(group), self.chain.model());
-        let (signer, known) = signer.zip(model.group(group)).ok_or_else(|| {
-            Rule::Forbidden.because(format!("this server has no account for group {group}"))
-        })?;
+        let (signer, known) = signer
+            .zip(model.group(group))
+            .ok_or_else(|| Rule::Forbidden.because(detail!("server-has-no-account", group)))?;
         let signed = folkmoot_wallets::sign_adr036(&*signer, &self.prefix, text)
             .await
             .map_err(|error| Rule::Unavailable.because(error))?;
@@ -72,7 +73,9 @@ impl GroupAccounts {
         ensure!(
             charter.charter.group_accounts.contains(&account),
             Forbidden,
-            "the charter of group {group} does not name this server's account {account}"
+            "account-not-in-charter",
+            group,
+            account
         );
         Ok(Seal {
             group: group.to_owned(),
@@ -132,7 +135,8 @@ impl GroupAccounts {
             ensure!(
                 model.group(group).is_some() || self.signer(group).is_none(),
                 Unavailable,
-                "the commons have not read group {group} yet"
+                "group-not-read",
+                group
             );
         }
         Ok(())

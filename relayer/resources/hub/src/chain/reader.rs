@@ -6,6 +6,7 @@ use chrono::{DateTime, Utc};
 use folkmoot_api::msg::{CharterView, LinkState, SeatView};
 use folkmoot_chain::{ChainError, Client, Node, Status};
 use folkmoot_commons::{Refusal, Rule, Seal, State, ensure};
+use folkmoot_detail::detail;
 use folkmoot_journal::Model;
 use folkmoot_protocol::reader::GroupReader;
 use tokio::sync::watch;
@@ -16,7 +17,7 @@ use crate::time::utc;
 
 fn node_unreachable(error: ChainError) -> Refusal {
     tracing::warn!(%error, "can't query the chain");
-    Rule::Unavailable.because("the server's node is not responding; try again soon")
+    Rule::Unavailable.because(detail!("server-node-gone"))
 }
 
 /// Whether a group has accepted this seat and still holds it.
@@ -66,19 +67,14 @@ impl ChainReader {
         match model.group(network) {
             Some(_) => Ok(model),
             None if network.is_empty() => Ok(model),
-            None => Err(Rule::Unavailable.because(format!(
-                "the commons have not read the network's group {network} yet; try again soon"
-            ))),
+            None => Err(Rule::Unavailable.because(detail!("network-not-read", group = network))),
         }
     }
 
     /// Returns the latest block time, which all servers use as their common clock.
     pub fn now(&self) -> Result<DateTime<Utc>, Refusal> {
         match self.model.borrow().now.at {
-            0 => {
-                Err(Rule::Unavailable
-                    .because("the server is still reading the chain; try again soon"))
-            }
+            0 => Err(Rule::Unavailable.because(detail!("server-starting"))),
             at => Ok(utc(at)),
         }
     }
@@ -184,9 +180,9 @@ impl ChainReader {
         ensure!(
             charter.as_ref().is_some_and(names),
             Forbidden,
-            "{} is not an account of group {}",
-            seal.account,
-            seal.group
+            "not-a-group-account",
+            account = seal.account,
+            group = seal.group
         );
         Ok(())
     }
@@ -208,8 +204,8 @@ impl ChainReader {
         ensure!(
             !groups.is_empty(),
             Forbidden,
-            "no group in the network {} has signed this request",
-            self.network
+            "request-unsigned",
+            network = self.network
         );
         Ok(groups)
     }

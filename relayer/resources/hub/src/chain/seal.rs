@@ -4,6 +4,7 @@ use cosmwasm_std::Binary;
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_commons::{Refusal, Rule, Seal};
+use folkmoot_detail::detail;
 
 /// Checks a seal's signature. It does not check that the account belongs to the group.
 pub(crate) fn check_signature(seal: &Seal, text: &str) -> Result<(), Refusal> {
@@ -12,9 +13,6 @@ pub(crate) fn check_signature(seal: &Seal, text: &str) -> Result<(), Refusal> {
         signature: Binary::from_base64(&seal.signature).unwrap_or_default(),
     };
     folkmoot_wallets::check_text_signature(&signed, text).map_err(|error| {
-        Rule::Forbidden.because(format!(
-            "the signature of group {} is invalid: {error}",
-            seal.group
-        ))
+        Rule::Forbidden.because(detail!("seal-invalid", group = seal.group, error))
     })
 }

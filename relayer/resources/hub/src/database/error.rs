@@ -1,6 +1,7 @@
 //! Database errors, and how callers see them.
 
 use folkmoot_commons::{Refusal, Rule};
+use folkmoot_detail::detail;
 
 /// An error from the commons database.
 #[derive(Debug, thiserror::Error)]
@@ -33,7 +34,6 @@ impl DatabaseError {
 impl From<DatabaseError> for Refusal {
     fn from(error: DatabaseError) -> Self {
         tracing::warn!(%error, "the database can't be used");
-        Rule::Unavailable
-            .because("the server's database is unavailable; try again with the same key")
+        Rule::Unavailable.because(detail!("server-database-gone"))
     }
 }

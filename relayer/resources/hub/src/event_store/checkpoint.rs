@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_commons::{Refusal, Rule, Seal};
+use folkmoot_detail::detail;
 use folkmoot_journal::Store;
 use serde::{Deserialize, Serialize};
 
@@ -101,8 +102,7 @@ impl Checkpoints {
         if let Some(last) = stored.iter().find(|one| one.log == COMMONS_LOG)
             && self.store.log().tip_at(last.position).await?.hash != last.hash
         {
-            return Err(Rule::Unavailable
-                .because("the log is not what was last signed; run folkmoot journal verify"));
+            return Err(Rule::Unavailable.because(detail!("log-not-as-signed")));
         }
         let commons = self.store.tip();
         let journal = journal_at(&*self.journal, self.chain.model().position)

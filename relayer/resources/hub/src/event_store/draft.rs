@@ -125,8 +125,8 @@ impl Draft<'_> {
             ensure!(
                 is_same,
                 KeyReused,
-                "this idempotency key was already used for a different request, which created event {}",
-                known.event_id
+                "idempotency-key-reused",
+                event = known.event_id
             );
             return Ok(known.clone());
         }

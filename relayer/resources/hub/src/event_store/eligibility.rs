@@ -35,8 +35,8 @@ impl Eligibility {
             ensure!(
                 !mandates.any(|one| self.lost.contains(one)),
                 Unproven,
-                "the chain no longer has the mandate of {}, which must decide its arrangements again; or propose an exchange",
-                state.cooperative(*id)?.registration.legal_name
+                "mandate-lost",
+                name = state.cooperative(*id)?.registration.legal_name
             );
         }
         for id in after.head.participants.iter().filter(is_new) {
@@ -59,9 +59,9 @@ impl Eligibility {
             ensure!(
                 self.chain.are_partners(&own.group, &other.group),
                 Closed,
-                "{} and {} are not partners in a joint venture",
-                own.legal_name,
-                other.legal_name
+                "not-partners",
+                name = own.legal_name,
+                other = other.legal_name
             );
         }
         Ok(())
@@ -72,8 +72,8 @@ impl Eligibility {
         ensure!(
             !self.departed.contains(&cooperative),
             Closed,
-            "{} has left the network",
-            state.cooperative(cooperative)?.registration.legal_name
+            "cooperative-departed",
+            name = state.cooperative(cooperative)?.registration.legal_name
         );
         Ok(())
     }
@@ -89,9 +89,10 @@ fn check_books(state: &State, payer: Uuid, dealing: &Aggregate) -> Result<(), Re
         ensure!(
             payer.tender.denom == payee.tender.denom || sums.all(|sum| sum.cents == 0),
             OtherCurrency,
-            "{} keeps no books in {currency}, so it can't pay {}",
-            payer.legal_name,
-            payee.legal_name
+            "no-books-in-currency",
+            payer = payer.legal_name,
+            currency,
+            payee = payee.legal_name
         );
     }
     Ok(())

@@ -15,7 +15,9 @@ pub(crate) fn check_batch_size(commands: usize) -> Result<(), Refusal> {
     ensure!(
         (1..=MAX_BATCH).contains(&commands),
         Invalid,
-        "a batch must have 1 to {MAX_BATCH} commands, not {commands}"
+        "command-batch-size",
+        max_batch = MAX_BATCH,
+        found = commands
     );
     Ok(())
 }
@@ -24,8 +26,9 @@ pub(crate) fn check_idempotency_key(key: &str) -> Result<(), Refusal> {
     ensure!(
         (1..=MAX_NAME).contains(&key.len()),
         Invalid,
-        "an idempotency key must have 1 to {MAX_NAME} bytes, not {}",
-        key.len()
+        "idempotency-key-length",
+        limit = MAX_NAME,
+        bytes = key.len()
     );
     Ok(())
 }
@@ -39,7 +42,9 @@ pub(super) fn estimate_cost(facts: &[&Fact]) -> Result<usize, Refusal> {
     ensure!(
         bookings <= MAX_LIST,
         Invalid,
-        "a batch can have at most {MAX_LIST} bookings, not {bookings}"
+        "batch-too-many-bookings",
+        max_list = MAX_LIST,
+        found = bookings
     );
     let has_schedule = facts.iter().any(|fact| !fact.schedule().is_empty());
     offload_if(has_schedule, || {
@@ -49,7 +54,8 @@ pub(super) fn estimate_cost(facts: &[&Fact]) -> Result<usize, Refusal> {
             ensure!(
                 days <= MAX_SCHEDULE_DAYS,
                 Invalid,
-                "the schedules in this batch span more than {MAX_SCHEDULE_DAYS} days in total; send smaller batches, or use UNTIL instead of COUNT"
+                "batch-too-many-days",
+                limit = MAX_SCHEDULE_DAYS
             );
         }
         Ok(facts.len() + days / DAYS_PER_COMMAND)

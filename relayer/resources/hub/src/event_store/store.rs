@@ -6,6 +6,7 @@ use std::sync::Arc;
 use folkmoot_commons::{
     Aggregate, Caller, Command, Event, Kind, Permission, Proof, Refusal, Rule, State, ensure,
 };
+use folkmoot_detail::detail;
 use folkmoot_journal::Location;
 use tokio::sync::watch;
 use uuid::Uuid;
@@ -193,11 +194,7 @@ impl EventStore {
                 return Ok(found.clone());
             }
             let audience = self.chain.audience(state, caller);
-            ensure!(
-                audience.admits(found),
-                Unknown,
-                "there is no aggregate {id}"
-            );
+            ensure!(audience.admits(found), Unknown, "no-aggregate", id);
             Ok(audience.redact(found.clone()))
         })
     }
@@ -205,7 +202,7 @@ impl EventStore {
     /// Returns the address of a cooperative's group.
     pub fn group_of(&self, cooperative: Uuid) -> Result<String, Refusal> {
         self.read(|state| state.group_of(cooperative).map(str::to_owned))
-            .ok_or_else(|| Rule::Unknown.because(format!("there is no cooperative {cooperative}")))
+            .ok_or_else(|| Rule::Unknown.because(detail!("no-cooperative", cooperative)))
     }
 
     /// Returns the groups of all cooperatives, including proposed ones.

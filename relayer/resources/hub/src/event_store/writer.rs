@@ -7,6 +7,7 @@ use std::collections::{HashMap, HashSet};
 use std::sync::{Arc, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
 use folkmoot_commons::{Archive, Event, Rule};
+use folkmoot_detail::detail;
 use tokio::runtime::Handle;
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::spawn_blocking;
@@ -101,7 +102,7 @@ impl Writer {
         drop(self.jobs.send(Job { items, cost, reply }).await);
         response
             .await
-            .unwrap_or_else(|_| Err(Rule::Unavailable.because("the server's writer has stopped")))
+            .unwrap_or_else(|_| Err(Rule::Unavailable.because(detail!("writer-stopped"))))
     }
 
     /// Waits until no command is queued or being written.

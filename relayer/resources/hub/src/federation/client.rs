@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_commons::{Command, Event, Refusal, Rule, Seal, ensure};
+use folkmoot_detail::detail;
 use prometheus_client::metrics::gauge::Gauge;
 use serde_json::json;
 use tokio::sync::Mutex;
@@ -92,9 +93,7 @@ impl FederationClient {
         }
         response?;
         // Don't trust the response. Only events verified from the feed count.
-        let unconfirmed = || {
-            Rule::Unavailable.because(format!("{server} accepted the command, but its feed does not show it yet; try again with the same key"))
-        };
+        let unconfirmed = || Rule::Unavailable.because(detail!("command-not-in-feed", server));
         self.pull(server).await.map_err(|_| unconfirmed())?;
         let ids: Vec<_> = commands.iter().map(|command| command.event_id).collect();
         let known = self.store.log().find(&ids).await?;
@@ -164,7 +163,7 @@ impl FederationClient {
             ensure!(
                 sealing_groups(&request.seals) == signers,
                 Unavailable,
-                "the groups that this server signs for have changed"
+                "signing-groups-changed"
             );
             let Feed {
                 entries,
@@ -173,7 +172,8 @@ impl FederationClient {
             ensure!(
                 checkpoint.server == server && checkpoint.log == COMMONS_LOG,
                 Forbidden,
-                "the checkpoint is not for the log of {server}"
+                "checkpoint-other-log",
+                network = server
             );
             let groups = self
                 .chain
@@ -269,7 +269,9 @@ impl FederationClient {
                 vec![json!(last).to_string(), json!(next).to_string()],
             )
             .await?;
-        ensure!(last.is_some(), Forbidden, "{reason}");
+        if last.is_none() {
+            return Err(Rule::Forbidden.because(reason));
+        }
         Ok(false)
     }
 }

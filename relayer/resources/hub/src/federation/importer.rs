@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_commons::{Event, Fact, Refusal, Rule, ensure, replay};
+use folkmoot_detail::detail;
 use uuid::Uuid;
 
 use crate::chain::{ChainReader, GroupAccounts};
@@ -84,7 +85,7 @@ impl Importer {
                 Ok(()) => return Ok(()),
                 Err(refusal) if self.is_retryable(&event, &refusal) => return Err(refusal),
                 Err(_) if self.was_imported_meanwhile(&event).await? => return Ok(()),
-                Err(refusal) => refusal.detail,
+                Err(refusal) => refusal.to_string(),
             },
         };
         let reason = format!(
@@ -178,18 +179,21 @@ impl Importer {
         ensure!(
             early <= MAX_LEAD_SECS,
             Invalid,
-            "its time is {early} s in the future"
+            "event-in-future",
+            seconds = early
         );
         ensure!(
             height <= node.height || node.time <= at + MAX_LEAD_SECS,
             Unproven,
-            "the chain had no block {height} at its time"
+            "event-block-missing",
+            height
         );
         ensure!(
             height <= node.height && at <= node.time + MAX_LEAD_SECS,
             Unavailable,
-            "event {id} is ahead of the node, which is at block {}",
-            node.height
+            "event-ahead-of-node",
+            event = id,
+            height = node.height
         );
         Ok(())
     }
@@ -207,9 +211,7 @@ impl Importer {
                 .seal
                 .as_ref()
                 .filter(|seal| seal.group == group)
-                .ok_or_else(|| {
-                    Rule::Forbidden.because("its initiator's cooperative has not sealed it")
-                })?;
+                .ok_or_else(|| Rule::Forbidden.because(detail!("event-not-sealed")))?;
             // For our own members, accept only accounts in the current charter, and not dismissed ones.
             let version = self
                 .accounts
@@ -230,9 +232,9 @@ impl Importer {
                 ensure!(
                     self.proofs.verify(proof, Some(&motion)).await?,
                     Unproven,
-                    "the chain does not bear out decision {} of group {}",
-                    proof.proposal,
-                    proof.group
+                    "decision-not-on-chain",
+                    proposal = proof.proposal,
+                    group = proof.group
                 );
             }
         }
@@ -244,14 +246,12 @@ fn parse_event(body: &str) -> Result<Event, Refusal> {
     ensure!(
         body.len() <= MAX_EVENT_BYTES,
         Invalid,
-        "an event has {} bytes, at most {MAX_EVENT_BYTES} are allowed",
-        body.len()
+        "event-too-large",
+        bytes = body.len(),
+        limit = MAX_EVENT_BYTES
     );
-    serde_json::from_str(body).map_err(|error| {
-        Rule::Invalid.because(format!(
-            "an event can't be read, and may be of a newer version: {error}"
-        ))
-    })
+    serde_json::from_str(body)
+        .map_err(|error| Rule::Invalid.because(detail!("event-unreadable", error)))
 }
 
 /// Truncates an event for use as evidence. Any valid event fits, and the dispute stays small enough for a feed.

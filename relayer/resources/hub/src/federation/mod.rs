@@ -13,4 +13,4 @@ pub(crate) use importer::Importer;
 pub use protocol::{Feed, FeedEntry, FeedRequest};
 pub(crate) use server::FederationServer;
 pub(crate) use transport::Peers;
-pub use transport::is_loopback;
+pub use transport::{is_loopback, refusal_for_peer};

@@ -59,13 +59,16 @@ impl FederationServer {
         ensure!(
             request.server == *origin,
             Forbidden,
-            "the request is addressed to {}, but this server is {origin}",
-            request.server
+            "request-for-other-server",
+            server = request.server,
+            origin
         );
         ensure!(
             skew <= MAX_SKEW,
             Forbidden,
-            "the request's time differs from this server's by {skew} seconds, and the limit is {MAX_SKEW}"
+            "request-time-differs",
+            skew,
+            max_skew = MAX_SKEW
         );
         let groups = self
             .chain
@@ -115,17 +118,14 @@ impl FederationServer {
             );
             let is_a_member = command.actor.member.is_some()
                 && self.store.cooperatives_of(&groups) == [command.actor.cooperative];
-            ensure!(
-                is_a_member,
-                Forbidden,
-                "command {id} is not from a member of the cooperative that signed it, or this server does not know that cooperative yet"
-            );
+            ensure!(is_a_member, Forbidden, "command-not-from-member", id);
             ensure!(
                 self.store
                     .try_read(|state| self.accounts.home_server(state, command))?
                     .is_none(),
                 Unknown,
-                "command {id} is for a record that this server does not manage"
+                "command-for-other-server",
+                id
             );
         }
         let first = commands.first().and_then(|one| {

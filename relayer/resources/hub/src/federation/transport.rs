@@ -2,12 +2,16 @@
 
 use folkmoot_commons::wire::Problem;
 use folkmoot_commons::{Refusal, Rule};
+use folkmoot_detail::{Detail, detail};
 use folkmoot_outbound::{Error, GuardedClient, Limits, Policy};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
 
 use super::protocol::MAX_RESPONSE_BYTES;
 use crate::settings::Settings;
+
+const DETAIL_PARTS: &str = "detail_parts";
 
 /// Returns true if a URL points to this machine, where plain HTTP is acceptable.
 pub fn is_loopback(url: &str) -> bool {
@@ -47,19 +51,17 @@ impl Peers {
         body: &impl Serialize,
     ) -> Result<T, Refusal> {
         let unreachable = |error: &dyn std::fmt::Display| {
-            Rule::Unavailable.because(format!("the server {server} can't be reached just now ({error}); try again with the same key"))
+            Rule::Unavailable.because(detail!("server-unreachable", server, error))
         };
-        let refusal = |error: Error| {
-            match error {
-            _ if error.is_refusal() => Rule::Invalid.because(format!(
-                "the server {server} must use HTTPS and be on the public internet"
-            )),
-            Error::TooLarge { .. } => Rule::Unavailable.because(format!(
-                "the response from the server {server} exceeds the limit of {MAX_RESPONSE_BYTES} bytes"
+        let refusal = |error: Error| match error {
+            _ if error.is_refusal() => Rule::Invalid.because(detail!("server-not-public", server)),
+            Error::TooLarge { .. } => Rule::Unavailable.because(detail!(
+                "response-too-large",
+                server,
+                max_answer = MAX_RESPONSE_BYTES
             )),
             Error::Unreachable { reason, .. } => unreachable(&reason),
             other => unreachable(&other),
-        }
         };
 
         let url = format!("{server}/api/v1/federation/{endpoint}");
@@ -73,7 +75,21 @@ impl Peers {
         if response.status.is_success() {
             return serde_json::from_slice(&response.body).map_err(|error| unreachable(&error));
         }
-        Err(serde_json::from_slice::<Problem>(&response.body)
-            .map_or_else(|_| unreachable(&response.status), Refusal::from))
+        Err(read_refusal(&response.body).unwrap_or_else(|| unreachable(&response.status)))
     }
+}
+
+/// Returns the body of an error response to a peer. It has the detail's key and values, which the peer translates for its
+/// member.
+pub fn refusal_for_peer(refusal: &Refusal) -> Value {
+    let mut body = json!(Problem::from(refusal.clone()));
+    body[DETAIL_PARTS] = refusal.detail.to_parts();
+    body
+}
+
+fn read_refusal(body: &[u8]) -> Option<Refusal> {
+    let problem: Problem = serde_json::from_slice(body).ok()?;
+    let fields: Value = serde_json::from_slice(body).ok()?;
+    let detail = Detail::from_parts(&problem.detail, &fields[DETAIL_PARTS]);
+    Some(Rule::of_problem(&problem.kind, problem.status).because(detail))
 }

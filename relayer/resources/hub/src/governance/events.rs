@@ -7,6 +7,7 @@ use folkmoot_commons::wire::{
     EventQuery, GovernanceEvent, GovernanceEvents, LoggedGovernanceEvent, page_size,
 };
 use folkmoot_commons::{Caller, Permission, Refusal, Rule, ensure};
+use folkmoot_detail::detail;
 use folkmoot_journal::{Model, Store};
 use uuid::Uuid;
 
@@ -67,9 +68,9 @@ impl GovernanceLog {
         ensure!(
             wanted.is_none() || GovernanceEvent::is_selected_by(wanted),
             Invalid,
-            "type is {:?}, and must be one of {}",
-            wanted.unwrap_or_default(),
-            GovernanceEvent::TYPES.join(", ")
+            "type-unknown",
+            name = format!("{:?}", wanted.unwrap_or_default()),
+            known = GovernanceEvent::TYPES.join(", ")
         );
         let wanted = wanted.filter(|name| *name != GovernanceEvent::ANY_TYPE);
         let matches = |event: &GovernanceEvent| {
@@ -154,7 +155,8 @@ impl GovernanceLog {
             ensure!(
                 self.chain.network_seat(&group).await?.is_none(),
                 Unavailable,
-                "the journal does not show yet that group {group} has joined the network"
+                "joining-not-read",
+                group
             );
         }
         Ok(())
@@ -168,7 +170,7 @@ impl GovernanceLog {
     ) -> Result<(Vec<LoggedGovernanceEvent>, u64), Refusal> {
         let unreadable = |error: &dyn std::fmt::Display| {
             tracing::warn!(%error, "the journal can't be read");
-            Rule::Unavailable.because("the server's journal can't be read; try again soon")
+            Rule::Unavailable.because(detail!("journal-unreadable"))
         };
         let entries = self.journal.entries(after, BATCH).await;
         let entries = entries.map_err(|error| unreadable(&error))?;
@@ -185,8 +187,8 @@ impl GovernanceLog {
         ensure!(
             end > after || after >= model.position,
             Unavailable,
-            "the journal no longer has event {}; restart the server after a restore",
-            model.position
+            "journal-shortened",
+            event = model.position
         );
         Ok((events, end))
     }

@@ -6,10 +6,12 @@ use std::sync::Arc;
 use cosmwasm_std::{Coin, HexBinary};
 use folkmoot_api::action::Action;
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
+use folkmoot_api::error::VentureError;
 use folkmoot_api::msg::{ContentView, ExecuteMsg, ProposalSpec, ProposalView, Text};
 use folkmoot_api::reserved::PAYMENT_LIMIT;
 use folkmoot_commons::wire::{Decision, DecisionState, ToSign};
 use folkmoot_commons::{Head, Motion, Payment, Refusal, Rule, State, ensure};
+use folkmoot_detail::{Detail, detail};
 use folkmoot_journal::{GroupCache, Proposal};
 use folkmoot_rules::{Outcome, Status};
 use uuid::Uuid;
@@ -61,9 +63,10 @@ impl Motions {
             Some(found.registration.legal_name.clone())
         });
         let name = name.unwrap_or_else(|| cooperative.to_string());
-        Rule::OutOfTurn.because(format!(
-            "{:?} is not waiting for a decision by cooperative {name}",
-            head.title
+        Rule::OutOfTurn.because(detail!(
+            "no-decision-awaited",
+            title = format!("{:?}", head.title),
+            name
         ))
     }
 
@@ -84,8 +87,8 @@ impl Motions {
             ensure!(
                 !state.has_lost_days(about),
                 Taken,
-                "{} has been reserved for somebody else on these days; withdraw this exchange, and propose other days",
-                head.title
+                "days-lost",
+                title = head.title
             );
             Ok::<_, Refusal>(Some(proposal_title(about, motion, cooperative)))
         })?;
@@ -124,11 +127,9 @@ impl Motions {
         if let Some(earlier) = earlier.filter(|one| is_alive(one)) {
             return Err(already_proposed(&earlier));
         }
-        ensure!(
-            self.paid_within_limit(motion, cooperative).is_none(),
-            Duplicate,
-            "this cost has already been paid"
-        );
+        if self.paid_within_limit(motion, cooperative).is_some() {
+            return Err(already_paid());
+        }
         Ok(())
     }
 
@@ -158,7 +159,9 @@ impl Motions {
             let is_paid = head.proofs.iter().any(|proof| {
                 proof.cooperative == payer && short_hash(&proof.sha256) == hash.as_str()
             });
-            ensure!(!is_paid, Duplicate, "this cost has already been paid");
+            if is_paid {
+                return Err(already_paid());
+            }
             let motion = head.motion.as_deref();
             if let Some(motion) = motion.filter(|motion| motion.sha256.starts_with(&hash)) {
                 self.require_undecided(motion, payer)?;
@@ -400,9 +403,7 @@ fn already_proposed(earlier: &Proposal) -> Refusal {
     let ProposalView {
         proposal, status, ..
     } = earlier.view;
-    Rule::Duplicate.because(format!(
-        "proposal {proposal} already covers this, and is {status}"
-    ))
+    Rule::Duplicate.because(detail!("already-proposed", proposal, status))
 }
 
 fn payments_of(motion: &Motion, payer: Uuid) -> Vec<Payment> {
@@ -464,4 +465,8 @@ fn state_of(proposal: &ProposalView) -> DecisionState {
         (status, _) if status.is_final() => DecisionState::Rejected,
         _ => DecisionState::Pending,
     }
+}
+
+fn already_paid() -> Refusal {
+    Rule::Duplicate.because(Detail::of_contract(&VentureError::CostPaid))
 }

@@ -8,6 +8,7 @@ use folkmoot_api::charter::Delegating;
 use folkmoot_api::msg::{BallotView, Cast, ContentView, Origin, ProposalView, TextView};
 use folkmoot_commons::wire::{GovernanceRules, Results, Vote};
 use folkmoot_commons::{Caller, GovernanceModel, Member, Motion, Permission, Refusal, Rule};
+use folkmoot_detail::detail;
 use folkmoot_journal::{Group, GroupCache, Model, Proposal};
 use folkmoot_rules::{ProposalId, Ratio, SeatId, Silence};
 use serde_json::json;
@@ -74,7 +75,7 @@ impl Proposals {
             (self.may_read(caller, group.address()) || self.concerns(caller, proposal))
                 .then(|| self.results_for(caller, group, proposal))
         });
-        found.ok_or_else(|| Rule::Unknown.because(format!("there is no proposal {id}")))
+        found.ok_or_else(|| Rule::Unknown.because(detail!("no-proposal", id)))
     }
 
     pub(crate) fn may_read(&self, caller: &Caller, group: &str) -> bool {
@@ -139,10 +140,7 @@ impl Proposals {
         let waiting = async { models.wait_for(is_read).await.is_ok() };
         match tokio::time::timeout(JOURNAL_TIMEOUT, waiting).await {
             Ok(true) => self.results(caller, id),
-            _ => {
-                Err(Rule::Unavailable
-                    .because("the server is still reading the chain; try again soon"))
-            }
+            _ => Err(Rule::Unavailable.because(detail!("server-starting"))),
         }
     }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_commons::wire::{NewProposal, NewVote, Results, Signature, Signing};
 use folkmoot_commons::{Caller, Refusal, Rule, ensure};
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::{
     BallotRequest, GroupOrderRequest, Message, Problem, Receipt, Submission,
 };
@@ -73,14 +74,14 @@ impl Voting {
             ensure!(
                 proposal.text == Text::None,
                 Invalid,
-                "a payment proposal can't have a description, because its terms are used as the text"
+                "payment-with-description"
             );
             proposal.text = Text::Stored(text);
         }
         ensure!(
             !proposal.title.is_empty(),
             Invalid,
-            "a proposal needs a title or an aggregate_id"
+            "proposal-without-title"
         );
         let act = self
             .relayer
@@ -135,10 +136,11 @@ impl Voting {
         ensure!(
             receipt.bytes().all(|byte| byte.is_ascii_alphanumeric()),
             Unknown,
-            "there is no receipt {receipt:?}"
+            "no-receipt",
+            id = format!("{receipt:?}")
         );
         let service = self.relayer.service();
-        let unknown = || Rule::Unknown.because(format!("there is no receipt {receipt:?}"));
+        let unknown = || Rule::Unknown.because(detail!("no-receipt", id = format!("{receipt:?}")));
         match service.receipt(receipt).await {
             Ok(found) if self.proposals.may_read(caller, &found.group) => Ok(found),
             Err(problem) if problem.status >= 500 => Err(to_refusal(problem)),
@@ -163,12 +165,12 @@ impl Voting {
         };
         if let Some(Signature { signature, .. }) = signed {
             let wallet = folkmoot_wallets::wallet_of(&caller.wallet)
-                .map_err(|error| Rule::Invalid.because(error))?;
+                .map_err(|error| Rule::Invalid.because(error.detail()))?;
             let digest = hex::FromHex::from_hex(&message.digest)
                 .map_err(|error| Rule::Unavailable.because(error))?;
             let signature =
                 folkmoot_wallets::normalize_signature(&wallet, &signature, &digest, &signing.text)
-                    .map_err(|error| Rule::Forbidden.because(error))?;
+                    .map_err(|error| Rule::Forbidden.because(error.detail()))?;
             let service = self.relayer.service();
             let receipt = match unsigned.with_signatures(vec![signature]) {
                 Submission::Ballot { proposal, ballot } => {

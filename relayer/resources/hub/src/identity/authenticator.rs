@@ -6,6 +6,7 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::clock::Clock;
 use folkmoot_commons::wire::{Challenge, Grant, Tokens};
 use folkmoot_commons::{Actor, Aggregate, Caller, Member, Refusal, Role, Rule, ensure};
+use folkmoot_detail::detail;
 use folkmoot_rules::Seconds;
 use folkmoot_wallets::SignInService;
 use serde_json::json;
@@ -23,8 +24,13 @@ use crate::settings::Settings;
 const CHALLENGE_SECS: u64 = 300;
 
 fn parse_wallet(address: &str) -> Result<Wallet, Refusal> {
-    folkmoot_wallets::wallet_of(address)
-        .map_err(|error| Rule::Invalid.because(format!("wallet {address:?}: {error}")))
+    folkmoot_wallets::wallet_of(address).map_err(|error| {
+        Rule::Invalid.because(detail!(
+            "wallet-invalid",
+            wallet = format!("{address:?}"),
+            reason = error.detail()
+        ))
+    })
 }
 
 /// Owns the sessions and the identity provider's client.
@@ -130,8 +136,9 @@ impl Authenticator {
         ensure!(
             found.is_some() || cooperative.is_none(),
             Forbidden,
-            "{wallet} has no seat in cooperative {}",
-            cooperative.unwrap_or_default()
+            "no-seat-in-cooperative",
+            wallet,
+            cooperative = cooperative.unwrap_or_default()
         );
         let (actor, roles) = found.unzip();
         let mut roles = roles.unwrap_or_default();
@@ -143,11 +150,7 @@ impl Authenticator {
         for (role, holders) in appointed {
             roles.extend(holders.iter().any(|one| one == wallet).then_some(role));
         }
-        ensure!(
-            !roles.is_empty(),
-            Forbidden,
-            "{wallet} is not a member of any group in this server's network"
-        );
+        ensure!(!roles.is_empty(), Forbidden, "no-seat-in-network", wallet);
         Ok(Caller {
             wallet: wallet.to_owned(),
             actor,
@@ -157,11 +160,7 @@ impl Authenticator {
 
     /// Identifies the caller from a bearer token issued by this server or its identity provider.
     pub async fn authenticate(&self, token: &str) -> Result<Caller, Refusal> {
-        ensure!(
-            !token.is_empty(),
-            SignedOut,
-            "sign in first, and send the access token as `Authorization: Bearer …`"
-        );
+        ensure!(!token.is_empty(), SignedOut, "access-token-missing");
         if is_provider_token(token) {
             return Box::pin(async {
                 self.federated(&self.oidc.verify_bearer(token).await?).await
@@ -197,9 +196,7 @@ impl Authenticator {
             .await?;
         let issued = issued.filter(|issued| self.clock.now() < issued + CHALLENGE_SECS);
         issued.ok_or_else(|| {
-            Rule::SignedOut.because(format!(
-                "the challenge was not issued by this server, or is more than {CHALLENGE_SECS} seconds old"
-            ))
+            Rule::SignedOut.because(detail!("challenge-invalid", seconds = CHALLENGE_SECS))
         })
     }
 
@@ -223,7 +220,7 @@ impl Authenticator {
                 let issued = self.check_nonce(nonce).await?;
                 self.sign_in()
                     .verify(Some(&wallet), nonce, issued, &signature)
-                    .map_err(|error| Rule::SignedOut.because(error))?;
+                    .map_err(|error| Rule::SignedOut.because(error.detail()))?;
                 let signing_in = async {
                     let caller = self.caller(wallet.key(), cooperative)?;
                     let tokens = self
@@ -250,7 +247,8 @@ impl Authenticator {
             .fetch_optional(self.store.database().pool(Service::Identity))
             .await
             .map_err(DatabaseError::from)?;
-        let (wallet, cooperative) = found.ok_or_else(|| Rule::Forbidden.because("this account is not linked to a seat; sign in once with your wallet, and send this token as `bind`"))?;
+        let (wallet, cooperative) =
+            found.ok_or_else(|| Rule::Forbidden.because(detail!("account-not-linked")))?;
         let seated = self
             .caller(&wallet, cooperative.parse().ok())
             .and_then(|caller| self.check_home(&caller, claims).map(|()| caller));
@@ -292,7 +290,9 @@ impl Authenticator {
             ensure!(
                 claimed == domain,
                 Forbidden,
-                "the token is for {claimed}, but the seat is in {domain}"
+                "token-for-other-cooperative",
+                cooperative = claimed,
+                domain
             );
             Ok(())
         })

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use folkmoot_chain::Signer;
 use folkmoot_commons::{Refusal, Rule};
+use folkmoot_detail::detail;
 use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, Nonce, UnboundKey};
 use ring::hmac;
 use secrecy::{ExposeSecret, SecretString};
@@ -52,7 +53,7 @@ impl Key {
                 .ok()?;
             Some(BASE64_STANDARD.encode([&nonce[..], &bytes].concat()))
         };
-        sealed().ok_or_else(|| Rule::Unavailable.because("the profile can't be encrypted"))
+        sealed().ok_or_else(|| Rule::Unavailable.because(detail!("profile-not-encrypted")))
     }
 
     /// Returns `None` if the text was encrypted with another key.
@@ -112,9 +113,9 @@ impl MemberKeys {
         let Some(stored) = self.load(member).await? else {
             return Ok(Key::random());
         };
-        self.unwrap_key(member, home, &stored).await?.ok_or_else(|| {
-            Rule::Unavailable.because("this server lacks the account that your profile is encrypted with; tell its operator, or erase the profile")
-        })
+        self.unwrap_key(member, home, &stored)
+            .await?
+            .ok_or_else(|| Rule::Unavailable.because(detail!("profile-account-missing")))
     }
 
     async fn load(&self, member: Uuid) -> Result<Option<String>, DatabaseError> {
@@ -128,9 +129,9 @@ impl MemberKeys {
     /// Returns a key's stored form: the address of the group's account, a space, and the ciphertext.
     pub async fn wrap(&self, member: Uuid, home: Uuid, key: &Key) -> Result<String, Refusal> {
         let group = self.store.group_of(home)?;
-        let (account, address) = self.account_of(home).ok_or_else(|| {
-            Rule::Forbidden.because(format!("this server has no account for group {group}"))
-        })?;
+        let (account, address) = self
+            .account_of(home)
+            .ok_or_else(|| Rule::Forbidden.because(detail!("server-has-no-account", group)))?;
         let wrapping = Key::of_account(&*account, member).await?;
         Ok(format!(
             "{address} {}",

@@ -8,6 +8,7 @@ use folkmoot_commons::{
     Actor, Aggregate, BookingRequest, Caller, Command, Enrolment, Event, Fact, Head, Kind, Member,
     Nothing, Permission, Profile, Refusal, Role, Roles, Rule, State, ensure,
 };
+use folkmoot_detail::detail;
 use folkmoot_journal::{Group, GroupCache, Model, Succession};
 use folkmoot_rules::{SeatId, Seconds};
 use serde_json::json;
@@ -71,7 +72,7 @@ impl Members {
         let seat = self
             .accounts
             .seat_of(&self.store.group_of(home)?, &caller.wallet)
-            .ok_or_else(|| Rule::Forbidden.because("the seat has ended"))?;
+            .ok_or_else(|| Rule::Forbidden.because(detail!("seat-has-ended")))?;
         Ok((home, seat))
     }
 
@@ -122,7 +123,7 @@ impl Members {
             .await
             .map_err(DatabaseError::from)?
             .is_none();
-        ensure!(is_free, Duplicate, "another member has this email address");
+        ensure!(is_free, Duplicate, "email-taken");
         let secret = self.keys.get_or_create(id, home).await?;
         let stored = self.keys.wrap(id, home, &secret).await?;
         let mut row = json!({ "id": id, "readers": home, "secret": stored });
@@ -256,18 +257,15 @@ impl Members {
     /// Returns a member's aggregate if the caller may manage their profile.
     fn authorized_member(&self, caller: &Caller, id: Uuid) -> Result<Aggregate, Refusal> {
         let member = self.store.aggregate(caller, id)?;
-        ensure!(
-            member.kind() == Kind::Member,
-            Unknown,
-            "there is no member {id}"
-        );
+        ensure!(member.kind() == Kind::Member, Unknown, "no-member", id);
         if caller.actor.and_then(|actor| actor.member) != Some(id) {
             caller.needs(Permission::AssignRoles)?;
             ensure!(
                 caller.cooperative() == Some(member.head.home)
                     || caller.may_everywhere(Permission::AssignRoles),
                 Forbidden,
-                "member {id} belongs to another cooperative"
+                "member-of-another-cooperative",
+                id
             );
         }
         Ok(member)

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_commons::{Refusal, Rule, ensure};
+use folkmoot_detail::detail;
 use jsonwebtoken::Validation;
 use secrecy::ExposeSecret;
 use serde::{Deserialize, Serialize};
@@ -119,7 +120,7 @@ impl OidcClient {
 
     fn provider(&self) -> Result<&Provider, Refusal> {
         let provider = self.provider.as_ref();
-        provider.ok_or_else(|| Rule::SignedOut.because("this server has no identity provider"))
+        provider.ok_or_else(|| Rule::SignedOut.because(detail!("no-identity-provider")))
     }
 
     /// Checks a bearer token: an access token for this server, or an ID token for the configured client.
@@ -134,7 +135,7 @@ impl OidcClient {
         let provider = self.provider()?;
         let issuer = provider.issuer.trim_end_matches('/');
         let invalid = |error: jsonwebtoken::errors::Error| {
-            Rule::SignedOut.because(format!("the token from {issuer} is invalid: {error}"))
+            Rule::SignedOut.because(detail!("token-invalid", issuer, error))
         };
         let header = jsonwebtoken::decode_header(token).map_err(invalid)?;
         // Only public keys are loaded, and `decode` refuses an algorithm of another family than the key's.
@@ -155,12 +156,14 @@ impl OidcClient {
         ensure!(
             age <= max_age,
             SignedOut,
-            "the token was issued {age} seconds ago, and the limit is {max_age}; get a new one"
+            "token-too-old",
+            age,
+            limit = max_age
         );
         ensure!(
             claims.cooperative.is_some() || provider.client_id.is_some(),
             SignedOut,
-            "the token has no claim `cooperative`; add it at the provider, or set oidc_client_id"
+            "token-without-cooperative"
         );
         Ok(claims)
     }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_commons::{Refusal, Rule, ensure};
+use folkmoot_detail::detail;
 use jsonwebtoken::DecodingKey;
 use serde_json::Value;
 use tokio::sync::{Mutex, MutexGuard};
@@ -72,9 +73,9 @@ impl KeyCache {
         let keyring = self
             .keyring(provider, |cached| cached.key(id).is_some())
             .await?;
-        keyring.key(id).ok_or_else(|| {
-            Rule::SignedOut.because(format!("the token is not signed by a key of {issuer}"))
-        })
+        keyring
+            .key(id)
+            .ok_or_else(|| Rule::SignedOut.because(detail!("token-key-unknown", issuer)))
     }
 
     async fn keyring(
@@ -102,19 +103,17 @@ impl KeyCache {
 }
 
 pub(super) async fn fetch(request: reqwest::RequestBuilder) -> Result<Value, Refusal> {
-    let unreachable = |error: reqwest::Error| {
-        Rule::Unavailable.because(format!(
-            "the request to the identity provider failed: {error}"
-        ))
-    };
+    let unreachable =
+        |error: reqwest::Error| Rule::Unavailable.because(detail!("provider-failed", error));
     let response = request.timeout(TIMEOUT).send().await.map_err(unreachable)?;
     let (status, body) = (response.status(), response.json::<Value>().await);
     let code = body.as_ref().ok().and_then(|body| body["error"].as_str());
     ensure!(
         status.is_success(),
         Unavailable,
-        "the identity provider answered {status} {:.100}",
-        code.unwrap_or_default()
+        "provider-answered",
+        status,
+        text = format!("{:.100}", code.unwrap_or_default())
     );
     body.map_err(unreachable)
 }

@@ -6,6 +6,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use folkmoot_commons::wire::Tokens;
 use folkmoot_commons::{Refusal, Rule, ensure};
+use folkmoot_detail::detail;
 use serde::{Deserialize, Serialize};
 use sqlx::Any;
 use sqlx::any::AnyArguments;
@@ -48,8 +49,7 @@ pub(super) struct TokenClaims {
 }
 
 fn invalid_token() -> Refusal {
-    Rule::SignedOut
-        .because("the token has expired, or was not issued by this server; sign in again")
+    Rule::SignedOut.because(detail!("token-expired"))
 }
 
 impl Sessions {
@@ -95,12 +95,14 @@ impl Sessions {
         ensure!(
             !inserted.as_ref().is_err_and(DatabaseError::is_conflict),
             SignedOut,
-            "this challenge has already been used"
+            "challenge-used"
         );
         ensure!(
             inserted?,
             Forbidden,
-            "{wallet} has signed in {MAX_SESSIONS} times within an hour"
+            "too-many-sessions",
+            wallet,
+            max_sessions = MAX_SESSIONS
         );
         Ok(tokens)
     }
@@ -125,8 +127,7 @@ impl Sessions {
             return Err(invalid_token());
         }
         self.cache().retain(|_, access| access.claims.sid != *id);
-        Err(Rule::SignedOut
-            .because("a refresh token was used twice, so its session has ended; sign in again"))
+        Err(Rule::SignedOut.because(detail!("refresh-token-reused")))
     }
 
     /// Signs a pair of tokens. Callers do this before they update the session, so that a failure doesn't use up a

@@ -1,5 +1,6 @@
 //! Creates, lists, revokes and checks tokens.
 
+use folkmoot_detail::detail;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::{Seconds, visible};
 
@@ -90,7 +91,7 @@ pub async fn create(
     let own = store::of_wallet(transaction.connection(), wallet).await?;
     let count = own.iter().filter(|token| !has_ended(cx, token)).count();
     if count >= MAX_TOKENS {
-        let detail = format!("a member can have {MAX_TOKENS} tokens, and you have {count}");
+        let detail = detail!("token-limit", limit = MAX_TOKENS, count);
         return Err(Error::conflict("too-many-tokens").because(detail));
     }
     store::insert(transaction.connection(), &token).await?;
@@ -168,16 +169,16 @@ fn check_days(days: u32) -> Result<(), Error> {
     if (1..=MAX_DAYS).contains(&days) {
         return Ok(());
     }
-    let detail = format!("days must be from 1 to {MAX_DAYS}, but is {days}");
+    let detail = detail!("days-out-of-range", limit = MAX_DAYS, days);
     Err(Error::invalid("refused").because(detail))
 }
 
 fn check_name(name: &str) -> Result<(), Error> {
     let bytes = name.len();
     let detail = if bytes > MAX_NAME {
-        format!("the name has {bytes} bytes, and the limit is {MAX_NAME}")
+        detail!("token-name-too-long", bytes, limit = MAX_NAME)
     } else if name.trim().is_empty() || visible(name, false) != name {
-        "the name must be one line of visible text".to_owned()
+        detail!("token-name-not-one-line")
     } else {
         return Ok(());
     };

@@ -4,6 +4,7 @@
 //! chain refers to the text, by whatever way it got there. A text that stays unsigned is deleted once no order that
 //! refers to it can be valid any more. A text that may have been signed is never deleted.
 
+use folkmoot_detail::detail;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
@@ -122,12 +123,18 @@ async fn check_quota(
         let shared = if of_files { in_drafts } else { 0 };
         let bytes = added + shared + hidden::size(db, author, of_files).await?;
         let detail = if of_files && bytes > MAX_FILE_BYTES {
-            format!(
-                "your unsigned files would take {bytes} bytes, and the limit is {MAX_FILE_BYTES}"
+            detail!(
+                "unsigned-files",
+                bytes,
+                most = MAX_FILE_BYTES,
+                megabytes = MAX_FILE_BYTES / 1_000_000
             )
         } else if !of_files && bytes > MAX_TEXT_BYTES {
-            format!(
-                "your unsigned texts would take {bytes} bytes, and the limit is {MAX_TEXT_BYTES}"
+            detail!(
+                "unsigned-texts",
+                bytes,
+                most = MAX_TEXT_BYTES,
+                megabytes = MAX_TEXT_BYTES / 1_000_000
             )
         } else {
             continue;

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
@@ -93,7 +94,7 @@ impl Effects<'_> {
 
     fn account(self, number: SeatId) -> Result<SeatId, Error> {
         if !invited::is_known(self.group, number) {
-            return Err(invalid(format!("the group has no member {number}")));
+            return Err(invalid(detail!("no-such-member", member = number)));
         }
         Ok(members::account(self.cx, self.group, number))
     }
@@ -177,9 +178,7 @@ impl Effects<'_> {
         let first = self.day(first_day)?;
         let from = self.day(from)?;
         if from <= first {
-            return Err(invalid(format!(
-                "the overlap begins on {from}, and must begin after {first}"
-            )));
+            return Err(invalid(detail!("overlap-too-early", from, first)));
         }
         let mut batch = Batch::default();
         for &account in self.ledger.accounts.keys() {
@@ -233,7 +232,7 @@ impl Effects<'_> {
         let mut lines = Vec::new();
         for OwnRate { account, rate } in rates {
             if !seen.insert(self.account(*account)?) {
-                return Err(invalid(format!("member {account} is listed twice")));
+                return Err(invalid(detail!("member-listed-twice", member = account)));
             }
             lines.extend(self.rate(Some(*account), &rate.first_day, Some(rate.clone()))?);
         }
@@ -246,9 +245,9 @@ impl Effects<'_> {
         let mut lines = Vec::new();
         for credit in credits {
             if !seen.insert(&credit.id) {
-                return Err(invalid(format!(
-                    "the payment {:?} is listed twice",
-                    credit.id
+                return Err(invalid(detail!(
+                    "payment-listed-twice",
+                    id = format!("{:?}", credit.id)
                 )));
             }
             lines.extend(self.credit(credit)?);
@@ -272,10 +271,7 @@ impl Effects<'_> {
         let mut after = Vec::new();
         for part in &credit.parts {
             if part.amount <= 0 {
-                return Err(invalid(format!(
-                    "a part is {}, and must be above 0",
-                    part.amount
-                )));
+                return Err(invalid(detail!("part-not-positive", amount = part.amount)));
             }
             after.push(AccountAmount {
                 account: self.account(part.account)?,

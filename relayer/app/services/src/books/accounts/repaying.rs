@@ -3,6 +3,7 @@
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::Text;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_words::{Words, say};
 
@@ -40,9 +41,9 @@ pub async fn propose_repayment(
         .saturating_sub(proposed(cx, group, account, part.fund))
         .max(0);
     if part.amount <= 0 {
-        return Err(invalid(format!(
-            "the amount is {}, and must be above 0",
-            part.amount
+        return Err(invalid(detail!(
+            "amount-not-positive",
+            amount = part.amount
         )));
     }
     if part.amount > limit {

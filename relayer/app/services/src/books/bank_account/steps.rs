@@ -1,6 +1,7 @@
 //! Enters, signs, disputes and withdraws an account. `view` says who may take which step.
 
 use folkmoot_api::msg::WalletSignature;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use serde_json::json;
 
@@ -21,7 +22,7 @@ pub async fn request(cx: Context<'_>, group: &Group, details: &str) -> Result<St
     require_session(cx)?;
     let details = normalise(details);
     if details.is_empty() {
-        return Err(invalid("the bank details are empty".to_owned()));
+        return Err(invalid(detail!("bank-details-empty")));
     }
     let mut state = State::load(cx, group).await?;
     if is_current(&state, &details) {

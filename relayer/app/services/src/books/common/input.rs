@@ -1,5 +1,6 @@
 //! Checks the texts, amounts and dates that callers put into the books.
 
+use folkmoot_detail::{Detail, detail};
 use folkmoot_rules::visible;
 use folkmoot_words::say;
 use jiff::civil::Date;
@@ -17,14 +18,14 @@ pub const MAX_RECEIPT: usize = 2_000_000;
 /// Statements are compared in signed 64-bit numbers.
 const MAX_AMOUNT: u64 = i64::MAX.cast_unsigned();
 
-pub(crate) fn invalid(detail: String) -> Error {
+pub(crate) fn invalid(detail: impl Into<Detail>) -> Error {
     Error::invalid("refused").because(detail)
 }
 
 /// Checks a required line of text.
 pub(crate) fn check_line(field: &str, text: &str, limit: usize) -> Result<(), Error> {
     if text.trim().is_empty() || text.contains('\n') {
-        return Err(invalid(format!("the {field} must be one line of text")));
+        return Err(invalid(detail!("text-not-one-line", what = field)));
     }
     check_text(field, text, limit)
 }
@@ -32,12 +33,15 @@ pub(crate) fn check_line(field: &str, text: &str, limit: usize) -> Result<(), Er
 pub(crate) fn check_text(field: &str, text: &str, limit: usize) -> Result<(), Error> {
     let bytes = text.len();
     if bytes > limit {
-        return Err(invalid(format!(
-            "the {field} has {bytes} bytes, and the limit is {limit}"
+        return Err(invalid(detail!(
+            "text-too-long",
+            what = field,
+            bytes,
+            limit
         )));
     }
     if visible(text, true) != text {
-        return Err(invalid(format!("the {field} has an invisible character")));
+        return Err(invalid(detail!("text-invisible", what = field)));
     }
     Ok(())
 }
@@ -60,8 +64,10 @@ pub fn iban_fault(cx: Context<'_>, details: &str) -> Option<String> {
 pub(crate) fn check_amount(amount: u64) -> Result<(), Error> {
     match amount {
         1..=MAX_AMOUNT => Ok(()),
-        _ => Err(invalid(format!(
-            "the amount is {amount}, and must be from 1 to {MAX_AMOUNT}"
+        _ => Err(invalid(detail!(
+            "amount-out-of-range",
+            amount,
+            limit = MAX_AMOUNT
         ))),
     }
 }
@@ -109,8 +115,10 @@ pub(crate) fn checked_date(cx: Context<'_>, text: Option<&str>) -> Result<Date, 
         return Ok(today);
     };
     past_date(cx, text).ok_or_else(|| {
-        invalid(format!(
-            "the date is {text:?}, and must be from 1970-01-01 to {today}"
+        invalid(detail!(
+            "date-out-of-range",
+            date = format!("{text:?}"),
+            today
         ))
     })
 }

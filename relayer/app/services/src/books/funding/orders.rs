@@ -3,6 +3,7 @@
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::funding::PendingStake;
 use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
@@ -66,9 +67,10 @@ pub fn take_back_limit(cx: Context<'_>, group: &Group) -> Result<Coin, Error> {
 fn part_of_own(cx: Context<'_>, group: &Group, amount: u64) -> Result<Coin, Error> {
     let free = take_back_limit(cx, group)?;
     if Uint256::from(amount) > free.amount {
-        return Err(invalid(format!(
-            "the amount is {amount}, and you have {} that is not in a round",
-            free.amount
+        return Err(invalid(detail!(
+            "above-own-stake",
+            amount,
+            free = free.amount
         )));
     }
     Ok(Coin::new(amount, free.denom))
@@ -84,13 +86,15 @@ fn record(
     let denom = require_stakes(cx, group)?;
     check_amount(amount)?;
     if commit > amount {
-        return Err(invalid(format!(
-            "the commitment is {commit}, and the amount only {amount}"
+        return Err(invalid(detail!(
+            "commitment-above-amount",
+            commitment = commit,
+            amount
         )));
     }
     let owner = group.state.seats.get(seat);
     if owner.is_none_or(|owner| owner.left_at.is_some() || owner.holder.is_group()) {
-        return Err(invalid(format!("the group has no member {seat}")));
+        return Err(invalid(detail!("no-such-member", member = seat)));
     }
     if waiting_of(group, seat).is_some() {
         return Err(Error::conflict("stake-waiting"));

@@ -5,6 +5,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::books::currency;
 use folkmoot_api::funding::{StakeEntry, StakeStage};
 use folkmoot_api::limits::MAX_CYCLE_SECONDS;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
@@ -30,8 +31,11 @@ pub(in crate::books) fn start_round(
     }
     let (first, last) = (cx.now() + 1, cx.now() + MAX_CYCLE_SECONDS);
     if !(first..=last).contains(&ends_at) {
-        return Err(invalid(format!(
-            "the round ends at {ends_at}, and must end from {first} to {last}"
+        return Err(invalid(detail!(
+            "round-end-out-of-range",
+            ends_at,
+            first_at = first,
+            last_at = last
         )));
     }
     let mut total = pledged(group, &denom);

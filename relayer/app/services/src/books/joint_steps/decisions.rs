@@ -3,6 +3,7 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::joint_books::{BooksTerms, ShareRequest, split};
 use folkmoot_api::msg::ProposalSpec;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
@@ -89,8 +90,9 @@ fn start(
         .chain([&account_holder])
     {
         if partners.iter().all(|partner| partner.address != *address) {
-            return Err(invalid(format!(
-                "{address:?} isn't a partner of this group"
+            return Err(invalid(detail!(
+                "not-a-partner",
+                group = format!("{address:?}")
             )));
         }
     }

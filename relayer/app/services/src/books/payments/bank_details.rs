@@ -2,6 +2,7 @@
 //! phone can't redirect a payment.
 
 use folkmoot_api::msg::{SeatView, WalletSignature};
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::BankDetails;
 use folkmoot_rules::SeatId;
@@ -176,7 +177,7 @@ pub fn check_change<'g>(
 ) -> Result<&'g SeatView, Error> {
     let seat = own_seat(cx, group)?;
     if details.trim().is_empty() {
-        return Err(invalid("the bank details are empty".to_owned()));
+        return Err(invalid(detail!("bank-details-empty")));
     }
     check_bank_details(cx, details)?;
     Ok(seat)

@@ -4,6 +4,7 @@ use cosmwasm_std::{Binary, Coin};
 use folkmoot_api::action::Action;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use sqlx::AnyConnection;
@@ -77,8 +78,10 @@ pub async fn request_payment(
         .any(|(own, left)| *own == role && left.amount >= amount.amount);
     if !is_covered {
         let amount = cx.words.money(&amount);
-        return Err(invalid(format!(
-            "you hold no role {role:?} with {amount} of its allowance left"
+        return Err(invalid(detail!(
+            "allowance-exceeded",
+            role = format!("{role:?}"),
+            needed = amount
         )));
     }
     let to = store_request(cx, group, &request).await?;
@@ -155,14 +158,13 @@ async fn store_request(
             Party::Named(name.clone())
         }
         Payee::Group(_) if request.receipt.is_some() => {
-            return Err(invalid(
-                "a payment to a group can't have a receipt".to_owned(),
-            ));
+            return Err(invalid(detail!("receipt-for-group")));
         }
         Payee::Group(address) if can_pay_group(cx, group, address) => return Ok(address.clone()),
         Payee::Group(address) => {
-            return Err(invalid(format!(
-                "{address:?} isn't another group with books in this currency"
+            return Err(invalid(detail!(
+                "payee-without-books",
+                group = format!("{address:?}")
             )));
         }
     };
@@ -213,7 +215,7 @@ fn member(
         .seats
         .get(seat)
         .filter(|payee| payee.left_at.is_none());
-    let payee = payee.ok_or_else(|| invalid(format!("the group has no member {seat}")))?;
+    let payee = payee.ok_or_else(|| invalid(detail!("no-such-member", member = seat)))?;
     if caller.is_direct() {
         return Ok(Party::Member(seat));
     }
@@ -235,9 +237,7 @@ fn check_receipt(receipt: &NewReceipt) -> Result<(), Error> {
     check_line("receipt's name", &receipt.name, MAX_TITLE)?;
     let bytes = receipt.content.len();
     if !(1..=MAX_RECEIPT).contains(&bytes) {
-        return Err(invalid(format!(
-            "the receipt has {bytes} bytes, and must have from 1 to {MAX_RECEIPT}"
-        )));
+        return Err(invalid(detail!("receipt-size", bytes, most = MAX_RECEIPT)));
     }
     Ok(())
 }

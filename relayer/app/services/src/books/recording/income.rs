@@ -8,6 +8,7 @@ use std::collections::HashMap;
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::Entry;
 use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
@@ -119,7 +120,7 @@ fn check_covered(cx: Context<'_>, group: &Group, charge: &Coin) -> Result<(), Er
 
 pub(crate) fn check_payer(group: &Group, payer: Option<SeatId>) -> Result<(), Error> {
     match payer.filter(|seat| !invited::is_known(group, *seat)) {
-        Some(seat) => Err(invalid(format!("the group has no member {seat}"))),
+        Some(seat) => Err(invalid(detail!("no-such-member", member = seat))),
         None => Ok(()),
     }
 }

@@ -1,5 +1,6 @@
 //! Reads and posts comments, and says who can read them.
 
+use folkmoot_detail::{Detail, detail};
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
@@ -156,7 +157,7 @@ pub async fn add_to_thread(
         let parent = match read_post(cx, group, id).await {
             Ok(parent) if parent.thread == thread => parent,
             Err(error) if error.status != 404 => return Err(error),
-            _ => return Err(invalid(format!("this discussion has no comment {id}"))),
+            _ => return Err(invalid(detail!("no-such-comment", id))),
         };
         post.details = json!({ "reply_to": parent.reply_to().unwrap_or(id) }).to_string();
     }
@@ -191,10 +192,10 @@ pub(super) fn proposal_thread(group: &Group, proposal: ProposalId) -> Result<Str
     match group.proposal(proposal) {
         Some(_) => Ok(thread_of(proposal)),
         None => Err(Error::missing("proposal-unknown")
-            .because(format!("the group has no proposal {proposal}"))),
+            .because(detail!("no-such-proposal", number = proposal))),
     }
 }
 
-fn invalid(detail: String) -> Error {
+fn invalid(detail: impl Into<Detail>) -> Error {
     Error::invalid("comment-invalid").because(detail)
 }

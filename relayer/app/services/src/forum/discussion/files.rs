@@ -1,6 +1,7 @@
 //! Attachments in a discussion. A photo loses its location. Any other file is stored and hashed as it was uploaded.
 
 use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 use serde::{Deserialize, Serialize};
@@ -166,9 +167,7 @@ fn file_post(
     let mut post = new_post(cx, group, thread, Kind::File, String::new(), details)?;
     post.text = text::line("the file's name", file.name, MAX_TITLE)?;
     if !(1..=MAX_FILE).contains(&bytes) {
-        return Err(malformed(format!(
-            "a file must have 1 to {MAX_FILE} bytes, and this one has {bytes}"
-        )));
+        return Err(malformed(detail!("file-size", most = MAX_FILE, bytes)));
     }
     Ok(post)
 }

@@ -1,5 +1,6 @@
 //! A group's logo. It is stored like an attachment, but anybody can see it.
 
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 
 use super::access::{LOGO_THREAD, participant};
@@ -53,12 +54,10 @@ pub async fn replace(
     participant(cx, group, Operation::ChangeLogo)?;
     let bytes = file.content.len();
     if bytes > MAX_BYTES {
-        return Err(malformed(format!(
-            "a logo may have {MAX_BYTES} bytes, and this one has {bytes}"
-        )));
+        return Err(malformed(detail!("logo-size", most = MAX_BYTES, bytes)));
     }
     if media_type(file.content).is_none() {
-        return Err(malformed("a logo must be a PNG, JPEG or WebP image"));
+        return Err(malformed(detail!("logo-not-an-image")));
     }
     let earlier = current(cx.db, group).await?;
     // The same file again is a form that was sent twice.

@@ -1,5 +1,6 @@
 //! The SQL for posts, files and poll answers.
 
+use folkmoot_detail::detail;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
 use serde_json::json;
@@ -138,7 +139,7 @@ impl Posts<'_> {
             }
             added => added?.pop().ok_or_else(|| {
                 Error::new(429, "too-many-acts")
-                    .because(format!("a seat may post {MAX_POSTS_PER_DAY} times a day"))
+                    .because(detail!("too-many-posts", limit = MAX_POSTS_PER_DAY))
             }),
         }
     }

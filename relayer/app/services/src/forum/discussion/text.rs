@@ -1,5 +1,6 @@
 //! Cleans and checks the texts that members write. `what` names the text in an error, such as "the title".
 
+use folkmoot_detail::{Detail, detail};
 use folkmoot_rules::visible;
 
 use crate::base::error::Error;
@@ -18,9 +19,7 @@ fn checked(what: &str, typed: &str, limit: usize, has_lines: bool) -> Result<Str
     let text = folkmoot_input::clean(typed).trim().replace("\r\n", "\n");
     let bytes = text.len();
     if !(1..=limit).contains(&bytes) {
-        return Err(malformed(format!(
-            "{what} must have 1 to {limit} bytes, and this one has {bytes}"
-        )));
+        return Err(malformed(detail!("text-length", what, limit, bytes)));
     }
     let shown = visible(&text, has_lines);
     let invisible = text
@@ -28,14 +27,15 @@ fn checked(what: &str, typed: &str, limit: usize, has_lines: bool) -> Result<Str
         .zip(shown.chars())
         .position(|(typed, seen)| typed != seen);
     match invisible {
-        Some(index) => Err(malformed(format!(
-            "character {} of {what} is invisible",
-            index + 1
+        Some(index) => Err(malformed(detail!(
+            "character-invisible",
+            place = index + 1,
+            what
         ))),
         None => Ok(text),
     }
 }
 
-pub(crate) fn malformed(detail: impl ToString) -> Error {
+pub(crate) fn malformed(detail: impl Into<Detail>) -> Error {
     Error::invalid("malformed").because(detail)
 }

@@ -3,6 +3,7 @@
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_api::wallet::Holder;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use serde::Serialize;
@@ -88,7 +89,7 @@ pub async fn share_draft<Form: Serialize + Send>(
     let details = json!([draft.spec, draft.form]).to_string();
     let bytes = details.len();
     if bytes > MAX_DRAFT {
-        let detail = format!("a draft may take {MAX_DRAFT} bytes; this one takes {bytes}");
+        let detail = detail!("draft-too-large", max_draft = MAX_DRAFT, bytes);
         return Err(Error::forbidden("refused").because(detail));
     }
     // A payment's details were stored as if for a signature.

@@ -1,6 +1,7 @@
 //! The items of an agenda.
 
 use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_detail::detail;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::ProposalId;
 use serde::{Deserialize, Serialize};
@@ -136,8 +137,10 @@ pub(super) fn checked_topics(titles: &[String]) -> Result<Vec<String>, Error> {
 
 pub(super) fn check_count(count: usize) -> Result<(), Error> {
     if count > MAX_AGENDA {
-        return Err(malformed(format!(
-            "an agenda may have {MAX_AGENDA} items, and this one has {count}"
+        return Err(malformed(detail!(
+            "meeting-agenda-size",
+            limit = MAX_AGENDA,
+            count
         )));
     }
     Ok(())

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use folkmoot_api::changes::quorum_of;
 use folkmoot_api::limits::MAX_NAME;
+use folkmoot_detail::detail;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::say;
@@ -164,9 +165,7 @@ pub async fn take_attendance(
         None => guests.iter().any(|(guest, _)| guest.seat == **seat),
     };
     if let Some(seat) = present.iter().find(|seat| !was_member(seat)) {
-        return Err(malformed(format!(
-            "member {seat} can't have attended this meeting"
-        )));
+        return Err(malformed(detail!("meeting-attendee", seat)));
     }
     if present.is_empty() && absent.is_empty() {
         return Ok(());

@@ -1,6 +1,7 @@
 //! Applies a group's rule on who calls its meetings, and with what notice.
 
 use folkmoot_api::special_rules::Calling;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 
@@ -54,8 +55,10 @@ pub(super) fn require_notice(cx: Context<'_>, group: &Group, at: u64) -> Result<
     }
     let earliest = cx.words.full_moment(earliest);
     let start = cx.words.full_moment(at);
-    Err(Error::conflict("meeting-notice-too-short").because(format!(
-        "the meeting can begin on {earliest} at the earliest, but begins on {start}"
+    Err(Error::conflict("meeting-notice-too-short").because(detail!(
+        "meeting-notice",
+        earliest,
+        start
     )))
 }
 

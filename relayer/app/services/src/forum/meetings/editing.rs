@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::{ProposalId, Seconds};
 
@@ -155,8 +156,7 @@ async fn try_to_edit_agenda<'g>(
 
 fn proposal_entry(group: &Group, number: ProposalId) -> Result<AgendaEntry<'_>, Error> {
     let proposal = group.proposal(number);
-    let proposal =
-        proposal.ok_or_else(|| malformed(format!("the group has no proposal {number}")))?;
+    let proposal = proposal.ok_or_else(|| malformed(detail!("no-such-proposal", number)))?;
     Ok(AgendaEntry::new(Subject::Proposal(proposal)))
 }
 
@@ -274,9 +274,7 @@ pub async fn draw_up_minutes(
     let chair = Author::from(minutes.chair);
     let secretary = Author::from(minutes.secretary);
     if chair == secretary {
-        return Err(malformed(
-            "the chair and the secretary must be different members",
-        ));
+        return Err(malformed(detail!("meeting-same-signer")));
     }
     let notes = closing_notes(&meeting, &record, minutes.notes.as_deref())?;
     let chair_name = checked_name(cx, group, &record, &chair).await?;

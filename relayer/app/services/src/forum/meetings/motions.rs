@@ -6,6 +6,7 @@ use folkmoot_api::amendment::is_recall_or_election;
 use folkmoot_api::limits::{MAX_TEXT, MAX_TITLE};
 use folkmoot_api::meetings::Motion;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text, TextView};
+use folkmoot_detail::detail;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::Status;
@@ -236,9 +237,7 @@ fn amended_actions(original: &[Action], new: &NewAmendment) -> Result<Vec<Action
         .iter()
         .find(|part| !(1..=count).contains(*part))
     {
-        return Err(malformed(format!(
-            "the motion has {count} parts, so part {part} can't be left out"
-        )));
+        return Err(malformed(detail!("meeting-motion-part", count, part)));
     }
     let mut number = 0;
     let mut keeps_next = || {

@@ -3,6 +3,7 @@
 use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
 use folkmoot_api::meetings::{MAX_AHEAD, MAX_MOTIONS, MIN_NOTICE_OF_MOVE, MIN_VOTING};
 use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::{ProposalId, Seconds};
 use serde_json::json;
@@ -333,16 +334,10 @@ fn check_start(cx: Context<'_>, at: u64, is_past: bool) -> Result<(), Error> {
     let now = cx.now();
     let start = || cx.words.full_moment(at);
     if is_past && (at > now || MAX_DISTANCE.after(at) < now) {
-        return Err(malformed(format!(
-            "a meeting that was already held must have begun within the last 366 days, but this one begins on {}",
-            start()
-        )));
+        return Err(malformed(detail!("meeting-held-start", start = start())));
     }
     if !is_past && (at <= now || at > MAX_DISTANCE.after(now)) {
-        return Err(malformed(format!(
-            "a meeting must begin within the next 366 days, but this one begins on {}",
-            start()
-        )));
+        return Err(malformed(detail!("meeting-start", start = start())));
     }
     Ok(())
 }
@@ -351,8 +346,11 @@ fn check_length(plan: &Plan) -> Result<(), Error> {
     let minutes = u64::from(plan.minutes);
     let least = u64::from(plan.voting_after_minutes) + MIN_VOTING / 60;
     if !(least..=MAX_MINUTES.into()).contains(&minutes) {
-        return Err(malformed(format!(
-            "this meeting must last {least} to {MAX_MINUTES} minutes, but lasts {minutes}"
+        return Err(malformed(detail!(
+            "meeting-length",
+            least,
+            most = MAX_MINUTES,
+            minutes
         )));
     }
     Ok(())
@@ -373,8 +371,9 @@ fn checked_link(typed: &str) -> Result<String, Error> {
     if link.starts_with("https://") {
         Ok(link)
     } else {
-        Err(malformed(format!(
-            "the link must start with https://, but is {link:?}"
+        Err(malformed(detail!(
+            "meeting-link",
+            link = format!("{link:?}")
         )))
     }
 }

@@ -2,6 +2,7 @@
 
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_api::wallet::Holder;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_wallets::normalize_text_signature;
 use folkmoot_words::say;
@@ -127,9 +128,7 @@ fn verify(
     };
     let count = responses.len();
     if count != usize::from(*needed) {
-        return Err(malformed(format!(
-            "the number of signatures must be {needed}, but is {count}"
-        )));
+        return Err(malformed(detail!("minutes-signature-count", needed, count)));
     }
     let mut unused = wallets.clone();
     let mut signatures = Vec::new();

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use folkmoot_database::internal::from_row;
+use folkmoot_detail::detail;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_words::{Language, TimeZone, Words};
@@ -287,7 +288,7 @@ pub async fn reserve_confirmation(
         }
     }
     Err(Error::new(429, "too-many-acts")
-        .because(format!("{MAX_CONFIRMATIONS} confirmations a day")))
+        .because(detail!("too-many-confirmations", limit = MAX_CONFIRMATIONS)))
 }
 
 /// Starts the mail of the subscription with this token. The caller needn't be signed in.

@@ -5,6 +5,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::charter::Basis;
 use folkmoot_api::limits::{MAX_ACTIONS, MAX_WEIGHT};
 use folkmoot_api::msg::ProposalSpec;
+use folkmoot_detail::detail;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::say;
@@ -23,7 +24,7 @@ impl CoopVotes {
     pub(crate) fn checked(self) -> Result<Self, Error> {
         if !(1..=MAX_WEIGHT).contains(&self.votes) {
             let votes = self.votes;
-            let detail = format!("a co-op has 1 to {MAX_WEIGHT} votes, not {votes}");
+            let detail = detail!("coop-votes-out-of-range", limit = MAX_WEIGHT, votes);
             return Err(Error::invalid("refused").because(detail));
         }
         Ok(self)

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::limits::{BATCH_SECONDS, MAX_INVITATIONS, MAX_NAME};
 use folkmoot_api::msg::Standing;
+use folkmoot_detail::{Detail, detail};
 use folkmoot_input::members::has_email;
 use folkmoot_rules::{SeatId, Seconds, check_line};
 use sha2::{Digest, Sha256};
@@ -34,30 +35,34 @@ pub struct Person {
     pub standing: Standing,
 }
 
-fn invalid(detail: String) -> Error {
+fn invalid(detail: impl Into<Detail>) -> Error {
     Error::invalid("refused").because(detail)
 }
 
 /// The contract can't check a private name, because it sees only the reference.
 pub(crate) fn check_name(name: &str) -> Result<(), Error> {
     if name.trim().is_empty() || name.len() > MAX_NAME {
-        return Err(invalid(format!(
-            "a member's name must have 1 to {MAX_NAME} bytes, but one has {}",
-            name.len()
+        return Err(invalid(detail!(
+            "member-name-length",
+            limit = MAX_NAME,
+            bytes = name.len()
         )));
     }
     if has_email(name) {
-        return Err(invalid(format!(
-            "the name {name:?} contains an email address"
+        return Err(invalid(detail!(
+            "name-with-email",
+            name = format!("{name:?}")
         )));
     }
-    check_line("member's name", name).map_err(|error| invalid(error.to_string()))
+    check_line("member's name", name).map_err(|error| invalid(Detail::of_contract(&error)))
 }
 
 pub(crate) fn check_length(count: usize) -> Result<(), Error> {
     if count > MAX_INVITATIONS as usize {
-        return Err(invalid(format!(
-            "a list can have {MAX_INVITATIONS} people, but this has {count}"
+        return Err(invalid(detail!(
+            "too-many-invitees",
+            limit = MAX_INVITATIONS,
+            count
         )));
     }
     Ok(())
@@ -70,7 +75,10 @@ pub fn check_people(people: &[Person]) -> Result<(), Error> {
     for Person { name, email, .. } in people {
         check_name(name)?;
         if !seen.insert((name.to_lowercase(), email.to_lowercase())) {
-            return Err(invalid(format!("{name:?} is in the list twice")));
+            return Err(invalid(detail!(
+                "name-listed-twice",
+                name = format!("{name:?}")
+            )));
         }
     }
     Ok(())

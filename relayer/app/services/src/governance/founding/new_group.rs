@@ -6,6 +6,7 @@ use folkmoot_api::founding::SetUp;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE, MAX_TITLE};
 use folkmoot_api::msg::InstantiateMsg;
+use folkmoot_detail::{Detail, detail};
 use folkmoot_rules::SeatId;
 use folkmoot_words::Denomination;
 
@@ -46,14 +47,15 @@ pub struct Sealed {
     setup: Option<SealedSetup>,
 }
 
-fn invalid(detail: String) -> Error {
+fn invalid(detail: impl Into<Detail>) -> Error {
     Error::invalid("refused").because(detail)
 }
 
 pub(super) fn check_currency(currency: &str) -> Result<(), Error> {
     if !currency.is_empty() && Denomination::of_books(&books::denom(currency)).is_none() {
-        return Err(invalid(format!(
-            "the currency must be a code such as EUR or USD, but is {currency:?}"
+        return Err(invalid(detail!(
+            "currency-not-a-code",
+            currency = format!("{currency:?}")
         )));
     }
     Ok(())
@@ -66,9 +68,7 @@ impl NewGroup {
             ("invitations", self.invitees.len(), MAX_INVITATIONS as usize),
         ] {
             if count > limit {
-                return Err(invalid(format!(
-                    "a new group can have {limit} {what}, but this has {count}"
-                )));
+                return Err(invalid(detail!("new-group-too-large", limit, what, count)));
             }
         }
         check_currency(&self.profile.currency)?;
@@ -102,9 +102,7 @@ impl NewGroup {
         let invites = !self.invitees.is_empty();
         // A founder may create a members-only group for others, but only a member can invite people.
         if founder_seat.is_none() && invites {
-            return Err(invalid(format!(
-                "the founder's key {wallet} must belong to a member"
-            )));
+            return Err(invalid(detail!("founder-not-a-member", wallet)));
         }
         let secret = format!("{seed} {}", self.group.name);
         let terms = ListTerms {

@@ -3,6 +3,7 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::changes::RuleChange;
 use folkmoot_api::msg::{ProposalSpec, Text};
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_protocol::changes::{bylaws_action, charter_action};
 use folkmoot_protocol::reader::Feature;
@@ -28,7 +29,10 @@ pub fn propose(cx: Context<'_>, group: &Group, input: RuleEdits) -> Result<Rules
     cx.membership_in(group)?;
     let (next, unknown) = Rulebook::of(group).edited(&input.edits);
     if let Some(name) = unknown.first() {
-        return Err(malformed(format!("the group has no rule or role {name:?}")));
+        return Err(malformed(detail!(
+            "no-such-rule",
+            name = format!("{name:?}")
+        )));
     }
     let actions = actions(cx, group, &next)?;
     if actions.is_empty() {

@@ -7,6 +7,7 @@ use folkmoot_api::changes::quorum_of;
 use folkmoot_api::charter::{CharterSpec, Covers, Delegating};
 use folkmoot_api::meetings::MeetingRules;
 use folkmoot_api::special_rules::{SpecialRule, SpecialRules, Topic};
+use folkmoot_detail::Detail;
 use folkmoot_journal::Group;
 use folkmoot_presets::room_elections;
 use folkmoot_rules::Rule;
@@ -42,7 +43,7 @@ impl Rulebook {
     /// Like [`Self::validate`], with the error as a text for members.
     pub fn check(&self, words: &Words) -> Result<(), String> {
         self.validate().map_err(|error| {
-            let (reason, _) = words.reason_for_members(&error.detail);
+            let (reason, _) = words.reason_for_members(error.detail);
             let text = format!(
                 "{} {}",
                 words.term("problem", error.code),
@@ -57,10 +58,10 @@ impl Rulebook {
         let invalid = || Error::invalid("rules-invalid");
         self.charter
             .check_consistency()
-            .map_err(|error| invalid().because(error))?;
+            .map_err(|error| invalid().because(Detail::of_contract(&error)))?;
         self.special
             .check(&self.charter)
-            .map_err(|error| invalid().because(error.refusal()))?;
+            .map_err(|error| invalid().because(Detail::of_contract(error.refusal())))?;
         if self
             .special
             .rules

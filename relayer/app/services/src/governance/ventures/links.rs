@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use folkmoot_api::joint_books::VentureStage;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_protocol::reader::Feature;
 use folkmoot_protocol::site_api::ventures::{PartnerLink, PartnerLinkChange, PlanStage};
@@ -53,7 +54,7 @@ pub(super) async fn issue(
             continue;
         }
         if partner.links_issued >= MAX_LINKS {
-            let detail = format!("a partner can get {MAX_LINKS} links, and has had them all");
+            let detail = detail!("too-many-links", limit = MAX_LINKS);
             return Err(Error::new(429, "plan-quota").because(detail));
         }
         let secret = random_token();
@@ -180,10 +181,10 @@ pub fn check_partner(cx: Context<'_>, plan: &Plan, group: &Group) -> Result<(), 
                 .as_deref()
                 .map_or_else(|| "none".to_owned(), |denom| cx.words.denomination(denom))
         };
-        let detail = format!(
-            "the venture's currency is {}, and the group's is {}",
-            currency(&plan.denom),
-            currency(&own)
+        let detail = detail!(
+            "venture-currency-differs",
+            theirs = currency(&plan.denom),
+            own = currency(&own)
         );
         return Err(Error::conflict("plan-currency").because(detail));
     }
@@ -308,9 +309,10 @@ pub async fn change_link(
     let mut plan = before.clone();
     let number = change.partner;
     let Some(partner) = plan.partners.get_mut(number).filter(|_| number != INVITER) else {
-        let detail = format!(
-            "the partner's number must be from 1 to {}, but is {number}",
-            before.partners.len() - 1
+        let detail = detail!(
+            "partner-number-out-of-range",
+            last = before.partners.len() - 1,
+            number
         );
         return Err(Error::invalid("plan-terms").because(detail));
     };

@@ -6,6 +6,7 @@ use folkmoot_api::charter::{CharterSpec, Round};
 use folkmoot_api::joint_books::ShareRequest;
 use folkmoot_api::msg::{ProposalSpec, SeatSpec, SeatView, Text};
 use folkmoot_api::wallet::Holder;
+use folkmoot_detail::detail;
 use folkmoot_journal::{Group, Model};
 use folkmoot_presets::deciding;
 use folkmoot_protocol::changes::charter_action;
@@ -285,8 +286,7 @@ fn appointment(
         return Ok(None);
     };
     if !group.state.seats.get(seat).is_some_and(can_represent) {
-        let detail =
-            format!("the representative must be a person with a vote, and member {seat} is not");
+        let detail = detail!("representative-without-vote", member = seat);
         return Err(Error::invalid("plan-terms").because(detail));
     }
     let is_sitting = group.state.about.representatives.contains(&seat);

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use cosmwasm_std::{Coin, Uint128};
 use folkmoot_api::charter::{Basis, Procedure};
 use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT, RELAY_TIME};
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{
     NewOversight, NewPartner, NewVenture, OversightSide, SharingTerms, VentureVotes,
@@ -336,9 +337,11 @@ async fn create(
     // One delegate must not use up the quota of the other co-ops.
     recent.retain(|earlier| earlier.delegate() == plan.delegate());
     if recent.len() >= MAX_PLANS {
-        let detail = format!(
-            "a group can make {MAX_PLANS} plans in {QUOTA_PERIOD}, and has made {}",
-            recent.len()
+        let detail = detail!(
+            "too-many-plans",
+            limit = MAX_PLANS,
+            period = QUOTA_PERIOD,
+            count = recent.len()
         );
         return Err(Error::new(429, "plan-quota").because(detail));
     }
@@ -409,8 +412,12 @@ fn check_range<T: Copy + PartialOrd + std::fmt::Display>(
     most: T,
 ) -> Result<(), Error> {
     if !(least..=most).contains(&value) {
-        return Err(Error::invalid("plan-terms").because(format!(
-            "{what} must be from {least} to {most}, but is {value}"
+        return Err(Error::invalid("plan-terms").because(detail!(
+            "term-out-of-range",
+            what,
+            least,
+            most,
+            value
         )));
     }
     Ok(())

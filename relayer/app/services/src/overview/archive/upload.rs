@@ -1,5 +1,6 @@
 //! Receives an archive in chunks, and holds at most one of its files in memory.
 
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use serde_json::json;
 use sha2::{Digest, Sha256};
@@ -48,7 +49,12 @@ impl ArchiveUpload {
         }
         let bytes = self.scanner.bytes_held();
         if bytes > MAX_WITHOUT_FILES {
-            let detail = format!("{bytes} > {MAX_WITHOUT_FILES}");
+            let detail = detail!(
+                "archive-too-large",
+                bytes,
+                limit = MAX_WITHOUT_FILES,
+                megabytes = MAX_WITHOUT_FILES / 1_000_000
+            );
             return Err(Error::new(413, "archive-too-large").because(detail));
         }
         Ok(())

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_words::Words;
 use serde::Serialize;
@@ -109,9 +110,7 @@ impl Admin<'_> {
     pub async fn set_quota(self, address: &str, megabytes: u64) -> Result<Usage, Error> {
         self.group(address)?;
         if !(1..=MAX_QUOTA_MEGABYTES).contains(&megabytes) {
-            let detail = format!(
-                "the quota must be from 1 to {MAX_QUOTA_MEGABYTES} MB, but is {megabytes} MB"
-            );
+            let detail = detail!("quota-out-of-range", limit = MAX_QUOTA_MEGABYTES, megabytes);
             return Err(Error::invalid("refused").because(detail));
         }
         let mut transaction = self.db.begin_write().await?;

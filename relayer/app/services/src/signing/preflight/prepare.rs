@@ -5,6 +5,7 @@ use folkmoot_api::error::{RoleError, SpecialRuleError};
 use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Client;
+use folkmoot_detail::Detail;
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::{GroupOrderRequest, OrderForm, Problem, Service};
 
@@ -80,7 +81,7 @@ pub async fn check_sealed(
         &texts_for(group.address(), act.clone()),
     )?;
     if repeats_overturned_invitation(cx, group, &act).await? {
-        let reason = SpecialRuleError::AdmissionOverturned.to_string();
+        let reason = Detail::of_contract(&SpecialRuleError::AdmissionOverturned);
         return Err(Error::conflict(WOULD_BE_REFUSED).because(reason).into());
     }
     require_free_places(cx, group, &act)?;
@@ -132,10 +133,13 @@ fn require_free_places(cx: Context<'_>, group: &Group, act: &ExecuteMsg) -> Resu
     let changes = handover::changes(group, &under.proposal.actions, cx.now());
     let full = changes.iter().find(|one| !one.without_place.is_empty());
     match full.and_then(|change| handover::role_named(group, &change.role)) {
-        Some(view) => Err(Error::conflict(WOULD_BE_REFUSED).because(RoleError::Full {
-            role: view.role.name.clone(),
-            places: view.role.places,
-        })),
+        Some(view) => {
+            let reason = Detail::of_contract(&RoleError::Full {
+                role: view.role.name.clone(),
+                places: view.role.places,
+            });
+            Err(Error::conflict(WOULD_BE_REFUSED).because(reason))
+        }
         None => Ok(()),
     }
 }

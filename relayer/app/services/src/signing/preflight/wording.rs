@@ -13,7 +13,7 @@ pub fn warning_sentence(cx: Context<'_>, warning: &Warning) -> String {
         say!(cx.words, "problem-would-need-upgrade")
     } else {
         cx.words
-            .reason_for_members(&with_names(cx, &warning.reason))
+            .reason_for_members(with_names(cx, &warning.reason))
             .0
     };
     let reason = cx.words.foreign(&reason);

@@ -1,9 +1,11 @@
 //! Parses the request body of submitted ballots.
 
 use cosmwasm_std::Binary;
+use folkmoot_api::error::BallotError;
 use folkmoot_api::limits::MAX_BATCH;
 use folkmoot_api::msg::{SignedBallot, WalletSignature};
 use folkmoot_api::wallet::Wallet;
+use folkmoot_detail::{Detail, detail};
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::{Choice, ethereum_account};
 use folkmoot_wallets::{passkey, unchecked_proof};
@@ -91,17 +93,19 @@ const MOST: u32 = MAX_BATCH as u32;
 
 /// Parses a request body in the form of [`Ballots`].
 pub fn parse_ballots(bytes: &[u8]) -> Result<Batch<'_, SignedBallot>, Problem> {
-    let body: Value = parse_json(bytes)
-        .map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
+    let body: Value =
+        parse_json(bytes).map_err(|error| Problem::malformed(detail!("body-not-json", error)))?;
     if body.get("ballots").is_none() {
         return Ok(Batch::single(bytes, ballot(&body)));
     }
-    let batch: List = serde_json::from_value(body).map_err(|error| {
-        Problem::malformed(format!("the body is not a batch of ballots: {error}"))
-    })?;
+    let batch: List = serde_json::from_value(body)
+        .map_err(|error| Problem::malformed(detail!("body-not-ballots", error)))?;
     let found = batch.ballots.len();
     if found == 0 || found > MAX_BATCH {
-        let detail = format!("a batch has 1 to {MAX_BATCH} ballots, not {found}");
+        let detail = Detail::of_contract(&BallotError::Batch {
+            limit: MAX_BATCH,
+            found,
+        });
         return Err(Problem::new(Code::BatchSize, detail)
             .with("limit", MAX_BATCH)
             .with("found", found));
@@ -155,8 +159,9 @@ fn to_ballot(written: Written) -> Result<SignedBallot, Problem> {
     })
 }
 
-fn unreadable(reason: impl std::fmt::Display) -> Problem {
-    Problem::malformed(format!("the ballot can't be read: {reason}"))
+fn unreadable(reason: impl Into<Detail>) -> Problem {
+    let reason: Detail = reason.into();
+    Problem::malformed(detail!("ballot-unreadable", reason))
 }
 
 fn signature(
@@ -173,7 +178,7 @@ fn signature(
         Answer::Object(fields) => {
             let wallet = wallet?;
             let bytes = unchecked_proof(&wallet, &fields.into());
-            (bytes.map_err(unreadable)?, wallet)
+            (bytes.map_err(|error| unreadable(error.detail()))?, wallet)
         }
     };
     let signature = bytes.into();
@@ -182,7 +187,7 @@ fn signature(
 
 fn from_hex(text: &str) -> Result<Vec<u8>, Problem> {
     let digits = text.strip_prefix("0x").unwrap_or(text);
-    hex::decode(digits).map_err(|_| unreadable("the signature is not hexadecimal"))
+    hex::decode(digits).map_err(|_| unreadable(detail!("signature-not-hexadecimal")))
 }
 
 /// An Ethereum wallet's `0x…` is often valid base64 too, so hexadecimal is tried first.
@@ -212,12 +217,14 @@ pub(in crate::intake) fn wallet_of(text: String) -> Result<Wallet, Problem> {
 
 /// Validates a wallet and returns its canonical form.
 fn checked(wallet: Wallet) -> Result<Wallet, Problem> {
-    let wrong = |error: String| Problem::malformed(format!("wallet {}: {error}", wallet.key()));
+    let wrong = |reason: Detail| {
+        Problem::malformed(detail!("wallet-invalid", wallet = wallet.key(), reason))
+    };
     match &wallet {
         Wallet::Ethereum(text) => ethereum_account(&text.replacen("0X", "0x", 1))
             .map(Wallet::Ethereum)
-            .map_err(|error| wrong(error.to_string())),
-        Wallet::Passkey(text) => passkey(text).map_err(|error| wrong(error.to_string())),
+            .map_err(|error| wrong(Detail::of_contract(&error))),
+        Wallet::Passkey(text) => passkey(text).map_err(|error| wrong(error.detail())),
         Wallet::Cosmos(_) => Ok(wallet),
     }
 }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_api::msg::{Cast, SignedBallot};
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::{Ballot, BallotState, NewBallot, ReceiptId, Repository, StoreError, VoterKey};
@@ -157,13 +158,12 @@ impl Checked {
         let has_voted = self.voter.before.is_some() || !waiting.is_empty();
         let may_be_older = self.is_late && !waiting.is_empty();
         if may_be_older || (has_voted && !self.voter.may_change) {
-            let detail = format!("seat {seat} has voted on proposal {}", self.proposal);
+            let detail = detail!("already-voted", seat, proposal = self.proposal);
             return Err(Problem::new(Code::AlreadyVoted, detail));
         }
         let next = next_revision(self.voter.next_revision, waiting);
         if revision != next {
-            let detail =
-                format!("the next ballot of seat {seat} has revision {next}, not {revision}");
+            let detail = detail!("wrong-revision", seat, next, revision);
             return Err(Problem::new(Code::WrongRevision, detail)
                 .with("next", next)
                 .with("found", revision));

@@ -12,6 +12,7 @@ use folkmoot_api::msg::{
 };
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_chain::ChainError;
+use folkmoot_detail::{Detail, detail};
 use folkmoot_plan::accepts_ballots;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::{BallotFields, ProofError, ProposalId, SeatId, Status, check_lines};
@@ -100,20 +101,20 @@ impl<'a> BallotValidator<'a> {
     ) -> Result<ReceiptId, Problem> {
         let bytes = ballot.reason.len();
         if bytes > MAX_REASON {
-            let detail = format!("the reason has {bytes} bytes, the limit is {MAX_REASON}");
+            let detail = detail!("reason-too-long", bytes, limit = MAX_REASON);
             return Err(Problem::new(Code::ReasonTooLong, detail)
                 .with("limit", MAX_REASON)
                 .with("found", bytes));
         }
         check_lines("reason", &ballot.reason)
-            .map_err(|error| Problem::new(Code::ReasonUnseen, error.to_string()))?;
+            .map_err(|error| Problem::new(Code::ReasonUnseen, Detail::of_contract(&error)))?;
         let digest = self.fields(ballot)?.eip712_digest();
         let text = self.text(ballot)?;
         let mut seen: Vec<String> = Vec::new();
         for signature in &ballot.signatures {
             let wallet = signature.wallet.key().to_ascii_lowercase();
             if seen.contains(&wallet) {
-                let detail = format!("wallet {wallet} signed the ballot twice");
+                let detail = detail!("ballot-signed-twice", wallet);
                 return Err(Problem::new(Code::SignedTwice, detail));
             }
             seen.push(wallet);
@@ -127,7 +128,7 @@ impl<'a> BallotValidator<'a> {
         self.check_open()?;
         if ballot.expires <= self.now.time {
             let (expires, now) = (ballot.expires, self.now.time);
-            let detail = format!("the ballot expired at {expires}, the chain's time is {now}");
+            let detail = detail!("ballot-expired", expires_at = expires, now_at = now);
             return Err(Problem::new(Code::BallotExpired, detail)
                 .with("expires", expires)
                 .with("now", now));
@@ -150,9 +151,10 @@ impl<'a> BallotValidator<'a> {
         } else {
             status.as_str()
         };
-        let detail = format!(
-            "proposal {} is not accepting ballots, because it is {word}",
-            self.proposal.proposal
+        let detail = detail!(
+            "proposal-takes-no-ballots",
+            proposal = self.proposal.proposal,
+            status = word
         );
         Err(Problem::new(Code::ProposalNotOpen, detail)
             .with("proposal_status", word)
@@ -166,13 +168,13 @@ impl<'a> BallotValidator<'a> {
             let seat = self.roster.seat_of(wallet);
             let same = |seat: &&SeatView| found.is_none_or(|known| known.seat == seat.seat);
             let Some(seat) = seat.filter(same) else {
-                let detail = format!("wallet {wallet} does not belong to the seat of this ballot");
+                let detail = detail!("ballot-wallet-foreign", wallet);
                 return Err(Problem::new(Code::NotAMember, detail).with("wallet", *wallet));
             };
             found = Some(seat);
         }
         let Some(seat) = found else {
-            return Err(Problem::malformed("the ballot has no signature"));
+            return Err(Problem::malformed(detail!("ballot-unsigned")));
         };
         // The officers who decide a motion may have joined after its notice.
         if seat.since > self.proposal.opened_at && !self.proposal.electorate_kind.is_office() {
@@ -181,10 +183,7 @@ impl<'a> BallotValidator<'a> {
         match &seat.holder {
             Holder::Keys { signatures, .. } => Ok((seat, usize::from(*signatures))),
             Holder::Group { .. } | Holder::Contract { .. } => {
-                let detail = format!(
-                    "seat {} is held by a group or contract, which can't vote with a signed ballot",
-                    seat.seat
-                );
+                let detail = detail!("seat-not-a-person", seat = seat.seat);
                 Err(Problem::new(Code::NotAMember, detail))
             }
         }
@@ -292,7 +291,7 @@ impl<'a> BallotValidator<'a> {
 }
 
 fn no_vote(seat: SeatId, proposal: ProposalId) -> Problem {
-    let detail = format!("seat {seat} has no vote in proposal {proposal}");
+    let detail = detail!("seat-has-no-vote", seat, proposal);
     Problem::new(Code::NotInElectorate, detail).with("seat", seat.0)
 }
 
@@ -320,7 +319,7 @@ async fn check_all(
 }
 
 fn bad_signature(error: SignatureError) -> Problem {
-    let detail = error.to_string();
+    let detail = error.detail();
     let why = match error {
         SignatureError::Wallet { .. } => return Problem::malformed(detail),
         SignatureError::Proof { why, .. } => why,

@@ -1,6 +1,7 @@
 //! The seat behind a ballot.
 
 use folkmoot_api::msg::{BallotView, SeatView};
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::{Code, Problem};
 
 /// A voter's seat, and its voting state on chain.
@@ -25,7 +26,7 @@ impl Voter {
         if found >= needed {
             return Ok(());
         }
-        let detail = format!("seat {seat} needs {needed} signatures, but the ballot has {found}");
+        let detail = detail!("ballot-signature-count", seat, needed, found);
         Err(Problem::new(Code::SignatureCount, detail)
             .with("needed", needed)
             .with("found", found))

@@ -1,8 +1,10 @@
 //! Parses the request body of submitted orders.
 
 use cosmwasm_std::HexBinary;
+use folkmoot_api::error::OrderError;
 use folkmoot_api::limits::MAX_BATCH;
 use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
+use folkmoot_detail::{Detail, detail};
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
@@ -72,16 +74,19 @@ const MOST: u32 = MAX_BATCH as u32;
 
 /// Parses a request body in the form of [`Orders`].
 pub fn parse_orders(bytes: &[u8]) -> Result<Batch<'_, Written>, Problem> {
-    let mut body: Value = parse_json(bytes)
-        .map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
+    let mut body: Value =
+        parse_json(bytes).map_err(|error| Problem::malformed(detail!("body-not-json", error)))?;
     let Some(batch) = body.get_mut("orders").map(Value::take) else {
         return Ok(Batch::single(bytes, parse(&body)));
     };
     let Value::Array(orders) = batch else {
-        return Err(Problem::malformed("orders is not a list"));
+        return Err(Problem::malformed(detail!("orders-not-a-list")));
     };
     if orders.is_empty() || orders.len() > MAX_BATCH {
-        let detail = format!("a batch has 1 to {MAX_BATCH} orders, not {}", orders.len());
+        let detail = Detail::of_contract(&OrderError::Batch {
+            limit: MAX_BATCH,
+            found: orders.len(),
+        });
         return Err(Problem::new(Code::BatchSize, detail)
             .titled("Too many or no orders")
             .with("limit", MAX_BATCH)
@@ -95,5 +100,5 @@ fn parse(order: &Value) -> Result<Written, Problem> {
 }
 
 pub(super) fn unreadable(reason: serde_json::Error) -> Problem {
-    Problem::malformed(format!("the order can't be read: {reason}"))
+    Problem::malformed(detail!("order-unreadable", reason))
 }

@@ -2,6 +2,7 @@
 
 use folkmoot_api::msg::{SignedOrder, WalletSignature};
 use folkmoot_api::wallet::Wallet;
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::{Accepted, Code, Problem};
 use folkmoot_store::{NewOrder, ReceiptId};
 use folkmoot_wallets::normalize_signature;
@@ -88,7 +89,7 @@ async fn accept(
         })?;
         let key = wallet.key().to_ascii_lowercase();
         if wallets.contains(&key) {
-            let detail = format!("wallet {key} signed the order twice");
+            let detail = detail!("order-signed-twice", wallet = key);
             return Err(Problem::new(Code::SignedTwice, detail));
         }
         wallets.push(key);
@@ -165,11 +166,11 @@ async fn check_signers(
         needed = Some(signatures);
     }
     let Some(needed) = needed else {
-        return Err(Problem::malformed("the order has no signature"));
+        return Err(Problem::malformed(detail!("order-unsigned")));
     };
     if wallets.len() < needed {
         let (seat, found) = (order.seat, wallets.len());
-        let detail = format!("seat {seat} needs {needed} signatures, but the order has {found}");
+        let detail = detail!("order-signature-count", seat, needed, found);
         return Err(Problem::new(Code::SignatureCount, detail)
             .with("needed", needed)
             .with("found", found));
@@ -179,7 +180,7 @@ async fn check_signers(
 
 /// The error for a wallet that doesn't act for the seat.
 pub(super) fn not_a_member(wallet: &str) -> Problem {
-    let detail = format!("wallet {wallet} does not belong to the seat of this order");
+    let detail = detail!("order-wallet-foreign", wallet);
     Problem::new(Code::NotAMember, detail)
         .titled("The wallet does not act for this seat")
         .with("wallet", wallet)
@@ -204,7 +205,11 @@ fn check_format(
 ) -> Result<Vec<WalletSignature>, Problem> {
     let signed = answers.iter().map(|(wallet, answer)| {
         normalize_signature(wallet, answer, &signable.digest, &signable.text).map_err(|error| {
-            let detail = format!("wallet {}: {error}", wallet.key());
+            let detail = detail!(
+                "wallet-invalid",
+                wallet = wallet.key(),
+                reason = error.detail()
+            );
             Problem::new(Code::SignatureForeign, detail)
         })
     });

@@ -9,6 +9,7 @@ use folkmoot_api::msg::{
     ExecuteMsg, KeysView, LinkState, OrderPlace, SeatView, SignedOrder, Subject,
 };
 use folkmoot_api::wallet::Holder;
+use folkmoot_detail::detail;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::{ProposalId, SeatId};
@@ -57,13 +58,15 @@ impl<'a> OrderValidator<'a> {
         if content_hash != order.content_hash {
             let hex = |hash: Option<&HexBinary>| hash.map(HexBinary::to_hex).unwrap_or_default();
             let (now, found) = (hex(content_hash.as_ref()), hex(order.content_hash.as_ref()));
-            let detail = format!(
-                "the order has the content hash {found:?}, but the current hash is {now:?}"
+            let detail = detail!(
+                "order-for-other-version",
+                found = format!("{found:?}"),
+                current = format!("{now:?}")
             );
             return Err(Problem::new(Code::OtherVersion, detail).with("content_hash", now));
         }
         let unreadable =
-            |error: &dyn std::fmt::Display| Problem::malformed(format!("the act: {error}"));
+            |error: &dyn std::fmt::Display| Problem::malformed(detail!("act-unreadable", error));
         let json = order.act_json().map_err(|error| unreadable(&error))?;
         let place = OrderPlace {
             chain: self.intake.context.client.chain_id(),
@@ -109,8 +112,7 @@ impl<'a> OrderValidator<'a> {
         } else {
             return Ok(());
         };
-        let detail =
-            format!("this message needs contract {needed}, so the group must upgrade first");
+        let detail = detail!("message-needs-upgrade", version = needed);
         let problem = Problem::from_parts("/problems/would-need-upgrade".to_owned(), 409, detail);
         Err(problem.titled("The group's contract is too old"))
     }
@@ -169,7 +171,7 @@ impl<'a> OrderValidator<'a> {
         if links.any(|link| link.group == joint && link.state == LinkState::Linked) {
             return Ok(());
         }
-        let detail = format!("group {} is not a member of group {joint}", self.group);
+        let detail = detail!("not-in-joint-group", group = self.group, joint);
         Err(Problem::new(Code::ProposalUnknown, detail).with("proposal", proposal.0))
     }
 
@@ -179,8 +181,7 @@ impl<'a> OrderValidator<'a> {
         proposal: ProposalId,
     ) -> Result<(String, Option<HexBinary>), Problem> {
         let unknown = || {
-            let detail =
-                format!("no notice has been recorded for proposal {proposal} of group {group}");
+            let detail = detail!("no-notice", proposal, group);
             Problem::new(Code::NoticeUnknown, detail)
         };
         let reviewed = lookup::followed(self.intake, group).await?;
@@ -277,14 +278,18 @@ impl<'a> OrderValidator<'a> {
     fn check_expiry(&self, expires: u64) -> Result<(), Problem> {
         let now = self.intake.context.pulse.moment().time;
         if expires <= now {
-            let detail = format!("the order expired at {expires}, the chain's time is {now}");
+            let detail = detail!("order-expired", expires_at = expires, now_at = now);
             return Err(Problem::new(Code::OrderExpired, detail)
                 .with("expires", expires)
                 .with("now", now));
         }
         let latest = now.saturating_add(MAX_PERIOD_SECONDS);
         if expires > latest {
-            let detail = format!("the order must expire by {latest}, but expires at {expires}");
+            let detail = detail!(
+                "order-expires-too-late",
+                latest_at = latest,
+                expires_at = expires
+            );
             return Err(Problem::new(Code::OrderTooLong, detail).with("latest", latest));
         }
         Ok(())
@@ -300,8 +305,7 @@ fn signatures(seat: &SeatView) -> Option<usize> {
 }
 
 fn not_an_act() -> Problem {
-    let detail =
-        "an order can only contain a member's action, and can't cast a vote or attach coins";
+    let detail = detail!("order-not-an-act");
     Problem::new(Code::NotAnAct, detail)
 }
 

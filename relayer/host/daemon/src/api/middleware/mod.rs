@@ -20,6 +20,7 @@ use axum::http::request::Parts;
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::Response;
+use folkmoot_detail::{Detail, detail};
 use folkmoot_engine::intake::Batch;
 use folkmoot_engine::metrics::Metrics;
 use folkmoot_engine::rate_limit::KeyedLimit;
@@ -160,7 +161,7 @@ impl Limiter {
     }
 
     fn over_limit(&self, client: &str, most: NonZeroU32, wait: Duration) -> Problem {
-        let detail = format!("{client} may make {most} requests a minute");
+        let detail = detail!("too-many-requests", address = client, most);
         self.refuse(Code::TooManyRequests, detail)
             .with("limit", most.get())
             .after(wait)
@@ -182,7 +183,7 @@ impl Limiter {
         self.0.foundings.take(&(), 1).map_err(|_| self.busy())
     }
 
-    fn refuse(&self, code: Code, detail: String) -> Problem {
+    fn refuse(&self, code: Code, detail: Detail) -> Problem {
         self.0.metrics.refused(code.label());
         Problem::new(code, detail)
     }
@@ -191,19 +192,19 @@ impl Limiter {
         if error.status() != StatusCode::PAYLOAD_TOO_LARGE {
             return Problem::malformed(error.body_text());
         }
-        let detail = format!("the body has more than {limit} bytes");
+        let detail = detail!("body-too-large", limit, kilobytes = limit / 1_000);
         self.refuse(Code::BodyTooLarge, detail).with("limit", limit)
     }
 
     fn too_slow(&self, time_limit: Duration) -> Problem {
         let time_limit = time_limit.as_secs();
-        let detail = format!("the body was not there after {time_limit} s");
+        let detail = detail!("body-too-slow", seconds = time_limit);
         self.refuse(Code::TooSlow, detail).with("limit", time_limit)
     }
 
     fn busy(&self) -> Problem {
-        let detail = "this relayer has too much to do just now; try again soon, the same ballot has the same receipt";
-        self.refuse(Code::Busy, detail.to_owned()).after(TIMEOUT)
+        let detail = detail!("relayer-busy");
+        self.refuse(Code::Busy, detail).after(TIMEOUT)
     }
 }
 
@@ -276,7 +277,7 @@ pub(super) async fn limit_chain_requests(
         .await
         .map_err(|full| {
             limiter
-                .refuse(Code::TooManyRequests, full.to_string())
+                .refuse(Code::TooManyRequests, full.into())
                 .after(TIMEOUT)
         })?;
     Ok(next.run(Request::from_parts(head, body.into())).await)

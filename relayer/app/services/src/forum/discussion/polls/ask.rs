@@ -3,6 +3,7 @@
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_api::msg::SeatView;
 use folkmoot_chain::folded;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, Seconds};
 use folkmoot_words::Words;
@@ -55,8 +56,11 @@ pub async fn ask_for_date(
         .iter()
         .find(|date| !(first..=last).contains(*date))
     {
-        return Err(malformed(format!(
-            "a date must be from {first} to {last}, but is {date}"
+        return Err(malformed(detail!(
+            "poll-date-out-of-range",
+            first_at = first,
+            last_at = last,
+            date_at = date
         )));
     }
     poll.dates.sort_unstable();
@@ -86,7 +90,10 @@ pub async fn open_election(
         .iter()
         .any(|known| known.role.name == role)
     {
-        return Err(malformed(format!("the group has no role {role:?}")));
+        return Err(malformed(detail!(
+            "no-such-role",
+            role = format!("{role:?}")
+        )));
     }
     let mut choices = Vec::new();
     for seat in candidates {
@@ -123,7 +130,7 @@ fn can_stand(seat: &SeatView) -> bool {
 
 fn candidate(group: &Group, number: SeatId) -> Result<Choice, Error> {
     let seat = group.state.seats.get(number).filter(|seat| can_stand(seat));
-    let seat = seat.ok_or_else(|| malformed(format!("member {number} can't be a candidate")))?;
+    let seat = seat.ok_or_else(|| malformed(detail!("cannot-be-candidate", member = number)))?;
     // A private name is looked up when the poll is read, so that erasing it leaves no copy.
     let label = match group.on_chain().state.seats.get(number) {
         Some(public) if public.name == seat.name => format!("{} ({number})", seat.name),
@@ -146,8 +153,10 @@ async fn open(
 ) -> Result<i64, Error> {
     check_choices(&choices)?;
     if !(1..=MAX_DAYS).contains(&days) {
-        return Err(malformed(format!(
-            "days must be from 1 to {MAX_DAYS}, but is {days}"
+        return Err(malformed(detail!(
+            "days-out-of-range",
+            limit = MAX_DAYS,
+            days
         )));
     }
     let closes_at = cx.now().saturating_add(Seconds::days(days).0);
@@ -175,14 +184,16 @@ async fn open(
 fn check_choices(choices: &[Choice]) -> Result<(), Error> {
     let count = choices.len();
     if !(2..=MAX_CHOICES).contains(&count) {
-        return Err(malformed(format!(
-            "a poll must have 2 to {MAX_CHOICES} choices, and this one has {count}"
+        return Err(malformed(detail!(
+            "poll-choice-count",
+            limit = MAX_CHOICES,
+            count
         )));
     }
     match (1..count).find(|&index| choices[..index].contains(&choices[index])) {
-        Some(index) => Err(malformed(format!(
-            "choice {} repeats an earlier one",
-            index + 1
+        Some(index) => Err(malformed(detail!(
+            "poll-choice-repeated",
+            number = index + 1
         ))),
         None => Ok(()),
     }

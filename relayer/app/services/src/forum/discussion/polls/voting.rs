@@ -1,5 +1,6 @@
 //! Answers and closes polls.
 
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use serde_json::json;
 
@@ -29,9 +30,7 @@ pub async fn answer_with(
     require_open(cx, &details)?;
     let count = details.choices.len();
     if let Some(choice) = choices.iter().find(|choice| **choice >= count) {
-        return Err(malformed(format!(
-            "choice must be below {count}, but is {choice}"
-        )));
+        return Err(malformed(detail!("poll-choice-unknown", count, choice)));
     }
     let stored = match choices {
         _ if details.is_for_date() => choices
@@ -40,9 +39,7 @@ pub async fn answer_with(
         [only] => *only,
         _ => {
             let given = choices.len();
-            return Err(malformed(format!(
-                "this poll takes 1 choice, but got {given}"
-            )));
+            return Err(malformed(detail!("poll-takes-one-choice", count = given)));
         }
     };
     Posts(cx.db)

@@ -1,6 +1,7 @@
 //! Adds and withdraws the candidates of an election in the room.
 
 use folkmoot_api::invitation::BatchSpec;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
@@ -144,7 +145,7 @@ impl Election {
             return Ok(member);
         }
         let entry = list.get(member);
-        let entry = entry.ok_or_else(|| malformed(format!("the group has no member {member}")))?;
+        let entry = entry.ok_or_else(|| malformed(detail!("no-such-member", member)))?;
         let mut listed = self.item.candidates.iter().copied();
         let earlier = listed.find(|other| list.account(*other) == entry.account);
         Ok(earlier.unwrap_or(entry.number))
@@ -173,7 +174,7 @@ pub(crate) async fn nominate(
         }
     } else if let Some(entry) = list.get(member) {
         if !entry.may_stand(meeting.at) {
-            return Err(malformed(format!("the group has no member {member}")));
+            return Err(malformed(detail!("no-such-member", member)));
         }
         if entry.seat.is_some_and(|seat| seat.holder.is_group()) {
             return Err(Error::invalid("room-candidate-group"));

@@ -2,6 +2,7 @@
 
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::msg::{ExecuteMsg, Text};
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use jiff::civil::Date;
 use serde_json::json;
@@ -109,8 +110,10 @@ fn free_title(record: &MeetingRecord, question: &Question) -> String {
 fn check(cx: Context<'_>, group: &Group, question: &Question) -> Result<(), Error> {
     let bytes = json!(question).to_string().len();
     if bytes > MAX_QUESTION {
-        return Err(malformed(format!(
-            "a draft may take {MAX_QUESTION} bytes; this one takes {bytes}"
+        return Err(malformed(detail!(
+            "draft-too-large",
+            max_draft = MAX_QUESTION,
+            bytes
         )));
     }
     let proposal = question.spec();
@@ -123,8 +126,11 @@ fn check(cx: Context<'_>, group: &Group, question: &Question) -> Result<(), Erro
             if (1..=most).contains(places) {
                 Ok(())
             } else {
-                Err(malformed(format!(
-                    "the role {role:?} has {most} places, so an election can't fill {places}"
+                Err(malformed(detail!(
+                    "room-places",
+                    role = format!("{role:?}"),
+                    most,
+                    places
                 )))
             }
         }
@@ -133,15 +139,14 @@ fn check(cx: Context<'_>, group: &Group, question: &Question) -> Result<(), Erro
         } => {
             let denom = require_running(cx, group)?;
             if amount.denom != denom {
-                return Err(malformed(format!(
-                    "the amount must be in {denom}, but is {amount}"
-                )));
+                return Err(malformed(detail!("room-currency", denom, amount)));
             }
             first_day_of_dues(cx, first_day).map_err(malformed)?;
             match first_day.parse::<Date>() {
                 Ok(day) if day.to_string() == *first_day => Ok(()),
-                _ => Err(malformed(format!(
-                    "the first day must be a date such as 2027-01-01, but is {first_day:?}"
+                _ => Err(malformed(detail!(
+                    "room-day",
+                    day = format!("{first_day:?}")
                 ))),
             }
         }
@@ -188,5 +193,5 @@ pub async fn withdraw(cx: Context<'_>, group: &Group, id: i64, key: &str) -> Res
 }
 
 pub(super) fn unknown_item(key: &str) -> Error {
-    malformed(format!("the agenda has no such item as {key:?}"))
+    malformed(detail!("room-item", key = format!("{key:?}")))
 }

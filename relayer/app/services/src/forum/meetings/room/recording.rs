@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
@@ -79,9 +80,7 @@ fn check_counts(item: &RoomItem, result: &RoomResult) -> Result<(), Error> {
         .flatten();
     let mut counts = sides.chain(result.votes.iter().map(|candidate| candidate.votes));
     if let Some(count) = counts.find(|count| *count > MAX_COUNT) {
-        return Err(malformed(format!(
-            "a count may be at most {MAX_COUNT}, but is {count}"
-        )));
+        return Err(malformed(detail!("room-count", most = MAX_COUNT, count)));
     }
     let counted: Vec<_> = result
         .votes
@@ -91,16 +90,14 @@ fn check_counts(item: &RoomItem, result: &RoomResult) -> Result<(), Error> {
     for members in [&counted, &result.elected] {
         let mut unused = BTreeSet::from_iter(&item.candidates);
         if let Some(member) = members.iter().find(|member| !unused.remove(member)) {
-            return Err(malformed(format!(
-                "member {member} isn't a candidate, or is listed twice"
-            )));
+            return Err(malformed(detail!("room-candidate", member)));
         }
     }
     let count = result.elected.len();
     match item.question.matter {
-        Matter::Election { places, .. } if count > places as usize => Err(malformed(format!(
-            "the number of winners may be at most {places}, but is {count}"
-        ))),
+        Matter::Election { places, .. } if count > places as usize => {
+            Err(malformed(detail!("room-winners", places, count)))
+        }
         _ => Ok(()),
     }
 }
@@ -119,8 +116,10 @@ fn check_outgoing(
         .collect();
     let holders = group.holders_of(role, cx.now());
     if let Some(member) = seats.iter().find(|seat| !holders.contains(seat)) {
-        return Err(malformed(format!(
-            "member {member} has no place in the role {role:?}"
+        return Err(malformed(detail!(
+            "room-holder",
+            member,
+            role = format!("{role:?}")
         )));
     }
     *outgoing = seats.into_iter().collect();
@@ -145,9 +144,7 @@ fn check_amendment(item: &RoomItem, result: &mut RoomResult) -> Result<(), Error
         .ok_or_else(|| Error::conflict("motion-unamendable"))?;
     if amount.denom != old.denom {
         let denom = old.denom;
-        return Err(malformed(format!(
-            "the amount must be in {denom}, but is {amount}"
-        )));
+        return Err(malformed(detail!("room-currency", denom, amount)));
     }
     if amount.amount.is_zero() && !question.actions().is_empty() {
         return Err(Error::invalid("room-zero-payment"));
@@ -171,7 +168,7 @@ fn check_proxies(
         let entry = list.get(member);
         let entry = entry.filter(|entry| entry.may_attend(meeting.at));
         let number = entry.map(|entry| entry.number);
-        number.ok_or_else(|| malformed(format!("the group has no member {member}")))
+        number.ok_or_else(|| malformed(detail!("no-such-member", member)))
     };
     for proxy in &mut change.proxies {
         proxy.member = lasting(proxy.member)?;

@@ -2,6 +2,7 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
+use folkmoot_detail::detail;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{PartnerState, PlanStage};
 
@@ -56,9 +57,7 @@ pub async fn forward(
         .len()
         >= MAX_ANSWERS
     {
-        let detail = format!(
-            "a partner can have {MAX_ANSWERS} unfinished answers for one joint group, and has that many"
-        );
+        let detail = detail!("too-many-answers", limit = MAX_ANSWERS);
         return Err(Error::new(429, "plan-quota").because(detail));
     }
     let site = plan.remote(INVITER).map_or(origin, |remote| &remote.site);

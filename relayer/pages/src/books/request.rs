@@ -15,7 +15,7 @@ use super::orders::sign;
 use crate::discussion::threads;
 use crate::meetings::motions::add_meeting_field;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Buttons, Form, FormScreen, Layout, Notice, Page, Text, sizes};
+use crate::ui::{Buttons, Form, FormScreen, Layout, Notice, Page, Text};
 use crate::{discussion, paths};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -64,7 +64,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     add_meeting_field(&mut form, group).await;
     if let Some(request) = form.submitted(request) {
         threads::note_proposal(req, group, &request.description, None).await?;
-        page.attempt(submit(req, group, &denom, request).await);
+        let reply = submit(req, group, &denom, request).await;
+        page.attempt_form(&mut form, reply);
     }
     if books::allowances(req.services(), group).is_empty() {
         crate::signing::warn_unless_proposer(&mut page, group);
@@ -133,14 +134,14 @@ fn read(
         PayeeKind::Me => Some(Payee::Me),
         PayeeKind::Member => form.seat(own.home, |_| true).map(Payee::Member),
         PayeeKind::Supplier => read_supplier(form),
-        PayeeKind::Group => read_group(form, own.group(), denom),
+        PayeeKind::Group => form.other_group(own.group()).map(Payee::Group),
     };
     let receipt = match kind {
         PayeeKind::Group => None,
         _ => read_receipt(form),
     };
     let text = form.optional(|form| form.lines("text", MAX_TEXT));
-    let role = read_allowance(form, own.group(), &Coin::new(amount.unwrap_or(0), denom));
+    let role = read_allowance(form, own.group());
     let from_round = paying_round(form, own.group()).is_some() && role.is_none();
     Some(PaymentRequest {
         from_round,
@@ -162,34 +163,18 @@ fn read_supplier(form: &mut Form<'_>) -> Option<Payee> {
     })
 }
 
-fn read_group(form: &mut Form<'_>, payer: &Group, denom: &str) -> Option<Payee> {
-    let req = form.req;
-    let address = form.other_group(payer)?;
-    if !books::can_pay_group(req.services(), payer, &address) {
-        let currency = req.words.denomination(denom);
-        form.add_error(
-            "group",
-            say!(req.words, "fault-payee-books", currency = currency),
-        );
-    }
-    Some(Payee::Group(address))
-}
-
 fn read_receipt(form: &mut Form<'_>) -> Option<NewReceipt> {
     let req = form.req;
     let name = form.optional(|form| form.file(MAX_TITLE));
     form.describe_as("receipt");
     form.lay_out(Layout::Photo(MAX_RECEIPT as u64));
     let name = name?;
-    if let Some(fault) = sizes::file_fault(&req.words, &req.file, MAX_RECEIPT as u64) {
-        form.add_error("file", fault);
-    }
     let content = req.file.to_vec().into();
     Some(NewReceipt { name, content })
 }
 
 /// Reads the role whose allowance pays, if the member holds one that could.
-fn read_allowance(form: &mut Form<'_>, group: &Group, amount: &Coin) -> Option<String> {
+fn read_allowance(form: &mut Form<'_>, group: &Group) -> Option<String> {
     let words = &form.req.words;
     let allowances = books::allowances(form.req.services(), group);
     allowances.first()?;
@@ -200,19 +185,9 @@ fn read_allowance(form: &mut Form<'_>, group: &Group, amount: &Coin) -> Option<S
             role = words.quoted_name(role),
             left = words.money(left)
         );
-        ((role, left), role.to_owned(), label)
+        (role.to_owned(), role.to_owned(), label)
     });
-    let (role, left) = form.optional(|form| form.choice("pay-from", options))?;
-    if amount.amount > left.amount {
-        let error = say!(
-            words,
-            "fault-overspent",
-            left = words.money(left),
-            needed = words.money(amount)
-        );
-        form.add_error("amount", error);
-    }
-    Some(role.to_owned())
+    form.optional(|form| form.choice("pay-from", options))
 }
 
 async fn submit(

@@ -19,7 +19,7 @@ use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::site::Pages;
-use crate::ui::{Form, Link, Page, sizes};
+use crate::ui::{Form, Link, Page};
 
 /// An allowance for the rest of the multipart form, in bytes.
 const FORM_OVERHEAD: u64 = 64_000;
@@ -99,7 +99,6 @@ pub(super) async fn upload_form<'v>(
     let mut form = Form::new(req, "attach");
     let name = form.file(MAX_TITLE);
     form.limit_file_size(MAX_FILE);
-    check_size(&mut form);
     if let Some(name) = form.submitted(name) {
         let file = NewFile {
             name: &name,
@@ -111,7 +110,10 @@ pub(super) async fn upload_form<'v>(
             Destination::Thread(id) => files::attach_to_thread(cx, group, id, file).await,
             Destination::Documents => documents::share(cx, group, file).await.map(drop),
         };
-        page.redirect_after(attached.map(|()| req.local_url()));
+        page.attempt_form(
+            &mut form,
+            attached.map(|()| Answer::redirect(req.local_url())),
+        );
     }
     page.check(&form);
     form
@@ -122,16 +124,7 @@ pub(super) fn enclosure(form: &mut Form<'_>) -> Option<String> {
     let name = form.optional(|form| form.file(MAX_TITLE));
     form.describe_as("enclosure");
     form.limit_file_size(MAX_FILE);
-    if name.is_some() {
-        check_size(form);
-    }
     name
-}
-
-fn check_size(form: &mut Form<'_>) {
-    if let Some(fault) = sizes::file_fault(&form.req.words, &form.req.file, MAX_FILE) {
-        form.add_error("file", fault);
-    }
 }
 
 pub(super) fn limits(words: &Words) -> String {

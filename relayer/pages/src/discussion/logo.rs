@@ -10,7 +10,7 @@ use folkmoot_words::say;
 use crate::describe::authors::Names;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::author::require_author;
-use crate::ui::{Avatar, Form, Page, sizes};
+use crate::ui::{Avatar, Form, Page};
 
 #[derive(Template)]
 #[template(path = "screens/logo.html")]
@@ -60,11 +60,6 @@ async fn upload_form<'a>(page: &mut Page<'a>, group: &Group, current: i64) -> Fo
     let req = page.req;
     let mut form = Form::new(req, "attach");
     let name = form.file(MAX_TITLE);
-    if let Some(fault) = sizes::file_fault(&req.words, &req.file, MAX_BYTES as u64) {
-        form.add_error("file", fault);
-    } else if logos::media_type(&req.file).is_none() {
-        form.add_error("file", req.t("fault-not-an-image"));
-    }
     let seen = form
         .hidden_field("replaces", current)
         .parse()
@@ -76,7 +71,10 @@ async fn upload_form<'a>(page: &mut Page<'a>, group: &Group, current: i64) -> Fo
         };
         let seen = (seen != 0).then_some(seen);
         let replaced = logos::replace(req.services(), group, file, seen).await;
-        page.redirect_after(replaced.map(|()| req.local_url()));
+        page.attempt_form(
+            &mut form,
+            replaced.map(|()| Answer::redirect(req.local_url())),
+        );
     }
     page.check(&form);
     form

@@ -110,7 +110,8 @@ async fn compose(req: &RequestContext, purpose: Purpose) -> Reply {
             }
             None => threads::start(req.services(), group, thread).await,
         };
-        page.redirect_after(started.map(|id| paths::thread(group.address(), id)));
+        let next = started.map(|id| paths::thread(group.address(), id));
+        page.attempt_form(&mut form, next.map(Answer::redirect));
     }
     intro.push(readers_of(req.services(), group, "").into());
     let mut screen = FormScreen::new(form).intro(intro);

@@ -11,7 +11,7 @@ use folkmoot_words::say;
 use super::fields;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Control, Form, Page};
+use crate::ui::{Form, Page};
 use crate::{paths, signing};
 
 pub(super) async fn change<'a>(
@@ -31,7 +31,7 @@ pub(super) async fn change<'a>(
     form.preset("link", &meeting.link);
     form.preset("meeting-minutes", meeting.minutes());
     form.preset("voting-after", meeting.voting_after_minutes());
-    let at = fields::start(&mut form, meeting.is_entered_afterwards(), Some(meeting.at));
+    let at = fields::start(&mut form, Some(meeting.at));
     let has_motions = !meeting.standing_motions(group).is_empty();
     if has_motions {
         form.describe_as("when-with-motions");
@@ -57,7 +57,8 @@ pub(super) async fn change<'a>(
             ("title", req.words.foreign(&meeting.title)),
             ("when", req.words.full_moment(at)),
         ];
-        page.attempt(finish(req, group, changed, "act-move-meeting", summary).await);
+        let reply = finish(req, group, changed, "act-move-meeting", summary).await;
+        page.attempt_form(&mut form, reply);
     }
     page.check(&form);
     let has_votes = has_motions && meeting.spec().opens_at <= req.now();
@@ -103,15 +104,13 @@ pub(super) async fn adjourn<'a>(
         meetings::require_minutes_editor(cx, group, meeting, record),
     )?;
     // A secretary who works from paper may enter a sitting that has already been held.
-    let at = form.field("when", Control::Minute, |typed| {
-        req.words.read_date(typed).ok_or_else(|| req.t("fault-day"))
-    });
+    let at = fields::start(&mut form, None);
     form.name_zone();
     form.preset("meeting-place", &meeting.place);
     let place = form.optional(|form| form.line("meeting-place", MAX_TITLE));
     if let Some(at) = form.submitted(at) {
         let next = meetings::adjourn(cx, group, meeting.id, Adjournment { at, place }).await;
-        page.redirect_after(next.map(|_| req.uri.path()));
+        page.attempt_form(&mut form, next.map(|_| Answer::redirect(req.uri.path())));
     }
     page.check(&form);
     Some(form)

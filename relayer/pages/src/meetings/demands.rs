@@ -11,7 +11,7 @@ use folkmoot_words::say;
 use super::fields;
 use crate::error::Refusal;
 use crate::paths;
-use crate::request::{Reply, RequestContext};
+use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::author::require_author;
 use crate::ui::{Form, Page, Text};
 
@@ -115,9 +115,8 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, demand: &Demand) -> O
     if !demand.you_may_call && !form.is_sent() {
         return None;
     }
-    let at = fields::start(&mut form, false, None);
+    let at = fields::start(&mut form, None);
     form.name_zone();
-    fields::check_notice(&mut form, group, at);
     let venue = fields::venue(&mut form);
     let in_room = fields::new_in_room(&mut form, group);
     let length = fields::new_length(&mut form);
@@ -133,7 +132,8 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, demand: &Demand) -> O
             ..NewMeeting::default()
         };
         let called = meetings::call(req.services(), group, meeting).await;
-        page.redirect_after(called.map(|id| paths::meeting(group.address(), id)));
+        let next = called.map(|id| paths::meeting(group.address(), id));
+        page.attempt_form(&mut form, next.map(Answer::redirect));
     }
     page.check(&form);
     Some(form)

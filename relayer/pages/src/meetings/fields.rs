@@ -4,12 +4,10 @@ use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
 use folkmoot_api::meetings::MIN_VOTING;
 use folkmoot_journal::Group;
 use folkmoot_services::meetings::{
-    MAX_AGENDA, MAX_DISTANCE, MAX_MINUTES, USUAL_MINUTES, can_vote_in_room, earliest_start,
-    own_boards,
+    MAX_AGENDA, MAX_MINUTES, USUAL_MINUTES, can_vote_in_room, own_boards,
 };
 use folkmoot_services::members;
 use folkmoot_services::membership::has_partners;
-use folkmoot_words::say;
 use jiff::Timestamp;
 
 use crate::request::RequestContext;
@@ -36,40 +34,20 @@ pub(super) fn time_value(req: &RequestContext, at: u64) -> String {
         .to_string()
 }
 
-/// Adds the field for a meeting's start. `current` is accepted unchanged, even if it has passed.
-pub(crate) fn start(form: &mut Form<'_>, is_past: bool, current: Option<u64>) -> Option<u64> {
+/// Adds the field for a meeting's start. If `current` is left unchanged, it keeps its seconds.
+pub(crate) fn start(form: &mut Form<'_>, current: Option<u64>) -> Option<u64> {
     let req = form.req;
-    let now = req.now();
-    let (first, last) = if is_past {
-        (now.saturating_sub(MAX_DISTANCE.0), now)
-    } else {
-        (now + 1, MAX_DISTANCE.after(now))
-    };
-    let error = say!(
-        req.words,
-        "fault-date",
-        first = req.words.full_moment(first),
-        last = req.words.full_moment(last)
-    );
     form.field("when", Control::Minute, |typed| {
         let unchanged = current.filter(|at| time_value(req, *at) == typed);
-        let entered = req
-            .words
-            .read_date(typed)
-            .filter(|at| (first..=last).contains(at));
-        unchanged.or(entered).ok_or(error)
+        unchanged
+            .or_else(|| req.words.read_date(typed))
+            .ok_or_else(|| req.t("fault-day"))
     })
 }
 
 pub(crate) fn venue(form: &mut Form<'_>) -> Venue {
     let place = form.optional(|form| form.line("meeting-place", MAX_TITLE));
     let link = form.optional(|form| form.line("link", MAX_URI));
-    if link
-        .as_ref()
-        .is_some_and(|link| !link.starts_with("https://"))
-    {
-        form.add_error("link", form.req.t("fault-link"));
-    }
     Venue { place, link }
 }
 
@@ -99,19 +77,6 @@ pub(super) fn topics(form: &mut Form<'_>) -> Vec<String> {
         })
     });
     topics.unwrap_or_default()
-}
-
-/// Reports at its field a start that gives members less notice than the rules require.
-pub(super) fn check_notice(form: &mut Form<'_>, group: &Group, start: Option<u64>) {
-    let req = form.req;
-    let earliest = earliest_start(req.services(), group);
-    if start.is_some_and(|start| start < earliest) {
-        let first = req.words.full_moment(earliest);
-        form.add_error(
-            "when",
-            say!(req.words, "fault-meeting-notice", first = first),
-        );
-    }
 }
 
 /// Asks whether a new meeting votes in the room, if it can. The room is preselected if some voters couldn't vote on its

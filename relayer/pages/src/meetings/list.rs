@@ -13,7 +13,7 @@ use folkmoot_words::say;
 use super::{demands, fields};
 use crate::error::Refusal;
 use crate::paths;
-use crate::request::{Reply, RequestContext};
+use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::author::require_author;
 use crate::ui::{Form, Page, Pager, ProposalCard, Text};
 
@@ -162,7 +162,7 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
     };
     let title = form.line("title", MAX_TITLE);
     let already_held = !form.raw("already-held-yes").is_empty();
-    let at = fields::start(&mut form, already_held, None);
+    let at = fields::start(&mut form, None);
     form.name_zone();
     form.checkboxes(
         "already-held",
@@ -178,9 +178,6 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
     };
     let topics = fields::topics(&mut form);
     let length = fields::new_length(&mut form);
-    if !already_held && office.is_none() && req.belongs_to(group) {
-        fields::check_notice(&mut form, group, at);
-    }
     let with_oversight = scope == Scope::Shared || invites_overseers(&mut form, group);
     if let Some((title, at)) = form.submitted(title.zip(at)) {
         let meeting = NewMeeting {
@@ -198,10 +195,11 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
             office,
         };
         let called = meetings::call(req.services(), group, meeting).await;
-        page.redirect_after(called.map(|_| match scope {
+        let next = called.map(|_| match scope {
             Scope::All => paths::below(group.address(), "meetings"),
             Scope::Shared => req.local_url().to_owned(),
-        }));
+        });
+        page.attempt_form(&mut form, next.map(Answer::redirect));
     }
     page.check(&form);
     form

@@ -399,9 +399,6 @@ async fn edit_minutes<'a>(
     let fields = SignerFields::load(req, group, meeting, record).await?;
     let chair = fields.add(&mut form, Office::Chair);
     let secretary = fields.add(&mut form, Office::Secretary);
-    if chair.is_some() && chair == secretary {
-        form.add_error("secretary", req.t("fault-same-signer"));
-    }
     let notes = form.optional(|form| form.lines("minutes-notes", MAX_NOTES));
     let revision = form
         .hidden_field("revision", record.revision())
@@ -433,7 +430,8 @@ async fn edit_minutes<'a>(
         let saved = meetings::draw_up_minutes(req.services(), group, meeting.id, new, |content| {
             minutes::write(req, group, content)
         });
-        page.redirect_after(saved.await.map(|()| req.uri.path()));
+        let reply = saved.await.map(|()| Answer::redirect(req.uri.path()));
+        page.attempt_form(&mut form, reply);
     }
     page.check(&form);
     Ok(Some(form))

@@ -75,7 +75,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     if req.signed_in().is_some() && group.remote().is_none() {
         form.button("draft");
     }
-    let spec = keep_sources(&mut page, group, kind, form.submitted(spec)).await;
+    let spec = keep_sources(&mut page, &mut form, group, kind, spec).await;
     match add_contracts(&mut page, group, kind, spec).await? {
         Some(spec) if req.form_value("button") == "draft" => {
             page.attempt(discussion::share_draft(req, group, spec).await)
@@ -122,12 +122,13 @@ fn introduction(req: &RequestContext, group: &Group, kind: &str) -> Vec<String> 
 /// Stores a valid form's uploaded document, and its link to a thread. If that fails, shows why and returns `None`.
 async fn keep_sources(
     page: &mut Page<'_>,
+    form: &mut Form<'_>,
     group: &Group,
     kind: &str,
-    sent: Option<ProposalSpec>,
+    spec: Option<ProposalSpec>,
 ) -> Option<ProposalSpec> {
     let req = page.req;
-    let spec = sent?;
+    let spec = form.submitted(spec)?;
     let stored = async {
         if kind == "document" {
             document::keep_upload(req, group).await?;
@@ -138,7 +139,7 @@ async fn keep_sources(
     match stored {
         Ok(()) => Some(spec),
         Err(refusal) => {
-            page.refusal(&refusal);
+            page.refuse_form(form, &refusal);
             None
         }
     }

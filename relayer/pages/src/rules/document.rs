@@ -14,7 +14,7 @@ use sha2::{Digest, Sha256};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{FILE, RequestContext};
-use crate::ui::{Control, Form, sizes};
+use crate::ui::{Control, Form};
 
 /// The query parameter with the hash of a document that was uploaded earlier.
 const UPLOAD: &str = "upload";
@@ -34,7 +34,7 @@ pub(crate) async fn fill_in(form: &mut Form<'_>, group: &Group) -> Result<(), Re
 
 /// Adds the form's file, if it has one, to the group's documents.
 pub(crate) async fn keep_upload(req: &RequestContext, group: &Group) -> Result<(), Refusal> {
-    if !req.file.is_empty() {
+    if !req.form_value(FILE).is_empty() {
         let file = NewFile {
             name: req.form_value(FILE),
             content: &req.file,
@@ -121,11 +121,6 @@ fn uploaded(form: &mut Form<'_>) -> Option<HexBinary> {
     let name = form.optional(|form| form.file(MAX_TITLE));
     form.describe_as("document-file");
     form.limit_file_size(MAX_FILE);
-    if name.is_some()
-        && let Some(fault) = sizes::file_fault(&req.words, &req.file, MAX_FILE)
-    {
-        form.add_error(FILE, fault);
-    }
     // `keep_upload` refuses a photo whose location can't be removed.
     let stored = name.map(|_| documents::as_stored(&req.file).unwrap_or_default());
     stored.map(|content| Sha256::digest(content).to_vec().into())

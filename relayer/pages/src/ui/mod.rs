@@ -8,6 +8,7 @@ mod control;
 mod dots;
 mod export;
 mod field;
+mod field_errors;
 mod fields;
 mod form;
 mod form_fields;

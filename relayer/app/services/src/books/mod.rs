@@ -70,9 +70,7 @@ pub use payments::cancelling::{
 pub use payments::debts::{preview_debt, record_debt, unconfirmed_payments};
 pub use payments::paying::{mark_paid, receipt, require_payer};
 pub(crate) use payments::request::erase_payee_names;
-pub use payments::request::{
-    allowances, can_pay_group, payment_proposal, receipt_warning, request_payment,
-};
+pub use payments::request::{allowances, payment_proposal, receipt_warning, request_payment};
 pub use payments::states::has_payments;
 pub(crate) use payments::states::load_payment_states;
 pub use payments::under_review::{summary_for_other_sites, vetoed_before};

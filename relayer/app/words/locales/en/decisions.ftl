@@ -509,7 +509,7 @@ add-logo = Add a logo
 about-logo = Choose a square PNG, JPEG or WebP image of up to { $kilobytes } kB. The logo is public, and any member can change it.
 logo-uploaded-by = Uploaded by { $name }, { $day }
 submit-remove-logo = Remove logo
-fault-not-an-image = This file isn't a PNG, JPEG or WebP image.
+plain-detail-logo-not-an-image = This file isn't a PNG, JPEG or WebP image.
 problem-logo-changed = Another member has just changed the logo. To replace theirs, choose your file again.
 
 # Addresses and hashes that are folded out of a sentence

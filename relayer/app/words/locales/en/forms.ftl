@@ -106,6 +106,8 @@ fault-choice = Choose one of the options.
 fault-number = Enter a whole number from { $least } to { $most }.
 fault-only-number = Enter { $number }, which is the only possible number here.
 fault-date = Choose a day between { $first } and { $last }.
+plain-detail-meeting-start = { fault-date }
+plain-detail-meeting-held-start = { fault-date }
 fault-amount = { $decimals ->
         [0] Enter a whole number, using digits only.
        *[other] Enter a number with at most { $decimals } decimal places.
@@ -113,6 +115,7 @@ fault-amount = { $decimals ->
 fault-zero = Enter a number greater than 0.
 fault-payment = Enter an address, a space, and an amount.
 fault-overspent = This allowance has { $left } left, and this payment needs { $needed }. Wait for the next period, or propose a payment.
+plain-detail-allowance-exceeded = { fault-overspent }
 fault-hash = Enter 64 characters, using 0 to 9 and a to f.
 fault-address = That address isn't valid. Check for typos. It should start with { $prefix }.
 fault-group-unknown = No other group on this site is called { $name }. Enter its whole name, or choose a suggestion.
@@ -135,7 +138,12 @@ fault-candidate = { $count ->
        *[other] { $count } members have this name. Enter the member's number instead.
     }
 fault-file-too-large = This file is { $size }, and the limit is { $limit }. Choose a smaller file.
-fault-file-empty = This file is empty.
+plain-detail-file-size = { $is_empty ->
+        [true] This file is empty.
+       *[false] { fault-file-too-large }
+    }
+plain-detail-receipt-size = { plain-detail-file-size }
+plain-detail-logo-size = { fault-file-too-large }
 file-kept = Keep
 fault-file-expired = The file that you attached is no longer here. Choose it again.
 
@@ -530,7 +538,7 @@ problem-under-way = Your transaction was sent but isn't confirmed yet. Check the
 problem-not-a-founder = You don't have permission to create groups on this site. Ask the site's host for a founder's link.
 fault-no-budget = This type of group uses the same rule for all payments. Leave this empty.
 fault-mail = Enter an email address such as ann@example.org.
-fault-link = Enter a link that starts with https://.
+plain-detail-meeting-link = Enter a link that starts with https://.
 submit-transact = Vote from my wallet and pay the fee
 submit-plan = Review summary
 submit-found = Create group

@@ -509,7 +509,7 @@ add-logo = Añadir un logotipo
 about-logo = Elige una imagen cuadrada PNG, JPEG o WebP de hasta { $kilobytes } kB. El logotipo es público y cualquier miembro puede cambiarlo.
 logo-uploaded-by = Subido por { $name }, { $day }
 submit-remove-logo = Quitar el logotipo
-fault-not-an-image = Este archivo no es una imagen PNG, JPEG ni WebP.
+plain-detail-logo-not-an-image = Este archivo no es una imagen PNG, JPEG ni WebP.
 problem-logo-changed = Otro miembro acaba de cambiar el logotipo. Para sustituirlo, elige tu archivo de nuevo.
 
 # Addresses and hashes that are folded out of a sentence

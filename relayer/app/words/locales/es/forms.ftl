@@ -106,6 +106,8 @@ fault-choice = Elige una de estas opciones.
 fault-number = Escribe un número entero entre { $least } y { $most }.
 fault-only-number = Escribe { $number }, que es el único número posible aquí.
 fault-date = Elige un día entre el { $first } y el { $last }.
+plain-detail-meeting-start = { fault-date }
+plain-detail-meeting-held-start = { fault-date }
 fault-amount = { $decimals ->
         [0] Escribe un número entero, solo con cifras.
        *[other] Escribe un número con { $decimals } cifras como máximo tras la coma o el punto decimal.
@@ -113,6 +115,7 @@ fault-amount = { $decimals ->
 fault-zero = Escribe un número mayor que 0.
 fault-payment = Escribe una dirección, un espacio y un importe.
 fault-overspent = De esta asignación quedan { $left } y hacen falta { $needed }. Espera al próximo periodo o propón un pago.
+plain-detail-allowance-exceeded = { fault-overspent }
 fault-hash = Escribe 64 caracteres, del 0 al 9 y de la a a la f.
 fault-address = Esa dirección no es válida. Comprueba que esté bien escrita. Debe empezar por { $prefix }.
 fault-group-unknown = Ningún otro grupo de este sitio se llama { $name }. Escribe su nombre completo o elige una sugerencia.
@@ -135,7 +138,12 @@ fault-candidate = { $count ->
        *[other] { $count } miembros tienen este nombre. Escribe en su lugar el número de miembro.
     }
 fault-file-too-large = Este archivo ocupa { $size } y el límite es de { $limit }. Elige un archivo más pequeño.
-fault-file-empty = Este archivo está vacío.
+plain-detail-file-size = { $is_empty ->
+        [true] Este archivo está vacío.
+       *[false] { fault-file-too-large }
+    }
+plain-detail-receipt-size = { plain-detail-file-size }
+plain-detail-logo-size = { fault-file-too-large }
 file-kept = Conservar
 fault-file-expired = El archivo que adjuntaste ya no está aquí. Vuelve a elegirlo.
 
@@ -531,7 +539,7 @@ problem-under-way = Tu transacción se ha enviado, pero aún no está confirmada
 problem-not-a-founder = No tienes permiso para crear grupos en este sitio. Pide un enlace de fundación a quien lo administra.
 fault-no-budget = Este tipo de grupo usa la misma regla para todos los pagos. Déjalo vacío.
 fault-mail = Escribe una dirección de correo como ana@example.org.
-fault-link = Escribe un enlace que empiece por https://.
+plain-detail-meeting-link = Escribe un enlace que empiece por https://.
 submit-transact = Votar desde mi cartera y pagar la comisión
 submit-plan = Revisar el resumen
 submit-found = Crear grupo

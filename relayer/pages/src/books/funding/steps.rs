@@ -1,6 +1,6 @@
 //! The forms with which members pay in, commit, take money back, and start a funding round.
 
-use cosmwasm_std::{Coin, Uint128, Uint256};
+use cosmwasm_std::{Coin, Uint128};
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 use folkmoot_services::books::bank_account;
@@ -40,7 +40,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 async fn finish(
     mut page: Page<'_>,
     group: &Group,
-    form: Form<'_>,
+    mut form: Form<'_>,
     step: Option<StakeStep>,
     intro: Vec<String>,
 ) -> Reply {
@@ -48,7 +48,8 @@ async fn finish(
     if let Some(step) = form.submitted(step) {
         let order = funding::take_step(req.services(), group, &step);
         let name = format!("page-funding-{}", req.segment("kind"));
-        page.attempt(sign(req, order, &name, form.summary()).await);
+        let reply = sign(req, order, &name, form.summary()).await;
+        page.attempt_form(&mut form, reply);
     }
     FormScreen::new(form).intro(intro).show_on(&mut page);
     page.finish()
@@ -73,8 +74,7 @@ async fn pay_in(req: &RequestContext, group: &Group) -> Reply {
     let is_funder = !req.member_of(group)?.standing.is_core();
     let mut form = Form::new(req, "review");
     let amount = form.booked_amount(&denom);
-    let commit =
-        form.optional(|form| amount_up_to(form, "for-round", &denom, amount.map(Uint256::from)));
+    let commit = form.optional(|form| amount_or_zero(form, "for-round", &denom));
     form.describe_as(if is_funder {
         "for-round-all"
     } else {
@@ -87,7 +87,8 @@ async fn pay_in(req: &RequestContext, group: &Group) -> Reply {
         let mut summary = vec![("amount", money(amount))];
         summary.extend((commit > 0).then(|| ("committed", money(commit))));
         let order = funding::take_step(req.services(), group, &StakeStep::PayIn { amount, commit });
-        page.attempt(sign(req, order, "page-funding-pay-in", summary).await);
+        let reply = sign(req, order, "page-funding-pay-in", summary).await;
+        page.attempt_form(&mut form, reply);
     }
     let intro = [
         req.t("funding-about-pay-in"),
@@ -128,7 +129,7 @@ async fn record(req: &RequestContext, group: &Group) -> Reply {
 async fn commit(req: &RequestContext, group: &Group) -> Reply {
     let free = funding::take_back_limit(req.services(), group)?;
     let mut form = Form::new(req, "review");
-    let amount = amount_up_to(&mut form, "amount", &free.denom, Some(free.amount));
+    let amount = amount_or_zero(&mut form, "amount", &free.denom);
     form.in_unit(req.words.denomination(&free.denom));
     let step = amount.map(|amount| StakeStep::Commit { amount });
     let about = say!(
@@ -150,9 +151,6 @@ async fn take_back(req: &RequestContext, group: &Group) -> Reply {
     let free = funding::take_back_limit(req.services(), group)?;
     let mut form = Form::new(req, "review");
     let amount = form.booked_amount(&free.denom);
-    if amount.is_some_and(|amount| Uint256::from(amount) > free.amount) {
-        form.add_error("amount", too_much(req, &free));
-    }
     let step = amount.map(|amount| StakeStep::TakeBack { amount });
     let mut page = Page::named(req, "funding-take-back");
     ask_for_bank_details(&mut page, group).await;
@@ -164,27 +162,15 @@ async fn take_back(req: &RequestContext, group: &Group) -> Reply {
     finish(page, group, form, step, vec![about]).await
 }
 
-/// An amount from zero up to a limit, in the smallest unit.
-fn amount_up_to(
-    form: &mut Form<'_>,
-    name: &'static str,
-    denom: &str,
-    limit: Option<Uint256>,
-) -> Option<u64> {
+/// An amount that may be zero, in the smallest unit.
+fn amount_or_zero(form: &mut Form<'_>, name: &'static str, denom: &str) -> Option<u64> {
     let req = form.req;
     form.field(name, Control::Number, |text| {
         let amount = req.words.parse_coin(text, denom)?.amount;
-        if let Some(limit) = limit.filter(|limit| amount > *limit) {
-            return Err(too_much(req, &Coin::new(limit, denom)));
-        }
         let units = Uint128::try_from(amount).ok();
         let units = units.and_then(|units| u64::try_from(units.u128()).ok());
         units.ok_or_else(|| req.t("fault-amount-large"))
     })
-}
-
-fn too_much(req: &RequestContext, limit: &Coin) -> String {
-    say!(req.words, "fault-above-own", limit = req.words.money(limit))
 }
 
 async fn start_round(req: &RequestContext, group: &Group) -> Reply {

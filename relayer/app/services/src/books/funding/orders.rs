@@ -70,7 +70,8 @@ fn part_of_own(cx: Context<'_>, group: &Group, amount: u64) -> Result<Coin, Erro
         return Err(invalid(detail!(
             "above-own-stake",
             amount,
-            free = free.amount
+            free = free.amount,
+            limit = cx.words.money(&free)
         )));
     }
     Ok(Coin::new(amount, free.denom))
@@ -89,7 +90,8 @@ fn record(
         return Err(invalid(detail!(
             "commitment-above-amount",
             commitment = commit,
-            amount
+            amount,
+            limit = cx.words.money(&Coin::new(amount, &denom))
         )));
     }
     let owner = group.state.seats.get(seat);

@@ -31,7 +31,7 @@ use crate::links::minimum_release::require_for_payment;
 use crate::signing::preflight::require_proposer;
 
 /// Whether a payment to another group would appear in that group's books as a debt, or as its budget.
-pub fn can_pay_group(cx: Context<'_>, payer: &Group, address: &str) -> bool {
+fn can_pay_group(cx: Context<'_>, payer: &Group, address: &str) -> bool {
     let payee = cx.chain.group(address);
     payee.is_some_and(|payee| {
         let can_receive = payee.budget().is_none() || share_budget(payer, payee);
@@ -73,17 +73,7 @@ pub async fn request_payment(
         return Err(Error::conflict("allowance-from-round"));
     }
     let amount = Coin::new(request.amount, require_running(cx, group)?);
-    let is_covered = allowances(cx, group)
-        .iter()
-        .any(|(own, left)| *own == role && left.amount >= amount.amount);
-    if !is_covered {
-        let amount = cx.words.money(&amount);
-        return Err(invalid(detail!(
-            "allowance-exceeded",
-            role = format!("{role:?}"),
-            needed = amount
-        )));
-    }
+    check_allowance(cx, group, &role, &amount)?;
     let to = store_request(cx, group, &request).await?;
     let reason = request.description;
     Ok(own_order(
@@ -95,6 +85,21 @@ pub async fn request_payment(
             reason,
         },
     ))
+}
+
+fn check_allowance(cx: Context<'_>, group: &Group, role: &str, amount: &Coin) -> Result<(), Error> {
+    let own = allowances(cx, group);
+    let left = match own.into_iter().find(|(name, _)| *name == role) {
+        Some((_, left)) if left.amount >= amount.amount => return Ok(()),
+        Some((_, left)) => left.clone(),
+        None => Coin::new(0_u64, &amount.denom),
+    };
+    Err(invalid(detail!(
+        "allowance-exceeded",
+        role = format!("{role:?}"),
+        needed = cx.words.money(amount),
+        left = cx.words.money(&left)
+    )))
 }
 
 /// Warns if a request that is about to be made has a receipt that was used before.
@@ -164,7 +169,8 @@ async fn store_request(
         Payee::Group(address) => {
             return Err(invalid(detail!(
                 "payee-without-books",
-                group = format!("{address:?}")
+                group = format!("{address:?}"),
+                currency = cx.words.denomination(&amount.denom)
             )));
         }
     };
@@ -184,7 +190,7 @@ async fn store_request(
         texts.push(copy);
     }
     if let Some(receipt) = &request.receipt {
-        check_receipt(receipt)?;
+        check_receipt(cx, receipt)?;
         let content = Binary::new(photos::without_location(&receipt.content)?);
         let file = PrivateText::new(TextKind::File, content.to_base64());
         payment.receipt_digest = Some(repeats::digest(&content));
@@ -233,11 +239,18 @@ fn member(
     })
 }
 
-fn check_receipt(receipt: &NewReceipt) -> Result<(), Error> {
+fn check_receipt(cx: Context<'_>, receipt: &NewReceipt) -> Result<(), Error> {
     check_line("receipt's name", &receipt.name, MAX_TITLE)?;
     let bytes = receipt.content.len();
     if !(1..=MAX_RECEIPT).contains(&bytes) {
-        return Err(invalid(detail!("receipt-size", bytes, most = MAX_RECEIPT)));
+        return Err(invalid(detail!(
+            "receipt-size",
+            bytes,
+            most = MAX_RECEIPT,
+            is_empty = bytes == 0,
+            size = cx.words.size(bytes as u64),
+            limit = cx.words.size(MAX_RECEIPT as u64)
+        )));
     }
     Ok(())
 }

@@ -167,7 +167,14 @@ fn file_post(
     let mut post = new_post(cx, group, thread, Kind::File, String::new(), details)?;
     post.text = text::line("the file's name", file.name, MAX_TITLE)?;
     if !(1..=MAX_FILE).contains(&bytes) {
-        return Err(malformed(detail!("file-size", most = MAX_FILE, bytes)));
+        return Err(malformed(detail!(
+            "file-size",
+            most = MAX_FILE,
+            bytes,
+            is_empty = bytes == 0,
+            size = cx.words.size(bytes),
+            limit = cx.words.size(MAX_FILE)
+        )));
     }
     Ok(post)
 }

@@ -54,7 +54,13 @@ pub async fn replace(
     participant(cx, group, Operation::ChangeLogo)?;
     let bytes = file.content.len();
     if bytes > MAX_BYTES {
-        return Err(malformed(detail!("logo-size", most = MAX_BYTES, bytes)));
+        return Err(malformed(detail!(
+            "logo-size",
+            most = MAX_BYTES,
+            bytes,
+            size = cx.words.size(bytes as u64),
+            limit = cx.words.size(MAX_BYTES as u64)
+        )));
     }
     if media_type(file.content).is_none() {
         return Err(malformed(detail!("logo-not-an-image")));

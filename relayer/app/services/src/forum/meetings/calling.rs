@@ -44,7 +44,7 @@ pub fn own_boards<'g>(cx: Context<'_>, group: &'g Group) -> Vec<&'g str> {
 }
 
 /// Returns the earliest start of a meeting that is called now, in Unix seconds.
-pub fn earliest_start(cx: Context<'_>, group: &Group) -> u64 {
+fn earliest_start(cx: Context<'_>, group: &Group) -> u64 {
     rule_of(group).map_or(cx.now(), |rule| Seconds(rule.notice).after(cx.now()))
 }
 

@@ -36,7 +36,7 @@ pub use attendance::{
     arriving, check_in, has_quorum, known_guests, require_roll_keeper, take_attendance,
     uses_member_list,
 };
-pub use calling::{earliest_start, may_call, own_boards, supporters_needed};
+pub use calling::{may_call, own_boards, supporters_needed};
 pub use coops::{CoopAttendance, PresentCoop, coop_attendance, counts_coops};
 pub(crate) use editing::erase;
 pub use editing::{
@@ -56,8 +56,8 @@ pub(crate) use record::imported_details;
 pub use roll::{Roll, Votes, listed_name, person_name};
 pub use room::{Results, results};
 pub use scheduling::{
-    MAX_DISTANCE, MAX_MINUTES, MAX_REASON, call, can_vote_in_room, cancel, change,
-    require_choice_of_voting, send_notice_again,
+    MAX_MINUTES, MAX_REASON, call, can_vote_in_room, cancel, change, require_choice_of_voting,
+    send_notice_again,
 };
 pub(crate) use sharing::{details_to_share, received_details};
 pub use signers::{SignerChoices, attendee_names, signer_choices, signer_names};

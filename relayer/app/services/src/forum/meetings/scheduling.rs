@@ -25,7 +25,7 @@ use crate::forum::discussion::{Posts, SHARED_MEETINGS, attendee, new_post, parti
 use crate::links::overseers::overseers;
 
 /// How far ahead a meeting can be, and how long ago one that is entered afterwards.
-pub const MAX_DISTANCE: Seconds = Seconds::days(366);
+pub(super) const MAX_DISTANCE: Seconds = Seconds::days(366);
 /// The longest meeting: a week.
 pub const MAX_MINUTES: u32 = 7 * 24 * 60;
 /// The longest reason for a cancellation, in bytes.
@@ -332,14 +332,22 @@ pub(super) async fn save(cx: Context<'_>, id: i64, plan: &Plan) -> Result<(), Er
 
 fn check_start(cx: Context<'_>, at: u64, is_past: bool) -> Result<(), Error> {
     let now = cx.now();
-    let start = || cx.words.full_moment(at);
-    if is_past && (at > now || MAX_DISTANCE.after(at) < now) {
-        return Err(malformed(detail!("meeting-held-start", start = start())));
+    let allowed = if is_past {
+        now.saturating_sub(MAX_DISTANCE.0)..=now
+    } else {
+        now + 1..=MAX_DISTANCE.after(now)
+    };
+    if allowed.contains(&at) {
+        return Ok(());
     }
-    if !is_past && (at <= now || at > MAX_DISTANCE.after(now)) {
-        return Err(malformed(detail!("meeting-start", start = start())));
-    }
-    Ok(())
+    let start = cx.words.full_moment(at);
+    let first = cx.words.full_moment(*allowed.start());
+    let last = cx.words.full_moment(*allowed.end());
+    Err(malformed(if is_past {
+        detail!("meeting-held-start", start, first, last)
+    } else {
+        detail!("meeting-start", start, first, last)
+    }))
 }
 
 fn check_length(plan: &Plan) -> Result<(), Error> {

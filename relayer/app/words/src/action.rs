@@ -47,7 +47,7 @@ impl Words {
             }
             Action::AdmitSeat { seat } => self.admit(seat),
             Action::RemoveSeat { seat: id } => say!(self, "do-remove", seat = seat(id)),
-            Action::ChangeSeat { seat: id, revision, name, standing, holder, weight } => {
+            Action::ChangeSeat { seat: id, revision: _, name, standing, holder, weight } => {
                 let changes = [
                     name.as_ref().map(|name| say!(self, "change-name", name = self.foreign(name))),
                     standing.map(|one| if one.is_core() {
@@ -58,7 +58,7 @@ impl Words {
                     holder.as_ref().map(|holder| say!(self, "change-holder", holder = self.holder(holder))),
                     weight.map(|weight| say!(self, "change-weight", weight = weight)),
                 ];
-                say!(self, "do-change", seat = seat(id), revision = revision, changes = self.list(changes.into_iter().flatten()))
+                say!(self, "do-change", seat = seat(id), changes = self.list(changes.into_iter().flatten()))
             }
             Action::RecoverSeat { seat: id, wallet } => say!(self, "do-recover", seat = seat(id), wallet = self.foreign(wallet.key())),
             Action::SettleRecovery { seat: id, wallet: Some(to) } => say!(self, "do-uphold-recovery", seat = seat(id), wallet = self.foreign(to.key())),

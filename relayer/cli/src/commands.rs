@@ -29,7 +29,7 @@ mod inbox;
 pub(crate) mod invitation;
 mod join;
 mod journal;
-mod keys;
+pub(crate) mod keys;
 mod leave;
 mod localnet;
 mod meeting;

@@ -10,6 +10,7 @@ pub use crate::commands::definition::program_for;
 pub use crate::commands::delegate::describe as describe_delegation;
 pub use crate::commands::deploy::decisions::Decision;
 pub use crate::commands::deploy::instructions::MemberOptions;
+pub use crate::commands::keys::phrase::{Row, read_rows};
 pub use crate::commands::relay::plan::{Next, next};
 pub use crate::commands::relay::status::Progress;
 pub use crate::commands::role::{describe as describe_role, spend};

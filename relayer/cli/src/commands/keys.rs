@@ -1,6 +1,7 @@
 //! `folkmoot keys`: manages the keystore.
 
 mod fund;
+pub(crate) mod phrase;
 
 use std::path::PathBuf;
 
@@ -286,7 +287,7 @@ fn choose_passphrase() -> Result<SecretString, CliError> {
 /// Reads the mnemonic or private key to import, from a file or a prompt.
 pub fn secret(from_file: Option<PathBuf>) -> Result<SecretString, CliError> {
     let Some(path) = from_file else {
-        return prompt_for_rows().map_err(|error| match error {
+        return phrase::prompt().map_err(|error| match error {
             CliError::Refused(_) => CliError::refused(format!(
                 "name the file that holds the mnemonic with --from-file (and set {PASSPHRASE_VARIABLE} or \
                  --passphrase-file), or run it on a terminal"
@@ -306,27 +307,6 @@ pub fn secret(from_file: Option<PathBuf>) -> Result<SecretString, CliError> {
         });
     }
     Ok(SecretString::from(words.join(" ")))
-}
-
-/// Reads lines up to an empty one. Otherwise, the later rows of a pasted phrase would go to the shell.
-fn prompt_for_rows() -> Result<SecretString, CliError> {
-    const LONGEST_PHRASE: usize = 24;
-    let mut rows = vec![prompt_secret("Mnemonic, or 64 hexadecimal digits: ")?];
-    loop {
-        let words = rows
-            .iter()
-            .flat_map(|row| row.expose_secret().split_whitespace());
-        let words: Vec<&str> = words.collect();
-        let has_ended = rows
-            .last()
-            .is_some_and(|row| row.expose_secret().trim().is_empty());
-        let is_private_key = matches!(words[..], [only] if only.len() >= 64);
-        if has_ended || is_private_key || words.len() >= LONGEST_PHRASE {
-            return Ok(SecretString::from(words.join(" ")));
-        }
-        let prompt = format!("More words, or Enter if these {} are all: ", words.len());
-        rows.push(prompt_secret(&prompt)?);
-    }
 }
 
 fn source(secret: SecretString, path: Option<String>) -> Result<KeySource, CliError> {

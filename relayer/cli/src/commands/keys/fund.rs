@@ -88,10 +88,12 @@ impl Report for Funded {
     fn words(&self) -> String {
         let gets = self.transaction.tense("would receive", "received");
         let amount = display::coins(std::slice::from_ref(&self.amount));
+        let mut recipient = bold(self.name.as_str());
+        if self.name != self.address {
+            recipient = format!("{recipient}, {},", self.address);
+        }
         format!(
-            "{}, {}, {gets} {amount} from {}.\n{}",
-            bold(self.name.as_str()),
-            self.address,
+            "{recipient} {gets} {amount} from {}.\n{}",
             self.from,
             self.transaction.words()
         )

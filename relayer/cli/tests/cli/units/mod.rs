@@ -18,6 +18,7 @@ mod named_arguments;
 mod narration;
 mod output;
 mod parse;
+mod phrase;
 mod reasons;
 mod recovery_code;
 mod relay_plan;

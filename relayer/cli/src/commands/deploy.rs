@@ -56,7 +56,7 @@ use self::manifest::Manifest;
 use self::questions::{Answers, Questions};
 use self::relay_config::GroupSettings;
 use self::relayer::Relayer;
-use self::reports::{DifferenceState, Step};
+use self::reports::{DifferenceState, Remaining, Step};
 use self::seat::SeatHolder;
 use crate::args::{ChainArgs, SignArgs};
 use crate::chain::code::{Code, CodeArgs, find_preferring};
@@ -219,25 +219,29 @@ impl Run<'_> {
             let founded = deployment.found(group, &code, output).await;
             founded.map_err(|error| in_group(&group.name, &error))?;
         }
-        let mut relayer_lacks_coins = false;
+        let mut remaining = Vec::new();
         if let Some(relayer) = self.relayer {
+            if !deployment.can_pay_fees(relayer) {
+                remaining.push(Remaining::RelayersCoins);
+            }
             let served = deployment
                 .serve(relayer, &plan.groups, &self.args.sign, output)
                 .await;
-            relayer_lacks_coins = served.map_err(|error| in_relayer(&error))?;
+            served.map_err(|error| in_relayer(&error))?;
         }
-        let mut complete = plan.is_empty;
+        let mut is_pending = !plan.is_empty;
         if !session.dry_run {
             let options = self.member_options(session);
             Box::pin(deployment.decide(&options, questions, output)).await?;
             deployment.top_up(output).await?;
-            complete = !deployment.has_pending_edits();
+            is_pending = deployment.has_pending_edits();
         }
+        remaining.extend(is_pending.then_some(Remaining::Steps));
         output.print(&Step::Done {
             manifest: deployment.end(),
-            complete,
+            complete: remaining.is_empty(),
             dry_run: session.dry_run,
-            relayer_lacks_coins,
+            remaining,
         })
     }
 

@@ -26,7 +26,7 @@ use crate::{CliError, Output};
 
 pub use first_wait::describe_wait;
 pub use member_list::{members_csv, read_members};
-pub use preset::PresetArgs;
+pub use preset::{DelegationArg, NoQuorumArg, PresetArgs, ThresholdMissedArg, WeightingArg};
 pub use proposal::describe_status;
 pub use viewer::ViewerArgs;
 pub use warnings::warn_voter;

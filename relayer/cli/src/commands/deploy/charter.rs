@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::marker::PhantomData;
 
 use clap::ValueEnum;
 use folkmoot_api::charter::{AgreedFigures, CharterSpec, Procedure, Refer, Stage};
@@ -14,7 +15,9 @@ use serde::de::{self, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::CliError;
-use crate::commands::group::PresetArgs;
+use crate::commands::group::{
+    DelegationArg, NoQuorumArg, PresetArgs, ThresholdMissedArg, WeightingArg,
+};
 use crate::parse::{self, ParseError};
 
 /// The keys that a table sets, with their values.
@@ -38,41 +41,49 @@ pub struct CharterTable {
     upstream_rule: Option<String>,
     upstream_quorum: Option<String>,
     upstream_period: Option<String>,
-    threshold_missed: Option<String>,
-    no_quorum: Option<String>,
+    threshold_missed: Option<Choice<ThresholdMissedArg>>,
+    no_quorum: Option<Choice<NoQuorumArg>>,
     split: Option<bool>,
     relay_buffer: Option<String>,
-    weighting: Option<String>,
+    weighting: Option<Choice<WeightingArg>>,
     by_contribution: Option<String>,
-    delegation: Option<Delegation>,
+    delegation: Option<Choice<DelegationArg>>,
     group_account: Option<String>,
     pub house: Option<String>,
     review_period: Option<String>,
     review_blocks: Option<u64>,
 }
 
-/// The key sounds like a switch, so the error for `true` or `false` lists its words.
+/// The value of a key that takes one of the words of `T`. It keeps the spelling, which the manifest stores.
 #[derive(Debug, Clone, Serialize)]
 #[serde(transparent)]
-struct Delegation(String);
+struct Choice<T> {
+    written: String,
+    #[serde(skip)]
+    choices: PhantomData<T>,
+}
 
-impl<'de> Deserialize<'de> for Delegation {
+impl<'de, T: ValueEnum> Deserialize<'de> for Choice<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_string(DelegationVisitor)
+        deserializer.deserialize_string(ChoiceVisitor(PhantomData))
     }
 }
 
-struct DelegationVisitor;
+/// Lists the words in the error for another type of value, such as `true`.
+struct ChoiceVisitor<T>(PhantomData<T>);
 
-impl Visitor<'_> for DelegationVisitor {
-    type Value = Delegation;
+impl<T: ValueEnum> Visitor<'_> for ChoiceVisitor<T> {
+    type Value = Choice<T>;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(r#""nowhere", "in-votes" or "everywhere""#)
+        write!(formatter, "one of {}", words_of::<T>())
     }
 
-    fn visit_str<E: de::Error>(self, text: &str) -> Result<Delegation, E> {
-        Ok(Delegation(text.to_owned()))
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<Choice<T>, E> {
+        Ok(Choice {
+            written: text.to_owned(),
+            choices: PhantomData,
+        })
     }
 }
 
@@ -179,7 +190,7 @@ impl CharterTable {
             execution_window: duration("execution_window", &self.execution_window)?,
             weighting: choice("weighting", &self.weighting)?,
             by_contribution: self.by_contribution.clone(),
-            delegation: choice("delegation", &self.delegation.clone().map(|word| word.0))?,
+            delegation: choice("delegation", &self.delegation)?,
             group_account: account.into_iter().collect(),
         })
     }
@@ -226,13 +237,17 @@ fn parsed<T>(
     value.map_err(|error| in_key(key, error))
 }
 
-fn choice<T: ValueEnum>(key: &str, text: &Option<String>) -> Result<Option<T>, CliError> {
-    let Some(text) = text else {
+fn choice<T: ValueEnum>(key: &str, value: &Option<Choice<T>>) -> Result<Option<T>, CliError> {
+    let Some(Choice { written, .. }) = value else {
         return Ok(None);
     };
-    T::from_str(text, true).map(Some).map_err(|_| {
-        let choices = T::value_variants().iter().filter_map(T::to_possible_value);
-        let names: Vec<String> = choices.map(|choice| choice.get_name().to_owned()).collect();
-        in_key(key, format!("{text:?}: choose from {}", names.join(", ")))
-    })
+    T::from_str(written, true)
+        .map(Some)
+        .map_err(|_| in_key(key, format!("{written:?}: choose from {}", words_of::<T>())))
+}
+
+fn words_of<T: ValueEnum>() -> String {
+    let choices = T::value_variants().iter().filter_map(T::to_possible_value);
+    let names: Vec<String> = choices.map(|choice| choice.get_name().to_owned()).collect();
+    names.join(", ")
 }

@@ -63,7 +63,6 @@ pub fn describe(
             "is trusted",
             "isn't trusted",
         ),
-        Key::Rules(RuleKey::General(name)) if name == "delegation" => format!("{name}: {both}"),
         Key::Rules(_) => rule_change(&in_words(from), &in_words(to)),
         Key::Member { id, detail } => {
             let name = file
@@ -93,6 +92,14 @@ fn rule_change(from: &str, to: &str) -> String {
     format!("{from} → {}", rest.unwrap_or(to))
 }
 
+const fn scope_in_words(scope: Delegating) -> &'static str {
+    match scope {
+        Delegating::Nowhere => "nowhere",
+        Delegating::InVotes => "in votes",
+        Delegating::Everywhere => "everywhere",
+    }
+}
+
 fn in_words(value: Option<&Value>) -> String {
     let words = display::locale();
     match value {
@@ -102,9 +109,7 @@ fn in_words(value: Option<&Value>) -> String {
         Some(Value::Order(names)) => names.join(", "),
         Some(Value::Rule(change)) => match &**change {
             // The full rule takes several sentences.
-            RuleChange::Delegation(Delegating::Nowhere) => "nowhere".to_owned(),
-            RuleChange::Delegation(Delegating::InVotes) => "in votes".to_owned(),
-            RuleChange::Delegation(Delegating::Everywhere) => "everywhere".to_owned(),
+            RuleChange::Delegation(scope) => format!("delegation: {}", scope_in_words(*scope)),
             change => words.rule_changes(slice::from_ref(change)).concat(),
         },
         Some(Value::Name(name)) => words.quoted(name),

@@ -71,10 +71,16 @@ pub enum Step {
         complete: bool,
         /// Whether this was a dry run.
         dry_run: bool,
-        /// The step `relayer` has this as `funded`.
         #[serde(skip)]
-        relayer_lacks_coins: bool,
+        remaining: Vec<Remaining>,
     },
+}
+
+/// A reason why a deployment isn't complete.
+#[derive(Clone, Copy)]
+pub enum Remaining {
+    RelayersCoins,
+    Steps,
 }
 
 #[derive(Serialize)]
@@ -200,32 +206,31 @@ impl Report for Step {
             } => decision_words(group, title, state),
             Self::Done {
                 manifest,
-                complete,
-                dry_run: false,
-                relayer_lacks_coins,
-            } => closing_words(manifest, *complete, *relayer_lacks_coins),
-            Self::Done { complete: true, .. } => "Nothing needs to change.".to_owned(),
-            Self::Done { .. } => "Nothing was sent or written.".to_owned(),
+                dry_run,
+                remaining,
+                ..
+            } => closing_words(manifest, remaining, *dry_run),
         }
     }
 }
 
-fn closing_words(manifest: &str, is_complete: bool, relayer_lacks_coins: bool) -> String {
-    let mut remaining = Vec::new();
-    if relayer_lacks_coins {
-        remaining.push(warn(
-            "The relayer can't pay fees yet: send coins to its account, or set its `deposit`.",
-        ));
+fn closing_words(manifest: &str, remaining: &[Remaining], is_dry_run: bool) -> String {
+    let lines = remaining.iter().map(|reason| match reason {
+        Remaining::RelayersCoins => {
+            warn("The relayer can't pay fees yet: send coins to its account, or set its `deposit`.")
+        }
+        Remaining::Steps if is_dry_run => "Nothing was sent or written.".to_owned(),
+        Remaining::Steps => {
+            "The groups must decide the remaining steps. Run this again to continue.".to_owned()
+        }
+    });
+    let text = lines.collect::<Vec<_>>().join("\n");
+    match (remaining.is_empty(), is_dry_run) {
+        (true, true) => "Nothing needs to change.".to_owned(),
+        (true, false) => format!("Everything is done. Addresses are in {manifest}."),
+        (false, true) => text,
+        (false, false) => format!("{text} Addresses are in {manifest}."),
     }
-    if !is_complete {
-        remaining.push(
-            "The groups must decide the remaining steps. Run this again to continue.".to_owned(),
-        );
-    }
-    if remaining.is_empty() {
-        return format!("Everything is done. Addresses are in {manifest}.");
-    }
-    format!("{} Addresses are in {manifest}.", remaining.join("\n"))
 }
 
 fn group_words(name: &str, address: &str, seats: usize, state: FoundingState) -> String {

@@ -115,18 +115,17 @@ impl Deployment<'_> {
             .collect())
     }
 
-    /// Funds the relayer, and then writes its configuration, which a running relayer acts on at once. Returns whether
-    /// its account still lacks coins.
+    /// Funds the relayer, and then writes its configuration, which a running relayer acts on at once.
     pub async fn serve(
         &mut self,
         relayer: &Relayer,
         groups: &[GroupSettings],
         sign: &SignArgs,
         output: &mut Output,
-    ) -> Result<bool, CliError> {
+    ) -> Result<(), CliError> {
         let session = self.session;
         let (Some(account), false) = (&relayer.account, session.dry_run) else {
-            return Ok(false);
+            return Ok(());
         };
         if let Some(record) = &mut self.manifest.relayer {
             record
@@ -135,7 +134,7 @@ impl Deployment<'_> {
                 .await?;
         }
         let due = self.due_to(relayer);
-        let funded = relayer.is_funded || !due.is_empty();
+        let funded = self.can_pay_fees(relayer);
         if let Some(record) = self.manifest.relayer.as_mut().filter(|_| !due.is_empty()) {
             let payment = record
                 .deposits
@@ -169,8 +168,16 @@ impl Deployment<'_> {
             restore_code: relayer.new_restore_code()?,
             group_accounts,
         };
-        self.print(output, &step)?;
-        Ok(!funded)
+        self.print(output, &step)
+    }
+
+    /// Whether the relayer's account has coins, or gets some from this deployment.
+    pub fn can_pay_fees(&self, relayer: &Relayer) -> bool {
+        // A dry run creates no key, so a new relayer has no account yet.
+        if relayer.account.is_none() {
+            return !relayer.deposit.is_empty();
+        }
+        relayer.is_funded || !self.due_to(relayer).is_empty()
     }
 
     /// A payment goes ahead if its oversight group stays silent, so that group has to hear of it.

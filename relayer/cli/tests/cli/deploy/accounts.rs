@@ -91,12 +91,14 @@ fn a_relayer_without_a_deposit_needs_only_one_top_up() {
     let steps = deploy(&net, &[]);
     let relayer = steps_of_kind(&steps, "relayer")[0];
     assert_eq!(relayer["funded"], false);
+    assert_eq!(steps.last().unwrap()["complete"], false);
     let code = relayer["restore_code"].as_str().unwrap();
     let key = fs::read_to_string(net.folder.path().join("relayer/relay.restore-key.json"));
     assert!(key.unwrap().contains(&code[code.len() - 4..]));
 
     let account = relayer["account"].as_str().unwrap();
-    net.text(0, &["keys", "fund", account]);
+    let said = net.text(0, &["keys", "fund", account]);
+    assert_eq!(said.matches(account).count(), 1, "{said}");
     assert_eq!(check(&net).matches(" pays for ").count(), 2);
 }
 

@@ -116,7 +116,8 @@ fn a_key_that_would_have_no_effect_is_refused() {
             "charter = { preset = 'association', delegation = false }",
             "charter.delegation",
         ),
-        ("charter = { delegation = true }", "\"in-votes\" or"),
+        ("charter = { delegation = true }", "in-votes, everywhere"),
+        ("charter = { no_quorum = false }", "not-cast, abstain"),
         ("charter = { revoting = false }", "unknown field `revoting`"),
         (
             "charter = { split = true, no_quorum = 'abstain' }",

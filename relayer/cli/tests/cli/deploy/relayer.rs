@@ -59,6 +59,9 @@ fn a_deployment_is_not_called_done_while_its_relayer_has_no_coins() {
     let said = net.text(0, &["deploy", "federation.toml"]);
     assert_has(&said, &["The relayer can't pay fees yet"]);
     assert!(!said.contains("Everything is done"), "{said}");
+    let said = net.text(0, &["deploy", "federation.toml", "--dry-run"]);
+    assert_has(&said, &["The relayer can't pay fees yet"]);
+    assert!(!said.contains("Nothing needs to change"), "{said}");
 
     edit_file(&net, "# deposit =", "deposit =");
     let said = net.text(0, &["deploy", "federation.toml"]);

@@ -58,12 +58,11 @@ pub async fn run(args: JoinArgs, output: &mut Output) -> Result<(), CliError> {
 }
 
 async fn offered_time(joint: &Reader<'_>, group: &str) -> Result<Seconds, CliError> {
-    let seats = if_readable(joint.seats().await)?.unwrap_or_default();
-    let mut held = seats.into_iter().filter(|seat| seat.left_at.is_none());
-    let offered = held.find_map(|seat| match seat.holder {
-        Holder::Group { address, lead_time } if address == group => Some(lead_time),
+    let seat = if_readable(joint.seat_of(group).await)?.flatten();
+    let offered = match seat.map(|seat| seat.holder) {
+        Some(Holder::Group { lead_time, .. }) => Some(lead_time),
         _ => None,
-    });
+    };
     offered.ok_or_else(|| {
         CliError::refused(
             "no offer of a seat for this group was found, so add --lead-time with the time that both groups have agreed",

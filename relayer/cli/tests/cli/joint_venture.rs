@@ -22,7 +22,7 @@ fn by_hand(net: Net) {
     let oem = net.create_group(
         "OEM",
         &[person("Ann", 2), person("Ben", 3)],
-        &["--upstream-preset", "majority"],
+        &["--upstream-rule", "majority"],
     );
     let seats = [
         format!("OEM=group:{oem}@3d"),

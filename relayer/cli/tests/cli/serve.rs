@@ -38,7 +38,7 @@ fn club(site: &Site, name: &str, new_key: &[&str], others: &[Voter]) -> String {
     let more = [
         "--members-file",
         "members.csv",
-        "--upstream-preset",
+        "--upstream-rule",
         "majority",
     ];
     text(&site.json(&[&create[..], &more].concat())["address"])

@@ -42,10 +42,10 @@ pub struct PresetArgs {
     #[arg(long, value_name = "AMOUNT")]
     pub budget_above: Option<String>,
     /// The voting rule for budgets [default: the preset's, or supermajority]
-    #[arg(long, value_name = "RULE", alias = "budget-preset", value_parser = parse::rule)]
+    #[arg(long, value_name = "RULE", value_parser = parse::rule)]
     pub budget_rule: Option<Rule>,
     /// The voting rule for this group's votes on joint decisions [default: the preset's]
-    #[arg(long, value_name = "RULE", alias = "upstream-preset", value_parser = parse::rule)]
+    #[arg(long, value_name = "RULE", value_parser = parse::rule)]
     pub upstream_rule: Option<Rule>,
     /// The minimum turnout for this group's votes on joint decisions [default: the rule's, usually 50%]
     #[arg(long, value_name = "SHARE", value_parser = parse::quorum)]

@@ -7,7 +7,7 @@ use folkmoot_chain::Client;
 use serde::Serialize;
 
 use crate::args::ChainArgs;
-use crate::chain::reader::Reader;
+use crate::chain::reader::{Reader, is_hidden};
 use crate::commands::group::members_csv;
 use crate::output::{Report, bold, indent};
 use crate::{CliError, Output, display, parse};
@@ -45,6 +45,11 @@ pub async fn run(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
     let reader = Reader::new(&client, &args.group);
     let mut current = reader.seats().await?;
     current.retain(|seat| seat.left_at.is_none());
+    // A members-only group shows a former member nothing but her own ended seat.
+    if current.is_empty() && is_hidden(&client, &args.group).await {
+        let group = format!("group {}", args.group);
+        return Err(CliError::Private { group });
+    }
     let queries = current
         .iter()
         .map(|view| QueryMsg::PayOut { seat: view.seat });

@@ -47,7 +47,9 @@ fn members_a_second_relayer_and_people_with_business_get_their_part() {
         &["no stake"],
     );
     assert_has(&run("hilda", "treasury claims CLUB").text(), &["nothing"]);
-    assert_has(&run("hilda", "treasury show CLUB").error(), &["is private"]);
+    for line in ["treasury show CLUB", "seat list CLUB"] {
+        assert_has(&run("hilda", line).error(), &["is private"]);
+    }
 
     // A second relayer follows the group with a member's token, and shows it to nobody else.
     let token = text(&club.json("token create CLUB Relayer")["secret"]);

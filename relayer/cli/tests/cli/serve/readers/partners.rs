@@ -8,7 +8,7 @@ use crate::cli::harness::assert_has;
 #[test]
 fn a_partner_reads_the_joint_group_and_none_of_the_other_clubs_votes() {
     let mut site = Site::start();
-    let upstream = ["--upstream-preset", "majority"];
+    let upstream = ["--upstream-rule", "majority"];
     let farm = found(&site, "Farm", "ann", &[], &upstream);
     let mill = found(&site, "Mill", "bob", &[], &upstream);
     let create = format!(

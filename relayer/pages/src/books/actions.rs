@@ -78,7 +78,7 @@ async fn record_charge(req: &RequestContext, group: &Group) -> Outcome {
 async fn record_income(req: &RequestContext, group: &Group) -> Outcome {
     books::require_recorder(req.services(), group)?;
     let lacks_opening = books::opening_entry::is_missing(req.services(), group).await?;
-    let Some(income) = forms::income(req, group, lacks_opening).1 else {
+    let Some(income) = forms::income(req, group, lacks_opening, true).1 else {
         return Ok(None);
     };
     let draft = books::record_income(req.services(), group, income, &req.csrf).await?;

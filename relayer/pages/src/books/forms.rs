@@ -25,10 +25,12 @@ pub(super) const MARK_PAID: &str = "mark-paid";
 pub(super) const DISCARD_ENTRY: &str = "discard-entry";
 pub(super) const DISCARD_REASON: &str = "discard-reason";
 
+/// With `asks_about_debt`, the treasurer can say that the income isn't another group's payment.
 pub(super) fn income<'a>(
     req: &'a RequestContext,
     group: &Group,
     lacks_opening: bool,
+    asks_about_debt: bool,
 ) -> (Form<'a>, Option<NewIncome>) {
     let mut form = Form::new(req, RECORD_INCOME);
     let amount = form.booked_amount(&req.usual_denom(group));
@@ -39,6 +41,9 @@ pub(super) fn income<'a>(
     };
     let date = past_day(&mut form);
     let opening = opening(&mut form, group, lacks_opening);
+    let label = req.t("income-is-unrelated");
+    let answer = asks_about_debt.then(|| (true, "yes".to_owned(), label, false));
+    let unrelated = form.checkboxes("other-income", answer).contains(&true);
     let submitted = form.submitted(amount.zip(description));
     let income = submitted.map(|(amount, description)| NewIncome {
         amount,
@@ -46,6 +51,7 @@ pub(super) fn income<'a>(
         payer,
         date,
         opening,
+        unrelated,
     });
     (form, income)
 }

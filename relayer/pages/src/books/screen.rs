@@ -1,6 +1,7 @@
 //! The bookkeeping screen: the outstanding work, income, and the bank's statement.
 
 use askama::Template;
+use axum::http::StatusCode;
 use folkmoot_journal::Group;
 use folkmoot_services::books::{self, HeldBalance, Reconciliation, Status, UNREADABLE_STATEMENT};
 use folkmoot_words::say;
@@ -77,7 +78,9 @@ impl<'a> Forms<'a> {
         file_error: Option<String>,
     ) -> Self {
         let req = page.req;
-        let (income, _) = forms::income(req, group, lacks_opening);
+        let was_refused =
+            page.status == StatusCode::CONFLICT && Form::new(req, forms::RECORD_INCOME).is_sent();
+        let (income, _) = forms::income(req, group, lacks_opening, was_refused);
         let (charge, _) = forms::charge(req, group);
         let (mut import, _) = forms::statement(req);
         if let Some(error) = file_error {
@@ -178,7 +181,9 @@ async fn links(
 
 async fn tiles(req: &RequestContext, group: &Group) -> Result<Vec<(String, String)>, Refusal> {
     let cx = req.services();
-    let available = books::available(cx, group, &req.usual_denom(group)).await?;
+    let available = books::available(cx, group, &req.usual_denom(group))
+        .await?
+        .amount;
     let mut tiles = vec![(req.t("money-available"), req.words.money(&available))];
     if let Some(unpaid) = books::unpaid(cx, group).await? {
         tiles.push((req.t("report-unpaid"), req.words.money(&unpaid)));

@@ -80,10 +80,11 @@ pub(super) async fn show(
             Err(refusal) => page.refusal(&refusal),
         }
     }
+    let available = Box::pin(books::available(req.services(), group, &denom)).await?;
     if status.is_some() {
-        Box::pin(warn_of_bounce(&mut page, group)).await?;
+        warn_of_bounce(&mut page, &available.bounced);
     }
-    let tiles = Box::pin(tiles(req, group, &joint)).await?;
+    let tiles = Box::pin(tiles(req, group, &joint, &available.amount)).await?;
     let work = status
         .as_ref()
         .map(|status| Work::new(&mut page, group, status));
@@ -152,14 +153,12 @@ fn options(req: &RequestContext, joint: &Group, partner: Option<&Group>) -> Butt
     )
 }
 
-async fn warn_of_bounce(page: &mut Page<'_>, joint: &Group) -> Result<(), Refusal> {
-    let req = page.req;
-    let bounced = books::bounced(req.services(), joint).await?;
-    if bounced > 0 {
-        let amount = req.words.money(&Coin::new(bounced, req.usual_denom(joint)));
-        page.warning(say!(req.words, "transfer-bounce-waits", amount = amount));
+fn warn_of_bounce(page: &mut Page<'_>, bounced: &Coin) {
+    let words = &page.req.words;
+    if !bounced.amount.is_zero() {
+        let amount = words.money(bounced);
+        page.warning(say!(words, "transfer-bounce-waits", amount = amount));
     }
-    Ok(())
 }
 
 /// The total has only the listed partners' shares, so its label says when others have left.
@@ -182,15 +181,15 @@ async fn tiles(
     req: &RequestContext,
     group: &Group,
     joint: &JointSummary,
+    available: &Coin,
 ) -> Result<Vec<(String, String, String)>, Refusal> {
     let words = &req.words;
     let denom = req.usual_denom(group);
-    let available = books::available(req.services(), group, &denom).await?;
     let unpaid = books::unpaid(req.services(), group).await?;
     let holder = words.foreign(&joint.account_holder.name);
     let mut tiles = vec![(
         req.t("money-available"),
-        words.money(&available),
+        words.money(available),
         say!(words, "books-in-account", group = holder),
     )];
     let waiting = Some(books::waiting(group, &denom));

@@ -75,8 +75,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return team_money::show(page, group);
     }
     page.warn_if_frozen(group);
-    let liquidity = treasury::read_liquidity(req, group).await?;
-    treasury::export(&mut page, group, &liquidity);
+    Box::pin(treasury::export(&mut page, group)).await?;
     if let Some(joint) = joint_summary(req.services(), group)
         .await?
         .filter(|_| req.query_param("view") != "coins")

@@ -24,7 +24,7 @@ const MAX_TRANSFERRED: usize = 20;
 type Due = (u64, Text, Coin);
 
 /// Offers each of the treasury's tables for download.
-pub(crate) fn export(page: &mut Page<'_>, group: &Group, liquidity: &[Liquidity<'_>]) {
+pub(crate) async fn export(page: &mut Page<'_>, group: &Group) -> Result<(), Refusal> {
     let (req, words) = (page.req, &page.req.words);
     let columns = [
         "denomination",
@@ -55,13 +55,20 @@ pub(crate) fn export(page: &mut Page<'_>, group: &Group, liquidity: &[Liquidity<
             deposits,
         ]
     });
-    page.export("liquidity", LIQUIDITY, liquidity, |one| {
-        liquidity_row(req, group, one)
-    });
+    // The figures take several queries, so they are read only for the download.
+    if req.query_param("table") == "liquidity" {
+        let liquidity = read_liquidity(req, group).await?;
+        page.export("liquidity", LIQUIDITY, &liquidity, |one| {
+            liquidity_row(req, group, one)
+        });
+    } else if !group.state.treasury.sums.is_empty() {
+        page.offer_export("liquidity");
+    }
     let due = upcoming(req, group);
     page.export("calendar", CALENDAR, due, |due| calendar_row(req, due));
     export_stakes(page, group);
     export_claims(page, group);
+    Ok(())
 }
 
 /// Returns the contract's sums, and the denominations that arrived only by plain transfers.
@@ -88,7 +95,8 @@ pub(crate) async fn available(
 ) -> Result<Coin, Refusal> {
     let denom = &sum.balance.denom;
     if is_booked(&sum.balance) {
-        return Ok(Box::pin(books::available(req.services(), group, denom)).await?);
+        let available = Box::pin(books::available(req.services(), group, denom)).await?;
+        return Ok(available.amount);
     }
     let waiting = books::waiting(group, denom).amount;
     Ok(Coin::new(

@@ -54,7 +54,7 @@ pub use history::periods::awaits_holder;
 pub(crate) use history::periods::newcomer_fraction;
 pub use joint::shares::partners;
 pub use joint_steps::decisions::{decision, partners_denom};
-pub use joint_steps::figures::{available, bounced, joint_summary, unpaid, waiting};
+pub use joint_steps::figures::{Available, available, joint_summary, unpaid, waiting};
 pub use joint_steps::handover_steps::accept_handover;
 pub use joint_steps::to_check;
 pub use ledger::lines::{Line, latest_lines};

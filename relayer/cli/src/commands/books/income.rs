@@ -25,6 +25,7 @@ pub async fn store(
         payer,
         date: None,
         opening: None,
+        unrelated: false,
     };
     let prepared = app.call(&RECORD_INCOME, &[group], &income).await?;
     match entry_for(&prepared, group, EntryStep::Record) {

@@ -115,6 +115,7 @@ impl Site {
             payer: None,
             date: None,
             opening: None,
+            unrelated: false,
         };
         let recording = async {
             books::record_income(cx, cx.group(&group.address)?, income, &random_token()).await

@@ -402,6 +402,9 @@ pub struct NewIncome {
     /// `Opening balance` or `Saldo inicial`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub opening: Option<bool>,
+    /// Confirms that it isn't the payment of a group that owes the same amount.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unrelated: bool,
 }
 
 /// A bank's fee or a direct debit.

@@ -53,7 +53,7 @@ pub async fn unpaid(cx: Context<'_>, group: &Group) -> Result<Option<Coin>, Erro
 }
 
 /// Returns the amount of the partners' shares that is in a venture's books, but has gone back at the bank.
-pub async fn bounced(cx: Context<'_>, joint: &Group) -> Result<u64, Error> {
+async fn bounced(cx: Context<'_>, joint: &Group) -> Result<u64, Error> {
     if joint.accounts().is_none() || !is_running(joint) {
         return Ok(0);
     }
@@ -68,14 +68,35 @@ pub async fn bounced(cx: Context<'_>, joint: &Group) -> Result<u64, Error> {
     Ok(total(missing).unsigned_abs())
 }
 
-/// Returns the money that the contract would let a venture spend, although it is owed to partners or has bounced.
-async fn withheld(cx: Context<'_>, joint: &Group) -> Result<u64, Error> {
-    if joint.joint_books().is_none() {
-        return Ok(0);
+/// The money that the contract would let a venture spend, although it isn't there to spend.
+#[derive(Default)]
+struct Withheld {
+    owed_to_partners: u64,
+    bounced: u64,
+}
+
+impl Withheld {
+    async fn of(cx: Context<'_>, joint: &Group) -> Result<Self, Error> {
+        if joint.joint_books().is_none() {
+            return Ok(Self::default());
+        }
+        let reserved = balances_of(cx, joint).await?.reserved;
+        Ok(Self {
+            owed_to_partners: reserved.max(0).unsigned_abs(),
+            bounced: bounced(cx, joint).await?,
+        })
     }
-    let reserved = balances_of(cx, joint).await?.reserved;
-    let bounced = bounced(cx, joint).await?;
-    Ok(reserved.max(0).unsigned_abs().saturating_add(bounced))
+
+    const fn total(&self) -> u64 {
+        self.owed_to_partners.saturating_add(self.bounced)
+    }
+}
+
+pub struct Available {
+    /// The most that a new payment from the books can be.
+    pub amount: Coin,
+    /// The partners' shares that `amount` leaves out, because they have gone back at the bank.
+    pub bounced: Coin,
 }
 
 fn free(group: &Group, denom: &str, withheld: u64) -> Coin {
@@ -85,15 +106,17 @@ fn free(group: &Group, denom: &str, withheld: u64) -> Coin {
     Coin::new(most.saturating_sub(Uint256::from(withheld)), denom)
 }
 
-/// Returns the most that a new payment from the books can be. An outsider gets the contract's figure, because entries'
-/// dates and transfers are private.
-pub async fn available(cx: Context<'_>, group: &Group, denom: &str) -> Result<Coin, Error> {
+/// An outsider gets the contract's figure, because entries' dates and transfers are private.
+pub async fn available(cx: Context<'_>, group: &Group, denom: &str) -> Result<Available, Error> {
     let withheld = if cx.readable.contains_key(group.address()) {
-        Box::pin(withheld(cx, group)).await?
+        Box::pin(Withheld::of(cx, group)).await?
     } else {
-        0
+        Withheld::default()
     };
-    Ok(free(group, denom, withheld))
+    Ok(Available {
+        amount: free(group, denom, withheld.total()),
+        bounced: Coin::new(withheld.bounced, denom),
+    })
 }
 
 /// Refuses a payment that would take money which the venture owes to a partner, or which has bounced.
@@ -102,7 +125,7 @@ pub(crate) async fn require_free(
     joint: &Group,
     payment: &Coin,
 ) -> Result<(), Error> {
-    let withheld = Box::pin(withheld(cx, joint)).await?;
+    let withheld = Box::pin(Withheld::of(cx, joint)).await?.total();
     let limit = free(joint, &payment.denom, withheld);
     if withheld == 0 || payment.amount <= limit.amount {
         return Ok(());

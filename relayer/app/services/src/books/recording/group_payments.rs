@@ -16,11 +16,13 @@ use crate::books::obligations::debtor;
 const TIME_TO_ARRIVE: Seconds = Seconds::days(30);
 
 /// Refuses income that quotes a debt's reference. It also refuses the debt's amount if the income names the debtor, or
-/// the debtor has just paid. Returns a warning if only the amount is the same.
+/// the debtor has just paid, until the treasurer confirms that it `is_unrelated`. Returns a warning if only the amount is
+/// the same.
 pub(super) async fn check(
     cx: Context<'_>,
     group: &Group,
     item: &IncomeItem,
+    is_unrelated: bool,
 ) -> Result<Option<String>, Error> {
     if item.is_opening_balance() {
         return Ok(None);
@@ -39,8 +41,8 @@ pub(super) async fn check(
         if !received.belongs_to(group) || !is_awaited || is_from_member {
             continue;
         }
-        let has_amount =
-            [expected, received.owed(), sent.paid()].contains(&item.amount.cast_signed());
+        let has_amount = !is_unrelated
+            && [expected, received.owed(), sent.paid()].contains(&item.amount.cast_signed());
         let has_reference = debtor::code(&debt).is_some_and(|code| text.contains(&code));
         let has_name = item.payer.is_some() || text.contains(&sent.group.name().to_uppercase());
         let mut rows = sent.rows.iter();

@@ -157,8 +157,9 @@ pub async fn record_income(
     key: &str,
 ) -> Result<DraftEntry, Error> {
     cx.mail_hints.only_caller();
+    let is_unrelated = new.unrelated;
     let item = checked_item(cx, group, new)?;
-    let warning = group_payments::check(cx, group, &item).await?;
+    let warning = group_payments::check(cx, group, &item, is_unrelated).await?;
     let income = Income::of(EntryKind::Income, vec![item]);
     let mut entry = draft(cx, group, &income, key).await?;
     entry.warning = entry.warning.or(warning);
@@ -178,6 +179,7 @@ pub async fn record_charge(
         payer: None,
         date: charge.date,
         opening: None,
+        unrelated: false,
     };
     let mut item = checked_item(cx, group, new)?;
     protect(cx, group, vec![&mut item], true).await?;

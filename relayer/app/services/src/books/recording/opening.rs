@@ -389,6 +389,7 @@ pub async fn enter(
             payer: None,
             date: money.balance_day.clone(),
             opening: Some(true),
+            unrelated: false,
         };
         let prepared = record_income(cx, group, income, &stored.key).await?;
         stored.entries.push(prepared.entry.reference.clone());

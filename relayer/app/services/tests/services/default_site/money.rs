@@ -39,6 +39,7 @@ impl DefaultSite {
             payer,
             date: None,
             opening: None,
+            unrelated: false,
         };
         let draft = books::record_income(cx, group, income, &random_token()).await;
         let order = draft.unwrap().order;

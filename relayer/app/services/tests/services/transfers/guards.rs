@@ -45,6 +45,13 @@ async fn another_groups_payment_is_not_recorded_as_ordinary_income() {
     debtor.take(moved(20_000)).await.unwrap();
     let refused = prepare_income(&site, &swimmers, 20_000, "Boats").await;
     assert_eq!(refused.unwrap_err().code, "income-is-debt");
+    let visit = site.visit("Sam").await;
+    let (cx, club) = visit.in_group(&swimmers);
+    for (description, is_accepted) in [("Boats", true), (reference.as_str(), false)] {
+        let income = json!({ "amount": 20_000, "description": description, "unrelated": true });
+        let draft = Box::pin(books::record_income(cx, club, input(income), "key")).await;
+        assert_eq!(draft.is_ok(), is_accepted, "{description}");
+    }
     record_debt(&site, "Sam", &swimmers, &id).await.unwrap();
     site.confirm("Sue", &swimmers).await;
     let later = prepare_income(&site, &swimmers, 20_000, "Raffle").await;
@@ -71,7 +78,7 @@ async fn a_bounced_share_cannot_be_spent() {
     let visit = site.visit("Sam").await;
     let (cx, joint) = visit.in_group(&address);
     let denom = books::denom(cx, joint).unwrap();
-    let available = books::available(cx, joint, &denom).await.unwrap();
+    let available = books::available(cx, joint, &denom).await.unwrap().amount;
     assert_eq!(available.amount.to_string(), "15000");
     let payee = json!({ "supplier": { "name": "Lakeside" } });
     let request = input(json!({ "payee": payee, "amount": 15_001, "description": "Boats" }));

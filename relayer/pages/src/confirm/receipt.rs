@@ -35,28 +35,38 @@ fn after_recovery_code(req: &RequestContext, group: Option<&Group>) -> String {
     own_page.unwrap_or_else(|| "/recover".to_owned())
 }
 
-/// Returns the request that led to a receipt, unless it has expired or the visitor may not see it.
-async fn signing_request(req: &RequestContext, token: &str) -> Option<SigningRequest> {
-    let mut request: SigningRequest = req.site.tokens.get(token, req.clock()).await.ok()??;
-    request.check_reader(req).ok()?;
-    request.restore_form(req).await;
-    Some(request)
+/// The request that led to a receipt.
+#[derive(Default)]
+struct Origin {
+    /// `None` if it has expired, or the visitor may not see it.
+    request: Option<SigningRequest>,
+    /// A delegate's handover ends her session, so only her browser shows that the request was hers.
+    is_own_handover: bool,
 }
 
-/// Describes a completed receipt whose request the visitor can't read.
-async fn without_request(
-    req: &RequestContext,
-    group: Option<&Group>,
-    token: &str,
-) -> Option<String> {
-    if token == USED_RECOVERY_CODE {
-        return own_recovery(req, group?);
+impl Origin {
+    async fn load(req: &RequestContext, token: &str) -> Option<Self> {
+        let mut request: SigningRequest = req.site.tokens.get(token, req.clock()).await.ok()??;
+        let is_handover =
+            matches!(&request.kind, SigningKind::Order { name, .. } if name == BY_DELEGATE);
+        let is_own_handover = is_handover && request.author == req.browser_id();
+        let is_readable = request.check_reader(req).is_ok();
+        if is_readable {
+            request.restore_form(req).await;
+        }
+        Some(Self {
+            request: is_readable.then_some(request),
+            is_own_handover,
+        })
     }
-    // A delegate's handover ends her session, so only her browser shows that the request was hers.
-    let request: SigningRequest = req.site.tokens.get(token, req.clock()).await.ok()??;
-    let is_handover =
-        matches!(&request.kind, SigningKind::Order { name, .. } if name == BY_DELEGATE);
-    (is_handover && request.author == req.browser_id()).then(|| req.t("receipt-handed-over"))
+
+    /// Describes a completed receipt whose request the visitor can't read.
+    fn summary(&self, req: &RequestContext, group: Option<&Group>, token: &str) -> Option<String> {
+        if token == USED_RECOVERY_CODE {
+            return own_recovery(req, group?);
+        }
+        self.is_own_handover.then(|| req.t("receipt-handed-over"))
+    }
 }
 
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {
@@ -68,9 +78,10 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let model = req.view_of(&chain);
     let group = chain.group(&receipt.group);
     let token = req.query_param("paper");
-    let request = signing_request(req, token).await;
+    let origin = Origin::load(req, token).await.unwrap_or_default();
+    let request = origin.request.as_ref();
     let state = state_of(&receipt);
-    if let Some(request) = request.as_ref().filter(|_| state == State::Counted) {
+    if let Some(request) = request.filter(|_| state == State::Counted) {
         req.forget_file(&request.submission.values).await;
     }
     // A poll needs the live region, which the page for recovery doesn't have.
@@ -83,13 +94,13 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
         heading: None,
         state,
         is_vote: receipt.proposal.is_some(),
-        summary: match request.as_ref().map(|request| &request.kind) {
+        summary: match request.map(|request| &request.kind) {
             Some(SigningKind::Order { name, order, .. }) => Some(match state {
                 State::Counted => outcome(req, group, &order.act, name),
                 _ => req.t(name),
             }),
             None if state == State::Counted && receipt.proposal.is_none() => {
-                without_request(req, group, token).await
+                origin.summary(req, group, token)
             }
             _ => vote(req, &model, &receipt),
         },
@@ -98,7 +109,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
             let reason = reason.map_or("", String::as_str);
             Alert::new(words, req.t("receipt-refused"), reason)
         }),
-        change: (request.as_ref().filter(|_| state == State::Refused))
+        change: (request.filter(|_| state == State::Refused))
             .map(|request| request.submission.edit_button(req, "change")),
         links: match state {
             State::Received => {
@@ -109,9 +120,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
                 vec![req.nav_link("wizard-continue", after_recovery_code(req, group))]
             }
             State::Counted | State::Refused => {
-                let next = request
-                    .as_ref()
-                    .and_then(|request| next_step(req, request, state));
+                let next = request.and_then(|request| next_step(req, request, state));
                 next.map_or_else(|| links(req, &model, &receipt), |link| vec![link])
             }
         },
@@ -119,7 +128,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
         recorded: (state == State::Counted).then(|| recorded(req, &receipt)),
         facts: facts(req, &receipt),
     };
-    let carried = request.as_ref().filter(|_| state == State::Counted);
+    let carried = request.filter(|_| state == State::Counted);
     show(req, screen, &model, carried)
 }
 

@@ -92,22 +92,18 @@ fn requirements(
     vote: Option<&Vote>,
 ) -> Vec<String> {
     let words = &req.words;
-    let procedure = vote.map(|vote| {
-        words
-            .procedure(1, &vote.procedure, Some(seated(group)))
-            .lines
-    });
-    let mut procedure = procedure.unwrap_or_default();
     let special = vote.and_then(|vote| group.special_rules().rule(vote.applied.rules.first()?));
     let charter = &group.state.about.charter.charter;
-    if special.is_some_and(|rule| any_two::is_used(charter, rule))
-        && let Some(round) = vote.and_then(|vote| vote.procedure.round())
-    {
-        let share = words.rule(&round.rule);
-        for line in &mut procedure {
-            *line = line.replace(&share, &req.t("rule-any-two"));
+    let is_any_two = special.is_some_and(|rule| any_two::is_used(charter, rule));
+    let procedure = match vote {
+        Some(vote) if is_any_two => words.any_two_procedure(&vote.procedure),
+        Some(vote) => {
+            words
+                .procedure(1, &vote.procedure, Some(seated(group)))
+                .lines
         }
-    }
+        None => Vec::new(),
+    };
     if vote.is_some_and(|vote| vote.applied.office.is_some() || vote.applied.appeal_of.is_some()) {
         return procedure;
     }

@@ -321,12 +321,8 @@ pub(super) fn objections(page: &mut Page<'_>, group: &Group, proposal: &Proposal
 /// Lists each step and each member group's vote, with its sender and transaction.
 pub(super) fn steps(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Table {
     let req = page.req;
-    let timeline = group.timeline(proposal.view.proposal);
     let mut rows = Vec::new();
-    for step in timeline.into_iter().flat_map(|one| &one.steps) {
-        if step.kind == "proposal_referred" && super::timeline::was_refused(proposal, step.at) {
-            continue;
-        }
+    for step in super::timeline::steps_taken(group, proposal) {
         let what = status::step(req, group, proposal, step.kind);
         rows.push((step.at, what, Some(step)));
     }

@@ -3,7 +3,7 @@
 use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::{Origin, Verdict};
-use folkmoot_journal::{Group, Proposal};
+use folkmoot_journal::{Group, Proposal, Step};
 use folkmoot_rules::{HouseWord, Signal, Status, UpstreamBallot};
 use folkmoot_services::off_chain::PaymentState;
 use folkmoot_services::oversight::is_linked;
@@ -79,8 +79,7 @@ fn past(
     group: &Group,
     proposal: &Proposal,
 ) -> Vec<(Progress, String, String)> {
-    let timeline = group.timeline(proposal.view.proposal);
-    let steps = timeline.map_or(&[][..], |timeline| &timeline.steps);
+    let steps = steps_taken(group, proposal);
     // Extensions, holds and verdicts are all recorded alike, so only the last of them can be named.
     let last_response = steps.iter().rposition(|step| step.kind == RESPONSE);
     let is_late = (proposal.view.roll_up.as_ref()).is_some_and(|vote| {
@@ -90,7 +89,6 @@ fn past(
     for (place, step) in steps.iter().enumerate() {
         let (progress, label) = match step.kind {
             RESPONSE if Some(place) != last_response => continue,
-            "proposal_referred" if was_refused(proposal, step.at) => continue,
             RESPONSE => verdict(req, proposal),
             "rolled_up" if is_late => (Progress::Stopped, req.t("step-rolled_up-late")),
             kind => (Progress::Done, status::step(req, group, proposal, kind)),
@@ -117,8 +115,16 @@ fn past(
     past.into_iter().map(|(_, row)| row).collect()
 }
 
+/// Leaves out each request for a review that started none.
+pub(super) fn steps_taken<'a>(group: &'a Group, proposal: &Proposal) -> Vec<&'a Step> {
+    let timeline = group.timeline(proposal.view.proposal);
+    let all = timeline.into_iter().flat_map(|timeline| &timeline.steps);
+    all.filter(|step| step.kind != "proposal_referred" || !was_refused(proposal, step.at))
+        .collect()
+}
+
 /// Whether a request for a review at this time started none, as when the oversight group has no free place.
-pub(super) fn was_refused(proposal: &Proposal, at: u64) -> bool {
+fn was_refused(proposal: &Proposal, at: u64) -> bool {
     let mut stages = proposal.view.stages.iter();
     let stage = stages.rfind(|stage| stage.begun.is_some_and(|begun| begun <= at));
     stage.is_some_and(|stage| {

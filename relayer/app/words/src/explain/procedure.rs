@@ -71,6 +71,21 @@ impl Words {
         lines.collect()
     }
 
+    /// Explains a vote in which any two holders of an office approve. The contract stores that number as a share.
+    pub fn any_two_procedure(&self, procedure: &Procedure) -> Vec<String> {
+        let mut lines = vec![self.voters(&procedure.electorate)];
+        for stage in &procedure.stages {
+            match stage {
+                Stage::Decide(round) => {
+                    lines.push(say!(self, "rule-any-two"));
+                    lines.push(self.round_period(round));
+                }
+                other => lines.extend(self.stages(std::slice::from_ref(other), None)),
+            }
+        }
+        lines
+    }
+
     /// Completes `left`, a clause about remaining objections, with what happens then.
     pub(super) fn fallback(&self, fallback: &Fallback, left: String) -> String {
         match fallback {
@@ -140,36 +155,30 @@ impl Words {
 
     /// Explains a voting round: its rule, its period, and what happens after an objection.
     pub(super) fn round(&self, round: &Round, seats: Option<Electorate>) -> Vec<String> {
-        let Round {
-            rule,
-            period,
-            early_finish,
-            revoting,
-            resolving: _,
-        } = round;
-        let end = match (early_finish, revoting, rule) {
-            (true, _, Rule::Threshold(_)) => "round-ends-decided",
-            (true, _, Rule::Consent(_)) => "round-ends-answered",
-            (false, true, _) => "round-revoting",
-            (false, false, _) => "round-whole",
-        };
+        let rule = &round.rule;
         let options = rule.ballot_options();
         let mut lines = vec![self.rule(rule)];
         lines.extend(self.messages_if([
             ("round-consensus", options == BallotOptions::Consensus),
             ("round-circle", options == BallotOptions::Circle),
         ]));
-        lines.push(say!(
-            self,
-            "round-period",
-            time = self.time(*period),
-            end = say!(self, end)
-        ));
+        lines.push(self.round_period(round));
         if let Rule::Consent(consent) = rule {
             lines.extend(self.resolving(round, consent));
         }
         lines.extend(seats.and_then(|seats| self.figures(rule, &seats)));
         lines
+    }
+
+    fn round_period(&self, round: &Round) -> String {
+        let end = match (round.early_finish, round.revoting, &round.rule) {
+            (true, _, Rule::Threshold(_)) => "round-ends-decided",
+            (true, _, Rule::Consent(_)) => "round-ends-answered",
+            (false, true, _) => "round-revoting",
+            (false, false, _) => "round-whole",
+        };
+        let time = self.time(round.period);
+        say!(self, "round-period", time = time, end = say!(self, end))
     }
 
     fn resolving(&self, round: &Round, consent: &Consent) -> Vec<String> {
